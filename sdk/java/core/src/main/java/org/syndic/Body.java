@@ -13,8 +13,6 @@ import java.util.concurrent.TimeUnit;
 
 /** A response body that is read chunk by chunk, with a timeout. The JDK's own timeout covers only the headers. */
 final class Body implements Flow.Subscriber<List<ByteBuffer>>, AutoCloseable {
-    private static final int BYTES_MAX = 64 * 1024 * 1024;
-
     /** Holds chunks, and then an empty value for the end. It stays short, because one chunk is requested at a time. */
     private final BlockingQueue<Optional<List<ByteBuffer>>> chunks = new LinkedBlockingQueue<>();
     private final CompletableFuture<Flow.Subscription> subscription = new CompletableFuture<>();
@@ -42,16 +40,17 @@ final class Body implements Flow.Subscriber<List<ByteBuffer>>, AutoCloseable {
         return joined.array();
     }
 
-    byte[] readAll(Deadline deadline) {
+    byte[] readAll(Deadline deadline, int bytesMax) {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         while (!hasEnded) {
             if (deadline.hasPassed()) {
                 throw new NoResponseException("the response timed out");
             }
-            all.writeBytes(read(deadline.left()));
-            if (all.size() > BYTES_MAX) {
-                throw new NoResponseException("the response exceeds " + BYTES_MAX + " bytes");
+            byte[] chunk = read(deadline.left());
+            if (chunk.length > bytesMax - all.size()) {
+                throw new NoResponseException("the response exceeds " + bytesMax + " bytes");
             }
+            all.writeBytes(chunk);
         }
         if (failure != null) {
             throw new NoResponseException("the response broke off: " + failure, failure);

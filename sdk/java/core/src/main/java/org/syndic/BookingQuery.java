@@ -1,8 +1,10 @@
 package org.syndic;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import org.syndic.wire.AccountId;
 import org.syndic.wire.Amount;
@@ -91,6 +93,13 @@ public final class BookingQuery {
 
     Request request() {
         return Request.get("/v1/bookings").with(parameters);
+    }
+
+    /** Throws if a page has a booking of another account or asset. */
+    void check(JsonNode page) {
+        Map<String, Object> subject = new TreeMap<>(parameters);
+        subject.keySet().retainAll(Set.of("account", "asset"));
+        page.path("bookings").forEach(booking -> Json.about(booking, subject));
     }
 
     private BookingQuery with(String name, Object value) {

@@ -35,11 +35,14 @@ public final class Client {
     private static final Duration SUBMIT_TIMEOUT = Duration.ofSeconds(60);
 
     private final Transport transport;
-    private volatile Digest chain;
+    private final NodeClock clock;
+    /** Whether the builder was given the chain, so that {@link #sign} asks no node. */
+    private final boolean signsOffline;
 
     Client(Transport transport, Digest chain) {
         this.transport = transport;
-        this.chain = chain;
+        this.clock = new NodeClock(transport, chain);
+        this.signsOffline = chain != null;
     }
 
     /** Returns a client of nodes that need no credential. It uses the next node when one fails. */
@@ -54,15 +57,20 @@ public final class Client {
 
     /** Returns the chain id. Unless the builder was given one, the first call asks a node. */
     public Digest chain() {
-        if (chain == null) {
-            chain = status().chain();
-        }
-        return chain;
+        return clock.chain();
     }
 
-    /** Builds a transaction that is valid for five minutes, and signs it locally. See also {@link Transactions}. */
+    /** Asks a node for the time. Derive deadlines on the ledger from it, because the local clock may be wrong. */
+    public Instant nodeTime() {
+        return clock.read().now();
+    }
+
+    /**
+     * Builds a transaction that is valid for five minutes, and signs it locally. It takes the time from a node, unless
+     * the builder was given the chain. See also {@link Transactions}.
+     */
     public Wire.SignedTransaction sign(List<? extends Wire.Instruction> instructions, Signer... signers) {
-        Instant validUntil = Instant.now().plus(Transactions.DEFAULT_VALIDITY);
+        Instant validUntil = (signsOffline ? Instant.now() : clock.estimate()).plus(Transactions.DEFAULT_VALIDITY);
         return Transactions.sign(chain(), validUntil, instructions, List.of(signers));
     }
 
@@ -91,12 +99,12 @@ public final class Client {
 
     /** Submits any number of new transactions in batches. They execute independently and in any order. */
     public List<Outcome> submitAll(List<Wire.SignedTransaction> transactions, Duration timeout) {
-        return new Submitter(transport, timeout).submit(transactions, false, Set.of());
+        return observe(new Submitter(transport, timeout).submit(transactions, false, Set.of()));
     }
 
     /** Is like {@link #submitAll}, for transactions that may have been submitted before. */
     public List<Outcome> resubmitAll(List<Wire.SignedTransaction> transactions, Duration timeout) {
-        return new Submitter(transport, timeout).submit(transactions, true, Set.of());
+        return observe(new Submitter(transport, timeout).submit(transactions, true, Set.of()));
     }
 
     /** Makes later requests wait until the node has executed this block, such as that of another process's payment. */
@@ -106,33 +114,35 @@ public final class Client {
 
     /** Returns the state of a node. */
     public Status status() {
-        return read(Request.get("/v1/status"), Status.class);
+        return read(Request.get("/v1/status"), Status.class, Map.of());
     }
 
     /** Returns the status of a transaction without submitting it. The expiry time tells expired from unknown. */
     public TransactionStatus transaction(Digest id, Instant validUntil) {
         String millis = Long.toUnsignedString(Unsigned.toMillis(validUntil));
-        return read(Request.get("/v1/transactions/" + id).with("valid_until", millis), TransactionStatus.class);
+        Request request = Request.get("/v1/transactions/" + id).with("valid_until", millis);
+        return read(request, TransactionStatus.class, Map.of("id", id));
     }
 
     /** Returns an account. */
     public Account account(AccountId account) {
-        return read(Request.get("/v1/accounts/" + account), Account.class);
+        return read(Request.get("/v1/accounts/" + account), Account.class, Map.of("account", account));
     }
 
     /** Lists the accounts within the credential's scope. */
     public Pages<Account> accounts() {
-        return new Pages<>(transport, Request.get("/v1/accounts"), "accounts", Account.class);
+        return new Pages<>(transport, Request.get("/v1/accounts"), "accounts", Account.class, page -> { });
     }
 
     /** Returns an asset. */
     public Asset asset(AssetCode asset) {
-        return read(Request.get("/v1/assets/" + asset), Asset.class);
+        return read(Request.get("/v1/assets/" + asset), Asset.class, Map.of("asset", asset));
     }
 
     /** Lists the balances of an account. */
     public Pages<Balance> balances(AccountId account) {
-        return new Pages<>(transport, Request.get("/v1/accounts/" + account + "/balances"), "balances", Balance.class);
+        return new Pages<>(transport, Request.get("/v1/accounts/" + account + "/balances"), "balances", Balance.class,
+                page -> Json.about(page, Map.of("account", account)));
     }
 
     /** Returns one balance, which is zero if the account does not hold the asset. */
@@ -143,21 +153,14 @@ public final class Client {
 
     /** Lists or searches bookings. */
     public Pages<Booking> bookings(BookingQuery query) {
-        return new Pages<>(transport, query.request(), "bookings", Booking.class);
+        return new Pages<>(transport, query.request(), "bookings", Booking.class, query::check);
     }
 
     /** Returns a hold or a fence, if there is one. */
     public Optional<Hold> hold(Wire.HoldId id) {
-        Request request = Request.get("/v1/holds/lookup")
-                .with("payer", id.payer()).with("payee", id.payee()).with("reference", id.reference());
-        try {
-            return Optional.of(read(request, Hold.class));
-        } catch (ProblemException e) {
-            if (e.problem().status() == 404) {
-                return Optional.empty();
-            }
-            throw e;
-        }
+        Map<String, ?> names = Map.of("payer", id.payer(), "payee", id.payee(), "reference", id.reference());
+        return transport.find(
+                Request.get("/v1/holds/lookup").with(names), json -> Json.convert(Json.about(json, names), Hold.class));
     }
 
     /**
@@ -212,14 +215,22 @@ public final class Client {
 
     /** Is like {@link #submit}, but stops at a dry-run refusal with one of the codes, even after a lost response. */
     Outcome submitUnless(Set<String> conclusive, Wire.SignedTransaction transaction, Duration timeout) {
-        return new Submitter(transport, timeout).submit(List.of(transaction), false, conclusive).get(0);
+        return observe(new Submitter(transport, timeout).submit(List.of(transaction), false, conclusive)).get(0);
+    }
+
+    /** An expired transaction may mean that the node's clock has jumped. */
+    private List<Outcome> observe(List<Outcome> outcomes) {
+        if (outcomes.stream().anyMatch(Outcome.Expired.class::isInstance)) {
+            clock.invalidate();
+        }
+        return outcomes;
     }
 
     private Proven prove(Request request, Validators trusted) {
         return Proofs.verify(transport.read(request.with("since", trusted.epoch()), JsonNode::toString), trusted);
     }
 
-    private <T> T read(Request request, Class<T> type) {
-        return transport.read(request, json -> Json.convert(json, type));
+    private <T> T read(Request request, Class<T> type, Map<String, ?> subject) {
+        return transport.read(request, json -> Json.convert(Json.about(json, subject), type));
     }
 }

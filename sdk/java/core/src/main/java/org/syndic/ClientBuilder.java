@@ -74,7 +74,10 @@ public final class ClientBuilder {
         return this;
     }
 
-    /** Fixes the chain for which the client signs, instead of asking a node. */
+    /**
+     * Fixes the chain for which the client signs, instead of asking a node. {@link Client#sign} then uses the
+     * local clock.
+     */
     public ClientBuilder chain(Digest id) {
         chain = id;
         return this;

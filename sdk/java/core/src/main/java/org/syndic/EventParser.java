@@ -8,7 +8,7 @@ import java.util.Queue;
 
 /** Splits server-sent events into their data. An event counts only once its closing blank line has arrived. */
 final class EventParser {
-    private static final int EVENT_BYTES_MAX = 4 * 1024 * 1024;
+    private static final int EVENT_BYTES_MAX = 16 * 1024 * 1024;
 
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
     private final ByteArrayOutputStream data = new ByteArrayOutputStream();

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import org.syndic.wire.AccountId;
 import org.syndic.wire.Amount;
@@ -68,6 +69,16 @@ final class Json {
         } catch (IOException e) {
             throw new NoResponseException(failure, e);
         }
+    }
+
+    /** Returns the response, if each of these fields has the value that was asked for. */
+    static JsonNode about(JsonNode json, Map<String, ?> subject) {
+        subject.forEach((field, asked) -> {
+            if (!asked.toString().equals(json.path(field).textValue())) {
+                throw new NoResponseException("the response is not about the requested " + field + ", " + asked);
+            }
+        });
+        return json;
     }
 
     /** Converts the elements of a field that must be an array. */

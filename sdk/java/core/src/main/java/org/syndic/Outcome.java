@@ -73,7 +73,8 @@ public sealed interface Outcome {
 
         @Override
         public String toString() {
-            return "transaction " + id + " was rejected: " + problem.detail();
+            String advice = "too-far-ahead".equals(problem.code()) ? "; check the signer's clock" : "";
+            return "transaction " + id + " was rejected: " + problem.detail() + advice;
         }
     }
 
@@ -81,7 +82,7 @@ public sealed interface Outcome {
     record Expired(Digest id) implements Outcome {
         @Override
         public String toString() {
-            return "transaction " + id + " expired";
+            return "transaction " + id + " expired; if it was signed just now, check the signer's clock";
         }
     }
 

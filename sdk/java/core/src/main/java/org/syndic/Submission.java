@@ -2,6 +2,8 @@ package org.syndic;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Set;
 import org.syndic.api.Problem;
 import org.syndic.api.Refusal;
@@ -23,6 +25,8 @@ final class Submission {
     /** Whether one of our own attempts may have queued it. */
     private boolean mayBeQueued;
     private String reason = "the timeout passed before it could be sent";
+    /** The nodes that lack the blocks in which the transaction may be, and their explanations. */
+    private final Map<Integer, String> lackingHistory = new LinkedHashMap<>();
     private Outcome outcome;
 
     Submission(Wire.SignedTransaction transaction, boolean isRepeat, Set<String> conclusive) {
@@ -55,7 +59,8 @@ final class Submission {
     }
 
     Outcome outcome() {
-        return isOpen() ? new Outcome.Unknown(id, reason) : outcome;
+        String why = lackingHistory.values().stream().findFirst().orElse(reason);
+        return isOpen() ? new Outcome.Unknown(id, why) : outcome;
     }
 
     /** Returns the request for its status. With the expiry time, any node can tell that it has expired. */
@@ -85,6 +90,14 @@ final class Submission {
             case EXPIRED -> new Outcome.Expired(id);
             case UNKNOWN -> null;
         };
+    }
+
+    /** Notes that a node can never know the outcome, and gives up once that is true of all nodes. */
+    void onMissingHistory(int node, int nodeCount, String hint) {
+        lackingHistory.put(node, hint);
+        if (lackingHistory.size() == nodeCount) {
+            outcome = new Outcome.Unknown(id, hint);
+        }
     }
 
     /** Takes a node's error, and returns whether to ask that node for the transaction's status. */

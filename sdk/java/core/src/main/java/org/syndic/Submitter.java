@@ -41,7 +41,23 @@ final class Submitter {
     }
 
     List<Outcome> submit(List<Wire.SignedTransaction> transactions, boolean isRepeat, Set<String> conclusive) {
-        List<Submission> all = transactions.stream().map(each -> new Submission(each, isRepeat, conclusive)).toList();
+        return submit(transactions.stream().map(each -> new Submission(each, isRepeat, conclusive)).toList());
+    }
+
+    /** Submits a new transaction, and throws only if no attempt can be queued, even if the token supplier fails. */
+    Outcome submitOrUnknown(Wire.SignedTransaction transaction) {
+        Submission submission = new Submission(transaction, false, Set.of());
+        try {
+            return submit(List.of(submission)).get(0);
+        } catch (RuntimeException e) {
+            if (submission.isUnsent()) {
+                throw e;
+            }
+            return new Outcome.Unknown(submission.id(), e.toString());
+        }
+    }
+
+    private List<Outcome> submit(List<Submission> all) {
         List<Submission> open = all;
         try {
             while (!open.isEmpty()) {
@@ -97,7 +113,7 @@ final class Submitter {
         try {
             JsonNode status = call(Request.post("/v1/transactions", submission.bytes()).with("wait", wait.toMillis()));
             submission.onAccepted();
-            take(submission, Json.convert(status, TransactionStatus.class));
+            take(submission, status);
         } catch (ProblemException e) {
             if (judge(submission, e.problem())) {
                 lookUp(submission, wait);
@@ -142,7 +158,7 @@ final class Submitter {
     private void lookUp(Submission submission, Duration wait) {
         try {
             JsonNode status = call(submission.lookup(deadline.left(wait)));
-            take(submission, Json.convert(status, TransactionStatus.class));
+            take(submission, status);
         } catch (ProblemException e) {
             submission.onFailure(e);
         }
@@ -153,8 +169,11 @@ final class Submitter {
         awaited.forEach(each -> query.withArray("ids").add(each.id().toString()));
         try {
             JsonNode response = call(Request.post("/v1/transactions/query", query));
-            List<TransactionStatus> statuses = Json.list(response, "transactions", TransactionStatus.class);
-            for (int i = 0; i < Math.min(awaited.size(), statuses.size()); i++) {
+            List<JsonNode> statuses = Json.list(response, "transactions", JsonNode.class);
+            if (statuses.size() != awaited.size()) {
+                throw new NoResponseException("the response does not have one status for each transaction");
+            }
+            for (int i = 0; i < awaited.size(); i++) {
                 take(awaited.get(i), statuses.get(i));
             }
         } catch (ProblemException e) {
@@ -162,12 +181,17 @@ final class Submitter {
         }
     }
 
-    private void take(Submission submission, TransactionStatus status) {
+    private void take(Submission submission, JsonNode json) {
+        TransactionStatus status = Json.convert(json, TransactionStatus.class);
         if (status.state() == TransactionState.EXPIRED) {
             requireChain(submission.chain());
         }
         submission.onStatus(status);
         status.height().ifPresent(transport::requireHeight);
+        if (submission.isOpen() && json.hasNonNull("missing_through")) {
+            String hint = json.path("hint").asText("the node lacks the history: ask an archive node");
+            submission.onMissingHistory(node, transport.nodeCount(), hint);
+        }
     }
 
     /** A node of another chain calls every old transaction expired, even one that was applied on its own chain. */

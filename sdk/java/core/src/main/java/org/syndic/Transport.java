@@ -25,6 +25,8 @@ import org.syndic.api.Problem;
 final class Transport {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
     private static final int READ_ROUNDS_MAX = 11;
+    private static final int RESPONSE_BYTES_MAX = 32 * 1024 * 1024;
+    private static final int PROBLEM_BYTES_MAX = 1024 * 1024;
 
     private final HttpClient http;
     private final List<Node> nodes;
@@ -103,6 +105,18 @@ final class Transport {
         }
     }
 
+    /** Is like {@link #read}, but returns nothing if the node responds with status 404. */
+    <T> Optional<T> find(Request request, Function<JsonNode, T> convert) {
+        try {
+            return Optional.of(read(request, convert));
+        } catch (ProblemException e) {
+            if (e.problem().status() == 404) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
     static boolean isTemporary(Problem problem) {
         return problem.status() == 429 || problem.status() >= 500;
     }
@@ -111,7 +125,7 @@ final class Transport {
     JsonNode call(int node, Request request, Duration limit) {
         Deadline deadline = new Deadline(limit);
         try (Body body = open(node, request, deadline).body()) {
-            return Json.parse(body.readAll(deadline));
+            return Json.parse(body.readAll(deadline, RESPONSE_BYTES_MAX));
         }
     }
 
@@ -134,7 +148,8 @@ final class Transport {
             return new Response(response.headers(), body);
         }
         try (body) {
-            throw new ProblemException(Json.convert(Json.parse(body.readAll(deadline)), Problem.class));
+            JsonNode problem = Json.parse(body.readAll(deadline, PROBLEM_BYTES_MAX));
+            throw new ProblemException(Json.convert(problem, Problem.class));
         } catch (NoResponseException e) {
             // A proxy's error page says nothing about what the node did.
             throw new NoResponseException(node.url() + " responded with HTTP status " + response.statusCode(), e);

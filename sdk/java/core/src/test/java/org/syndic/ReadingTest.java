@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -34,17 +35,49 @@ class ReadingTest {
 
     @Test
     void aReadMovesOnFromANodeThatIsNotReadyOrAnswersGarbage() {
-        first.problem(503, "not-ready").reply(200, "{'balances': [{'asset': 'DEM', 'decimals': 2}]}");
-        second.reply(200, "{}").reply(200, "{'balances': [" + BALANCE + "]}");
+        first.problem(503, "not-ready");
+        first.reply(200, "{'account': 'AB11-1001', 'balances': [{'asset': 'DEM', 'decimals': 2}]}");
+        second.reply(200, "{}").reply(200, "{'account': 'AB11-1001', 'balances': [" + BALANCE + "]}");
         Balance balance = client.balance(ACCOUNT, new AssetCode("DEM"));
         assertEquals(new BigDecimal("184467440737095516.15"), balance.availableDecimal());
     }
 
     @Test
     void paginationContinuesPastAnEmptyPage() {
-        first.reply(200, "{'balances': [], 'next': 'a&b c'}").reply(200, "{'balances': [" + BALANCE + "]}");
+        first.reply(200, "{'account': 'AB11-1001', 'balances': [], 'next': 'a&b c'}");
+        first.reply(200, "{'account': 'AB11-1001', 'balances': [" + BALANCE + "]}");
         assertEquals(1, client.balances(ACCOUNT).stream().count());
         assertTrue(first.received().get(1).target().endsWith("?after=a%26b%20c"));
+    }
+
+    @Test
+    void aResponseAboutAnotherSubjectIsInvalid() {
+        first.reply(200, "{'account': 'CD23-2002', 'balances': [" + BALANCE + "]}");
+        second.reply(200, "{'account': 'AB11-1001', 'balances': []}");
+        assertEquals(List.of(), client.balances(ACCOUNT).first().items());
+
+        second.reply(200, "{'bookings': [" + Replies.booking("CD23-2002", "credit", 1, 1) + "]}");
+        first.reply(200, "{'bookings': []}");
+        assertEquals(List.of(), client.bookings(BookingQuery.of(ACCOUNT)).first().items());
+
+        first.reply(200, Replies.asset("PTS", 0));
+        second.reply(200, Replies.asset("DEM", 2));
+        assertEquals(2, client.asset(new AssetCode("DEM")).decimals());
+    }
+
+    @Test
+    void aPageThatRepeatsItsCursorIsInvalid() {
+        first.reply(200, "{'accounts': [], 'next': 'a'}");
+        second.reply(200, "{'accounts': []}");
+        assertEquals(Optional.empty(), client.accounts().after("a").next());
+    }
+
+    @Test
+    void anOversizedResponseOrErrorIsInvalid() {
+        first.reply(200, "{'from': 1}" + " ".repeat(32 * 1024 * 1024));
+        second.reply(400, "{'status': 400, 'code': 'malformed', 'detail': ''}" + " ".repeat(1024 * 1024));
+        first.reply(200, "{'from': 3}");
+        assertEquals(3, client.get("/v1/parameters", Map.of()).path("from").asInt());
     }
 
     @Test

@@ -117,6 +117,33 @@ class SubmissionTest {
     }
 
     @Test
+    void signingUsesTheTimeOfTheNodeAndSurvivesItsFailure() {
+        List<Wire.Instruction> instructions = transaction.content().instructions();
+        node.reply(200, Replies.STATUS);
+        Wire.SignedTransaction signed = client.sign(instructions, SIGNER);
+        assertEquals(0, Duration.between(Replies.NODE_TIME, signed.content().validUntil()).toHours());
+
+        node.reply(200, status(signed, "expired")).reply(200, Replies.STATUS).problem(503, "not-ready");
+        assertInstanceOf(Outcome.Expired.class, client.submit(signed));
+        Instant validUntil = client.sign(instructions, SIGNER).content().validUntil();
+        assertEquals(0, Duration.between(Replies.NODE_TIME, validUntil).toHours());
+        assertEquals(4, node.received().size());
+    }
+
+    @Test
+    void aSubmissionEndsOnceEveryNodeLacksTheHistory() {
+        String lacking = "{'id': '%s', 'state': 'unknown', 'missing_through': '40', 'hint': 'ask an archive node'}"
+                .formatted(Transactions.id(transaction.content()));
+        try (ScriptedNode other = new ScriptedNode()) {
+            node.problem(410, "expired").reply(200, lacking);
+            other.problem(410, "expired").reply(200, lacking);
+            Outcome outcome = Client.of(node.url(), other.url()).resubmit(transaction, PATIENT);
+            assertEquals("ask an archive node", assertInstanceOf(Outcome.Unknown.class, outcome).reason());
+            assertEquals(List.of(2, 2), List.of(node.received().size(), other.received().size()));
+        }
+    }
+
+    @Test
     void anInterruptedSubmissionIsUnknown() {
         Thread.currentThread().interrupt();
         Outcome outcome = client.submit(transaction);

@@ -12,4 +12,15 @@ import org.syndic.wire.Digest;
  */
 public record Refusal(
         String code, int instruction, String message, Optional<Digest> paymentTransaction,
-        Optional<List<String>> differs) { }
+        Optional<List<String>> differs) {
+    /** Returns whether an earlier transaction made this very request, so that there is nothing left to do. */
+    public boolean isAlreadyDone() {
+        return "idempotency_key_repeated".equals(code)
+                || "order_repeated".equals(code) && differs.filter(List::isEmpty).isPresent();
+    }
+
+    /** Returns whether the order key was paid earlier, but the node cannot compare the details. Do not pay again. */
+    public boolean isPaidWithUnknownDetails() {
+        return "order_repeated".equals(code) && differs.isEmpty();
+    }
+}

@@ -80,7 +80,7 @@ public class HoldParticipant implements HoldAction {
         Wire.HoldId id = holdId(context, payer, payee);
         // Without the payee's keys, neither confirm nor cancel could succeed.
         signers(id.payee());
-        Instant expires = Instant.now().plus(lifetime);
+        Instant expires = client.nodeTime().plus(lifetime);
         holds.reserve(id, new AssetCode(asset), Amount.parseMinorUnits(minorUnits), expires, signers(id.payer()));
     }
 
