@@ -176,3 +176,6 @@ fn write_text(formatter: &mut fmt::Formatter<'_>, scheme: Scheme, bytes: &[u8]) 
     write!(formatter, "{scheme}:")?;
     bytes.iter().try_for_each(|byte| write!(formatter, "{byte:02x}"))
 }
+
+#[cfg(test)]
+mod tests;
