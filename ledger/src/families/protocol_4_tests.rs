@@ -4,6 +4,7 @@ mod agreements;
 mod authority;
 mod distributions;
 mod exchanges;
+mod key_types;
 mod payments;
 mod policies;
 

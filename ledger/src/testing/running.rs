@@ -3,11 +3,13 @@
 use super::World;
 use crate::audit::{HistoryAudit, audit};
 use std::collections::BTreeMap;
+use syndic_types::codec;
 use syndic_types::hash::{self, Context, Digest};
 use syndic_types::instruction::Instruction;
 use syndic_types::numbers::Height;
 use syndic_types::protocol::PROTOCOL_NEWEST;
 use syndic_types::receipt::{Outcome, Receipt};
+use syndic_types::signature::PublicKey;
 use syndic_types::state::{StateKey, StateValue};
 use syndic_types::transaction::Transaction;
 
@@ -49,6 +51,20 @@ impl Script {
         world.values.values_mut().for_each(change);
         let found: Vec<_> = world.values.iter().filter_map(|(key, value)| audit.compare(key, value)).collect();
         found.into_iter().chain(audit.finish()).map(|violation| violation.to_string()).collect()
+    }
+
+    /// What the last step of a program prints if one key in its instructions is replaced. A batch must accept that step.
+    pub(crate) fn outcome_with_key(self, program: &str, old: PublicKey, new: PublicKey) -> String {
+        let (start, last) = program.rsplit_once('|').unwrap_or(("unlimited", program));
+        let mut world = self.run(start, false).0;
+        world.now += 1000;
+        let mut transaction = world.transaction(last.trim(), None);
+        let mut bytes = codec::encode(&transaction.instructions);
+        let place = bytes.windows(32).position(|window| window == old.as_bytes()).unwrap();
+        bytes[place..place + 32].copy_from_slice(new.as_bytes());
+        transaction.instructions = codec::decode(&bytes, bytes.len()).unwrap();
+        assert_eq!(transaction.check_protocol(self.protocol), Ok(()));
+        world.send(transaction)
     }
 
     /// The receipts of a program, a block each, and the state that it leaves.
