@@ -20,6 +20,7 @@ use syndic_types::instruction::Instruction;
 use syndic_types::message::{ANSWER_BYTES_MAX, MESSAGE_BYTES_MAX, Message, Request, Response};
 use syndic_types::proof::{PROOF_BYTES_MAX, Proof, Statement};
 use syndic_types::receipt::{Outcome, RECEIPT_BYTES_MAX, Receipt};
+use syndic_types::scheme::{FullKey, FullSignature};
 use syndic_types::signature::{Claim, PublicKey, Signature, verify, verify_bulk};
 use syndic_types::snapshot::{PART_BYTES_MAX, SUBTREES, Snapshot, SnapshotPart};
 use syndic_types::state::{STATE_ENTRY_BYTES_MAX, StateKey, StateValue};
@@ -119,6 +120,11 @@ pub(super) fn targets() -> Vec<Target> {
     let seeds = fixed("signed_transaction");
     targets.push(Target::new("transaction_check", seeds, move |bytes| transaction_check(chain, &good, bytes)));
     targets.push(Target::new("signature", fixture::signed_pieces(), single_and_bulk_agree));
+    let seeds = key_vectors("signed");
+    let good: Vec<_> = seeds.iter().filter_map(|bytes| SignedTransaction::decode(bytes).ok()).collect();
+    targets
+        .push(Target::new("key_types_transaction", seeds, move |bytes| transaction_check_of_own_chain(&good, bytes)));
+    targets.push(Target::new("key_types_der", [key_vectors("spki"), key_vectors("der")].concat(), key_or_signature));
     targets
 }
 
@@ -214,6 +220,33 @@ fn transaction_check(chain: ChainId, good: &[SignedTransaction], bytes: &[u8]) -
     let Ok(signed) = SignedTransaction::decode(bytes) else { return false };
     let is_good = good.contains(&signed);
     assert_eq!(signed.verify(chain).is_ok(), is_good, "a changed transaction was accepted, or a good one was not");
+    true
+}
+
+/// The same for transactions that bring their chain id.
+fn transaction_check_of_own_chain(good: &[SignedTransaction], bytes: &[u8]) -> bool {
+    good.first().is_some_and(|first| transaction_check(first.content.chain, good, bytes))
+}
+
+/// Every value of one field in the vectors of P-256 and SM2.
+fn key_vectors(field: &str) -> Vec<Vec<u8>> {
+    let start = format!("\"{field}\": \"");
+    let values = include_str!("../../../sdk/key-vectors.json").split(start.as_str()).skip(1);
+    values.filter_map(|rest| hex::decode(rest.split('"').next()?).ok()).collect()
+}
+
+/// A key or signature that is read from DER is read back from its text.
+fn key_or_signature(bytes: &[u8]) -> bool {
+    const SIGNER: &str = "p256:036b17d1f2e12c4247f8bce6e563a440f277037d812deb33a0f4a13945d898c296";
+    if let Ok(key) = FullKey::from_spki(bytes) {
+        assert_eq!(key.to_string().parse::<FullKey>(), Ok(key));
+        assert_eq!(key.public().scheme(), key.scheme());
+        return true;
+    }
+    let Ok(signature) = SIGNER.parse::<FullKey>().and_then(|key| FullSignature::from_der(key, bytes)) else {
+        return false;
+    };
+    assert_eq!(FullSignature::parse(SIGNER, &signature.to_string()), Ok(signature));
     true
 }
 

@@ -14,6 +14,7 @@ use syndic_types::codec::Text;
 use syndic_types::hash::Digest;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::numbers::Amount;
+use syndic_types::scheme::FullKey;
 use syndic_types::signature::{PublicKey, Signature};
 use syndic_types::time_text::{parse_utc, utc};
 use syndic_types::transaction::TransactionId;
@@ -22,6 +23,7 @@ const HEX: &str = "000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1
 const OFFER: &str = "000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f:7";
 const LINK: &str = "https://node.example/gift#000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f";
 const KEY: &str = "ed25519:000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f";
+const P256_KEY: &str = "p256:036b17d1f2e12c4247f8bce6e563a440f277037d812deb33a0f4a13945d898c296";
 const SIGNATURE: &str = "ed25519:000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f";
 
 pub(super) fn targets() -> Vec<Target> {
@@ -35,10 +37,12 @@ pub(super) fn targets() -> Vec<Target> {
         Target::of_text("text_codes", &["YZ", "ABCDEFGH", "CZK", "A1B2C3D4E5F6"], SIGNS, |text| {
             is_itself::<InstitutionCode>(text) | is_itself::<AssetCode>(text)
         }),
-        Target::of_text("text_digests", &[HEX, KEY, SIGNATURE], &["ed25519:", "0", "g", "A"], |text| {
+        Target::of_text("text_digests", &[HEX, KEY, P256_KEY, SIGNATURE], &["ed25519:", "0", "g", "A"], |text| {
             is_itself::<Digest>(text)
                 | is_itself::<TransactionId>(text)
-                | is_itself::<PublicKey>(text)
+                // As a `PublicKey`, the text of a full P-256 or SM2 key reads as its fingerprint.
+                | (text.starts_with("ed25519:") && is_itself::<PublicKey>(text))
+                | is_itself::<FullKey>(text)
                 | is_itself::<Signature>(text)
         }),
         Target::of_text(

@@ -42,6 +42,7 @@ mod faults {
 
 mod formats {
     mod fuzzing;
+    mod key_types;
     mod release_gate;
     mod released_api;
     mod second_codec;
