@@ -4,12 +4,14 @@ use crate::field_error::FieldError;
 use syndic_api_schema_derive::json;
 use syndic_types::account::{self, KeySet};
 use syndic_types::codec::List;
+use syndic_types::signature::PublicKey;
 
 /// A public key and its signing weight.
 #[json]
 #[serde(deny_unknown_fields)]
 pub struct WeightedKey {
-    /// The public key: `ed25519:` and 64 hexadecimal digits.
+    /// The public key: `ed25519:` and 64 hexadecimal digits. A request can also give a P-256 or SM2 key, as `p256:` or
+    /// `sm2:` and 66 digits; answers show its fingerprint, which starts with `ed25519:70323536` or `ed25519:736d3200`.
     pub key: String,
     /// The weight that this key's signature contributes towards the threshold.
     pub weight: u32,
@@ -20,12 +22,18 @@ pub fn weighted_keys(keys: &KeySet) -> Vec<WeightedKey> {
     keys.keys.iter().map(|key| WeightedKey { key: key.key.to_string(), weight: key.weight }).collect()
 }
 
+/// A key in words, with its type if its text does not show that.
+pub(crate) fn key_text(key: PublicKey) -> String {
+    if key.is_fingerprint() { format!("{key} ({})", key.scheme().title()) } else { key.to_string() }
+}
+
 /// The keys of a set in words.
 pub(crate) fn keys_text(keys: &KeySet) -> String {
     match &*keys.keys {
-        [key] => key.key.to_string(),
+        [key] => key_text(key.key),
         several => {
-            let each: Vec<String> = several.iter().map(|key| format!("{} (weight {})", key.key, key.weight)).collect();
+            let each: Vec<String> =
+                several.iter().map(|key| format!("{} (weight {})", key_text(key.key), key.weight)).collect();
             format!("{}, with threshold {}", each.join(", "), keys.threshold)
         }
     }

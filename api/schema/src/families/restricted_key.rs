@@ -238,6 +238,7 @@ impl FamilyJson for InstructionJson {
             ([], prefix) => format!("asset codes that begin with {prefix}"),
             _ => format!("at most {} a day", limits.join(" and ")),
         };
+        let key = crate::keys::key_text(*key);
         format!("{owner} permits key {key}: {}; {limits}; until {}", names.join(", "), utc(terms.until))
     }
 
