@@ -106,6 +106,56 @@ fn keys_digest(shared: &NodeContext, actor: Actor) -> Result<Option<syndic_types
 #[cfg(test)]
 mod tests {
     use super::*;
+    use syndic_api_schema::access::ReadClaim;
+    use syndic_node_core::mempool::submit::SubmitError;
+    use syndic_node_core::testing::{TestNode, account, genesis};
+    use syndic_types::account::KeySet;
+    use syndic_types::codec::List;
+    use syndic_types::instruction::Instruction;
+    use syndic_types::scheme::{AnySecretKey, Scheme};
+    use syndic_types::transaction::SignedTransaction;
+
+    fn payment_by(node: &TestNode, key: &AnySecretKey) -> SignedTransaction {
+        let mut content = node.pay(10, None).content;
+        content.signers = List::try_from(vec![key.public()]).unwrap();
+        let signature = key.sign(content.message(key.full_key().scheme()).as_bytes());
+        content.with_signatures(&[signature]).unwrap()
+    }
+
+    #[tokio::test]
+    async fn an_account_moves_to_a_p256_or_sm2_key_and_then_pays_and_reads_with_it() {
+        for scheme in [Scheme::P256, Scheme::Sm2] {
+            let mut node = TestNode::new().await;
+            let [own, other] = [1, 2].map(|byte| AnySecretKey::from_bytes(scheme, &[byte; 32]).unwrap());
+            let change = Instruction::AccountSetKeys { account: account(1), keys: KeySet::single(own.public()) };
+            node.submit_directly(node.sign(change, clock::now().saturating_add(60_000))).await;
+            node.step();
+            let payments = vec![Ok(payment_by(&node, &own)), Ok(payment_by(&node, &other))];
+            let verdicts = node.shared.submitter.submit_all(payments, None).await;
+            assert!(matches!(verdicts[..], [Ok(_), Err(SubmitError::DryRun { .. })]), "{verdicts:?}");
+
+            let is_accepted = |key: &AnySecretKey, signed_url: &str| {
+                let claim = ReadClaim { account: account(1), time: clock::now(), nonce: [0; 16] };
+                let read = FullSignedRead { claim, signature: key.sign(claim.message(scheme, signed_url).as_bytes()) };
+                SignedReads::since(Timestamp::ZERO).verify(&node.shared, &read, "/here", claim.time).is_ok()
+            };
+            assert!(is_accepted(&own, "/here") && !is_accepted(&own, "/there") && !is_accepted(&other, "/here"));
+        }
+    }
+
+    #[tokio::test]
+    async fn before_protocol_4_such_a_signer_is_refused_at_submission() {
+        let mut genesis = genesis();
+        genesis.parameters.protocol = 3;
+        let node = TestNode::of(genesis).await;
+        let payment = payment_by(&node, &AnySecretKey::from_bytes(Scheme::Sm2, &[1; 32]).unwrap());
+        let error = node.shared.submitter.submit_all(vec![Ok(payment)], None).await.remove(0).unwrap_err();
+        let problem = serde_json::to_string(&Failure::from(error).0).unwrap();
+        assert!(
+            problem.contains("protocol_not_active") && problem.contains("SM2 signatures need protocol 4"),
+            "{problem}"
+        );
+    }
 
     #[test]
     fn a_nonce_serves_once_also_across_a_restart_and_a_clock_that_goes_back() {

@@ -244,3 +244,12 @@ fn other_handle(node: &Node) -> impl Fn() -> syndic_network::Counters + use<> {
     let handle = node.handle.clone();
     move || handle.counters()
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_weight_of_signatures_uses_up_the_batch_rate_of_their_sender_only() {
+    let nodes = connected_nodes(3).await;
+    let charge = |peer: usize, bytes: usize| nodes[0].handle.charge_batch(&nodes[peer].key(), bytes);
+    assert!(charge(1, 2_700 * 128));
+    assert!(!charge(1, 1 << 30));
+    assert!(charge(2, 2_700 * 128));
+}

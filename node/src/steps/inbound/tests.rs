@@ -1,8 +1,12 @@
-//! Tests which peer messages a node accepts while its execution is far behind.
+//! Tests which peer messages and batches a node accepts under load.
 
 use super::*;
-use syndic_node_core::testing::{TestNode, vote_keys};
+use syndic_node_core::testing::{TestNode, key, vote_keys};
+use syndic_types::batch::BatchContent;
+use syndic_types::codec::{List, Version, encode};
 use syndic_types::numbers::View;
+use syndic_types::scheme::{AnySecretKey, Scheme};
+use syndic_types::transaction::SignedTransaction;
 use syndic_types::validator_set::ValidatorIndex;
 use syndic_types::vote::{Start, Subject, Vote};
 
@@ -29,4 +33,31 @@ async fn nothing_more_becomes_final_at_a_node_while_too_many_blocks_wait_to_be_e
     assert!(matches!(taken(&world, WAITING_TO_EXECUTE_MAX).await[..], [Input::Start(_)]));
     assert!(matches!(taken(&world, WAITING_TO_EXECUTE_MAX - 1).await[..], [Input::Vote(_), Input::Start(_)]));
     assert_eq!(world.shared.board.tallies.messages_passed_over.load(Ordering::Relaxed), 1);
+}
+
+#[tokio::test]
+async fn a_batch_with_slow_signatures_is_verified_only_within_the_rate_limit_of_its_sender() {
+    let world = TestNode::new().await;
+    // A key that is not a peer's has no rate limit to charge.
+    let stranger = key(200).public();
+    let look = |transaction: SignedTransaction| {
+        let content = BatchContent {
+            version: Version,
+            chain: world.shared.chain,
+            epoch: Epoch::ZERO,
+            author: "BB".parse().unwrap(),
+            created: clock::now(),
+            sequence: 0,
+            transactions: List::try_from(vec![transaction]).unwrap(),
+        };
+        let digest = content.digest();
+        (look_at(&world.shared, &stranger, &encode(&content.sign(&key(50 + b'B')))).map(drop), digest)
+    };
+    let mut payment = world.pay(1, None);
+    assert_eq!(look(payment.clone()).0, Ok(()));
+    let signer = AnySecretKey::from_bytes(Scheme::Sm2, &[1; 32]).unwrap().public();
+    payment.content.signers = List::try_from(vec![signer]).unwrap();
+    let (verdict, digest) = look(payment);
+    assert_eq!(verdict, Err(Verdict::Ignore));
+    assert!(world.shared.arriving.begin(&digest), "the batch can still arrive from another peer");
 }
