@@ -7265,7 +7265,7 @@ type Signed struct {
 type SignedTransaction struct {
 	// What is signed.
 	Content Transaction
-	// The signatures.
+	// The signatures, followed by a key entry for each P-256 or SM2 signer.
 	Signatures []Signature
 }
 

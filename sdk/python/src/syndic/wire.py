@@ -728,12 +728,12 @@ BLOCK: codec.Codec[Block] = codec.Struct(
 
 @dataclass(frozen=True)
 class SignatureEd25519:
-    """Ed25519 (RFC 8032), 64 bytes."""
+    """An Ed25519 signature (RFC 8032), or the signature or key entry of a P-256 or SM2 key; 64 bytes."""
 
     value: bytes
 
 
-#: A signature, tagged with its scheme.
+#: An entry in a list of signatures.
 Signature: TypeAlias = SignatureEd25519
 SIGNATURE: codec.Codec[Signature] = codec.Union("Signature", {0: codec.Struct(SignatureEd25519, value=codec.Fixed(64))})
 
@@ -4764,7 +4764,7 @@ class SignedTransaction:
 
     #: What is signed.
     content: Transaction
-    #: The signatures.
+    #: The signatures, followed by a key entry for each P-256 or SM2 signer.
     signatures: Sequence[Signature]
 
 

@@ -5002,7 +5002,7 @@ export interface ProposalState {
   outcome: ProposalOutcome;
 }
 
-/** A public key, tagged with its scheme. */
+/** A public key, as the ledger names it. */
 export type PublicKey = string;
 
 /** An account's use of its institution's state quota. */
@@ -6515,7 +6515,7 @@ export interface ShownState {
   shown: Shown;
 }
 
-/** A signature, tagged with its scheme. */
+/** An entry in a list of signatures. */
 export type Signature = string;
 
 /** Who signed, and the signatures in ascending order of the signers. */
@@ -6537,7 +6537,7 @@ export interface Signed {
 export interface SignedTransaction {
   /** What is signed. */
   content: Transaction;
-  /** The signatures. */
+  /** The signatures, followed by a key entry for each P-256 or SM2 signer. */
   signatures: readonly Signature[];
 }
 

@@ -20156,7 +20156,7 @@ public final class Wire {
      * A transaction and the signature of each listed key, in the same order.
      *
      * @param content What is signed.
-     * @param signatures The signatures.
+     * @param signatures The signatures, followed by a key entry for each P-256 or SM2 signer.
      */
     public record SignedTransaction(Transaction content, List<Signature> signatures) implements Encodable {
         public static final Codec<SignedTransaction> CODEC = Codec.of(SignedTransaction::read);
