@@ -1,8 +1,10 @@
 //! Keys and the signature rule.
 //!
-//! This module is Ed25519; [`scheme`] adds P-256 and SM2 for some keys. A signature is valid by the rule of ZIP 215: `A` and `R` may be
-//! encoded non-canonically and may have small order, `s` must be below the group order, and the equation is
-//! checked with the cofactor. Single and bulk verification accept exactly the same signatures, whatever the
+//! This module is Ed25519; [`scheme`] adds P-256 and SM2 for some keys.
+//!
+//! A signature is valid by the rule of ZIP 215: `A` and `R` may be encoded non-canonically and may have small order,
+//! `s` must be below the group order, and the equation is checked with the cofactor.
+//! Single and bulk verification accept exactly the same signatures, whatever the
 //! grouping; keys that *we* make, and keys that are registered, are canonical and of large order
 //! ([`PublicKey::check_registrable`]).
 

@@ -60,7 +60,7 @@ pub enum SchemeError {
     #[error("not a valid {} secret key", .0.title())]
     SecretKey(Scheme),
     /// A fingerprint was given where the full key is needed.
-    #[error("this is the fingerprint of a key of type {}: give the full key, which starts with {}:", .0.title(), .0.name())]
+    #[error("this is the fingerprint of a key: give the full key, which starts with {0}:")]
     Fingerprint(Scheme),
     /// The bytes are not a `SubjectPublicKeyInfo` of a known scheme.
     #[error("not a DER-encoded public key (SubjectPublicKeyInfo) of Ed25519, P-256 or SM2")]
