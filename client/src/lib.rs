@@ -13,6 +13,7 @@ pub mod profile;
 pub mod signer;
 pub mod submission;
 pub mod tasks;
+pub mod test_network;
 pub mod transaction_file;
 
 pub mod checkpoint;
