@@ -168,7 +168,8 @@ def test_pruned_bookings_are_an_error_unless_allowed(node: ScriptedNode, client:
 
 def test_an_empty_page_is_not_the_last(node: ScriptedNode, client: Client) -> None:
     balance = {"asset": "DEM", "decimals": 2, "available": "5", "held": "0"}
-    node.responses = [(200, {"balances": [], "next": "CZK"}), (200, {"balances": [balance]})]
+    pages: list[dict[str, Any]] = [{"balances": [], "next": "CZK"}, {"balances": [balance]}]
+    node.responses = [(200, {"account": "AB11-1001"} | page) for page in pages]
     assert client.balance("AB11-1001", "DEM").available == 5
     assert node.requests[-1].path.endswith("?after=CZK")
 

@@ -3,7 +3,7 @@
 from syndic import wire
 from syndic._identifiers import AccountId, PublicKey
 from syndic.amounts import from_minor_units, to_minor_units
-from syndic.client import Client
+from syndic.client import AsyncClient, Client
 from syndic.codec import DecodeError, EncodeError
 from syndic.errors import (
     ApiError,
@@ -15,7 +15,7 @@ from syndic.errors import (
     SigningError,
     SyndicError,
 )
-from syndic.events import EventStream
+from syndic.events import AsyncStream, EventStream, Stream
 from syndic.instructions import idempotency_key, transfer
 from syndic.keys import Key, Signer
 from syndic.models import (
@@ -39,6 +39,8 @@ __all__ = [
     "ApiError",
     "Applied",
     "Asset",
+    "AsyncClient",
+    "AsyncStream",
     "Balance",
     "BlockEvent",
     "Booking",
@@ -64,6 +66,7 @@ __all__ = [
     "Signer",
     "SigningError",
     "Status",
+    "Stream",
     "SyndicError",
     "TransactionEvent",
     "Unknown",

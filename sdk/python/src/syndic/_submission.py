@@ -37,6 +37,8 @@ class Pending:
         self.valid_until = signed.content.valid_until
         #: Whether any node may have queued it, in this call or an earlier one.
         self.may_be_queued = False
+        #: The nodes that lack the blocks in which it could be, and so will never know its outcome.
+        self.nodes_without_history: set[Node] = set()
         self.outcome: Outcome = Unknown(transaction=self.id, reason="it has not been sent")
 
     @property
@@ -57,6 +59,8 @@ class Pending:
         # transaction has used the key, this one can never be applied.
         if problem.code in REJECTIONS and (not self.may_be_queued or earlier not in (None, self.id)):
             code, message = (refusal.code, refusal.message) if refusal else (problem.code, problem.detail)
+            if code == "too-far-ahead":
+                message += "; if valid_until came from this machine's clock, check that clock"
             self.outcome = Refused(transaction=self.id, code=code, message=message, refusal=refusal)
 
 
@@ -72,76 +76,89 @@ class Submission:
         """How long a node may wait for an outcome. Part of the time is kept for the other nodes."""
         return min(max(self._deadline - time.monotonic(), 0) / len(self._transport.nodes), WAIT_MAX)
 
-    def run(self, *, as_batch: bool) -> None:
+    async def run(self, *, as_batch: bool) -> None:
         backoff = pauses(0.1, 3.0)
         while True:
             node, retry_after = self._transport.current, 0.0
             try:
                 if as_batch:
-                    self._attempt_batches(node)
+                    await self._attempt_batches(node)
                 else:
-                    self._attempt(node, self._transactions[0])
+                    await self._attempt(node, self._transactions[0])
             except (NodeError, ApiError) as error:
                 if isinstance(error, ApiError) and self._is_access_error(error):
                     raise
                 retry_after = error.retry_after if isinstance(error, ApiError) else 0
-            if not any(each.is_open for each in self._transactions):
+            if not any(self._can_be_resolved(each) for each in self._transactions):
                 return
             # This node may be overloaded, or cut off from the others.
             self._transport.leave(node)
             if (remaining := self._deadline - time.monotonic()) <= 0:
                 return
-            time.sleep(min(max(next(backoff), retry_after), remaining))
+            await self._transport.io.sleep(min(max(next(backoff), retry_after), remaining))
+
+    def _can_be_resolved(self, pending: Pending) -> bool:
+        return pending.is_open and len(pending.nodes_without_history) < len(self._transport.nodes)
 
     def _is_access_error(self, error: ApiError) -> bool:
         """A wrong credential or URL is an exception only if that hides no outcome."""
         return error.code in ("not-allowed", "not-found") and not any(each.may_be_queued for each in self._transactions)
 
-    def _attempt(self, node: Node, pending: Pending) -> None:
+    async def _attempt(self, node: Node, pending: Pending) -> None:
         wait, convert = self._wait(), partial(parse_outcome, pending.id)
         try:
             query = {"wait": int(wait * 1000)}
-            outcome = self._transport.call(node, "/v1/transactions", query, pending.encoded, wait + GRACE, convert)
+            outcome = await self._transport.call(
+                node, "/v1/transactions", query, pending.encoded, wait + GRACE, convert
+            )
         except NodeError as error:
             pending.note_failure(error)
         except ApiError as error:
             pending.note_problem(error.problem)
             if not pending.is_open or error.code not in REJECTIONS | {"duplicate", "expired"}:
                 raise
-            self._look_up(node, pending, self._wait())
+            await self._look_up(node, pending, self._wait())
         else:
-            pending.may_be_queued, pending.outcome = True, self._confirm_expiry(node, pending, outcome)
+            pending.may_be_queued = True
+            await self._accept(node, pending, outcome)
 
-    def _look_up(self, node: Node, pending: Pending, wait: float) -> None:
+    async def _look_up(self, node: Node, pending: Pending, wait: float) -> None:
         query = {"wait": int(wait * 1000), "valid_until": pending.valid_until}
         path, convert = f"/v1/transactions/{pending.id}", partial(parse_outcome, pending.id)
         try:
-            outcome = self._transport.call(node, path, query, None, wait + GRACE, convert)
+            outcome = await self._transport.call(node, path, query, None, wait + GRACE, convert)
         except ApiError:
             # The rejection that led here explains the unknown outcome better.
             return
-        if not isinstance(outcome, Unknown):
-            pending.outcome = self._confirm_expiry(node, pending, outcome)
+        if not isinstance(outcome, Unknown) or outcome.missing_through is not None:
+            await self._accept(node, pending, outcome)
 
-    def _confirm_expiry(self, node: Node, pending: Pending, outcome: Outcome) -> Outcome:
+    async def _accept(self, node: Node, pending: Pending, outcome: Outcome) -> None:
+        pending.outcome = await self._confirm_expiry(node, pending, outcome)
+        if isinstance(outcome, Unknown) and outcome.missing_through is not None:
+            pending.nodes_without_history.add(node)
+
+    async def _confirm_expiry(self, node: Node, pending: Pending, outcome: Outcome) -> Outcome:
         """A node of another chain calls every old transaction expired, even one that was applied on its own chain."""
         if not isinstance(outcome, Expired):
             return outcome
         try:
-            chain = self._transport.call(node, "/v1/status", {}, None, WAIT_MAX, lambda status: str(status["chain"]))
+            chain = await self._transport.call(
+                node, "/v1/status", {}, None, WAIT_MAX, lambda status: str(status["chain"])
+            )
         except (NodeError, ApiError) as error:
             return Unknown(transaction=pending.id, reason=str(error))
         if chain != pending.chain.hex():
             return Unknown(transaction=pending.id, reason=f"{node.url} is a node of another chain")
         return outcome
 
-    def _attempt_batches(self, node: Node) -> None:
+    async def _attempt_batches(self, node: Node) -> None:
         for batch in _batches([each for each in self._transactions if each.is_open]):
-            self._send_batch(node, batch)
+            await self._send_batch(node, batch)
         for batch in _batches([each for each in self._transactions if each.is_open and each.may_be_queued]):
-            self._query_batch(node, batch)
+            await self._query_batch(node, batch)
 
-    def _send_batch(self, node: Node, batch: Sequence[Pending]) -> None:
+    async def _send_batch(self, node: Node, batch: Sequence[Pending]) -> None:
         def read_problems(answer: Any) -> list[tuple[Pending, Problem | None]]:
             problems = [
                 None if item["is_accepted"] else _json.parse(Problem, item["problem"]) for item in answer["items"]
@@ -150,7 +167,9 @@ class Submission:
 
         body = b"".join(len(each.encoded).to_bytes(4, "little") + each.encoded for each in batch)
         try:
-            results = self._transport.call(node, "/v1/transactions/batch", {}, body, WAIT_MAX + GRACE, read_problems)
+            results = await self._transport.call(
+                node, "/v1/transactions/batch", {}, body, WAIT_MAX + GRACE, read_problems
+            )
         except (NodeError, ApiError) as error:
             if not isinstance(error, ApiError) or error.code not in REJECTIONS or self._is_access_error(error):
                 for pending in batch:
@@ -166,15 +185,15 @@ class Submission:
         for pending, problem in results:
             # The query for a batch cannot report that a transaction has expired.
             if problem is not None and problem.code == "expired":
-                self._look_up(node, pending, 0)
+                await self._look_up(node, pending, 0)
 
-    def _query_batch(self, node: Node, batch: Sequence[Pending]) -> None:
+    async def _query_batch(self, node: Node, batch: Sequence[Pending]) -> None:
         def read_outcomes(answer: Any) -> list[Outcome]:
             return [parse_outcome(each.id, status) for each, status in zip(batch, answer["transactions"], strict=True)]
 
         wait = self._wait()
         body = {"ids": [each.id for each in batch], "wait": int(wait * 1000)}
-        outcomes = self._transport.call(node, "/v1/transactions/query", {}, body, wait + GRACE, read_outcomes)
+        outcomes = await self._transport.call(node, "/v1/transactions/query", {}, body, wait + GRACE, read_outcomes)
         for pending, outcome in zip(batch, outcomes, strict=True):
             if not isinstance(outcome, Unknown):
                 pending.outcome = outcome

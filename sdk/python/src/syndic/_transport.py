@@ -3,29 +3,42 @@
 import ipaddress
 import json
 import os
-import ssl
 import threading
 import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from contextlib import closing, contextmanager
+from contextlib import contextmanager
+from functools import partial
 from typing import Any, TypeVar
 
 import httpx
 
 from syndic import _json
+from syndic._io import Io
 from syndic.errors import ApiError, NodeError
 from syndic.models import Problem
 
 T = TypeVar("T")
-FilePath = str | os.PathLike[str]
 Query = Mapping[str, object]
 
 CONNECT_TIMEOUT = 5.0
-RESPONSE_BYTES_MAX = 64 * 1024 * 1024
+RESPONSE_BYTES_MAX = 32 * 1024 * 1024
+PROBLEM_BYTES_MAX = 1024 * 1024
 READ_RETRIES = 10
 RETRY_AFTER_MAX = 5.0
 #: Problem codes that say nothing about the request itself.
 TRANSIENT_CODES = frozenset({"try-later", "not-ready", "failed"})
+
+_lock = threading.Lock()
+
+
+def _replace_lock() -> None:
+    """Another thread may have held the lock at the fork, and does not exist in the child."""
+    global _lock
+    _lock = threading.Lock()
+
+
+if hasattr(os, "register_at_fork"):
+    os.register_at_fork(after_in_child=_replace_lock)
 
 
 def pauses(first: float, longest: float) -> Iterator[float]:
@@ -34,15 +47,6 @@ def pauses(first: float, longest: float) -> Iterator[float]:
     while True:
         yield pause
         pause = min(2 * pause, longest)
-
-
-def tls_context(ca: FilePath | None, certificate: FilePath | None, key: FilePath | None) -> ssl.SSLContext:
-    context = ssl.create_default_context(cafile=ca)
-    if certificate is not None:
-        context.load_cert_chain(certificate, key)
-    elif key is not None:
-        raise ValueError("client_key needs client_certificate")
-    return context
 
 
 def _is_loopback(host: str) -> bool:
@@ -72,9 +76,7 @@ class Node:
 class Transport:
     """Stays with one node until it fails. Safe to share between threads."""
 
-    def __init__(
-        self, nodes: Sequence[str], token: str | Callable[[str], str] | None, tls: ssl.SSLContext, timeout: float
-    ) -> None:
+    def __init__(self, nodes: Sequence[str], token: str | Callable[[str], str] | None, io: Io, timeout: float) -> None:
         if not nodes:
             raise ValueError("at least one node URL is required")
         self.nodes = [Node(node, has_token=token is not None) for node in nodes]
@@ -82,38 +84,35 @@ class Transport:
         self._token = token
         self._timeout = timeout
         self._min_height = 0
-        self._lock = threading.Lock()
-        self._http = httpx.Client(verify=tls, trust_env=False)
-
-    def close(self) -> None:
-        self._http.close()
+        self.io = io
 
     def leave(self, node: Node) -> None:
         """Moves on to the next node, unless another thread has done so."""
-        with self._lock:
+        with _lock:
             if self.current is node:
                 self.current = self.nodes[(self.nodes.index(node) + 1) % len(self.nodes)]
 
     def observe_height(self, height: int) -> None:
         """Makes later reads wait for this block, so that they see the client's own transactions on any node."""
-        with self._lock:
+        with _lock:
             self._min_height = max(self._min_height, height)
 
-    def _headers(self, node: Node, body: object) -> dict[str, str]:
-        headers = {}
-        if self._token is not None:
-            token = (self._token if isinstance(self._token, str) else self._token(node.url)).strip()
+    async def _headers(self, node: Node, path: str, body: object) -> dict[str, str]:
+        # A compressed body could not be bounded before it is in memory.
+        headers = {"Accept": "*/*", "Accept-Encoding": "identity", "User-Agent": "syndic-python"}
+        if (source := self._token) is not None:
+            token = (source if isinstance(source, str) else await self.io.offload(partial(source, node.url))).strip()
             if not (token.isascii() and token.isprintable()):
                 # httpx would quote the token in its error.
                 raise ValueError("the token contains characters that are not allowed in a header")
             headers["Authorization"] = f"Bearer {token}"
         if body is not None:
             headers["Content-Type"] = "application/octet-stream" if isinstance(body, bytes) else "application/json"
-        elif self._min_height:
+        if self._min_height and (body is None or path.startswith("/v1/payment-checks/")):
             headers["Syndic-Min-Height"] = str(self._min_height)
         return headers
 
-    def open(self, node: Node, path: str, query: Query, body: object, timeout: float) -> httpx.Response:
+    async def open(self, node: Node, path: str, query: Query, body: object, timeout: float) -> httpx.Response:
         """Sends one request: a GET, or a POST of bytes or JSON. The caller reads and closes the response."""
         if not path.startswith("/"):
             raise ValueError(f"the path {path!r} must start with a slash")
@@ -122,39 +121,59 @@ class Transport:
             for name, value in query.items()
             if value is not None
         }
-        request = self._http.build_request(
+        request = httpx.Request(
             "GET" if body is None else "POST",
             node.url + path,
             params=parameters or None,
-            headers=self._headers(node, body),
+            headers=await self._headers(node, path, body),
             content=body if body is None or isinstance(body, bytes) else json.dumps(body),
-            timeout=httpx.Timeout(timeout, connect=min(timeout, CONNECT_TIMEOUT)),
+            extensions={"timeout": httpx.Timeout(timeout, connect=min(timeout, CONNECT_TIMEOUT)).as_dict()},
         )
         with node_errors(node):
-            response = self._http.send(request, stream=True, auth=node.basic_auth)
+            response = await self.io.send(request, node.basic_auth)
+            if (encoding := response.headers.get("Content-Encoding", "identity")) != "identity":
+                await self.io.release(response)
+                raise ValueError(f"it has the encoding {encoding!r}, which the client did not accept")
             if response.is_success:
                 return response
-            content = _read(response)
+            content = await self._body(response, PROBLEM_BYTES_MAX, timeout)
         try:
             problem = _json.parse(Problem, json.loads(content))
-        except ValueError:
+        except (ValueError, RecursionError):
             raise NodeError(
                 node.url, f"unexpected response with status {response.status_code}", was_sent=True
             ) from None
         retry_after = response.headers.get("Retry-After", "")
         raise ApiError(problem, min(float(retry_after), RETRY_AFTER_MAX) if retry_after.isdecimal() else 0)
 
-    def call(self, node: Node, path: str, query: Query, body: object, timeout: float, convert: Callable[[Any], T]) -> T:
+    async def _body(self, response: httpx.Response, limit: int, timeout: float) -> bytearray:
+        content, read, deadline = bytearray(), self.io.chunks(response), time.monotonic() + timeout
+        try:
+            while (chunk := await read()) is not None:
+                content += chunk
+                if len(content) > limit:
+                    raise ValueError(f"it exceeds {limit} bytes")
+                if time.monotonic() > deadline:
+                    raise ValueError(f"it did not end within {timeout:g} s")
+        finally:
+            await self.io.release(response)
+        return content
+
+    async def call(
+        self, node: Node, path: str, query: Query, body: object, timeout: float, convert: Callable[[Any], T]
+    ) -> T:
         """Sends one request to one node, and converts its JSON."""
-        response = self.open(node, path, query, body, timeout)
+        response = await self.open(node, path, query, body, timeout)
         with node_errors(node):
-            content = _read(response)
+            content = await self._body(response, RESPONSE_BYTES_MAX, timeout)
             try:
                 return convert(json.loads(content))
             except (KeyError, TypeError, AttributeError) as error:
                 raise ValueError(repr(error)) from error
 
-    def read(self, path: str, query: Query, convert: Callable[[Any], T], body: object = None, wait: float = 0) -> T:
+    async def read(
+        self, path: str, query: Query, convert: Callable[[Any], T], body: object = None, wait: float = 0
+    ) -> T:
         """Sends a request that is safe to repeat. `wait` is how long the node was asked to wait."""
         backoff = pauses(0.02, 0.5)
         deadline = time.monotonic() + wait + self._timeout
@@ -162,7 +181,7 @@ class Transport:
         while True:
             node = self.current
             try:
-                return self.call(node, path, query, body, wait + self._timeout, convert)
+                return await self.call(node, path, query, body, wait + self._timeout, convert)
             except (NodeError, ApiError) as error:
                 attempts += 1
                 if isinstance(error, ApiError) and error.code not in TRANSIENT_CODES:
@@ -176,17 +195,13 @@ class Transport:
                 retries = attempts - len(self.nodes)
                 if retries >= READ_RETRIES or len(unreachable) == len(self.nodes) or time.monotonic() > deadline:
                     raise
-                time.sleep(max(next(backoff), error.retry_after if isinstance(error, ApiError) else 0))
+                await self.io.sleep(max(next(backoff), error.retry_after if isinstance(error, ApiError) else 0))
 
 
-def _read(response: httpx.Response) -> bytes:
-    content = bytearray()
-    with closing(response):
-        for chunk in response.iter_bytes():
-            content += chunk
-            if len(content) > RESPONSE_BYTES_MAX:
-                raise ValueError(f"it exceeds {RESPONSE_BYTES_MAX} bytes")
-    return bytes(content)
+def require_subject(what: str, found: object, requested: object) -> None:
+    """Makes a response invalid if it is about something other than the request."""
+    if str(found) != str(requested):
+        raise ValueError(f"it is about the {what} {found}, but the request was about {requested}")
 
 
 @contextmanager
@@ -198,5 +213,5 @@ def node_errors(node: Node) -> Iterator[None]:
         raise NodeError(node.url, f"cannot connect: {error}", was_sent=False) from error
     except httpx.RequestError as error:
         raise NodeError(node.url, f"no complete response: {error}", was_sent=True) from error
-    except ValueError as error:
+    except (ValueError, RecursionError) as error:
         raise NodeError(node.url, f"unreadable response: {error}", was_sent=True) from error

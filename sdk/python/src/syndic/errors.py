@@ -1,10 +1,22 @@
 """The exceptions of the SDK. The outcome of a transaction is a return value, not an exception."""
 
+from typing import Any
+
 from syndic.models import Problem
 
 
+def _restore(cls: type[Exception], arguments: tuple[object, ...]) -> Exception:
+    error = cls.__new__(cls)
+    error.args = arguments
+    return error
+
+
 class SyndicError(Exception):
-    """The base class of the SDK's exceptions."""
+    """The base class of the SDK's exceptions. They can be pickled, as process pools and task queues require."""
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        # The default would call the constructor with the message alone.
+        return _restore, (type(self), self.args), self.__dict__
 
 
 class NodeError(SyndicError):
@@ -46,7 +58,7 @@ class KeyFileError(SyndicError):
 
 
 class SigningError(SyndicError):
-    """A signer returned a signature that is not valid for its public key."""
+    """A signer failed, or returned a signature that is not valid for its public key."""
 
 
 class ProofError(SyndicError):

@@ -149,6 +149,8 @@ class TransactionEvent:
     payments: tuple[Payment, ...] = ()
     #: Effects other than payments, such as a reserved hold, as the API's JSON.
     events: tuple[dict[str, Any], ...] = ()
+    #: Only in a stream that asks for details, as `follow_account` does.
+    bookings: tuple[Booking, ...] = ()
 
 
 Event = BlockEvent | TransactionEvent

@@ -1,7 +1,7 @@
 """The four outcomes of submitting a transaction."""
 
-from dataclasses import dataclass
-from typing import ClassVar, Literal
+from dataclasses import dataclass, field
+from typing import Any, ClassVar, Literal
 
 from syndic import _json
 from syndic.models import Posting, Refusal
@@ -15,6 +15,8 @@ class Applied:
     transaction: str
     height: int
     postings: tuple[Posting, ...] = ()
+    #: Effects other than postings, such as a refused payout line, as the API's JSON.
+    events: tuple[dict[str, Any], ...] = field(default=(), compare=False)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -46,6 +48,11 @@ class Refused:
         is_same_order = self.code == "order_repeated" and self.refusal is not None and self.refusal.differs == ()
         return is_same_order or self.code == "idempotency_key_repeated"
 
+    @property
+    def is_paid_with_unknown_details(self) -> bool:
+        """Whether the order key was paid earlier, but this node cannot compare the details. Do not pay it again."""
+        return self.code == "order_repeated" and (self.refusal is None or self.refusal.differs is None)
+
 
 @dataclass(frozen=True, kw_only=True)
 class Expired:
@@ -53,6 +60,7 @@ class Expired:
 
     state: ClassVar[Literal["expired"]] = "expired"
     transaction: str
+    reason: str = "its valid_until has passed; if it was signed just now, check this machine's clock"
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -62,6 +70,8 @@ class Unknown:
     state: ClassVar[Literal["unknown"]] = "unknown"
     transaction: str
     reason: str
+    #: Set if the node lacks the blocks up to this height, and so will never know the outcome. Ask an archive node.
+    missing_through: int | None = None
 
 
 Outcome = Applied | Refused | Expired | Unknown
@@ -74,6 +84,9 @@ class _TransactionStatus:
     height: int | None = None
     refusal: Refusal | None = None
     postings: tuple[Posting, ...] = ()
+    events: tuple[dict[str, Any], ...] = ()
+    missing_through: int | None = None
+    hint: str | None = None
 
 
 def parse_outcome(transaction: str, data: object) -> Outcome:
@@ -83,10 +96,13 @@ def parse_outcome(transaction: str, data: object) -> Outcome:
         raise ValueError(f"expected the outcome of {transaction}, got that of {status.id}")
     if status.state == "expired":
         return Expired(transaction=transaction)
+    if status.state == "unknown" and (missing := status.missing_through) is not None:
+        reason = status.hint or f"the node lacks the blocks up to {missing}: ask an archive node"
+        return Unknown(transaction=transaction, reason=reason, missing_through=missing)
     if status.state == "unknown":
         return Unknown(transaction=transaction, reason="the node has not executed it yet")
     if status.state == "applied" and status.height is not None:
-        return Applied(transaction=transaction, height=status.height, postings=status.postings)
+        return Applied(transaction=transaction, height=status.height, postings=status.postings, events=status.events)
     if (refusal := status.refusal) is None or status.height is None:
         raise ValueError(f"the outcome of {transaction} is incomplete")
     code, message = refusal.code, refusal.message

@@ -8,7 +8,7 @@ from typing import Any
 
 from syndic import _json, ledger
 from syndic._identifiers import AccountId
-from syndic._transport import FilePath
+from syndic._io import FilePath
 from syndic.client import Client
 from syndic.errors import ProofError
 from syndic.models import Posting
