@@ -1,0 +1,232 @@
+"""Pays a list. Each line has an order key, so the ledger pays it once, and each call pays what is still missing."""
+
+import secrets
+from collections.abc import Iterable, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from functools import partial
+from itertools import islice
+from typing import Any, Literal
+
+from syndic import _json, codec, wire
+from syndic._crypto import digest
+from syndic._identifiers import AccountId
+from syndic._session import Moment
+from syndic._tasks import values
+from syndic._tasks.call import CALL_AGAIN, Call, already_done, key_conflict, refused, result_of
+from syndic.amounts import AMOUNT_MAX
+from syndic.errors import ApiError
+from syndic.outcomes import Applied
+from syndic.tasks import LineResult, PayoutLine, PayoutResult, TaskOutcome, TaskResult
+
+LINES_MAX = 10_000
+LINE_ID_BYTES_MAX = 36
+CHUNK_LINES = 63
+KEYS_PER_CHECK = 250
+VALIDITY_MS = 60 * 60 * 1000
+
+_PENDING = TaskResult(
+    outcome=TaskOutcome.UNKNOWN,
+    code="order_pending",
+    message=f"another payout has claimed this line, and may still pay it: later, {CALL_AGAIN}",
+)
+
+
+def _split(count: int) -> int:
+    """The largest power of two below `count`."""
+    return 1 << (count - 1).bit_length() - 1
+
+
+def _tree(leaves: Sequence[bytes]) -> bytes:
+    if len(leaves) == 1:
+        return leaves[0]
+    middle = _split(len(leaves))
+    return digest("receipt node", _tree(leaves[:middle]) + _tree(leaves[middle:]))
+
+
+def merkle_root(leaves: Sequence[bytes]) -> bytes:
+    return digest("receipts root", codec.U64.encode(len(leaves)) + _tree(leaves))
+
+
+def siblings(leaves: Sequence[bytes], position: int) -> list[bytes]:
+    """From the leaf upwards."""
+    if len(leaves) == 1:
+        return []
+    middle = _split(len(leaves))
+    if position < middle:
+        return [*siblings(leaves[:middle], position), _tree(leaves[middle:])]
+    return [*siblings(leaves[middle:], position - middle), _tree(leaves[:middle])]
+
+
+def _chunk_root(salt: bytes, index: int, lines: Sequence[wire.PayoutLine]) -> bytes:
+    def leaf(place: int, line: wire.PayoutLine) -> bytes:
+        line_salt = values.name_digest("payout salt", salt + codec.U32.encode(index) + codec.U8.encode(place))
+        return values.name_digest("payout line", line_salt + wire.PAYOUT_LINE.encode(line))
+
+    return merkle_root([leaf(place, line) for place, line in enumerate(lines)])
+
+
+@dataclass(frozen=True, kw_only=True)
+class _KeyCheck:
+    status: Literal["new", "same", "different", "details-unknown", "pending"]
+    differs: tuple[str, ...] = ()
+    transaction: str | None = None
+
+    def result(self) -> TaskResult | None:
+        if self.status in ("same", "details-unknown"):
+            return already_done(self.transaction, details_known=self.status == "same")
+        if self.status == "different":
+            return key_conflict(self.transaction, "order_repeated", self.differs)
+        return _PENDING if self.status == "pending" else None
+
+
+def _key_to_check(line: wire.PayoutLine) -> dict[str, object]:
+    details = {"counterparty": str(line.payee), "asset": line.asset, "amount": str(line.amount)}
+    texts = {"remittance": line.remittance, "end_to_end_id": line.end_to_end_id}
+    details |= {name: text for name, text in texts.items() if text is not None}
+    return {"kind": "order", "owner": str(line.payer), "run": line.order.run, "id": line.order.id, "details": details}
+
+
+def _read_checks(count: int, answer: Any) -> list[_KeyCheck]:
+    if len(answer["checks"]) != count:
+        raise ValueError(f"it has {len(answer['checks'])} results for {count} keys")
+    return [_json.parse(_KeyCheck, each) for each in answer["checks"]]
+
+
+def _line_results(applied: Applied, count: int) -> list[TaskResult]:
+    results = [result_of(applied)] * count
+    for event in applied.events:
+        if event["detail"]["kind"] != "payout-line-refused":
+            continue
+        # The chunk's own instruction comes before its lines.
+        failure, place = event["detail"]["failure"], _json.whole_number(event["instruction"]) - 1
+        if not 0 <= place < count:
+            raise ValueError(f"the node reports a refusal of line {place} in a chunk of {count} lines")
+        if (code := failure["code"]) == "order_repeated":
+            results[place] = already_done(failure.get("payment_transaction"), details_known=False)
+        elif code == "order_pending":
+            results[place] = _PENDING
+        else:
+            results[place] = refused(code, failure.get("message", code), applied.transaction, applied.height)
+    return results
+
+
+class Payout:
+    def __init__(self, call: Call, payer: AccountId, asset: str, decimals: int, lines: Iterable[PayoutLine]) -> None:
+        self._call = call
+        self._payer = payer
+        self._asset = asset
+        self._run = values.short_key(call.key)
+        self._lines: dict[str, wire.PayoutLine] = {}
+        self._results: dict[str, TaskResult] = {}
+        for index, line in enumerate(islice(lines, LINES_MAX + 1)):
+            try:
+                self._add(line, decimals)
+            except (TypeError, ValueError) as error:
+                raise type(error)(f"lines[{index}]: {error}") from None
+        if not 1 <= len(self._lines) <= LINES_MAX:
+            raise ValueError(f"a payout has 1 to {LINES_MAX} lines: split a longer list, with a key for each part")
+
+    def _add(self, line: PayoutLine, decimals: int) -> None:
+        if not isinstance(line, PayoutLine):
+            raise TypeError(f"expected syndic.PayoutLine, got {type(line).__name__}")
+        if values.identifier("id", line.id, LINE_ID_BYTES_MAX) in self._lines:
+            raise ValueError(f"an earlier line has the id {line.id!r}: give each line its own")
+        self._lines[line.id] = wire.PayoutLine(
+            payer=self._payer,
+            payee=AccountId.parse(line.payee),
+            asset=self._asset,
+            amount=values.units("amount", line.amount, decimals),
+            order=wire.Order(run=self._run, id=line.id),
+            end_to_end_id=line.end_to_end_id or None,
+            remittance=line.remittance or None,
+        )
+        wire.PAYOUT_LINE.encode(self._lines[line.id])
+
+    async def run(self) -> PayoutResult:
+        self._results = await self._check(list(self._lines.values()))
+        unpaid = [line for name, line in self._lines.items() if name not in self._results]
+        if any(result.outcome is TaskOutcome.KEY_CONFLICT for result in self._results.values()):
+            self._end(refused("not_sent", "nothing was sent, because another line was paid with other details"))
+        elif unpaid:
+            await self._pay(unpaid)
+        return PayoutResult(lines=tuple(LineResult(id=name, **vars(self._results[name])) for name in self._lines))
+
+    def _end(self, result: TaskResult) -> None:
+        """Gives the result to every line that has none."""
+        self._results = dict.fromkeys(self._lines, result) | self._results
+
+    async def _check(self, lines: Sequence[wire.PayoutLine]) -> dict[str, TaskResult]:
+        """The results of the lines whose order keys are used."""
+        results = {}
+        for start in range(0, len(lines), KEYS_PER_CHECK):
+            part = lines[start : start + KEYS_PER_CHECK]
+            body, convert = {"keys": [_key_to_check(line) for line in part]}, partial(_read_checks, len(part))
+            try:
+                checks = await self._call.session._transport.read("/v1/payment-checks/keys", {}, convert, body)
+            except ApiError as error:
+                # A node of release 0.2.0 lacks the route. The ledger still pays no line twice.
+                if error.status == 404:
+                    break
+                raise
+            for line, check in zip(part, checks, strict=True):
+                if result := check.result():
+                    results[line.order.id] = result
+        return results
+
+    async def _pay(self, lines: Sequence[wire.PayoutLine]) -> None:
+        if (total := sum(line.amount for line in lines)) > AMOUNT_MAX:
+            raise ValueError("the sum of the lines exceeds the largest amount: split the list")
+        salt = secrets.token_bytes(16)
+        chunks = [lines[start : start + CHUNK_LINES] for start in range(0, len(lines), CHUNK_LINES)]
+        roots = [_chunk_root(salt, index, chunk) for index, chunk in enumerate(chunks)]
+
+        def opening(moment: Moment) -> list[wire.Instruction]:
+            header = wire.PayoutHeader(
+                payer=self._payer,
+                run=self._run,
+                root=merkle_root(roots),
+                salt=salt,
+                count=len(lines),
+                totals=[(self._asset, total)],
+                from_=moment.start,
+                until=moment.now + VALIDITY_MS,
+                mode=wire.PayoutMode.LINE_BY_LINE,
+            )
+            return [wire.InstructionPayout(wire.PayoutInstructionOpen(header))]
+
+        opened = await self._call.submit(opening)
+        if not isinstance(opened, Applied):
+            self._end(result_of(opened))
+            return
+        first = wire.PaymentId(transaction=bytes.fromhex(opened.transaction), instruction=0)
+        payout = wire.PayoutId(payer=self._payer, opened=first)
+        try:
+            for index, chunk in enumerate(chunks):
+                path = wire.ReceiptPath(position=index, count=len(roots), siblings=siblings(roots, index))
+                if not await self._pay_chunk(
+                    wire.PayoutChunk(payout=payout, path=path, step=wire.PayoutStep.PAY), chunk
+                ):
+                    break
+        except Exception as error:
+            # An exception would tell the caller that nothing was paid.
+            self._end(TaskResult(outcome=TaskOutcome.UNKNOWN, message=f"the payout stopped ({error}): {CALL_AGAIN}"))
+        await self._compare_repeats([line for line in lines if not self._results[line.order.id].details_known])
+
+    async def _pay_chunk(self, chunk: wire.PayoutChunk, lines: Sequence[wire.PayoutLine]) -> bool:
+        """Returns whether the payout can continue."""
+        parts: list[wire.PayoutInstruction] = [wire.PayoutInstructionChunk(chunk)]
+        parts += [wire.PayoutInstructionLine(line) for line in lines]
+        outcome = await self._call.submit(lambda _: [wire.InstructionPayout(part) for part in parts])
+        if not isinstance(outcome, Applied):
+            self._end(result_of(outcome))
+            return False
+        self._results.update(zip((line.order.id for line in lines), _line_results(outcome, len(lines)), strict=True))
+        return True
+
+    async def _compare_repeats(self, lines: Sequence[wire.PayoutLine]) -> None:
+        """For lines that another call paid after the first check. Without an answer, their details stay unknown."""
+        with suppress(Exception):
+            for name, result in (await self._check(lines)).items():
+                if result.details_known and result is not _PENDING:
+                    self._results[name] = result

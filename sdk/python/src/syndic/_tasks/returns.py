@@ -1,0 +1,91 @@
+"""Finds a payment that an account received, and returns it."""
+
+import re
+from dataclasses import dataclass
+from decimal import Decimal
+from functools import partial
+from typing import Any
+
+from syndic import _json, wire
+from syndic._identifiers import AccountId
+from syndic._session import Moment, Pages, Session
+from syndic._tasks import values
+from syndic._tasks.call import Call
+from syndic.errors import IncompleteHistoryError
+from syndic.tasks import TaskResult
+
+#: How many partial returns of one payment a call steps over.
+SEQUENCE_MAX = 100
+_PAYMENT = re.compile(r"([0-9a-f]{64})(?::([0-9]+)(?:\.([0-9]+))?)?")
+
+
+@dataclass(frozen=True, kw_only=True)
+class _Record:
+    id: str
+    time: int
+    asset: str
+    amount: int
+    is_returnable: bool
+    is_repeat: bool
+    originator: AccountId | None = None
+    beneficiary: AccountId | None = None
+
+
+def _records(page: Any) -> list[_Record]:
+    records = [_json.parse(_Record, each) for each in page["payments"]]
+    for record in records:
+        if not (parts := _PAYMENT.fullmatch(record.id)) or parts[3] is None:
+            raise ValueError(f"{record.id!r} is not a payment id")
+    return records
+
+
+async def _find(session: Session, payee: AccountId, payment: str) -> _Record:
+    if not (parts := _PAYMENT.fullmatch(payment)):
+        raise ValueError(f"payment: {payment!r} is not a transaction id, or the `payment` of a statement's entry")
+    query = {"account": payee, "transaction": parts[1]}
+    pages = Pages(session._transport, "/v1/payments", query, _records, allow_gaps=True)
+    found = [
+        record
+        async for record in pages
+        if record.is_returnable and record.originator and record.beneficiary == payee
+        if record.id == payment or record.id.startswith((f"{payment}:", f"{payment}."))
+    ]
+    if len(found) > 1:
+        raise ValueError(f"{payee} received several payments in {payment}: pass one of {[each.id for each in found]}")
+    if found:
+        return found[0]
+    if pages.missing_through is not None:
+        raise IncompleteHistoryError(pages.missing_through)
+    raise ValueError(f"{payee} received no payment in {payment} that can be returned: check the account's statement")
+
+
+async def return_payment(
+    call: Call, payee: AccountId, payment: str, amount: str | Decimal | None, code: str, reason: str
+) -> TaskResult:
+    record = await _find(call.session, payee, payment)
+    assert record.originator is not None
+    units = record.amount
+    if amount is not None:
+        units = values.units("amount", amount, await call.session._decimals_of(record.asset))
+    transaction, instruction, part = re.split("[:.]", record.id)
+    original = wire.PaymentReturnOriginal(
+        id=wire.PaymentId(transaction=bytes.fromhex(transaction), instruction=int(instruction)),
+        payer=record.originator,
+        payee=payee,
+        asset=record.asset,
+        amount=record.amount,
+        time=record.time,
+    )
+
+    def build(sequence: int, moment: Moment) -> list[wire.Instruction]:
+        action: wire.PaymentReturnAction = wire.PaymentReturnActionReturn(amount=units, sequence=sequence)
+        if record.is_repeat and moment.protocol >= 4:
+            action = wire.PaymentReturnActionReturnPart(part=int(part), amount=units, sequence=sequence)
+        fields = wire.PaymentReturnInstruction(original=original, action=action, code=code, reason=reason)
+        return [wire.InstructionPaymentReturn(fields)]
+
+    for sequence in range(1, SEQUENCE_MAX + 1):
+        result = await call.perform_varying(payee, partial(build, sequence), request=partial(build, 0))
+        if result.code != "return_repeated":
+            break
+    return result

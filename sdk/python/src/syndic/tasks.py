@@ -1,0 +1,148 @@
+"""The arguments and results of the clients' task calls, such as `pay`. See docs/integrate/tasks.md."""
+
+import enum
+import secrets
+from dataclasses import dataclass
+from datetime import datetime
+from decimal import Decimal
+
+from syndic._identifiers import AccountId
+from syndic.errors import SyndicError
+
+
+class TaskOutcome(str, enum.Enum):
+    #: This call did it.
+    DONE = "done"
+    #: An earlier call with this idempotency key did it.
+    ALREADY_DONE = "already_done"
+    #: The idempotency key was used for another request.
+    KEY_CONFLICT = "key_conflict"
+    REFUSED = "refused"
+    #: It was not done. Call again with the same idempotency key and arguments.
+    EXPIRED = "expired"
+    #: It may have been done. Call again with the same idempotency key and arguments.
+    UNKNOWN = "unknown"
+
+    def __str__(self) -> str:
+        return str(self.value)
+
+
+_DONE = (TaskOutcome.DONE, TaskOutcome.ALREADY_DONE)
+#: A payout has the first of these outcomes that any of its lines has.
+_BY_URGENCY = (TaskOutcome.KEY_CONFLICT, TaskOutcome.UNKNOWN, TaskOutcome.EXPIRED, TaskOutcome.REFUSED, *_DONE)
+
+
+@dataclass(frozen=True, kw_only=True)
+class TaskResult:
+    outcome: TaskOutcome
+    #: What happened, and what to do next.
+    message: str
+    #: For `already_done` and `key_conflict`, the earlier transaction.
+    transaction: str | None = None
+    height: int | None = None
+    #: The refusal code, such as `short`.
+    code: str | None = None
+    #: False if the key was used earlier, but the node cannot tell whether for the same details.
+    details_known: bool = True
+    #: For `key_conflict`, the fields that differ, if the node knows them.
+    differs: tuple[str, ...] = ()
+
+    @property
+    def is_done(self) -> bool:
+        return self.outcome in _DONE
+
+    def require_done(self) -> "TaskResult":
+        """Returns this result, or raises `TaskError` unless it is `done` or `already_done`."""
+        if not self.is_done:
+            raise TaskError(f"{self.outcome}: {self.message}", self)
+        return self
+
+
+@dataclass(frozen=True, kw_only=True)
+class PayoutLine:
+    #: Identifies the line within its list, in 1 to 36 bytes. The ledger pays it once.
+    id: str
+    payee: AccountId | str
+    amount: str | Decimal
+    remittance: str | None = None
+    end_to_end_id: str | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class LineResult(TaskResult):
+    id: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class PayoutResult:
+    #: In the order of the list.
+    lines: tuple[LineResult, ...]
+
+    @property
+    def outcome(self) -> TaskOutcome:
+        return min((line.outcome for line in self.lines), key=_BY_URGENCY.index)
+
+    @property
+    def is_done(self) -> bool:
+        return self.outcome in _DONE
+
+    def require_done(self) -> "PayoutResult":
+        """Returns this result, or raises `TaskError` unless every line is `done` or `already_done`."""
+        if (outcome := self.outcome) not in _DONE:
+            first = next(line for line in self.lines if line.outcome is outcome)
+            count = f"{sum(not line.is_done for line in self.lines)} of {len(self.lines)} lines are not done"
+            raise TaskError(f"{outcome}: {count}; line {first.id!r}: {first.message}", self)
+        return self
+
+
+class TaskError(SyndicError):
+    """`require_done` was called on a task that is not known to be done."""
+
+    def __init__(self, message: str, result: TaskResult | PayoutResult) -> None:
+        super().__init__(message)
+        self.result = result
+
+
+@dataclass(frozen=True, kw_only=True)
+class Entry:
+    """A booking of one account."""
+
+    #: The transaction id and the index of the instruction, separated by a colon.
+    payment: str
+    transaction: str
+    time: datetime
+    asset: str
+    #: Negative for a debit.
+    amount: Decimal
+    #: The account's balance afterwards, including what is reserved.
+    balance: Decimal
+    kind: str
+    counterparty: AccountId | None = None
+    end_to_end_id: str | None = None
+    remittance: str | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class Statement:
+    account: AccountId
+    asset: str
+    opening: Decimal
+    closing: Decimal
+    entries: tuple[Entry, ...]
+
+
+@dataclass(frozen=True, kw_only=True)
+class AccountEvent:
+    """An applied transaction that concerns the account. It has no entries if it moved no funds."""
+
+    #: Store it together with the effects of this event, and pass it as `after` to resume.
+    cursor: str
+    transaction: str
+    height: int
+    time: datetime
+    entries: tuple[Entry, ...]
+
+
+def new_voucher_code() -> str:
+    """A secret for `present_voucher` and `redeem_voucher`. Store it before presenting the voucher."""
+    return secrets.token_hex(32)
