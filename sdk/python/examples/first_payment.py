@@ -2,9 +2,13 @@ import os
 
 import syndic
 
-key = syndic.Key.load(os.environ["SYNDIC_KEY_FILE"])
-amount = syndic.to_minor_units("12.50", decimals=2)
-payment = syndic.transfer(os.environ["SYNDIC_FROM"], os.environ["SYNDIC_TO"], "DEM", amount)
 with syndic.Client(os.environ["SYNDIC_NODE"]) as client:
-    outcome = client.submit(client.sign([payment], [key]))
-print(outcome.state, outcome.transaction)
+    result = client.pay(
+        payer=os.environ["SYNDIC_FROM"],
+        payee=os.environ["SYNDIC_TO"],
+        asset="DEM",
+        amount="12.50",
+        signers=syndic.Key.load(os.environ["SYNDIC_KEY_FILE"]),
+        idempotency_key="invoice-117",  # Running this again does not pay again.
+    ).require_done()
+print(result.outcome, result.transaction)

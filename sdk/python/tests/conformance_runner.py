@@ -3,6 +3,7 @@
 import json
 import sys
 from collections.abc import Callable
+from datetime import datetime, timedelta, timezone
 from itertools import islice
 from pathlib import Path
 from typing import Any
@@ -110,8 +111,56 @@ def prove(client: Client, step: Json) -> Json:
     return describe_proven(proven) | {"has_advanced": trusted.epoch > verifier(step).epoch}
 
 
+def task_arguments(step: Json) -> Json:
+    arguments = {name: value for name, value in step["args"].items() if value is not None}
+    for name in arguments.keys() & {"valid_for", "timeout"}:
+        arguments[name] = timedelta(milliseconds=arguments[name])
+    for name in arguments.keys() & {"since", "until"}:
+        arguments[name] = datetime.fromtimestamp(0, timezone.utc) + timedelta(milliseconds=int(arguments[name]))
+    if "lines" in arguments:
+        arguments["lines"] = [syndic.PayoutLine(**line) for line in arguments["lines"]]
+    if step.get("key_files"):
+        arguments["signers"] = [syndic.Key.load(path) for path in step["key_files"]]
+    return arguments
+
+
+def describe_result(result: syndic.TaskResult) -> Json:
+    return {name: getattr(result, name) for name in ("outcome", "transaction", "code", "details_known")}
+
+
+def describe_entries(entries: tuple[syndic.Entry, ...]) -> list[Json]:
+    return [
+        {"transaction": each.transaction, "amount": f"{each.amount:f}", "balance": f"{each.balance:f}"}
+        for each in entries
+    ]
+
+
+def follow_account(client: Client, count: int, **arguments: Any) -> Json:
+    with client.follow_account(**arguments) as stream:
+        listed = [
+            {"cursor": each.cursor, "transaction": each.transaction, "entries": describe_entries(each.entries)}
+            for each in islice(stream, count)
+        ]
+    return {"events": listed}
+
+
+def task(client: Client, step: Json) -> Json:
+    try:
+        if step["task"] == "follow_account":
+            return follow_account(client, **task_arguments(step))
+        result = getattr(client, step["task"])(**task_arguments(step))
+    except (TypeError, ValueError) as error:
+        return {"error": str(error)}
+    if isinstance(result, syndic.Statement):
+        balances: Json = {"opening": f"{result.opening:f}", "closing": f"{result.closing:f}"}
+        return balances | {"entries": describe_entries(result.entries)}
+    if isinstance(result, syndic.PayoutResult):
+        return {"outcome": result.outcome, "lines": [{"id": each.id} | describe_result(each) for each in result.lines]}
+    return describe_result(result) | {"differs": result.differs}
+
+
 OPERATIONS: dict[str, Callable[[Client, Json], Json]] = {
-    operation.__name__: operation for operation in (submit, batch, balance, bookings, events, prove)
+    operation.__name__: operation for operation in (submit, batch, balance, bookings, events, prove, task)
 }
 
 

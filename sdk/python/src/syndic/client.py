@@ -7,9 +7,11 @@ from typing import Any, Concatenate, ParamSpec, TypeVar
 
 from syndic._identifiers import AccountId
 from syndic._io import AsyncIo, BlockingIo, FilePath, Io, complete
-from syndic._session import Session, events_query
+from syndic._session import events_query
+from syndic._tasks import Tasks
 from syndic._transport import Transport
-from syndic.events import EventStream
+from syndic.events import EventStream, Stream
+from syndic.tasks import AccountEvent
 
 T = TypeVar("T")
 P = ParamSpec("P")
@@ -21,7 +23,7 @@ def _transport(
     return Transport([nodes] if isinstance(nodes, str) else nodes, token, io, timeout)
 
 
-class AsyncClient(Session):
+class AsyncClient(Tasks):
     """`Client` for asyncio, with the same options and methods. Signers and token functions run in worker threads.
 
     Cancelling a call that submits leaves its outcome unknown: repeat it with the same idempotency key.
@@ -48,7 +50,7 @@ class AsyncClient(Session):
 
 
 def _blocking(
-    method: Callable[Concatenate[Session, P], Coroutine[Any, Any, T]],
+    method: Callable[Concatenate[Tasks, P], Coroutine[Any, Any, T]],
 ) -> Callable[Concatenate["Client", P], T]:
     @functools.wraps(method)
     def call(self: "Client", /, *arguments: P.args, **options: P.kwargs) -> T:
@@ -58,7 +60,7 @@ def _blocking(
 
 
 def _iterating(
-    method: Callable[Concatenate[Session, P], AsyncIterator[T]],
+    method: Callable[Concatenate[Tasks, P], AsyncIterator[T]],
 ) -> Callable[Concatenate["Client", P], Iterator[T]]:
     async def following(items: AsyncIterator[T]) -> T:
         return await anext(items)
@@ -95,7 +97,7 @@ class Client:
         read_timeout: float = 30.0,
     ) -> None:
         io = BlockingIo(ca, client_certificate, client_key)
-        self._session = Session(_transport(nodes, token, io, read_timeout), chain)
+        self._session = Tasks(_transport(nodes, token, io, read_timeout), chain)
 
     def __enter__(self) -> "Client":
         return self
@@ -103,18 +105,36 @@ class Client:
     def __exit__(self, *exception: object) -> None:
         self.close()
 
-    close = _blocking(Session.close)
-    chain = _blocking(Session.chain)
-    sign = _blocking(Session.sign)
-    submit = _blocking(Session.submit)
-    submit_batch = _blocking(Session.submit_batch)
-    outcome = _blocking(Session.outcome)
-    get = _blocking(Session.get)
-    status = _blocking(Session.status)
-    asset = _blocking(Session.asset)
-    balance = _blocking(Session.balance)
-    balances = _iterating(Session.balances)
-    bookings = _iterating(Session.bookings)
+    close = _blocking(Tasks.close)
+    chain = _blocking(Tasks.chain)
+    sign = _blocking(Tasks.sign)
+    submit = _blocking(Tasks.submit)
+    submit_batch = _blocking(Tasks.submit_batch)
+    outcome = _blocking(Tasks.outcome)
+    get = _blocking(Tasks.get)
+    status = _blocking(Tasks.status)
+    asset = _blocking(Tasks.asset)
+    balance = _blocking(Tasks.balance)
+    balances = _iterating(Tasks.balances)
+    bookings = _iterating(Tasks.bookings)
+
+    open_account = _blocking(Tasks.open_account)
+    pay = _blocking(Tasks.pay)
+    pay_out = _blocking(Tasks.pay_out)
+    hold = _blocking(Tasks.hold)
+    capture = _blocking(Tasks.capture)
+    release = _blocking(Tasks.release)
+    grant_mandate = _blocking(Tasks.grant_mandate)
+    collect = _blocking(Tasks.collect)
+    return_payment = _blocking(Tasks.return_payment)
+    issue_voucher = _blocking(Tasks.issue_voucher)
+    present_voucher = _blocking(Tasks.present_voucher)
+    redeem_voucher = _blocking(Tasks.redeem_voucher)
+    statement = _blocking(Tasks.statement)
+
+    def follow_account(self, *, account: AccountId | str, after: str | None = None) -> Stream[AccountEvent]:
+        """Streams the account's applied transactions after the cursor `after`, or from the start of the chain."""
+        return Stream(self._session.follow_account(account=account, after=after))
 
     def events(
         self,

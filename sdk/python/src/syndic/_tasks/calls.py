@@ -1,0 +1,417 @@
+"""The task methods of both clients."""
+
+from collections.abc import Iterable, Sequence
+from datetime import datetime, timedelta
+from decimal import Decimal
+from typing import Any
+
+from syndic import codec, wire
+from syndic._identifiers import AccountId, PublicKey
+from syndic._session import Moment, Session
+from syndic._tasks import returns, values
+from syndic._tasks.call import Call, result_of
+from syndic._tasks.payout import Payout
+from syndic._transport import require_subject
+from syndic.amounts import from_minor_units
+from syndic.errors import IncompleteHistoryError
+from syndic.events import AsyncStream
+from syndic.instructions import transfer
+from syndic.keys import Signer
+from syndic.models import Event, TransactionEvent
+from syndic.tasks import AccountEvent, PayoutLine, PayoutResult, Statement, TaskResult
+
+Account = AccountId | str
+Amount = str | Decimal
+Signers = Signer | Sequence[Signer]
+
+TIMEOUT = timedelta(seconds=30)
+FOREVER = (1 << 64) - 1
+#: SEPA's 36 months.
+MANDATE_DORMANT_AFTER_MS = 1096 * 24 * 60 * 60 * 1000
+
+
+def _hold_id(payer: Account, payee: Account, reference: str) -> wire.HoldId:
+    return wire.HoldId(payer=AccountId.parse(payer), payee=AccountId.parse(payee), reference=reference)
+
+
+def _hold(hold: wire.HoldId, action: wire.HoldAction) -> wire.Instruction:
+    return wire.InstructionHold(wire.HoldInstruction(hold=hold, action=action))
+
+
+def _mandate(payer: Account, creditor: Account, reference: str, action: wire.MandateAction) -> wire.Instruction:
+    mandate = wire.MandateId(payer=AccountId.parse(payer), creditor=AccountId.parse(creditor), reference=reference)
+    return wire.InstructionMandate(wire.MandateInstructionMandate(mandate_id=mandate, action=action))
+
+
+class Tasks(Session):
+    """A task that changes the ledger raises an exception only if it has sent nothing that can be applied."""
+
+    async def _units(self, name: str, amount: Amount, asset: str) -> int:
+        return values.units(name, amount, await self._decimals_of(asset))
+
+    async def open_account(
+        self,
+        *,
+        account: Account,
+        public_key: PublicKey | str,
+        signers: Signers,
+        idempotency_key: str,
+        label: str | None = None,
+        timeout: timedelta = TIMEOUT,
+    ) -> TaskResult:
+        """Opens an account with one key. The institution's operator signs."""
+        call = Call(self, signers, idempotency_key, timeout)
+        opened = AccountId.parse(account)
+        key = public_key if isinstance(public_key, PublicKey) else PublicKey.parse(public_key)
+        keys = wire.KeySet(threshold=1, keys=[wire.WeightedKey(key=key, weight=1)])
+        opening = wire.InstructionAccountOpen(account=opened, keys=keys, label=label or "")
+        return await call.perform(opened.institution, opening)
+
+    async def pay(
+        self,
+        *,
+        payer: Account,
+        payee: Account,
+        asset: str,
+        amount: Amount,
+        signers: Signers,
+        idempotency_key: str,
+        remittance: str | None = None,
+        end_to_end_id: str | None = None,
+        timeout: timedelta = TIMEOUT,
+    ) -> TaskResult:
+        """Pays an amount such as `"12.50"`, once for each idempotency key of the payer."""
+        call = Call(self, signers, idempotency_key, timeout)
+        units = await self._units("amount", amount, asset)
+        payment = transfer(
+            payer, payee, asset, units, remittance=remittance or None, end_to_end_id=end_to_end_id or None
+        )
+        return await call.perform(payer, payment)
+
+    async def pay_out(
+        self,
+        *,
+        payer: Account,
+        asset: str,
+        lines: Iterable[PayoutLine],
+        signers: Signers,
+        idempotency_key: str,
+        timeout: timedelta = TIMEOUT,
+    ) -> PayoutResult:
+        """Pays up to 10,000 lines, each once. Calling again pays the lines that are still unpaid."""
+        call = Call(self, signers, idempotency_key, timeout)
+        return await Payout(call, AccountId.parse(payer), asset, await self._decimals_of(asset), lines).run()
+
+    async def hold(
+        self,
+        *,
+        payer: Account,
+        payee: Account,
+        reference: str,
+        asset: str,
+        amount: Amount,
+        signers: Signers,
+        idempotency_key: str,
+        valid_for: timedelta = timedelta(days=7),
+        remittance: str | None = None,
+        timeout: timedelta = TIMEOUT,
+    ) -> TaskResult:
+        """Reserves an amount until the payee captures or releases it, or it expires. The payer signs."""
+        call = Call(self, signers, idempotency_key, timeout)
+        hold, duration = _hold_id(payer, payee, reference), values.milliseconds("valid_for", valid_for)
+        units = await self._units("amount", amount, asset)
+
+        def build(moment: Moment) -> list[wire.Instruction]:
+            terms = wire.HoldTerms(
+                asset=asset,
+                expires=moment.now + duration,
+                multiple_captures=False,
+                allow_increase=False,
+                payer_may_release=False,
+                remittance=remittance or "",
+            )
+            return [_hold(hold, wire.HoldActionReserve(amount=units, terms=terms))]
+
+        return await call.perform_varying(hold.payer, build)
+
+    async def capture(
+        self,
+        *,
+        payer: Account,
+        payee: Account,
+        reference: str,
+        amount: Amount,
+        signers: Signers,
+        idempotency_key: str,
+        timeout: timedelta = TIMEOUT,
+    ) -> TaskResult:
+        """Takes an amount from a hold, and frees the rest. The payee signs."""
+        call = Call(self, signers, idempotency_key, timeout)
+        hold = _hold_id(payer, payee, reference)
+        wire.HOLD_ID.encode(hold)
+
+        def asset_of(document: Any) -> Any:
+            for name, requested in vars(hold).items():
+                require_subject(name, document[name], requested)
+            return document.get("asset")
+
+        if (asset := await self._transport.read("/v1/holds/lookup", vars(hold), asset_of)) is None:
+            raise ValueError(f"the hold {reference!r} was released before it was made: hold again with a new reference")
+        action = wire.HoldActionCapture(sequence=1, amount=await self._units("amount", amount, asset), is_final=True)
+        return await call.perform(hold.payee, _hold(hold, action))
+
+    async def release(
+        self,
+        *,
+        payer: Account,
+        payee: Account,
+        reference: str,
+        signers: Signers,
+        idempotency_key: str,
+        timeout: timedelta = TIMEOUT,
+    ) -> TaskResult:
+        """Frees a hold without taking anything. The payee signs."""
+        call = Call(self, signers, idempotency_key, timeout)
+        hold = _hold_id(payer, payee, reference)
+        return await call.perform(hold.payee, _hold(hold, wire.HoldActionRelease(by=wire.HoldParty.PAYEE)))
+
+    async def grant_mandate(
+        self,
+        *,
+        payer: Account,
+        creditor: Account,
+        reference: str,
+        asset: str,
+        max_amount: Amount,
+        signers: Signers,
+        idempotency_key: str,
+        max_per_month: Amount | None = None,
+        valid_for: timedelta | None = None,
+        purpose: str | None = None,
+        timeout: timedelta = TIMEOUT,
+    ) -> TaskResult:
+        """Lets the creditor collect up to `max_amount` at a time. The payer signs."""
+        call = Call(self, signers, idempotency_key, timeout)
+        duration = None if valid_for is None else values.milliseconds("valid_for", valid_for)
+        periodic = []
+        if max_per_month is not None:
+            monthly = await self._units("max_per_month", max_per_month, asset)
+            periodic.append(wire.MandateLimit(period=wire.Period.MONTH, is_anchored=False, amount=monthly))
+        limits = wire.MandateLimits(each=await self._units("max_amount", max_amount, asset), periodic=periodic)
+
+        def build(moment: Moment) -> list[wire.Instruction]:
+            terms = wire.MandateTerms(
+                asset=asset,
+                payees=[],
+                purpose=purpose or "",
+                scheme=wire.MandateScheme.CORE,
+                from_=moment.start,
+                until=FOREVER if duration is None else moment.now + duration,
+                utc_offset=0,
+                notice=0,
+                interval=0,
+                dormant_after=MANDATE_DORMANT_AFTER_MS,
+                kyc_level=0,
+            )
+            return [_mandate(payer, creditor, reference, wire.MandateActionGrant(terms=terms, limits=limits))]
+
+        return await call.perform_varying(AccountId.parse(payer), build)
+
+    async def collect(
+        self,
+        *,
+        payer: Account,
+        creditor: Account,
+        reference: str,
+        asset: str,
+        amount: Amount,
+        signers: Signers,
+        idempotency_key: str,
+        remittance: str | None = None,
+        end_to_end_id: str | None = None,
+        timeout: timedelta = TIMEOUT,
+    ) -> TaskResult:
+        """Collects a direct debit under a mandate. The creditor signs."""
+        call = Call(self, signers, idempotency_key, timeout)
+        debit = wire.MandateCollect(
+            payee=AccountId.parse(creditor),
+            asset=asset,
+            amount=await self._units("amount", amount, asset),
+            order=wire.Order(run="tasks", id=values.short_key(call.key)),
+            end_to_end_id=end_to_end_id or None,
+            remittance=remittance or None,
+        )
+        collection = _mandate(payer, creditor, reference, wire.MandateActionCollect(debit))
+        return result_of(await call.submit(lambda _: [collection]))
+
+    async def return_payment(
+        self,
+        *,
+        payee: Account,
+        payment: str,
+        signers: Signers,
+        idempotency_key: str,
+        amount: Amount | None = None,
+        reason_code: str | None = None,
+        reason: str | None = None,
+        timeout: timedelta = TIMEOUT,
+    ) -> TaskResult:
+        """Returns all or part of a payment, named by its transaction id or an entry's `payment`. Its payee signs."""
+        call = Call(self, signers, idempotency_key, timeout)
+        return await returns.return_payment(
+            call, AccountId.parse(payee), payment, amount, reason_code or "", reason or ""
+        )
+
+    async def issue_voucher(
+        self,
+        *,
+        issuer: str,
+        voucher: str,
+        name: str,
+        currency: str,
+        value: Amount,
+        fund: Account,
+        merchants: Iterable[Account],
+        count: int,
+        signers: Signers,
+        idempotency_key: str,
+        holder: Account | None = None,
+        valid_for: timedelta = timedelta(days=365),
+        min_purchase: Amount | None = None,
+        timeout: timedelta = TIMEOUT,
+    ) -> TaskResult:
+        """Creates the asset `voucher`, and gives `count` of it to `holder`. The issuer's operator and the fund sign."""
+        call = Call(self, signers, idempotency_key, timeout)
+        codec.INSTITUTION.encode(issuer)
+        if type(count) is not int or count < 1:
+            raise ValueError(f"count must be an integer of at least 1, not {count!r}")
+        if isinstance(merchants, str | AccountId):
+            raise TypeError("merchants must be a list of accounts")
+        redeemers = sorted({AccountId.parse(each) for each in merchants})
+        duration, face = values.milliseconds("valid_for", valid_for), await self._units("value", value, currency)
+        spend_min = 0 if min_purchase is None else await self._units("min_purchase", min_purchase, currency)
+        creation = wire.InstructionAssetCreate(
+            asset=voucher,
+            issuer=issuer,
+            kind=wire.AssetKind.VOUCHER,
+            decimals=0,
+            name=name,
+            powers=wire.Powers(freeze=wire.Power.NEVER),
+        )
+        mint = wire.InstructionAssetMint(asset=voucher, to=AccountId.parse(holder or fund), amount=count)
+
+        def build(moment: Moment) -> list[wire.Instruction]:
+            terms = wire.VoucherTerms(
+                currency=currency,
+                worth=wire.WorthFace(face),
+                spend_min=spend_min,
+                from_=moment.start,
+                until=moment.now + duration,
+                redeemers=redeemers,
+                fund=AccountId.parse(fund),
+                reversible=0,
+                group="",
+            )
+            return [creation, wire.InstructionVoucherTerms(asset=voucher, terms=terms), mint]
+
+        return await call.perform_varying(issuer, build)
+
+    async def present_voucher(
+        self,
+        *,
+        holder: Account,
+        voucher: str,
+        code: str,
+        signers: Signers,
+        idempotency_key: str,
+        valid_for: timedelta = timedelta(minutes=10),
+        timeout: timedelta = TIMEOUT,
+    ) -> TaskResult:
+        """Makes one voucher redeemable with a `new_voucher_code()`. The holder signs."""
+        call = Call(self, signers, idempotency_key, timeout)
+        owner, key = AccountId.parse(holder), values.code_key(code).public_key
+        duration = values.milliseconds("valid_for", valid_for)
+
+        def build(moment: Moment) -> list[wire.Instruction]:
+            until = moment.now + duration
+            return [wire.InstructionVoucherShow(from_=owner, asset=voucher, amount=1, code=key, until=until)]
+
+        return await call.perform_varying(owner, build)
+
+    async def redeem_voucher(
+        self,
+        *,
+        merchant: Account,
+        code: str,
+        purchase: Amount,
+        signers: Signers,
+        idempotency_key: str,
+        sale: str | None = None,
+        timeout: timedelta = TIMEOUT,
+    ) -> TaskResult:
+        """Redeems a presented voucher for a purchase, and pays the merchant from the fund. The merchant signs."""
+        call = Call(self, signers, idempotency_key, timeout)
+        by, key = AccountId.parse(merchant), values.code_key(code)
+        call.signers.append(key)
+
+        def currency_of(document: Any) -> str:
+            require_subject("code", document["code"], key.public_key)
+            return str(document["terms"]["currency"])
+
+        currency = await self._transport.read(f"/v1/shown/{key.public_key}", {}, currency_of)
+        spend = await self._units("purchase", purchase, currency)
+        return await call.perform(
+            by, wire.InstructionVoucherAccept(code=key.public_key, by=by, spend=spend, sale=sale or "")
+        )
+
+    async def statement(
+        self, *, account: Account, asset: str, since: datetime | None = None, until: datetime | None = None
+    ) -> Statement:
+        """The entries from `since` up to, but not including, `until`. Raises `IncompleteHistoryError` on a gap."""
+        owner = AccountId.parse(account)
+        start = None if since is None else values.timestamp("since", since)
+        end = None if until is None else values.timestamp("until", until)
+        if since is not None and until is not None and since >= until:
+            raise ValueError(f"since ({since}) must be before until ({until})")
+        decimals = await self._decimals_of(asset)
+        query = {"account": owner, "asset": asset, "from": start, "until": end, "limit": 1000}
+        bookings = [each async for each in self._bookings(query, allow_gaps=False)]
+        if bookings:
+            opening, closing = bookings[0].balance - values.signed_units(bookings[0]), bookings[-1].balance
+        else:
+            opening = closing = await self._balance_before(owner, asset, start) if start else 0
+        return Statement(
+            account=owner,
+            asset=asset,
+            opening=from_minor_units(opening, decimals),
+            closing=from_minor_units(closing, decimals),
+            entries=tuple(values.entry(each, decimals) for each in bookings),
+        )
+
+    async def _balance_before(self, account: AccountId, asset: str, time: int) -> int:
+        query = {"account": account, "asset": asset, "until": time, "newest_first": True, "limit": 1}
+        earlier = self._bookings(query, allow_gaps=True)
+        async for booking in earlier:
+            return booking.balance
+        if earlier.missing_through is not None:
+            raise IncompleteHistoryError(earlier.missing_through)
+        return 0
+
+    def follow_account(self, *, account: Account, after: str | None = None) -> AsyncStream[AccountEvent]:
+        """Streams the account's applied transactions after the cursor `after`, or from the start of the chain."""
+        owner = AccountId.parse(account)
+
+        async def convert(event: Event) -> AccountEvent | None:
+            if not isinstance(event, TransactionEvent) or event.state != "applied":
+                return None
+            own = [each for each in event.bookings if each.account == owner]
+            return AccountEvent(
+                cursor=event.cursor,
+                transaction=event.transaction,
+                height=event.height,
+                time=values.time_of(event.time),
+                entries=tuple([values.entry(each, await self._decimals_of(each.asset)) for each in own]),
+            )
+
+        query = {"account": owner, "details": True}
+        return AsyncStream(self._transport, query, after or "0:0", self._chain, 300.0, convert)
