@@ -63,7 +63,7 @@ impl PayoutResult {
     ///
     /// # Errors
     /// [`TaskError::NotDone`], with the first line that has the list's outcome.
-    pub fn require_done(self) -> Result<Self, TaskError> {
+    pub fn require_done(&self) -> Result<&Self, TaskError> {
         if let Some(line) = self.lines.iter().find(|line| !self.is_done() && line.result.outcome == self.outcome) {
             let message = format!("line {}: {}", line.id, line.result.message);
             return Err(TaskError::NotDone(Box::new(TaskResult { message, ..line.result.clone() })));

@@ -80,8 +80,8 @@ impl TaskResult {
     ///
     /// # Errors
     /// [`TaskError::NotDone`] for any other outcome.
-    pub fn require_done(self) -> Result<Self, TaskError> {
-        if self.is_done() { Ok(self) } else { Err(TaskError::NotDone(Box::new(self))) }
+    pub fn require_done(&self) -> Result<&Self, TaskError> {
+        if self.is_done() { Ok(self) } else { Err(TaskError::NotDone(Box::new(self.clone()))) }
     }
 
     fn new(outcome: TaskOutcome, transaction: Option<TransactionId>, message: String) -> Self {

@@ -1,0 +1,225 @@
+//! The Rust client's runner for the tasks of the conformance scenario. `sdk/conformance/README.md` describes its steps.
+
+use serde_json::{Value, json};
+use std::error::Error;
+use std::str::FromStr;
+use std::time::Duration;
+use syndic_client::client::Client;
+use syndic_client::signer::Signer;
+use syndic_client::tasks::{
+    Call, Capture, Collect, Entry, GrantMandate, Hold, IssueVoucher, OpenAccount, Pay, PayOut, PayoutLine,
+    PresentVoucher, RedeemVoucher, Release, ReturnPayment, TaskResult,
+};
+use syndic_types::account::AccountId;
+use syndic_types::hash::parse_hex;
+use syndic_types::numbers::Timestamp;
+use syndic_types::signature::SecretKey;
+
+type Fallible<T> = Result<T, Box<dyn Error>>;
+
+/// A JSON object of the setup.
+#[derive(Clone, Copy)]
+struct Fields<'a>(&'a Value);
+
+impl<'a> Fields<'a> {
+    fn object(self, name: &str) -> Fallible<Self> {
+        Ok(Self(self.0.get(name).ok_or_else(|| format!("{name} is missing"))?))
+    }
+
+    fn optional(self, name: &str) -> Option<&'a str> {
+        self.0.get(name)?.as_str()
+    }
+
+    fn text(self, name: &str) -> Fallible<&'a str> {
+        Ok(self.optional(name).ok_or_else(|| format!("{name} is missing"))?)
+    }
+
+    fn maybe<T: FromStr<Err: std::fmt::Display>>(self, name: &str) -> Fallible<Option<T>> {
+        Ok(self.optional(name).map(str::parse::<T>).transpose().map_err(|reason| format!("{name}: {reason}"))?)
+    }
+
+    fn parsed<T: FromStr<Err: std::fmt::Display>>(self, name: &str) -> Fallible<T> {
+        Ok(self.maybe::<T>(name)?.ok_or_else(|| format!("{name} is missing"))?)
+    }
+
+    fn number(self, name: &str) -> Option<u64> {
+        self.0.get(name)?.as_u64()
+    }
+
+    fn duration(self, name: &str) -> Option<Duration> {
+        self.number(name).map(Duration::from_millis)
+    }
+
+    fn list(self, name: &str) -> &'a [Value] {
+        self.0.get(name).and_then(Value::as_array).map(Vec::as_slice).unwrap_or_default()
+    }
+
+    fn texts(self, name: &str) -> Vec<&'a str> {
+        self.list(name).iter().filter_map(Value::as_str).collect()
+    }
+}
+
+#[tokio::main]
+async fn main() -> Fallible<()> {
+    let path = std::env::args().nth(1).ok_or("usage: conformance_runner SETUP.json")?;
+    let setup: Value = serde_json::from_slice(&std::fs::read(path)?)?;
+    for step in Fields(&setup).list("steps").iter().map(Fields) {
+        let mut observation = observe(step).await.unwrap_or_else(|error| json!({"error": error.to_string()}));
+        if let Some(fields) = observation.as_object_mut() {
+            fields.insert("name".to_owned(), step.text("name")?.into());
+        }
+        println!("{observation}");
+    }
+    Ok(())
+}
+
+fn read_key(path: &str) -> Fallible<SecretKey> {
+    let file = std::fs::read_to_string(path)?;
+    let seed = file.lines().find_map(|line| parse_hex::<32>(line.strip_prefix("secret: ")?));
+    Ok(SecretKey::from_seed(&seed.ok_or_else(|| format!("{path} is no unprotected key file"))?))
+}
+
+fn described(result: &TaskResult) -> Value {
+    json!({
+        "outcome": result.outcome.to_string(),
+        "transaction": result.transaction.map(|id| id.to_string()),
+        "code": result.code,
+        "details_known": result.details_known,
+        "differs": result.differs,
+    })
+}
+
+fn listed(entries: &[Entry]) -> Vec<Value> {
+    let entry = |entry: &Entry| json!({"transaction": entry.transaction.to_string(), "amount": entry.amount, "balance": entry.balance});
+    entries.iter().map(entry).collect()
+}
+
+async fn observe(step: Fields<'_>) -> Fallible<Value> {
+    let nodes: Vec<String> = step.object("client")?.texts("nodes").into_iter().map(str::to_owned).collect();
+    let (client, args) = (Client::of_nodes(&nodes)?, step.object("args")?);
+    let keys = step.texts("key_files").into_iter().map(read_key).collect::<Fallible<Vec<SecretKey>>>()?;
+    let signers: Vec<&dyn Signer> = keys.iter().map(|key| key as &dyn Signer).collect();
+    let mut call = Call::new(args.optional("idempotency_key").unwrap_or_default(), &signers);
+    call.timeout = args.duration("timeout").unwrap_or(call.timeout);
+    match step.text("task")? {
+        "statement" => {
+            let since = args.maybe::<u64>("since")?.map(Timestamp::new);
+            let until = args.maybe::<u64>("until")?.map(Timestamp::new);
+            let found = client.statement(args.parsed("account")?, args.parsed("asset")?, since, until).await?;
+            Ok(json!({"opening": found.opening, "closing": found.closing, "entries": listed(&found.entries)}))
+        }
+        "follow_account" => {
+            let mut stream = client.follow_account(args.parsed("account")?, args.optional("after"));
+            let mut events = Vec::new();
+            for _ in 0..args.number("count").unwrap_or_default() {
+                let event = stream.next().await?;
+                let transaction = event.transaction.to_string();
+                events.push(
+                    json!({"cursor": event.cursor, "transaction": transaction, "entries": listed(&event.entries)}),
+                );
+            }
+            Ok(json!({ "events": events }))
+        }
+        "pay_out" => pay_out(&client, args, call).await,
+        task => Ok(described(&change(&client, task, args, call).await?)),
+    }
+}
+
+async fn pay_out(client: &Client, args: Fields<'_>, call: Call<'_>) -> Fallible<Value> {
+    let mut lines = Vec::new();
+    for given in args.list("lines").iter().map(Fields) {
+        let mut line = PayoutLine::new(given.text("id")?, given.parsed("payee")?, given.text("amount")?);
+        (line.remittance, line.end_to_end_id) = (given.optional("remittance"), given.optional("end_to_end_id"));
+        lines.push(line);
+    }
+    let payout = client.pay_out(PayOut::new(args.parsed("payer")?, args.parsed("asset")?, &lines), call).await?;
+    let mut results = Vec::new();
+    for line in &payout.lines {
+        let mut result = described(&line.result);
+        if let Some(fields) = result.as_object_mut() {
+            fields.insert("id".to_owned(), line.id.as_str().into());
+        }
+        results.push(result);
+    }
+    Ok(json!({"outcome": payout.outcome.to_string(), "lines": results}))
+}
+
+async fn change(client: &Client, task: &str, args: Fields<'_>, call: Call<'_>) -> Fallible<TaskResult> {
+    let account = |name: &str| args.parsed::<AccountId>(name);
+    let (remittance, end_to_end_id) = (args.optional("remittance"), args.optional("end_to_end_id"));
+    let (reference, valid_for) = (args.optional("reference").unwrap_or_default(), args.duration("valid_for"));
+    let result = match task {
+        "open_account" => {
+            let mut request = OpenAccount::new(account("account")?, args.parsed("public_key")?);
+            request.label = args.optional("label");
+            client.open_account(request, call).await
+        }
+        "pay" => {
+            let mut request =
+                Pay::new(account("payer")?, account("payee")?, args.parsed("asset")?, args.text("amount")?);
+            (request.remittance, request.end_to_end_id) = (remittance, end_to_end_id);
+            client.pay(request, call).await
+        }
+        "hold" => {
+            let (payer, payee) = (account("payer")?, account("payee")?);
+            let mut request = Hold::new(payer, payee, reference, args.parsed("asset")?, args.text("amount")?);
+            (request.valid_for, request.remittance) = (valid_for, remittance);
+            client.hold(request, call).await
+        }
+        "capture" => {
+            client
+                .capture(Capture::new(account("payer")?, account("payee")?, reference, args.text("amount")?), call)
+                .await
+        }
+        "release" => client.release(Release::new(account("payer")?, account("payee")?, reference), call).await,
+        "grant_mandate" => {
+            let (payer, creditor) = (account("payer")?, account("creditor")?);
+            let mut request =
+                GrantMandate::new(payer, creditor, reference, args.parsed("asset")?, args.text("max_amount")?);
+            (request.max_per_month, request.purpose) = (args.optional("max_per_month"), args.optional("purpose"));
+            request.valid_for = valid_for;
+            client.grant_mandate(request, call).await
+        }
+        "collect" => {
+            let (payer, creditor) = (account("payer")?, account("creditor")?);
+            let mut request = Collect::new(payer, creditor, reference, args.parsed("asset")?, args.text("amount")?);
+            (request.remittance, request.end_to_end_id) = (remittance, end_to_end_id);
+            client.collect(request, call).await
+        }
+        "return_payment" => {
+            let mut request = ReturnPayment::new(account("payee")?, args.text("payment")?);
+            (request.reason_code, request.reason) = (args.optional("reason_code"), args.optional("reason"));
+            request.amount = args.optional("amount");
+            client.return_payment(request, call).await
+        }
+        "issue_voucher" => {
+            let merchants = args.texts("merchants").into_iter().map(str::parse::<AccountId>);
+            let merchants = merchants.collect::<Result<Vec<AccountId>, _>>()?;
+            let mut request = IssueVoucher::new(
+                args.parsed("issuer")?,
+                args.parsed("voucher")?,
+                args.text("name")?,
+                args.parsed("currency")?,
+                args.text("value")?,
+                account("fund")?,
+                &merchants,
+                args.number("count").unwrap_or_default(),
+            );
+            (request.holder, request.min_purchase) = (args.maybe("holder")?, args.optional("min_purchase"));
+            request.valid_for = valid_for;
+            client.issue_voucher(request, call).await
+        }
+        "present_voucher" => {
+            let mut request = PresentVoucher::new(account("holder")?, args.parsed("voucher")?, args.text("code")?);
+            request.valid_for = valid_for;
+            client.present_voucher(request, call).await
+        }
+        "redeem_voucher" => {
+            let mut request = RedeemVoucher::new(account("merchant")?, args.text("code")?, args.text("purchase")?);
+            request.sale = args.optional("sale");
+            client.redeem_voucher(request, call).await
+        }
+        other => return Err(format!("unknown task {other}").into()),
+    };
+    Ok(result?)
+}
