@@ -1,102 +1,84 @@
-"""Runs the conformance scenario against the SDKs, on one real network."""
+"""Runs the conformance scenario against the SDKs and the Rust client, on real networks."""
 
 import argparse
-import json
 import os
 import signal
-import subprocess
 import sys
 import tempfile
 import time
+from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, suppress
+from functools import partial
 from pathlib import Path
 
 import scenario
+import tasks
 from fixtures import ASSET, Customer, ProofFiles, create_asset, create_customer, create_proof_files
-from network import Network, ScenarioError, clean_environment
+from network import Network, ScenarioError
+from runner import Runner
 
-SDK = Path(__file__).resolve().parent.parent
-LANGUAGES = ("go", "java", "python", "typescript")
-RUNNER_TIMEOUT_SECONDS = 300
-BUILD_TIMEOUT_SECONDS = 1200
+LANGUAGES = ("go", "java", "python", "rust", "typescript")
 EXAMPLE_AMOUNT = "1250"
 
 
-def run_runner(language: str, argument: str, directory: Path, log: str, variables: dict[str, str]) -> str:
-    """Runs a language's `conformance` command, keeps its output in `directory`, and returns its standard output."""
-    output, errors = directory / f"{language}-{log}.out", directory / f"{language}-{log}.log"
-    command = [str(SDK / language / "conformance"), argument]
-    with output.open("wb") as stdout, errors.open("wb") as stderr:
-        environment = clean_environment() | variables
-        process = subprocess.Popen(command, stdout=stdout, stderr=stderr, env=environment, start_new_session=True)
-    try:
-        process.wait(BUILD_TIMEOUT_SECONDS if argument == "--build" else RUNNER_TIMEOUT_SECONDS)
-        problem = f"exited with {process.returncode}"
-    except subprocess.TimeoutExpired:
-        problem = "timed out"
-    finally:
-        if process.returncode is None:
-            os.killpg(process.pid, signal.SIGKILL)
-            process.wait()
-    text = output.read_text(encoding="utf-8", errors="replace")
-    if process.returncode != 0:
-        details = errors.read_text(encoding="utf-8", errors="replace")[-3000:]
-        raise ScenarioError(f"{' '.join(command)} {problem}; its output ends with:\n{text[-500:]}\n{details}")
-    return text
-
-
-def check_example(language: str, network: Network, customer: Customer, directory: Path) -> list[str]:
+def check_example(runner: Runner, network: Network, customer: Customer) -> list[str]:
     variables = {
         "SYNDIC_NODE": network.open_url,
         "SYNDIC_KEY_FILE": str(customer.key_file),
         "SYNDIC_FROM": customer.example_payer,
         "SYNDIC_TO": customer.example_payee,
     }
-    output = run_runner(language, "--example", directory, "example", variables)
+    outputs = [runner.run("--example", f"example-{number}", variables) for number in (1, 2)]
     bookings = network.bookings(customer.example_payee)
     payments = [(each["counterparty"], each["amount"], each["asset"]) for each in bookings]
     if payments != [(customer.example_payer, EXAMPLE_AMOUNT, ASSET)]:
-        return [f"example: expected one payment of 12.50 {ASSET}, but the ledger has {payments}"]
-    if "applied" not in output.lower() or bookings[0]["payment"].partition(":")[0] not in output:
-        return [f"example: expected `applied` and the transaction id, but it printed {output!r}"]
+        return [f"example: expected one payment of 12.50 {ASSET} from two runs, but the ledger has {payments}"]
+    transaction = bookings[0]["payment"].partition(":")[0]
+    expected = [f"done {transaction}", f"already_done {transaction}"]
+    if [output.strip().lower() for output in outputs] != expected:
+        return [f"example: expected {expected}, but it printed {outputs}"]
     return []
 
 
-def check_language(language: str, network: Network, customer: Customer, files: ProofFiles, directory: Path) -> bool:
-    started = time.monotonic()
-    failures: list[str] = []
+def check_calls(runner: Runner, network: Network, customer: Customer, files: ProofFiles) -> list[str]:
     with ExitStack() as resources:
-        run = scenario.build(language, network, customer, files, resources)
-        setup = directory / f"{language}-setup.json"
-        setup.write_text(json.dumps({"steps": [step.fields for step in run.steps.values()]}, indent=2))
-        try:
-            for line in filter(None, run_runner(language, str(setup), directory, "steps", {}).split("\n")):
-                try:
-                    observation = json.loads(line)
-                    run.observed[observation["name"]] = observation
-                except (ValueError, KeyError, TypeError):
-                    failures.append(f"the runner printed a line that is no observation: {line!r}")
-            failures += run.check_steps() + run.check_ledger()
-            failures += check_example(language, network, customer, directory)
-        except ScenarioError as error:
-            failures.append(str(error))
-    verdict = "FAILED" if failures else f"passed {len(run.steps)} steps, the ledger check and the example"
-    lines = [f"{language}: {verdict} ({time.monotonic() - started:.1f} s)", *(f"  {each}" for each in failures)]
-    print("\n".join(lines) + "\n", end="", flush=True)
+        run = scenario.build(runner.language, network, customer, files, resources)
+        run.observed.update(runner.observe([step.fields for step in run.steps.values()], "steps"))
+        return run.check_steps() + run.check_ledger() + check_example(runner, network, customer)
+
+
+def report(runner: Runner, part: str, check: Callable[[], list[str]]) -> bool:
+    started = time.monotonic()
+    try:
+        failures = check()
+    except ScenarioError as error:
+        failures = [str(error)]
+    heading = f"{runner.language}, {part}: {'FAILED' if failures else 'passed'} ({time.monotonic() - started:.1f} s)"
+    print("\n".join([heading, *(f"  {each}" for each in failures)]) + "\n", end="", flush=True)
     return not failures
 
 
-def run(languages: list[str], binaries: Path, directory: Path, base_port: int) -> bool:
-    for language in languages:
-        run_runner(language, "--build", directory, "build", {})
+def run_calls(runners: list[Runner], binaries: Path, directory: Path, base_port: int) -> bool:
     network = Network(binaries, directory / "network", base_port)
-    with network.running(), ThreadPoolExecutor(len(languages)) as pool:
+    with network.running(), ThreadPoolExecutor(len(runners)) as pool:
         create_asset(network)
-        customers = {language: create_customer(network, language, index) for index, language in enumerate(languages)}
+        customers = [create_customer(network, runner.language, index) for index, runner in enumerate(runners)]
         files = create_proof_files(network, directory / "proofs")
-        results = [pool.submit(check_language, each, network, customers[each], files, directory) for each in languages]
+        checks = [partial(check_calls, each, network, own, files) for each, own in zip(runners, customers, strict=True)]
+        results = [pool.submit(report, each, "calls", check) for each, check in zip(runners, checks, strict=True)]
         return all(result.result() for result in results)
+
+
+def run(languages: list[str], binaries: Path, directory: Path, base_port: int) -> bool:
+    runners = [Runner(language, binaries, directory) for language in languages]
+    sdks = [runner for runner in runners if runner.language != "rust"]
+    for runner in sdks:
+        runner.run("--build", "build")
+    with ThreadPoolExecutor(len(runners)) as pool:
+        results = [pool.submit(report, each, "tasks", partial(tasks.check, each, binaries)) for each in runners]
+    have_calls_passed = not sdks or run_calls(sdks, binaries, directory, base_port)
+    return all(result.result() for result in results) and have_calls_passed
 
 
 def main() -> int:

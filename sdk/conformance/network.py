@@ -1,4 +1,4 @@
-"""The real network of the scenario. The driver uses it through the CLI and plain HTTP, never through an SDK."""
+"""The real networks of the scenario. The driver uses them through the CLI and plain HTTP, never through an SDK."""
 
 import http.client
 import json
@@ -47,61 +47,12 @@ def wait_until(condition: Callable[[], bool], what: str) -> None:
         time.sleep(0.1)
 
 
-class Network:
-    """Four nodes. The first serves a second API with TLS, which needs a credential."""
+class Api:
+    """A node's HTTP API on loopback."""
 
-    def __init__(self, binaries: Path, directory: Path, base_port: int) -> None:
-        self.binaries = binaries
-        self.directory = directory
-        self.base_port = base_port
-        self.open_port = base_port + 100
-        self.tls_port = base_port + 150
-        self.open_url = f"http://127.0.0.1:{self.open_port}"
-        self.tls_url = f"https://127.0.0.1:{self.tls_port}"
-        self.config = directory / "node-1" / "node.toml"
-        self.tls = directory / "node-1" / "tls"
-        self.genesis = directory / "genesis.json"
-        self.checkpoint = directory / "checkpoint.json"
-
-    @contextmanager
-    def running(self) -> Iterator[None]:
-        try:
-            self._testnet("up", "--no-payment", f"--base-port={self.base_port}", f"--epoch={EPOCH_SECONDS}")
-            self.cli("checkpoint", str(self.checkpoint), f"--genesis={self.genesis}")
-            self._open_tls_api()
-            yield
-        finally:
-            if self.genesis.exists():
-                self._testnet("down")
-
-    def _open_tls_api(self) -> None:
-        self.administer("certificate", "new", "--host=127.0.0.1")
-        # A node does not start a TLS API without any credential.
-        self.administer("token", "create", "first", "--role=reader")
-        address = f"127.0.0.1:{self.open_port}"
-        config = self.config.read_text().replace(f'"{address}"', f'"{address},{self.tls_url}"')
-        self.config.write_text(f'{config}tls_client_ca = "tls/ca.pem"\n')
-        self._testnet("stop", "1")
-        self._testnet("start", "1")
-
-    def _testnet(self, *arguments: str) -> None:
-        self.cli("testnet", *arguments, f"--dir={self.directory}")
-
-    def cli(self, *arguments: str) -> str:
-        return self._run("syndic", f"--node={self.open_url}", *arguments)
-
-    def administer(self, *arguments: str) -> str:
-        return self._run("syndic-node", *arguments, f"--config={self.config}")
-
-    def _run(self, program: str, *arguments: str) -> str:
-        command = [str(self.binaries / program), *arguments]
-        result = subprocess.run(command, capture_output=True, text=True, env=clean_environment(), check=False)
-        if result.returncode != 0:
-            raise ScenarioError(f"{' '.join(command)} failed:\n{result.stderr}")
-        return result.stdout.strip()
-
-    def operator_key(self, institution: str) -> Path:
-        return self.directory / "keys" / f"{institution}.key"
+    def __init__(self, open_port: int) -> None:
+        self.open_port = open_port
+        self.open_url = f"http://127.0.0.1:{open_port}"
 
     def _connect(self) -> "closing[http.client.HTTPConnection]":
         return closing(http.client.HTTPConnection("127.0.0.1", self.open_port, timeout=PATIENCE_SECONDS))
@@ -158,3 +109,81 @@ class Network:
                 if line.startswith(b"data:") and (event := json.loads(line[5:]))["kind"] == "transaction":
                     events.append(event)
         return events
+
+
+class Network(Api):
+    """Four nodes. The first serves a second API with TLS, which needs a credential."""
+
+    def __init__(self, binaries: Path, directory: Path, base_port: int) -> None:
+        super().__init__(base_port + 100)
+        self.binaries = binaries
+        self.directory = directory
+        self.base_port = base_port
+        self.tls_port = base_port + 150
+        self.tls_url = f"https://127.0.0.1:{self.tls_port}"
+        self.config = directory / "node-1" / "node.toml"
+        self.tls = directory / "node-1" / "tls"
+        self.genesis = directory / "genesis.json"
+        self.checkpoint = directory / "checkpoint.json"
+
+    @contextmanager
+    def running(self) -> Iterator[None]:
+        try:
+            self._testnet("up", "--no-payment", f"--base-port={self.base_port}", f"--epoch={EPOCH_SECONDS}")
+            self.cli("checkpoint", str(self.checkpoint), f"--genesis={self.genesis}")
+            self._open_tls_api()
+            yield
+        finally:
+            if self.genesis.exists():
+                self._testnet("down")
+
+    def _open_tls_api(self) -> None:
+        self.administer("certificate", "new", "--host=127.0.0.1")
+        # A node does not start a TLS API without any credential.
+        self.administer("token", "create", "first", "--role=reader")
+        address = f"127.0.0.1:{self.open_port}"
+        config = self.config.read_text().replace(f'"{address}"', f'"{address},{self.tls_url}"')
+        self.config.write_text(f'{config}tls_client_ca = "tls/ca.pem"\n')
+        self._testnet("stop", "1")
+        self._testnet("start", "1")
+
+    def _testnet(self, *arguments: str) -> None:
+        self.cli("testnet", *arguments, f"--dir={self.directory}")
+
+    def cli(self, *arguments: str) -> str:
+        return self._run("syndic", f"--node={self.open_url}", *arguments)
+
+    def administer(self, *arguments: str) -> str:
+        return self._run("syndic-node", *arguments, f"--config={self.config}")
+
+    def _run(self, program: str, *arguments: str) -> str:
+        command = [str(self.binaries / program), *arguments]
+        result = subprocess.run(command, capture_output=True, text=True, env=clean_environment(), check=False)
+        if result.returncode != 0:
+            raise ScenarioError(f"{' '.join(command)} failed:\n{result.stderr}")
+        return result.stdout.strip()
+
+    def operator_key(self, institution: str) -> Path:
+        return self.directory / "keys" / f"{institution}.key"
+
+
+class DevNetwork(Api):
+    """A `syndic-node dev` process."""
+
+    def __init__(self, description: Json) -> None:
+        super().__init__(int(description["url"].rpartition(":")[2]))
+        self.accounts: dict[str, Json] = description["accounts"]
+        self.institutions: dict[str, Json] = description["institutions"]
+
+
+@contextmanager
+def dev_network(binaries: Path, protocol: int | None = None) -> Iterator[DevNetwork]:
+    command = [str(binaries / "syndic-node"), "dev", "--port=0", *([f"--protocol={protocol}"] if protocol else [])]
+    with subprocess.Popen(command, stdout=subprocess.PIPE, env=clean_environment()) as process:
+        try:
+            line = process.stdout.readline() if process.stdout else b""
+            if not line:
+                raise ScenarioError(f"{' '.join(command)} did not start")
+            yield DevNetwork(json.loads(line))
+        finally:
+            process.terminate()

@@ -1,0 +1,71 @@
+"""Starts a language's runner, keeps its output, and kills it on request."""
+
+import json
+import os
+import signal
+import subprocess
+import threading
+from pathlib import Path
+
+from network import Json, ScenarioError, clean_environment
+
+SDK = Path(__file__).resolve().parent.parent
+RUNNER_TIMEOUT_SECONDS = 300
+BUILD_TIMEOUT_SECONDS = 1200
+
+
+class Runner:
+    def __init__(self, language: str, binaries: Path, directory: Path) -> None:
+        self.language = language
+        self.directory = directory
+        self.program = (
+            binaries / "examples/conformance_runner" if language == "rust" else SDK / language / "conformance"
+        )
+        if not self.program.is_file():
+            raise ScenarioError(f"{self.program} is missing: run `cargo build --workspace --bins --examples`")
+        self.was_killed = False
+        self._process: subprocess.Popen[bytes] | None = None
+        self._lock = threading.Lock()
+
+    def run(self, argument: str, log: str, variables: dict[str, str] | None = None) -> str:
+        """Returns the standard output. A failure is an error, unless `kill` caused it."""
+        output, errors = (self.directory / f"{self.language}-{log}.{ending}" for ending in ("out", "log"))
+        command = [str(self.program), argument]
+        with output.open("wb") as stdout, errors.open("wb") as stderr, self._lock:
+            environment = clean_environment() | (variables or {})
+            process = subprocess.Popen(command, stdout=stdout, stderr=stderr, env=environment, start_new_session=True)
+            self._process, self.was_killed = process, False
+        try:
+            process.wait(BUILD_TIMEOUT_SECONDS if argument == "--build" else RUNNER_TIMEOUT_SECONDS)
+            problem = f"exited with {process.returncode}"
+        except subprocess.TimeoutExpired:
+            problem = "timed out"
+        finally:
+            if process.returncode is None:
+                os.killpg(process.pid, signal.SIGKILL)
+                process.wait()
+        text = output.read_text(encoding="utf-8", errors="replace")
+        if process.returncode != 0 and not self.was_killed:
+            details = errors.read_text(encoding="utf-8", errors="replace")[-3000:]
+            raise ScenarioError(f"{' '.join(command)} {problem}; its output ends with:\n{text[-500:]}\n{details}")
+        return text
+
+    def kill(self) -> None:
+        """Kills the present run from another thread."""
+        with self._lock:
+            if self._process is not None and self._process.returncode is None:
+                self.was_killed = True
+                os.killpg(self._process.pid, signal.SIGKILL)
+
+    def observe(self, steps: list[Json], log: str) -> dict[str, Json]:
+        """Runs steps, and returns the observations by name."""
+        setup = self.directory / f"{self.language}-{log}.json"
+        setup.write_text(json.dumps({"steps": steps}, indent=2))
+        observed = {}
+        for line in filter(None, self.run(str(setup), log).split("\n")):
+            try:
+                observation = json.loads(line)
+                observed[observation["name"]] = observation
+            except (ValueError, KeyError, TypeError):
+                raise ScenarioError(f"the runner printed a line that is no observation: {line!r}") from None
+        return observed

@@ -1,0 +1,247 @@
+"""The scenario of the tasks: each has its effect exactly once, wherever the application is killed."""
+
+import subprocess
+from dataclasses import dataclass, replace
+from decimal import Decimal
+from pathlib import Path
+
+from expectations import Present, matches
+from interception import Point, intercepting
+from network import PATIENCE_SECONDS, DevNetwork, Json, ScenarioError, account_id, clean_environment, dev_network
+from runner import Runner
+
+ASSET, VOUCHER = "DEM", "FIVEOFF"
+SAVER, MISSING = account_id("AB", 7001), account_id("AB", 7002)
+CODE = "5e" * 32
+#: A key that is too long for an order id, and the order id that stands for it.
+LONG_KEY, SHORT_KEY = "123e4567-e89b-12d3-a456-426614174000", "9c2815b3ccba36daaacfcd2c0a1d5e7f"
+#: Two chunks.
+PAYOUT_LINES = 70
+#: What the steps add to each account, in hundredths.
+CHANGES = {"alice": -5950, "bob": 3400, "carol": 100, "shop": 1200}
+
+ONE_SUBMISSION: tuple[Point, ...] = (("before", 1), ("after", 1))
+TWO_SUBMISSIONS: tuple[Point, ...] = (*ONE_SUBMISSION, ("before", 2), ("after", 2))
+
+
+@dataclass(frozen=True)
+class Task:
+    name: str
+    task: str
+    key_files: list[str]
+    args: Json
+    #: Where the application is killed, one run after the other.
+    kills: tuple[Point, ...] = ONE_SUBMISSION
+
+    def step(self, url: str) -> Json:
+        fields = {"name": self.name, "op": "task", "client": {"nodes": [url]}, "task": self.task, "args": self.args}
+        return fields | ({"key_files": self.key_files} if self.key_files else {})
+
+    def again(self, name: str, **args: object) -> "Task":
+        return replace(self, name=f"{self.name}-{name}", args=self.args | args)
+
+    def ends(self, outcome: str) -> "tuple[Task, Json]":
+        """The task with the observation of a success."""
+        result = {"outcome": outcome, "transaction": Present(), "details_known": True}
+        if self.task == "pay_out":
+            return self, {"outcome": outcome, "lines": [result | {"id": line["id"]} for line in self.args["lines"]]}
+        return self, result
+
+
+def decimal(hundredths: int) -> str:
+    return str(Decimal(hundredths).scaleb(-2))
+
+
+class Scenario:
+    """The tasks on one network."""
+
+    def __init__(self, runner: Runner, network: DevNetwork, label: str) -> None:
+        self.runner, self.network, self.label = runner, network, label
+        self.failures: list[str] = []
+        self.accounts = {name: str(each["account"]) for name, each in network.accounts.items()}
+        self.keys = {name: str(each["key_file"]) for name, each in (network.accounts | network.institutions).items()}
+        alice, bob, carol = (self.accounts[name] for name in ("alice", "bob", "carol"))
+        transfer = {"kind": "transfer", "from": alice, "to": bob, "asset": ASSET, "amount": "2000"}
+        self.tasks = self._tasks(network.apply([transfer], [Path(self.keys["alice"])])["id"])
+        self.before = {name: int(network.balance(self.accounts[name], ASSET)["available"]) for name in CHANGES}
+        self.late, self.slow = (
+            self._task(name, "pay", "alice", payer=alice, payee=carol, asset=ASSET, amount=amount)
+            for name, amount in (("late", "1"), ("slow", "2.000"))
+        )
+
+    def _task(self, label: str, task: str, signers: str, /, **args: object) -> Task:
+        return Task(label, task, [self.keys[each] for each in signers.split()], {"idempotency_key": label} | args)
+
+    def _tasks(self, payment: str) -> dict[str, Task]:
+        alice, bob, carol, shop = (self.accounts[name] for name in ("alice", "bob", "carol", "shop"))
+        task, public_key = self._task, self.network.accounts["alice"]["public_key"]
+        lines = [{"id": str(number), "payee": bob, "amount": "0.10"} for number in range(PAYOUT_LINES)]
+        hold, other_hold = ({"payer": alice, "payee": shop, "reference": each} for each in ("R-7", "R-8"))
+        mandate = {"payer": alice, "creditor": bob, "reference": "gym-17", "asset": ASSET}
+        voucher = {"issuer": "AB", "voucher": VOUCHER, "name": "Five off", "currency": ASSET, "value": "5.00"}
+        parties = {"fund": carol, "merchants": [bob, shop], "holder": alice}
+        listed = [
+            task("open", "open_account", "AB", account=SAVER, public_key=public_key, label="Savings"),
+            task("pay", "pay", "alice", payer=alice, payee=SAVER, asset=ASSET, amount="12.50", remittance="Miete 5 €"),
+            # After its first chunk, a new run opens another payout and has one chunk left.
+            replace(
+                task("list", "pay_out", "alice", payer=alice, asset=ASSET, lines=lines),
+                kills=(*TWO_SUBMISSIONS, ("before", 2), ("after", 2)),
+            ),
+            task("hold", "hold", "alice", **hold, asset=ASSET, amount="9.00", valid_for=3_600_000),
+            task("capture", "capture", "shop", **hold, amount="7.00"),
+            replace(
+                task("hold-other", "hold", "alice", **other_hold, asset=ASSET, amount="4.00"), kills=(("after", 1),)
+            ),
+            task("release", "release", "shop", **other_hold),
+            task("grant", "grant_mandate", "alice", **mandate, max_amount="40", max_per_month="100", valid_for=10**10),
+            task("collect", "collect", "bob", **mandate, amount="35.00", idempotency_key=LONG_KEY),
+            task("return", "return_payment", "bob", payee=bob, payment=payment, amount="5.00", reason_code="AC04"),
+            # Its first submission finds the number 1 taken.
+            replace(
+                task("return-more", "return_payment", "bob", payee=bob, payment=f"{payment}:0", amount="3.00"),
+                kills=(("before", 2), ("after", 2)),
+            ),
+            task("issue", "issue_voucher", "AB carol", **voucher, **parties, count=3, min_purchase="10.00"),
+            task("present", "present_voucher", "alice", holder=alice, voucher=VOUCHER, code=CODE),
+            task("redeem", "redeem_voucher", "shop", merchant=shop, code=CODE, purchase="20.00", sale="S-1"),
+        ]
+        return {each.name: each for each in listed}
+
+    def _mistakes(self) -> list[tuple[Task, Json]]:
+        """Reused keys, refusals and bad input, once every task is done."""
+        pay, payout, bob = self.tasks["pay"], self.tasks["list"], self.accounts["bob"]
+        conflict = {"outcome": "key_conflict", "code": "idempotency_key_conflict", "transaction": Present()}
+        other_order = {"outcome": "key_conflict", "code": "order_repeated"}
+        changed = [{"id": "new", "payee": bob, "amount": "1.00"}, {"id": "1", "payee": bob, "amount": "0.11"}]
+        partly = [
+            {"id": "a", "payee": MISSING, "amount": "1.00"},
+            {"id": "b", "payee": self.accounts["carol"], "amount": "3"},
+        ]
+        return [
+            (pay.again("other", amount="12.51"), conflict),
+            (self.tasks["hold"].again("other", valid_for=7_200_000), conflict),
+            (self.tasks["hold"].again("key-of-pay", idempotency_key="pay"), conflict),
+            (self.tasks["collect"].again("other", amount="36.00"), other_order | {"differs": ["amount"]}),
+            (
+                payout.again("other", lines=changed),
+                {"outcome": "key_conflict", "lines": [{"outcome": "refused", "code": "not_sent"}, other_order]},
+            ),
+            (pay.again("short", idempotency_key="short", amount="99999999"), {"outcome": "refused", "code": "short"}),
+            (pay.again("inexact", idempotency_key="inexact", amount="1.005"), {"error": Present()}),
+            (pay.again("no-key", idempotency_key=""), {"error": Present()}),
+            *(
+                (
+                    payout.again(f"partly-{outcome}", idempotency_key="partly", lines=partly),
+                    {
+                        "outcome": "refused",
+                        "lines": [{"outcome": "refused", "code": "no_account"}, {"outcome": outcome}],
+                    },
+                )
+                for outcome in ("done", "already_done")
+            ),
+        ]
+
+    def _compare(self, name: str, pattern: object, found: object) -> None:
+        if not matches(pattern, found):
+            self.failures.append(f"{self.label}, {name}: expected {str(pattern)[:600]}, got {str(found)[:600]}")
+
+    def expect(self, cases: list[tuple[Task, Json]], log: str, url: str | None = None) -> None:
+        observed = self.runner.observe([task.step(url or self.network.open_url) for task, _ in cases], log)
+        for task, pattern in cases:
+            self._compare(task.name, pattern, observed.get(task.name))
+
+    def lose_outcomes(self) -> None:
+        """One payment expires and another stays unknown. From here on, the runner's clock is two days slow."""
+        network = self.network
+        with intercepting(
+            network, ("before", 1), lambda: bool(network.request("/dev/clock/advance", {"by": "2d"}))
+        ) as url:
+            self.expect([(self.late, {"outcome": "expired"})], "expired", url)
+        network.request("/dev/blocks/pause", {})
+        self.expect([(self.slow.again("briefly", timeout=3000), {"outcome": "unknown"})], "unknown")
+        network.request("/dev/blocks/resume", {})
+
+    def kill_each_task(self) -> None:
+        def kill() -> bool:
+            self.runner.kill()
+            return False
+
+        for task in self.tasks.values():
+            for number, point in enumerate(task.kills):
+                with intercepting(self.network, point, kill) as url:
+                    observed = self.runner.observe([task.step(url)], f"{task.name}-{number}")
+                if not self.runner.was_killed:
+                    raise ScenarioError(f"{task.name} ended without submission {point[1]}: {str(observed)[:600]}")
+
+    def finish(self, cases: list[tuple[Task, Json]]) -> list[str]:
+        """Runs the cases, repeats every task, makes the mistakes and the reads, and checks the ledger."""
+        repeats = [task.again("again").ends("already_done") for task in (*self.tasks.values(), self.late, self.slow)]
+        cases = cases + repeats + self._mistakes()
+        carol = self.accounts["carol"]
+        reads = [
+            Task("statement", "statement", [], {"account": carol, "asset": ASSET}),
+            Task("quiet", "statement", [], {"account": SAVER, "asset": ASSET, "since": str(4 * 10**12)}),
+            Task("follow", "follow_account", [], {"account": carol, "count": 4}),
+        ]
+        steps = [task.step(self.network.open_url) for task in [*(task for task, _ in cases), *reads]]
+        observed = self.runner.observe(steps, self.label.replace(" ", "-"))
+        for task, pattern in [*cases, *zip(reads, self._expected_reads(), strict=True)]:
+            self._compare(task.name, pattern, observed.get(task.name))
+        self._check_ledger()
+        return self.failures
+
+    def _expected_reads(self) -> list[Json]:
+        carol = self.accounts["carol"]
+        entries = [
+            {
+                "transaction": each["payment"].partition(":")[0],
+                "amount": decimal(int(each["amount"]) * (-1 if each["direction"] == "debit" else 1)),
+                "balance": decimal(int(each["balance"])),
+            }
+            for each in self.network.bookings(carol)
+        ]
+        opening, closing = (decimal(self.before["carol"] + change) for change in (0, CHANGES["carol"]))
+        events = [
+            {
+                "cursor": event["cursor"],
+                "transaction": event["transaction"],
+                "entries": [entry for entry in entries if entry["transaction"] == event["transaction"]],
+            }
+            for event in self.network.events(carol, "0:0", 4)
+        ]
+        return [
+            {"opening": opening, "closing": closing, "entries": entries},
+            {"opening": "12.50", "closing": "12.50", "entries": []},
+            {"events": events},
+        ]
+
+    def _check_ledger(self) -> None:
+        balances = [(self.accounts[name], ASSET, self.before[name] + change) for name, change in CHANGES.items()]
+        for account, asset, amount in [*balances, (SAVER, ASSET, 1250), (self.accounts["alice"], VOUCHER, 2)]:
+            expected = {"available": str(amount), "held": "0"}
+            self._compare(f"{asset} of {account}", expected, self.network.balance(account, asset))
+        debits = [each for each in self.network.bookings(self.accounts["bob"]) if each["kind"] == "direct-debit"]
+        self._compare("the collection's order key", [{"run": "tasks", "order": SHORT_KEY}], debits)
+
+
+def check_rust_recipes(binaries: Path) -> list[str]:
+    """The SDKs test their recipes themselves."""
+    environment = clean_environment() | {"SYNDIC_DEV_PROGRAM": str(binaries / "syndic-node")}
+    program = binaries / "examples/recipes"
+    result = subprocess.run(
+        program, env=environment, capture_output=True, text=True, timeout=PATIENCE_SECONDS, check=False
+    )
+    return [] if result.returncode == 0 else [f"recipes: {result.stderr[-1000:]}"]
+
+
+def check(runner: Runner, binaries: Path) -> list[str]:
+    with dev_network(binaries) as network:
+        killed = Scenario(runner, network, "with kills")
+        killed.lose_outcomes()
+        killed.kill_each_task()
+        failures = killed.finish([killed.late.ends("done")])
+    with dev_network(binaries, protocol=3) as network:
+        plain = Scenario(runner, network, "protocol 3")
+        failures += plain.finish([task.ends("done") for task in (*plain.tasks.values(), plain.late, plain.slow)])
+    return failures + (check_rust_recipes(binaries) if runner.language == "rust" else [])
