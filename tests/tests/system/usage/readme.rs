@@ -48,8 +48,14 @@ fn the_tutorial_on_paying_over_http_works() {
 }
 
 #[test]
-fn the_examples_of_the_http_guide_work() {
-    assert!(follow("docs/integrate/http-api.md").contains("applied"));
+fn the_examples_of_the_http_guide_work_and_pay_nothing_when_they_run_again() {
+    let commands = commands("docs/integrate/http-api.md");
+    let [up, examples @ .., down] = &commands[..] else { panic!("the guide has no commands") };
+    let examples = examples.join("\n");
+    let said = Shell::installed().run(&format!("set -euvo pipefail\n{up}\n{examples}\n{examples}\n{down}\n"));
+    assert_eq!(said.status, 0, "{}\n{}", said.out, said.err);
+    let count = |outcome: &str| said.out.lines().filter(|line| *line == outcome).count();
+    assert_eq!(["applied", "order_repeated", "idempotency_key_repeated"].map(count), [2, 1, 3], "{}", said.out);
 }
 
 #[test]
