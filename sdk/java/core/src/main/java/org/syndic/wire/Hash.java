@@ -45,6 +45,11 @@ public enum Hash {
         return out -> out.integer(value);
     }
 
+    /** Wraps bytes as input to a hash, without their length. */
+    public static Encodable raw(Bytes value) {
+        return out -> out.raw(value.toByteArray());
+    }
+
     /** Wraps a text as input to a hash. */
     public static Encodable text(String value) {
         return out -> out.sized(value.getBytes(StandardCharsets.UTF_8));

@@ -1,0 +1,90 @@
+package org.syndic;
+
+import java.util.List;
+import java.util.Optional;
+import org.syndic.api.Problem;
+import org.syndic.api.Refusal;
+import org.syndic.task.TaskOutcome;
+import org.syndic.task.TaskResult;
+import org.syndic.wire.Digest;
+
+/** Turns the outcome of a submission into the result of a task. */
+final class TaskResults {
+    private static final String REPEAT = "call again with the same idempotency key and arguments";
+
+    private TaskResults() { }
+
+    /** Interprets a refusal that is about the task's key. The ledger names the last used key of a transaction. */
+    static TaskResult of(Outcome outcome, boolean hasFingerprint) {
+        if (outcome.refusal().isEmpty()) {
+            return plain(outcome);
+        }
+        Refusal refusal = outcome.refusal().get();
+        Optional<Digest> first = refusal.paymentTransaction();
+        boolean isConflict = "idempotency_key_conflict".equals(refusal.code());
+        if (refusal.isAlreadyDone() || isConflict && hasFingerprint && refusal.instruction() == 1) {
+            return alreadyDone(first, true);
+        }
+        if (refusal.isPaidWithUnknownDetails()) {
+            return alreadyDone(first, false);
+        }
+        if (isConflict || "order_repeated".equals(refusal.code())) {
+            return conflict(first, refusal.code(), refusal.differs().orElse(List.of()));
+        }
+        return plain(outcome);
+    }
+
+    /** Takes every refusal as a refusal. */
+    static TaskResult plain(Outcome outcome) {
+        Optional<Digest> id = Optional.of(outcome.id());
+        Optional<String> code = outcome.refusal().map(Refusal::code);
+        if (outcome instanceof Outcome.Applied applied) {
+            return result(TaskOutcome.DONE, id, applied.status().height(), code, outcome.toString());
+        }
+        if (outcome instanceof Outcome.Refused refused) {
+            return refused(id, refused.status().height(), code.orElse("refused"),
+                    outcome.refusal().map(Refusal::message).orElse(outcome.toString()));
+        }
+        if (outcome instanceof Outcome.Rejected rejected) {
+            Problem problem = rejected.problem();
+            return refused(Optional.empty(), Optional.empty(), code.orElse(problem.code()),
+                    problem.refusal().map(Refusal::message).orElse(new ProblemException(problem).getMessage()));
+        }
+        if (outcome instanceof Outcome.Unknown) {
+            return unknown(id, code, outcome.toString());
+        }
+        return result(TaskOutcome.EXPIRED, id, Optional.empty(), code,
+                "transaction " + outcome.id() + " expired without effect; " + REPEAT);
+    }
+
+    static TaskResult alreadyDone(Optional<Digest> first, boolean detailsKnown) {
+        String message = detailsKnown
+                ? "an earlier call has done this; do not repeat it with another key"
+                : "an earlier call used this key, but the node cannot compare the details; check that payment";
+        return new TaskResult(
+                TaskOutcome.ALREADY_DONE, first, Optional.empty(), Optional.empty(), message, detailsKnown, List.of());
+    }
+
+    static TaskResult conflict(Optional<Digest> first, String code, List<String> differs) {
+        String message = "the idempotency key was used for another request"
+                + first.map(id -> ", in transaction " + id).orElse("")
+                + (differs.isEmpty() ? "" : ", which differs in " + String.join(", ", differs))
+                + "; if this request is a new one, give it a key of its own";
+        return new TaskResult(
+                TaskOutcome.KEY_CONFLICT, first, Optional.empty(), Optional.of(code), message, true, differs);
+    }
+
+    static TaskResult refused(Optional<Digest> id, Optional<Long> height, String code, String reason) {
+        return result(TaskOutcome.REFUSED, id, height, Optional.of(code),
+                reason + "; remove the cause, then call again with the same idempotency key");
+    }
+
+    static TaskResult unknown(Optional<Digest> id, Optional<String> code, String reason) {
+        return result(TaskOutcome.UNKNOWN, id, Optional.empty(), code, reason + "; " + REPEAT);
+    }
+
+    private static TaskResult result(
+            TaskOutcome outcome, Optional<Digest> id, Optional<Long> height, Optional<String> code, String message) {
+        return new TaskResult(outcome, id, height, code, message, true, List.of());
+    }
+}

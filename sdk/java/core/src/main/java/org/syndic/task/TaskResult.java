@@ -1,0 +1,34 @@
+package org.syndic.task;
+
+import java.util.List;
+import java.util.Optional;
+import org.syndic.wire.Digest;
+
+/**
+ * The result of a task. A refusal is a result too, so check it or call {@link #requireDone}.
+ *
+ * @param transaction this call's transaction, or the earlier one that used the key
+ * @param code the refusal code, or else the problem code; branch on it, never on {@code message}
+ * @param detailsKnown false if the key was used earlier, but the node cannot tell whether for the same details
+ * @param differs the fields in which the earlier payment differs
+ */
+public record TaskResult(
+        TaskOutcome outcome, Optional<Digest> transaction, Optional<Long> height, Optional<String> code,
+        String message, boolean detailsKnown, List<String> differs) {
+    /** Returns whether the request has taken effect, now or earlier. */
+    public boolean isDone() {
+        return outcome.isDone();
+    }
+
+    /**
+     * Returns this result.
+     *
+     * @throws TaskException unless it is done or already done
+     */
+    public TaskResult requireDone() {
+        if (!isDone()) {
+            throw new TaskException(outcome + ": " + message, this);
+        }
+        return this;
+    }
+}
