@@ -41,6 +41,10 @@ public final class EventQuery {
         return new EventQuery(request, cursor, Optional.of(storedChain));
     }
 
+    EventQuery withDetails() {
+        return new EventQuery(request.with("details", true), cursor, chain);
+    }
+
     Request request() {
         return request;
     }

@@ -3,6 +3,7 @@ package org.syndic;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import org.syndic.api.Event;
 import org.syndic.api.Problem;
 import org.syndic.wire.Digest;
@@ -51,6 +52,11 @@ public final class EventStream implements AutoCloseable {
 
     /** Is like {@link #next}, but returns nothing after the timeout. Reconnecting can take longer. */
     public Optional<Event> poll(Duration timeout) {
+        return poll(timeout, (event, json) -> event);
+    }
+
+    /** Converts the next event. If the conversion fails, the cursor stays, and the event is read again. */
+    <T> Optional<T> poll(Duration timeout, BiFunction<Event, JsonNode, T> convert) {
         Deadline deadline = new Deadline(timeout);
         Backoff backoff = new Backoff(20, 2000);
         do {
@@ -59,14 +65,20 @@ public final class EventStream implements AutoCloseable {
                 connect();
             }
             try {
-                Optional<Event> event = parser.poll().or(() -> receive(deadline)).map(EventStream::parse);
-                if (event.isPresent()) {
-                    cursor = event.map(Event::cursor);
-                    return event;
+                Optional<JsonNode> json = parser.poll().or(() -> receive(deadline)).map(Json::parse);
+                if (json.isPresent()) {
+                    Event event = parse(json.get());
+                    T converted = convert.apply(event, json.get());
+                    cursor = Optional.of(event.cursor());
+                    return Optional.of(converted);
                 }
-            } catch (NoResponseException e) {
+            } catch (RuntimeException e) {
                 // An invalid event is reported, because skipping it would leave a gap.
-                disconnect();
+                body.close();
+                body = null;
+                if (e instanceof NoResponseException) {
+                    node = transport.failOver(node);
+                }
                 throw e;
             }
             if (body == null) {
@@ -169,14 +181,17 @@ public final class EventStream implements AutoCloseable {
         node = transport.failOver(node);
     }
 
+    boolean isClosed() {
+        return isClosed;
+    }
+
     private void requireOpen() {
         if (isClosed) {
             throw new IllegalStateException("the event stream is closed");
         }
     }
 
-    private static Event parse(byte[] data) {
-        JsonNode json = Json.parse(data);
+    private static Event parse(JsonNode json) {
         if ("block".equals(json.path("kind").asText())) {
             return Json.convert(json, Event.Block.class);
         }

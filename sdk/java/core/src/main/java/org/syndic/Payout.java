@@ -1,0 +1,141 @@
+package org.syndic;
+
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.syndic.api.ReceiptEvent;
+import org.syndic.task.PayoutResult;
+import org.syndic.task.TaskOutcome;
+import org.syndic.task.TaskResult;
+import org.syndic.wire.Amount;
+import org.syndic.wire.Bytes;
+import org.syndic.wire.Digest;
+import org.syndic.wire.Pair;
+import org.syndic.wire.Wire;
+
+/** One call of {@link Client#payOut}. It opens a payout for the unpaid lines; their order keys prevent repeats. */
+final class Payout {
+    private static final Duration LIFETIME = Duration.ofHours(1);
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    private final Task task;
+    private final List<Wire.PayoutLine> lines;
+    /** By line id. */
+    private final Map<String, TaskResult> results = new HashMap<>();
+    /** The lines that the ledger found to be paid although the check did not. */
+    private final List<Wire.PayoutLine> repeated = new ArrayList<>();
+
+    record Failure(String code, Optional<String> cause, Optional<Digest> paymentTransaction) { }
+
+    Payout(Task task, List<Wire.PayoutLine> lines) {
+        this.task = task;
+        this.lines = lines;
+    }
+
+    PayoutResult run() {
+        results.putAll(OrderChecks.check(task.context().transport(), lines));
+        List<Wire.PayoutLine> unpaid = lines.stream().filter(line -> !results.containsKey(id(line))).toList();
+        if (results.values().stream().anyMatch(result -> result.outcome() == TaskOutcome.KEY_CONFLICT)) {
+            finishRest(TaskResults.refused(Optional.empty(), Optional.empty(), "not_sent",
+                    "nothing was sent, because another line was paid earlier with other details"));
+        } else if (!unpaid.isEmpty()) {
+            pay(unpaid);
+            compareRepeated();
+        }
+        return new PayoutResult(
+                lines.stream().map(line -> new PayoutResult.Line(id(line), results.get(id(line)))).toList());
+    }
+
+    private void pay(List<Wire.PayoutLine> unpaid) {
+        byte[] random = new byte[16];
+        RANDOM.nextBytes(random);
+        Bytes salt = Bytes.of(random);
+        PayoutTree tree = new PayoutTree(unpaid, salt);
+        Wire.PayoutLine first = unpaid.get(0);
+        Amount total = unpaid.stream().map(Wire.PayoutLine::amount).reduce(Amount.ZERO, Amount::plus);
+        Outcome opened = task.submit((now, start) -> List.of(new Wire.Instruction.Payout(
+                new Wire.PayoutInstruction.Open(new Wire.PayoutHeader(
+                        first.payer(), first.order().run(), tree.root(), salt, unpaid.size(),
+                        List.of(new Pair<>(first.asset(), total)), start, now.plus(LIFETIME),
+                        Wire.PayoutMode.LINE_BY_LINE)))));
+        if (!(opened instanceof Outcome.Applied)) {
+            finishRest(TaskResults.plain(opened));
+            return;
+        }
+        var payout = new Wire.PayoutId(first.payer(), new Wire.PaymentId(opened.id(), 0));
+        try {
+            for (int i = 0; i < tree.chunks().size(); i++) {
+                List<Wire.PayoutLine> chunk = tree.chunks().get(i);
+                Outcome outcome = submit(new Wire.PayoutChunk(payout, tree.path(i), Wire.PayoutStep.PAY), chunk);
+                if (!(outcome instanceof Outcome.Applied applied)) {
+                    finishRest(TaskResults.plain(outcome));
+                    return;
+                }
+                take(chunk, applied);
+            }
+        } catch (RuntimeException e) {
+            // Earlier chunks may be paid, so the caller needs a result.
+            finishRest(TaskResults.unknown(Optional.empty(), Optional.empty(), e.toString()));
+        }
+    }
+
+    private Outcome submit(Wire.PayoutChunk head, List<Wire.PayoutLine> chunk) {
+        List<Wire.Instruction> instructions = new ArrayList<>();
+        instructions.add(new Wire.Instruction.Payout(new Wire.PayoutInstruction.Chunk(head)));
+        chunk.forEach(line -> instructions.add(new Wire.Instruction.Payout(new Wire.PayoutInstruction.Line(line))));
+        return task.submit((now, start) -> instructions);
+    }
+
+    private void take(List<Wire.PayoutLine> chunk, Outcome.Applied applied) {
+        Map<Integer, Failure> failures = new HashMap<>();
+        for (ReceiptEvent event : applied.status().events()) {
+            if ("payout-line-refused".equals(event.detail().path("kind").asText())) {
+                failures.put(event.instruction(), Json.convert(event.detail().path("failure"), Failure.class));
+            }
+        }
+        for (int i = 0; i < chunk.size(); i++) {
+            Wire.PayoutLine line = chunk.get(i);
+            Failure failure = failures.get(i + 1);
+            results.put(id(line), failure == null ? TaskResults.plain(applied) : refusal(line, failure, applied));
+        }
+    }
+
+    private TaskResult refusal(Wire.PayoutLine line, Failure failure, Outcome.Applied applied) {
+        if ("order_repeated".equals(failure.code())) {
+            repeated.add(line);
+            return TaskResults.alreadyDone(failure.paymentTransaction(), false);
+        }
+        if ("order_pending".equals(failure.code())) {
+            return OrderChecks.pending(failure.paymentTransaction());
+        }
+        return TaskResults.refused(Optional.of(applied.id()), applied.status().height(), failure.code(),
+                "the ledger refused the line: " + failure.code() + failure.cause().map(" for "::concat).orElse(""));
+    }
+
+    private void compareRepeated() {
+        Map<String, TaskResult> compared;
+        try {
+            compared = OrderChecks.check(task.context().transport(), repeated);
+        } catch (RuntimeException e) {
+            // The lines are paid, and their results already say that the details are unknown.
+            return;
+        }
+        compared.forEach((id, result) -> {
+            if (result.outcome() != TaskOutcome.UNKNOWN && result.detailsKnown()) {
+                results.put(id, result);
+            }
+        });
+    }
+
+    private void finishRest(TaskResult result) {
+        lines.forEach(line -> results.putIfAbsent(id(line), result));
+    }
+
+    private static String id(Wire.PayoutLine line) {
+        return line.order().id();
+    }
+}
