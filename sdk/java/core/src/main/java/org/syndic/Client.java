@@ -20,6 +20,9 @@ import org.syndic.proof.ProofException;
 import org.syndic.proof.Proofs;
 import org.syndic.proof.Proven;
 import org.syndic.proof.Validators;
+import org.syndic.task.PayoutResult;
+import org.syndic.task.Statement;
+import org.syndic.task.TaskResult;
 import org.syndic.wire.AccountId;
 import org.syndic.wire.Amount;
 import org.syndic.wire.AssetCode;
@@ -30,18 +33,24 @@ import org.syndic.wire.Wire;
 /**
  * A client of one or several nodes of one chain. It is thread-safe, and its methods block. A read sees the client's own
  * earlier transactions, even if it goes to another node. Failures are {@link SyndicException}s.
+ *
+ * <p>The tasks, from {@link #openAccount} to {@link #redeemVoucher}, take effect once for each idempotency key. They
+ * throw only if they have sent nothing that can be applied, with {@link IllegalArgumentException} for a bad argument.
+ * A thread that is interrupted during a submission gets the outcome {@code unknown}, and keeps its interrupt flag.
  */
 public final class Client {
     private static final Duration SUBMIT_TIMEOUT = Duration.ofSeconds(60);
 
     private final Transport transport;
     private final NodeClock clock;
+    private final TaskContext tasks;
     /** Whether the builder was given the chain, so that {@link #sign} asks no node. */
     private final boolean signsOffline;
 
     Client(Transport transport, Digest chain) {
         this.transport = transport;
         this.clock = new NodeClock(transport, chain);
+        this.tasks = new TaskContext(this, transport, clock);
         this.signsOffline = chain != null;
     }
 
@@ -53,6 +62,95 @@ public final class Client {
     /** Returns a builder for a client with credentials, a private CA or other settings. */
     public static ClientBuilder builder() {
         return new ClientBuilder();
+    }
+
+    /** Opens an account with one key. */
+    public TaskResult openAccount(OpenAccountRequest request) {
+        return request.run(request.start(tasks));
+    }
+
+    /** Pays an amount. */
+    public TaskResult pay(PayRequest request) {
+        return request.run(request.start(tasks));
+    }
+
+    /** Pays a list, line by line. A repeated call pays only the lines that are still unpaid. */
+    public PayoutResult payOut(PayOutRequest request) {
+        return request.run(request.start(tasks));
+    }
+
+    /** Reserves an amount for a payee. */
+    public TaskResult hold(HoldRequest request) {
+        return request.run(request.start(tasks));
+    }
+
+    /** Pays an amount from a hold, and returns the rest to the payer. */
+    public TaskResult capture(CaptureRequest request) {
+        return request.run(request.start(tasks));
+    }
+
+    /** Returns a hold to its payer. */
+    public TaskResult release(ReleaseRequest request) {
+        return request.run(request.start(tasks));
+    }
+
+    /** Allows a creditor to collect direct debits. */
+    public TaskResult grantMandate(GrantMandateRequest request) {
+        return request.run(request.start(tasks));
+    }
+
+    /** Collects a direct debit under a mandate. */
+    public TaskResult collect(CollectRequest request) {
+        return request.run(request.start(tasks));
+    }
+
+    /** Sends a received payment back, in full or in part. */
+    public TaskResult returnPayment(ReturnPaymentRequest request) {
+        return request.run(request.start(tasks));
+    }
+
+    /** Creates a voucher with a face value, and issues a number of them. */
+    public TaskResult issueVoucher(IssueVoucherRequest request) {
+        return request.run(request.start(tasks));
+    }
+
+    /** Makes one voucher redeemable with a secret code. */
+    public TaskResult presentVoucher(PresentVoucherRequest request) {
+        return request.run(request.start(tasks));
+    }
+
+    /** Redeems a presented voucher, and pays the merchant from its fund. */
+    public TaskResult redeemVoucher(RedeemVoucherRequest request) {
+        return request.run(request.start(tasks));
+    }
+
+    /**
+     * Returns the bookings of an account in a period, with its opening and closing balance.
+     *
+     * @throws MissingHistoryException if the node lacks part of the period
+     */
+    public Statement statement(StatementRequest request) {
+        return request.run(tasks);
+    }
+
+    /** Follows an account from the start of the chain. */
+    public AccountStream followAccount(AccountId account) {
+        return followAccount(account, "0:0");
+    }
+
+    /** Follows an account after the stored cursor of an event. */
+    public AccountStream followAccount(AccountId account, String after) {
+        return new AccountStream(tasks, account, after);
+    }
+
+    /** Is like {@link #followAccount(AccountId)}. */
+    public AccountStream followAccount(String account) {
+        return followAccount(AccountId.parse(account));
+    }
+
+    /** Is like {@link #followAccount(AccountId, String)}. */
+    public AccountStream followAccount(String account, String after) {
+        return followAccount(AccountId.parse(account), after);
     }
 
     /** Returns the chain id. Unless the builder was given one, the first call asks a node. */

@@ -1,29 +1,23 @@
 package org.syndic.examples;
 
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.nio.file.Path;
-import java.util.List;
 import org.syndic.Client;
-import org.syndic.Instructions;
 import org.syndic.KeyFile;
-import org.syndic.wire.AccountId;
-import org.syndic.wire.AssetCode;
+import org.syndic.PayRequest;
 
-/** Pays 12.50 DEM. */
+/** Pays invoice 117 with 12.50 DEM. Running it again does not pay twice. */
 public final class FirstPayment {
     private FirstPayment() { }
 
     public static void main(String[] args) throws IOException {
         var client = Client.of(System.getenv("SYNDIC_NODE"));
         var key = KeyFile.read(Path.of(System.getenv("SYNDIC_KEY_FILE")));
-        var from = AccountId.parse(System.getenv("SYNDIC_FROM"));
-        var to = AccountId.parse(System.getenv("SYNDIC_TO"));
-        var dem = client.asset(new AssetCode("DEM"));
-        var transfer = Instructions.transfer(from, to, dem.asset(), dem.amount(new BigDecimal("12.50"))).build();
 
-        var transaction = client.sign(List.of(transfer), key);
-        var status = client.submit(transaction).orThrow();
-        System.out.println("applied: " + status.id());
+        var result = client.pay(new PayRequest()
+                .payer(System.getenv("SYNDIC_FROM")).payee(System.getenv("SYNDIC_TO"))
+                .asset("DEM").amount("12.50")
+                .idempotencyKey("invoice-117").signers(key)).requireDone();
+        System.out.println(result.outcome() + " " + result.transaction().orElseThrow());
     }
 }
