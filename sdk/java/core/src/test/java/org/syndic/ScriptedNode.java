@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import org.syndic.wire.Bytes;
+import org.syndic.wire.Wire;
 
 /** Gives scripted responses on loopback, for faults that a real node cannot be made to show on demand. */
 final class ScriptedNode implements AutoCloseable {
@@ -20,7 +22,7 @@ final class ScriptedNode implements AutoCloseable {
     private final List<Received> received = new CopyOnWriteArrayList<>();
 
     /** The body has single quotes in place of double ones. Status 0 drops the connection. */
-    record Reply(int status, String body) { }
+    record Reply(int status, Function<Bytes, String> body) { }
 
     record Received(String target, String minHeight, Bytes body) { }
 
@@ -44,7 +46,11 @@ final class ScriptedNode implements AutoCloseable {
     }
 
     ScriptedNode reply(int status, String body) {
-        replies.add(new Reply(status, body.replace('\'', '"')));
+        return reply(status, request -> body);
+    }
+
+    ScriptedNode reply(int status, Function<Bytes, String> body) {
+        replies.add(new Reply(status, body.andThen(text -> text.replace('\'', '"'))));
         return this;
     }
 
@@ -54,6 +60,24 @@ final class ScriptedNode implements AutoCloseable {
 
     ScriptedNode problem(int status, String code) {
         return reply(status, "{'status': %d, 'code': '%s', 'detail': 'scripted'}".formatted(status, code));
+    }
+
+    /** Reports the submitted transaction as applied, with the given events. */
+    ScriptedNode applied(String events) {
+        return reply(200, request -> "{'id': '%s', 'state': 'applied', 'height': '9', 'events': [%s]}".formatted(
+                Transactions.id(Wire.SignedTransaction.CODEC.decode(request.toByteArray()).content()), events));
+    }
+
+    /** Refuses the submitted transaction in a dry run. */
+    ScriptedNode refused(String code, int instruction, String moreFields) {
+        return reply(422, ("{'status': 422, 'code': 'refused-dry-run', 'detail': 'scripted', 'refusal': {'code': '%s', "
+                + "'instruction': %d, 'message': 'scripted', 'payment_transaction': '%s'%s}}")
+                .formatted(code, instruction, Replies.EARLIER, moreFields));
+    }
+
+    List<Wire.Transaction> submitted() {
+        return received.stream().filter(each -> each.target().startsWith("/v1/transactions?"))
+                .map(each -> Wire.SignedTransaction.CODEC.decode(each.body().toByteArray()).content()).toList();
     }
 
     List<Received> received() {
@@ -67,15 +91,15 @@ final class ScriptedNode implements AutoCloseable {
 
     private void respond(HttpExchange exchange) throws IOException {
         try (exchange) {
+            Bytes request = Bytes.of(exchange.getRequestBody().readAllBytes());
             received.add(new Received(exchange.getRequestURI().toString(),
-                    exchange.getRequestHeaders().getFirst("Syndic-Min-Height"),
-                    Bytes.of(exchange.getRequestBody().readAllBytes())));
+                    exchange.getRequestHeaders().getFirst("Syndic-Min-Height"), request));
             Reply reply = replies.poll();
             if (reply != null && reply.status() != 0) {
                 exchange.getResponseHeaders().add("Syndic-Chain", "11".repeat(32));
                 exchange.getResponseHeaders().add("Syndic-Cursor", "7:0");
                 exchange.sendResponseHeaders(reply.status(), 0);
-                exchange.getResponseBody().write(reply.body().getBytes(StandardCharsets.UTF_8));
+                exchange.getResponseBody().write(reply.body().apply(request).getBytes(StandardCharsets.UTF_8));
             }
         }
     }

@@ -59,6 +59,7 @@ public final class Runner {
         switch (step.text("op")) {
             case "submit" -> submit(step, out);
             case "batch" -> batch(step, out);
+            case "task" -> new TaskStep(step).perform(out);
             case "balance" -> {
                 Balance balance = step.client("client").balance(step.account("account"), step.asset());
                 out.put("available", balance.available().toString()).put("held", balance.held().toString());

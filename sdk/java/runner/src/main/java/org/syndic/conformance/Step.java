@@ -3,8 +3,10 @@ package org.syndic.conformance;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.StreamSupport;
 import org.syndic.Client;
 import org.syndic.ClientBuilder;
@@ -19,6 +21,21 @@ record Step(JsonNode json) {
 
     String text(String field) {
         return json.required(field).asText();
+    }
+
+    /** Passes on a field, if it is present. */
+    void ifText(String field, Consumer<String> setter) {
+        if (has(field)) {
+            setter.accept(text(field));
+        }
+    }
+
+    void ifDuration(String field, Consumer<Duration> setter) {
+        ifText(field, millis -> setter.accept(Duration.ofMillis(Long.parseLong(millis))));
+    }
+
+    List<String> texts(String field) {
+        return children(field).stream().map(each -> each.json.asText()).toList();
     }
 
     int number(String field) {
@@ -52,7 +69,7 @@ record Step(JsonNode json) {
     Client client(String field) throws IOException {
         Step settings = child(field);
         ClientBuilder builder = Client.builder();
-        builder.nodes(settings.children("nodes").stream().map(node -> node.json.asText()).toList());
+        builder.nodes(settings.texts("nodes"));
         if (settings.has("token")) {
             builder.token(settings.text("token"));
         }

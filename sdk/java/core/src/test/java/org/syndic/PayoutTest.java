@@ -1,0 +1,90 @@
+package org.syndic;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.syndic.task.PayoutResult;
+import org.syndic.task.TaskException;
+import org.syndic.task.TaskOutcome;
+
+@Timeout(120)
+class PayoutTest {
+    private final ScriptedNode node = new ScriptedNode().reply(200, Replies.asset("DEM", 2));
+    private final Client client = Client.of(node.url());
+
+    @AfterEach
+    void stop() {
+        node.close();
+    }
+
+    @Test
+    void aFinishedListSendsNothing() {
+        node.reply(200, checks("same", "details-unknown"));
+        assertEquals(TaskOutcome.ALREADY_DONE, client.payOut(request(2)).requireDone().outcome());
+        assertEquals(2, node.received().size());
+    }
+
+    @Test
+    void oneConflictStopsTheWholeList() {
+        node.reply(200, checks("new", "different", "pending"));
+        PayoutResult result = client.payOut(request(3));
+        assertEquals(List.of("refused not_sent", "key_conflict order_repeated", "unknown order_pending"), of(result));
+        assertEquals(TaskOutcome.KEY_CONFLICT, result.outcome());
+        assertThrows(TaskException.class, result::requireDone);
+        assertEquals(2, node.received().size());
+    }
+
+    @Test
+    void onlyUnpaidLinesAreSentAndEachGetsItsOwnResult() {
+        node.reply(200, checks("same", "new", "new", "new")).reply(200, Replies.STATUS).applied("");
+        node.reply(200, Replies.STATUS).applied(refused(2, "no_account") + ", " + refused(3, "order_repeated"));
+        node.reply(200, checks("different"));
+        assertEquals(List.of("already_done ", "done ", "refused no_account", "key_conflict order_repeated"),
+                of(client.payOut(request(4))));
+        assertEquals(4, node.submitted().get(1).instructions().size());
+    }
+
+    @Test
+    void anErrorAfterTheFirstChunkIsAResult() {
+        node.problem(404, "not-found").reply(200, Replies.STATUS).applied("").reply(200, Replies.STATUS).applied("");
+        node.problem(401, "unauthorized");
+        assertEquals(List.of("done ", "unknown "), of(client.payOut(request(64))).subList(62, 64));
+    }
+
+    @Test
+    void lineIdsMustBeUnique() {
+        var error = assertThrows(IllegalArgumentException.class,
+                () -> client.payOut(request(1).lines(List.of(line(1), line(1)))));
+        assertEquals("line 2: an earlier line also has the id L1", error.getMessage());
+    }
+
+    private static List<String> of(PayoutResult result) {
+        return result.lines().stream().map(PayoutResult.Line::result)
+                .map(each -> each.outcome() + " " + each.code().orElse("")).toList();
+    }
+
+    private static String checks(String... statuses) {
+        return "{'checks': " + Stream.of(statuses).map(status -> "{'status': '" + status + "'}").toList() + "}";
+    }
+
+    private static String refused(int instruction, String code) {
+        return "{'instruction': %d, 'detail': {'kind': 'payout-line-refused', 'failure': {'code': '%s'}}}"
+                .formatted(instruction, code);
+    }
+
+    private static PayOutRequest request(int count) {
+        return new PayOutRequest().payer("AB11-1001").asset("DEM").idempotencyKey("march")
+                .signers(Signer.fromSeed(new byte[32]))
+                .lines(IntStream.range(0, count).mapToObj(PayoutTest::line).toList());
+    }
+
+    private static PayOutLine line(int index) {
+        return new PayOutLine().id("L" + index).payee("CD23-2002").amount("1.00");
+    }
+}

@@ -1,0 +1,251 @@
+package org.syndic.conformance;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import org.syndic.AccountStream;
+import org.syndic.CaptureRequest;
+import org.syndic.Client;
+import org.syndic.CollectRequest;
+import org.syndic.GrantMandateRequest;
+import org.syndic.HoldRequest;
+import org.syndic.IssueVoucherRequest;
+import org.syndic.KeyFile;
+import org.syndic.OpenAccountRequest;
+import org.syndic.PayOutLine;
+import org.syndic.PayOutRequest;
+import org.syndic.PayRequest;
+import org.syndic.PresentVoucherRequest;
+import org.syndic.RedeemVoucherRequest;
+import org.syndic.ReleaseRequest;
+import org.syndic.ReturnPaymentRequest;
+import org.syndic.Signer;
+import org.syndic.StatementRequest;
+import org.syndic.TaskRequest;
+import org.syndic.task.AccountEvent;
+import org.syndic.task.Entry;
+import org.syndic.task.PayoutResult;
+import org.syndic.task.Statement;
+import org.syndic.task.TaskResult;
+
+/** Performs a step of the kind {@code task}. */
+final class TaskStep {
+    private final String task;
+    private final Step args;
+    private final Client client;
+    private final List<Signer> signers = new ArrayList<>();
+
+    TaskStep(Step step) throws IOException {
+        task = step.text("task");
+        args = step.child("args");
+        client = step.client("client");
+        for (String file : step.has("key_files") ? step.texts("key_files") : List.<String>of()) {
+            signers.add(KeyFile.read(Path.of(file)));
+        }
+    }
+
+    void perform(ObjectNode out) {
+        try {
+            call(out);
+        } catch (IllegalArgumentException e) {
+            out.removeAll().put("error", e.getMessage());
+        }
+    }
+
+    private void call(ObjectNode out) {
+        switch (task) {
+            case "open_account" -> describe(client.openAccount(openAccount()), out);
+            case "pay" -> describe(client.pay(pay()), out);
+            case "hold" -> describe(client.hold(hold()), out);
+            case "capture" -> describe(client.capture(capture()), out);
+            case "release" -> describe(client.release(release()), out);
+            case "grant_mandate" -> describe(client.grantMandate(grantMandate()), out);
+            case "collect" -> describe(client.collect(collect()), out);
+            case "return_payment" -> describe(client.returnPayment(returnPayment()), out);
+            case "issue_voucher" -> describe(client.issueVoucher(issueVoucher()), out);
+            case "present_voucher" -> describe(client.presentVoucher(presentVoucher()), out);
+            case "redeem_voucher" -> describe(client.redeemVoucher(redeemVoucher()), out);
+            case "pay_out" -> payOut(out);
+            case "statement" -> statement(out);
+            case "follow_account" -> follow(out.putArray("events"));
+            default -> throw new IllegalStateException("unknown task " + task);
+        }
+    }
+
+    private OpenAccountRequest openAccount() {
+        var request = common(new OpenAccountRequest());
+        args.ifText("account", request::account);
+        args.ifText("public_key", request::publicKey);
+        args.ifText("label", request::label);
+        return request;
+    }
+
+    private PayRequest pay() {
+        var request = common(new PayRequest());
+        args.ifText("payer", request::payer);
+        args.ifText("payee", request::payee);
+        args.ifText("asset", request::asset);
+        args.ifText("amount", request::amount);
+        args.ifText("remittance", request::remittance);
+        args.ifText("end_to_end_id", request::endToEndId);
+        return request;
+    }
+
+    private HoldRequest hold() {
+        var request = common(new HoldRequest());
+        args.ifText("payer", request::payer);
+        args.ifText("payee", request::payee);
+        args.ifText("reference", request::reference);
+        args.ifText("asset", request::asset);
+        args.ifText("amount", request::amount);
+        args.ifText("remittance", request::remittance);
+        args.ifDuration("valid_for", request::validFor);
+        return request;
+    }
+
+    private CaptureRequest capture() {
+        var request = common(new CaptureRequest());
+        args.ifText("payer", request::payer);
+        args.ifText("payee", request::payee);
+        args.ifText("reference", request::reference);
+        args.ifText("amount", request::amount);
+        return request;
+    }
+
+    private ReleaseRequest release() {
+        var request = common(new ReleaseRequest());
+        args.ifText("payer", request::payer);
+        args.ifText("payee", request::payee);
+        args.ifText("reference", request::reference);
+        return request;
+    }
+
+    private GrantMandateRequest grantMandate() {
+        var request = common(new GrantMandateRequest());
+        args.ifText("payer", request::payer);
+        args.ifText("creditor", request::creditor);
+        args.ifText("reference", request::reference);
+        args.ifText("asset", request::asset);
+        args.ifText("max_amount", request::maxAmount);
+        args.ifText("max_per_month", request::maxPerMonth);
+        args.ifText("purpose", request::purpose);
+        args.ifDuration("valid_for", request::validFor);
+        return request;
+    }
+
+    private CollectRequest collect() {
+        var request = common(new CollectRequest());
+        args.ifText("payer", request::payer);
+        args.ifText("creditor", request::creditor);
+        args.ifText("reference", request::reference);
+        args.ifText("asset", request::asset);
+        args.ifText("amount", request::amount);
+        args.ifText("remittance", request::remittance);
+        args.ifText("end_to_end_id", request::endToEndId);
+        return request;
+    }
+
+    private ReturnPaymentRequest returnPayment() {
+        var request = common(new ReturnPaymentRequest());
+        args.ifText("payee", request::payee);
+        args.ifText("payment", request::payment);
+        args.ifText("amount", request::amount);
+        args.ifText("reason_code", request::reasonCode);
+        args.ifText("reason", request::reason);
+        return request;
+    }
+
+    private IssueVoucherRequest issueVoucher() {
+        var request = common(new IssueVoucherRequest());
+        args.ifText("issuer", request::issuer);
+        args.ifText("voucher", request::voucher);
+        args.ifText("name", request::name);
+        args.ifText("currency", request::currency);
+        args.ifText("value", request::value);
+        args.ifText("fund", request::fund);
+        args.ifText("holder", request::holder);
+        args.ifText("min_purchase", request::minPurchase);
+        args.ifDuration("valid_for", request::validFor);
+        return request.count(args.number("count")).merchants(args.texts("merchants").toArray(String[]::new));
+    }
+
+    private PresentVoucherRequest presentVoucher() {
+        var request = common(new PresentVoucherRequest());
+        args.ifText("holder", request::holder);
+        args.ifText("voucher", request::voucher);
+        args.ifText("code", request::code);
+        args.ifDuration("valid_for", request::validFor);
+        return request;
+    }
+
+    private RedeemVoucherRequest redeemVoucher() {
+        var request = common(new RedeemVoucherRequest());
+        args.ifText("merchant", request::merchant);
+        args.ifText("code", request::code);
+        args.ifText("purchase", request::purchase);
+        args.ifText("sale", request::sale);
+        return request;
+    }
+
+    private void payOut(ObjectNode out) {
+        var request = common(new PayOutRequest()).payer(args.text("payer")).asset(args.text("asset"));
+        PayoutResult result = client.payOut(request.lines(args.children("lines").stream().map(fields -> {
+            var line = new PayOutLine();
+            fields.ifText("id", line::id);
+            fields.ifText("payee", line::payee);
+            fields.ifText("amount", line::amount);
+            fields.ifText("remittance", line::remittance);
+            fields.ifText("end_to_end_id", line::endToEndId);
+            return line;
+        }).toList()));
+        ArrayNode lines = out.put("outcome", result.outcome().toString()).putArray("lines");
+        for (PayoutResult.Line line : result.lines()) {
+            describe(line.result(), lines.addObject().put("id", line.id())).remove("differs");
+        }
+    }
+
+    private void statement(ObjectNode out) {
+        var request = new StatementRequest().account(args.text("account")).asset(args.text("asset"));
+        args.ifText("since", text -> request.since(args.time("since")));
+        args.ifText("until", text -> request.until(args.time("until")));
+        Statement statement = client.statement(request);
+        out.put("opening", statement.opening().toPlainString()).put("closing", statement.closing().toPlainString());
+        describe(statement.entries(), out.putArray("entries"));
+    }
+
+    private void follow(ArrayNode out) {
+        String account = args.text("account");
+        try (AccountStream stream =
+                args.has("after") ? client.followAccount(account, args.text("after")) : client.followAccount(account)) {
+            Iterator<AccountEvent> events = stream.iterator();
+            while (out.size() < args.number("count")) {
+                AccountEvent event = events.next();
+                describe(event.entries(), out.addObject().put("cursor", event.cursor())
+                        .put("transaction", event.transaction().toString()).putArray("entries"));
+            }
+        }
+    }
+
+    private <R extends TaskRequest<R>> R common(R request) {
+        args.ifText("idempotency_key", request::idempotencyKey);
+        args.ifDuration("timeout", request::timeout);
+        return request.signers(signers);
+    }
+
+    private static ObjectNode describe(TaskResult result, ObjectNode out) {
+        out.put("outcome", result.outcome().toString()).put("details_known", result.detailsKnown());
+        result.transaction().ifPresent(id -> out.put("transaction", id.toString()));
+        result.code().ifPresent(code -> out.put("code", code));
+        result.differs().forEach(out.putArray("differs")::add);
+        return out;
+    }
+
+    private static void describe(List<Entry> entries, ArrayNode out) {
+        entries.forEach(entry -> out.addObject().put("transaction", entry.transaction().toString())
+                .put("amount", entry.amount().toPlainString()).put("balance", entry.balance().toPlainString()));
+    }
+}
