@@ -32,6 +32,7 @@ from syndic.models import (
     TransactionEvent,
 )
 from syndic.outcomes import Applied, Expired, Outcome, Refused, Unknown
+from syndic.schemes import FullKey, signature_from_der
 from syndic.tasks import (
     AccountEvent,
     Entry,
@@ -65,6 +66,7 @@ __all__ = [
     "Event",
     "EventStream",
     "Expired",
+    "FullKey",
     "IncompleteHistoryError",
     "Key",
     "KeyFileError",
@@ -96,6 +98,7 @@ __all__ = [
     "idempotency_key",
     "new_voucher_code",
     "sign_transaction",
+    "signature_from_der",
     "to_minor_units",
     "transaction_id",
     "transfer",

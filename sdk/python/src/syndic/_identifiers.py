@@ -3,7 +3,7 @@
 import re
 from dataclasses import dataclass
 
-from syndic import codec
+from syndic import _fingerprints, codec
 
 _ACCOUNT = re.compile(r"([A-Z]{2,8})([0-9]{2})-(0|[1-9][0-9]{0,19})")
 _PUBLIC_KEY = re.compile(r"ed25519:([0-9a-f]{64})")
@@ -43,7 +43,7 @@ class AccountId:
 
 @dataclass(frozen=True, order=True)
 class PublicKey:
-    """An Ed25519 public key. Its text form is `ed25519:` and 64 hexadecimal digits."""
+    """An Ed25519 key, or the fingerprint of a P-256 or SM2 key. Both print as `ed25519:` and 64 hexadecimal digits."""
 
     value: bytes
 
@@ -52,9 +52,16 @@ class PublicKey:
 
     @classmethod
     def parse(cls, text: str) -> "PublicKey":
-        if not (parts := _PUBLIC_KEY.fullmatch(text)):
-            raise ValueError("a public key is `ed25519:` and 64 lower-case hexadecimal digits")
-        return cls(bytes.fromhex(parts[1]))
+        """Also takes a `p256:` or `sm2:` key, and returns its fingerprint."""
+        if parts := _PUBLIC_KEY.fullmatch(text):
+            return cls(bytes.fromhex(parts[1]))
+        scheme, key = _fingerprints.parse_full_key(text)
+        return cls(_fingerprints.CURVES[scheme].fingerprint(key))
+
+    @property
+    def scheme(self) -> str:
+        """`ed25519`, `p256` or `sm2`."""
+        return _fingerprints.scheme_of(self.value)
 
     def __str__(self) -> str:
         return f"ed25519:{self.value.hex()}"

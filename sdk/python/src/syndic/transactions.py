@@ -5,10 +5,12 @@ import time
 from collections.abc import Iterable
 
 from syndic import codec, wire
-from syndic._crypto import digest, is_valid_signature
+from syndic._crypto import digest
+from syndic._fingerprints import CURVES
 from syndic._identifiers import PublicKey
 from syndic.errors import SigningError
 from syndic.keys import Signer
+from syndic.schemes import FullKey
 
 DEFAULT_VALIDITY_MS = 5 * 60 * 1000
 TRANSACTION_BYTES_MAX = 64 * 1024
@@ -52,19 +54,38 @@ def transaction_id(transaction: wire.Transaction | wire.SignedTransaction) -> st
     return digest("transaction id", wire.TRANSACTION.encode(content)).hex()
 
 
+def _full_key(signer: Signer) -> FullKey:
+    key = signer.public_key
+    if key.scheme == "ed25519":
+        return FullKey("ed25519", key.value)
+    full_key = getattr(signer, "full_key", None)
+    if not isinstance(full_key, FullKey) or full_key.public_key != key:
+        raise SigningError(f"{key} is a {key.scheme} fingerprint: give its signer a matching `full_key` attribute")
+    return full_key
+
+
+def _message(transaction: wire.Transaction, scheme: str) -> bytes:
+    if scheme == "sm2":
+        return CURVES["sm2"].hash(b"syndic 2026 transaction id v1\0" + wire.TRANSACTION.encode(transaction))
+    return bytes.fromhex(transaction_id(transaction))
+
+
 def sign_transaction(transaction: wire.Transaction, signers: Iterable[Signer]) -> wire.SignedTransaction:
     """Signs with the signer of each key that the transaction lists, and checks the signatures."""
-    message = bytes.fromhex(transaction_id(transaction))
     by_key = {signer.public_key: signer for signer in signers}
-    signatures = []
+    signatures, key_entries = [], []
     for key in transaction.signers:
         if key not in by_key:
             raise ValueError(f"there is no signer for {key}")
+        full_key = _full_key(by_key[key])
+        message = _message(transaction, full_key.scheme)
         signature = by_key[key].sign(message)
-        if not is_valid_signature(key, message, signature):
-            raise SigningError(f"the signer of {key} returned an invalid signature")
+        if not full_key.verify(message, signature):
+            raise SigningError(f"the signer of {full_key} returned an invalid signature")
         signatures.append(wire.SignatureEd25519(signature))
-    signed = wire.SignedTransaction(content=transaction, signatures=tuple(signatures))
+        if curve := CURVES.get(full_key.scheme):
+            key_entries.append(wire.SignatureEd25519(bytes([curve.tag]) + full_key.value + bytes(30)))
+    signed = wire.SignedTransaction(content=transaction, signatures=(*signatures, *key_entries))
     if (size := len(wire.SIGNED_TRANSACTION.encode(signed))) > TRANSACTION_BYTES_MAX:
         raise codec.EncodeError(f"the transaction has {size} bytes, but the limit is {TRANSACTION_BYTES_MAX}")
     return signed
