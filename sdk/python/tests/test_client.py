@@ -1,77 +1,26 @@
 """Responses that a healthy node cannot be made to give. sdk/conformance tests the client against real nodes."""
 
 import json
-import threading
-from collections.abc import Iterator
-from http.server import BaseHTTPRequestHandler, HTTPServer
 from typing import Any
 
 import pytest
+from scripted import CHAIN, Response, ScriptedNode, problem
 
 import syndic
 from syndic import Applied, Client, Expired, Refused, Unknown
 
-CHAIN = "11" * 32
 KEY = syndic.Key(bytes(32))
 PAYMENT = syndic.transfer("AB11-1001", "CD23-2002", "DEM", 1)
 SIGNED = syndic.sign_transaction(syndic.build_transaction(CHAIN, [PAYMENT], [KEY.public_key]), [KEY])
 ID = syndic.transaction_id(SIGNED)
 
-Response = tuple[int, object]
 APPLIED: Response = (200, {"id": ID, "state": "applied", "height": "7"})
 QUEUED: Response = (202, {"id": ID, "state": "unknown"})
 
 
-def problem(status: int, code: str, **refusal: object) -> Response:
-    details = (
-        {"refusal": {"instruction": 0, "message": "no", "code": refusal.pop("reason")} | refusal} if refusal else {}
-    )
-    return status, {"status": status, "code": code, "detail": "no"} | details
-
-
+BOOKING = {"payment": "22:0", "height": "1", "time": "1", "account": "AB11-1001", "direction": "debit"}
+BOOKING |= {"asset": "DEM", "amount": "1", "balance": "0", "kind": "transfer"}
 SHORT = problem(422, "refused-dry-run", reason="short")
-
-
-class ScriptedNode(HTTPServer):
-    """Gives its responses in order, and then repeats the last one. Text is sent as an event stream."""
-
-    def __init__(self) -> None:
-        super().__init__(("127.0.0.1", 0), Handler)
-        self.url = f"http://127.0.0.1:{self.server_port}"
-        self.responses: list[Response] = []
-        self.requests: list[Handler] = []
-
-
-class Handler(BaseHTTPRequestHandler):
-    server: ScriptedNode
-
-    def do_GET(self) -> None:
-        self.body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
-        self.server.requests.append(self)
-        status, content = self.server.responses.pop(0) if self.server.responses[1:] else self.server.responses[0]
-        self.send_response_only(status)
-        self.send_header("Content-Type", "text/event-stream" if isinstance(content, str) else "application/json")
-        self.send_header("Syndic-Chain", CHAIN)
-        self.send_header("Syndic-Cursor", "4:0")
-        self.end_headers()
-        self.wfile.write((content if isinstance(content, str) else json.dumps(content)).encode())
-
-    def do_POST(self) -> None:
-        self.do_GET()
-
-
-@pytest.fixture
-def node() -> Iterator[ScriptedNode]:
-    with ScriptedNode() as server:
-        threading.Thread(target=server.serve_forever, args=(0.005,), daemon=True).start()
-        yield server
-        server.shutdown()
-
-
-@pytest.fixture
-def client(node: ScriptedNode) -> Iterator[Client]:
-    with Client(node.url) as connected:
-        yield connected
 
 
 @pytest.mark.parametrize(
@@ -209,3 +158,36 @@ def test_a_password_in_the_url_is_sent_but_never_shown(node: ScriptedNode) -> No
 def test_invalid_settings_are_refused_before_any_request(nodes: list[str] | str, options: dict[str, Any]) -> None:
     with pytest.raises(ValueError, match=r"node URL|needs https"):
         Client(nodes, **options)
+
+
+@pytest.mark.parametrize(
+    ("read", "answer"),
+    [
+        (lambda client: client.balance("AB11-1001", "DEM"), {"account": "CD23-2002", "balances": []}),
+        (lambda client: client.asset("DEM"), {"asset": "PTS"}),
+        (lambda client: list(client.bookings("CD23-2002")), {"bookings": [BOOKING]}),
+        (lambda client: list(client.bookings("AB11-1001", asset="PTS")), {"bookings": [BOOKING]}),
+    ],
+)
+def test_a_response_about_something_else_is_an_error(
+    node: ScriptedNode, read: Any, answer: object, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("syndic._transport.READ_RETRIES", 0)
+    node.responses = [(200, answer)]
+    with Client(node.url) as client, pytest.raises(syndic.NodeError, match="but the request was about"):
+        read(client)
+
+
+def test_a_repeat_ends_once_every_node_lacks_the_history(node: ScriptedNode) -> None:
+    lacking = (200, {"id": ID, "state": "unknown", "missing_through": "90", "hint": "ask an archive node"})
+    node.responses = [problem(410, "expired"), lacking] * 2
+    with Client([node.url, node.url]) as client:
+        outcome = client.submit(SIGNED, is_repeat=True)
+    assert outcome == Unknown(transaction=ID, reason="ask an archive node", missing_through=90)
+    assert len(node.requests) == 4
+
+
+def test_an_event_is_bounded(node: ScriptedNode, client: Client) -> None:
+    node.responses = [(200, "data: " + "a" * (17 << 20))]
+    with client.events(retry_for=0) as stream, pytest.raises(syndic.NodeError, match="exceeds 16777216"):
+        next(stream)

@@ -1,0 +1,44 @@
+"""A server that gives prepared responses."""
+
+import json
+from http.server import BaseHTTPRequestHandler, HTTPServer
+
+CHAIN = "11" * 32
+Response = tuple[int, object]
+
+
+def problem(status: int, code: str, **refusal: object) -> Response:
+    details = (
+        {"refusal": {"instruction": 0, "message": "no", "code": refusal.pop("reason")} | refusal} if refusal else {}
+    )
+    return status, {"status": status, "code": code, "detail": "no"} | details
+
+
+class ScriptedNode(HTTPServer):
+    """Gives its responses in order, and repeats the last. Text is an event stream; a function gets the body."""
+
+    def __init__(self) -> None:
+        super().__init__(("127.0.0.1", 0), Handler)
+        self.url = f"http://127.0.0.1:{self.server_port}"
+        self.responses: list[Response] = []
+        self.requests: list[Handler] = []
+
+
+class Handler(BaseHTTPRequestHandler):
+    server: ScriptedNode
+
+    def do_GET(self) -> None:
+        self.body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
+        self.server.requests.append(self)
+        status, content = self.server.responses.pop(0) if self.server.responses[1:] else self.server.responses[0]
+        if callable(content):
+            content = content(self.body)
+        self.send_response_only(status)
+        self.send_header("Content-Type", "text/event-stream" if isinstance(content, str) else "application/json")
+        self.send_header("Syndic-Chain", CHAIN)
+        self.send_header("Syndic-Cursor", "4:0")
+        self.end_headers()
+        self.wfile.write((content if isinstance(content, str) else json.dumps(content)).encode())
+
+    def do_POST(self) -> None:
+        self.do_GET()
