@@ -19,14 +19,14 @@ import org.bouncycastle.crypto.generators.SCrypt;
 import org.bouncycastle.crypto.params.HKDFParameters;
 
 /**
- * Reads the one kind of age file (age-encryption.org/v1) that key files contain: a scrypt recipient and a 32-byte
- * payload. The algorithms are those of the JDK and Bouncy Castle.
+ * Reads the one kind of age file (age-encryption.org/v1) that key files contain: a scrypt recipient and a payload of
+ * 32 or 64 bytes. The algorithms are those of the JDK and Bouncy Castle.
  */
 final class AgeFile {
     private static final int WORK_FACTOR_MAX = 22;
     private static final Pattern LAYOUT = Pattern.compile(
             "(?<header>age-encryption\\.org/v1\n-> scrypt (?<salt>\\S{22}) (?<work>[1-9][0-9]?)\n(?<key>\\S{43})\n---)"
-                    + " (?<mac>\\S{43})\n(?<nonce>.{16})(?<payload>.{48})",
+                    + " (?<mac>\\S{43})\n(?<nonce>.{16})(?<payload>.{48}|.{80})",
             Pattern.DOTALL);
 
     private AgeFile() { }

@@ -15,13 +15,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.syndic.wire.FullKey;
 import org.syndic.wire.PublicKey;
 
 /** Reads the key files that {@code syndic keys new} writes. */
 public final class KeyFile {
     private static final int BYTES_MAX = 16 * 1024;
     private static final Pattern LAYOUT = Pattern.compile(
-            "syndic key 1\\Rpublic: (\\S+) *\\Rprotection: (none|passphrase|pkcs11).*\\Rsecret: (.*)\\s*");
+            "syndic key 1\\Rpublic: (\\S+) *\\Rprotection: (none|passphrase|pkcs11).*\\Rsecret: (.*)"
+                    + "(?:\\Rderivation: .*)?\\s*");
 
     private KeyFile() { }
 
@@ -41,7 +43,7 @@ public final class KeyFile {
                 throw new IllegalArgumentException("it is damaged, or was not written by `syndic keys new`");
             }
             byte[] seed = seed(fields.group(2), fields.group(3).strip(), passphrase);
-            Signer signer = Signer.fromSeed(seed);
+            Signer signer = inMemory(fields.group(1), seed);
             Arrays.fill(seed, (byte) 0);
             if (!signer.publicKey().equals(PublicKey.parse(fields.group(1)))) {
                 throw new IllegalArgumentException("the secret key does not match the public key");
@@ -49,6 +51,22 @@ public final class KeyFile {
             return signer;
         } catch (IllegalArgumentException | GeneralSecurityException e) {
             throw new IOException("key file " + file + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** The secret of a P-256 or SM2 key is its scalar, and 32 bytes from which the CLI derives other secrets. */
+    private static Signer inMemory(String publicKey, byte[] secret) {
+        if (publicKey.startsWith("ed25519:")) {
+            return Signer.fromSeed(secret);
+        }
+        if (secret.length != 64) {
+            throw new IllegalArgumentException("the secret key is damaged");
+        }
+        byte[] scalar = Arrays.copyOf(secret, 32);
+        try {
+            return Signer.fromSecret(FullKey.parse(publicKey).scheme(), scalar);
+        } finally {
+            Arrays.fill(scalar, (byte) 0);
         }
     }
 

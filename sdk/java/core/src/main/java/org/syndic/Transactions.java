@@ -8,8 +8,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import org.syndic.wire.Bytes;
 import org.syndic.wire.Digest;
+import org.syndic.wire.FullKey;
 import org.syndic.wire.Hash;
 import org.syndic.wire.PublicKey;
 import org.syndic.wire.Signature;
@@ -38,11 +40,19 @@ public final class Transactions {
     public static Wire.SignedTransaction sign(Wire.Transaction content, Collection<? extends Signer> signers) {
         Digest id = id(content);
         List<Signature> signatures = new ArrayList<>();
+        List<Signature> keyEntries = new ArrayList<>();
         for (PublicKey key : content.signers()) {
             Signer signer = signers.stream().filter(each -> each.publicKey().equals(key)).findFirst()
                     .orElseThrow(() -> new IllegalArgumentException("there is no signer for the key " + key));
-            signatures.add(signer.sign(id));
+            Optional<FullKey> full = signer.fullKey();
+            if (full.isPresent() ? !full.get().publicKey().equals(key) : FullKey.isFingerprint(key)) {
+                throw new IllegalArgumentException("the signer for " + key
+                        + " must return its P-256 or SM2 key from fullKey(), and its fingerprint from publicKey()");
+            }
+            signatures.add(signer.sign(full.map(each -> each.scheme().message(content)).orElse(id)));
+            full.map(FullKey::keyEntry).ifPresent(keyEntries::add);
         }
+        signatures.addAll(keyEntries);
         Wire.SignedTransaction signed = new Wire.SignedTransaction(content, signatures);
         if (signed.encode().length > BYTES_MAX) {
             throw new IllegalArgumentException("a transaction has at most " + BYTES_MAX + " bytes");
@@ -61,7 +71,7 @@ public final class Transactions {
         return new Wire.Transaction(chain, validUntil, reference, keys, List.copyOf(instructions));
     }
 
-    /** Returns the id, which is also what each key signs. */
+    /** Returns the id, which Ed25519 and P-256 keys sign. */
     public static Digest id(Wire.Transaction content) {
         return Hash.TRANSACTION_ID.of(content);
     }

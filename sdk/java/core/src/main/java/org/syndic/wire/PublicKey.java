@@ -2,7 +2,7 @@ package org.syndic.wire;
 
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 
-/** An Ed25519 public key of 32 bytes. */
+/** An Ed25519 public key, or the fingerprint of a {@link FullKey}. Both have 32 bytes. */
 public record PublicKey(Bytes bytes) implements Encodable {
     public static final Codec<PublicKey> CODEC = Codec.of(in -> new PublicKey(Scheme.read(in, 32)));
 
@@ -11,9 +11,9 @@ public record PublicKey(Bytes bytes) implements Encodable {
         bytes.requireLength(32);
     }
 
-    /** Parses {@code ed25519:} and 64 hexadecimal digits. */
+    /** Parses {@code ed25519:} and 64 hexadecimal digits. The text of a {@link FullKey} gives its fingerprint. */
     public static PublicKey parse(String text) {
-        return new PublicKey(Scheme.parse(text));
+        return text.startsWith(Scheme.PREFIX) ? new PublicKey(Scheme.parse(text)) : FullKey.parse(text).publicKey();
     }
 
     /**

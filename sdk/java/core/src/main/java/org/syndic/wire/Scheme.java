@@ -1,6 +1,6 @@
 package org.syndic.wire;
 
-/** The tag and the text prefix of Ed25519, the only signature scheme. */
+/** The tag and the text prefix of all keys and signatures on the wire, also of those of a {@link KeyScheme}. */
 final class Scheme {
     static final String PREFIX = "ed25519:";
 

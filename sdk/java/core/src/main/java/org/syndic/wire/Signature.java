@@ -1,6 +1,6 @@
 package org.syndic.wire;
 
-/** An Ed25519 signature of 64 bytes. */
+/** A signature of 64 bytes, or the {@link FullKey#keyEntry key entry} of a P-256 or SM2 signer. */
 public record Signature(Bytes bytes) implements Encodable {
     public static final Codec<Signature> CODEC = Codec.of(in -> new Signature(Scheme.read(in, 64)));
 
