@@ -15,6 +15,7 @@
   <modules>
     <module>core</module>
     <module>seata</module>
+    <module>junit</module>
     <module>examples</module>
     <module>runner</module>
   </modules>
@@ -23,6 +24,7 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <jackson.version>2.23.0</jackson.version>
+    <junit.version>6.1.3</junit.version>
     <seata.version>2.6.0</seata.version>
   </properties>
 
