@@ -17,6 +17,18 @@
       <artifactId>syndic-sdk</artifactId>
       <version>0.3.0-dev</version>
     </dependency>
+    <dependency>
+      <groupId>org.syndic</groupId>
+      <artifactId>syndic-junit</artifactId>
+      <version>0.3.0-dev</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter</artifactId>
+      <version>6.1.3</version>
+      <scope>test</scope>
+    </dependency>
     <!-- Only SeataCheckout needs these two. -->
     <dependency>
       <groupId>org.syndic</groupId>
