@@ -143,10 +143,13 @@ func (c *Client) awaitBatch(ctx context.Context, n *node, batch []*batchItem) {
 		lookup := request{path: "/v1/transactions/query", body: body, contentType: "application/json"}
 		outcomes, err = call[answer](ctx, c, n, lookup, wait+answerTimeout)
 	}
+	if err == nil && len(outcomes.Transactions) != len(awaited) {
+		err = fmt.Errorf("%s: %d outcomes for %d transactions", n.url, len(outcomes.Transactions), len(awaited))
+	}
 	for i, item := range awaited {
 		if err != nil {
 			item.result.Error = err
-		} else if i < len(outcomes.Transactions) && outcomes.Transactions[i].settles(item.Transaction) {
+		} else if outcomes.Transactions[i].settles(item.Transaction) {
 			item.settle(outcomes.Transactions[i])
 			c.RequireHeight(item.result.Height)
 		}

@@ -1,6 +1,9 @@
 // Package syndic is the client of a Syndic ledger. It builds and signs transactions locally, submits them until their
 // outcome is known, and reads balances, bookings, events and proofs from any of several nodes.
 //
+// Start with the tasks, such as [Client.Pay]: each takes an idempotency key, and is safe to call again. Package
+// [syndic.local/sdk/syndictest] starts a network for tests.
+//
 // Package [syndic.local/sdk/wire] has the instructions and the other types of the ledger, and package
 // [syndic.local/sdk/proof] verifies proofs offline.
 package syndic
@@ -17,6 +20,7 @@ import (
 	"net/url"
 	"os"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -38,6 +42,10 @@ type Client struct {
 	current   atomic.Int64
 	chain     atomic.Pointer[wire.ChainID]
 	minHeight atomic.Uint64
+	clock     atomic.Pointer[clockReading]
+	// decimals maps each wire.Asset that a task has used to its uint8 number of decimals, which never changes.
+	decimals          sync.Map
+	isChainConfigured bool
 }
 
 type node struct {
@@ -114,7 +122,8 @@ func WithTLSConfig(config *tls.Config) Option {
 }
 
 // WithChain sets the chain that transactions are signed for and that event cursors belong to. Without it, the client
-// takes the chain id from the first node that answers.
+// takes the chain id from the first node that answers. With it, [Client.Sign] makes no request, and so depends on the
+// local clock.
 func WithChain(chain wire.ChainID) Option {
 	return func(s *settings) error {
 		s.chain = &chain
@@ -133,7 +142,7 @@ func NewClient(urls []string, options ...Option) (*Client, error) {
 			return nil, err
 		}
 	}
-	client := &Client{token: s.token, http: &http.Client{
+	client := &Client{token: s.token, isChainConfigured: s.chain != nil, http: &http.Client{
 		Transport: &http.Transport{
 			Proxy:               http.ProxyFromEnvironment,
 			DialContext:         (&net.Dialer{Timeout: connectTimeout}).DialContext,

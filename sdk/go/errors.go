@@ -3,7 +3,6 @@ package syndic
 import (
 	"crypto/tls"
 	"errors"
-	"fmt"
 	"time"
 )
 
@@ -11,13 +10,13 @@ var (
 	// ErrRefused means that the ledger or a node's dry run refused the transaction. [Outcome.Refusal] has the reason.
 	ErrRefused = errors.New("the transaction was refused")
 	// ErrExpired means that the transaction was not executed and never will be. It is safe to sign a new one.
-	ErrExpired = errors.New("the transaction expired without being executed")
+	ErrExpired = errors.New("the transaction expired without being executed (if it was new, check the local clock)")
 	// ErrUnknown means that the transaction may still be executed. Submit the same transaction again.
 	ErrUnknown = errors.New("the outcome of the transaction is not known")
 	// ErrCursorUnavailable means that the nodes cannot resume events at the cursor, because they have pruned its
 	// block or the cursor is from another chain.
 	ErrCursorUnavailable = errors.New("the event cursor is not available")
-	// ErrHistoryMissing means that the node has pruned some of the requested bookings.
+	// ErrHistoryMissing means that the node lacks the blocks that a request is about. Ask an archive node.
 	ErrHistoryMissing = errors.New("the node lacks part of the history")
 )
 
@@ -54,10 +53,14 @@ type Problem struct {
 }
 
 func (p *Problem) Error() string {
+	text := p.Detail
 	if p.Hint != "" {
-		return fmt.Sprintf("%s (%s)", p.Detail, p.Hint)
+		text += " (" + p.Hint + ")"
 	}
-	return p.Detail
+	if p.Code == ProblemTooFarAhead {
+		text += "; check the local clock"
+	}
+	return text
 }
 
 // temporary reports whether the same request may succeed later, or at another node.

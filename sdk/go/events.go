@@ -16,7 +16,7 @@ import (
 )
 
 const (
-	maxEventSize = 4 << 20
+	maxEventSize = 16 << 20
 	// maxSilence is how long a stream may send nothing. A node sends a keep-alive every 15 s.
 	maxSilence = 45 * time.Second
 )
@@ -154,7 +154,9 @@ func (s *eventStream) follow(ctx context.Context, n *node, chain wire.ChainID) e
 
 	watchdog.Reset(maxSilence)
 	for data, err := range serverSentEvents(response.Body) {
-		if err != nil {
+		if errors.Is(err, bufio.ErrTooLong) {
+			return fmt.Errorf("%s: an event is larger than %d MiB", n.url, maxEventSize>>20)
+		} else if err != nil {
 			return fmt.Errorf("%s: %w", n.url, err)
 		}
 		// The consumer may take any time.

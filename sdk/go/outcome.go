@@ -40,6 +40,10 @@ type Outcome struct {
 	Postings []Posting      `json:"postings"`
 	Events   []ReceiptEvent `json:"events"`
 	Refusal  *Refusal       `json:"refusal"`
+	// MissingThrough is set with the state Unknown if the transaction may be in a block up to this height, which the
+	// node lacks. That node will never know the outcome, and Hint says what to do.
+	MissingThrough wire.Height `json:"missing_through"`
+	Hint           string      `json:"hint"`
 	// DryRun is set if a node refused the transaction before queuing it. The ledger has not seen it, so submitting it
 	// again before it expires could apply it.
 	DryRun bool `json:"-"`
@@ -64,6 +68,14 @@ type ReceiptEvent struct {
 	Detail json.RawMessage `json:"detail"`
 }
 
+// The refusal codes of a key that is already used.
+const (
+	codeKeyRepeated   = "idempotency_key_repeated"
+	codeKeyConflict   = "idempotency_key_conflict"
+	codeOrderRepeated = "order_repeated"
+	codeOrderPending  = "order_pending"
+)
+
 // Refusal is the reason why a transaction was refused.
 type Refusal struct {
 	// Code is stable, such as "short" for insufficient funds. Message is for people.
@@ -82,7 +94,13 @@ func (r *Refusal) AlreadyApplied() bool {
 	if r == nil {
 		return false
 	}
-	return r.Code == "idempotency_key_repeated" || r.Code == "order_repeated" && r.Differs != nil && len(r.Differs) == 0
+	return r.Code == codeKeyRepeated || r.Code == codeOrderRepeated && r.Differs != nil && len(r.Differs) == 0
+}
+
+// DetailsUnknown reports whether First has paid under the same order key, but the node cannot tell whether it paid
+// the same. Do not treat the payment as failed, and do not send it under another key.
+func (r *Refusal) DetailsUnknown() bool {
+	return r != nil && r.Code == codeOrderRepeated && r.Differs == nil
 }
 
 // Err returns nil if the transaction was applied, and otherwise an error that wraps [ErrRefused], [ErrExpired] or
@@ -113,7 +131,9 @@ func (c *Client) Outcome(ctx context.Context, id wire.TransactionID, validUntil 
 	if validUntil != 0 {
 		query.Set("valid_until", validUntil.String())
 	}
-	outcome, err := Get[Outcome](ctx, c, "/v1/transactions/"+id.String(), query)
+	outcome, err := read(ctx, c, request{path: "/v1/transactions/" + id.String(), query: query}, func(o Outcome) error {
+		return checkSubject("transaction", o.ID, id)
+	})
 	c.RequireHeight(outcome.Height)
 	return outcome, err
 }

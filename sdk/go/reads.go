@@ -1,7 +1,9 @@
 package syndic
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"iter"
 	"maps"
@@ -22,14 +24,19 @@ type Status struct {
 	Epoch       wire.Epoch       `json:"epoch"`
 	Height      wire.Height      `json:"height"`
 	BlockTime   wire.Timestamp   `json:"block_time"`
+	NodeTime    wire.Timestamp   `json:"node_time"`
 	IsSynced    bool             `json:"is_synced"`
 	// Problem says why the node is not making progress.
 	Problem string `json:"problem"`
 }
 
-// Status returns the status of the current node.
+// Status returns the status of the current node. [Client.Sign] then counts from that node's time.
 func (c *Client) Status(ctx context.Context) (Status, error) {
-	return Get[Status](ctx, c, "/v1/status", nil)
+	status, err := Get[Status](ctx, c, "/v1/status", nil)
+	if chain := c.chain.Load(); status.NodeTime != 0 && chain != nil && *chain == status.Chain {
+		c.clock.Store(&clockReading{max(status.NodeTime, status.BlockTime).Time(), time.Now()})
+	}
+	return status, err
 }
 
 // Asset describes a currency, points or a voucher.
@@ -44,10 +51,12 @@ type Asset struct {
 
 // Asset returns an asset. Its Decimals are the argument of [wire.ParseAmount].
 func (c *Client) Asset(ctx context.Context, asset wire.Asset) (Asset, error) {
-	return Get[Asset](ctx, c, "/v1/assets/"+url.PathEscape(string(asset)), nil)
+	return read(ctx, c, request{path: "/v1/assets/" + url.PathEscape(string(asset))}, func(a Asset) error {
+		return checkSubject("asset", a.Asset, asset)
+	})
 }
 
-// Balance is an account's balance of one asset, in minor units.
+// Balance is an account's balance of one asset, in the asset's smallest unit.
 type Balance struct {
 	Asset     wire.Asset  `json:"asset"`
 	Decimals  uint8       `json:"decimals"`
@@ -60,12 +69,15 @@ type Balance struct {
 
 // Balances iterates over an account's balances in the order of the asset codes. An error ends the iteration.
 func (c *Client) Balances(ctx context.Context, account wire.AccountID) iter.Seq2[Balance, error] {
-	type page struct {
-		Balances []Balance `json:"balances"`
-		Next     string    `json:"next"`
-	}
 	path := "/v1/accounts/" + url.PathEscape(account.String()) + "/balances"
-	return paginate(ctx, c, path, nil, func(p page) ([]Balance, string, error) { return p.Balances, p.Next, nil })
+	check := func(p balancesPage) error { return checkSubject("account", p.Account, account) }
+	return paginate(ctx, c, path, nil, check, func(p balancesPage) ([]Balance, error) { return p.Balances, nil })
+}
+
+type balancesPage struct {
+	paging
+	Account  wire.AccountID `json:"account"`
+	Balances []Balance      `json:"balances"`
 }
 
 // Balance returns an account's balance of one asset, which is zero if the account does not hold it.
@@ -142,6 +154,32 @@ type BookingQuery struct {
 
 // Bookings iterates over bookings, oldest first, and fetches pages as needed. An error ends the iteration.
 func (c *Client) Bookings(ctx context.Context, q BookingQuery) iter.Seq2[Booking, error] {
+	return paginate(ctx, c, "/v1/bookings", q.values(), q.check, func(p bookingsPage) ([]Booking, error) {
+		if err := p.missingHistory("bookings"); err != nil && !q.AllowMissing {
+			return nil, err
+		}
+		return p.Bookings, nil
+	})
+}
+
+type bookingsPage struct {
+	paging
+	Bookings []Booking `json:"bookings"`
+}
+
+func (q BookingQuery) check(p bookingsPage) error {
+	for _, booking := range p.Bookings {
+		if err := cmp.Or(
+			checkSubject("account", booking.Account, cmp.Or(q.Account, booking.Account)),
+			checkSubject("asset", booking.Asset, cmp.Or(q.Asset, booking.Asset)),
+		); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (q BookingQuery) values() url.Values {
 	query := url.Values{}
 	setIf(query, "account", q.Account, q.Account.String())
 	setIf(query, "institution", q.Institution, string(q.Institution))
@@ -154,17 +192,7 @@ func (c *Client) Bookings(ctx context.Context, q BookingQuery) iter.Seq2[Booking
 	setIf(query, "until", !q.Until.IsZero(), wire.TimestampOf(q.Until).String())
 	setIf(query, "newest_first", q.NewestFirst, "true")
 	setIf(query, "limit", q.PageSize, strconv.Itoa(q.PageSize))
-	type page struct {
-		Bookings       []Booking    `json:"bookings"`
-		Next           string       `json:"next"`
-		MissingThrough *wire.Height `json:"missing_through"`
-	}
-	return paginate(ctx, c, "/v1/bookings", query, func(p page) ([]Booking, string, error) {
-		if p.MissingThrough != nil && !q.AllowMissing {
-			return nil, "", fmt.Errorf("%w: it has no bookings up to block %d", ErrHistoryMissing, *p.MissingThrough)
-		}
-		return p.Bookings, p.Next, nil
-	})
+	return query
 }
 
 // setIf sets a parameter unless its field has the zero value.
@@ -174,19 +202,39 @@ func setIf[T comparable](query url.Values, name string, field T, text string) {
 	}
 }
 
-// paginate iterates over the items of all pages of a route. open returns a page's items and the next page's cursor.
-func paginate[Page, Item any](
-	ctx context.Context, c *Client, path string, first url.Values, open func(Page) ([]Item, string, error),
+// paging has the fields that the pages of all routes share.
+type paging struct {
+	Next           string       `json:"next"`
+	MissingThrough *wire.Height `json:"missing_through"`
+}
+
+func (p paging) next() string { return p.Next }
+
+func (p paging) missingHistory(items string) error {
+	if p.MissingThrough == nil {
+		return nil
+	}
+	return fmt.Errorf("%w: it has no %s up to block %d", ErrHistoryMissing, items, *p.MissingThrough)
+}
+
+// paginate iterates over the items of all pages of a route. A page that fails the check is requested from another
+// node, whereas an error of open ends the iteration.
+func paginate[Page interface{ next() string }, Item any](
+	ctx context.Context, c *Client, path string, first url.Values, check func(Page) error, open func(Page) ([]Item, error),
 ) iter.Seq2[Item, error] {
 	return func(yield func(Item, error) bool) {
 		query := url.Values{}
 		maps.Copy(query, first)
 		for {
 			var items []Item
-			var next string
-			page, err := Get[Page](ctx, c, path, query)
+			page, err := read(ctx, c, request{path: path, query: query}, func(p Page) error {
+				if p.next() != "" && p.next() == query.Get("after") {
+					return errors.New("its next page is the page itself")
+				}
+				return check(p)
+			})
 			if err == nil {
-				items, next, err = open(page)
+				items, err = open(page)
 			}
 			if err != nil {
 				yield(*new(Item), err)
@@ -197,10 +245,10 @@ func paginate[Page, Item any](
 					return
 				}
 			}
-			if next == "" {
+			if page.next() == "" {
 				return
 			}
-			query.Set("after", next)
+			query.Set("after", page.next())
 		}
 	}
 }

@@ -1,6 +1,7 @@
 package syndic
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -32,21 +33,29 @@ func (c *Client) Execute(ctx context.Context, signer Signer, instructions ...wir
 // is always safe to call again.
 //
 // The error is nil only if the transaction was applied. It wraps [ErrRefused], [ErrExpired] or [ErrUnknown] if the
-// outcome has that State. After any other error the State is empty, and no node has queued the transaction.
+// outcome has that State. After any other error the State is empty, and no node has queued the transaction. If
+// every node lacks the blocks that may contain it, Submit stops early with ErrUnknown and [ErrHistoryMissing].
 func (c *Client) Submit(ctx context.Context, t *Transaction) (Outcome, error) {
 	ctx, cancel := withDefaultTimeout(ctx)
 	defer cancel()
-	retry := retrier{client: c}
+	retry, lackHistory := retrier{client: c}, map[*node]bool{}
 	for {
 		n := c.node()
 		outcome, err := c.submitOnce(ctx, n, t)
+		if errors.Is(err, ErrHistoryMissing) {
+			lackHistory[n] = true
+		}
 		switch {
 		case outcome.settles(t):
 			c.RequireHeight(outcome.Height)
+			if outcome.State == Expired {
+				// The node's clock may have jumped.
+				c.clock.Store(nil)
+			}
 			return outcome, outcome.Err()
 		case isFinal(err) && t.queued.Load() == 0:
 			return Outcome{}, err
-		case !retry.after(ctx, n, err):
+		case len(lackHistory) == len(c.nodes) || !retry.after(ctx, n, err):
 			return t.unsettled(withContextError(ctx, err))
 		}
 	}
@@ -56,7 +65,7 @@ func (c *Client) Submit(ctx context.Context, t *Transaction) (Outcome, error) {
 func (c *Client) submitOnce(ctx context.Context, n *node, t *Transaction) (Outcome, error) {
 	wait := waitFor(ctx)
 	query := url.Values{"wait": {milliseconds(wait)}}
-	submission := request{"/v1/transactions", query, t.encoded, "application/octet-stream"}
+	submission := request{path: "/v1/transactions", query: query, body: t.encoded, contentType: "application/octet-stream"}
 	t.queued.Add(1)
 	outcome, err := call[Outcome](ctx, c, n, submission, wait+waitGrace)
 	t.answered(err)
@@ -64,7 +73,10 @@ func (c *Client) submitOnce(ctx context.Context, n *node, t *Transaction) (Outco
 		if outcome.settles(t) {
 			return outcome, nil
 		}
-		return Outcome{}, errQueued
+		if err := checkSubject("transaction", outcome.ID, t.id); err != nil {
+			return Outcome{}, fmt.Errorf("%s: invalid answer: %w", n.url, err)
+		}
+		return Outcome{}, cmp.Or(outcome.missingHistory(n), errQueued)
 	}
 	if !isFinal(err) {
 		return Outcome{}, err
@@ -83,8 +95,19 @@ func (c *Client) submitOnce(ctx context.Context, n *node, t *Transaction) (Outco
 		if outcome.settles(t) && (outcome.State != Expired || problem.Code != ProblemMalformed) {
 			return outcome, nil
 		}
+		if outcome.ID == t.id {
+			err = cmp.Or(outcome.missingHistory(n), err)
+		}
 	}
 	return Outcome{}, err
+}
+
+// missingHistory returns an error if the node that reported o can never know the outcome.
+func (o Outcome) missingHistory(n *node) error {
+	if o.MissingThrough == 0 {
+		return nil
+	}
+	return fmt.Errorf("%s: %w: %s", n.url, ErrHistoryMissing, o.Hint)
 }
 
 var errQueued = errors.New("it is queued, but not yet in a block")
@@ -107,7 +130,8 @@ func (t *Transaction) refusedByDryRun(problem *Problem) (Outcome, bool) {
 	if problem.Code != ProblemRefusedDryRun || refusal == nil {
 		return Outcome{}, false
 	}
-	paidByAnother := refusal.Code == "order_repeated" && refusal.First != nil && *refusal.First != t.id
+	isUsedKey := refusal.Code == codeOrderRepeated || refusal.Code == codeKeyRepeated || refusal.Code == codeKeyConflict
+	paidByAnother := isUsedKey && refusal.First != nil && *refusal.First != t.id
 	return Outcome{ID: t.id, State: Refused, Refusal: refusal, DryRun: true}, paidByAnother || t.queued.Load() == 0
 }
 

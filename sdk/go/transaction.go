@@ -38,8 +38,8 @@ type Transaction struct {
 	queued atomic.Int64
 }
 
-// Transfer returns an instruction that pays an exact amount, in minor units. Set Order on it to make the payment
-// idempotent, and Remittance for a text to the payee.
+// Transfer returns an instruction that pays an exact amount, in the asset's smallest unit. Set Order on it to make
+// the payment idempotent, and Remittance for a text to the payee. [Client.Pay] is simpler for a single payment.
 func Transfer(from, to wire.AccountID, asset wire.Asset, amount wire.Amount) wire.InstructionTransfer {
 	return wire.InstructionTransfer{From: from, To: to, Asset: asset, Amount: wire.TransferAmountExact(amount)}
 }
@@ -50,8 +50,16 @@ func IdempotencyKey(owner wire.AccountID, key string) wire.Instruction {
 	return wire.InstructionIdempotency{Value: wire.IdempotencyInstructionClaim{By: wire.ActorAccount(owner), Key: key}}
 }
 
-// Sign builds a transaction for the client's chain, and signs it locally.
+// Sign builds a transaction for the client's chain, and signs it locally. The default validity counts from the time
+// of a node, so a wrong local clock does no harm, except with [WithChain].
 func (c *Client) Sign(ctx context.Context, draft Draft, signers ...Signer) (*Transaction, error) {
+	if draft.ValidUntil.IsZero() {
+		now, err := c.signingTime(ctx)
+		if err != nil {
+			return nil, err
+		}
+		draft.ValidUntil = now.Add(DefaultValidity)
+	}
 	chain, err := c.Chain(ctx)
 	if err != nil {
 		return nil, err
@@ -59,7 +67,7 @@ func (c *Client) Sign(ctx context.Context, draft Draft, signers ...Signer) (*Tra
 	return Sign(ctx, chain, draft, signers...)
 }
 
-// Sign builds a transaction and signs it with each signer. It needs no node.
+// Sign builds a transaction and signs it with each signer. It needs no node, and so uses the local clock.
 func Sign(ctx context.Context, chain wire.ChainID, draft Draft, signers ...Signer) (*Transaction, error) {
 	if len(draft.Instructions) == 0 || len(signers) == 0 {
 		return nil, errors.New("a transaction needs at least one instruction and one signer")
@@ -77,7 +85,10 @@ func Sign(ctx context.Context, chain wire.ChainID, draft Draft, signers ...Signe
 		Instructions: draft.Instructions,
 	}
 	byKey := map[wire.PublicKey]Signer{}
-	for _, signer := range signers {
+	for i, signer := range signers {
+		if signer == nil {
+			return nil, fmt.Errorf("signer %d is nil", i+1)
+		}
 		key := signer.PublicKey()
 		if byKey[key] == nil {
 			byKey[key] = signer

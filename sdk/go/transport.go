@@ -20,7 +20,8 @@ const (
 	answerTimeout = 20 * time.Second
 	// connectTimeout is how long a node may take to accept a connection before the next one is tried.
 	connectTimeout = 5 * time.Second
-	maxAnswerSize  = 64 << 20
+	maxAnswerSize  = 32 << 20
+	maxProblemSize = 1 << 20
 	minPause       = 50 * time.Millisecond
 	maxPause       = 3 * time.Second
 	// readRounds is how often a read tries each node.
@@ -33,6 +34,8 @@ type request struct {
 	// A request with a body is a POST.
 	body        []byte
 	contentType string
+	// isRead marks a POST that only reads, and must see the client's own writes.
+	isRead bool
 }
 
 // open sends a request to one node, and returns the response if its status is 2xx.
@@ -60,7 +63,7 @@ func (c *Client) open(ctx context.Context, n *node, r request) (*http.Response, 
 	}
 	defer response.Body.Close()
 	problem := new(Problem)
-	if readJSON(response.Body, problem) != nil || problem.Code == "" || problem.Status != response.StatusCode {
+	if readJSON(response.Body, maxProblemSize, problem) != nil || problem.Code == "" || problem.Status != response.StatusCode {
 		return nil, fmt.Errorf("%s: HTTP status %d without a problem document", n.url, response.StatusCode)
 	}
 	if seconds, err := strconv.ParseUint(response.Header.Get("Retry-After"), 10, 16); err == nil {
@@ -84,7 +87,7 @@ func (c *Client) prepare(ctx context.Context, n *node, r request) (*http.Request
 	if r.body != nil {
 		prepared.Header.Set("Content-Type", r.contentType)
 	}
-	if height := c.minHeight.Load(); height > 0 && r.body == nil {
+	if height := c.minHeight.Load(); height > 0 && (r.body == nil || r.isRead) {
 		prepared.Header.Set("Syndic-Min-Height", strconv.FormatUint(height, 10))
 	}
 	if n.user != nil {
@@ -113,16 +116,19 @@ func call[T any](ctx context.Context, c *Client, n *node, r request, timeout tim
 		return zero, err
 	}
 	defer response.Body.Close()
-	if err := readJSON(response.Body, &answer); err != nil {
+	if err := readJSON(response.Body, maxAnswerSize, &answer); err != nil {
 		return zero, fmt.Errorf("%s: unreadable answer: %w", n.url, err)
 	}
 	return answer, nil
 }
 
-func readJSON(body io.Reader, target any) error {
-	data, err := io.ReadAll(io.LimitReader(body, maxAnswerSize))
+func readJSON(body io.Reader, limit int, target any) error {
+	data, err := io.ReadAll(io.LimitReader(body, int64(limit)+1))
 	if err != nil {
 		return err
+	}
+	if len(data) > limit {
+		return fmt.Errorf("it is larger than %d MiB", limit>>20)
 	}
 	return json.Unmarshal(data, target)
 }
@@ -133,12 +139,23 @@ func Get[T any](ctx context.Context, c *Client, path string, query url.Values) (
 	if len(path) == 0 || path[0] != '/' {
 		return zero, fmt.Errorf("the path %q does not start with a slash", path)
 	}
+	return read(ctx, c, request{path: path, query: query}, func(T) error { return nil })
+}
+
+// read sends a request until a node gives an answer that passes the check, or rejects the request.
+func read[T any](ctx context.Context, c *Client, r request, check func(T) error) (T, error) {
+	var zero T
 	ctx, cancel := withDefaultTimeout(ctx)
 	defer cancel()
 	retry := retrier{client: c}
 	for {
 		n := c.node()
-		answer, err := call[T](ctx, c, n, request{path: path, query: query}, answerTimeout)
+		answer, err := call[T](ctx, c, n, r, answerTimeout)
+		if err == nil {
+			if err = check(answer); err != nil {
+				err = fmt.Errorf("%s: invalid answer to %s: %w", n.url, r.path, err)
+			}
+		}
 		if err == nil || isFinal(err) {
 			return answer, err
 		}
@@ -146,6 +163,14 @@ func Get[T any](ctx context.Context, c *Client, path string, query url.Values) (
 			return zero, withContextError(ctx, err)
 		}
 	}
+}
+
+// checkSubject fails if an answer is about something other than the subject of the request.
+func checkSubject[T comparable](name string, got, asked T) error {
+	if got != asked {
+		return fmt.Errorf("its %s is %v, but %v was requested", name, got, asked)
+	}
+	return nil
 }
 
 // retrier paces the attempts of one call: it tries the other nodes at once, and pauses after each round.

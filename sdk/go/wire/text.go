@@ -12,7 +12,7 @@ import (
 
 var decimalPattern = regexp.MustCompile(`^(0|[1-9][0-9]*)(?:\.([0-9]+))?$`)
 
-// ParseAmount converts a decimal amount such as "12.50" to the minor units of an asset with this many decimals. It
+// ParseAmount converts a decimal amount such as "12.50" to the smallest unit of an asset with this many decimals. It
 // never rounds: further decimals are an error.
 func ParseAmount(text string, decimals uint8) (Amount, error) {
 	parts := decimalPattern.FindStringSubmatch(text)
