@@ -4,6 +4,7 @@ go 1.25.0
 
 require (
 	filippo.io/age v1.3.2
+	github.com/emmansun/gmsm v0.34.1
 	github.com/hdevalence/ed25519consensus v0.2.0
 	github.com/zeebo/blake3 v0.2.4
 	golang.org/x/text v0.41.0

@@ -1,34 +1,22 @@
 package syndic
 
 import (
-	"bytes"
 	"context"
 	"crypto"
-	"crypto/ed25519"
 	"crypto/rand"
-	"encoding/hex"
+	"crypto/sha256"
+	"encoding/asn1"
 	"errors"
 	"fmt"
-	"io"
-	"os"
-	"regexp"
-	"slices"
+	"math/big"
 
-	"filippo.io/age"
-	"golang.org/x/text/unicode/norm"
+	"github.com/emmansun/gmsm/sm2"
 
 	"syndic.local/sdk/wire"
 )
 
-const maxKeyFileSize = 16 << 10
-
-var keyFilePattern = regexp.MustCompile(
-	`^syndic key 1\r?\npublic: (\S+)\s*\nprotection: (none|passphrase|pkcs11).*\nsecret: (\S+)\s*$`)
-
-// ErrPassphrase is returned for an encrypted key file if the passphrase is missing or wrong.
-var ErrPassphrase = errors.New("the passphrase is missing or wrong")
-
-// Signer signs transactions with one Ed25519 key. Implement it for a signing service, or use [NewSigner].
+// Signer signs transactions with one key. Implement it for a signing service, or use [NewSigner]. A signer with a
+// P-256 or SM2 key must be a [FullKeySigner].
 type Signer interface {
 	// PublicKey returns the public key.
 	PublicKey() wire.PublicKey
@@ -36,107 +24,80 @@ type Signer interface {
 	Sign(ctx context.Context, id wire.TransactionID) (wire.Signature, error)
 }
 
-type cryptoSigner struct {
-	public wire.PublicKey
-	// The key is inside a closure, so that printing the signer cannot reveal it.
-	sign func(message []byte) ([]byte, error)
+// FullKeySigner is a [Signer] of any scheme. Its PublicKey is that of its FullKey.
+//
+// Its Sign receives the [wire.Transaction.Message] of the scheme. A P-256 key signs that message with ECDSA and SHA-256,
+// and an SM2 key with SM3 and the user id 1234567812345678. [ParseDERSignature] converts the result.
+type FullKeySigner interface {
+	Signer
+	// FullKey returns the public key together with its scheme.
+	FullKey() wire.FullKey
 }
 
-// NewSigner adapts an [ed25519.PrivateKey], or the Ed25519 key of an HSM or KMS library.
-func NewSigner(key crypto.Signer) (Signer, error) {
-	public, ok := key.Public().(ed25519.PublicKey)
-	if !ok || len(public) != ed25519.PublicKeySize {
-		return nil, fmt.Errorf("an Ed25519 key is required, but the public key is a %T", key.Public())
+func fullKeyOf(signer Signer) (wire.FullKey, error) {
+	if full, ok := signer.(FullKeySigner); ok && full.FullKey().PublicKey() == signer.PublicKey() {
+		return full.FullKey(), nil
 	}
-	sign := func(message []byte) ([]byte, error) { return key.Sign(rand.Reader, message, crypto.Hash(0)) }
-	return cryptoSigner{wire.PublicKey(public), sign}, nil
-}
-
-func (s cryptoSigner) PublicKey() wire.PublicKey { return s.public }
-
-func (s cryptoSigner) Sign(_ context.Context, id wire.TransactionID) (wire.Signature, error) {
-	signature, err := s.sign(id[:])
+	key, err := signer.PublicKey().FullKey()
 	if err != nil {
-		return wire.Signature{}, err
+		return key, fmt.Errorf("the signer must be a FullKeySigner: %w", err)
 	}
-	if len(signature) != ed25519.SignatureSize {
+	return key, nil
+}
+
+type funcSigner struct {
+	key wire.FullKey
+	// The secret is inside a closure, so that printing the signer cannot reveal it. The signatures of P-256 and SM2
+	// are in DER.
+	sign func(ctx context.Context, message []byte) ([]byte, error)
+}
+
+// NewSigner adapts an Ed25519, P-256 or SM2 key of the standard library, of github.com/emmansun/gmsm, or of an HSM or
+// KMS library. The result is a [FullKeySigner]. An SM2 key is given the message and [sm2.DefaultSM2SignerOpts].
+func NewSigner(key crypto.Signer) (Signer, error) {
+	public, err := wire.FullKeyOf(key.Public())
+	if err != nil {
+		return nil, err
+	}
+	return funcSigner{public, func(_ context.Context, message []byte) ([]byte, error) {
+		switch public.Scheme() {
+		case wire.KeySchemeP256:
+			digest := sha256.Sum256(message)
+			return key.Sign(rand.Reader, digest[:], crypto.SHA256)
+		case wire.KeySchemeSM2:
+			return key.Sign(rand.Reader, message, sm2.DefaultSM2SignerOpts)
+		}
+		return key.Sign(rand.Reader, message, crypto.Hash(0))
+	}}, nil
+}
+
+func (s funcSigner) PublicKey() wire.PublicKey { return s.key.PublicKey() }
+
+func (s funcSigner) FullKey() wire.FullKey { return s.key }
+
+func (s funcSigner) Sign(ctx context.Context, message wire.TransactionID) (wire.Signature, error) {
+	signature, err := s.sign(ctx, message[:])
+	switch {
+	case err != nil:
+		return wire.Signature{}, err
+	case s.key.Scheme() != wire.KeySchemeEd25519:
+		return ParseDERSignature(signature)
+	case len(signature) != len(wire.Signature{}):
 		return wire.Signature{}, fmt.Errorf("the signature has %d bytes", len(signature))
 	}
 	return wire.Signature(signature), nil
 }
 
-// LoadKey reads a key file that `syndic keys new` wrote. The passphrase is ignored if the file is not encrypted.
-func LoadKey(path, passphrase string) (Signer, error) {
-	file, err := os.Open(path)
-	if err != nil {
-		return nil, err
+// ParseDERSignature converts a P-256 or SM2 signature from the form that OpenSSL and most key services return.
+func ParseDERSignature(der []byte) (wire.Signature, error) {
+	var signature wire.Signature
+	var parts struct{ R, S *big.Int }
+	rest, err := asn1.Unmarshal(der, &parts)
+	if err != nil || len(rest) > 0 ||
+		min(parts.R.Sign(), parts.S.Sign()) <= 0 || max(parts.R.BitLen(), parts.S.BitLen()) > 256 {
+		return signature, errors.New("the signature is not a DER sequence of two positive integers of at most 256 bits")
 	}
-	defer file.Close()
-	data, err := io.ReadAll(io.LimitReader(file, maxKeyFileSize))
-	if err != nil {
-		return nil, err
-	}
-	signer, err := ParseKey(data, passphrase)
-	if err != nil {
-		return nil, fmt.Errorf("%s: %w", path, err)
-	}
-	return signer, nil
-}
-
-// ParseKey is like [LoadKey], for the content of the file.
-func ParseKey(data []byte, passphrase string) (Signer, error) {
-	fields := keyFilePattern.FindStringSubmatch(string(data))
-	if fields == nil {
-		return nil, errors.New("not a Syndic key file")
-	}
-	public, protection := fields[1], fields[2]
-	if protection == "pkcs11" {
-		return nil, errors.New("the key is in a PKCS#11 token: open it with a PKCS#11 library, and use NewSigner")
-	}
-	seed, err := hex.DecodeString(fields[3])
-	if err == nil && protection == "passphrase" {
-		if seed, err = decrypt(seed, passphrase); err != nil {
-			return nil, err
-		}
-	}
-	if err != nil || len(seed) != ed25519.SeedSize {
-		return nil, errors.New("the secret key is damaged")
-	}
-	signer, err := NewSigner(ed25519.NewKeyFromSeed(seed))
-	if err != nil {
-		return nil, err
-	}
-	if signer.PublicKey().String() != public {
-		return nil, errors.New("the secret key does not match the public key")
-	}
-	return signer, nil
-}
-
-// decrypt tries the passphrase in NFKC, as `syndic` encrypts it, and then in the forms that older files may have.
-func decrypt(sealed []byte, passphrase string) ([]byte, error) {
-	if passphrase == "" {
-		return nil, ErrPassphrase
-	}
-	forms := []string{
-		norm.NFKC.String(passphrase), passphrase,
-		norm.NFC.String(passphrase), norm.NFD.String(passphrase), norm.NFKD.String(passphrase),
-	}
-	for i, form := range forms {
-		if slices.Contains(forms[:i], form) {
-			continue
-		}
-		identity, err := age.NewScryptIdentity(form)
-		if err != nil {
-			return nil, err
-		}
-		plain, err := age.Decrypt(bytes.NewReader(sealed), identity)
-		if errors.As(err, new(*age.NoIdentityMatchError)) {
-			continue
-		}
-		if err != nil {
-			return nil, fmt.Errorf("the secret key is damaged: %w", err)
-		}
-		return io.ReadAll(plain)
-	}
-	return nil, ErrPassphrase
+	parts.R.FillBytes(signature[:32])
+	parts.S.FillBytes(signature[32:])
+	return signature, nil
 }

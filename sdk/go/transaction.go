@@ -96,18 +96,27 @@ func Sign(ctx context.Context, chain wire.ChainID, draft Draft, signers ...Signe
 		}
 	}
 	slices.SortFunc(content.Signers, func(a, b wire.PublicKey) int { return bytes.Compare(a[:], b[:]) })
-	id, err := content.ID()
-	if err != nil {
-		return nil, err
-	}
 	signed := wire.SignedTransaction{Content: content}
-	for _, key := range content.Signers {
-		signature, err := byKey[key].Sign(ctx, id)
+	var entries []wire.Signature
+	for _, public := range content.Signers {
+		key, err := fullKeyOf(byKey[public])
+		if err != nil {
+			return nil, err
+		}
+		message, err := content.Message(key.Scheme())
+		if err != nil {
+			return nil, err
+		}
+		signature, err := byKey[public].Sign(ctx, wire.TransactionID(message))
 		if err != nil {
 			return nil, fmt.Errorf("cannot sign with %s: %w", key, err)
 		}
 		signed.Signatures = append(signed.Signatures, signature)
+		if key.Scheme() != wire.KeySchemeEd25519 {
+			entries = append(entries, key.KeyEntry())
+		}
 	}
+	signed.Signatures = append(signed.Signatures, entries...)
 	return newTransaction(signed)
 }
 
@@ -131,13 +140,8 @@ func newTransaction(signed wire.SignedTransaction) (*Transaction, error) {
 	if err != nil {
 		return nil, err
 	}
-	if keys := len(signed.Content.Signers); keys != len(signed.Signatures) {
-		return nil, fmt.Errorf("the transaction has %d signers, but %d signatures", keys, len(signed.Signatures))
-	}
-	for i, key := range signed.Content.Signers {
-		if !key.Verify(wire.Digest(id), signed.Signatures[i]) {
-			return nil, fmt.Errorf("the signature of %s is invalid", key)
-		}
+	if err := signed.VerifySignatures(); err != nil {
+		return nil, err
 	}
 	encoded, err := wire.Encode(signed)
 	if err != nil {

@@ -82,9 +82,9 @@ func HashOf(context string, v Value) (Digest, error) {
 	return Hash(context, data), nil
 }
 
-// ID returns the transaction id, which is also the message that each signer signs.
+// ID returns the transaction id. See [Transaction.Message] for the bytes that a signer signs.
 func (v Transaction) ID() (TransactionID, error) {
-	digest, err := HashOf("syndic 2026 transaction id v1", v)
+	digest, err := HashOf(transactionContext, v)
 	return TransactionID(digest), err
 }
 
