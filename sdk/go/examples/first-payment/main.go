@@ -16,12 +16,16 @@ func main() {
 	check(err)
 	key, err := syndic.LoadKey(os.Getenv("SYNDIC_KEY_FILE"), "")
 	check(err)
-	from, to := wire.MustParseAccount(os.Getenv("SYNDIC_FROM")), wire.MustParseAccount(os.Getenv("SYNDIC_TO"))
-	amount, err := wire.ParseAmount("12.50", 2)
+	result, err := client.Pay(context.Background(), syndic.PayRequest{
+		Payer:          wire.MustParseAccount(os.Getenv("SYNDIC_FROM")),
+		Payee:          wire.MustParseAccount(os.Getenv("SYNDIC_TO")),
+		Asset:          "DEM",
+		Amount:         "12.50",
+		IdempotencyKey: "invoice-117", // Running this program again does not pay again.
+		Signers:        []syndic.Signer{key},
+	})
 	check(err)
-	outcome, err := client.Execute(context.Background(), key, syndic.Transfer(from, to, "DEM", amount))
-	check(err)
-	fmt.Println(outcome.State, outcome.ID, "in block", outcome.Height)
+	fmt.Println(result.Outcome, result.Transaction)
 }
 
 func check(err error) {

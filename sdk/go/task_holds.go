@@ -1,0 +1,120 @@
+package syndic
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"net/url"
+	"time"
+
+	"syndic.local/sdk/wire"
+)
+
+// HoldRequest is the argument of [Client.Hold].
+type HoldRequest struct {
+	Payer, Payee wire.AccountID
+	// Reference names the hold among those of this payer and payee.
+	Reference string
+	Asset     wire.Asset
+	// Amount is an exact decimal, such as "12.50".
+	Amount string
+	// ValidFor is 7 days by default.
+	ValidFor time.Duration
+	// Remittance is optional.
+	Remittance string
+	// IdempotencyKey names this request, in 1 to 64 bytes. Take it from your own records, and repeat it on a retry.
+	IdempotencyKey string
+	Signers        []Signer
+}
+
+// Hold reserves an amount until the payee captures or releases it, or it expires. The payer signs.
+func (c *Client) Hold(ctx context.Context, r HoldRequest) (TaskResult, error) {
+	hold, err := holdID(r.Payer, r.Payee, r.Reference)
+	if err := cmp.Or(err, checkValidity(r.ValidFor)); err != nil {
+		return TaskResult{}, err
+	}
+	amount, err := c.amountOf(ctx, "Amount", r.Amount, r.Asset)
+	if err != nil {
+		return TaskResult{}, err
+	}
+	build := func(at ledgerTime) []wire.Instruction {
+		terms := wire.HoldTerms{Asset: r.Asset, Expires: at.after(cmp.Or(r.ValidFor, 7*day)), Remittance: r.Remittance}
+		return only(wire.InstructionHold{Hold: hold, Action: wire.HoldActionReserve{Amount: amount, Terms: terms}})
+	}
+	return c.run(ctx, task{r.Signers, r.IdempotencyKey, wire.ActorAccount(r.Payer), build, build})
+}
+
+// CaptureRequest is the argument of [Client.Capture].
+type CaptureRequest struct {
+	Payer, Payee wire.AccountID
+	Reference    string
+	// Amount is an exact decimal in the asset of the hold.
+	Amount string
+	// IdempotencyKey names this request, in 1 to 64 bytes. Take it from your own records, and repeat it on a retry.
+	IdempotencyKey string
+	Signers        []Signer
+}
+
+// Capture pays an amount from a hold, and releases the rest. The payee signs.
+func (c *Client) Capture(ctx context.Context, r CaptureRequest) (TaskResult, error) {
+	hold, err := holdID(r.Payer, r.Payee, r.Reference)
+	if err != nil {
+		return TaskResult{}, err
+	}
+	asset, err := c.assetOfHold(ctx, hold)
+	if err != nil {
+		return TaskResult{}, fmt.Errorf("hold %q of %s for %s: %w", r.Reference, r.Payer, r.Payee, err)
+	}
+	amount, err := c.amountOf(ctx, "Amount", r.Amount, asset)
+	if err != nil {
+		return TaskResult{}, err
+	}
+	build := func(ledgerTime) []wire.Instruction {
+		return only(wire.InstructionHold{Hold: hold, Action: wire.HoldActionCapture{Sequence: 1, Amount: amount, IsFinal: true}})
+	}
+	return c.run(ctx, task{r.Signers, r.IdempotencyKey, wire.ActorAccount(r.Payee), build, nil})
+}
+
+// ReleaseRequest is the argument of [Client.Release].
+type ReleaseRequest struct {
+	Payer, Payee wire.AccountID
+	Reference    string
+	// IdempotencyKey names this request, in 1 to 64 bytes. Take it from your own records, and repeat it on a retry.
+	IdempotencyKey string
+	Signers        []Signer
+}
+
+// Release ends a hold without a payment. The payee signs.
+func (c *Client) Release(ctx context.Context, r ReleaseRequest) (TaskResult, error) {
+	hold, err := holdID(r.Payer, r.Payee, r.Reference)
+	if err != nil {
+		return TaskResult{}, err
+	}
+	build := func(ledgerTime) []wire.Instruction {
+		return only(wire.InstructionHold{Hold: hold, Action: wire.HoldActionRelease{By: wire.HoldPartyPayee}})
+	}
+	return c.run(ctx, task{r.Signers, r.IdempotencyKey, wire.ActorAccount(r.Payee), build, nil})
+}
+
+func holdID(payer, payee wire.AccountID, reference string) (wire.HoldID, error) {
+	err := cmp.Or(checkAccount("Payer", payer), checkAccount("Payee", payee))
+	return wire.HoldID{Payer: payer, Payee: payee, Reference: reference}, err
+}
+
+func (c *Client) assetOfHold(ctx context.Context, id wire.HoldID) (wire.Asset, error) {
+	type hold struct {
+		Payer     wire.AccountID `json:"payer"`
+		Payee     wire.AccountID `json:"payee"`
+		Reference string         `json:"reference"`
+		Asset     wire.Asset     `json:"asset"`
+	}
+	query := url.Values{"payer": {id.Payer.String()}, "payee": {id.Payee.String()}, "reference": {id.Reference}}
+	found, err := read(ctx, c, request{path: "/v1/holds/lookup", query: query}, func(h hold) error {
+		return checkSubject("hold", wire.HoldID{Payer: h.Payer, Payee: h.Payee, Reference: h.Reference}, id)
+	})
+	if err == nil && found.Asset == "" {
+		err = errors.New("it was released before it was reserved, so there is nothing to capture")
+	}
+	return found.Asset, err
+}

@@ -1,0 +1,189 @@
+package syndic
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"net/url"
+	"regexp"
+	"strconv"
+	"strings"
+
+	"syndic.local/sdk/wire"
+)
+
+// OpenAccountRequest is the argument of [Client.OpenAccount].
+type OpenAccountRequest struct {
+	Account wire.AccountID
+	// PublicKey is the only key of the account.
+	PublicKey wire.PublicKey
+	// Label is optional.
+	Label string
+	// IdempotencyKey names this request, in 1 to 64 bytes. Take it from your own records, and repeat it on a retry.
+	IdempotencyKey string
+	Signers        []Signer
+}
+
+// OpenAccount opens an account. The operator of its institution signs. See [TaskResult] for the results of all tasks.
+func (c *Client) OpenAccount(ctx context.Context, r OpenAccountRequest) (TaskResult, error) {
+	if err := checkAccount("Account", r.Account); err != nil {
+		return TaskResult{}, err
+	}
+	if r.PublicKey == (wire.PublicKey{}) {
+		return TaskResult{}, errors.New("the request has no PublicKey")
+	}
+	build := func(ledgerTime) []wire.Instruction {
+		keys := wire.KeySet{Threshold: 1, Keys: []wire.WeightedKey{{Key: r.PublicKey, Weight: 1}}}
+		return only(wire.InstructionAccountOpen{Account: r.Account, Keys: keys, Label: r.Label})
+	}
+	return c.run(ctx, task{r.Signers, r.IdempotencyKey, wire.ActorInstitution{Value: r.Account.Institution}, build, nil})
+}
+
+// PayRequest is the argument of [Client.Pay].
+type PayRequest struct {
+	Payer, Payee wire.AccountID
+	Asset        wire.Asset
+	// Amount is an exact decimal, such as "12.50".
+	Amount string
+	// Remittance and EndToEndID are optional.
+	Remittance, EndToEndID string
+	// IdempotencyKey names this request, in 1 to 64 bytes. Take it from your own records, and repeat it on a retry.
+	IdempotencyKey string
+	Signers        []Signer
+}
+
+// Pay transfers an amount. The payer signs.
+func (c *Client) Pay(ctx context.Context, r PayRequest) (TaskResult, error) {
+	if err := cmp.Or(checkAccount("Payer", r.Payer), checkAccount("Payee", r.Payee)); err != nil {
+		return TaskResult{}, err
+	}
+	amount, err := c.amountOf(ctx, "Amount", r.Amount, r.Asset)
+	if err != nil {
+		return TaskResult{}, err
+	}
+	build := func(ledgerTime) []wire.Instruction {
+		transfer := Transfer(r.Payer, r.Payee, r.Asset, amount)
+		transfer.Remittance, transfer.EndToEndID = optional(r.Remittance), optional(r.EndToEndID)
+		return only(transfer)
+	}
+	return c.run(ctx, task{r.Signers, r.IdempotencyKey, wire.ActorAccount(r.Payer), build, nil})
+}
+
+// ReturnPaymentRequest is the argument of [Client.ReturnPayment].
+type ReturnPaymentRequest struct {
+	// Payee is the account that received the payment.
+	Payee wire.AccountID
+	// Payment is TRANSACTION, or TRANSACTION:INSTRUCTION or TRANSACTION:INSTRUCTION.PART if that is ambiguous.
+	Payment string
+	// Amount is an exact decimal. The default is the amount of the payment.
+	Amount string
+	// ReasonCode (ISO 20022) and Reason are optional.
+	ReasonCode, Reason string
+	// IdempotencyKey names this request, in 1 to 64 bytes. Take it from your own records, and repeat it on a retry.
+	IdempotencyKey string
+	Signers        []Signer
+}
+
+// maxReturns is how many partial returns of one payment [Client.ReturnPayment] can make.
+const maxReturns = 100
+
+// ReturnPayment gives a payment back, in full or in part. The payee signs.
+func (c *Client) ReturnPayment(ctx context.Context, r ReturnPaymentRequest) (TaskResult, error) {
+	if err := checkAccount("Payee", r.Payee); err != nil {
+		return TaskResult{}, err
+	}
+	record, err := c.findReturnable(ctx, r.Payee, r.Payment)
+	if err != nil {
+		return TaskResult{}, err
+	}
+	id, part, err := parsePayment(record.ID)
+	if err != nil {
+		return TaskResult{}, err
+	}
+	amount, err := c.optionalAmountOf(ctx, "Amount", r.Amount, record.Asset)
+	if err != nil {
+		return TaskResult{}, err
+	}
+	amount = cmp.Or(amount, record.Amount)
+	original := wire.PaymentReturnOriginal{
+		ID: id, Payer: record.Originator, Payee: r.Payee, Asset: record.Asset, Amount: record.Amount, Time: record.Time,
+	}
+	numbered := func(sequence uint32) func(ledgerTime) []wire.Instruction {
+		return func(at ledgerTime) []wire.Instruction {
+			var action wire.PaymentReturnAction = wire.PaymentReturnActionReturn{Amount: amount, Sequence: sequence}
+			if record.IsRepeat && at.protocol >= 4 {
+				action = wire.PaymentReturnActionReturnPart{Part: part, Amount: amount, Sequence: sequence}
+			}
+			return only(wire.InstructionPaymentReturn{Original: original, Action: action, Code: r.ReasonCode, Reason: r.Reason})
+		}
+	}
+	for sequence := uint32(1); ; sequence++ {
+		result, err := c.run(ctx, task{r.Signers, r.IdempotencyKey, wire.ActorAccount(r.Payee), numbered(sequence), numbered(0)})
+		if result.Outcome != TaskRefused || result.Code != "return_repeated" || sequence == maxReturns {
+			return result, err
+		}
+	}
+}
+
+type paymentRecord struct {
+	ID           string         `json:"id"`
+	Originator   wire.AccountID `json:"originator"`
+	Beneficiary  wire.AccountID `json:"beneficiary"`
+	Asset        wire.Asset     `json:"asset"`
+	Amount       wire.Amount    `json:"amount"`
+	Time         wire.Timestamp `json:"time"`
+	IsRepeat     bool           `json:"is_repeat"`
+	IsReturnable bool           `json:"is_returnable"`
+}
+
+type paymentsPage struct {
+	paging
+	Payments []paymentRecord `json:"payments"`
+}
+
+// findReturnable returns the only returnable payment to the payee that has this id, or an id that starts with it.
+func (c *Client) findReturnable(ctx context.Context, payee wire.AccountID, payment string) (paymentRecord, error) {
+	id, _, err := parsePayment(payment)
+	if err != nil {
+		return paymentRecord{}, err
+	}
+	var missing error
+	open := func(p paymentsPage) ([]paymentRecord, error) {
+		missing = cmp.Or(missing, p.missingHistory("payments"))
+		return p.Payments, nil
+	}
+	query := url.Values{"account": {payee.String()}, "transaction": {id.Transaction.String()}}
+	var found paymentRecord
+	var ids []string
+	for record, err := range paginate(ctx, c, "/v1/payments", query, func(paymentsPage) error { return nil }, open) {
+		if err != nil {
+			return paymentRecord{}, err
+		}
+		rest, ok := strings.CutPrefix(record.ID, payment)
+		if ok && (rest == "" || rest[0] == ':' || rest[0] == '.') && record.IsReturnable && record.Beneficiary == payee {
+			found, ids = record, append(ids, record.ID)
+		}
+	}
+	switch len(ids) {
+	case 0:
+		return found, cmp.Or(missing, fmt.Errorf("%s has received no payment %s that can be returned", payee, payment))
+	case 1:
+		return found, nil
+	}
+	return found, fmt.Errorf("%s names several payments to %s: pass one of %s", payment, payee, strings.Join(ids, ", "))
+}
+
+var paymentPattern = regexp.MustCompile(`^([0-9a-f]{64})(?::([0-9]+)(?:\.([0-9]+))?)?$`)
+
+// parsePayment returns the instruction and the part that a text names. Each is 0 if it is left out.
+func parsePayment(text string) (wire.PaymentID, uint16, error) {
+	if fields := paymentPattern.FindStringSubmatch(text); fields != nil {
+		var id PaymentID
+		part, err := strconv.ParseUint(cmp.Or(fields[3], "0"), 10, 16)
+		if err == nil && id.UnmarshalText([]byte(fields[1]+":"+cmp.Or(fields[2], "0"))) == nil {
+			return wire.PaymentID(id), uint16(part), nil
+		}
+	}
+	return wire.PaymentID{}, 0, fmt.Errorf("invalid payment %q: expected TRANSACTION[:INSTRUCTION[.PART]]", text)
+}
