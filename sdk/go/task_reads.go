@@ -1,0 +1,162 @@
+package syndic
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"iter"
+	"time"
+
+	"syndic.local/sdk/wire"
+)
+
+// Entry is a booking of an account. Texts that the payment does not have are empty.
+type Entry struct {
+	Payment     PaymentID
+	Transaction wire.TransactionID
+	Time        time.Time
+	Asset       wire.Asset
+	// Amount is an exact decimal, and negative for a debit. Balance is the balance afterwards, including what is held.
+	Amount, Balance string
+	// Kind is the kind of payment, such as "transfer" or "direct-debit".
+	Kind                   string
+	Counterparty           *wire.AccountID
+	EndToEndID, Remittance string
+}
+
+func entryOf(b Booking, decimals uint8) Entry {
+	amount := b.Amount.Decimal(decimals)
+	if b.Direction == Debit && b.Amount > 0 {
+		amount = "-" + amount
+	}
+	return Entry{
+		Payment: b.Payment, Transaction: b.Payment.Transaction, Time: b.Time.Time(), Asset: b.Asset,
+		Amount: amount, Balance: b.Balance.Decimal(decimals),
+		Kind: b.Kind, Counterparty: b.Counterparty, EndToEndID: b.EndToEndID, Remittance: b.Remittance,
+	}
+}
+
+// StatementRequest is the argument of [Client.Statement].
+type StatementRequest struct {
+	Account wire.AccountID
+	Asset   wire.Asset
+	// Since and Until are optional. Until is exclusive.
+	Since, Until time.Time
+}
+
+// Statement lists an account's bookings of one asset, oldest first.
+type Statement struct {
+	Account wire.AccountID
+	Asset   wire.Asset
+	// Opening and Closing are the balances before and after the entries, as exact decimals.
+	Opening, Closing string
+	Entries          []Entry
+}
+
+// Statement returns the statement of a period. The error wraps [ErrHistoryMissing] if the node has pruned part of it.
+func (c *Client) Statement(ctx context.Context, r StatementRequest) (Statement, error) {
+	if err := checkAccount("Account", r.Account); err != nil {
+		return Statement{}, err
+	}
+	if !r.Since.IsZero() && !r.Until.IsZero() && !r.Since.Before(r.Until) {
+		return Statement{}, fmt.Errorf("the period is empty: Since (%s) must be before Until (%s)", r.Since, r.Until)
+	}
+	decimals, err := c.decimalsOf(ctx, r.Asset)
+	if err != nil {
+		return Statement{}, err
+	}
+	var entries []Entry
+	var opening, closing wire.Amount
+	query := BookingQuery{Account: r.Account, Asset: r.Asset, From: r.Since, Until: r.Until, PageSize: 1000}
+	for booking, err := range c.Bookings(ctx, query) {
+		if err != nil {
+			return Statement{}, err
+		}
+		if entries == nil && booking.Direction == Debit {
+			opening = booking.Balance + booking.Amount
+		} else if entries == nil {
+			opening = booking.Balance - booking.Amount
+		}
+		entries, closing = append(entries, entryOf(booking, decimals)), booking.Balance
+	}
+	if entries == nil && !r.Since.IsZero() {
+		if opening, err = c.balanceBefore(ctx, r.Account, r.Asset, r.Since); err != nil {
+			return Statement{}, err
+		}
+		closing = opening
+	}
+	return Statement{r.Account, r.Asset, opening.Decimal(decimals), closing.Decimal(decimals), entries}, nil
+}
+
+func (c *Client) balanceBefore(
+	ctx context.Context, account wire.AccountID, asset wire.Asset, moment time.Time,
+) (wire.Amount, error) {
+	var missing error
+	open := func(p bookingsPage) ([]Booking, error) {
+		missing = cmp.Or(missing, p.missingHistory("bookings"))
+		return p.Bookings, nil
+	}
+	q := BookingQuery{Account: account, Asset: asset, Until: moment, NewestFirst: true, PageSize: 1}
+	for booking, err := range paginate(ctx, c, "/v1/bookings", q.values(), q.check, open) {
+		return booking.Balance, err
+	}
+	return 0, missing
+}
+
+// FollowAccountRequest is the argument of [Client.FollowAccount].
+type FollowAccountRequest struct {
+	Account wire.AccountID
+	// After is the cursor of the last event that was processed. The default is [StartOfChain].
+	After Cursor
+}
+
+// AccountEvent is an applied transaction that concerns an account.
+type AccountEvent struct {
+	// Cursor resumes the stream after this event. Store it together with the event's effects.
+	Cursor      Cursor
+	Transaction wire.TransactionID
+	Height      wire.Height
+	Time        time.Time
+	// Entries is empty if the transaction moved none of the account's money, as for a hold.
+	Entries []Entry
+}
+
+// FollowAccount iterates over the applied transactions of an account, in order and each once, and waits for new ones.
+// It resumes and ends like [Client.Events]. To stop it, leave the loop or cancel the context.
+func (c *Client) FollowAccount(ctx context.Context, r FollowAccountRequest) iter.Seq2[AccountEvent, error] {
+	return func(yield func(AccountEvent, error) bool) {
+		if err := checkAccount("Account", r.Account); err != nil {
+			yield(AccountEvent{}, err)
+			return
+		}
+		for event, err := range c.Events(ctx, EventQuery{Account: r.Account, After: cmp.Or(r.After, StartOfChain)}) {
+			var converted AccountEvent
+			if err == nil {
+				if event.Kind != TransactionEvent || event.State != Applied {
+					continue
+				}
+				converted, err = c.accountEventOf(ctx, event, r.Account)
+			}
+			if !yield(converted, err) || err != nil {
+				return
+			}
+		}
+	}
+}
+
+func (c *Client) accountEventOf(ctx context.Context, event Event, account wire.AccountID) (AccountEvent, error) {
+	converted := AccountEvent{Cursor: event.Cursor, Transaction: event.Transaction, Height: event.Height, Time: event.Time.Time()}
+	// The asset may be new, and another node may answer for it.
+	c.RequireHeight(event.Height)
+	for _, booking := range event.Bookings {
+		if booking.Account != account {
+			continue
+		}
+		decimals, err := c.decimalsOf(ctx, booking.Asset)
+		if err != nil {
+			return AccountEvent{}, err
+		}
+		converted.Entries = append(converted.Entries, entryOf(booking, decimals))
+	}
+	return converted, nil
+}
