@@ -37,6 +37,10 @@ type step struct {
 		TimeoutMS int `json:"timeout_ms"`
 	}
 
+	Task     string
+	KeyFiles []string `json:"key_files"`
+	Args     taskArguments
+
 	Account     wire.AccountID
 	Asset       wire.Asset
 	PageSize    int `json:"page_size"`

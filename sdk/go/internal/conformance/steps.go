@@ -48,6 +48,8 @@ func (s step) perform(ctx context.Context) (observation, error) {
 	switch s.Op {
 	case "submit":
 		return s.submit(ctx, client)
+	case "task":
+		return s.task(ctx, client)
 	case "balance":
 		balance, err := client.Balance(ctx, s.Account, s.Asset)
 		return observation{"available": balance.Available, "held": balance.Held}, err
