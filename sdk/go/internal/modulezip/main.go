@@ -14,7 +14,7 @@ import (
 
 var patterns = []string{
 	"../../LICENSE", "README.md", "go.mod", "go.sum",
-	"*.go", "wire/*.go", "proof/*.go", "internal/election/*.go", "examples/*/*.go",
+	"*.go", "wire/*.go", "proof/*.go", "syndictest/*.go", "internal/election/*.go", "examples/*/*.go",
 }
 
 func main() {
