@@ -1,6 +1,7 @@
 """P-256 and SM2 keys, against the vectors that OpenSSL made."""
 
 import json
+import subprocess
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
@@ -9,7 +10,7 @@ import pytest
 from support import ROOT
 
 import syndic
-from syndic import FullKey, Key, KeyFileError, PublicKey, SigningError, wire
+from syndic import FullKey, Key, KeyFileError, PublicKey, SigningError, _sm2, wire
 
 VECTORS = json.loads((ROOT / "sdk/key-vectors.json").read_text())
 KEYS = [Key(bytes.fromhex(each["secret"]), scheme=each["scheme"]) for each in VECTORS["keys"]]
@@ -59,3 +60,39 @@ def test_a_wrong_signature_or_an_incomplete_signer_is_refused(key: Key) -> None:
 def test_a_text_that_is_no_point_is_refused(text: str) -> None:
     with pytest.raises(ValueError, match=r"not a point|a public key is"):
         PublicKey.parse(text)
+
+
+def command_key(directory: Path, command: object, timeout: int = 60) -> Key:
+    settings = json.dumps({"command": command, "timeout_seconds": timeout})
+    return Key.load(key_file(directory / "a.key", KEYS[-1].full_key, "command (runs a program)", settings))
+
+
+OPENSSL = "openssl pkeyutl -rawin -keyform DER -inkey key.der -digest sm3 -pkeyopt distid:1234567812345678 -in message"
+
+
+@pytest.mark.parametrize("encoder", ["cat", "base64", "od -An -v -tx1"])
+def test_openssl_signs_as_an_external_command(tmp_path: Path, encoder: str) -> None:
+    (tmp_path / "key.der").write_bytes(_sm2._PRIVATE_PREFIX + bytes.fromhex(VECTORS["keys"][-1]["secret"]))
+    key = command_key(tmp_path, ["sh", "-c", f"cat > message && {OPENSSL} -sign | {encoder}"])
+    assert KEYS[-1].full_key.verify(bytes(32), key.sign(bytes(32)))
+
+    (tmp_path / "signature").write_bytes(_sm2.sign(bytes.fromhex(VECTORS["keys"][-1]["secret"]), bytes(32)))
+    subprocess.run([*OPENSSL.split(), "-verify", "-sigfile", "signature"], cwd=tmp_path, check=True)
+
+
+@pytest.mark.parametrize(
+    ("command", "timeout", "message"),
+    [
+        (["./missing"], 60, "cannot be started"),
+        (["false"], 60, "status 1"),
+        (["yes"], 60, "more than 4096"),
+        (["echo", "11" * 64], 60, "no valid signature"),
+        (["sleep", "600"], 1, "within 1 s"),
+        ("true", 60, "damaged"),
+        ([], 60, "damaged"),
+        (["true"], 0, "damaged"),
+    ],
+)
+def test_a_failing_command_is_explained(tmp_path: Path, command: object, timeout: int, message: str) -> None:
+    with pytest.raises((SigningError, KeyFileError), match=message):
+        command_key(tmp_path, command, timeout).sign(bytes(32))

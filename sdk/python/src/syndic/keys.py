@@ -13,6 +13,7 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from syndic import _sm2
 from syndic._fingerprints import CURVES
 from syndic._identifiers import PublicKey
+from syndic._signing_command import SigningCommand
 from syndic.errors import KeyFileError
 from syndic.schemes import SCHEMES, FullKey, signature_from_der
 
@@ -55,7 +56,7 @@ def _open_secret(scheme: str, secret: bytes) -> tuple[FullKey, Callable[[bytes],
 
 
 class Key:
-    """A private key."""
+    """A private key, in memory or behind the signing command of a key file."""
 
     def __init__(self, seed: bytes, *, scheme: str = "ed25519") -> None:
         """`seed` is the 32-byte private key of RFC 8032, or for `p256` and `sm2` the big-endian scalar."""
@@ -63,7 +64,11 @@ class Key:
 
     @classmethod
     def load(cls, path: str | os.PathLike[str], passphrase: str | None = None) -> "Key":
-        """Reads a file that `syndic keys new` wrote. A passphrase needs the extra `syndic[passphrase]`."""
+        """Reads a file that `syndic keys new` or `syndic keys import` wrote.
+
+        A passphrase needs the extra `syndic[passphrase]`. The file can name a program that `sign` runs, so load only
+        files that you trust.
+        """
         try:
             header, *lines = Path(path).read_text(encoding="utf-8-sig").strip().splitlines()
             fields = dict(line.split(": ", 1) for line in lines)
@@ -73,6 +78,10 @@ class Key:
             raise KeyFileError(f"{path} is not a key file") from None
         if header != _FORMAT:
             raise KeyFileError(f"{path} is not a key file of the format {_FORMAT!r}")
+        if protection.startswith("command"):
+            key = cls.__new__(cls)
+            key._full_key, key._sign = public, SigningCommand(Path(path), public, fields.get("secret", ""))
+            return key
         if not protection.startswith(("none", "passphrase")):
             raise KeyFileError(f"{path} has the protection {protection!r}: implement a Signer for this key")
         try:
