@@ -3,13 +3,14 @@
 //! - the file holds the encoded transaction, so whoever signs decodes what is signed, and trusts no description of it;
 //! - every signature in a file is verified when it is read.
 
-use crate::signer::{SignError, Signer};
+use crate::signer::{SignError, Signer, sign_as};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use syndic_api_schema::transaction::KeySignature;
 use syndic_types::asset::{AssetCode, DECIMALS_MAX};
-use syndic_types::codec::{self, List};
-use syndic_types::signature::{PublicKey, Signature, verify_digest};
+use syndic_types::codec;
+use syndic_types::scheme::FullSignature;
+use syndic_types::signature::PublicKey;
 use syndic_types::transaction::{SignedTransaction, TRANSACTION_BYTES_MAX, Transaction};
 
 const FORMAT: &str = "syndic transaction 1";
@@ -22,7 +23,7 @@ pub struct TransactionFile {
     content: Transaction,
     /// The decimals of its assets, as its author states them. They are not signed.
     pub decimals: BTreeMap<AssetCode, u8>,
-    signatures: BTreeMap<PublicKey, Signature>,
+    signatures: BTreeMap<PublicKey, FullSignature>,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -87,8 +88,9 @@ impl TransactionFile {
             file.decimals.insert(asset.parse().map_err(malformed)?, decimals);
         }
         for KeySignature { key, signature } in written.signatures {
-            let (key, signature) = (key.parse().map_err(malformed)?, signature.parse().map_err(malformed)?);
-            if !file.content.signers.contains(&key) || verify_digest(key, &file.content.id().0, signature).is_err() {
+            let signature = FullSignature::parse(&key, &signature).map_err(malformed)?;
+            let (key, message) = (signature.key().public(), file.content.message(signature.key().scheme()));
+            if !file.content.signers.contains(&key) || signature.verify(message.as_bytes()).is_err() {
                 return Err(TransactionFileError::Signature(key));
             }
             file.signatures.insert(key, signature);
@@ -98,15 +100,15 @@ impl TransactionFile {
 
     /// The text of the file.
     pub fn to_text(&self) -> String {
-        let signature = |(key, signature): (&PublicKey, &Signature)| KeySignature {
-            key: key.to_string(),
+        let signature = |signature: &FullSignature| KeySignature {
+            key: signature.key().to_string(),
             signature: signature.to_string(),
         };
         let written = Written {
             format: FORMAT.to_owned(),
             content: hex::encode(codec::encode(&self.content)),
             decimals: self.decimals.iter().map(|(asset, decimals)| (asset.to_string(), *decimals)).collect(),
-            signatures: self.signatures.iter().map(signature).collect(),
+            signatures: self.signatures.values().map(signature).collect(),
         };
         serde_json::to_string_pretty(&written).unwrap_or_default() + "\n"
     }
@@ -120,7 +122,7 @@ impl TransactionFile {
         if !self.content.signers.contains(&key) {
             return Err(SignError::Failed { key, reason: "the transaction does not list it as a signer".to_owned() });
         }
-        self.signatures.insert(key, signer.sign(&self.content.id().0)?);
+        self.signatures.insert(key, sign_as(signer, &self.content)?);
         Ok(())
     }
 
@@ -143,9 +145,8 @@ impl TransactionFile {
 
     /// The transaction to submit, once all have signed.
     pub fn signed(&self) -> Option<SignedTransaction> {
-        let signatures: Option<Vec<_>> =
-            self.content.signers.iter().map(|key| self.signatures.get(key).copied()).collect();
-        Some(SignedTransaction { content: self.content.clone(), signatures: List::try_from(signatures?).ok()? })
+        let signatures: Vec<FullSignature> = self.signatures.values().copied().collect();
+        self.content.clone().with_signatures(&signatures).ok()
     }
 }
 
@@ -157,11 +158,17 @@ mod tests {
     use syndic_types::hash::Digest;
     use syndic_types::instruction::Instruction;
     use syndic_types::numbers::Timestamp;
-    use syndic_types::signature::SecretKey;
+    use syndic_types::scheme::{AnySecretKey, Scheme};
 
     #[test]
     fn copies_that_were_signed_apart_combine_and_a_changed_one_is_refused() {
-        let keys = [1, 2, 3].map(|seed| SecretKey::from_seed(&[seed; 32]));
+        Scheme::ALL.iter().copied().for_each(check_copies);
+    }
+
+    /// The first signer has an Ed25519 key, and the second a key of this scheme.
+    fn check_copies(scheme: Scheme) {
+        let keys = [(Scheme::Ed25519, 1), (scheme, 2), (scheme, 3)]
+            .map(|(scheme, seed)| AnySecretKey::from_bytes(scheme, &[seed; 32]).unwrap());
         let file = |reference| {
             let instruction = Instruction::Unjail { by: "AB".parse().unwrap() };
             let signers = [keys[0].public(), keys[1].public()];

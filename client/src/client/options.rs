@@ -3,14 +3,14 @@
 //! A token goes only to the node that it is for, and never over a network without TLS.
 
 use super::{ClientError, CoverageRecorder, base, chain_of};
-use crate::signer::Signer;
+use crate::signer::{Signer, sign_message};
 use reqwest::{ClientBuilder, RequestBuilder};
 use std::collections::BTreeMap;
 use std::fmt;
 use std::net::IpAddr;
 use std::sync::Arc;
 use std::time::SystemTime;
-use syndic_api_schema::access::{ReadClaim, SIGNED_READ_SCHEME, SignedRead};
+use syndic_api_schema::access::{FullSignedRead, ReadClaim, SIGNED_READ_SCHEME};
 use syndic_types::account::AccountId;
 use syndic_types::numbers::Timestamp;
 
@@ -124,9 +124,30 @@ impl ClientOptions {
         let time = Timestamp::new(u64::try_from(since.as_millis()).unwrap_or(u64::MAX));
         let mut claim = ReadClaim { account: *account, time, nonce: [0; 16] };
         getrandom::fill(&mut claim.nonce).map_err(|error| unsigned(error.to_string()))?;
-        let signature =
-            signer.sign(&claim.digest(&format!("{node}{route}"))).map_err(|error| unsigned(error.to_string()))?;
-        let read = SignedRead { claim, key: signer.public(), signature };
+        let signature = sign_message(signer.as_ref(), |scheme| claim.message(scheme, &format!("{node}{route}")));
+        let read = FullSignedRead { claim, signature: signature.map_err(|error| unsigned(error.to_string()))? };
         Ok(request.header("authorization", format!("{SIGNED_READ_SCHEME} {read}")))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use syndic_types::scheme::{AnySecretKey, Scheme};
+
+    #[test]
+    fn a_read_is_signed_with_a_key_of_any_scheme() {
+        let (node, route) = ("http://127.0.0.1:1", "/v1/accounts/AB11-1001");
+        let _ = rustls::crypto::ring::default_provider().install_default();
+        let http = reqwest::Client::new();
+        for scheme in Scheme::ALL.iter().copied() {
+            let key = AnySecretKey::from_bytes(scheme, &[1; 32]).unwrap();
+            let options = ClientOptions::default().read_as("AB11-1001".parse().unwrap(), Arc::new(key.clone()));
+            let request = options.authorize(http.get(node), node, Some(route)).unwrap().build().unwrap();
+            let header = request.headers()["authorization"].to_str().unwrap();
+            let read: FullSignedRead = header.strip_prefix(SIGNED_READ_SCHEME).unwrap().parse().unwrap();
+            assert_eq!(read.signature.key(), key.full_key());
+            read.signature.verify(read.claim.message(scheme, &format!("{node}{route}")).as_bytes()).unwrap();
+        }
     }
 }
