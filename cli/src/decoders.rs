@@ -10,7 +10,7 @@ use crate::back_office::tables::decoding::decode;
 use crate::back_office::tables::rows;
 use crate::back_office::tables::source::readings;
 use crate::commands::{genesis, gift};
-use crate::signing::key_file::{KeyFile, Protection, identity_of};
+use crate::signing::key_file::{KeyFile, Protection, Secrets, identity_of};
 use age::secrecy::SecretString;
 use syndic_types::signature::SecretKey;
 
@@ -91,7 +91,7 @@ impl KeyFiles {
 
     /// A key file that the passphrase opens, and one that needs none.
     pub fn examples(&self, seed: [u8; 32]) -> Vec<String> {
-        let key = SecretKey::from_seed(&seed);
+        let key = Secrets::from(SecretKey::from_seed(&seed));
         let passphrases = [None, Some(SecretString::from(self.passphrase))];
         let made = passphrases.into_iter().map(|passphrase| KeyFile::seal(&key, passphrase, 1));
         made.filter_map(|file| Some(file.ok()?.to_string())).collect()

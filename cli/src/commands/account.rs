@@ -119,8 +119,8 @@ pub(crate) enum Account {
 /// Who will hold an account.
 #[derive(Debug, Clone, Args)]
 pub(crate) struct Holder {
-    /// Public key that may sign for the account: `ed25519:HEX`, or `ed25519:HEX=2` with a weight; repeat for several
-    /// keys
+    /// Public key that may sign for the account: `ed25519:HEX`, `p256:HEX` or `sm2:HEX`, followed by `=2` for a weight;
+    /// repeat for several keys
     #[arg(long = "holder", value_name = "KEY", required = true)]
     holders: Vec<String>,
     /// Total key weight required to sign

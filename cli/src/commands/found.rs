@@ -25,6 +25,7 @@ use std::time::Duration;
 use syndic_client::genesis_file::{self, GenesisFile, InstitutionEntry};
 use syndic_types::genesis::Genesis;
 use syndic_types::institution::InstitutionCode;
+use syndic_types::scheme::Scheme;
 use tokio::net::TcpListener;
 
 const ASK_AGAIN: Duration = Duration::from_secs(1);
@@ -173,8 +174,8 @@ impl Own {
             init.args(["init", "--institution", self.institution.as_str(), "--listen", &self.listen(), "--dir"])
                 .arg(&self.dir);
             for key in &self.operator_key {
-                if !key.exists() && !key.to_string_lossy().starts_with("ed25519:") {
-                    key_file::create(key, !self.unprotected)?;
+                if !key.exists() && key_file::written_out(key).is_none() {
+                    key_file::create(key, Scheme::Ed25519, !self.unprotected)?;
                     output::note(format_args!(
                         "created the operator key {}: back it up, and keep it away from the node",
                         key.display()

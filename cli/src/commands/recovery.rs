@@ -14,7 +14,7 @@ use syndic_client::api::institution::{Institution, InstitutionStatus};
 use syndic_client::client::Client;
 use syndic_client::genesis_file::InstitutionEntry;
 use syndic_client::recovery_file::RecoveryFile;
-use syndic_client::signer::Signer;
+use syndic_client::signer::sign_message;
 use syndic_client::time_text;
 use syndic_types::codec::{List, Version};
 use syndic_types::genesis::{Candidate, ChainId};
@@ -151,12 +151,9 @@ async fn add_signature(global: &GlobalArguments, sign: &Sign) -> Result<(), Fail
         ));
         return Err(failure.hint("create a new recovery file from this node with `syndic recovery new`"));
     }
-    let digest = content.digest();
     for key in key_file::load_all(&sign.key)? {
-        let public = Signer::public(&key);
-        let signature = Signer::sign(&key, &digest).map_err(|error| Failure::usage(error.to_string()))?;
-        recovery.signatures.retain(|(signer, _)| *signer != public);
-        recovery.signatures.push((public, signature));
+        let signature = sign_message(&key, |scheme| recovery.content.message(scheme)).map_err(Failure::usage)?;
+        recovery.add(signature);
     }
     write(&sign.file, &recovery)?;
     show(global, &client, &sign.file, &recovery).await

@@ -1,11 +1,13 @@
 //! Key files: one secret key each, encrypted with a passphrase (age, scrypt), or, for test networks, not. A key in a
-//! PKCS#11 token has a file too, which only says where it is.
+//! PKCS#11 token or behind a signing command has a file too, which says where it is.
 //!
 //! - a file is written once, readable by its owner only, and never over another; it is on the disk before its public half is told;
-//! - an unprotected one says so in itself, and the command says so when it uses it.
+//! - an unprotected one says so in itself, and the command says so when it uses it;
+//! - a file whose key may sign differently each time has a random derivation secret, for gift links and sealing keys.
 
-use crate::signing::pkcs11::{Token, TokenKey, Uri};
-use crate::signing::signing_key::{SigningKey, random};
+use crate::signing::command::{SigningCommand, directory_of};
+use crate::signing::pkcs11::{TRIAL_MESSAGE, Token, Uri};
+use crate::signing::signing_key::{Derivation, KeyStore, SigningKey, random};
 use crate::terminal::failure::Failure;
 use crate::terminal::output;
 use crate::terminal::reading;
@@ -17,12 +19,16 @@ use std::io::Write;
 use std::os::unix::fs::OpenOptionsExt;
 use std::path::Path;
 use syndic_types::hash::parse_hex;
+use syndic_types::scheme::{AnySecretKey, FullKey, Scheme, SchemeError};
 use syndic_types::signature::{PublicKey, SecretKey};
 
 const HEADER: &str = "syndic key 1";
 const UNPROTECTED: &str = "none, for test networks only: whoever reads this file can sign with its key";
 const PROTECTED: &str = "passphrase (age, scrypt)";
 const IN_TOKEN: &str = "pkcs11 (the secret key stays in the token)";
+const BY_COMMAND: &str = "command (syndic runs this program to sign)";
+/// The first bytes of an age file, in hexadecimal digits: `age-encryption.org/`.
+const AGE_PREFIX: &str = "6167652d656e6372797074696f6e2e6f72672f";
 /// The work to open a key file: 2^18 steps, 256 MiB, about a second. It is fixed, and not measured on the machine that
 /// makes the file: a busy or slower one must open it too.
 const WORK_FACTOR: u8 = 18;
@@ -44,16 +50,45 @@ pub(crate) enum Protection {
     Passphrase,
     /// By a PKCS#11 token and its PIN.
     Token,
+    /// By the system behind an external signing command.
+    Command,
 }
 
 /// A key file, taken apart.
 #[derive(Debug)]
 pub(crate) struct KeyFile {
     /// The public half, readable without the passphrase.
-    pub(crate) public: PublicKey,
+    pub(crate) public: FullKey,
     /// How the secret half is protected.
     pub(crate) protection: Protection,
     secret: String,
+    /// The derivation secret of a key that is kept elsewhere, in the same encoding as a secret key.
+    derivation: Option<String>,
+}
+
+/// The secrets of a key that is kept in its file.
+pub(crate) struct Secrets {
+    key: AnySecretKey,
+    /// Only P-256 and SM2 keys have one.
+    derivation: Option<[u8; 32]>,
+}
+
+impl Secrets {
+    fn generate(scheme: Scheme) -> Result<Self, Failure> {
+        let derivation = (scheme != Scheme::Ed25519).then(random::<32>).transpose()?;
+        loop {
+            // One in 2^32 values is out of range.
+            if let Ok(key) = AnySecretKey::from_bytes(scheme, &random()?) {
+                return Ok(Self { key, derivation });
+            }
+        }
+    }
+}
+
+impl From<SecretKey> for Secrets {
+    fn from(key: SecretKey) -> Self {
+        Self { key: key.into(), derivation: None }
+    }
 }
 
 /// Why a text is no key file.
@@ -62,7 +97,7 @@ pub(crate) enum KeyFileError {
     #[error("not a key file: line {line} should start with {expected:?}")]
     Shape { line: usize, expected: &'static str },
     #[error("invalid public key: {0}")]
-    Public(#[from] syndic_types::signature::KeyTextError),
+    Public(#[from] SchemeError),
     #[error("the secret key is damaged")]
     Damaged,
     #[error("wrong passphrase, or the file is damaged")]
@@ -75,19 +110,11 @@ pub(crate) enum KeyFileError {
 
 impl KeyFile {
     /// Makes a key file of a secret key; without a passphrase it is unprotected.
-    pub(crate) fn seal(key: &SecretKey, passphrase: Option<SecretString>, work_factor: u8) -> Result<Self, Failure> {
-        let seed = key.seed();
-        let (protection, secret) = match passphrase {
-            None => (Protection::None, hex::encode(seed)),
-            Some(passphrase) => {
-                let mut recipient = age::scrypt::Recipient::new(normalized(&passphrase));
-                recipient.set_work_factor(work_factor);
-                let sealed = age::encrypt(&recipient, &seed)
-                    .map_err(|error| Failure::usage(format!("cannot encrypt the key: {error}")))?;
-                (Protection::Passphrase, hex::encode(sealed))
-            }
-        };
-        Ok(Self { public: key.public(), protection, secret })
+    pub(crate) fn seal(secrets: &Secrets, passphrase: Option<SecretString>, work_factor: u8) -> Result<Self, Failure> {
+        let protection = if passphrase.is_some() { Protection::Passphrase } else { Protection::None };
+        let bytes: Vec<u8> = std::iter::once(secrets.key.to_bytes()).chain(secrets.derivation).flatten().collect();
+        let secret = encrypt(&bytes, passphrase, work_factor)?;
+        Ok(Self { public: secrets.key.full_key(), protection, secret, derivation: None })
     }
 
     /// Reads the text of a key file.
@@ -98,52 +125,43 @@ impl KeyFile {
             found.ok_or(KeyFileError::Shape { line, expected })
         };
         field(1, HEADER)?;
-        let public = field(2, "public: ")?.trim().parse()?;
+        let public: FullKey = field(2, "public: ")?.trim().parse()?;
         let protection = match field(3, "protection: ")? {
             text if text.starts_with("none") => Protection::None,
             text if text.starts_with("passphrase") => Protection::Passphrase,
             text if text.starts_with("pkcs11") => Protection::Token,
+            text if text.starts_with("command") => Protection::Command,
             _ => return Err(KeyFileError::Shape { line: 3, expected: "protection: passphrase" }),
         };
         let secret = field(4, "secret: ")?.trim().to_owned();
-        Ok(Self { public, protection, secret })
+        let derivation = needs_derivation_line(public, protection).then(|| field(5, "derivation: ")).transpose()?;
+        Ok(Self { public, protection, secret, derivation: derivation.map(|text| text.trim().to_owned()) })
     }
 
     /// The secret key, by the identity that a passphrase gives, if it is protected.
-    pub(crate) fn open(&self, identity: Option<&age::scrypt::Identity>) -> Result<SecretKey, KeyFileError> {
-        let secret = hex::decode(&self.secret).map_err(|_| KeyFileError::Damaged)?;
-        let bytes = match identity {
-            None => secret,
-            Some(identity) => age::decrypt(identity, &secret).map_err(|error| match error {
-                age::DecryptError::ExcessiveWork { .. } => KeyFileError::Work,
-                age::DecryptError::DecryptionFailed | age::DecryptError::NoMatchingKeys => KeyFileError::Passphrase,
-                _ => KeyFileError::Damaged,
-            })?,
-        };
-        let seed = parse_hex::<32>(&hex::encode(bytes)).ok_or(KeyFileError::Damaged)?;
-        let key = SecretKey::from_seed(&seed);
-        if key.public() == self.public { Ok(key) } else { Err(KeyFileError::Mismatch) }
+    pub(crate) fn open(&self, identity: Option<&age::scrypt::Identity>) -> Result<Secrets, KeyFileError> {
+        self.secrets(&decrypt(&self.secret, identity)?)
     }
 
-    /// Opens it with a passphrase in any Unicode form. Release 0.1.0 encrypted with the form that was typed.
-    fn open_with(&self, passphrase: &SecretString) -> Result<SecretKey, KeyFileError> {
-        let typed = passphrase.expose_secret();
-        let others = [
-            typed.into(),
-            ComposingNormalizerBorrowed::new_nfc().normalize(typed),
-            DecomposingNormalizerBorrowed::new_nfd().normalize(typed),
-            DecomposingNormalizerBorrowed::new_nfkd().normalize(typed),
-        ];
-        let mut forms = vec![normalized(passphrase)];
-        for form in others.map(|form| SecretString::from(form.into_owned())) {
-            if forms.iter().all(|known| known.expose_secret() != form.expose_secret()) {
-                forms.push(form);
-            }
-        }
-        let mut attempts = forms.into_iter().map(|form| self.open(Some(&identity_of(form, WORK_FACTOR_MAX))));
-        attempts
-            .find(|opened| !matches!(opened, Err(KeyFileError::Passphrase)))
-            .unwrap_or(Err(KeyFileError::Passphrase))
+    fn open_with(&self, passphrase: &SecretString) -> Result<Secrets, KeyFileError> {
+        self.secrets(&decrypt_with(&self.secret, passphrase)?)
+    }
+
+    fn secrets(&self, bytes: &[u8]) -> Result<Secrets, KeyFileError> {
+        let scheme = self.public.scheme();
+        let (key, rest) = bytes.split_first_chunk::<32>().ok_or(KeyFileError::Damaged)?;
+        let derivation = match scheme {
+            Scheme::Ed25519 if rest.is_empty() => None,
+            Scheme::Ed25519 => return Err(KeyFileError::Damaged),
+            _ => Some(<[u8; 32]>::try_from(rest).map_err(|_| KeyFileError::Damaged)?),
+        };
+        let key = AnySecretKey::from_bytes(scheme, key).map_err(|_| KeyFileError::Damaged)?;
+        if key.full_key() == self.public { Ok(Secrets { key, derivation }) } else { Err(KeyFileError::Mismatch) }
+    }
+
+    /// Whether the file has a derivation secret besides the address of its key.
+    pub(crate) const fn has_derivation_line(&self) -> bool {
+        self.derivation.is_some()
     }
 
     /// Reads a key file's public part.
@@ -185,31 +203,129 @@ impl fmt::Display for KeyFile {
             Protection::None => UNPROTECTED,
             Protection::Passphrase => PROTECTED,
             Protection::Token => IN_TOKEN,
+            Protection::Command => BY_COMMAND,
         };
-        writeln!(formatter, "{HEADER}\npublic: {}\nprotection: {protection}\nsecret: {}", self.public, self.secret)
+        writeln!(formatter, "{HEADER}\npublic: {}\nprotection: {protection}\nsecret: {}", self.public, self.secret)?;
+        self.derivation.as_ref().map_or(Ok(()), |derivation| writeln!(formatter, "derivation: {derivation}"))
     }
 }
 
+/// A service behind a command may randomize even Ed25519 signatures.
+fn needs_derivation_line(public: FullKey, protection: Protection) -> bool {
+    protection == Protection::Command || protection == Protection::Token && public.scheme() != Scheme::Ed25519
+}
+
+/// Secret bytes in hexadecimal digits: as an age file if there is a passphrase.
+fn encrypt(bytes: &[u8], passphrase: Option<SecretString>, work_factor: u8) -> Result<String, Failure> {
+    let Some(passphrase) = passphrase else { return Ok(hex::encode(bytes)) };
+    let mut recipient = age::scrypt::Recipient::new(normalized(&passphrase));
+    recipient.set_work_factor(work_factor);
+    let sealed = age::encrypt(&recipient, bytes);
+    sealed.map(hex::encode).map_err(|error| Failure::usage(format!("cannot encrypt the key: {error}")))
+}
+
+fn decrypt(digits: &str, identity: Option<&age::scrypt::Identity>) -> Result<Vec<u8>, KeyFileError> {
+    let bytes = hex::decode(digits).map_err(|_| KeyFileError::Damaged)?;
+    let Some(identity) = identity else { return Ok(bytes) };
+    age::decrypt(identity, &bytes).map_err(|error| match error {
+        age::DecryptError::ExcessiveWork { .. } => KeyFileError::Work,
+        age::DecryptError::DecryptionFailed | age::DecryptError::NoMatchingKeys => KeyFileError::Passphrase,
+        _ => KeyFileError::Damaged,
+    })
+}
+
+/// Decrypts with a passphrase in any Unicode form. Release 0.1.0 encrypted with the form that was typed.
+fn decrypt_with(digits: &str, passphrase: &SecretString) -> Result<Vec<u8>, KeyFileError> {
+    let typed = passphrase.expose_secret();
+    let others = [
+        typed.into(),
+        ComposingNormalizerBorrowed::new_nfc().normalize(typed),
+        DecomposingNormalizerBorrowed::new_nfd().normalize(typed),
+        DecomposingNormalizerBorrowed::new_nfkd().normalize(typed),
+    ];
+    let mut forms = vec![normalized(passphrase)];
+    for form in others.map(|form| SecretString::from(form.into_owned())) {
+        if forms.iter().all(|known| known.expose_secret() != form.expose_secret()) {
+            forms.push(form);
+        }
+    }
+    let mut attempts = forms.into_iter().map(|form| decrypt(digits, Some(&identity_of(form, WORK_FACTOR_MAX))));
+    attempts.find(|opened| !matches!(opened, Err(KeyFileError::Passphrase))).unwrap_or(Err(KeyFileError::Passphrase))
+}
+
+/// The secret in a `derivation` line. The passphrase is asked for only if the secret is encrypted.
+fn derivation_secret(
+    digits: &str,
+    passphrase: impl FnOnce() -> Result<SecretString, Failure>,
+) -> Result<[u8; 32], Failure> {
+    let secret = if digits.starts_with(AGE_PREFIX) {
+        let bytes = decrypt_with(digits, &passphrase()?)
+            .map_err(|error| Failure::usage(format!("the key file's derivation secret: {error}")))?;
+        <[u8; 32]>::try_from(bytes).ok()
+    } else {
+        parse_hex::<32>(digits)
+    };
+    secret.ok_or_else(|| {
+        Failure::usage("the key file's derivation secret is damaged").hint("restore the file from a backup")
+    })
+}
+
 /// Makes a new random key and writes its file.
-pub(crate) fn create(path: &Path, has_passphrase: bool) -> Result<KeyFile, Failure> {
-    let passphrase = has_passphrase.then(|| new_passphrase(path)).transpose()?;
-    let file = KeyFile::seal(&SecretKey::from_seed(&random()?), passphrase, WORK_FACTOR)?;
+pub(crate) fn create(path: &Path, scheme: Scheme, has_passphrase: bool) -> Result<KeyFile, Failure> {
+    let passphrase = has_passphrase.then(|| new_passphrase(path, UNPROTECTED_HINT)).transpose()?;
+    let file = KeyFile::seal(&Secrets::generate(scheme)?, passphrase, WORK_FACTOR)?;
     file.write(path)?;
     Ok(file)
 }
 
-/// Writes the file of a key that is found or generated in a token.
+/// Writes the file of a key in a token: a new key of a scheme, or else an existing one.
 pub(crate) fn create_for_token(
     path: &Path,
     uri: &Uri,
-    key_of: fn(Token) -> Result<TokenKey, String>,
+    new: Option<Scheme>,
+    encrypts_derivation: bool,
+) -> Result<KeyFile, Failure> {
+    create_external(path, (Protection::Token, uri.to_string()), encrypts_derivation, || {
+        let token = open_token(uri)?;
+        new.map_or_else(|| token.try_key(), |scheme| token.generate(scheme))
+    })
+}
+
+/// Writes the file of a key behind a command, once the command has made a valid signature.
+pub(crate) fn create_for_command(
+    path: &Path,
+    public: FullKey,
+    command: &SigningCommand,
+    encrypts_derivation: bool,
+) -> Result<KeyFile, Failure> {
+    let line = serde_json::to_string(command).map_err(Failure::usage)?;
+    if line.len() as u64 > FILE_BYTES_MAX / 2 {
+        return Err(Failure::usage(format!("the command has {} bytes, too many for a key file", line.len()))
+            .hint("put it into a script, and name the script"));
+    }
+    create_external(path, (Protection::Command, line), encrypts_derivation, || {
+        let directory = directory_of(path).map_err(|error| format!("key file {}: {error}", path.display()))?;
+        KeyStore::Command(command.clone(), directory).sign(public, TRIAL_MESSAGE).map(|_| public)
+    })
+}
+
+/// Asks for everything first, so that an answer that is missing leaves no new key in a token.
+fn create_external(
+    path: &Path,
+    (protection, secret): (Protection, String),
+    encrypts_derivation: bool,
+    public_key: impl FnOnce() -> Result<FullKey, String>,
 ) -> Result<KeyFile, Failure> {
     if path.exists() {
         return Err(Failure::usage(format!("key file {} exists", path.display()))
             .hint("a key file is never overwritten: choose another name"));
     }
-    let key = open_token(uri).and_then(key_of).map_err(Failure::usage)?;
-    let file = KeyFile { public: key.public, protection: Protection::Token, secret: uri.to_string() };
+    let hint = "enter a passphrase, or omit --encrypt-derivation";
+    let passphrase = encrypts_derivation.then(|| new_passphrase(path, hint)).transpose()?;
+    let derivation = encrypt(&random::<32>()?, passphrase, WORK_FACTOR)?;
+    let public = public_key().map_err(Failure::usage)?;
+    let derivation = needs_derivation_line(public, protection).then_some(derivation);
+    let file = KeyFile { public, protection, secret, derivation };
     file.write(path)?;
     Ok(file)
 }
@@ -227,6 +343,13 @@ fn open_token(uri: &Uri) -> Result<Token, String> {
 pub(crate) fn load(path: &Path, unprotected: &mut usize) -> Result<SigningKey, Failure> {
     let file = KeyFile::read(path)?;
     let fault = |reason: &dyn fmt::Display| Failure::usage(format!("key file {}: {reason}", path.display()));
+    let external = |store: KeyStore| {
+        let derivation = file.derivation.clone().map(|digits| -> Derivation {
+            let path = path.to_owned();
+            Box::new(move || derivation_secret(&digits, || passphrase(&path)))
+        });
+        SigningKey::new(file.public, store, derivation)
+    };
     let opened = match file.protection {
         Protection::None => {
             *unprotected = unprotected.saturating_add(1);
@@ -235,20 +358,33 @@ pub(crate) fn load(path: &Path, unprotected: &mut usize) -> Result<SigningKey, F
         Protection::Passphrase => file.open_with(&passphrase(path)?),
         Protection::Token => {
             let key = file.secret.parse().and_then(|uri| open_token(&uri)?.key()).map_err(|reason| fault(&reason))?;
-            if key.public != file.public {
+            if key.public() != file.public {
                 return Err(fault(&"the token holds another key under this label"));
             }
-            return Ok(SigningKey::Token(key.into()));
+            return Ok(external(KeyStore::Token(key)));
+        }
+        Protection::Command => {
+            let command: SigningCommand = serde_json::from_str(&file.secret)
+                .map_err(|error| fault(&format!("the command after `secret:` is invalid: {error}")))?;
+            let directory = directory_of(path).map_err(|error| fault(&error))?;
+            return Ok(external(KeyStore::Command(command, directory)));
         }
     };
-    opened.map(SigningKey::from).map_err(|error| fault(&error))
+    let Secrets { key, derivation } = opened.map_err(|error| fault(&error))?;
+    let derivation = derivation.map(|seed| -> Derivation { Box::new(move || Ok(seed)) });
+    Ok(SigningKey::new(file.public, KeyStore::Memory(Box::new(key)), derivation))
+}
+
+/// The text of an argument that is a public key instead of a file's name.
+pub(crate) fn written_out(given: &Path) -> Option<&str> {
+    given.to_str().filter(|text| text.split_once(':').is_some_and(|(name, _)| name.parse::<Scheme>().is_ok()))
 }
 
 /// A public key that is written out, or that of a key file, for which no passphrase is needed.
 pub(crate) fn public_key(given: &Path) -> Result<PublicKey, Failure> {
-    match given.to_str().filter(|text| text.starts_with("ed25519:")) {
+    match written_out(given) {
         Some(text) => text.parse().map_err(|reason| Failure::usage(format!("key {text:?}: {reason}"))),
-        None => KeyFile::read(given).map(|file| file.public),
+        None => KeyFile::read(given).map(|file| file.public.public()),
     }
 }
 
@@ -293,11 +429,12 @@ fn passphrase(path: &Path) -> Result<SecretString, Failure> {
     prompt(&format!("Passphrase for {}: ", path.display()), PASSPHRASE)
 }
 
-fn new_passphrase(path: &Path) -> Result<SecretString, Failure> {
+const UNPROTECTED_HINT: &str = "to create a key file without a passphrase (for test networks only), add --unprotected";
+
+fn new_passphrase(path: &Path, if_empty: &str) -> Result<SecretString, Failure> {
     let passphrase = secret_from_file(PASSPHRASE_FILE).unwrap_or_else(|| prompt_twice(path))?;
     if passphrase.expose_secret().is_empty() {
-        return Err(Failure::usage("the passphrase is empty; no file was written")
-            .hint("to create a key file without a passphrase (for test networks only), add --unprotected"));
+        return Err(Failure::usage("the passphrase is empty; no file was written").hint(if_empty));
     }
     Ok(passphrase)
 }
@@ -321,90 +458,4 @@ fn prompt(text: &str, (name, variable): (&str, &str)) -> Result<SecretString, Fa
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-    use std::os::unix::fs::PermissionsExt;
-
-    fn key() -> SecretKey {
-        SecretKey::from_seed(&[3; 32])
-    }
-
-    fn secret(text: &str) -> SecretString {
-        SecretString::from(text.to_owned())
-    }
-
-    #[test]
-    fn a_protected_key_opens_with_its_passphrase_only() {
-        let sealed = KeyFile::seal(&key(), Some(secret("correct horse")), 4).unwrap().to_string();
-        assert!(!sealed.contains(&hex::encode(key().seed())));
-        let file = KeyFile::parse(&sealed).unwrap();
-        assert_eq!(file.protection, Protection::Passphrase);
-        let open = |text, work| file.open(Some(&identity_of(secret(text), work)));
-        assert_eq!(open("correct horse", WORK_FACTOR_MAX).unwrap().seed(), key().seed());
-        assert!(matches!(open("wrong", WORK_FACTOR_MAX), Err(KeyFileError::Passphrase)));
-        assert!(matches!(open("correct horse", 3), Err(KeyFileError::Work)));
-        assert!(file.open(None).is_err());
-        let cut = KeyFile::parse(&sealed[..sealed.len() - 9]).unwrap();
-        assert!(matches!(cut.open(Some(&identity_of(secret("correct horse"), 4))), Err(KeyFileError::Damaged)));
-    }
-
-    #[test]
-    fn an_unprotected_key_says_so_in_its_file() {
-        let text = KeyFile::seal(&key(), None, WORK_FACTOR).unwrap().to_string();
-        assert!(text.contains("protection: none, for test networks only"), "{text}");
-        assert_eq!(KeyFile::parse(&text).unwrap().open(None).unwrap().seed(), key().seed());
-    }
-
-    #[test]
-    fn a_damaged_file_is_refused_and_never_shows_its_secret() {
-        let text = KeyFile::seal(&key(), None, WORK_FACTOR).unwrap().to_string();
-        let check = |changed: String| {
-            let result = KeyFile::parse(&changed).and_then(|file| file.open(None));
-            let error = result.err().map(|error| error.to_string());
-            let error = error.unwrap_or_else(|| panic!("accepted: {changed}"));
-            assert!(!error.contains(&hex::encode(key().seed())), "{error}");
-        };
-        check(String::new());
-        check(text.replace("syndic key 1", "syndic key 2"));
-        check(text.replace("public: ed25519", "public: rsa"));
-        check(text.replace("protection: none", "protection: hope"));
-        check(text.replace("secret: ", "secret: 00"));
-        check(text.replace("secret: 03", "secret: 04"));
-    }
-
-    #[test]
-    fn a_key_file_belongs_to_its_owner_and_is_never_overwritten() {
-        let directory = std::env::temp_dir().join(format!("syndic-key-file-{}", std::process::id()));
-        fs::create_dir_all(&directory).unwrap();
-        let path = directory.join("a.key");
-        let _ = fs::remove_file(&path);
-        create(&path, false).unwrap();
-        assert_eq!(fs::metadata(&path).unwrap().permissions().mode() & 0o777, 0o600);
-        assert!(create(&path, false).unwrap_err().hint.unwrap().contains("never overwritten"));
-        assert_eq!(load(&path, &mut 0).unwrap().public(), KeyFile::read(&path).unwrap().public);
-        let text = fs::read_to_string(&path).unwrap();
-        for (content, hint) in [("", "from a backup"), (&text[..40], "from a backup"), ("a letter", "keys new")] {
-            fs::write(&path, content).unwrap();
-            assert!(KeyFile::read(&path).unwrap_err().hint.unwrap().contains(hint), "{content}");
-        }
-        fs::remove_dir_all(&directory).unwrap();
-    }
-
-    #[test]
-    fn a_passphrase_opens_its_key_in_any_unicode_form() {
-        let forms = ["K\u{e4}se \u{ff11}", "Ka\u{308}se \u{ff11}"];
-        for made in forms {
-            // Release 0.1.0 did not normalize.
-            let mut recipient = age::scrypt::Recipient::new(secret(made));
-            recipient.set_work_factor(4);
-            let sealed = hex::encode(age::encrypt(&recipient, &key().seed()).unwrap());
-            let old = KeyFile { public: key().public(), protection: Protection::Passphrase, secret: sealed };
-            let new = KeyFile::seal(&key(), Some(secret(made)), 4).unwrap();
-            for (file, typed) in [&old, &new].into_iter().flat_map(|file| forms.map(|typed| (file, typed))) {
-                assert_eq!(file.open_with(&secret(typed)).unwrap().seed(), key().seed(), "{made:?} {typed:?}");
-            }
-            assert!(new.open_with(&secret("K\u{e4}se 1")).is_ok());
-            assert!(matches!(new.open_with(&secret("Kase 1")), Err(KeyFileError::Passphrase)));
-        }
-    }
-}
+mod tests;

@@ -1,72 +1,34 @@
-//! Ed25519 keys in a PKCS#11 token, such as a hardware security module. The secret half never leaves the token.
+//! Keys in a PKCS#11 token, such as a hardware security module. The secret half never leaves the token.
+//!
+//! - a PIN goes only to a token that is the only match of the URI;
+//! - a generated key pair that cannot be found or cannot sign is deleted again.
 
+mod curves;
+mod uri;
+
+pub(crate) use uri::Uri;
+
+use crate::signing::encodings::verified_signature;
 use age::secrecy::{ExposeSecret, SecretString};
 use cryptoki::context::{CInitializeArgs, CInitializeFlags, Pkcs11};
 use cryptoki::error::{Error, RvError};
-use cryptoki::mechanism::Mechanism;
 use cryptoki::mechanism::eddsa::{EddsaParams, EddsaSignatureScheme};
-use cryptoki::object::{Attribute, AttributeType, KeyType, ObjectClass, ObjectHandle};
+use cryptoki::mechanism::vendor_defined::VendorDefinedMechanism;
+use cryptoki::mechanism::{Mechanism, MechanismType};
+use cryptoki::object::{Attribute, AttributeType, ObjectClass, ObjectHandle};
 use cryptoki::session::{Session, UserType};
+use cryptoki::slot::Slot;
 use cryptoki::types::AuthPin;
-use std::fmt;
-use std::str::FromStr;
+use curves::Point;
+use std::ffi::c_ulong;
 use std::sync::{Mutex, PoisonError};
-use syndic_types::signature::{self, Claim, PublicKey, Signature};
+use syndic_types::scheme::{FullKey, Scheme};
+use syndic_types::signature::Signature;
 
-/// The object identifier of Ed25519 (1.3.101.112), in DER.
-const ED25519: [u8; 5] = [0x06, 0x03, 0x2b, 0x65, 0x70];
+/// Signed before a key file is written, to prove that its key works. It is not the hash of any transaction or read.
+pub(crate) const TRIAL_MESSAGE: &[u8; 32] = b"syndic trial signature, no value";
 
-/// Where a key is: the part of a PKCS#11 URI (RFC 7512) that names a token, a key and the token's library.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Uri {
-    pub(crate) token: String,
-    object: String,
-    module: String,
-}
-
-impl FromStr for Uri {
-    type Err = String;
-
-    fn from_str(text: &str) -> Result<Self, String> {
-        let expected = "expected pkcs11:token=LABEL;object=LABEL?module-path=/path/to/library.so";
-        let pairs: Vec<(&str, &str)> = text
-            .strip_prefix("pkcs11:")
-            .ok_or(expected)?
-            .split([';', '?', '&'])
-            .filter_map(|pair| pair.split_once('='))
-            .collect();
-        if pairs.iter().any(|(name, _)| name.starts_with("pin-")) {
-            return Err(
-                "leave the PIN out of the URI: syndic asks for it, or reads the file in SYNDIC_PIN_FILE".to_owned()
-            );
-        }
-        let part = |name: &str| {
-            let value = pairs.iter().find(|(found, value)| *found == name && !value.is_empty());
-            value
-                .and_then(|(_, value)| unescaped(value))
-                .ok_or_else(|| format!("`{name}` is missing or invalid; {expected}"))
-        };
-        Ok(Self { token: part("token")?, object: part("object")?, module: part("module-path")? })
-    }
-}
-
-fn unescaped(text: &str) -> Option<String> {
-    let mut pieces = text.split('%');
-    let mut bytes = pieces.next()?.as_bytes().to_vec();
-    for piece in pieces {
-        bytes.extend(hex::decode(piece.get(..2)?).ok()?);
-        bytes.extend(piece.get(2..)?.bytes());
-    }
-    String::from_utf8(bytes).ok()
-}
-
-impl fmt::Display for Uri {
-    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let [token, object, module] =
-            [&self.token, &self.object, &self.module].map(|text| syndic_client::api::routes::escape(text));
-        write!(formatter, "pkcs11:token={token};object={object}?module-path={}", module.replace("%2F", "/"))
-    }
-}
+const SM2_ADVICE: &str = "add the number of the vendor's SM2 signing mechanism to the URI, as &x-mechanism=0x8...";
 
 /// A token that the user is logged in to.
 pub(crate) struct Token {
@@ -76,9 +38,22 @@ pub(crate) struct Token {
 
 /// A key in a token.
 pub(crate) struct TokenKey {
-    pub(crate) public: PublicKey,
-    secret: ObjectHandle,
+    pair: Pair,
     session: Mutex<Session>,
+}
+
+struct Pair {
+    point: Point,
+    secret: ObjectHandle,
+    vendor_mechanism: Option<c_ulong>,
+}
+
+/// A token that a library offers.
+struct Present<S> {
+    slot: S,
+    label: String,
+    /// Its values of [`uri::TOKEN_SELECTORS`].
+    values: [String; 4],
 }
 
 fn explain(error: Error) -> String {
@@ -87,9 +62,60 @@ fn explain(error: Error) -> String {
         Error::Pkcs11(RvError::PinLocked, _) => {
             "the PIN is locked: ask the token's security officer to reset it".to_owned()
         }
-        Error::Pkcs11(RvError::MechanismInvalid, _) => "the token does not support Ed25519 (CKM_EDDSA)".to_owned(),
+        // The library's own description is a paragraph of the standard.
+        Error::Pkcs11(code, function) => format!("the token's function {function:?} returned {code:?}"),
         other => other.to_string(),
     }
+}
+
+const fn is_unsupported(error: &Error) -> bool {
+    matches!(
+        error,
+        Error::Pkcs11(RvError::MechanismInvalid | RvError::CurveNotSupported | RvError::DomainParamsInvalid, _)
+    )
+}
+
+fn present_tokens(library: &Pkcs11) -> Result<Vec<Present<Slot>>, String> {
+    let slots = library.get_slots_with_initialized_token().map_err(explain)?;
+    let describe = |slot: Slot| {
+        let token = library.get_token_info(slot).ok()?;
+        let number = slot.id().to_string();
+        let values = [token.serial_number(), token.model(), token.manufacturer_id(), number.as_str()].map(String::from);
+        Some(Present { slot, label: token.label().to_owned(), values })
+    };
+    Ok(slots.into_iter().filter_map(describe).collect())
+}
+
+/// The slot of the only token that a URI matches.
+fn select<S: Copy>(wanted: &Uri, present: &[Present<S>]) -> Result<S, String> {
+    let is_match = |token: &&Present<S>| {
+        let has = |(name, value): &(&str, String)| {
+            uri::TOKEN_SELECTORS.iter().zip(&token.values).any(|(own, found)| own == name && found == value)
+        };
+        token.label == wanted.token && wanted.selectors.iter().all(has)
+    };
+    let name = |token: &Present<S>| {
+        let [serial, _, _, slot] = &token.values;
+        format!("token={};serial={};slot-id={slot}", uri::escaped(&token.label), uri::escaped(serial))
+    };
+    let all: Vec<String> = present.iter().map(name).collect();
+    match present.iter().filter(is_match).collect::<Vec<_>>().as_slice() {
+        [token] => Ok(token.slot),
+        [] if wanted.selectors.is_empty() => {
+            Err(format!("no token is labelled {:?}; the library has {all:?}", wanted.token))
+        }
+        [] => Err(format!("no token matches {}; the library has {all:?}", wanted.token_part())),
+        _ => Err(format!(
+            "several tokens match {}: add `serial` or `slot-id` to the URI; the library has {all:?}",
+            wanted.token_part()
+        )),
+    }
+}
+
+/// The template of a search. It never names the key type, for which a YubiHSM 2 finds no Ed25519 key.
+fn search(class: ObjectClass, label: Option<&str>, id: Option<&[u8]>) -> Vec<Attribute> {
+    let label = label.map(|label| Attribute::Label(label.as_bytes().to_vec()));
+    std::iter::once(Attribute::Class(class)).chain(label).chain(id.map(|id| Attribute::Id(id.to_vec()))).collect()
 }
 
 impl Token {
@@ -104,16 +130,8 @@ impl Token {
                 return Err(format!("cannot initialise the PKCS#11 library {}: {}", uri.module, explain(error)));
             }
         }
-        let slots = library.get_slots_with_initialized_token().map_err(explain)?;
-        let labels: Vec<_> = slots
-            .into_iter()
-            .filter_map(|slot| Some((slot, library.get_token_info(slot).ok()?.label().to_owned())))
-            .collect();
-        let (slot, _) = labels.iter().find(|(_, label)| *label == uri.token).ok_or_else(|| {
-            let found: Vec<&String> = labels.iter().map(|(_, label)| label).collect();
-            format!("no token is labelled {:?}; the library has {found:?}", uri.token)
-        })?;
-        let session = library.open_rw_session(*slot).or_else(|_| library.open_ro_session(*slot)).map_err(explain)?;
+        let slot = select(uri, &present_tokens(&library)?)?;
+        let session = library.open_rw_session(slot).or_else(|_| library.open_ro_session(slot)).map_err(explain)?;
         match session.login(UserType::User, Some(&AuthPin::from(pin()?.expose_secret()))) {
             Ok(()) | Err(Error::Pkcs11(RvError::UserAlreadyLoggedIn, _)) => Ok(Self { uri: uri.clone(), session }),
             Err(error) => Err(explain(error)),
@@ -121,16 +139,23 @@ impl Token {
     }
 
     /// Generates the key in the token.
-    pub(crate) fn generate(self) -> Result<TokenKey, String> {
-        if !self.find(ObjectClass::PRIVATE_KEY)?.is_empty() {
-            return Err(format!(
-                "the token already has a key labelled {:?}: use it with `syndic keys import`",
-                self.uri.object
-            ));
-        }
-        let label = self.uri.object.as_bytes().to_vec();
-        let both = [Attribute::Token(true), Attribute::Label(label.clone()), Attribute::Id(label)];
-        let public = [Attribute::Private(false), Attribute::Verify(true), Attribute::EcParams(ED25519.to_vec())];
+    pub(crate) fn generate(&self, scheme: Scheme) -> Result<FullKey, String> {
+        let (mechanism, curve) = match scheme {
+            Scheme::Ed25519 => (Mechanism::EccEdwardsKeyPairGen, curves::ED25519),
+            Scheme::P256 => (Mechanism::EccKeyPairGen, curves::P256),
+            _ => {
+                return Err(format!(
+                    "PKCS#11 has no standard mechanism for {}: generate the key with the token's own tools, and run \
+                     `syndic keys import`",
+                    scheme.title()
+                ));
+            }
+        };
+        let label = self.uri.object.as_deref().ok_or("a new key needs a label: add object=LABEL to the URI")?;
+        self.check_unused(label)?;
+        let id = self.uri.id.clone().unwrap_or_else(|| label.as_bytes().to_vec());
+        let both = [Attribute::Token(true), Attribute::Label(label.as_bytes().to_vec()), Attribute::Id(id)];
+        let public = [Attribute::Private(false), Attribute::Verify(true), Attribute::EcParams(curve.to_vec())];
         let secret = [
             Attribute::Private(true),
             Attribute::Sign(true),
@@ -138,47 +163,116 @@ impl Token {
             Attribute::Extractable(false),
         ];
         let (public, secret) = ([&both[..], &public].concat(), [&both[..], &secret].concat());
-        self.session.generate_key_pair(&Mechanism::EccEdwardsKeyPairGen, &public, &secret).map_err(explain)?;
-        self.key()
+        let (public, secret) = self.session.generate_key_pair(&mechanism, &public, &secret).map_err(|error| {
+            if !is_unsupported(&error) {
+                return explain(error);
+            }
+            format!(
+                "the token cannot generate {} keys with the standard mechanism: choose another --scheme, or generate \
+                 the key with the token's own tools and run `syndic keys import`",
+                scheme.title()
+            )
+        })?;
+        self.try_key().map_err(|reason| {
+            let is_deleted = self.session.destroy_object(secret).is_ok();
+            // On some tokens, both halves are one object.
+            let _ = self.session.destroy_object(public);
+            let left = if is_deleted { "the new key was deleted" } else { "delete the new key with the token's tools" };
+            format!("{reason}; {left}")
+        })
+    }
+
+    /// A second key with the same label or id would make the URIs in other key files ambiguous.
+    fn check_unused(&self, label: &str) -> Result<(), String> {
+        for class in [ObjectClass::PRIVATE_KEY, ObjectClass::PUBLIC_KEY] {
+            let by_id = self.uri.id.as_deref().map(|id| search(class, None, Some(id)));
+            for template in std::iter::once(search(class, Some(label), None)).chain(by_id) {
+                if !self.session.find_objects(&template).map_err(explain)?.is_empty() {
+                    return Err(format!(
+                        "the token already has a key with the label or id in {}: choose another, or use that key \
+                         with `syndic keys import`",
+                        self.uri.key_part()
+                    ));
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// The public key of an existing pair, after a trial signature.
+    pub(crate) fn try_key(&self) -> Result<FullKey, String> {
+        let pair = self.pair()?;
+        pair.sign(&self.session, TRIAL_MESSAGE).map(|_| pair.point.key)
     }
 
     /// The key, which must exist.
     pub(crate) fn key(self) -> Result<TokenKey, String> {
-        let (public, secret) =
-            match (&self.find(ObjectClass::PUBLIC_KEY)?[..], &self.find(ObjectClass::PRIVATE_KEY)?[..]) {
-                ([public], [secret]) => (*public, *secret),
-                _ => {
-                    return Err(format!("the token needs exactly one Ed25519 key pair labelled {:?}", self.uri.object));
-                }
-            };
-        let point = self.session.get_attributes(public, &[AttributeType::EcPoint]).map_err(explain)?;
-        let public = match &point[..] {
-            // Most tokens wrap the point in a DER octet string.
-            [Attribute::EcPoint(point)] if matches!(point.len(), 32 | 34) => point.last_chunk().copied(),
-            _ => None,
-        };
-        let public = PublicKey::Ed25519(public.ok_or("the token's key is not an Ed25519 key")?);
-        Ok(TokenKey { public, secret, session: Mutex::new(self.session) })
+        Ok(TokenKey { pair: self.pair()?, session: Mutex::new(self.session) })
     }
 
-    fn find(&self, class: ObjectClass) -> Result<Vec<ObjectHandle>, String> {
-        let label = Attribute::Label(self.uri.object.as_bytes().to_vec());
-        self.session
-            .find_objects(&[Attribute::Class(class), Attribute::KeyType(KeyType::EC_EDWARDS), label])
-            .map_err(explain)
+    fn pair(&self) -> Result<Pair, String> {
+        let secret = self.find(ObjectClass::PRIVATE_KEY, "private")?;
+        let public = self.find(ObjectClass::PUBLIC_KEY, "public")?;
+        let (mut parameters, mut point) = (Vec::new(), Vec::new());
+        let wanted = [AttributeType::EcParams, AttributeType::EcPoint];
+        for attribute in self.session.get_attributes(public, &wanted).map_err(explain)? {
+            match attribute {
+                Attribute::EcParams(bytes) => parameters = bytes,
+                Attribute::EcPoint(bytes) => point = bytes,
+                _ => {}
+            }
+        }
+        let point = Point::read(&parameters, &point)
+            .ok_or_else(|| format!("the key with {} is not an Ed25519, P-256 or SM2 key", self.uri.key_part()))?;
+        Ok(Pair { point, secret, vendor_mechanism: self.uri.mechanism })
+    }
+
+    fn find(&self, class: ObjectClass, half: &str) -> Result<ObjectHandle, String> {
+        let template = search(class, self.uri.object.as_deref(), self.uri.id.as_deref());
+        let key = self.uri.key_part();
+        match self.session.find_objects(&template).map_err(explain)?.as_slice() {
+            [one] => Ok(*one),
+            [] => Err(format!("the token has no {half} key with {key}: check the URI")),
+            _ => Err(format!("the token has several {half} keys with {key}: give both `object` and `id` in the URI")),
+        }
+    }
+}
+
+impl Pair {
+    fn sign(&self, session: &Session, message: &[u8]) -> Result<Signature, String> {
+        let key = self.point.key;
+        let mechanism = match (self.vendor_mechanism, key.scheme()) {
+            (Some(number), _) => {
+                let kind = MechanismType::new_vendor_defined(number).map_err(explain)?;
+                Mechanism::VendorDefined(VendorDefinedMechanism::new::<()>(kind, None))
+            }
+            (None, Scheme::Ed25519) => Mechanism::Eddsa(EddsaParams::new(EddsaSignatureScheme::Pure)),
+            (None, Scheme::P256) => Mechanism::Ecdsa,
+            (None, _) => return Err(format!("PKCS#11 has no standard mechanism for SM2: {SM2_ADVICE}")),
+        };
+        let answer = session.sign(&mechanism, self.secret, &self.point.input(message)).map_err(|error| {
+            if !is_unsupported(&error) {
+                return explain(error);
+            }
+            format!(
+                "the token cannot sign with {} by this mechanism: if its vendor has numbered another, give it in the \
+                 URI as &x-mechanism=0x8...",
+                key.scheme().title()
+            )
+        })?;
+        verified_signature(key, message, &answer).map_err(|fault| format!("the token returned {fault}"))
     }
 }
 
 impl TokenKey {
+    pub(crate) const fn public(&self) -> FullKey {
+        self.pair.point.key
+    }
+
+    /// Signs a message, and verifies the signature.
     pub(crate) fn sign(&self, message: &[u8]) -> Result<Signature, String> {
-        let mechanism = Mechanism::Eddsa(EddsaParams::new(EddsaSignatureScheme::Pure));
         let session = self.session.lock().unwrap_or_else(PoisonError::into_inner);
-        let bytes = session.sign(&mechanism, self.secret, message).map_err(explain)?;
-        let signature = bytes.try_into().ok().map(Signature::Ed25519);
-        let is_valid = |signature: &Signature| {
-            signature::verify(&Claim { key: self.public, message, signature: *signature }).is_ok()
-        };
-        signature.filter(is_valid).ok_or_else(|| "the token's signature does not match its public key".to_owned())
+        self.pair.sign(&session, message)
     }
 }
 
@@ -187,17 +281,37 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_uri_keeps_its_labels_and_never_holds_a_pin() {
-        let uri: Uri = "pkcs11:model=x;token=Bank%20AB;object=a%3Bb?module-path=/lib/p.so".parse().unwrap();
-        assert_eq!((uri.token.as_str(), uri.object.as_str()), ("Bank AB", "a;b"));
-        assert_eq!(uri.to_string().parse(), Ok(uri));
-        for wrong in [
-            "token=a",
-            "pkcs11:token=a;object=b",
-            "pkcs11:token=%;object=b?module-path=p",
-            "pkcs11:token=a;object=b?module-path=p&pin-value=1",
+    fn a_uri_selects_exactly_one_token() {
+        let present =
+            [(1u8, "bank", "a1"), (2, "bank", "b2"), (3, "shop", "c3")].map(|(slot, label, serial)| Present {
+                slot,
+                label: label.to_owned(),
+                values: [serial.to_owned(), "HSM 2".to_owned(), "maker".to_owned(), slot.to_string()],
+            });
+        let selected = |token: &str| {
+            let uri: Uri = format!("pkcs11:{token};object=k?module-path=p").parse().unwrap();
+            select(&uri, &present)
+        };
+        assert_eq!(selected("token=shop"), Ok(3));
+        assert_eq!(selected("token=bank;serial=b2;model=HSM%202;manufacturer=maker"), Ok(2));
+        assert_eq!(selected("token=bank;slot-id=1"), Ok(1));
+        for (token, expected) in [
+            ("token=bank", "several tokens match"),
+            ("token=bank;serial=c3", "no token matches"),
+            ("token=bank;serial=", "no token matches"),
+            ("token=shop;model=maker", "no token matches"),
+            ("token=other", "no token is labelled"),
         ] {
-            assert!(wrong.parse::<Uri>().is_err(), "{wrong}");
+            let error = selected(token).unwrap_err();
+            assert!(error.contains(expected) && error.contains("token=bank;serial=a1"), "{token}: {error}");
         }
+    }
+
+    #[test]
+    fn a_search_names_class_label_and_id_but_no_key_type() {
+        let class = ObjectClass::PRIVATE_KEY;
+        let expected = [Attribute::Class(class), Attribute::Label(b"k".to_vec()), Attribute::Id(vec![1])];
+        assert_eq!(search(class, Some("k"), Some([1u8].as_slice())), expected);
+        assert_eq!(search(class, Some("k"), None), expected[..2]);
     }
 }

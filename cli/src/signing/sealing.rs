@@ -37,7 +37,7 @@ pub(crate) struct Opener(<X25519 as Kem>::PrivateKey, pub(crate) SealingKey);
 impl Opener {
     pub(crate) fn load(path: &Path) -> Result<Self, Failure> {
         let key = key_file::load_all(&[path])?.pop().ok_or_else(|| Failure::usage("no key file was given"))?;
-        let Signature::Ed25519(material) = key.sign_bytes(DERIVATION).map_err(Failure::usage)?;
+        let Signature::Ed25519(material) = key.derive(DERIVATION)?;
         Ok(Self::derive(&material))
     }
 

@@ -28,7 +28,8 @@ use syndic_types::families::idempotency;
 use syndic_types::hash::{self, parse_hex};
 use syndic_types::instruction::{Instruction, Transfer, TransferAmount};
 use syndic_types::numbers::Timestamp;
-use syndic_types::transaction::{SignedTransaction, VALIDITY_MILLISECONDS_MAX};
+use syndic_types::signature::PublicKey;
+use syndic_types::transaction::{SignedTransaction, TransactionError, VALIDITY_MILLISECONDS_MAX};
 
 /// How a reference of this program can be told from any other bytes: its time is within the last year. An old one is
 /// executed no more, and a node says what became of it.
@@ -155,6 +156,10 @@ pub(crate) async fn act_signed(
         instructions.insert(if is_taken { 0 } else { instructions.len() }, key.into());
     }
     let reference = reference(signing)?;
+    // A repeat may have reached a node that is further ahead, so only its outcome can tell.
+    if !signing.is_repeat() {
+        check_schemes(client, keys).await?;
+    }
     let mut keys = keys.clone();
     if let Some(name) = &signing.for_approval {
         let request = signing.approval.request(client, (name.as_str(), signing.begun()), &keys, &instructions).await?;
@@ -174,6 +179,21 @@ pub(crate) async fn act_signed(
     let signers: Vec<&dyn Signer> = keys.iter().map(|key| key as &dyn Signer).collect();
     let transaction = client.build_and_sign(instructions, &signers, reference, valid_until_of(&reference)).await?;
     submit(global, client, (signing, *secret), assets, &transaction).await
+}
+
+/// Refuses a key whose scheme is not active, before a person or a device signs. Nodes of release 0.2.0 would only call
+/// its transaction malformed.
+async fn check_schemes(client: &Client, keys: &[SigningKey]) -> Result<(), Failure> {
+    let Some(key) = keys.iter().map(SigningKey::public).find(PublicKey::is_fingerprint) else { return Ok(()) };
+    let (scheme, in_force) = (key.scheme(), client.status().await?.protocol.in_force);
+    let needed = scheme.since();
+    if needed <= in_force {
+        return Ok(());
+    }
+    let error = TransactionError::SchemeNotActive { scheme, needed, in_force };
+    Err(Failure::usage(format!("{error}; nothing was sent"))
+        .hint(format!("use an Ed25519 key until the members activate protocol {needed}"))
+        .code("protocol_not_active"))
 }
 
 /// Submits a signed transaction and says what happened; gives its id.
@@ -376,7 +396,7 @@ impl SigningArguments {
             return random();
         }
         let text = format!("syndic secret of {}", self.reference.as_deref().unwrap_or_default());
-        let signed = keys.first().map(|key| key.sign_bytes(text.as_bytes())).transpose().map_err(Failure::usage)?;
+        let signed = keys.first().map(|key| key.derive(text.as_bytes())).transpose()?;
         Ok(*hash::hash_of(hash::Context::Document, &signed).as_bytes())
     }
 
@@ -385,7 +405,7 @@ impl SigningArguments {
         if self.unsigned.is_some() {
             return self.key.iter().map(|given| key_file::public_key(given).map(SigningKey::Absent)).collect();
         }
-        if self.key.iter().any(|given| given.to_str().is_some_and(|text| text.starts_with("ed25519:"))) {
+        if self.key.iter().any(|given| key_file::written_out(given).is_some()) {
             return Err(Failure::usage("--key: a public key cannot sign")
                 .hint("name a key file, or add --unsigned FILE to have the transaction signed elsewhere"));
         }

@@ -17,7 +17,9 @@ use syndic_client::transaction_file::{TRANSACTION_FILE_BYTES_MAX, TransactionFil
 use syndic_types::asset::AssetCode;
 use syndic_types::families::refusal::Money;
 use syndic_types::numbers::Timestamp;
-use syndic_types::transaction::Transaction;
+use syndic_types::scheme::Scheme;
+use syndic_types::signature::PublicKey;
+use syndic_types::transaction::{SIGNERS_MAX, Transaction, TransactionError};
 
 /// What is to be handed on, to whom it is for.
 #[derive(Clone, Copy, Serialize)]
@@ -80,8 +82,10 @@ impl<'a> Summary<'a> {
             format!("valid until  {}", utc(Timestamp::new(self.valid_until.0))),
         ];
         for key in &self.signers {
+            let scheme = key.parse::<PublicKey>().map_or(Scheme::Ed25519, |key| key.scheme());
+            let kind = if scheme == Scheme::Ed25519 { String::new() } else { format!("{} key, ", scheme.title()) };
             lines.push(format!(
-                "signer       {key} ({})",
+                "signer       {key} ({kind}{})",
                 if self.missing.contains(key) { "not signed" } else { "signed" }
             ));
         }
@@ -125,6 +129,10 @@ pub(crate) fn create(
     assets: &AssetBook,
     secret: Option<Secret<'_>>,
 ) -> Result<(), Failure> {
+    let entries = content.signature_entries();
+    if entries > SIGNERS_MAX {
+        return Err(Failure::usage(TransactionError::TooManyEntries { entries }));
+    }
     let decimals: RefCell<BTreeMap<AssetCode, u8>> = RefCell::default();
     let note = |asset: AssetCode| {
         assets.known_decimals(asset.as_str()).inspect(|known| decimals.borrow_mut().extend([(asset, *known)]))

@@ -164,6 +164,7 @@ fn remedy(code: &str) -> Option<&'static str> {
         }
         "agreement_not_only_payee" => "each party and payee runs `syndic agreement cancel`",
         "attester_not_trusted" => "`syndic asset show ASSET` lists the institutions whose customer checks count",
+        "bad_keys" => "P-256 and SM2 keys need protocol 4 (see `syndic status`), and cannot be node or vote keys",
         "capture_deferred" => "wait for the end of the pause; nodes then make the capture",
         "claim_units_not_free" => "end the reservation, or ask the issuer to lift the freeze; nodes then pay the claim",
         "consent_suspended" => {
