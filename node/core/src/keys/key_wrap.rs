@@ -67,6 +67,7 @@ impl KeyWrap {
             }
             let mut template = self.selectors();
             template.extend([
+                Attribute::KeyType(KeyType::AES),
                 Attribute::ValueLen(Ulong::new(32)),
                 Attribute::Token(true),
                 Attribute::Private(true),
@@ -125,9 +126,10 @@ impl KeyWrap {
         Ok(SecretKey::from_seed(&seed))
     }
 
+    /// Without the key type, because some tokens find nothing when a search names it.
     fn selectors(&self) -> Vec<Attribute> {
         let label = Attribute::Label(self.uri.object.as_bytes().to_vec());
-        let always = [Attribute::Class(ObjectClass::SECRET_KEY), Attribute::KeyType(KeyType::AES), label];
+        let always = [Attribute::Class(ObjectClass::SECRET_KEY), label];
         always.into_iter().chain(self.uri.id.clone().map(Attribute::Id)).collect()
     }
 
@@ -135,7 +137,7 @@ impl KeyWrap {
         match session.find_objects(&self.selectors()).map_err(explain)?.as_slice() {
             [] => Ok(None),
             [key] => Ok(Some(*key)),
-            _ => Err(format!("several AES keys are labelled {:?}: select one with `id=`", self.uri.object)),
+            _ => Err(format!("several secret keys are labelled {:?}: select one with `id=`", self.uri.object)),
         }
     }
 
@@ -174,11 +176,14 @@ impl KeyWrap {
     }
 
     fn log_in(&self, library: &Pkcs11, writes: bool) -> Result<Session, String> {
-        let KeyUri { token, serial, .. } = &self.uri;
+        let KeyUri { token, serial, model, manufacturer, .. } = &self.uri;
         let (mut slots, mut present) = (Vec::new(), Vec::new());
         for slot in library.get_slots_with_initialized_token().map_err(explain)? {
             let Ok(found) = library.get_token_info(slot) else { continue };
-            if found.label() == token && serial.as_deref().is_none_or(|serial| serial == found.serial_number()) {
+            let others =
+                [(serial, found.serial_number()), (model, found.model()), (manufacturer, found.manufacturer_id())];
+            let is_selected = others.iter().all(|(wanted, own)| wanted.as_deref().is_none_or(|wanted| wanted == *own));
+            if found.label() == token && is_selected {
                 slots.push((slot, found.user_pin_final_try()));
             }
             present.push(format!("token={};serial={}", found.label(), found.serial_number()));

@@ -4,12 +4,17 @@ use crate::config::{Config, ConfigError};
 use std::path::PathBuf;
 use std::str::FromStr;
 
+/// The attributes that a URI may have. `type` selects nothing, because only secret keys are searched for.
+const ATTRIBUTES: [&str; 8] = ["token", "serial", "model", "manufacturer", "object", "id", "type", "module-path"];
+
 /// The parts of a PKCS#11 URI (RFC 7512) that select a library, a token and a key.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct KeyUri {
     pub(crate) module: String,
     pub(crate) token: String,
     pub(crate) serial: Option<String>,
+    pub(crate) model: Option<String>,
+    pub(crate) manufacturer: Option<String>,
     pub(crate) object: String,
     pub(crate) id: Option<Vec<u8>>,
 }
@@ -24,6 +29,10 @@ impl FromStr for KeyUri {
         if pairs.iter().any(|(name, _)| name.starts_with("pin-")) {
             return Err("leave the PIN out of the URI, and set `key_wrap_pin` to a file that holds it".to_owned());
         }
+        // A selector that was ignored could send the PIN to another token.
+        if let Some((name, _)) = pairs.iter().find(|(name, _)| !ATTRIBUTES.contains(name)) {
+            return Err(format!("the URI attribute `{name}` is not supported: use only {}", ATTRIBUTES.join(", ")));
+        }
         let invalid = |name: &str| format!("`{name}` is missing or invalid; {expected}");
         let bytes = |name: &str| {
             let value = pairs.iter().find(|(found, value)| *found == name && !value.is_empty());
@@ -37,6 +46,8 @@ impl FromStr for KeyUri {
             module: required("module-path")?,
             token: required("token")?,
             serial: optional("serial")?,
+            model: optional("model")?,
+            manufacturer: optional("manufacturer")?,
             object: required("object")?,
             id: bytes("id")?,
         })
@@ -101,6 +112,7 @@ mod tests {
             ("key_wrap = 'pkcs11:token=a;object=b'", "`module-path` is missing"),
             ("key_wrap = 'pkcs11:token=%;object=b?module-path=p'", "`token` is missing or invalid"),
             ("key_wrap = 'pkcs11:token=a;object=b?module-path=p&pin-source=x'", "leave the PIN out"),
+            ("key_wrap = 'pkcs11:token=a;slot-id=1;object=b?module-path=p'", "`slot-id` is not supported"),
             ("journal = '/n/data/journal'", "outside `data`"),
         ] {
             let error = read(lines).unwrap_err().to_string();
