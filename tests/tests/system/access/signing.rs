@@ -1,7 +1,8 @@
-//! Keys that are not at hand: transaction files, a PKCS#11 token, and restricted keys.
+//! Ways to sign: transaction files, P-256 and SM2 keys, a signing command, a PKCS#11 token, and restricted keys.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't run a command has failed")]
 
-use syndic_tests::network::processes::Said;
+use syndic_client::test_network::TestNetwork;
+use syndic_tests::network::processes::{Said, programs, text};
 use syndic_tests::network::shell::Shell;
 
 /// A network with the asset EUR, and 100.00 of it in AB83-3003, whose keys the script chooses in `$holders`.
@@ -70,7 +71,7 @@ fn account_and_operator_keys_sign_in_a_pkcs11_token() {
     let shell = bank(&format!(
         "{TOKEN} mkdir tokens; echo \"directories.tokendir = $PWD/tokens\" > softhsm.conf; echo 123456 > pin
          softhsm2-util --init-token --free --label 'Bank AB' --pin 123456 --so-pin 654321
-         holders=\"--threshold 2 --holder $(syndic keys new --pkcs11 $(uri a) --out a.key) --holder $(syndic keys new --pkcs11 $(uri b) --out b.key)\""
+         holders=\"--threshold 2 --holder $(syndic keys new --pkcs11 $(uri a) --out a.key) --holder $(syndic keys new --scheme p256 --pkcs11 $(uri b) --out b.key)\""
     ));
     let run = |script: &str| shell.run(&format!("set -e; {TOKEN}{script}"));
     run(&format!("{PAY} --key a.key --key b.key; syndic gift create 1 EUR --from AB83-3003 --key a.key,b.key")).done();
@@ -86,6 +87,10 @@ fn account_and_operator_keys_sign_in_a_pkcs11_token() {
     );
     refused(&run("syndic keys new --pkcs11 $(uri a) --out again.key"), "already has a key");
 
+    // The token signs differently each time, but derived secrets stay the same.
+    let sealing_key = || run("syndic sealing-key show b.key").done().out;
+    assert_eq!(sealing_key(), sealing_key());
+
     // An operator key that somebody else's tool put into the token.
     run("seed=$(sed -n 's/^secret: //p' net/keys/AB.key)
          printf 302E020100300506032B657004220420%s ${seed^^} | basenc -d --base16 | openssl pkey -inform DER -out operator.pem
@@ -93,6 +98,88 @@ fn account_and_operator_keys_sign_in_a_pkcs11_token() {
          test $(syndic keys import --pkcs11 $(uri operator) --out operator.key) = $(syndic keys show net/keys/AB.key)
          syndic asset mint EUR 1 --to AB83-3003 --key operator.key")
     .done();
+}
+
+#[test]
+#[ignore = "needs softhsm"]
+fn a_uri_selects_one_of_two_tokens_with_one_label_and_a_failure_leaves_no_key() {
+    let shell = Shell::installed();
+    let run = |script: &str| {
+        shell.run(&format!(
+            "set -e; export SOFTHSM2_CONF=$PWD/softhsm.conf SYNDIC_PIN_FILE=pin
+             uri() {{ echo \"pkcs11:token=bank;$1?module-path=/usr/lib/softhsm/libsofthsm2.so$2\"; }}
+             {script}"
+        ))
+    };
+    let serials = run("mkdir tokens; echo \"directories.tokendir = $PWD/tokens\" > softhsm.conf; echo 123456 > pin
+         for _ in 1 2; do softhsm2-util --init-token --free --label bank --pin 123456 --so-pin 654321 > /dev/null; done
+         softhsm2-util --show-slots | awk '/Serial number/ && $3 { print $3 }'")
+    .done()
+    .out;
+    let [first, second] = serials.split_whitespace().collect::<Vec<_>>()[..] else { panic!("{serials}") };
+    let keys = |command: &str, selectors: &str, name: &str| {
+        run(&format!("syndic keys {command} --pkcs11 $(uri {selectors}) --out {name}.key"))
+    };
+    refused(&keys("new", "object=k", "none"), "several tokens match");
+    refused(&keys("new", "'serial=0;object=k'", "none"), "no token matches");
+
+    let selectors = format!("'serial={second};object=k;id=%01'");
+    refused(&keys("new --scheme sm2", &selectors, "none"), "no standard mechanism");
+    refused(&keys("new --scheme p256", &format!("{selectors} '&x-mechanism=0x80000001'"), "none"), "was deleted");
+    let public = keys("new --scheme p256", &selectors, "new").done().out;
+    assert!(public.starts_with("p256:"), "{public}");
+    assert_eq!(keys("import", &format!("'serial={second};id=%01'"), "copy").done().out, public);
+    refused(&keys("import", &format!("'serial={second};object=k;id=%02'"), "none"), "has no private key");
+    refused(&keys("import", &format!("'serial={first};object=k'"), "none"), "has no private key");
+}
+
+#[test]
+fn p256_and_sm2_keys_sign_online_and_offline_from_protocol_4() {
+    let shell = Shell::installed();
+    let start = |protocol: &str| {
+        let directory = shell.path(&format!("net{protocol}"));
+        let arguments = ["--dir", directory.to_str().unwrap(), "--protocol", protocol];
+        TestNetwork::start_with(programs().join("syndic-node"), &arguments).unwrap()
+    };
+    let on = |network: &TestNetwork, script: &str| {
+        shell.run(&format!("set -e; export SYNDIC_NODE={} no_proxy='*'; {script}", network.client().node()))
+    };
+    shell
+        .run(
+            "set -e; syndic keys new --scheme p256 --unprotected --out p256.key > p256.public
+             openssl genpkey -algorithm SM2 -out sm2.pem; openssl pkey -in sm2.pem -pubout -out public.pem
+             sign='openssl pkeyutl -sign -rawin -inkey sm2.pem -digest sm3 -pkeyopt'
+             if syndic keys import --public public.pem --out sm2.key -- $sign distid:another; then exit 1; fi
+             syndic keys import --public public.pem --out sm2.key -- $sign distid:1234567812345678 > sm2.public",
+        )
+        .done();
+    let holders = "--holder $(< p256.public) --holder $(< sm2.public) --threshold 2";
+    let pay = "syndic transfer 1 DEM --from AB11-1001 --to CD23-2002";
+
+    let old = start("3");
+    refused(&on(&old, &format!("syndic account set-keys AB11-1001 {holders} --key net3/keys/alice.key")), "protocol 4");
+    refused(&on(&old, &format!("{pay} --key sm2.key")), "SM2 signatures need protocol 4");
+    refused(&on(&old, &format!("{pay} --key $(< p256.public) --unsigned early.json")), "P-256 signatures need");
+    drop(old);
+
+    let network = start("4");
+    let run = |script: &str| on(&network, script);
+    run(&format!(
+        "syndic account set-keys AB11-1001 {holders} --key net4/keys/alice.key < /dev/null
+         {pay} --key p256.key,sm2.key
+         {pay} --key $(< p256.public) --key sm2.key --unsigned pay.json
+         for name in p256 sm2; do syndic sign pay.json --key $name.key --out $name.json --yes; done
+         syndic submit p256.json sm2.json"
+    ))
+    .done();
+    refused(&run(&format!("{pay} --key sm2.key")), "not authorised");
+
+    // OpenSSL signs differently each time, but a repeated command must derive the same link.
+    let gift = "syndic --json gift create 1 DEM --from AB11-1001 --key sm2.key,p256.key";
+    let first = run(gift).done().json();
+    let again = run(&format!("{gift} --reference {}", text(&first, "reference"))).done().json();
+    assert_eq!(text(&again, "link"), text(&first, "link"));
+    run(&format!("syndic gift claim {} --to CD23-2002", first["link"])).done();
 }
 
 #[test]
