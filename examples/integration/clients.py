@@ -19,22 +19,20 @@ def pay_with_each_sdk(network: Network) -> Json:
     variables = {
         "SYNDIC_NODE": network.url(1),
         "SYNDIC_KEY_FILE": str(network.key("alice")),
-        "SYNDIC_FROM": ALICE,
         "SYNDIC_TO": BOB,
     }
-
-    def credits() -> list[tuple[str, str]]:
-        bookings = network.get(f"/v1/bookings?account={BOB}")["bookings"]
-        return [(each["payment"].partition(":")[0], each["amount"]) for each in bookings]
-
+    holder = run(network.settings.binaries / "syndic", "keys", "show", network.key("alice"))
     transactions = {}
-    for language in LANGUAGES:
-        before = credits()
+    for number, language in enumerate(LANGUAGES, start=8001):
+        # The examples use the same idempotency key, so each needs a payer of its own.
+        variables["SYNDIC_FROM"] = network.open_funded(number, holder, "100")
+        before = network.credits(BOB)
         printed = run(CHECKOUT / "sdk" / language / "conformance", "--example", variables=variables)
         ids = re.findall(r"\b[0-9a-f]{64}\b", printed)
         require(len(ids) == 1, f"the {language} example printed no transaction id: {printed}")
         network.written_height = int(network.get(f"/v1/transactions/{ids[0]}")["height"])
-        require(credits() == [*before, (ids[0], EXAMPLE_AMOUNT)], f"the {language} SDK did not pay exactly once")
+        expected = [*before, (ids[0], EXAMPLE_AMOUNT)]
+        require(network.credits(BOB) == expected, f"the {language} SDK did not pay exactly once")
         say(f"  {language:<10} paid 12.50 DEM in block {network.written_height}")
         transactions[language] = ids[0]
     return transactions

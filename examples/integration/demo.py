@@ -10,6 +10,7 @@ from pathlib import Path
 import clients
 import compare
 import outages
+import signers
 from bridge import Bridge
 from common import CHECKOUT, Settings, run
 from demokit.steps import Json, StepError, print_json, say
@@ -25,9 +26,11 @@ def try_clients(network: Network, options: argparse.Namespace) -> Json:
     token = clients.open_grpc(network)
     say("each SDK pays once:")
     sdks = clients.pay_with_each_sdk(network)
+    say("keys outside syndic:")
+    signed = signers.pay_with_each_signer(network)
     say("gRPC:")
     grpc = clients.try_grpcurl(network, options.grpcurl, token)
-    return {"sdks": sdks, "grpc": grpc | clients.run_go_client(network, options.grpc_client, token)}
+    return {"sdks": sdks, "signers": signed, "grpc": grpc | clients.run_go_client(network, options.grpc_client, token)}
 
 
 def pay_through_outages(network: Network, path: Path, cleanup: ExitStack) -> Json:

@@ -8,6 +8,7 @@ from pathlib import Path
 from urllib.parse import urlencode
 
 from common import PATIENCE_SECONDS, Settings, run, wait_until
+from demokit.accounts import account_id
 from demokit.steps import Json, require
 
 #: The institutions of nodes 1 to 4. CB is the paying bank.
@@ -68,6 +69,18 @@ class Network:
         outcome: Json = json.loads(run(*command))
         self.written_height = max(self.written_height, int(outcome["height"]))
         return outcome
+
+    def open_funded(self, number: int, holder: str, amount: str) -> str:
+        """Opens an account at AB for a public key, and mints DEM to it."""
+        account = account_id("AB", str(number))
+        self.execute("account", "open", account, "--holder", holder, signer="AB")
+        self.execute("asset", "mint", "DEM", amount, "--to", account, signer="AB")
+        return account
+
+    def credits(self, account: str) -> list[tuple[str, str]]:
+        """The transaction and the amount of each booking of an account that has only received money."""
+        bookings = self.get(f"/v1/bookings?account={account}")["bookings"]
+        return [(each["payment"].partition(":")[0], each["amount"]) for each in bookings]
 
     def mark(self) -> int:
         """Returns the height of a new block. A sink that has reached it has delivered all earlier payments."""
