@@ -18,11 +18,11 @@ import java.util.regex.Pattern;
 import org.syndic.wire.FullKey;
 import org.syndic.wire.PublicKey;
 
-/** Reads the key files that {@code syndic keys new} writes. */
+/** Reads the key files of the CLI. A file can name a command that runs for each signature, so read trusted ones. */
 public final class KeyFile {
     private static final int BYTES_MAX = 16 * 1024;
     private static final Pattern LAYOUT = Pattern.compile(
-            "syndic key 1\\Rpublic: (\\S+) *\\Rprotection: (none|passphrase|pkcs11).*\\Rsecret: (.*)"
+            "syndic key 1\\Rpublic: (\\S+) *\\Rprotection: (none|passphrase|pkcs11|command).*\\Rsecret: (.*)"
                     + "(?:\\Rderivation: .*)?\\s*");
 
     private KeyFile() { }
@@ -41,6 +41,12 @@ public final class KeyFile {
         try {
             if (!fields.matches()) {
                 throw new IllegalArgumentException("it is damaged, or was not written by `syndic keys new`");
+            }
+            if ("command".equals(fields.group(2))) {
+                String key = fields.group(1);
+                return new CommandSigner(PublicKey.parse(key),
+                        key.startsWith("ed25519:") ? Optional.empty() : Optional.of(FullKey.parse(key)),
+                        SigningCommand.parse(fields.group(3), file.toAbsolutePath().getParent()));
             }
             byte[] seed = seed(fields.group(2), fields.group(3).strip(), passphrase);
             Signer signer = inMemory(fields.group(1), seed);
@@ -72,7 +78,7 @@ public final class KeyFile {
 
     private static byte[] seed(String protection, String secret, char[] passphrase) throws GeneralSecurityException {
         if ("pkcs11".equals(protection)) {
-            throw new IllegalArgumentException("the key is in a PKCS#11 token: implement Signer for it");
+            throw new IllegalArgumentException("the key is in a PKCS#11 token: use Signer.fromProvider");
         }
         byte[] bytes = HexFormat.of().parseHex(secret);
         if ("none".equals(protection)) {

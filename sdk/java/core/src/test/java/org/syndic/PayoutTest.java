@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -12,6 +13,12 @@ import org.junit.jupiter.api.Timeout;
 import org.syndic.task.PayoutResult;
 import org.syndic.task.TaskException;
 import org.syndic.task.TaskOutcome;
+import org.syndic.wire.AccountId;
+import org.syndic.wire.Amount;
+import org.syndic.wire.AssetCode;
+import org.syndic.wire.Bytes;
+import org.syndic.wire.Digest;
+import org.syndic.wire.Wire;
 
 @Timeout(120)
 class PayoutTest {
@@ -21,6 +28,19 @@ class PayoutTest {
     @AfterEach
     void stop() {
         node.close();
+    }
+
+    @Test
+    void theTreeMatchesThatOfThePythonSdk() {
+        List<Wire.PayoutLine> lines = IntStream.range(0, 130).mapToObj(index -> new Wire.PayoutLine(
+                AccountId.parse("AB11-1001"), AccountId.parse("CD23-2002"), new AssetCode("DEM"),
+                Amount.ofMinorUnits(100), new Wire.Order("march", "L" + index), Optional.empty(), Optional.empty()))
+                .toList();
+        PayoutTree tree = new PayoutTree(lines, Bytes.fromHex("07".repeat(16)));
+        assertEquals("7c5ec21bf1a2a201914b7a26a91e24e6ec465e4ad4166d7537f91b7ef2a56569", tree.root().toString());
+        assertEquals(new Wire.ReceiptPath(1, 3, List.of(
+                Digest.parse("175fe4dcd7fb9657b8be35d5f63d510abb6840d95ce6999c34ce5fe2d00ce14e"),
+                Digest.parse("0395fadda9b4e365d476055b00d800b3c9413369c5786b3a4cc20c9f518ab37d"))), tree.path(1));
     }
 
     @Test
