@@ -11,6 +11,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 
@@ -24,7 +25,7 @@ import (
 const maxKeyFileSize = 16 << 10
 
 var keyFilePattern = regexp.MustCompile(`^syndic key 1\r?\npublic: (\S+)\s*\n` +
-	`protection: (none|passphrase|pkcs11).*\nsecret: (\S+)\s*(?:\nderivation: [0-9a-f]{64}\s*)?$`)
+	`protection: (none|passphrase|pkcs11|command).*\nsecret: (.*\S)\s*(?:\nderivation: \S+\s*)?$`)
 
 // ErrPassphrase is returned for an encrypted key file if the passphrase is missing or wrong.
 var ErrPassphrase = errors.New("the passphrase is missing or wrong")
@@ -32,6 +33,8 @@ var ErrPassphrase = errors.New("the passphrase is missing or wrong")
 var errDamagedKey = errors.New("the secret key is damaged")
 
 // LoadKey reads a key file that `syndic keys new` wrote. The passphrase is ignored if the file is not encrypted.
+//
+// If the file names a signing command, the signer runs that program, so load only files that you trust.
 func LoadKey(path, passphrase string) (Signer, error) {
 	file, err := os.Open(path)
 	if err != nil {
@@ -42,15 +45,23 @@ func LoadKey(path, passphrase string) (Signer, error) {
 	if err != nil {
 		return nil, err
 	}
-	signer, err := ParseKey(data, passphrase)
+	absolute, err := filepath.Abs(path)
+	if err != nil {
+		return nil, err
+	}
+	signer, err := parseKey(data, passphrase, filepath.Dir(absolute))
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", path, err)
 	}
 	return signer, nil
 }
 
-// ParseKey is like [LoadKey], for the content of the file.
+// ParseKey is like [LoadKey], for the content of the file. It refuses a file that names a signing command.
 func ParseKey(data []byte, passphrase string) (Signer, error) {
+	return parseKey(data, passphrase, "")
+}
+
+func parseKey(data []byte, passphrase, directory string) (Signer, error) {
 	fields := keyFilePattern.FindStringSubmatch(string(data))
 	if fields == nil {
 		return nil, errors.New("not a Syndic key file")
@@ -60,7 +71,13 @@ func ParseKey(data []byte, passphrase string) (Signer, error) {
 		return nil, fmt.Errorf("the public key is damaged: %w", err)
 	}
 	protection := fields[2]
-	if protection == "pkcs11" {
+	switch protection {
+	case "command":
+		if directory == "" {
+			return nil, errors.New("the key has a signing command, which runs in the directory of its file: use LoadKey")
+		}
+		return newCommandSigner(public, fields[3], directory)
+	case "pkcs11":
 		return nil, errors.New("the key is in a PKCS#11 token: open it with a PKCS#11 library, and use NewSigner")
 	}
 	secret, err := hex.DecodeString(fields[3])
