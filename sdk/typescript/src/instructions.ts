@@ -4,12 +4,15 @@ import { compare } from './account-id.js';
 import { encode } from './codec.js';
 import * as codecs from './generated/codecs.js';
 import type * as wire from './generated/types.js';
+import { checkInstruction } from './misplaced.js';
 
 export type Permission = wire.RestrictedKeyPermission;
 
 /** A transfer of an exact amount. */
 export function transfer(payment: Omit<wire.Transfer, 'amount'> & { amount: bigint }): wire.Instruction {
-  return { ...payment, type: 'Transfer', amount: { type: 'Exact', value: payment.amount } };
+  const instruction = { ...payment, type: 'Transfer', amount: { type: 'Exact', value: payment.amount } } as const;
+  checkInstruction(instruction);
+  return instruction;
 }
 
 /** Lets the ledger apply only one transaction with this owner and key. */

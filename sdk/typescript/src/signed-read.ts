@@ -1,6 +1,6 @@
-import { hash, randomBytes, toHex, utf8 } from './bytes.js';
-import type { Signer } from './signer.js';
-import { ed25519Text } from './well-known.js';
+import { randomBytes, toHex, utf8 } from './bytes.js';
+import { messageFor } from './keys/scheme.js';
+import { type Signer, fullKeyOf } from './signer.js';
 
 /** An account and a key that may read it at the public listener. */
 export interface Reader {
@@ -11,8 +11,9 @@ export interface Reader {
 /** The `Authorization` header of one signed read. `url` begins with the node's `public_url`. */
 export async function signedReadHeader({ account, signer }: Reader, url: string, time: number): Promise<string> {
   const nonce = toHex(randomBytes(16));
-  const digest = hash('syndic 2026 signed read v1', utf8(['GET', url, account, time, nonce].join('\n')));
-  const signature = ed25519Text(await signer.sign(digest));
+  const key = fullKeyOf(signer);
+  const digest = messageFor(key, 'syndic 2026 signed read v1', utf8(['GET', url, account, time, nonce].join('\n')));
+  const signature = `${key?.scheme ?? 'ed25519'}:${toHex(await signer.sign(digest))}`;
   const claim = `account=${account},time=${time},nonce=${nonce}`;
-  return `Syndic-Signature ${claim},key=${signer.publicKey},signature=${signature}`;
+  return `Syndic-Signature ${claim},key=${signer.fullKey ?? signer.publicKey},signature=${signature}`;
 }

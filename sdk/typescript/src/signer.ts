@@ -1,20 +1,34 @@
 import { ed25519 } from '@noble/curves/ed25519.js';
 import { fromHex, randomBytes, toHex } from './bytes.js';
 import { InputError } from './errors.js';
+import { type FullKey, isFingerprint, parseFullKey, publicKeyOf } from './keys/scheme.js';
 import { ed25519Text } from './well-known.js';
 
-/** An Ed25519 key, wherever it is kept. */
+/** A key, wherever it is kept. `externalSigner` makes one from a signing function. */
 export interface Signer {
-  /** `ed25519:` and 64 lower-case hexadecimal digits. */
+  /** `ed25519:` and 64 lower-case hexadecimal digits. For a P-256 or SM2 key, this is its fingerprint. */
   readonly publicKey: string;
-  /** Signs 32 bytes with plain Ed25519, and returns the 64 bytes of the signature. */
+  /** Only for a P-256 or SM2 key: `p256:` or `sm2:` and the compressed point. */
+  readonly fullKey?: string | undefined;
+  /** Signs 32 bytes as a whole message, and returns the 64 bytes of the signature. */
   sign(digest: Uint8Array): Promise<Uint8Array>;
 }
 
 /** A key in this program's memory. */
 export interface LocalSigner extends Signer {
-  /** The private key of RFC 8032. It is not enumerable, so that logging the signer does not reveal it. */
+  /**
+   * The private key of RFC 8032, or the 64 bytes that `signerFromSecret` takes for P-256 and SM2. It is not enumerable,
+   * so that logging the signer does not reveal it.
+   */
   readonly seed: Uint8Array;
+}
+
+/** The full key of a P-256 or SM2 signer, or `undefined` for Ed25519. */
+export function fullKeyOf({ publicKey, fullKey }: Signer): FullKey | undefined {
+  if (fullKey ? publicKeyOf(fullKey) !== publicKey : publicKeyOf(publicKey) !== publicKey || isFingerprint(publicKey)) {
+    throw new InputError('encoding', `the signer ${publicKey} needs a fullKey and its fingerprint: use externalSigner`);
+  }
+  return fullKey && fullKey !== publicKey ? parseFullKey(fullKey) : undefined;
 }
 
 const SEED_BYTES = 32;

@@ -3,6 +3,7 @@
 import { accountId, parseAccount } from './account-id.js';
 import { fromHex, toHex } from './bytes.js';
 import { type Codec, constrained, fixed, integer, invalid, lazy, mapped, text, tuple, u8, u32 } from './codec.js';
+import { publicKeyOf } from './keys/scheme.js';
 
 const code = (pattern: RegExp, expected: string): Codec<string> =>
   constrained(text(12), (value) => {
@@ -58,7 +59,8 @@ export const ed25519Bytes = (value: string): Uint8Array =>
     ? fromHex(value.slice(SCHEME.length))
     : invalid('expected ed25519: followed by lower-case hexadecimal digits');
 
-export const publicKey = /* @__PURE__ */ ed25519(32);
+/** A `p256:` or `sm2:` key is written as its fingerprint. */
+export const publicKey = /* @__PURE__ */ lazy<string>(() => mapped(ed25519(32), publicKeyOf, String));
 export const signature = /* @__PURE__ */ ed25519(64);
 
 /** The id of the payment, offer, auction or request that an instruction made. Instructions count from 0. */
