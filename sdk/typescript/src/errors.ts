@@ -66,5 +66,17 @@ export class CursorError extends ProblemError {
   override readonly name = 'CursorError';
 }
 
+/** A node lacks blocks that the answer depends on. */
+export class MissingHistoryError extends Error {
+  override readonly name = 'MissingHistoryError';
+  /** The height of the last missing block. */
+  readonly missingThrough: string;
+
+  constructor(missingThrough: string) {
+    super(`the node lacks the history through block ${missingThrough}: ask an archive node`);
+    this.missingThrough = missingThrough;
+  }
+}
+
 /** The message of anything that was thrown. */
 export const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));

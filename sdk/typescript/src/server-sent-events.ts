@@ -1,4 +1,4 @@
-const EVENT_CHARACTERS_MAX = 4 * 1024 * 1024;
+const EVENT_CHARACTERS_MAX = 16 * 1024 * 1024;
 
 /** Extracts the data of server-sent events (WHATWG HTML, section 9.2.6) from chunks that can end anywhere. */
 export class EventParser {

@@ -20,6 +20,22 @@ export type SubmitOutcome =
   | { state: 'expired'; id: string }
   | { state: 'unknown'; id: string; reason: string };
 
+/**
+ * What a refusal says about an earlier payment under the same idempotency key or order key: it had the `same` details,
+ * `different` ones, or it was paid and this node no longer has them (`details-unknown`). Do not pay again in any of
+ * these cases. Other refusals give `undefined`.
+ */
+export function earlierPayment({
+  code,
+  differs,
+}: Api['Refusal']): 'same' | 'different' | 'details-unknown' | undefined {
+  if (code === 'idempotency_key_repeated') return 'same';
+  if (code === 'idempotency_key_conflict') return 'different';
+  if (code !== 'order_repeated') return undefined;
+  if (!differs) return 'details-unknown';
+  return differs.length === 0 ? 'same' : 'different';
+}
+
 export interface SubmitOptions {
   /** After this many milliseconds no new attempt starts, and the outcome is `unknown`. The default is 60,000. */
   patience?: number | undefined;
@@ -35,6 +51,8 @@ const WAIT_MAX = 10_000;
 const KEY_WAS_USED = ['order_repeated', 'idempotency_key_repeated', 'idempotency_key_conflict'];
 
 export class Submission {
+  /** The height of the transaction's receipt, once a node has shown it. */
+  height: string | undefined;
   private readonly transport: Transport;
   private readonly signed: Signed;
   private readonly options: SubmitOptions;
@@ -42,6 +60,8 @@ export class Submission {
   private mayBeQueued: boolean;
   private reason = 'it was not sent';
   private retryAfter = 0;
+  /** The nodes that lack the blocks in which the transaction may be, and so will never know its outcome. */
+  private readonly withoutHistory = new Set<string>();
 
   constructor(transport: Transport, signed: Signed, options: SubmitOptions, isRepeat: boolean) {
     this.transport = transport;
@@ -65,6 +85,7 @@ export class Submission {
       // Even a node that queued the transaction may be cut off from the others.
       transport.leave(node);
       if (this.timeLeft() === 0 || options.signal?.aborted) break;
+      if (this.withoutHistory.size === transport.nodes.length) break;
       options.onRetry?.(this.reason);
       await sleep(Math.min(Math.max(backoff(failures), this.retryAfter), this.timeLeft()), options.signal);
     }
@@ -122,7 +143,16 @@ export class Submission {
 
   private async outcomeOf(node: string, status: Status): Promise<SubmitOutcome | undefined> {
     const { id, hex } = this.signed;
-    if (status.id !== id) return undefined;
+    if (status.id !== id) {
+      this.reason = `${node} answered about another transaction`;
+      return undefined;
+    }
+    const { missing_through: missing, hint } = status as { missing_through?: string; hint?: string };
+    if (status.state === 'unknown' && missing !== undefined) {
+      this.withoutHistory.add(node);
+      this.reason = hint ?? `${node} lacks the blocks through ${missing}: ask an archive node`;
+    }
+    this.height = status.height;
     if (status.height) this.transport.requireHeight(BigInt(status.height));
     if (status.state === 'applied') return { state: 'applied', id, status, isRepeat: false };
     if (status.state === 'refused' && status.refusal) return this.refused(node, status.refusal, true);
@@ -140,7 +170,9 @@ export class Submission {
     // The refusal shows that the first transaction was applied, even if the node no longer has its details.
     const found = await this.lookUp(node, first, 0);
     const status: Status =
-      found?.state === 'applied' ? found : { id: first, state: 'applied', is_safe_to_repeat: true };
+      found?.state === 'applied' && found.id === first
+        ? found
+        : { id: first, state: 'applied', is_safe_to_repeat: true };
     if (status.height) this.transport.requireHeight(BigInt(status.height));
     return { state: 'applied', id: first, status, isRepeat: true };
   }

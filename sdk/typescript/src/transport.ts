@@ -2,6 +2,7 @@
 
 import type { Api } from './api.js';
 import { ConnectionError, ProblemError, messageOf } from './errors.js';
+import { BODY_BYTES_MAX, ERROR_BYTES_MAX, readJson } from './responses.js';
 import { type Reader, signedReadHeader } from './signed-read.js';
 import { Watchdog, backoff, sleep, throwIfAborted } from './timing.js';
 
@@ -26,6 +27,8 @@ export interface Call {
   afterWrites?: boolean;
   /** How long the node was asked to wait, in milliseconds. */
   wait?: number;
+  /** Says why a response does not answer this request. */
+  mismatch?: (body: Partial<Record<string, unknown>>) => string | undefined;
   signal?: AbortSignal | undefined;
 }
 
@@ -38,7 +41,8 @@ export interface NodeInfo {
   received: number;
 }
 
-const INFO_LIFETIME = 60_000;
+/** Also bounds the error after a jump of either clock, in milliseconds. */
+const INFO_LIFETIME = 10_000;
 /** How often a read tries each node, unless the node asks for a later retry. */
 const ROUNDS = 4;
 /** Errors of Node.js that occur before a connection exists. */
@@ -63,7 +67,8 @@ function connectionError(node: string, error: unknown, signal: AbortSignal): Con
 }
 
 async function errorOf(node: string, response: Response): Promise<Error> {
-  const problem = (await response.json().catch(() => undefined)) as Partial<Api['Problem']> | undefined;
+  const problem = (await readJson(response, ERROR_BYTES_MAX).catch(() => undefined)) as
+    Partial<Api['Problem']> | undefined;
   // Anything but a problem document comes from a proxy, and says nothing about what the node did.
   if (typeof problem?.code !== 'string' || problem.status !== response.status) {
     return new ConnectionError(node, `HTTP status ${response.status}`);
@@ -76,6 +81,8 @@ export class Transport {
   readonly timeout: number;
   /** Transactions whose submission ended without an outcome, so that a node may still have them. */
   readonly unresolved = new Set<string>();
+  /** The decimal places of the assets that tasks have used. They never change. */
+  readonly decimals = new Map<string, number>();
   /** The node that gets the next request. */
   node: string;
   private readonly options: TransportOptions;
@@ -134,10 +141,12 @@ export class Transport {
     try {
       return await watchdog.limit(this.timeout + (call.wait ?? 0), async () => {
         const response = await this.open(node, call, watchdog.signal);
-        const body: unknown = await response.json().catch((error: unknown) => {
+        const body: unknown = await readJson(response, BODY_BYTES_MAX).catch((error: unknown) => {
           throw connectionError(node, error, watchdog.signal);
         });
         if (typeof body !== 'object' || body === null) throw new ConnectionError(node, 'expected a JSON object');
+        const mismatch = call.mismatch?.(body);
+        if (mismatch) throw new ConnectionError(node, mismatch);
         return body as T;
       });
     } finally {
