@@ -1,0 +1,153 @@
+/** The arguments of the tasks. docs/integrate/tasks.md describes them. Amounts are decimals such as `'12.50'`. */
+
+import type { Signer } from '../signer.js';
+
+/** The sum of its parts, and at least one millisecond. A day has 24 hours. */
+export interface Duration {
+  days?: number | undefined;
+  hours?: number | undefined;
+  minutes?: number | undefined;
+  seconds?: number | undefined;
+  milliseconds?: number | undefined;
+}
+
+export interface TaskOptions {
+  signers: Signer | readonly Signer[];
+  /** Names this request for ever, in 1 to 64 bytes. Take it from your own records, such as an invoice number. */
+  idempotencyKey: string;
+  /** How long to wait for each transaction before the outcome is `unknown`. The default is 30 seconds. */
+  timeout?: Duration | undefined;
+  /** Aborting rejects with the signal's reason. Treat that like the outcome `unknown`. */
+  signal?: AbortSignal | undefined;
+}
+
+export interface PaymentReferences {
+  remittance?: string | undefined;
+  endToEndId?: string | undefined;
+}
+
+export interface OpenAccountRequest extends TaskOptions {
+  account: string;
+  publicKey: string;
+  label?: string | undefined;
+}
+
+export interface PayRequest extends TaskOptions, PaymentReferences {
+  payer: string;
+  payee: string;
+  asset: string;
+  amount: string;
+}
+
+export interface ReleaseRequest extends TaskOptions {
+  payer: string;
+  payee: string;
+  reference: string;
+}
+
+export interface CaptureRequest extends ReleaseRequest {
+  amount: string;
+}
+
+export interface HoldRequest extends CaptureRequest {
+  asset: string;
+  /** The default is 7 days. */
+  validFor?: Duration | undefined;
+  remittance?: string | undefined;
+}
+
+export interface GrantMandateRequest extends TaskOptions {
+  payer: string;
+  creditor: string;
+  reference: string;
+  asset: string;
+  /** The limit of each collection. */
+  maxAmount: string;
+  maxPerMonth?: string | undefined;
+  /** The default is no end. */
+  validFor?: Duration | undefined;
+  purpose?: string | undefined;
+}
+
+export interface CollectRequest extends TaskOptions, PaymentReferences {
+  payer: string;
+  creditor: string;
+  reference: string;
+  asset: string;
+  amount: string;
+}
+
+export interface ReturnPaymentRequest extends TaskOptions {
+  payee: string;
+  /** `TRANSACTION`, `TRANSACTION:INSTRUCTION` or `TRANSACTION:INSTRUCTION.PART`. */
+  payment: string;
+  /** The default is the whole payment. */
+  amount?: string | undefined;
+  reasonCode?: string | undefined;
+  reason?: string | undefined;
+}
+
+export interface IssueVoucherRequest extends TaskOptions {
+  /** An institution. Its operator and the fund sign. */
+  issuer: string;
+  /** The code of the new asset. */
+  voucher: string;
+  name: string;
+  currency: string;
+  value: string;
+  fund: string;
+  merchants: readonly string[];
+  count: number;
+  /** The default is the fund. */
+  holder?: string | undefined;
+  /** The default is 365 days. */
+  validFor?: Duration | undefined;
+  minPurchase?: string | undefined;
+}
+
+export interface PresentVoucherRequest extends TaskOptions {
+  holder: string;
+  voucher: string;
+  /** From `newVoucherCode`. Store it before this call. */
+  code: string;
+  /** The default is 10 minutes. */
+  validFor?: Duration | undefined;
+}
+
+export interface RedeemVoucherRequest extends TaskOptions {
+  merchant: string;
+  code: string;
+  purchase: string;
+  sale?: string | undefined;
+}
+
+export interface PayOutLine extends PaymentReferences {
+  /** Unique in the list, in 1 to 36 bytes. */
+  id: string;
+  payee: string;
+  amount: string;
+}
+
+export interface PayOutRequest extends TaskOptions {
+  payer: string;
+  asset: string;
+  /** 1 to 10,000 lines. */
+  lines: readonly PayOutLine[];
+}
+
+export interface StatementRequest {
+  account: string;
+  asset: string;
+  since?: Date | undefined;
+  /** Exclusive. */
+  until?: Date | undefined;
+  signal?: AbortSignal | undefined;
+}
+
+export interface FollowAccountRequest {
+  account: string;
+  /** The cursor of the last event that was processed. The default is the start of the chain. */
+  after?: string | undefined;
+  /** Ends the iteration. */
+  signal?: AbortSignal | undefined;
+}

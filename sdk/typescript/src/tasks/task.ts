@@ -1,0 +1,146 @@
+/**
+ * One call of a task. It signs a new transaction each time, with the node's clock, and relies on the ledger's keys to
+ * apply the request once. It throws only if it sent nothing that can be applied, or if it is aborted.
+ */
+
+import type { Api } from '../api.js';
+import { utf8 } from '../bytes.js';
+import type { Client } from '../client.js';
+import { invalid, list, text, tuple } from '../codec.js';
+import { ConnectionError, ProblemError } from '../errors.js';
+import * as codecs from '../generated/codecs.js';
+import type { Instruction } from '../generated/types.js';
+import { digestOf } from '../identifiers.js';
+import { idempotencyKey } from '../instructions.js';
+import type { Signer } from '../signer.js';
+import { Submission } from '../submission.js';
+import { Watchdog, throwIfAborted } from '../timing.js';
+import { signTransaction } from '../transaction.js';
+import type { Transport } from '../transport.js';
+import type { TaskOptions } from './requests.js';
+import { TaskResult, resultOf } from './result.js';
+import { checkFields, checkName, millisecondsOf, unitsOf } from './values.js';
+
+export const NAME_CONTEXT = 'syndic 2026 name v1';
+
+const VALID_FOR = 300_000n;
+/** A node that waited for the whole timeout needs a moment to say so, in milliseconds. */
+const GRACE = 1000;
+/** Longer timers fire at once. */
+const TIMER_MAX = 2 ** 31 - 1;
+
+/** What a client lends to its tasks. */
+export interface Ledger {
+  client: Client;
+  transport: Transport;
+  chain: string | undefined;
+}
+
+export interface Clock {
+  now: bigint;
+  /** The time of the latest block, which no later block precedes. */
+  start: bigint;
+  protocol: number;
+}
+
+/** `isFingerprint` asks for the form that is equal in every call of one request. Its `now` and `start` are 0. */
+export type Build = (clock: Clock, isFingerprint: boolean) => Instruction[];
+
+export async function decimalsOf({ client, transport }: Ledger, asset: string, signal?: AbortSignal): Promise<number> {
+  const decimals =
+    transport.decimals.get(asset) ?? (await client.get('/v1/assets/{asset}', { path: { asset }, signal })).decimals;
+  if (!Number.isInteger(decimals) || decimals < 0 || decimals > 255) {
+    throw new ConnectionError(transport.node, `the asset ${asset} has no valid decimals`);
+  }
+  transport.decimals.set(asset, decimals);
+  return decimals;
+}
+
+/** The idempotency key in the 35 bytes of an order key's part. */
+export const shortKey = (key: string): string =>
+  utf8(key).length <= 35 ? key : digestOf(NAME_CONTEXT, tuple(text(8), text(64)), ['task key', key]).slice(0, 32);
+
+export class Task {
+  readonly signers: Signer[];
+  private readonly ledger: Ledger;
+  private readonly key: string;
+  private readonly timeout: number;
+  private readonly signal: AbortSignal | undefined;
+
+  /** `names` are the task's own fields, as for `checkFields`. */
+  constructor(ledger: Ledger, name: string, request: TaskOptions, names: string) {
+    checkFields(name, request, `${names} signers idempotencyKey timeout? signal?`);
+    checkName('idempotencyKey', request.idempotencyKey, 64);
+    this.ledger = ledger;
+    this.key = request.idempotencyKey;
+    this.signers = [request.signers].flat();
+    if (this.signers.length === 0 || !this.signers.every((each: Partial<Signer> | null) => each?.sign)) {
+      invalid('signers: expected a signer or a list of signers');
+    }
+    this.timeout = millisecondsOf('timeout', request.timeout ?? { seconds: 30 });
+    this.signal = request.signal;
+  }
+
+  async units(place: string, amount: string, asset: string): Promise<bigint> {
+    return unitsOf(place, amount, await decimalsOf(this.ledger, asset, this.signal));
+  }
+
+  /** For instructions that are equal in every call. The ledger compares a repeat by them. */
+  async claim(by: string, instruction: Instruction): Promise<TaskResult> {
+    return (await this.submit(() => [idempotencyKey({ by, key: this.key }), instruction]))[0];
+  }
+
+  /** For instructions that contain the time. A second key, the request's fingerprint, identifies a repeat. */
+  async claimWithFingerprint(by: string, build: Build): Promise<TaskResult> {
+    const claim = idempotencyKey({ by, key: this.key });
+    const withClaims = (clock: Clock): Instruction[] => {
+      const timeless = [claim, ...build({ ...clock, now: 0n, start: 0n }, true)];
+      const key = digestOf(NAME_CONTEXT, tuple(text(4), list(64, codecs.Instruction)), ['task', timeless]);
+      return [claim, idempotencyKey({ by, key }), ...build(clock, false)];
+    };
+    return (await this.submit(withClaims, true))[0];
+  }
+
+  /** Returns the status too if this transaction was applied. */
+  async submit(
+    build: (clock: Clock) => Instruction[],
+    hasFingerprint = false,
+  ): Promise<[TaskResult, Api['TransactionStatus']?]> {
+    const { transport } = this.ledger;
+    const status = await this.status();
+    const start = BigInt(status.block_time);
+    const now = BigInt(Math.max(Number(status.node_time), Number(start)));
+    const instructions = build({ now, start, protocol: status.protocol.in_force });
+    const signed = await signTransaction(
+      { chain: status.chain, validUntil: now + VALID_FOR, instructions },
+      this.signers,
+    );
+    const watchdog = new Watchdog(this.signal);
+    const submission = new Submission(transport, signed, { patience: this.timeout, signal: watchdog.signal }, false);
+    try {
+      const outcome = await watchdog.limit(Math.min(this.timeout + GRACE, TIMER_MAX), () => submission.run());
+      if (outcome.state === 'unknown') {
+        throwIfAborted(this.signal);
+        if (watchdog.signal.aborted) outcome.reason = `no outcome within ${this.timeout} ms`;
+      }
+      const result = resultOf(outcome, submission.height, hasFingerprint);
+      return outcome.state === 'applied' && !outcome.isRepeat ? [result, outcome.status] : [result];
+    } catch (error) {
+      if (!(error instanceof ProblemError) || error.status === 401 || error.status === 403) throw error;
+      return [new TaskResult('refused', { code: error.code, reason: error.message })];
+    } finally {
+      watchdog.close();
+      // Nothing submits these bytes again.
+      transport.unresolved.delete(signed.id);
+    }
+  }
+
+  private status(): Promise<Api['Status']> {
+    const { transport, chain } = this.ledger;
+    return transport.retry(async (node) => {
+      const [status] = await transport.status(node, this.signal);
+      if (status.chain === (chain ?? status.chain)) return status;
+      throw new ConnectionError(node, `it serves another chain, ${status.chain}`, false);
+    }, this.signal);
+  }
+}
