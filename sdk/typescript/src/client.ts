@@ -6,11 +6,21 @@ import { type EventOptions, EventStream } from './events.js';
 import { CURSOR_PARAMETERS } from './generated/pagination.js';
 import type { Instruction } from './generated/types.js';
 import { idempotencyKey } from './instructions.js';
+import { checkOptions } from './misplaced.js';
+import { otherCount, otherSubject } from './responses.js';
 import type { Reader } from './signed-read.js';
 import type { Signer } from './signer.js';
 import { type SubmitOptions, type SubmitOutcome, Submission } from './submission.js';
-import { type Signed, signTransaction } from './transaction.js';
-import { type NodeInfo, Transport, type TransportOptions } from './transport.js';
+import { type AccountEvents, type AccountStatement, followAccount, statement } from './tasks/bookings.js';
+import * as payments from './tasks/payments.js';
+import { payOut } from './tasks/payout.js';
+import type * as requests from './tasks/requests.js';
+import type { PayoutResult, TaskResult } from './tasks/result.js';
+import { returnPayment } from './tasks/returns.js';
+import type { Ledger } from './tasks/task.js';
+import * as vouchers from './tasks/vouchers.js';
+import { type Signed, decodeTransaction, signTransaction } from './transaction.js';
+import { type Call, type NodeInfo, Transport, type TransportOptions } from './transport.js';
 
 export interface ClientOptions extends TransportOptions {
   /** Signs every `GET` request, as the public listener requires for an account's own data. */
@@ -32,6 +42,8 @@ interface UntypedOptions {
   query?: Values | undefined;
   signal?: AbortSignal | undefined;
 }
+
+const isClaim = ({ type }: Instruction): boolean => type === 'Idempotency';
 
 export class Client {
   private readonly options: ClientOptions;
@@ -80,7 +92,8 @@ export class Client {
   /** Sends a query that has a request body. */
   post<Path extends PostPath>(path: Path, body: PostBody<Path>, signal?: AbortSignal): Promise<PostResult<Path>> {
     const wait = Number((body as { wait?: unknown }).wait ?? 0);
-    const call = { route: path, body: JSON.stringify(body), afterWrites: true, wait, signal };
+    const call: Call = { route: path, body: JSON.stringify(body), afterWrites: true, wait, signal };
+    call.mismatch = (answer) => otherCount(path, body as Values, answer);
     return this.transport.retry((node) => this.transport.request(node, call), signal);
   }
 
@@ -92,19 +105,21 @@ export class Client {
   ): AsyncGenerator<ListItem<Path, Name>, void, undefined> {
     type Page = Partial<Record<Name, ListItem<Path, Name>[]>> & { next?: string | number };
     const first = options as UntypedOptions | undefined;
+    const cursor = CURSOR_PARAMETERS[path] ?? 'after';
     for (let query = first?.query; ;) {
-      const page: Page = await this.read(path, { ...first, query });
+      const page: Page = await this.read(path, { ...first, query }, cursor);
       yield* page[name] ?? [];
       if (page.next === undefined) return;
-      query = { ...query, [CURSOR_PARAMETERS[path] ?? 'after']: page.next };
+      query = { ...query, [cursor]: page.next };
     }
   }
 
-  /** An account's holding of one asset, in minor units. Both amounts are 0 if it has none. */
+  /** An account's holding in the asset's smallest unit, or 0 if it has none. An unknown asset is an error. */
   async balance(account: string, asset: string): Promise<{ available: bigint; held: bigint }> {
     for await (const each of this.list('/v1/accounts/{account}/balances', 'balances', { path: { account } })) {
       if (each.asset === asset) return { available: BigInt(each.available), held: BigInt(each.held) };
     }
+    await this.get('/v1/assets/{asset}', { path: { asset } });
     return { available: 0n, held: 0n };
   }
 
@@ -114,6 +129,7 @@ export class Client {
     signers: readonly Signer[],
     options: SignOptions = {},
   ): Promise<Signed> {
+    checkOptions(options, () => Boolean(options.idempotencyKey) || instructions.some(isClaim));
     const { chain, clockOffset } = await this.info(options.signal);
     const validUntil = Date.now() + clockOffset + Math.round(options.validFor ?? 5 * 60_000);
     const all = options.idempotencyKey ? [idempotencyKey(options.idempotencyKey), ...instructions] : instructions;
@@ -121,12 +137,14 @@ export class Client {
   }
 
   /** Submits a transaction for the first time. Throws only if no node can have queued it. */
-  submit(signed: Signed, options: SubmitOptions = {}): Promise<SubmitOutcome> {
+  async submit(signed: Signed, options: SubmitOptions = {}): Promise<SubmitOutcome> {
+    checkOptions(options, () => decodeTransaction(signed).instructions.some(isClaim));
     return new Submission(this.transport, signed, options, false).run();
   }
 
   /** Submits a transaction that may have been submitted before, by any client and to any node. */
-  resubmit(signed: Signed, options: SubmitOptions = {}): Promise<SubmitOutcome> {
+  async resubmit(signed: Signed, options: SubmitOptions = {}): Promise<SubmitOutcome> {
+    checkOptions(options, () => decodeTransaction(signed).instructions.some(isClaim));
     return new Submission(this.transport, signed, options, true).run();
   }
 
@@ -145,6 +163,80 @@ export class Client {
     return new EventStream(this.transport, { ...options, chain }, this.options.readAs);
   }
 
+  /** Opens an account with one key. The operator of its institution signs. */
+  openAccount(request: requests.OpenAccountRequest): Promise<TaskResult> {
+    return payments.openAccount(this.ledger(), request);
+  }
+
+  /** Pays an exact amount once. */
+  pay(request: requests.PayRequest): Promise<TaskResult> {
+    return payments.pay(this.ledger(), request);
+  }
+
+  /** Pays each line of a list once. Calling it again pays only the lines that are still unpaid. */
+  payOut(request: requests.PayOutRequest): Promise<PayoutResult> {
+    return payOut(this.ledger(), request);
+  }
+
+  /** Reserves an amount for a payee. The payer signs. */
+  hold(request: requests.HoldRequest): Promise<TaskResult> {
+    return payments.hold(this.ledger(), request);
+  }
+
+  /** Pays a part or all of a hold, and releases the rest. The payee signs. */
+  capture(request: requests.CaptureRequest): Promise<TaskResult> {
+    return payments.capture(this.ledger(), request);
+  }
+
+  /** Ends a hold without a payment. The payee signs. */
+  release(request: requests.ReleaseRequest): Promise<TaskResult> {
+    return payments.release(this.ledger(), request);
+  }
+
+  /** Allows a creditor to collect direct debits. The payer signs. */
+  grantMandate(request: requests.GrantMandateRequest): Promise<TaskResult> {
+    return payments.grantMandate(this.ledger(), request);
+  }
+
+  /** Collects a direct debit once. The creditor signs. */
+  collect(request: requests.CollectRequest): Promise<TaskResult> {
+    return payments.collect(this.ledger(), request);
+  }
+
+  /** Returns a part or all of a payment. Its payee signs. */
+  returnPayment(request: requests.ReturnPaymentRequest): Promise<TaskResult> {
+    return returnPayment(this.ledger(), request);
+  }
+
+  /** Creates a voucher with its terms, and mints it. */
+  issueVoucher(request: requests.IssueVoucherRequest): Promise<TaskResult> {
+    return vouchers.issueVoucher(this.ledger(), request);
+  }
+
+  /** Makes one voucher redeemable with a code. Its holder signs. */
+  presentVoucher(request: requests.PresentVoucherRequest): Promise<TaskResult> {
+    return vouchers.presentVoucher(this.ledger(), request);
+  }
+
+  /** Redeems a presented voucher for a purchase. The merchant signs. */
+  redeemVoucher(request: requests.RedeemVoucherRequest): Promise<TaskResult> {
+    return vouchers.redeemVoucher(this.ledger(), request);
+  }
+
+  /** The bookings of a period, with the opening and closing balance. */
+  statement(request: requests.StatementRequest): Promise<AccountStatement> {
+    return statement(this.ledger(), request);
+  }
+
+  /** The applied transactions of an account, each once and in order, across reconnections. */
+  followAccount(request: requests.FollowAccountRequest): AccountEvents {
+    return followAccount(this.ledger(), request);
+  }
+
+  private ledger(): Ledger {
+    return { client: this, transport: this.transport, chain: this.options.chain };
+  }
+
   private info(signal?: AbortSignal): Promise<NodeInfo> {
     return this.transport.retry(async (node) => {
       const info = await this.transport.info(node, signal);
@@ -155,9 +247,15 @@ export class Client {
     }, signal);
   }
 
-  private async read<T>(template: string, { path, query, signal }: UntypedOptions = {}): Promise<T> {
+  private async read<T>(template: string, { path, query, signal }: UntypedOptions = {}, cursor?: string): Promise<T> {
     const route = routeOf(template, path, query);
-    const call = { route, reader: this.options.readAs, afterWrites: true, wait: Number(query?.['wait'] ?? 0), signal };
+    const wait = Number(query?.['wait'] ?? 0);
+    const call: Call = { route, reader: this.options.readAs, afterWrites: true, wait, signal };
+    const after = cursor && query?.[cursor];
+    call.mismatch = (body) =>
+      after !== undefined && String(body['next']) === String(after)
+        ? 'the next page would repeat this one'
+        : otherSubject(template, { ...path, ...query }, body);
     return this.transport.retry((node) => this.transport.request<T>(node, call), signal);
   }
 }

@@ -1,0 +1,158 @@
+/**
+ * The task that pays a list. Each line has an order key, so the ledger pays it once. Each call opens a payout of its
+ * own for the lines that are still unpaid.
+ */
+
+import type { Api } from '../api.js';
+import { randomBytes } from '../bytes.js';
+import { encode, invalid } from '../codec.js';
+import { InputError, ProblemError, messageOf } from '../errors.js';
+import * as codecs from '../generated/codecs.js';
+import type { Instruction, PayoutInstruction, PayoutLine } from '../generated/types.js';
+import { throwIfAborted } from '../timing.js';
+import { paymentId } from '../well-known.js';
+import { referencesOf } from './payments.js';
+import { CHUNK_LINES, payoutTree, slices } from './payout-tree.js';
+import type { PayOutRequest } from './requests.js';
+import { PayoutResult, TaskResult } from './result.js';
+import { type Ledger, Task, decimalsOf, shortKey } from './task.js';
+import { checkFields, checkName, unitsOf } from './values.js';
+
+const LINES_MAX = 10_000;
+const CHECKS_MAX = 250;
+const OPEN_FOR = 3_600_000n;
+
+/** A line without a result is unpaid. */
+interface Line {
+  wire: PayoutLine;
+  result?: TaskResult | undefined;
+}
+
+const payoutInstruction = (value: PayoutInstruction): Instruction => ({ type: 'Payout', value });
+
+function linesOf({ payer, asset, lines, idempotencyKey }: PayOutRequest, decimals: number): Line[] {
+  const run = shortKey(idempotencyKey);
+  const ids = new Set<string>();
+  return Array.from(lines, (line, index) => {
+    try {
+      checkFields('line', line, 'id payee amount remittance? endToEndId?');
+      const { id, payee } = line;
+      checkName('id', id, 36);
+      if (ids.has(id)) invalid(`the id ${id} occurs twice`);
+      ids.add(id);
+      const amount = unitsOf('amount', line.amount, decimals);
+      const wire = { payer, payee, asset, amount, order: { run, id }, ...referencesOf(line) };
+      encode(codecs.PayoutLine, wire);
+      return { wire };
+    } catch (error) {
+      throw error instanceof InputError ? new InputError(error.code, `lines[${index}]: ${error.message}`) : error;
+    }
+  });
+}
+
+function resultOfCheck({ status, transaction, differs }: Api['KeyCheck']): TaskResult | undefined {
+  if (status === 'new') return undefined;
+  if (status === 'different') return new TaskResult('key_conflict', { transaction, code: 'order_repeated', differs });
+  if (status === 'same' || status === 'details-unknown') {
+    return new TaskResult('already_done', { transaction, detailsKnown: status === 'same' });
+  }
+  return new TaskResult('unknown', { code: 'order_pending', reason: 'another payout is paying this line' });
+}
+
+/** Asks the node which lines are paid, and keeps the results that `accept` wants. */
+async function check(
+  { client }: Ledger,
+  lines: readonly Line[],
+  signal: AbortSignal | undefined,
+  accept: (status: Api['KeyStatus']) => boolean,
+): Promise<void> {
+  for (const some of slices(lines, CHECKS_MAX)) {
+    const keys = some.map(({ wire }) => {
+      const { payer, payee, asset, amount, order, remittance, endToEndId } = wire;
+      const details = { counterparty: payee, asset, amount: String(amount), remittance, end_to_end_id: endToEndId };
+      return { kind: 'order', owner: payer, ...order, details } as Api['KeyFields'];
+    });
+    const { checks } = await client.post('/v1/payment-checks/keys', { keys }, signal);
+    some.forEach((line, index) => {
+      const found = checks[index];
+      if (found && accept(found.status)) line.result = resultOfCheck(found);
+    });
+  }
+}
+
+function resultOfLine(status: Api['TransactionStatus'], instruction: number): TaskResult {
+  const refusal = status.events?.find(
+    (each) => each.instruction === instruction && each.detail.kind === 'payout-line-refused',
+  );
+  const receipt = { transaction: status.id, height: status.height };
+  if (!refusal) return new TaskResult('done', receipt);
+  const { code, payment_transaction: transaction } = refusal.detail.failure ?? {};
+  if (code === 'order_repeated') return new TaskResult('already_done', { transaction, detailsKnown: false });
+  const reason = `the ledger refused the line with ${String(code)}`;
+  return new TaskResult(code === 'order_pending' ? 'unknown' : 'refused', { ...receipt, code, reason });
+}
+
+/** Gives each line a result, unless it returns the failure that stopped it. */
+async function send(task: Task, request: PayOutRequest, lines: readonly Line[]): Promise<TaskResult | undefined> {
+  const { payer, asset, idempotencyKey, signal } = request;
+  const wires = lines.map(({ wire }) => wire);
+  const total = wires.reduce((sum, { amount }) => sum + amount, 0n);
+  if (total >> 64n) throw new InputError('amount-too-large', 'the sum of the lines exceeds 64 bits: split the list');
+  const salt = randomBytes(16);
+  const { root, paths } = payoutTree(salt, wires);
+  const header = {
+    payer,
+    run: shortKey(idempotencyKey),
+    root,
+    salt,
+    count: lines.length,
+    totals: [[asset, total]],
+  } as const;
+  const [opening, opened] = await task.submit(({ now, start }) => [
+    payoutInstruction({ type: 'Open', ...header, from: start, until: now + OPEN_FOR, mode: 'LineByLine' }),
+  ]);
+  if (!opened) return opening;
+  const payout = { payer, opened: paymentId(opened.id, 0) };
+  try {
+    for (const path of paths) {
+      const chunk = lines.slice(path.position * CHUNK_LINES, (path.position + 1) * CHUNK_LINES);
+      const [result, status] = await task.submit(() => [
+        payoutInstruction({ type: 'Chunk', payout, path, step: 'Pay' }),
+        ...chunk.map(({ wire }) => payoutInstruction({ type: 'Line', ...wire })),
+      ]);
+      if (!status) return result;
+      chunk.forEach((line, index) => (line.result = resultOfLine(status, index + 1)));
+    }
+  } catch (error) {
+    throwIfAborted(signal);
+    return new TaskResult('unknown', { reason: messageOf(error) });
+  }
+  return undefined;
+}
+
+export async function payOut(ledger: Ledger, request: PayOutRequest): Promise<PayoutResult> {
+  const task = new Task(ledger, 'payOut', request, 'payer asset lines');
+  const { signal } = request;
+  const count = Array.isArray(request.lines) ? request.lines.length : 0;
+  if (count < 1 || count > LINES_MAX) invalid(`lines: expected a list of 1 to ${LINES_MAX} lines`);
+  const lines = linesOf(request, await decimalsOf(ledger, request.asset, signal));
+  await check(ledger, lines, signal, () => true).catch((error: unknown) => {
+    // Nodes of release 0.2.0 lack this route. The ledger still refuses each line that is paid.
+    if (!(error instanceof ProblemError && error.status === 404)) throw error;
+  });
+  const unpaid = lines.filter(({ result }) => !result);
+  let stop: TaskResult | undefined;
+  if (lines.some(({ result }) => result?.outcome === 'key_conflict')) {
+    stop = new TaskResult('refused', { code: 'not_sent', reason: 'another line conflicts with an earlier payment' });
+  } else if (unpaid.length > 0) {
+    stop = await send(task, request, unpaid);
+    const repeated = unpaid.filter(({ result }) => result?.outcome === 'already_done');
+    // Without this answer, those lines stay paid with unknown details.
+    await check(ledger, repeated, signal, (status) => status === 'same' || status === 'different').catch(
+      () => undefined,
+    );
+  }
+  const unsent = (): TaskResult =>
+    new TaskResult(stop?.outcome ?? 'unknown', { code: stop?.code, message: stop?.message });
+  return new PayoutResult(lines.map(({ wire, result }) => Object.assign(result ?? unsent(), { id: wire.order.id })));
+}
