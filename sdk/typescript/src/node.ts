@@ -5,6 +5,8 @@ import { Readable } from 'node:stream';
 import type { SecureContextOptions } from 'node:tls';
 import type { Fetch } from './transport.js';
 
+export { loadKeyFile } from './keys/load-key-file.js';
+
 /** Contents in PEM form. `ca` replaces the default certificate authorities. `cert` and `key` identify the client. */
 export type TlsOptions = Pick<SecureContextOptions, 'ca' | 'cert' | 'key' | 'passphrase'>;
 
