@@ -8,6 +8,13 @@ export default defineConfig(
   { rules: { eqeqeq: 'error', 'max-len': ['error', 120] } },
   { files: ['examples/**'], languageOptions: { globals: { console: 'readonly' } } },
   {
+    files: ['examples/*.test.js'],
+    languageOptions: {
+      sourceType: 'commonjs',
+      globals: { afterAll: 'readonly', beforeAll: 'readonly', expect: 'readonly', test: 'readonly' },
+    },
+  },
+  {
     files: ['**/*.ts'],
     extends: [typescript.configs.strictTypeChecked],
     languageOptions: { parserOptions: { project: true, tsconfigRootDir: import.meta.dirname } },

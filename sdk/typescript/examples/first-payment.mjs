@@ -1,10 +1,15 @@
-import { readFile } from 'node:fs/promises';
 import { env } from 'node:process';
-import { Client, parseAmount, readKeyFile, transfer } from '@syndic/sdk';
+import { Client } from '@syndic/sdk';
+import { loadKeyFile } from '@syndic/sdk/node';
 
 const client = new Client({ nodes: [env.SYNDIC_NODE] });
-const signer = await readKeyFile(await readFile(env.SYNDIC_KEY_FILE, 'utf8'));
-const payment = transfer({ from: env.SYNDIC_FROM, to: env.SYNDIC_TO, asset: 'DEM', amount: parseAmount('12.50', 2) });
-// With an idempotency key, running this program again does not pay again.
-const outcome = await client.send([payment], [signer], { idempotencyKey: { by: env.SYNDIC_FROM, key: 'invoice-117' } });
-console.log(outcome.state, outcome.id);
+const result = await client.pay({
+  payer: env.SYNDIC_FROM,
+  payee: env.SYNDIC_TO,
+  asset: 'DEM',
+  amount: '12.50',
+  signers: await loadKeyFile(env.SYNDIC_KEY_FILE),
+  idempotencyKey: 'invoice-117', // Running this program again does not pay again.
+});
+result.requireDone();
+console.log(result.outcome, result.transaction);

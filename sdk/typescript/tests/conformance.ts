@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import * as sdk from '@syndic/sdk';
-import { tlsFetch } from '@syndic/sdk/node';
+import { loadKeyFile, tlsFetch } from '@syndic/sdk/node';
 
 interface ClientSetup {
   nodes: string[];
@@ -25,7 +25,16 @@ interface SubmitStep {
   submissions: { client: ClientSetup; timeout_ms: number }[];
 }
 
+interface TaskStep {
+  op: 'task';
+  client: ClientSetup;
+  task: string;
+  key_files?: string[];
+  args: object;
+}
+
 type Step = { name: string } & (
+  | TaskStep
   | SubmitStep
   | { op: 'balance'; client: ClientSetup; account: string; asset: string }
   | { op: 'bookings'; client: ClientSetup; account: string; page_size: number }
@@ -54,7 +63,7 @@ function describeOutcome(outcome: sdk.SubmitOutcome): object {
 
 async function submit(step: SubmitStep): Promise<object> {
   const client = connect(step.client);
-  const signers = [await sdk.readKeyFile(readFileSync(step.key_file, 'utf8'))];
+  const signers = [await loadKeyFile(step.key_file)];
   const instructions = step.instructions.map(instructionOf);
   if (step.idempotency_key) instructions.unshift(sdk.idempotencyKey(step.idempotency_key));
   const { chain } = await client.status();
@@ -71,6 +80,49 @@ async function submit(step: SubmitStep): Promise<object> {
   return { transaction: signed.id, outcomes };
 }
 
+const camelCase = (name: string): string => name.replace(/_(.)/g, (_, letter: string) => letter.toUpperCase());
+
+function argumentsOf(fields: object): object {
+  const convert = (name: string, value: unknown): unknown => {
+    if (name === 'valid_for' || name === 'timeout') return { milliseconds: value };
+    if (name === 'since' || name === 'until') return new Date(Number(value));
+    return name === 'lines' ? (value as object[]).map(argumentsOf) : value;
+  };
+  const given = Object.entries(fields).filter(([, value]) => value !== null);
+  return Object.fromEntries(given.map(([name, value]) => [camelCase(name), convert(name, value)]));
+}
+
+const describeEntry = ({ transaction, amount, balance }: sdk.Entry): object => ({ transaction, amount, balance });
+
+function describeResult({ outcome, transaction, code, detailsKnown }: sdk.TaskResult): object {
+  return { outcome, transaction, code, details_known: detailsKnown };
+}
+
+async function runTask(step: TaskStep): Promise<object> {
+  const client = connect(step.client);
+  const request = argumentsOf(step.args);
+  if (step.task === 'statement') {
+    const { opening, closing, entries } = await client.statement(request as sdk.StatementRequest);
+    return { opening, closing, entries: entries.map(describeEntry) };
+  }
+  if (step.task === 'follow_account') {
+    const { count, ...options } = request as sdk.FollowAccountRequest & { count: number };
+    const events = [];
+    for await (const { cursor, transaction, entries } of client.followAccount(options)) {
+      if (events.push({ cursor, transaction, entries: entries.map(describeEntry) }) === count) break;
+    }
+    return { events };
+  }
+  const signers = await Promise.all((step.key_files ?? []).map((file) => loadKeyFile(file)));
+  if (step.task === 'pay_out') {
+    const { outcome, lines } = await client.payOut({ ...(request as sdk.PayOutRequest), signers });
+    return { outcome, lines: lines.map((line) => ({ id: line.id, ...describeResult(line) })) };
+  }
+  // The remaining tasks differ only in their requests, which they check themselves.
+  const result = await client[camelCase(step.task) as 'pay']({ ...(request as sdk.PayRequest), signers });
+  return { ...describeResult(result), differs: result.differs };
+}
+
 function verify(proof: Uint8Array | sdk.Api['ProofDocument'], anchorFile: string): object {
   const fact = sdk.verifyProof(proof, sdk.readTrustAnchor(readFileSync(anchorFile)));
   const { height } = fact;
@@ -81,6 +133,7 @@ function verify(proof: Uint8Array | sdk.Api['ProofDocument'], anchorFile: string
 
 async function observe(step: Step): Promise<object> {
   if (step.op === 'verify') return verify(readFileSync(step.proof), step.checkpoint ?? step.genesis);
+  if (step.op === 'task') return runTask(step);
   if (step.op === 'submit') return submit(step);
   const client = connect(step.client);
   const { account } = step;
@@ -117,7 +170,9 @@ async function observe(step: Step): Promise<object> {
 
 function describeError(error: unknown): object {
   if (error instanceof sdk.ProblemError) return { error: error.message, status: error.status, code: error.code };
-  const isFromSdk = [sdk.ConnectionError, sdk.InputError, sdk.ProofError].some((type) => error instanceof type);
+  const isFromSdk = [sdk.ConnectionError, sdk.InputError, sdk.MissingHistoryError, sdk.ProofError].some(
+    (type) => error instanceof type,
+  );
   if (!isFromSdk) throw error;
   return { error: String(error) };
 }
@@ -125,5 +180,7 @@ function describeError(error: unknown): object {
 const { steps } = JSON.parse(readFileSync(process.argv[2] ?? '', 'utf8')) as { steps: Step[] };
 for (const step of steps) {
   const observation = { ...(await observe(step).catch(describeError)), name: step.name };
-  console.log(JSON.stringify(observation, (_, value: unknown) => (typeof value === 'bigint' ? String(value) : value)));
+  const line = JSON.stringify(observation, (_, value: unknown) => (typeof value === 'bigint' ? String(value) : value));
+  // The driver may kill this process during the next step.
+  await new Promise((resolve) => process.stdout.write(`${line}\n`, resolve));
 }

@@ -66,9 +66,18 @@ test('server-sent events can be cut anywhere, and have a size limit', () => {
       events.push(...parser.push(stream.slice(start, start + size)));
     assert.deepEqual(events, ['红\n包', 'a\nb']);
   }
-  assert.throws(() => new EventParser().push(new Uint8Array(5 << 20).fill(120)), { message: /size limit/ });
+  assert.throws(() => new EventParser().push(new Uint8Array(17 << 20).fill(120)), { message: /size limit/ });
 });
 
 test('the README shows the example unchanged', () => {
   assert.ok(readText('README.md').includes(readText('examples/first-payment.mjs')));
+});
+
+test("the repository's package.json, which a git URL installs, agrees with the SDK's", () => {
+  const [own, root] = ['package.json', '../../package.json'].map(
+    (name) => JSON.parse(readText(name)) as Record<string, unknown>,
+  );
+  for (const field of ['name', 'version', 'engines', 'main', 'types', 'typesVersions', 'exports', 'dependencies']) {
+    assert.deepEqual(root?.[field], own?.[field], field);
+  }
 });
