@@ -41,8 +41,10 @@ export interface NodeInfo {
   received: number;
 }
 
-/** Also bounds the error after a jump of either clock, in milliseconds. */
+/** After so many milliseconds the node's time is read again, because either clock may have jumped. */
 const INFO_LIFETIME = 10_000;
+/** Until this age it still serves if the node does not answer, so that a short outage does not prevent signing. */
+const INFO_AGE_MAX = 60_000;
 /** How often a read tries each node, unless the node asks for a later retry. */
 const ROUNDS = 4;
 /** Errors of Node.js that occur before a connection exists. */
@@ -118,8 +120,14 @@ export class Transport {
 
   async info(node: string, signal?: AbortSignal): Promise<NodeInfo> {
     const known = this.infos.get(node);
-    if (known && Math.abs(Date.now() - known.received) < INFO_LIFETIME) return known;
-    return (await this.status(node, signal))[1];
+    const age = Math.abs(Date.now() - (known?.received ?? 0));
+    if (known && age < INFO_LIFETIME) return known;
+    try {
+      return (await this.status(node, signal))[1];
+    } catch (error) {
+      if (known && age < INFO_AGE_MAX && isTransient(error) && !signal?.aborted) return known;
+      throw error;
+    }
   }
 
   /** Sends a request to one node, and returns a successful response whose body is still unread. */

@@ -76,3 +76,18 @@ test('a misplaced idempotency field is an error, and other extra fields are not'
   const shared = { idempotencyKey: { by: ALICE, key: 'k' }, patience: 60_000 };
   assert.equal((await client.submit(await client.sign([payment], [signer], shared), shared)).state, 'applied');
 });
+
+test("signing reads the node's time again after 10 s, and outlasts a short outage", async ({ mock }) => {
+  let [localTime, nodeTime, isDown] = [1000, 5_000_000, false];
+  mock.method(Date, 'now', () => localTime);
+  const fetch = (): Promise<Response> =>
+    Promise.resolve(isDown ? problem(503, 'not-ready') : Response.json({ node_time: String(nodeTime) }));
+  const client = new sdk.Client({ nodes: ['http://node.test'], fetch });
+  assert.equal(await client.now(), 5_000_000);
+  [localTime, nodeTime] = [11_000, 9_000_000];
+  assert.equal(await client.now(), 9_000_000);
+  [localTime, isDown] = [31_000, true];
+  assert.equal(await client.now(), 9_020_000);
+  localTime = 71_000;
+  await assert.rejects(client.now(), { code: 'not-ready' });
+});
