@@ -3,6 +3,7 @@
 mod promises;
 mod reload;
 mod startup_log;
+mod stop_signals;
 mod stores;
 mod wiring;
 
@@ -10,6 +11,7 @@ use crate::sync::state_sync;
 use crate::systemd;
 use crate::tasks::peer_admission;
 use std::sync::Arc;
+use stop_signals::StopSignals;
 use stores::Stores;
 use syndic_api::Listeners;
 use syndic_api::access::Access;
@@ -46,13 +48,18 @@ pub enum Ended {
 pub async fn run(config: Config, api_workers: &tokio::runtime::Handle) -> Result<Ended, RunError> {
     // Once SIGHUP is registered, it no longer ends the process. One that comes during the start is acted on afterwards.
     let hangups = tokio::signal::unix::signal(tokio::signal::unix::SignalKind::hangup()).map_err(said)?;
+    let mut stop_signals = StopSignals::listen().map_err(said)?;
     let watchdog = systemd::Watchdog::start();
     let identity = Identity::read(&config)?;
     let access = Arc::new(Access::open_for(&config)?);
     access.load_names(&config)?;
     let connections = machines_max(identity.genesis.institutions.len(), &config);
     fd_limit::prepare(Listeners::handles_max(&config.access), connections).map_err(said)?;
-    state_sync::join(&config, &identity, &access).await?;
+    tokio::select! {
+        joined = state_sync::join(&config, &identity, &access) => joined?,
+        // The next start continues an interrupted state sync, as after a crash.
+        () = stop_signals.received() => return Ok(Ended::Stopped),
+    }
     let stores = Stores::open(&config, &identity)?;
     let listeners = Listeners::bind(&access).await.inspect_err(|_| stores.close_unused())?;
     let own_key = OwnKey::of(&config, &identity, stores.members.node_key_of(&config.institution))
@@ -74,7 +81,7 @@ pub async fn run(config: Config, api_workers: &tokio::runtime::Handle) -> Result
     network.set_replicas(config.replicas());
     let board = Arc::new(StatusBoard::default());
     let (stopper, stopping) = Supervisor::new(board.clone());
-    tokio::spawn(stop_on_signal(stopper.clone()));
+    tokio::spawn(stop_on_signal(stop_signals, stopper.clone()));
     let running = wire(&config, identity, stores, network.clone(), events, board.clone(), &stopper, stopping.clone())?;
     let (peers, reloaded_peers) = watch::channel((config.peers.clone(), named_keys));
     if !config.is_replica() {
@@ -116,19 +123,8 @@ fn machines_max(founders: usize, config: &Config) -> usize {
     2 * (founders + ADMITTED_MAX) + config.replicas().len() + config.upstreams().len()
 }
 
-async fn stop_on_signal(stopper: Supervisor) {
-    use tokio::signal::unix::{SignalKind, signal};
-    let (Ok(mut terminate), Ok(mut interrupt)) = (signal(SignalKind::terminate()), signal(SignalKind::interrupt()))
-    else {
-        tracing::error!("cannot install signal handlers: stop this node with SIGKILL, which is safe");
-        return;
-    };
-    tokio::select! {
-        _ = terminate.recv() => {}
-        _ = interrupt.recv() => {}
-    }
-    tracing::info!("stopping");
-    systemd::stopping();
+async fn stop_on_signal(mut signals: StopSignals, stopper: Supervisor) {
+    signals.received().await;
     stopper.stop();
 }
 
