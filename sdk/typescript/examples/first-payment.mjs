@@ -1,8 +1,8 @@
 import { env } from 'node:process';
-import { Client } from '@syndic/sdk';
+import { TaskClient } from '@syndic/sdk';
 import { loadKeyFile } from '@syndic/sdk/node';
 
-const client = new Client({ nodes: [env.SYNDIC_NODE] });
+const client = new TaskClient({ nodes: [env.SYNDIC_NODE] });
 const result = await client.pay({
   payer: env.SYNDIC_FROM,
   payee: env.SYNDIC_TO,

@@ -5,11 +5,11 @@
 
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { argv } from 'node:process';
-import { Client, accountId, formatKeyFile, generateKey, newVoucherCode } from '@syndic/sdk';
+import { TaskClient, accountId, formatKeyFile, generateKey, newVoucherCode } from '@syndic/sdk';
 import { loadKeyFile } from '@syndic/sdk/node';
 
 const [node, keys] = argv.slice(2);
-const client = new Client({ nodes: [node] });
+const client = new TaskClient({ nodes: [node] });
 const key = (name) => loadKeyFile(`${keys}/${name}.key`);
 const [alice, bob, carol, shop] = ['AB11-1001', 'CD23-2002', 'EF35-3003', 'AB83-3003'];
 const [aliceKey, shopKey, bankKey] = [await key('alice'), await key('shop'), await key('AB')];

@@ -11,14 +11,6 @@ import { otherCount, otherSubject } from './responses.js';
 import type { Reader } from './signed-read.js';
 import type { Signer } from './signer.js';
 import { type SubmitOptions, type SubmitOutcome, Submission } from './submission.js';
-import { type AccountEvents, type AccountStatement, followAccount, statement } from './tasks/bookings.js';
-import * as payments from './tasks/payments.js';
-import { payOut } from './tasks/payout.js';
-import type * as requests from './tasks/requests.js';
-import type { PayoutResult, TaskResult } from './tasks/result.js';
-import { returnPayment } from './tasks/returns.js';
-import type { Ledger } from './tasks/task.js';
-import * as vouchers from './tasks/vouchers.js';
 import { type Signed, decodeTransaction, signTransaction } from './transaction.js';
 import { type Call, type NodeInfo, Transport, type TransportOptions } from './transport.js';
 
@@ -46,8 +38,8 @@ interface UntypedOptions {
 const isClaim = ({ type }: Instruction): boolean => type === 'Idempotency';
 
 export class Client {
-  private readonly options: ClientOptions;
-  private transport: Transport;
+  protected readonly options: ClientOptions;
+  protected transport: Transport;
 
   constructor(options: ClientOptions) {
     if (options.readAs) parseAccount(options.readAs.account);
@@ -161,80 +153,6 @@ export class Client {
   events(options: EventOptions = {}): EventStream {
     const chain = options.chain ?? this.options.chain;
     return new EventStream(this.transport, { ...options, chain }, this.options.readAs);
-  }
-
-  /** Opens an account with one key. The operator of its institution signs. */
-  openAccount(request: requests.OpenAccountRequest): Promise<TaskResult> {
-    return payments.openAccount(this.ledger(), request);
-  }
-
-  /** Pays an exact amount once. */
-  pay(request: requests.PayRequest): Promise<TaskResult> {
-    return payments.pay(this.ledger(), request);
-  }
-
-  /** Pays each line of a list once. Calling it again pays only the lines that are still unpaid. */
-  payOut(request: requests.PayOutRequest): Promise<PayoutResult> {
-    return payOut(this.ledger(), request);
-  }
-
-  /** Reserves an amount for a payee. The payer signs. */
-  hold(request: requests.HoldRequest): Promise<TaskResult> {
-    return payments.hold(this.ledger(), request);
-  }
-
-  /** Pays a part or all of a hold, and releases the rest. The payee signs. */
-  capture(request: requests.CaptureRequest): Promise<TaskResult> {
-    return payments.capture(this.ledger(), request);
-  }
-
-  /** Ends a hold without a payment. The payee signs. */
-  release(request: requests.ReleaseRequest): Promise<TaskResult> {
-    return payments.release(this.ledger(), request);
-  }
-
-  /** Allows a creditor to collect direct debits. The payer signs. */
-  grantMandate(request: requests.GrantMandateRequest): Promise<TaskResult> {
-    return payments.grantMandate(this.ledger(), request);
-  }
-
-  /** Collects a direct debit once. The creditor signs. */
-  collect(request: requests.CollectRequest): Promise<TaskResult> {
-    return payments.collect(this.ledger(), request);
-  }
-
-  /** Returns a part or all of a payment. Its payee signs. */
-  returnPayment(request: requests.ReturnPaymentRequest): Promise<TaskResult> {
-    return returnPayment(this.ledger(), request);
-  }
-
-  /** Creates a voucher with its terms, and mints it. */
-  issueVoucher(request: requests.IssueVoucherRequest): Promise<TaskResult> {
-    return vouchers.issueVoucher(this.ledger(), request);
-  }
-
-  /** Makes one voucher redeemable with a code. Its holder signs. */
-  presentVoucher(request: requests.PresentVoucherRequest): Promise<TaskResult> {
-    return vouchers.presentVoucher(this.ledger(), request);
-  }
-
-  /** Redeems a presented voucher for a purchase. The merchant signs. */
-  redeemVoucher(request: requests.RedeemVoucherRequest): Promise<TaskResult> {
-    return vouchers.redeemVoucher(this.ledger(), request);
-  }
-
-  /** The bookings of a period, with the opening and closing balance. */
-  statement(request: requests.StatementRequest): Promise<AccountStatement> {
-    return statement(this.ledger(), request);
-  }
-
-  /** The applied transactions of an account, each once and in order, across reconnections. */
-  followAccount(request: requests.FollowAccountRequest): AccountEvents {
-    return followAccount(this.ledger(), request);
-  }
-
-  private ledger(): Ledger {
-    return { client: this, transport: this.transport, chain: this.options.chain };
   }
 
   private info(signal?: AbortSignal): Promise<NodeInfo> {

@@ -28,6 +28,7 @@ export type { TrustAnchor } from './proofs/validators.js';
 export type { Reader } from './signed-read.js';
 export { type LocalSigner, type Signer, generateSigner, signerFromSeed } from './signer.js';
 export { type SubmitOptions, type SubmitOutcome, earlierPayment } from './submission.js';
+export { TaskClient } from './task-client.js';
 export type { AccountEvent, AccountEvents, AccountStatement, Entry } from './tasks/bookings.js';
 export type * from './tasks/requests.js';
 export { type PayoutLineResult, PayoutResult, TaskError, type TaskOutcome, TaskResult } from './tasks/result.js';

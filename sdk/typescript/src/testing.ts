@@ -5,11 +5,11 @@ import { readFile } from 'node:fs/promises';
 import { createInterface } from 'node:readline';
 import {
   type Api,
-  Client,
   type ClientOptions,
   type Duration,
   type LocalSigner,
   ProblemError,
+  TaskClient,
   readKeyFile,
 } from './index.js';
 import { checkFields, millisecondsOf } from './tasks/values.js';
@@ -109,7 +109,7 @@ export class TestNetwork {
   readonly genesisFile: string;
   private readonly child: ChildProcess;
   private readonly ready: Ready;
-  private readonly clients: Client[] = [];
+  private readonly clients: TaskClient[] = [];
 
   private constructor(child: ChildProcess, ready: Ready) {
     this.url = ready.url;
@@ -138,8 +138,8 @@ export class TestNetwork {
     return stop(this.child);
   }
 
-  client(options: Omit<ClientOptions, 'nodes'> = {}): Client {
-    const client = new Client({ chain: this.chain, ...options, nodes: [this.url] });
+  client(options: Omit<ClientOptions, 'nodes'> = {}): TaskClient {
+    const client = new TaskClient({ chain: this.chain, ...options, nodes: [this.url] });
     this.clients.push(client);
     return client;
   }

@@ -43,8 +43,8 @@ type Step = { name: string } & (
   | { op: 'verify'; proof: string; checkpoint?: string; genesis: string }
 );
 
-const connect = ({ nodes, token, ca }: ClientSetup): sdk.Client =>
-  new sdk.Client({ nodes, token, fetch: ca ? tlsFetch({ ca: readFileSync(ca) }) : undefined });
+const connect = ({ nodes, token, ca }: ClientSetup): sdk.TaskClient =>
+  new sdk.TaskClient({ nodes, token, fetch: ca ? tlsFetch({ ca: readFileSync(ca) }) : undefined });
 
 function instructionOf(setup: InstructionSetup): sdk.Instruction {
   const amount = BigInt(setup.amount);

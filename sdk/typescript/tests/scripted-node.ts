@@ -20,7 +20,7 @@ export const problem = (status: number, code: string, refusal?: object): Respons
 export function scriptedClient(
   answer: (request: Request) => object,
   nodes = ['http://node.test'],
-): { client: sdk.Client; submitted: sdk.Transaction[] } {
+): { client: sdk.TaskClient; submitted: sdk.Transaction[] } {
   const submitted: sdk.Transaction[] = [];
   const times = { node_time: String(NODE_TIME), block_time: String(NODE_TIME - 500) };
   const known: Partial<Record<string, object>> = {
@@ -35,5 +35,5 @@ export function scriptedClient(
       known[url.pathname] ?? answer({ url, transaction, id: transaction && sdk.transactionId(transaction), body });
     return Promise.resolve(found instanceof Response ? found : Response.json(found));
   };
-  return { client: new sdk.Client({ nodes, fetch }), submitted };
+  return { client: new sdk.TaskClient({ nodes, fetch }), submitted };
 }

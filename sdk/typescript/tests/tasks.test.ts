@@ -128,3 +128,8 @@ test('a statement is an error if the node lacks a part of its period', async () 
   const { client } = scriptedClient(() => ({ bookings: [], missing_through: '90' }));
   await assert.rejects(client.statement({ account: ALICE, asset: 'DEM' }), { name: 'MissingHistoryError' });
 });
+
+test('a client that signs its reads keeps the tasks', async () => {
+  const { client } = scriptedClient(applied);
+  assert.equal((await client.readAs(ALICE, signers).pay(payment)).outcome, 'done');
+});
