@@ -89,6 +89,19 @@ fn a_replica_follows_pays_and_fails_over_and_is_served_only_while_its_key_is_lis
 }
 
 #[test]
+fn sigterm_stops_a_replica_that_waits_for_a_snapshot() {
+    let mut network = Network::found_with(&["AB", "CD", "EF", "GH"], PARAMETERS);
+    let place = network.add_replica(&[network.as_upstream(0)]).place;
+    network.nodes[place].start();
+    network.wait("the replica looks for a snapshot", || {
+        let (_, body) = network.nodes[place].get("/health/ready").ok()?;
+        body.contains("snapshot").then_some(())
+    });
+    // Without a handler the signal would kill it, or be ignored in process 1 of a container.
+    assert!(network.nodes[place].stop().success());
+}
+
+#[test]
 #[ignore = "soak"]
 fn a_new_replica_starts_from_the_snapshot_of_its_upstream() {
     let mut network = Network::found_with(&["AB", "CD", "EF", "GH"], PARAMETERS);
