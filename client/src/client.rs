@@ -50,6 +50,7 @@ use syndic_api_schema::status::Status;
 use syndic_api_schema::transaction::{
     BatchAnswer, StatusesAnswer, StatusesRequest, TransactionState, TransactionStatus,
 };
+use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::codec;
 use syndic_types::genesis::ChainId;
@@ -352,7 +353,9 @@ impl Client {
     /// # Errors
     /// No answer, or no such account.
     pub async fn account(&self, account: &str) -> Result<Account, ClientError> {
-        self.get(&path(routes::ACCOUNT, account)).await
+        let answer: Account = self.get(&path(routes::ACCOUNT, account)).await?;
+        self.check_account(account, &answer.account)?;
+        Ok(answer)
     }
 
     /// A page of what touched an account, newest first.
@@ -360,7 +363,9 @@ impl Client {
     /// # Errors
     /// No answer, or no such account.
     pub async fn history(&self, account: &str, query: &BeforeQuery) -> Result<HistoryPage, ClientError> {
-        self.get(&with_before(&path(routes::ACCOUNT_HISTORY, account), query)).await
+        let page: HistoryPage = self.get(&with_before(&path(routes::ACCOUNT_HISTORY, account), query)).await?;
+        self.check_account(account, &page.account)?;
+        Ok(page)
     }
 
     /// One asset.
@@ -368,7 +373,11 @@ impl Client {
     /// # Errors
     /// No answer, or no such asset.
     pub async fn asset(&self, asset: &str) -> Result<Asset, ClientError> {
-        self.get(&path(routes::ASSET, asset)).await
+        let answer: Asset = self.get(&path(routes::ASSET, asset)).await?;
+        if let Ok(asked) = asset.parse::<AssetCode>() {
+            self.check_subject("asset", &asked.to_string(), &answer.asset)?;
+        }
+        Ok(answer)
     }
 
     /// A page of blocks, newest first.
@@ -503,6 +512,11 @@ impl Client {
             return Ok(());
         }
         Err(self.unreadable(&format!("asked about the {subject} {asked:?}, but the answer is about {answered:?}")))
+    }
+
+    /// Fails if an answer is about another account than the requested one. An alias cannot be compared.
+    fn check_account(&self, asked: &str, answered: &str) -> Result<(), ClientError> {
+        asked.parse::<AccountId>().map_or(Ok(()), |id| self.check_subject("account", id.to_string().as_str(), answered))
     }
 
     pub(crate) fn unreadable(&self, reason: &str) -> ClientError {

@@ -47,7 +47,7 @@ pub enum SubmitError {
     #[error("the ledger refused the transaction: {}", refusal_text(.0))]
     Refused(Box<TransactionStatus>),
     /// It expired without being executed. Final.
-    #[error("transaction {id} expired and was not executed")]
+    #[error("transaction {id} expired and was not executed; if it was new, check this machine's clock")]
     Expired {
         /// The transaction.
         id: TransactionId,

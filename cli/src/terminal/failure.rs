@@ -247,10 +247,12 @@ impl From<SubmitError> for Failure {
                 let failure = if is_repeated { failure.hint(NEW_ID_HINT) } else { failure };
                 Self { payment_transaction: refusal.payment_transaction, ..failure.code(refusal.code) }
             }
-            SubmitError::Expired { .. } => Self::new(Exit::Expired, text).hint(
-                "the transaction was not executed and never will be; you can run the command again. If it expires \
+            SubmitError::Expired { id } => {
+                Self::new(Exit::Expired, format!("transaction {id} expired and was not executed")).hint(
+                    "the transaction was not executed and never will be; you can run the command again. If it expires \
                  again, check this machine's clock and the warnings of `syndic status`",
-            ),
+                )
+            }
             SubmitError::Unknown { .. } => Self::new(Exit::Unknown, text),
         }
     }

@@ -6,7 +6,6 @@ use syndic_api_schema::asset::AssetList;
 use syndic_api_schema::governance::{Proposal, ProposalList};
 use syndic_api_schema::routes::{self, path};
 use syndic_api_schema::voucher::VoucherList;
-use syndic_types::account::AccountId;
 
 impl Client {
     /// What an account holds. Beyond a thousand holdings, some may be of a later height than the answer says.
@@ -16,9 +15,7 @@ impl Client {
     pub async fn balances(&self, account: &str) -> Result<Balances, ClientError> {
         let route = path(routes::ACCOUNT_BALANCES, account);
         let mut all: Balances = self.pages(&route, &()).all().await?;
-        if let Ok(asked) = account.parse::<AccountId>() {
-            self.check_subject("account", &asked.to_string(), &all.account)?;
-        }
+        self.check_account(account, &all.account)?;
         all.balances.sort_by(|left, right| left.asset.cmp(&right.asset));
         Ok(all)
     }

@@ -223,3 +223,13 @@ async fn a_node_that_is_not_believed_gets_no_more_memory_than_a_proof_may_have()
     let error = Client::new(&url).unwrap().status().await.unwrap_err().to_string();
     assert!(error.contains("the response is too large"), "{error}");
 }
+
+#[tokio::test]
+async fn the_history_of_another_account_is_an_error() {
+    let page = r#"{"account": "CD23-2002", "entries": []}"#.to_owned();
+    let (url, _) = scripted(vec![(200, page.clone()), (200, page)]).await;
+    let (client, query) = (Client::new(&url).unwrap(), syndic_api_schema::page::BeforeQuery::default());
+    client.history("CD23-2002", &query).await.unwrap();
+    let error = client.history("AB11-1001", &query).await.unwrap_err().to_string();
+    assert!(error.contains("asked about the account"), "{error}");
+}
