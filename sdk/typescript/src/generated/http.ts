@@ -1837,6 +1837,9 @@ export interface paths {
          *     202 is possible even after `valid_until`, because an earlier submission may still be included in a block. The status
          *     is 410 only if the transaction was not executed and never will be. After a 202, resubmit until the outcome is known:
          *     a full block may have skipped the transaction, and nodes do not resubmit it for you.
+         *
+         *     If the transaction is past its `valid_until` and may be in a block that this node lacks, the 202 also has
+         *     `missing_through`, the last missing height as a string, and a `hint`. Resubmit it to an archive node then.
          */
         post: operations["submit_transaction"];
         delete?: never;
@@ -1919,7 +1922,11 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Returns the status of a transaction. */
+        /**
+         * Returns the status of a transaction.
+         * @description If the transaction is past its `valid_until` and may be in a block that this node lacks, the state is `unknown`, and the
+         *     answer also has `missing_through`, the last missing height as a string, and a `hint`. Ask an archive node then.
+         */
         get: operations["get_transaction"];
         put?: never;
         post?: never;
@@ -5769,9 +5776,9 @@ export interface components {
         };
         /** @description A key's signature. */
         KeySignature: {
-            /** @description The public key: `ed25519:` and 64 hexadecimal digits. */
+            /** @description The public key: `ed25519:` and 64 hexadecimal digits, or `p256:` or `sm2:` and 66 (not the fingerprint). */
             key: string;
-            /** @description The signature over `signing_bytes`: `ed25519:` and 128 hexadecimal digits. */
+            /** @description The signature: the key's prefix and 128 hexadecimal digits. For P-256 and SM2 these are `r` and `s`. */
             signature: string;
         };
         /**
@@ -7875,7 +7882,10 @@ export interface components {
             reference?: string;
             /** @description The signers, in the order in which `content` lists them. */
             signers: string[];
-            /** @description The 32 bytes that each signer signs with Ed25519, in hexadecimal digits. */
+            /**
+             * @description The 32 bytes that each Ed25519 or P-256 signer signs, in hexadecimal digits. An SM2 signer signs the SM3 hash of
+             *     the text `syndic 2026 transaction id v1`, a zero byte, and `content`.
+             */
             signing_bytes: string;
             /** @description When the transaction expires, in milliseconds since 1970. */
             valid_until?: components["schemas"]["Whole"];
@@ -7889,7 +7899,10 @@ export interface components {
              *     same signers and reference, it returns that transaction, or `reference_reused` if the instructions differ.
              */
             reference?: string;
-            /** @description The public keys that will sign, in any order: each `ed25519:` and 64 hexadecimal digits. */
+            /**
+             * @description The public keys that will sign, in any order: each `ed25519:` and 64 hexadecimal digits, or `p256:` or `sm2:`
+             *     and 66.
+             */
             signers: string[];
             /**
              * Format: int32
@@ -10359,7 +10372,10 @@ export interface components {
         };
         /** @description A public key and its signing weight. */
         WeightedKey: {
-            /** @description The public key: `ed25519:` and 64 hexadecimal digits. */
+            /**
+             * @description The public key: `ed25519:` and 64 hexadecimal digits. A request can also give a P-256 or SM2 key, as `p256:` or
+             *     `sm2:` and 66 digits; answers show its fingerprint, which starts with `ed25519:70323536` or `ed25519:736d3200`.
+             */
             key: string;
             /**
              * Format: int32
