@@ -59,6 +59,8 @@ class Runner:
 
     def observe(self, steps: list[Json], log: str) -> dict[str, Json]:
         """Runs steps, and returns the observations by name."""
+        if len({step["name"] for step in steps}) != len(steps):
+            raise ScenarioError(f"two steps of {log} have the same name")
         setup = self.directory / f"{self.language}-{log}.json"
         setup.write_text(json.dumps({"steps": steps}, indent=2))
         observed = {}

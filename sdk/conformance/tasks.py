@@ -91,7 +91,7 @@ class Scenario:
             task("hold", "hold", "alice", **hold, asset=ASSET, amount="9.00", valid_for=3_600_000),
             task("capture", "capture", "shop", **hold, amount="7.00"),
             replace(
-                task("hold-other", "hold", "alice", **other_hold, asset=ASSET, amount="4.00"), kills=(("after", 1),)
+                task("second-hold", "hold", "alice", **other_hold, asset=ASSET, amount="4.00"), kills=(("after", 1),)
             ),
             task("release", "release", "shop", **other_hold),
             task("grant", "grant_mandate", "alice", **mandate, max_amount="40", max_per_month="100", valid_for=10**10),
