@@ -39,14 +39,10 @@ macro_rules! filtered_sink {
             pub(crate) name: String,
             #[serde(default)]
             pub(crate) after: Start,
-            #[serde(default)]
-            institutions: Vec<InstitutionText>,
-            #[serde(default)]
-            accounts: Vec<AccountText>,
-            #[serde(default)]
-            types: Vec<EventType>,
-            #[serde(default)]
-            kinds: Vec<String>,
+            institutions: Option<Vec<InstitutionText>>,
+            accounts: Option<Vec<AccountText>>,
+            types: Option<Vec<EventType>>,
+            kinds: Option<Vec<String>>,
             pub(crate) dead_letter_after: Option<NonZeroU16>,
             $($fields)*
         }
@@ -54,11 +50,23 @@ macro_rules! filtered_sink {
         impl $Name {
             pub(crate) fn filter(&self) -> Filter {
                 Filter {
-                    institutions: self.institutions.iter().map(|code| code.0).collect(),
-                    accounts: self.accounts.iter().map(|account| account.0).collect(),
-                    types: self.types.clone(),
-                    kinds: self.kinds.clone(),
+                    institutions: self.institutions.iter().flatten().map(|code| code.0).collect(),
+                    accounts: self.accounts.iter().flatten().map(|account| account.0).collect(),
+                    types: self.types.clone().unwrap_or_default(),
+                    kinds: self.kinds.clone().unwrap_or_default(),
                 }
+            }
+
+            /// Refuses a filter that can match no event.
+            fn check_filter(&self) -> Result<(), Error> {
+                let filter = self.filter();
+                // Institutions and accounts add up, so one list may be empty if the other is not.
+                let names_nobody = filter.institutions.is_empty() && filter.accounts.is_empty();
+                refuse_empty("institutions", self.institutions.is_some() && names_nobody)?;
+                refuse_empty("accounts", self.accounts.is_some() && names_nobody)?;
+                refuse_empty("types", self.types.is_some() && filter.types.is_empty())?;
+                refuse_empty("kinds", self.kinds.is_some() && filter.kinds.is_empty())?;
+                kinds::check(&filter)
             }
         }
     };
@@ -93,6 +101,17 @@ pub(crate) struct PostgresConfig {
     /// The directory of the configuration file, for the paths in `url`.
     #[serde(skip)]
     pub(crate) directory: PathBuf,
+}
+
+/// A [`Filter`] reads an empty list as no restriction, which would send a receiver events that are not meant for it.
+fn refuse_empty(key: &str, is_empty: bool) -> Result<(), Error> {
+    if is_empty {
+        return Err(Error::new(format!(
+            "`{key}` is an empty list, so the filter can match no event: list at least one, or remove the key to \
+             deliver the events of all {key}"
+        )));
+    }
+    Ok(())
 }
 
 fn default_data() -> PathBuf {
@@ -145,10 +164,10 @@ impl Config {
             return Err(Error::new("there is no sink: add a [[webhook]], [[kafka]] or [[postgres]] table"));
         }
         for own in &self.webhook {
-            kinds::check(&own.filter()).context(format_args!("webhook {}", own.name))?;
+            own.check_filter().context(format_args!("webhook {}", own.name))?;
         }
         for own in &self.kafka {
-            kinds::check(&own.filter()).context(format_args!("kafka {}", own.name))?;
+            own.check_filter().context(format_args!("kafka {}", own.name))?;
         }
         Ok(())
     }
@@ -177,6 +196,21 @@ mod tests {
         assert_eq!(config.names().collect::<Vec<_>>(), ["shop", "bus", "reports"]);
         assert_eq!(config.webhook[0].secret_file, Path::new("/etc/bridge/shop.secret"));
         assert_eq!(config.data, Path::new("/var/lib/syndic-bridge"));
+    }
+
+    #[test]
+    fn an_empty_list_never_lets_every_event_through() {
+        let topic = "[[kafka]]\nname = 'bus'\ntopic = 'events'\nproperties = {}\n";
+        for (table, sink) in [(HOOK, "webhook shop"), (topic, "kafka bus")] {
+            for key in ["institutions", "accounts", "types", "kinds"] {
+                let error = parse(&format!("{table}{key} = []")).unwrap_err().to_string();
+                assert!(error.contains(&format!("{sink}: `{key}` is an empty list")), "{error}");
+            }
+            assert!(parse(&format!("{table}institutions = []\naccounts = []")).is_err());
+            for filter in ["", "institutions = ['AB']\naccounts = []", "institutions = []\naccounts = ['AB11-1001']"] {
+                parse(&format!("{table}{filter}")).unwrap();
+            }
+        }
     }
 
     #[test]

@@ -66,11 +66,38 @@ impl Position {
     /// Resolves a start on a node's chain.
     pub(crate) async fn at(start: &Start, client: &Client) -> Result<Self, Error> {
         let status = client.status().await?;
+        Ok(Self::on(status.chain, status.height.0, start))
+    }
+
+    /// The same, but refuses a start after the node's latest block, which would skip events that do not exist yet.
+    pub(crate) async fn reached(start: &Start, client: &Client) -> Result<Self, Error> {
+        let status = client.status().await?;
+        let latest = status.height.0;
+        match start {
+            Start::After(height, _) if *height > latest => Err(Error::new(format!(
+                "the cursor is in block {height}, but the latest block is {latest}; give an earlier cursor or `now`, \
+                 or wait if the node is behind"
+            ))),
+            _ => Ok(Self::on(status.chain, latest, start)),
+        }
+    }
+
+    fn on(chain: String, latest_height: u64, start: &Start) -> Self {
         let cursor = match start {
             Start::After(height, position) => format!("{height}:{position}"),
-            Start::Now => format!("{}:{END_OF_BLOCK}", status.height),
+            Start::Now => format!("{latest_height}:{END_OF_BLOCK}"),
         };
-        Ok(Self { chain: status.chain, cursor })
+        Self { chain, cursor }
+    }
+
+    /// Whether this is an earlier place on the same chain.
+    pub(crate) fn is_before(&self, other: &Self) -> bool {
+        match (self.cursor.parse::<Start>(), other.cursor.parse::<Start>()) {
+            (Ok(Start::After(height, position)), Ok(Start::After(other_height, other_position))) => {
+                self.chain == other.chain && (height, position) < (other_height, other_position)
+            }
+            _ => false,
+        }
     }
 
     pub(crate) fn height(&self) -> i64 {

@@ -69,7 +69,7 @@ enum Command {
         #[command(flatten)]
         sink: SinkArguments,
         /// Move the cursor, to deliver the events after it: HEIGHT:POSITION, 0:0 for all, or `now` for none that
-        /// exist; stop the bridge first
+        /// exist; its block must exist; stop the bridge first
         #[arg(long, value_name = "CURSOR", required_unless_present_any = ["event", "dead_letters"])]
         after: Option<Start>,
         /// Send this event once; the bridge can keep running

@@ -10,7 +10,6 @@ use crate::sinks::dead_letters::DeadLetters;
 use crate::sinks::kafka::Kafka;
 use crate::sinks::webhook::Webhook;
 use crate::sinks::webhook::delivery_log::DeliveryLog;
-use std::collections::BTreeSet;
 use std::io::Write;
 use std::path::Path;
 use std::time::Duration;
@@ -96,10 +95,29 @@ impl Named {
     }
 
     pub(crate) async fn move_cursor(&self, after: &Start) -> Result<(), Error> {
-        let cursors = CursorFiles::lock(&self.config.data, "stop that first")?;
-        let position = Position::at(after, &Nodes::of(&self.config)?.client(0)?).await?;
-        cursors.of(&self.sink).store(&position).await?;
+        let file = CursorFiles::lock(&self.config.data, "stop that first")?.of(&self.sink);
+        let position = self.resolve(after).await?;
+        // This command also repairs a damaged cursor file.
+        let previous = file.load().ok().flatten();
+        file.store(&position).await?;
+        if let Some(previous) = previous.filter(|previous| previous.is_before(&position)) {
+            let (sink, from, to) = (&self.sink, &previous.cursor, &position.cursor);
+            eprintln!("warning: {sink} skips any events after {from} up to {to}; `--after {from}` undoes this");
+        }
         print(&format!("{} will deliver the events after {} when the bridge starts", self.sink, position.cursor))
+    }
+
+    /// Resolves a start on the first node that has reached it.
+    async fn resolve(&self, after: &Start) -> Result<Position, Error> {
+        let (nodes, mut reasons) = (Nodes::of(&self.config)?, Vec::new());
+        for turn in 0..nodes.count() {
+            let client = nodes.client(turn)?;
+            match Position::reached(after, &client).await {
+                Ok(position) => return Ok(position),
+                Err(error) => reasons.push(format!("{}: {error}", client.node())),
+            }
+        }
+        Err(Error::new(format!("the cursor of {} was not moved: {}", self.sink, reasons.join("; "))))
     }
 
     pub(crate) async fn replay_event(&self, id: &str) -> Result<(), Error> {
@@ -110,21 +128,18 @@ impl Named {
         self.send(&mut self.sender()?, &event).await
     }
 
-    /// After a failure, the account's later letters are not sent, so that they stay in order.
+    /// A letter that fails holds back no other: the account's events are already out of order.
     pub(crate) async fn replay_dead_letters(&self) -> Result<(), Error> {
         let (letters, mut sender) = (self.queue().list()?, self.sender()?);
-        let (mut failed, mut remaining) = (BTreeSet::new(), letters.len());
+        let mut remaining = 0usize;
         for letter in &letters {
-            let event = letter.event()?;
-            if failed.contains(&event.account) {
-                continue;
-            }
-            match self.send(&mut sender, &event).await {
-                Ok(()) => remaining -= 1,
-                Err(error) => {
-                    eprintln!("{error}");
-                    failed.insert(event.account);
-                }
+            let sent = match letter.event() {
+                Ok(event) => self.send(&mut sender, &event).await,
+                Err(error) => Err(error),
+            };
+            if let Err(error) = sent {
+                eprintln!("{error}");
+                remaining += 1;
             }
         }
         if remaining > 0 {

@@ -2,11 +2,13 @@
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't reach its network has failed")]
 
 use super::bridge_rig::{AWKWARD, CODES, Ledger, Receiver, Service, program};
-use serde_json::Value;
+use serde_json::{Value, json};
 use std::collections::BTreeSet;
+use std::path::Path;
 use std::process::Command;
+use syndic_client::test_network::TestNetwork;
 use syndic_tests::network::ports;
-use syndic_tests::network::processes::{Network, Said, text};
+use syndic_tests::network::processes::{Network, Said, programs, text};
 
 fn network() -> Network {
     Network::found_with(&CODES, "idle_interval = 100")
@@ -66,6 +68,50 @@ fn a_webhook_sets_a_refused_event_aside_only_by_choice_and_replays_it_while_a_st
     let blind = Said::of(program().args(["run", "--config"]).arg(&config));
     let reasons = ["AB is outside", "no institution ZZ", &format!("{} is outside", ledger.payer)];
     assert!(blind.status == 1 && reasons.iter().all(|reason| blind.err.contains(reason)), "{blind:?}");
+}
+
+/// Runs `replay` for the webhook `shop`, whose data is in `directory/bridge-data`.
+fn replay(directory: &Path, nodes: &[&str], shop: &Receiver, arguments: &[&str]) -> Said {
+    std::fs::write(directory.join("secret"), Said::of(program().arg("secret")).done().out).unwrap();
+    let config = directory.join("bridge.toml");
+    std::fs::write(&config, format!("nodes = {nodes:?}\n{}", shop.sink("shop"))).unwrap();
+    Said::of(program().args(["replay", "--sink", "shop", "--config"]).arg(&config).args(arguments))
+}
+
+#[test]
+fn replay_sends_the_dead_letters_behind_one_that_is_refused_again() {
+    let (directory, shop) = (tempfile::tempdir().unwrap(), Receiver::start());
+    let queue = directory.path().join("bridge-data/shop.dead-letters");
+    std::fs::create_dir_all(&queue).unwrap();
+    for (id, cursor, remittance) in [("a", "1:0", AWKWARD), ("b", "2:0", "rent"), ("c", "3:0", "rent")] {
+        let event = json!({"id": id, "subject": "AB11-1001", "cursor": cursor, "data": {"remittance": remittance}});
+        let letter = json!({"time": "2026-01-01T00:00:00.000Z", "reason": "refused", "event": event});
+        std::fs::write(queue.join(format!("{id}.json")), letter.to_string()).unwrap();
+    }
+    // Dead letters are sent without a node.
+    let node = format!("http://127.0.0.1:{}", ports::lease());
+    let said = replay(directory.path(), &[node.as_str()], &shop, &["--dead-letters"]);
+    assert!(said.status == 1 && said.err.contains("1 of 3 dead letters remain"), "{said:?}");
+    assert_eq!(shop.accepted().iter().map(|event| event["id"].clone()).collect::<Vec<_>>(), ["b", "c"]);
+    assert_eq!(["a.json", "b.json", "c.json"].map(|name| queue.join(name).exists()), [true, false, false]);
+}
+
+#[test]
+fn replay_refuses_a_cursor_beyond_the_chain_and_warns_when_it_skips_events() {
+    let network = TestNetwork::start_with(programs().join("syndic-node"), &[]).unwrap();
+    let (directory, shop) = (tempfile::tempdir().unwrap(), Receiver::start());
+    let move_to = |cursor: &str| replay(directory.path(), &[network.client().node()], &shop, &["--after", cursor]);
+    let stored = || std::fs::read_to_string(directory.path().join("bridge-data/shop.cursor")).unwrap();
+    move_to("0:0").done();
+    let before = stored();
+
+    let beyond = move_to("999999:0");
+    assert!(beyond.status == 1 && beyond.err.contains("the cursor is in block 999999"), "{beyond:?}");
+    assert_eq!(stored(), before);
+
+    let (forward, back) = (move_to("now").done(), move_to("0:0").done());
+    assert!(forward.err.contains("shop skips any events after 0:0"), "{forward:?}");
+    assert!(!back.err.contains("skips"), "{back:?}");
 }
 
 /// Makes the server accept only TLS, and the role `certified` only with its certificate.
