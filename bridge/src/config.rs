@@ -57,16 +57,30 @@ macro_rules! filtered_sink {
                 }
             }
 
-            /// Refuses a filter that can match no event.
-            fn check_filter(&self) -> Result<(), Error> {
+            /// The keys whose empty list lets every event through, as if they were left out.
+            fn empty_lists(&self) -> Vec<&'static str> {
                 let filter = self.filter();
-                // Institutions and accounts add up, so one list may be empty if the other is not.
+                // Institutions and accounts add up, so one list restricts even if the other is empty.
                 let names_nobody = filter.institutions.is_empty() && filter.accounts.is_empty();
-                refuse_empty("institutions", self.institutions.is_some() && names_nobody)?;
-                refuse_empty("accounts", self.accounts.is_some() && names_nobody)?;
-                refuse_empty("types", self.types.is_some() && filter.types.is_empty())?;
-                refuse_empty("kinds", self.kinds.is_some() && filter.kinds.is_empty())?;
-                kinds::check(&filter)
+                let keys = [
+                    ("institutions", self.institutions.is_some() && names_nobody),
+                    ("accounts", self.accounts.is_some() && names_nobody),
+                    ("types", self.types.is_some() && filter.types.is_empty()),
+                    ("kinds", self.kinds.is_some() && filter.kinds.is_empty()),
+                ];
+                keys.into_iter().filter_map(|(key, is_empty)| is_empty.then_some(key)).collect()
+            }
+
+            /// Refuses a filter that can match no event, and warns of one that may match more than was meant.
+            fn check_filter(&self) -> Result<(), Error> {
+                for key in self.empty_lists() {
+                    tracing::warn!(
+                        "{}: `{key}` is an empty list, so the events of all {key} are delivered; list at least one, or \
+                         remove the key if that is intended",
+                        self.name
+                    );
+                }
+                kinds::check(&self.filter())
             }
         }
     };
@@ -101,17 +115,6 @@ pub(crate) struct PostgresConfig {
     /// The directory of the configuration file, for the paths in `url`.
     #[serde(skip)]
     pub(crate) directory: PathBuf,
-}
-
-/// A [`Filter`] reads an empty list as no restriction, which would send a receiver events that are not meant for it.
-fn refuse_empty(key: &str, is_empty: bool) -> Result<(), Error> {
-    if is_empty {
-        return Err(Error::new(format!(
-            "`{key}` is an empty list, so the filter can match no event: list at least one, or remove the key to \
-             deliver the events of all {key}"
-        )));
-    }
-    Ok(())
 }
 
 fn default_data() -> PathBuf {
@@ -199,17 +202,15 @@ mod tests {
     }
 
     #[test]
-    fn an_empty_list_never_lets_every_event_through() {
-        let topic = "[[kafka]]\nname = 'bus'\ntopic = 'events'\nproperties = {}\n";
-        for (table, sink) in [(HOOK, "webhook shop"), (topic, "kafka bus")] {
-            for key in ["institutions", "accounts", "types", "kinds"] {
-                let error = parse(&format!("{table}{key} = []")).unwrap_err().to_string();
-                assert!(error.contains(&format!("{sink}: `{key}` is an empty list")), "{error}");
-            }
-            assert!(parse(&format!("{table}institutions = []\naccounts = []")).is_err());
-            for filter in ["", "institutions = ['AB']\naccounts = []", "institutions = []\naccounts = ['AB11-1001']"] {
-                parse(&format!("{table}{filter}")).unwrap();
-            }
+    fn an_empty_list_that_lets_every_event_through_is_pointed_out() {
+        let empty_lists = |filter: &str| -> Vec<&str> {
+            parse(&format!("{HOOK}{filter}")).unwrap().webhook.iter().flat_map(WebhookConfig::empty_lists).collect()
+        };
+        for key in ["institutions", "accounts", "types", "kinds"] {
+            assert_eq!(empty_lists(&format!("{key} = []")), [key]);
+        }
+        for filter in ["", "institutions = ['AB']\naccounts = []", "institutions = []\naccounts = ['AB11-1001']"] {
+            assert!(empty_lists(filter).is_empty(), "{filter}");
         }
     }
 
