@@ -61,6 +61,7 @@ pub(super) async fn submit(
         let mut reader = OrderReader::new(api);
         for (((place, asked), orders), error) in errors {
             if let Some(result) = results.get_mut(place).filter(|_| !has_outcome(api, asked, &error)) {
+                let error = api.explain_authority(&scope, error, &orders);
                 let mut failure = Failure::from(scope.refusal(error)).with_instance(asked.0);
                 if let Some(refusal) = &mut failure.0.refusal {
                     reader.explain(&scope, refusal, &orders);

@@ -2,6 +2,8 @@
 //!
 //! Remittance texts come from the account's history, because the state keeps at most their digests.
 
+pub(crate) mod authority;
+
 use super::openapi::Problems;
 use super::payouts;
 use super::proposals::parameters;
@@ -31,6 +33,7 @@ use syndic_types::families::payout;
 use syndic_types::instruction::{Instruction, Order, Transfer, TransferAmount};
 use syndic_types::numbers::{Amount, Height};
 use syndic_types::receipt::{Change, Place};
+use syndic_types::state::{StateKey, StateValue};
 use syndic_types::transaction::Transaction;
 
 /// A page ends with the block in which it reaches so many orders: a transaction of a payout has up to 63.
@@ -58,17 +61,19 @@ pub(crate) async fn list_paid_orders(
     api.long_read(move |api| api.paid_orders(payer, before, limit)).await.map(Json)
 }
 
-/// The instructions of a transaction that have an order key, each with its index.
+/// The instructions of a transaction that have an order key or open a payout, each with its index. With an idempotency key,
+/// which stands for the whole transaction, it has them all.
 #[derive(Default)]
 pub(crate) struct Orders(Vec<(u8, Instruction)>);
 
 impl Orders {
     pub(crate) fn of(instructions: &[Instruction]) -> Self {
-        let has_order = |instruction: &Instruction| match instruction {
+        let has_claim = instructions.iter().any(|instruction| matches!(instruction, Instruction::Idempotency(_)));
+        let is_kept = |instruction: &Instruction| match instruction {
             Instruction::Transfer(transfer) => transfer.order.is_some(),
-            other => collection_of(other).is_some(),
+            other => collection_of(other).is_some() || authority::opens_payout(other),
         };
-        let indexed = (0..u8::MAX).zip(instructions).filter(|(_, instruction)| has_order(instruction));
+        let indexed = (0..u8::MAX).zip(instructions).filter(|(_, instruction)| has_claim || is_kept(instruction));
         Self(indexed.map(|(index, instruction)| (index, instruction.clone())).collect())
     }
 }
@@ -216,7 +221,7 @@ impl<'a> OrderReader<'a> {
         }
     }
 
-    fn collection_differences(&self, mandate: &MandateId, collect: &Collect) -> Option<Vec<String>> {
+    fn collection_differences(&mut self, mandate: &MandateId, collect: &Collect) -> Option<Vec<String>> {
         let details = Details {
             counterparty: mandate.payer,
             collected_for: Some(collect.payee),
@@ -234,7 +239,30 @@ impl<'a> OrderReader<'a> {
         let check = self.api.check_keys(&[question], false).ok()?.checks.pop()?;
         let renamed = |name: String| if name == "counterparty" { "payer".to_owned() } else { name };
         let is_compared = matches!(check.status, KeyStatus::Same | KeyStatus::Different);
-        is_compared.then(|| check.differs.into_iter().map(renamed).collect())
+        let mut differs: Vec<String> = is_compared.then(|| check.differs.into_iter().map(renamed).collect())?;
+        // Another payer always has another mandate.
+        if differs.iter().all(|name| name != "payer") && self.has_same_mandate(mandate, collect) == Some(false) {
+            differs.push("mandate".to_owned());
+        }
+        Some(differs)
+    }
+
+    /// Whether the order was collected under this mandate. The state tells while the collection can be refunded, and
+    /// afterwards only the history does.
+    fn has_same_mandate(&mut self, id: &MandateId, collect: &Collect) -> Option<bool> {
+        let api = self.api;
+        let snapshot = api.shared.store.snapshot().ok()?;
+        let payment = paid_order(&snapshot, id.creditor, OrderKind::Collection, &collect.order).ok()??.payment;
+        let stored = snapshot.get(&StateKey::Mandate(mandate::Key::Collection(payment))).ok()?;
+        if let Some(StateValue::Mandate(state)) = stored
+            && let mandate::State::Collection(first) = &*state
+        {
+            return Some(first.mandate == id.digest());
+        }
+        let at = api.shared.store.transaction_location(&payment.transaction).ok()??;
+        let signed = self.batches.transaction(&payment.transaction, &at)?;
+        let (first, _) = collection_of(signed.content.instructions.get(usize::from(payment.instruction))?)?;
+        Some(first == id)
     }
 
     fn explain_transfer(&mut self, refusal: &mut Refusal, transfer: &Transfer) {

@@ -5,6 +5,7 @@ pub(crate) mod answer;
 
 use self::answer::StatusAnswer;
 use super::openapi::{EncodedTransaction, EncodedTransactions, Problems};
+use super::paid_orders::authority::lacks_authority;
 use super::paid_orders::{OrderReader, Orders};
 use super::returns::returns_of;
 use crate::access::caller::{Caller, Scope};
@@ -96,7 +97,11 @@ pub(crate) async fn submit_transaction(
     }
     let answer = match verdict {
         Some(Ok(_)) => api.await_outcome(&caller.scope, asked, wait_of(query.wait)).await,
-        Some(Err(error)) => {
+        Some(Err(mut error)) => {
+            if caller.role.is_some() && lacks_authority(&error) {
+                let (scope, orders) = (caller.scope.clone(), Orders::of(&content.instructions));
+                error = api.long_read(move |api| Ok(api.explain_authority(&scope, error, &orders))).await?;
+            }
             api.known_already(&caller.scope, asked, caller.scope.refusal(error), wait_of(query.wait)).await
         }
         None => return Err(Failure::failed("the submission produced no result: send the same transaction again")),
@@ -273,7 +278,8 @@ pub(crate) async fn submit_batch(
         let describe = move |api: &Api| {
             let (mut reader, mut items) = (OrderReader::new(api), Vec::new());
             for ((asked, result), orders) in results.into_iter().zip(&orders) {
-                let mut item = api.batch_item(asked, result);
+                let mut item =
+                    api.batch_item(asked, result.map_err(|error| api.explain_authority(&scope, error, orders)));
                 if let Some(refusal) = item.problem.as_mut().and_then(|problem| problem.refusal.as_mut()) {
                     reader.explain(&scope, refusal, orders);
                 }
