@@ -9,6 +9,7 @@ use crate::client::Client;
 use std::time::Duration;
 use syndic_api_schema::booking::BookingsQuery;
 use syndic_api_schema::families::hold::{HOLD, HoldDetails, HoldQuery, HoldReference};
+use syndic_api_schema::number::Whole;
 use syndic_api_schema::payment_record::{PAYMENTS, PaymentPage, PaymentRecord};
 use syndic_api_schema::text::{AccountText, DigestText};
 use syndic_types::account::{AccountId, KeySet, Label};
@@ -18,7 +19,7 @@ use syndic_types::families::hold::{self, HoldId};
 use syndic_types::families::mandate::{self, MandateId};
 use syndic_types::families::payment_return::{self, Original, REASON_CODE_BYTES_MAX};
 use syndic_types::instruction::{Actor, Instruction, Order, REASON_BYTES_MAX, Transfer, TransferAmount};
-use syndic_types::numbers::Timestamp;
+use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::transaction::TransactionId;
 
 const HOLD_VALIDITY: Duration = Duration::from_millis(7 * DAY);
@@ -185,14 +186,14 @@ impl Client {
             .zip(record.original())
             .ok_or_else(|| self.unreadable("the record of the payment is incomplete"))?;
         let original = Original { end_to_end_id: None, ..original };
-        let amount = match request.amount {
-            Some(amount) => self.amount_of("amount", amount, original.asset).await?,
-            None => original.amount,
+        let stated = match request.amount {
+            Some(amount) => Some(self.amount_of("amount", amount, original.asset).await?),
+            None => None,
         };
-        let mut sequence = 1;
+        let (mut amount, mut sequence) = (stated.unwrap_or(original.amount), 1);
         loop {
             let moment = self.moment().await?;
-            let numbered = |sequence: u32| {
+            let numbered = |amount: Amount, sequence: u32| {
                 let action = match record.is_repeat && moment.protocol >= PARTS_SINCE {
                     true => payment_return::Action::ReturnPart { part: id.part, amount, sequence },
                     false => payment_return::Action::Return { amount, sequence },
@@ -200,14 +201,40 @@ impl Client {
                 let (original, code, reason) = (original.clone(), code.clone(), reason.clone());
                 Instruction::from(payment_return::Instruction { original, action, code, reason })
             };
-            let mut instructions = call.claims(Actor::Account(request.payee), vec![numbered(0)])?;
-            instructions.push(numbered(sequence));
+            let mut instructions =
+                call.claims(Actor::Account(request.payee), vec![numbered(stated.unwrap_or(Amount::ZERO), 0)])?;
+            instructions.push(numbered(amount, sequence));
             let result = self.perform(&call, moment, instructions, true).await?;
-            if result.code.as_deref() != Some("return_repeated") || sequence == RETURNS_MAX {
-                return Ok(result);
+            match result.code.as_deref() {
+                Some("return_repeated") if sequence < RETURNS_MAX => sequence += 1,
+                Some("return_exceeds_payment") if stated.is_none() => {
+                    let rest = self.rest_of(&record, &original).await?;
+                    if rest.is_zero() || rest >= amount {
+                        return Ok(result);
+                    }
+                    amount = rest;
+                }
+                _ => return Ok(result),
             }
-            sequence += 1;
         }
+    }
+
+    /// What the returns and refunds in the node's history leave of a payment.
+    async fn rest_of(&self, record: &PaymentRecord, original: &Original) -> Result<Amount, TaskError> {
+        let query = BookingsQuery {
+            account: Some(AccountText(original.payee)),
+            counterparty: Some(AccountText(original.payer)),
+            from: Some(Whole(original.time.get())),
+            ..BookingsQuery::default()
+        };
+        let name = Some(if record.is_repeat { record.id.clone() } else { original.id.to_string() });
+        let later = self.pages::<PaymentPage>(PAYMENTS, &query).all().await?.payments;
+        let returns = later.iter().filter(|each| {
+            each.returns == name
+                && each.asset.0 == original.asset
+                && each.originator == Some(AccountText(original.payee))
+        });
+        Ok(returns.fold(original.amount, |rest, each| rest.saturating_sub(each.amount.0)))
     }
 
     /// The one payment to an account that an id names, in full or by its beginning.

@@ -28,6 +28,9 @@ const LINES_MAX: usize = 10_000;
 /// How long a payout accepts its chunks, in milliseconds.
 const WINDOW: u64 = 60 * 60 * 1000;
 const ORDER_PENDING: &str = "order_pending";
+/// A new key, the usual remedy for a conflict, would pay the other lines of the list again.
+const LINE_CONFLICT: &str = "this line was paid with other details, and other lines may be paid too: do not send the list under \
+                             a new key; restore this line, give any further payment a new line id, and call again with the same key";
 /// The outcome of a list is the first of these that a line has.
 const PRECEDENCE: [TaskOutcome; 5] =
     [TaskOutcome::KeyConflict, TaskOutcome::Unknown, TaskOutcome::Expired, TaskOutcome::Refused, TaskOutcome::Done];
@@ -123,7 +126,10 @@ fn checked(check: KeyCheck) -> Option<TaskResult> {
         KeyStatus::New => None,
         KeyStatus::Same => Some(TaskResult::already_done(first, true)),
         KeyStatus::DetailsUnknown => Some(TaskResult::already_done(first, false)),
-        KeyStatus::Different => Some(TaskResult::conflict(first, ORDER_REPEATED, check.differs)),
+        KeyStatus::Different => {
+            let conflict = TaskResult::conflict(first, ORDER_REPEATED, check.differs);
+            Some(TaskResult { message: LINE_CONFLICT.to_owned(), ..conflict })
+        }
         KeyStatus::Pending => Some(pending(first)),
     }
 }
@@ -151,7 +157,7 @@ pub(super) fn line_result(status: &TransactionStatus, instruction: usize) -> Tas
 
 impl Client {
     /// Pays a list. Calling it again pays the lines that are still unpaid, and no line twice. If the key was used with another
-    /// payment for any line, it pays nothing.
+    /// payment for any line before this call, it pays nothing.
     ///
     /// # Errors
     /// Nothing was paid; see [`TaskError`].

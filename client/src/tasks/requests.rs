@@ -193,7 +193,7 @@ requests! {
         /// `TRANSACTION`, `TRANSACTION:INSTRUCTION` or `TRANSACTION:INSTRUCTION.PART`.
         payment: &'a str,
     } optional {
-        /// The amount; the whole payment by default.
+        /// The amount; by default, all that has not been returned yet.
         amount: &'a str,
         /// An ISO 20022 reason code, such as `AC04`.
         reason_code: &'a str,

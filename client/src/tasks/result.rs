@@ -19,7 +19,7 @@ pub enum TaskOutcome {
     Done,
     /// An earlier call with this key did it.
     AlreadyDone,
-    /// The key was used for something else. This call did nothing.
+    /// The key was used for something else. This call did nothing, but see the outcome of each line of a list.
     KeyConflict,
     /// The ledger or the node refused it. The key is still free.
     Refused,
