@@ -4,4 +4,5 @@ pub(crate) mod acting;
 pub(crate) mod approving;
 pub(crate) mod ordering;
 pub(crate) mod outcomes;
+pub(crate) mod reference;
 pub(crate) mod unsigned;

@@ -7,13 +7,17 @@ use crate::signing::signing_key::{SigningKey, random};
 use crate::submission::approving::RequestArguments;
 use crate::submission::ordering::{Payment, Repeated};
 use crate::submission::outcomes::{Made, short_meaning, told};
+use crate::submission::reference::{fits, fresh};
 use crate::submission::unsigned;
 pub(crate) use crate::submission::unsigned::Secret;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::{output, quoting};
 use clap::Args;
 use serde::Serialize;
+use std::collections::BTreeSet;
+use std::fmt;
 use std::path::PathBuf;
+use std::sync::{Arc, OnceLock};
 use std::time::{Duration, Instant};
 use syndic_client::api::families::ReceiptEvent;
 use syndic_client::api::families::idempotency::REPEATED;
@@ -23,7 +27,7 @@ use syndic_client::api::refusal::ORDER_REPEATED;
 use syndic_client::api::transaction::{Posting, TransactionState, TransactionStatus};
 use syndic_client::client::Client;
 use syndic_client::signer::Signer;
-use syndic_client::submission::{SubmitError, build, fresh_reference, valid_until_of};
+use syndic_client::submission::{SubmitError, build, valid_until_of};
 use syndic_types::families::idempotency;
 use syndic_types::hash::{self, parse_hex};
 use syndic_types::instruction::{Instruction, Transfer, TransferAmount};
@@ -73,6 +77,10 @@ pub(crate) struct SigningArguments {
     #[arg(skip)]
     pub(crate) is_idempotent: bool,
 
+    /// The keys, once they are read.
+    #[arg(skip)]
+    pub(crate) loaded: LoadedKeys,
+
     /// Seconds to wait for the outcome
     #[arg(long, value_name = "SECONDS", default_value_t = 30)]
     pub(crate) timeout: u64,
@@ -80,6 +88,16 @@ pub(crate) struct SigningArguments {
     /// Validity period of the transaction in seconds, at most 3600
     #[arg(long, value_name = "SECONDS", default_value_t = 300, default_value_if("unsigned", clap::builder::ArgPredicate::IsPresent, "3600"), value_parser = clap::value_parser!(u64).range(1..=3600))]
     pub(crate) valid_for: u64,
+}
+
+/// The keys of a command. They are read once, because a key file may be a pipe or need a passphrase.
+#[derive(Clone, Default)]
+pub(crate) struct LoadedKeys(Arc<OnceLock<Vec<SigningKey>>>);
+
+impl fmt::Debug for LoadedKeys {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str("LoadedKeys")
+    }
 }
 
 /// What happened, for programs.
@@ -156,6 +174,9 @@ pub(crate) async fn act_signed(
         instructions.insert(if is_taken { 0 } else { instructions.len() }, key.into());
     }
     let reference = reference(signing)?;
+    if !is_applied_once(signing, &instructions) && !fits(&reference, &signing.signers()?) {
+        return Err(other_signers(&reference));
+    }
     // A repeat may have reached a node that is further ahead, so only its outcome can tell.
     if !signing.is_repeat() {
         check_schemes(client, keys).await?;
@@ -179,6 +200,28 @@ pub(crate) async fn act_signed(
     let signers: Vec<&dyn Signer> = keys.iter().map(|key| key as &dyn Signer).collect();
     let transaction = client.build_and_sign(instructions, &signers, reference, valid_until_of(&reference)).await?;
     submit(global, client, (signing, *secret), assets, &transaction).await
+}
+
+/// Whether the ledger applies the instructions once, whoever signs them and however often.
+fn is_applied_once(signing: &SigningArguments, instructions: &[Instruction]) -> bool {
+    signing.idempotency_key.is_some()
+        || signing.is_idempotent
+        || signing.for_approval.is_some()
+        || instructions.iter().find_map(ordered).is_some()
+        || matches!(instructions, [Instruction::GiftClaim { .. }])
+}
+
+fn other_signers(reference: &[u8; 16]) -> Failure {
+    Failure::usage(format!(
+        "--reference {}: the first attempt had other keys, so this would be a second transaction; nothing was sent",
+        hex::encode(reference)
+    ))
+    .hint(format!(
+        "retry with the same keys. Without them, wait until the first attempt expires at {}, and omit --reference only \
+         if `syndic history ACCOUNT` does not show it",
+        syndic_client::time_text::utc(valid_until_of(reference))
+    ))
+    .code("reference_reused")
 }
 
 /// Refuses a key whose scheme is not active, before a person or a device signs. Nodes of release 0.2.0 would only call
@@ -206,10 +249,8 @@ pub(crate) async fn submit(
 ) -> Result<String, Failure> {
     let (started, instructions) = (Instant::now(), &*signed.content.instructions);
     let mut written = hex::encode(signed.content.reference);
-    let signed_once = signing.idempotency_key.is_some() || signing.is_idempotent;
     let order = instructions.iter().find_map(ordered);
-    // An order is paid once anyway, whoever repeats it, and an account claims a gift once.
-    let is_once = order.is_some() || signed_once || matches!(instructions[..], [Instruction::GiftClaim { .. }]);
+    let is_once = is_applied_once(signing, instructions);
     if signing.reference.is_none() && !is_once {
         note_new(&written);
     }
@@ -402,6 +443,19 @@ impl SigningArguments {
 
     /// The keys that sign: now, or later in a transaction file.
     pub(crate) fn keys(&self) -> Result<Vec<SigningKey>, Failure> {
+        if let Some(keys) = self.loaded.0.get() {
+            return Ok(keys.clone());
+        }
+        let keys = self.load()?;
+        Ok(self.loaded.0.get_or_init(|| keys).clone())
+    }
+
+    /// Their public keys.
+    pub(crate) fn signers(&self) -> Result<BTreeSet<PublicKey>, Failure> {
+        Ok(self.keys()?.iter().map(SigningKey::public).collect())
+    }
+
+    fn load(&self) -> Result<Vec<SigningKey>, Failure> {
         if self.unsigned.is_some() {
             return self.key.iter().map(|given| key_file::public_key(given).map(SigningKey::Absent)).collect();
         }
@@ -425,7 +479,8 @@ pub(crate) fn with_reference(signing: &SigningArguments) -> Result<SigningArgume
 /// The reference that was given, or a fresh one.
 fn reference(signing: &SigningArguments) -> Result<[u8; 16], Failure> {
     let Some(text) = &signing.reference else {
-        return Ok(fresh_reference(valid_for(Duration::from_secs(signing.valid_for))));
+        let signers = signing.signers()?;
+        return Ok(fresh(valid_for(Duration::from_secs(signing.valid_for)), &signers));
     };
     let fault = || {
         Failure::usage(format!("--reference {text}: not a reference printed by syndic")).hint(
@@ -450,6 +505,7 @@ pub(crate) fn parse<T: std::str::FromStr<Err: std::fmt::Display>>(name: &str, te
 #[cfg(test)]
 mod tests {
     use super::*;
+    use syndic_client::submission::fresh_reference;
     use syndic_types::account::AccountId;
     use syndic_types::numbers::Amount;
 

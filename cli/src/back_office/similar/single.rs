@@ -47,8 +47,8 @@ pub(crate) struct Single<'a> {
 }
 
 impl Single<'_> {
-    /// Stops the payment if it looks like an earlier one. A retry passes, because the ledger answers it with the first
-    /// outcome.
+    /// Stops the payment if it looks like an earlier one. A retry is not stopped by its own first attempt, because
+    /// the ledger answers it with the first outcome.
     pub(crate) async fn check(
         &self,
         client: &Client,
@@ -57,7 +57,6 @@ impl Single<'_> {
     ) -> Result<(), Failure> {
         let has_reference = self.end_to_end_id.and_then(reference).is_some();
         if (self.order.is_none() && !has_reference)
-            || signing.is_repeat()
             || first_use(client, signing).await?.is_some()
             || is_submitted(client, self.payer, signing).await?
         {
@@ -70,7 +69,7 @@ impl Single<'_> {
             ));
         }
         // A key protects the payment from its own earlier attempts, which a node that is behind cannot see.
-        if self.order.is_none() && signing.idempotency_key.is_none() && !signing.is_idempotent {
+        if self.order.is_none() && signing.idempotency_key.is_none() && !signing.is_idempotent && !signing.is_repeat() {
             wait_until_current(client, Duration::from_secs(signing.timeout)).await?;
         }
         let run = self.order.map(|order| &order.run);
@@ -80,6 +79,11 @@ impl Single<'_> {
         let mut history = question.read(client, &is_relevant).await?;
         if history.payments.iter().any(|earlier| self.has_key_of(earlier) && earlier.time.is_some()) {
             return Ok(());
+        }
+        for earlier in history.payments.iter().filter(|earlier| self.repeats(earlier)) {
+            if may_be_first_attempt(client, signing, earlier.transaction).await? {
+                return Ok(());
+            }
         }
         // Another spelling of a returned payment's own id is not a new id.
         let own_id = self.order.map(|order| fold(order.id.as_str()));
@@ -115,7 +119,8 @@ impl Single<'_> {
                 format!("if it is the same payment, {same}; add --allow-similar only if it is an additional one");
             return Err(refusal(&format!("{name} looks like {}", earlier.text(assets)), &hint));
         }
-        if let Some(gap) = &history.gap {
+        // A retry must get its outcome from any node.
+        if let Some(gap) = history.gap.as_ref().filter(|_| !signing.is_repeat()) {
             return Err(incomplete(gap));
         }
         if let Some(earlier) = history.payments.iter().find(|earlier| self.equals(earlier)) {
@@ -166,6 +171,20 @@ impl Single<'_> {
             && self.end_to_end_id == earlier.end_to_end_id.as_deref()
             && remittance_digest(self.remittance) == earlier.remittance
     }
+}
+
+/// Whether a transaction has the reference and the signers of a retry, or the node no longer knows them.
+async fn may_be_first_attempt(
+    client: &Client,
+    signing: &SigningArguments,
+    transaction: TransactionId,
+) -> Result<bool, Failure> {
+    let Some(given) = signing.reference.as_deref().filter(|_| signing.is_repeat()) else { return Ok(false) };
+    let signers: BTreeSet<String> = signing.signers()?.iter().map(ToString::to_string).collect();
+    let content = client.transaction(transaction, None, Duration::ZERO).await?.content;
+    Ok(content.is_none_or(|content| {
+        content.reference.eq_ignore_ascii_case(given) && signers == content.signers.into_iter().collect::<BTreeSet<_>>()
+    }))
 }
 
 /// The check of a key that is in use; none if it is free, or the node cannot tell.
