@@ -5,4 +5,5 @@ pub(crate) mod approving;
 pub(crate) mod ordering;
 pub(crate) mod outcomes;
 pub(crate) mod reference;
+pub(crate) mod retrying;
 pub(crate) mod unsigned;

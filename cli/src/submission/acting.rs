@@ -8,6 +8,7 @@ use crate::submission::approving::RequestArguments;
 use crate::submission::ordering::{Payment, Repeated};
 use crate::submission::outcomes::{Made, short_meaning, told};
 use crate::submission::reference::{fits, fresh};
+use crate::submission::retrying::{CONFLICT, applied_before};
 use crate::submission::unsigned;
 pub(crate) use crate::submission::unsigned::Secret;
 use crate::terminal::failure::{Exit, Failure};
@@ -33,7 +34,7 @@ use syndic_types::hash::{self, parse_hex};
 use syndic_types::instruction::{Instruction, Transfer, TransferAmount};
 use syndic_types::numbers::Timestamp;
 use syndic_types::signature::PublicKey;
-use syndic_types::transaction::{SignedTransaction, TransactionError, VALIDITY_MILLISECONDS_MAX};
+use syndic_types::transaction::{SignedTransaction, TransactionError, TransactionId, VALIDITY_MILLISECONDS_MAX};
 
 /// How a reference of this program can be told from any other bytes: its time is within the last year. An old one is
 /// executed no more, and a node says what became of it.
@@ -259,16 +260,16 @@ pub(crate) async fn submit(
         true => client.submit_again(signed, patience).await,
         false => client.submit(signed, patience).await,
     };
-    let (status, repeat) = match submitted {
-        Ok(status) => (status, None),
-        Err(error) if first_with_key(&error).is_some() => {
-            let first = parse("transaction", first_with_key(&error).unwrap_or_default())?;
+    let first = first_with_key(client, signing, instructions, submitted.as_ref().err()).await?;
+    let (status, repeat) = match (submitted, first) {
+        (Ok(status), _) => (status, None),
+        (Err(_), Some(first)) => {
             let status = client.transaction(first, None, Duration::ZERO).await?;
             written = status.content.as_ref().map(|content| content.reference.clone()).unwrap_or_default();
             // A node that has pruned the receipt still knows that the key was applied.
             (TransactionStatus { state: TransactionState::Applied, ..status }, Some(REPEATED))
         }
-        Err(error) => match paid_before(client, order, &error).await {
+        (Err(error), None) => match paid_before(client, order, &error).await {
             Some((transfer, before)) => {
                 before.compare(transfer, assets)?;
                 written = before.status.content.as_ref().map(|content| content.reference.clone()).unwrap_or_default();
@@ -333,13 +334,23 @@ fn idempotency_key(text: &str) -> Result<idempotency::Instruction, String> {
 }
 
 /// The transaction that applied the same instructions with the same idempotency key.
-fn first_with_key(error: &SubmitError) -> Option<&str> {
+async fn first_with_key(
+    client: &Client,
+    signing: &SigningArguments,
+    instructions: &[Instruction],
+    error: Option<&SubmitError>,
+) -> Result<Option<TransactionId>, Failure> {
     let refusal = match error {
-        SubmitError::RefusedBeforeSending(problem) => problem.refusal.as_ref(),
-        SubmitError::Refused(status) => status.refusal.as_ref(),
+        Some(SubmitError::RefusedBeforeSending(problem)) => problem.refusal.as_ref(),
+        Some(SubmitError::Refused(status)) => status.refusal.as_ref(),
         _ => None,
     };
-    refusal.filter(|refusal| refusal.code == REPEATED)?.payment_transaction.as_deref()
+    let Some(refusal) = refusal else { return Ok(None) };
+    match refusal.code.as_str() {
+        REPEATED => refusal.payment_transaction.as_deref().map(|id| parse("transaction", id)).transpose(),
+        CONFLICT | ORDER_REPEATED => Ok(None),
+        _ => Box::pin(applied_before(client, signing.idempotency_key.as_ref(), instructions)).await,
+    }
 }
 
 /// The transfer that an instruction makes for an order.

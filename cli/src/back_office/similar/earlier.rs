@@ -8,6 +8,7 @@ use crate::back_office::{bookings, statuses};
 use crate::clock::now;
 use crate::context::AssetBook;
 use crate::coverage;
+pub(crate) use crate::submission::retrying::is_unavailable;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::output;
 use futures::StreamExt;
@@ -215,11 +216,6 @@ pub(super) struct Question<'a> {
     pub(super) credited: BTreeMap<AccountId, AccountId>,
     /// The run whose orders are wanted at any age.
     pub(super) run: Option<&'a Text<RUN_LABEL_BYTES_MAX>>,
-}
-
-/// Whether a node lacks a route, as an older release does, or does not offer it to this caller.
-pub(crate) fn is_unavailable(error: &ClientError) -> bool {
-    error.problem().is_some_and(|problem| matches!(problem.status, 401 | 403..=405))
 }
 
 /// Waits for a node that reports no problem. Any other may not know the latest payments.

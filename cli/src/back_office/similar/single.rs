@@ -9,19 +9,18 @@ use crate::clock::now;
 use crate::context::AssetBook;
 use crate::submission::acting::SigningArguments;
 use crate::submission::approving;
+use crate::submission::retrying::{first_use, instructions_of, used};
 use crate::terminal::failure::Failure;
 use crate::terminal::output;
 use std::collections::BTreeSet;
 use std::time::Duration;
-use syndic_client::api::families::idempotency::IdempotencyKeyText;
-use syndic_client::api::instruction::InstructionFields;
-use syndic_client::api::payment_check::{KeyCheck, KeyStatus, KeyToCheck, RECENT_PERIOD};
+use syndic_client::api::payment_check::{KeyToCheck, RECENT_PERIOD};
 use syndic_client::api::text::{AccountText, IdText};
 use syndic_client::client::Client;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::families::payment_order::remittance_digest;
-use syndic_types::families::{idempotency, standing_order};
+use syndic_types::families::standing_order;
 use syndic_types::instruction::{Actor, Instruction, Order};
 use syndic_types::numbers::Amount;
 use syndic_types::transaction::TransactionId;
@@ -57,7 +56,7 @@ impl Single<'_> {
     ) -> Result<(), Failure> {
         let has_reference = self.end_to_end_id.and_then(reference).is_some();
         if (self.order.is_none() && !has_reference)
-            || first_use(client, signing).await?.is_some()
+            || first_use(client, signing.idempotency_key.as_ref()).await?.is_some()
             || is_submitted(client, self.payer, signing).await?
         {
             return Ok(());
@@ -187,14 +186,6 @@ async fn may_be_first_attempt(
     }))
 }
 
-/// The check of a key that is in use; none if it is free, or the node cannot tell.
-async fn used(client: &Client, key: KeyToCheck) -> Result<Option<KeyCheck>, Failure> {
-    match client.check_keys(&[key], false).await {
-        Err(error) if is_unavailable(&error) => Ok(None),
-        checks => Ok(checks?.pop().filter(|check| check.status != KeyStatus::New)),
-    }
-}
-
 /// Whether the owner already has a request under the command's `--for-approval` reference. A reference serves once, so
 /// the command then submits nothing.
 pub(crate) async fn is_submitted(
@@ -208,22 +199,6 @@ pub(crate) async fn is_submitted(
         Err(error) if is_unavailable(&error) => Ok(false),
         Err(error) => Err(error.into()),
     }
-}
-
-/// The transaction that has used the command's idempotency key, as far as the node can tell.
-pub(crate) async fn first_use(client: &Client, signing: &SigningArguments) -> Result<Option<TransactionId>, Failure> {
-    let Some(claim) = &signing.idempotency_key else { return Ok(None) };
-    let idempotency::Instruction::Claim { by, key } = claim;
-    let instructions = vec![InstructionFields::from(&Instruction::from(claim.clone()))];
-    let key = KeyToCheck::IdempotencyKey { by: (*by).into(), key: IdempotencyKeyText(key.clone()), instructions };
-    Ok(used(client, key).await?.and_then(|check| check.transaction).map(|id| TransactionId(id.0)))
-}
-
-/// The instructions of a transaction; none if the node no longer has them.
-pub(crate) async fn instructions_of(client: &Client, transaction: TransactionId) -> Result<Vec<Instruction>, Failure> {
-    let status = client.transaction(transaction, None, Duration::ZERO).await?;
-    let fields = status.content.iter().flat_map(|content| &content.instructions);
-    Ok(fields.filter_map(|each| Instruction::try_from(each).ok()).collect())
 }
 
 /// Stops a new standing order whose first payment, due within five days, looks like a payment of the last five days.

@@ -4,9 +4,10 @@
 //! attempts have the same reference or the same idempotency key.
 
 use super::{Exchange, Route};
-use crate::back_office::similar::single::{Single, first_use, instructions_of};
+use crate::back_office::similar::single::Single;
 use crate::context::{AssetBook, GlobalArguments};
 use crate::submission::acting::{Signed, SigningArguments, act_signed, parse, with_reference};
+use crate::submission::retrying::{first_use, instructions_of};
 use crate::terminal::failure::Failure;
 use crate::terminal::output;
 use std::collections::BTreeMap;
@@ -210,7 +211,9 @@ impl Paying<'_> {
         signing: &SigningArguments,
     ) -> Result<(), Failure> {
         let amount = book.amount(&self.exchange.amount, self.exchange.asset.as_str())?;
-        if let Some(first) = first_use(client, signing).await?.filter(|_| !signing.is_deferred()) {
+        if let Some(first) =
+            first_use(client, signing.idempotency_key.as_ref()).await?.filter(|_| !signing.is_deferred())
+        {
             return self.repeat((global, client, book), signing, first, amount).await;
         }
         if !self.allow_similar {
