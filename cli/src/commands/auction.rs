@@ -2,7 +2,9 @@
 
 use crate::commands::offer::leg;
 use crate::context::{AssetBook, GlobalArguments, amount_text};
-use crate::submission::acting::{Secret, Signed, SigningArguments, act, act_for_id, act_signed, parse, with_reference};
+use crate::submission::acting::{
+    Secret, Signed, SigningArguments, act, act_for_id, act_signed, may_take_effect, parse, with_reference,
+};
 use crate::terminal::failure::Failure;
 use crate::terminal::output;
 use crate::terminal::quoting;
@@ -222,14 +224,16 @@ fn salt_of(text: &str) -> Result<[u8; 32], Failure> {
 
 async fn seal(global: &GlobalArguments, client: &Client, book: &AssetBook, bid: &Seal) -> Result<(), Failure> {
     let (id, amount, _) = bid_in(client, book, &bid.auction, &bid.amount).await?;
-    let (signing, keys) = (&with_reference(&bid.signing)?, bid.signing.keys()?);
+    let (signing, keys) = (&with_reference(client, &bid.signing).await?, bid.signing.keys()?);
     // The same one when the command is repeated: a later seal takes the place of an earlier one.
     // Hashed, since it is revealed: a gift that was made with the same reference has that secret for its link.
     let derived = || Ok(*hash::hash(hash::Context::Document, &signing.secret(&keys)?).as_bytes());
     let salt = bid.salt.as_deref().map_or_else(derived, salt_of)?;
     let (by, written) = (parse("--by", &bid.by)?, hex::encode(salt));
-    // Said before it is sent: should the answer be lost, the salt is not.
-    if !global.json {
+    let instruction = Instruction::AuctionSeal { auction: id, by, seal: types::sealed(&id, &by, amount, &salt) };
+    let signed = Signed { signing, keys, secret: Some(Secret::Salt(&written)) };
+    let outcome = act_signed(global, client, &signed, book, vec![instruction]).await;
+    if !global.json && may_take_effect(&outcome) {
         output::note(format_args!(
             "salt:  {written}\nnote:  reveal your bid during the reveal period, or you forfeit the deposit:\n       \
              syndic auction reveal {} {} --by {by} --salt {written} --key FILE",
@@ -237,16 +241,14 @@ async fn seal(global: &GlobalArguments, client: &Client, book: &AssetBook, bid: 
             quoting::word(&bid.amount)
         ));
     }
-    let instruction = Instruction::AuctionSeal { auction: id, by, seal: types::sealed(&id, &by, amount, &salt) };
-    let signed = Signed { signing, keys, secret: Some(Secret::Salt(&written)) };
-    act_signed(global, client, &signed, book, vec![instruction]).await.map(drop)
+    outcome.map(drop)
 }
 
 async fn make(global: &GlobalArguments, client: &Client, book: &AssetBook, create: &Create) -> Result<(), Failure> {
     let least = leg("--least", &create.least, book)?;
     // What the kind needs is there: the command line was refused otherwise.
     let amount = |text: &Option<String>| book.amount(text.as_deref().unwrap_or_default(), least.asset.as_str());
-    let signing = with_reference(&create.signing)?;
+    let signing = with_reference(client, &create.signing).await?;
     let until = signing.begun().saturating_add(create.lasts);
     let kind = match create.kind {
         // The parser does not count the default kind as given.

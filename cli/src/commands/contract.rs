@@ -255,7 +255,7 @@ async fn sign(
     let path = &terms_path(Path::new(&sign.source));
     let (file, signing) = match sign.source.parse::<Digest>() {
         Ok(id) => (Err(id), SigningArguments { is_idempotent: true, ..sign.signing.clone() }),
-        Err(_) => (Ok(terms_file::read::<File>(path)?.0), with_reference(&sign.signing)?),
+        Err(_) => (Ok(terms_file::read::<File>(path)?.0), with_reference(client, &sign.signing).await?),
     };
     let accounts = file.as_ref().map(|file| file.accounts.clone()).unwrap_or_default();
     let names = Names { accounts: &accounts, book, now: whole_second(signing.begun()) };

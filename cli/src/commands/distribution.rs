@@ -276,7 +276,7 @@ impl Announce {
             };
             payments.check(client, book, &self.signing).await?;
         }
-        let (signing, asset) = (with_reference(&self.signing)?, self.asset);
+        let (signing, asset) = (with_reference(client, &self.signing).await?, self.asset);
         let terms = self.terms(book, signing.begun())?;
         let mut instructions = vec![Instruction::Announce { asset, terms: terms.clone() }];
         if has_protocol_4(client).await? {

@@ -165,7 +165,7 @@ impl Escrow {
 
 pub(crate) async fn run(global: &GlobalArguments, escrow: &Escrow) -> Result<(), Failure> {
     let client = global.client()?;
-    let (book, signing) = (AssetBook::load(&client).await?, with_reference(&escrow.signing)?);
+    let (book, signing) = (AssetBook::load(&client).await?, with_reference(&client, &escrow.signing).await?);
     let names = Names { accounts: &BTreeMap::new(), book: &book, now: whole_second(signing.begun()) };
     let amount = book.amount(&escrow.amount, escrow.asset.as_str())?;
     let terms = escrow.terms(amount, names.now).map_err(Failure::usage)?;

@@ -305,7 +305,8 @@ pub(crate) async fn run(global: &GlobalArguments, command: &FxCommand) -> Result
             if gets == pays {
                 return Err(Failure::usage("a quote needs two different assets"));
             }
-            let ((takes, gives), signing) = (ratio(&book, rate, (*gets, *pays))?, with_reference(signing)?);
+            let ((takes, gives), signing) =
+                (ratio(&book, rate, (*gets, *pays))?, with_reference(&client, signing).await?);
             let quote = Quote {
                 takes,
                 gives,

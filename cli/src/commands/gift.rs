@@ -1,7 +1,9 @@
 //! `syndic gift`: give to whoever has a link.
 
 use crate::context::{AssetBook, GlobalArguments, amount_text, pages_url};
-use crate::submission::acting::{Secret, Signed, SigningArguments, act, act_signed, parse, with_reference};
+use crate::submission::acting::{
+    Secret, Signed, SigningArguments, act, act_signed, may_take_effect, parse, with_reference,
+};
 use crate::terminal::failure::Failure;
 use crate::terminal::output;
 use clap::{Args, Subcommand};
@@ -143,7 +145,7 @@ fn key_of(link: &str) -> Result<PublicKey, Failure> {
 
 async fn make(global: &GlobalArguments, client: &Client, create: &Create) -> Result<(), Failure> {
     let book = AssetBook::load(client).await?;
-    let signing = with_reference(&create.signing)?;
+    let signing = with_reference(client, &create.signing).await?;
     let keys = signing.keys()?;
     let seed = signing.secret(&keys)?;
     let secret = SecretKey::from_seed(&seed);
@@ -159,12 +161,12 @@ async fn make(global: &GlobalArguments, client: &Client, create: &Create) -> Res
     };
     let pages = pages_url(client, create.pages.as_deref()).await;
     let link = format!("{pages}/gift#{}", hex::encode(seed));
-    // Said before it is sent: should the answer be lost, the link is not.
-    if !global.json {
+    let signed = Signed { signing: &signing, keys, secret: Some(Secret::Link(&link)) };
+    let outcome = act_signed(global, client, &signed, &book, vec![Instruction::GiftCreate(Box::new(gift))]).await;
+    if !global.json && may_take_effect(&outcome) {
         output::note(format_args!("link:  {link}"));
     }
-    let signed = Signed { signing: &signing, keys, secret: Some(Secret::Link(&link)) };
-    act_signed(global, client, &signed, &book, vec![Instruction::GiftCreate(Box::new(gift))]).await?;
+    outcome?;
     if !global.json {
         if let Ok(code) = QrCode::new(link.as_bytes()) {
             output::note(format_args!("{}", code.render::<Dense1x2>().build()));

@@ -250,7 +250,7 @@ impl Work<'_> {
         let amount = self.book.amount(&reserve.amount, &reserve.asset)?;
         let terms = Terms {
             asset: parse("asset", &reserve.asset)?,
-            expires: reserve.signing.begun().saturating_add(reserve.lasts),
+            expires: reserve.signing.resumed(&self.client).await?.begun().saturating_add(reserve.lasts),
             multiple_captures: reserve.multiple_captures,
             allow_increase: reserve.allow_increase,
             payer_may_release: reserve.payer_may_release,

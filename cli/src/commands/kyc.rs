@@ -139,7 +139,8 @@ pub(crate) async fn run(global: &GlobalArguments, command: &KycCommand) -> Resul
             return open(global, client, (file, sealing_key), out).await;
         }
         KycCommand::Attest { account, ref documents, level, ref dossier, lasts, ref signing } => {
-            let (documents, signing) = (Dossier::kept_at(dossier, documents)?.hash(), with_reference(signing)?);
+            let (documents, signing) =
+                (Dossier::kept_at(dossier, documents)?.hash(), with_reference(client, signing).await?);
             let expires = signing.begun().saturating_add(lasts);
             (signing, Instruction::Attest { account, level, expires, documents })
         }
@@ -148,7 +149,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &KycCommand) -> Resul
             (signing.clone(), Instruction::Withdraw { account, to })
         }
         KycCommand::Consent { account, to, lasts, ref signing, .. } => {
-            let signing = with_reference(signing)?;
+            let signing = with_reference(client, signing).await?;
             let expires = signing.begun().saturating_add(lasts);
             (signing, Instruction::Consent { account, to, expires })
         }

@@ -224,7 +224,9 @@ pub(crate) async fn run(global: &GlobalArguments, command: &MandateCommand) -> R
             let guarantee = Instruction::Guarantee { creditor: *creditor, account: *from, asset: *asset, amount };
             return act(global, &client, signing, &book, vec![guarantee.into()]).await;
         }
-        MandateCommand::Grant(grant) => (&grant.name, grant.action(&book)?),
+        MandateCommand::Grant(grant) => {
+            (&grant.name, grant.action(&book, grant.name.signing.resumed(&client).await?.begun())?)
+        }
         MandateCommand::Amend { name, limits } => {
             let asset = name.asset(&client).await?;
             book = book.paying_in(asset.as_str());

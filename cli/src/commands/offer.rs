@@ -144,7 +144,7 @@ fn legs(option: &str, texts: &[String], book: &AssetBook) -> Result<List<types::
 }
 
 async fn make(global: &GlobalArguments, client: &Client, book: &AssetBook, create: &Create) -> Result<(), Failure> {
-    let signing = with_reference(&create.signing)?;
+    let signing = with_reference(client, &create.signing).await?;
     let offer = types::Offer {
         from: parse("--from", &create.from)?,
         give: legs("--give", &create.give, book)?,

@@ -141,7 +141,7 @@ fn id_of(text: &str) -> Result<PaymentId, Failure> {
 }
 
 async fn make(global: &GlobalArguments, client: &Client, book: &AssetBook, create: &Create) -> Result<(), Failure> {
-    let signing = with_reference(&create.signing)?;
+    let signing = with_reference(client, &create.signing).await?;
     let request = types::PaymentRequest {
         to: parse("--to", &create.to)?,
         asset: parse("asset", &create.asset)?,

@@ -98,7 +98,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &RestrictedKeyCommand
     let book = AssetBook::load(&client).await?;
     match command {
         RestrictedKeyCommand::Grant(grant) => {
-            let signing = with_reference(&grant.signing)?;
+            let signing = with_reference(&client, &grant.signing).await?;
             let terms = grant.terms(&book, signing.begun())?.read().map_err(Failure::usage)?;
             act(global, &client, &signing, &book, vec![Instruction::Grant(grant.name.key()?, terms).into()]).await
         }

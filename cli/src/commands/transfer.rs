@@ -93,7 +93,8 @@ pub(crate) async fn run(global: &GlobalArguments, transfer: &Transfer) -> Result
     }
     // The time for refunds follows from the reference. An order is paid once whatever that is.
     let needs_reference = transfer.refundable_days.is_some() && transfer.order.is_none() || transfer.seal;
-    let signing = if needs_reference { with_reference(&transfer.signing)? } else { transfer.signing.clone() };
+    let signing =
+        if needs_reference { with_reference(&client, &transfer.signing).await? } else { transfer.signing.clone() };
     payment.refundable_until = transfer.refundable_days.map(|days| refundable_until(days, &signing));
     let keys = signing.keys()?;
     let note = if transfer.seal {

@@ -269,7 +269,7 @@ async fn make(global: &GlobalArguments, client: &Client, book: &AssetBook, creat
     let accounts = create.redeemers.iter().map(|account| parse::<AccountId>("--redeemers", account));
     let mut redeemers = accounts.collect::<Result<Vec<_>, _>>()?;
     redeemers.sort();
-    let signing = with_reference(&create.signing)?;
+    let signing = with_reference(client, &create.signing).await?;
     // The block's clock may be a little behind this one.
     let (starts, from) = match create.starts {
         Some(starts) => (starts, starts),
@@ -316,7 +316,7 @@ async fn at_once(global: &GlobalArguments, client: &Client, book: &AssetBook, re
     let spend = book.amount(&redeem.spend, &terms.currency)?;
     // What is worth nothing by itself has a balance.
     let amount = if terms.worth.is_some() { Amount::new(1) } else { spend };
-    let signing = with_reference(&redeem.signing)?;
+    let signing = with_reference(client, &redeem.signing).await?;
     let mut keys = signing.keys()?;
     // The code follows from the reference, so that a repeated command is the same transaction.
     let key = SecretKey::from_seed(&signing.secret(&keys)?);
@@ -332,13 +332,14 @@ async fn at_once(global: &GlobalArguments, client: &Client, book: &AssetBook, re
 }
 
 async fn present(global: &GlobalArguments, client: &Client, book: &AssetBook, show: &Present) -> Result<(), Failure> {
-    let signing = with_reference(&show.signing)?;
+    let signing = with_reference(client, &show.signing).await?;
     let keys = signing.keys()?;
     let seed = signing.secret(&keys)?;
     let (from, asset) = (parse("--from", &show.from)?, parse("the voucher", &show.asset)?);
     let public = SecretKey::from_seed(&seed).public();
     // What an earlier attempt has shown is no longer free.
-    let earlier = if signing.is_repeat() { client.shown(&public).await.ok() } else { None };
+    let is_repeat = signing.is_repeat() || signing.first_reference.is_some();
+    let earlier = if is_repeat { client.shown(&public).await.ok() } else { None };
     let amount = match (&show.amount, earlier) {
         (Some(amount), _) => book.amount(amount, &show.asset)?,
         (None, Some(earlier)) => Amount::new(earlier.amount.0),

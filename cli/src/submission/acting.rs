@@ -8,7 +8,7 @@ use crate::submission::approving::RequestArguments;
 use crate::submission::ordering::{Payment, Repeated};
 use crate::submission::outcomes::{Made, short_meaning, told};
 use crate::submission::reference::{fits, fresh};
-use crate::submission::retrying::{CONFLICT, applied_before};
+use crate::submission::retrying::{CONFLICT, applied_before, first_reference};
 use crate::submission::unsigned;
 pub(crate) use crate::submission::unsigned::Secret;
 use crate::terminal::failure::{Exit, Failure};
@@ -77,6 +77,10 @@ pub(crate) struct SigningArguments {
     /// Whether the ledger applies the command's instruction once, however often it is signed.
     #[arg(skip)]
     pub(crate) is_idempotent: bool,
+
+    /// The reference of the transaction that has used the idempotency key. Times and secrets then follow from it.
+    #[arg(skip)]
+    pub(crate) first_reference: Option<[u8; 16]>,
 
     /// The keys, once they are read.
     #[arg(skip)]
@@ -302,8 +306,8 @@ pub(crate) async fn submit(
         events: &status.events,
         milliseconds: Whole(milliseconds),
         made: Made::of(instructions),
-        // That of an earlier transaction was derived from another reference.
-        secret: secret.filter(|_| repeat.is_none()),
+        // A repeat with an idempotency key has the same instructions, and so the same secret.
+        secret: secret.filter(|_| repeat != Some(ORDER_REPEATED)),
     };
     global.answer_done(&report, || match repeat {
         Some(code) => format!(
@@ -410,8 +414,17 @@ fn explain(error: SubmitError, node: &str, id: &str, reference: &str, is_once: b
             Failure::from(error)
                 .hint(format!("check the outcome with `syndic tx {id} --wait 30 --node {node}`, or {repeating}"))
         }
-        other => Failure::from(other),
+        other => Failure::from(other).hint_for(
+            CONFLICT,
+            "look at that transaction with `syndic tx` before you choose another key. A repeat needs the same options \
+             and, for a link or code, the same keys",
+        ),
     }
+}
+
+/// Whether a command's transaction was executed or still can be, so that its secret is worth showing.
+pub(crate) fn may_take_effect(outcome: &Result<String, Failure>) -> bool {
+    outcome.as_ref().err().is_none_or(|failure| matches!(failure.exit, Exit::Deferred | Exit::Unknown))
 }
 
 /// Said before anything is sent, also to programs: one that is killed while it waits has nothing else to repeat by.
@@ -432,7 +445,18 @@ impl SigningArguments {
 
     /// The time in the reference that was given: a repeated command counts from it, so that it says the same.
     pub(crate) fn base_time(&self) -> Option<Timestamp> {
-        self.reference.as_deref().and_then(parse_hex::<16>).map(|reference| valid_until_of(&reference))
+        self.origin().map(|reference| valid_until_of(&reference))
+    }
+
+    /// The reference from which times and secrets follow.
+    fn origin(&self) -> Option<[u8; 16]> {
+        self.first_reference.or_else(|| self.reference.as_deref().and_then(parse_hex::<16>))
+    }
+
+    /// The same options, with the times and secrets of the transaction that has used their idempotency key.
+    pub(crate) async fn resumed(&self, client: &Client) -> Result<Self, Failure> {
+        let first_reference = first_reference(client, self.idempotency_key.as_ref()).await?;
+        Ok(Self { first_reference, ..self.clone() })
     }
 
     /// When the act began that the reference stands for: other times count from it, so that a repeated command says the same.
@@ -447,7 +471,7 @@ impl SigningArguments {
         if self.unsigned.is_some() {
             return random();
         }
-        let text = format!("syndic secret of {}", self.reference.as_deref().unwrap_or_default());
+        let text = format!("syndic secret of {}", self.origin().map(hex::encode).unwrap_or_default());
         let signed = keys.first().map(|key| key.derive(text.as_bytes())).transpose()?;
         Ok(*hash::hash_of(hash::Context::Document, &signed).as_bytes())
     }
@@ -479,9 +503,13 @@ impl SigningArguments {
 }
 
 /// The options with the reference of this act, said now if it is new; for what follows from it.
-pub(crate) fn with_reference(signing: &SigningArguments) -> Result<SigningArguments, Failure> {
+pub(crate) async fn with_reference(client: &Client, signing: &SigningArguments) -> Result<SigningArguments, Failure> {
+    fix_reference(&signing.resumed(client).await?)
+}
+
+fn fix_reference(signing: &SigningArguments) -> Result<SigningArguments, Failure> {
     let written = hex::encode(reference(signing)?);
-    if signing.reference.is_none() && signing.unsigned.is_none() {
+    if signing.origin().is_none() && signing.unsigned.is_none() {
         note_new(&written);
     }
     Ok(SigningArguments { reference: Some(written), is_new: !signing.is_repeat(), ..signing.clone() })
@@ -531,8 +559,8 @@ mod tests {
         assert_eq!((first, valid_until_of(&first)), (again, valid_until_of(&again)));
         let of_last_month = fresh_reference(now().saturating_sub(30 * 24 * 60 * 60 * 1000));
         assert_eq!(reference(&signing(Some(hex::encode(of_last_month)))).unwrap(), of_last_month);
-        let made = with_reference(&signing(None)).unwrap();
-        assert!(!made.is_repeat() && with_reference(&signing(made.reference)).unwrap().is_repeat());
+        let made = fix_reference(&signing(None)).unwrap();
+        assert!(!made.is_repeat() && fix_reference(&signing(made.reference)).unwrap().is_repeat());
     }
 
     #[test]

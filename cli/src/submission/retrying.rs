@@ -9,7 +9,9 @@ use syndic_client::api::payment_check::{KeyCheck, KeyStatus, KeyToCheck, OrderDe
 use syndic_client::api::refusal::ORDER_REPEATED;
 use syndic_client::api::text::{AccountText, AssetText, IdText, RemittanceText, RunText};
 use syndic_client::client::{Client, ClientError};
+use syndic_client::submission::valid_until_of;
 use syndic_types::families::{idempotency, mandate};
+use syndic_types::hash::parse_hex;
 use syndic_types::instruction::Instruction;
 use syndic_types::transaction::TransactionId;
 
@@ -44,6 +46,16 @@ pub(crate) async fn instructions_of(client: &Client, transaction: TransactionId)
     let status = client.transaction(transaction, None, Duration::ZERO).await?;
     let fields = status.content.iter().flat_map(|content| &content.instructions);
     Ok(fields.filter_map(|each| Instruction::try_from(each).ok()).collect())
+}
+
+/// The reference of the transaction that has used an idempotency key, if it holds that transaction's expiry time.
+pub(crate) async fn first_reference(
+    client: &Client,
+    claim: Option<&idempotency::Instruction>,
+) -> Result<Option<[u8; 16]>, Failure> {
+    let Some(first) = first_use(client, claim).await? else { return Ok(None) };
+    let Some(content) = client.transaction(first, None, Duration::ZERO).await?.content else { return Ok(None) };
+    Ok(parse_hex::<16>(&content.reference).filter(|reference| valid_until_of(reference).get() == content.valid_until.0))
 }
 
 fn key_of(claim: &idempotency::Instruction, instructions: &[Instruction]) -> KeyToCheck {

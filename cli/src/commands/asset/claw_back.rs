@@ -58,7 +58,7 @@ fn covering(amounts: impl IntoIterator<Item = u64>, mut shortfall: u64) -> Optio
 impl ClawBack {
     pub(super) async fn run(&self, global: &GlobalArguments, client: &Client, book: &AssetBook) -> Result<(), Failure> {
         let amount = book.amount(&self.amount, self.asset.as_str())?;
-        let signing = with_reference(&self.signing)?;
+        let signing = with_reference(client, &self.signing).await?;
         let signed = Signed { signing: &signing, keys: signing.keys()?, secret: None };
         let send = async |ended: &[String]| -> Result<(), Failure> {
             let mut instructions = ended.iter().map(|entry| self.ending(entry)).collect::<Result<Vec<_>, _>>()?;

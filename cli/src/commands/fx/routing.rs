@@ -222,7 +222,8 @@ impl Paying<'_> {
         let routes = self.exchange.routes(client, book, &[self.from, self.to]).await;
         let routes = routes.map_err(|failure| self.warn_of_earlier(failure, signing))?;
         // The ledger applies an idempotency key once, so such a payment needs no note about its reference.
-        let signing = if signing.idempotency_key.is_some() { signing.clone() } else { with_reference(signing)? };
+        let signing =
+            if signing.idempotency_key.is_some() { signing.clone() } else { with_reference(client, signing).await? };
         let signed = Signed { signing: &signing, keys: signing.keys()?, secret: None };
         let Err(failure) = self.pay_by((global, client, book), &signed, &routes).await else { return Ok(()) };
         // A copy of this command may have won the race, and a node of an older release cannot look a key up.

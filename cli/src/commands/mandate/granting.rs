@@ -118,9 +118,9 @@ pub(crate) struct Grant {
 }
 
 impl Grant {
-    pub(super) fn action(&self, book: &AssetBook) -> Result<Action, Failure> {
+    pub(super) fn action(&self, book: &AssetBook, begun: Timestamp) -> Result<Action, Failure> {
         let zone = &self.timezone;
-        let today = || Ok(Timestamp::new(zone.start(zone.date(self.name.signing.begun().get())).0));
+        let today = || Ok(Timestamp::new(zone.start(zone.date(begun.get())).0));
         let from = self.valid_from.as_deref().map_or_else(today, |text| moment("--valid-from", text, zone))?;
         let terms = Terms {
             asset: self.asset,

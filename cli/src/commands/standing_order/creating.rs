@@ -67,7 +67,7 @@ pub(crate) struct Create {
 impl Create {
     pub(super) async fn run(&self, global: &GlobalArguments, client: &Client, book: &AssetBook) -> Result<(), Failure> {
         let (order, has_dates) = (self.name.id()?, has_protocol_4(client).await?);
-        let signing = with_reference(&self.name.signing)?;
+        let signing = with_reference(client, &self.name.signing).await?;
         let first = self.first(signing.begun())?;
         let mut terms = Terms {
             payee: self.to,
