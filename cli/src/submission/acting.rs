@@ -7,7 +7,7 @@ use crate::signing::signing_key::{SigningKey, random};
 use crate::submission::approving::RequestArguments;
 use crate::submission::ordering::{Payment, Repeated};
 use crate::submission::outcomes::{Made, short_meaning, told};
-use crate::submission::reference::{fits, fresh};
+use crate::submission::reference::{fits, fresh, is_tied};
 use crate::submission::retrying::{CONFLICT, applied_before, first_reference};
 use crate::submission::unsigned;
 pub(crate) use crate::submission::unsigned::Secret;
@@ -472,7 +472,13 @@ impl SigningArguments {
             return random();
         }
         let text = format!("syndic secret of {}", self.origin().map(hex::encode).unwrap_or_default());
-        let signed = keys.first().map(|key| key.derive(text.as_bytes())).transpose()?;
+        // The order of the keys must not matter, but a reference of an earlier release stands for the first key's secret.
+        let key = if self.origin().is_some_and(|reference| is_tied(&reference)) {
+            keys.iter().min_by_key(|key| (key.public().is_fingerprint(), key.public()))
+        } else {
+            keys.first()
+        };
+        let signed = key.map(|key| key.derive(text.as_bytes())).transpose()?;
         Ok(*hash::hash_of(hash::Context::Document, &signed).as_bytes())
     }
 
