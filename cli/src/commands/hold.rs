@@ -11,6 +11,7 @@ use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::showing::{table, text};
 use clap::{Args, Subcommand, ValueEnum};
 use serde::Serialize;
+use std::time::Duration;
 use syndic_client::api::families::hold::{HOLD, HOLDS, Hold, HoldDetails, HoldPage, HoldQuery, HoldStatus, HoldsQuery};
 use syndic_client::api::problem::ProblemKind;
 use syndic_client::api::text::AccountText;
@@ -18,6 +19,9 @@ use syndic_client::client::{Client, ClientError};
 use syndic_client::time_text::{self, utc};
 use syndic_types::families::hold::{Action, HoldId, Instruction, Party, Terms};
 use syndic_types::numbers::{Amount, Timestamp};
+
+/// By how much the lifetime of a hold may differ from that of a command that repeats it.
+const LIFETIME_TOLERANCE_MILLISECONDS: u64 = 60_000;
 
 /// The commands.
 #[derive(Debug, Subcommand)]
@@ -256,15 +260,29 @@ impl Work<'_> {
             payer_may_release: reserve.payer_may_release,
             remittance: parse("--remittance", reserve.remittance.as_deref().unwrap_or_default())?,
         };
+        let id = reserve.name.id()?;
+        let found = self.find(&id).await?;
+        let signed_at = self.signed_at(found.as_ref(), &reserve.signing).await;
+        let lasts_as_long = |hold: &Hold| {
+            let Some(expires) = hold.expires else { return false };
+            let start = expires.0.saturating_sub(reserve.lasts);
+            let is_near = |time: u64| time.abs_diff(start) <= LIFETIME_TOLERANCE_MILLISECONDS;
+            // The lifetime of an approved hold began when it was requested.
+            is_near(hold.created.0)
+                || signed_at.is_some_and(is_near)
+                || (reserve.signing.for_approval.is_some() && start <= hold.created.0)
+        };
         // One that has ended unpaid reserves nothing: its try must not count as done.
         let is_done = |hold: &Hold| {
             let flags = (hold.multiple_captures, hold.allow_increase, hold.payer_may_release);
             matches!(hold.status, HoldStatus::Open | HoldStatus::Captured)
                 && (asset_of(hold), hold.total.0) == (reserve.asset.clone(), amount.get())
                 && flags == (reserve.multiple_captures, reserve.allow_increase, reserve.payer_may_release)
+                && hold.remittance.as_ref().map_or("", |text| text.0.as_str())
+                    == reserve.remittance.as_deref().unwrap_or_default()
+                && lasts_as_long(hold)
         };
-        let id = reserve.name.id()?;
-        if !reserve.allow_similar && self.find(&id).await?.is_none() {
+        if !reserve.allow_similar && found.is_none() {
             let payment = Single {
                 payer: id.payer,
                 payee: Some(id.payee),
@@ -278,7 +296,21 @@ impl Work<'_> {
             let signing = SigningArguments { is_idempotent: true, ..reserve.signing.clone() };
             payment.check(&self.client, &self.book, &signing).await?;
         }
-        self.once(id, Action::Reserve { amount, terms }, &reserve.signing, "hold_exists", is_done).await
+        self.once(id, Action::Reserve { amount, terms }, &reserve.signing, "hold_exists", is_done).await.map_err(
+            |failure| {
+                failure.hint_for(
+                    "hold_exists",
+                    "`syndic hold show` prints its terms and its expiry, which a repeat cannot change",
+                )
+            },
+        )
+    }
+
+    /// When a hold's transaction was signed, by the signer's clock, if it had the validity period of this command.
+    async fn signed_at(&self, hold: Option<&Hold>, signing: &SigningArguments) -> Option<u64> {
+        let id = hold?.transaction.as_deref()?.parse().ok()?;
+        let content = self.client.transaction(id, None, Duration::ZERO).await.ok()?.content?;
+        Some(content.valid_until.0.saturating_sub(signing.valid_for.saturating_mul(1000)))
     }
 
     async fn capture(&self, capture: &Capture) -> Result<(), Failure> {
