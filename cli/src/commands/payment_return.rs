@@ -6,6 +6,7 @@ use crate::context::{AssetBook, GlobalArguments, amount_text};
 use crate::coverage;
 use crate::signing::signing_key::SigningKey;
 use crate::submission::acting::{SigningArguments, act, parse};
+use crate::submission::retrying::{first_use, instructions_of};
 use crate::terminal::failure::Failure;
 use crate::terminal::output;
 use clap::Args;
@@ -50,7 +51,13 @@ pub(crate) struct Return {
     #[arg(allow_negative_numbers = true, value_parser = amount_text)]
     pub(crate) amount: Option<String>,
     /// Number of this return among the payment's returns and refunds; the ledger uses it to detect duplicates
-    #[arg(long, value_name = "NUMBER", default_value_t = 1)]
+    // With an idempotency key the default is 0, which stands for the next number.
+    #[arg(
+        long,
+        value_name = "NUMBER",
+        default_value_t = 1,
+        default_value_if("idempotency_key", clap::builder::ArgPredicate::IsPresent, "0")
+    )]
     pub(crate) sequence: u32,
 }
 
@@ -75,9 +82,8 @@ impl Candidate {
         format!("{id}{part} ({} from {payer} to {payee})", book.text(amount.get(), asset.as_str()))
     }
 
-    /// What the returns in the node's history leave of it. If they leave nothing it is the whole amount, so that the ledger
-    /// says why it refuses.
-    async fn rest(&self, client: &Client) -> Result<Amount, Failure> {
+    /// What the returns in the node's history leave of it, and their number.
+    async fn rest(&self, client: &Client) -> Result<(Amount, u32), Failure> {
         let Original { id, payer, payee, asset, amount, time, .. } = self.original;
         let query = BookingsQuery {
             account: Some(AccountText(payee)),
@@ -88,13 +94,14 @@ impl Candidate {
         // This waits until the node has built its search index.
         bookings::each(client, query.clone(), |_| false).await?;
         let part = self.part.filter(|_| self.is_repeat).map(|part| format!(".{part}")).unwrap_or_default();
-        let (name, mut rest) = (Some(format!("{id}{part}")), amount);
+        let (name, mut rest, mut count) = (Some(format!("{id}{part}")), amount, 0u32);
         for record in records(client, query).await? {
             if record.returns == name && record.asset.0 == asset && record.originator == Some(AccountText(payee)) {
                 rest = rest.saturating_sub(record.amount.0);
+                count = count.saturating_add(1);
             }
         }
-        Ok(if rest.is_zero() { amount } else { rest })
+        Ok((rest, count))
     }
 }
 
@@ -248,6 +255,32 @@ impl Reasoned {
 }
 
 impl Return {
+    /// Where nothing is left to return, the amount is the whole payment, so that the ledger says why it refuses.
+    async fn amount_and_sequence(
+        &self,
+        client: &Client,
+        chosen: &Candidate,
+        asked: Option<Amount>,
+    ) -> Result<(Amount, u32), Failure> {
+        let (whole, claim) = (chosen.original.amount, self.reasoned.signing.idempotency_key.as_ref());
+        let is_next = self.sequence == 0 && claim.is_some();
+        if !is_next && (asked.is_some() || self.sequence <= 1) {
+            return Ok((asked.unwrap_or(whole), self.sequence));
+        }
+        let (rest, count) = chosen.rest(client).await?;
+        let first = match first_use(client, claim).await? {
+            Some(first) => instructions_of(client, first).await?.iter().find_map(returned_by),
+            None => None,
+        };
+        let (amount, sequence) = match first {
+            // Only the return that left nothing was one of all that was left.
+            Some((amount, sequence)) if rest.is_zero() && sequence == count => (amount, sequence),
+            Some((_, sequence)) => (whole, sequence),
+            None => (if rest.is_zero() { whole } else { rest }, count.saturating_add(1)),
+        };
+        Ok((asked.unwrap_or(amount), if is_next { sequence } else { self.sequence }))
+    }
+
     async fn action(
         &self,
         client: &Client,
@@ -255,12 +288,9 @@ impl Return {
         chosen: &Candidate,
         all: &[Candidate],
     ) -> Result<Action, Failure> {
-        let (original, sequence) = (&chosen.original, self.sequence);
-        let amount = match &self.amount {
-            Some(amount) => book.amount(amount, original.asset.as_str())?,
-            None if sequence > 1 => chosen.rest(client).await?,
-            None => original.amount,
-        };
+        let original = &chosen.original;
+        let asked = self.amount.as_ref().map(|amount| book.amount(amount, original.asset.as_str())).transpose()?;
+        let (amount, sequence) = self.amount_and_sequence(client, chosen, asked).await?;
         let Some(part) = chosen.part.filter(|_| chosen.is_repeat) else {
             return Ok(Action::Return { amount, sequence });
         };
@@ -278,6 +308,15 @@ impl Return {
             chosen.describe(book)
         ))
         .hint("give the amount back with a new payment, or wait until the network is upgraded"))
+    }
+}
+
+/// The amount and the number of a return.
+fn returned_by(instruction: &syndic_types::instruction::Instruction) -> Option<(Amount, u32)> {
+    let syndic_types::instruction::Instruction::PaymentReturn(own) = instruction else { return None };
+    match own.action {
+        Action::Return { amount, sequence } | Action::ReturnPart { amount, sequence, .. } => Some((amount, sequence)),
+        Action::Recall => None,
     }
 }
 
