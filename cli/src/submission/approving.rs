@@ -12,6 +12,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 use syndic_client::api::account::WeightedKey;
 use syndic_client::api::families::approvals::{ApprovalRequest, ApprovalStatus};
+use syndic_client::api::families::idempotency::ActorText;
 use syndic_client::api::families::restricted_key::{RESTRICTED_KEYS, RestrictedKeyPage, RestrictedKeysQuery};
 use syndic_client::api::instruction::parse_actor;
 use syndic_client::api::transaction::TransactionStatus;
@@ -214,8 +215,12 @@ pub(crate) async fn key_of(client: &Client, owner: Actor, keys: &[SigningKey]) -
 }
 
 pub(crate) fn no_key_of(owner: Actor) -> Failure {
-    Failure::usage(format!("none of the given keys is a key or a restricted key of {owner}; nothing was sent"))
-        .hint(format!("use one of its keys, or have it grant this one with `syndic restricted-key grant {owner}`"))
+    Failure::usage(format!("none of the given keys is a key or a restricted key of {owner}; nothing was sent")).hint(
+        format!(
+            "use one of its keys, or have it grant this one with `syndic restricted-key grant {}`",
+            ActorText::from(owner).0
+        ),
+    )
 }
 
 /// The one institution, or party of the instructions, to which some of the keys belong.
@@ -253,7 +258,7 @@ pub(crate) fn command(verb: &str, terms: &Terms) -> String {
 
 /// The same for a request of which only the name is known.
 pub(crate) fn command_for(verb: &str, owner: Actor, reference: &str) -> String {
-    format!("syndic approval {verb} {owner} {}", word(reference))
+    format!("syndic approval {verb} {} {}", ActorText::from(owner).0, word(reference))
 }
 
 /// A request as the commands show it.

@@ -2,8 +2,8 @@
 
 use super::{Exception, Findings, Inquiry};
 use crate::back_office::statuses::is_unknown_route;
+use crate::submission::approving::command_for;
 use crate::terminal::failure::Failure;
-use crate::terminal::quoting::word;
 use std::collections::BTreeSet;
 use syndic_client::api::families::approvals::{ApprovalRequest, ApprovalStatus, ApprovalsQuery};
 use syndic_client::api::families::entitlement::{CLAIMS, ClaimPage, ClaimsQuery, UnpaidClaim};
@@ -121,7 +121,7 @@ impl Inquiry<'_> {
     fn of_request(&self, owner: Actor, request: &ApprovalRequest) -> Option<Exception> {
         let (reference, expires) = (request.terms.reference.0.to_string(), request.terms.expires.0);
         let (show, until) =
-            (format!("`syndic approval show {owner} {}`", word(&reference)), self.period.timezone.text(expires));
+            (format!("`{}`", command_for("show", owner, &reference)), self.period.timezone.text(expires));
         let again = || {
             format!(
                 "{show} shows it; if it is still wanted and was not done in another way, submit it under a new reference"
