@@ -13,7 +13,7 @@ use std::time::{Duration, Instant};
 
 /// The longest time that a command may be given.
 pub(crate) const TIMEOUT_SECONDS_MAX: u64 = 600;
-/// A signature in hexadecimal digits has at most 144 bytes.
+/// A signature in hexadecimal digits with spaces has at most 220 bytes.
 const OUTPUT_BYTES_MAX: usize = 4096;
 const POLL_INTERVAL: Duration = Duration::from_millis(2);
 

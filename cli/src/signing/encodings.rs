@@ -5,10 +5,12 @@ use base64::engine::general_purpose::STANDARD;
 use syndic_types::scheme::{FullKey, FullSignature, Scheme, SchemeError};
 use syndic_types::signature::Signature;
 
-/// The bytes themselves, and their decodings as hexadecimal digits and as Base64. PEM's boundary lines are skipped.
+/// The bytes themselves, and their decodings as hexadecimal digits and as Base64. White space and PEM's
+/// boundary lines are skipped.
 fn decodings(bytes: &[u8]) -> impl Iterator<Item = Vec<u8>> + use<> {
     let text = String::from_utf8_lossy(bytes);
-    let compact: String = text.lines().filter(|line| !line.starts_with("-----")).map(str::trim).collect();
+    let compact: String =
+        text.lines().filter(|line| !line.starts_with("-----")).flat_map(str::split_whitespace).collect();
     [Some(bytes.to_vec()), hex::decode(&compact).ok(), STANDARD.decode(&compact).ok()].into_iter().flatten()
 }
 
@@ -82,7 +84,8 @@ mod tests {
             let (expected, message) = (FullSignature::parse(key, text).unwrap(), bytes_of(&vector["message"]));
             for binary in [bytes_of(&vector["der"]), expected.signature().as_bytes().to_vec()] {
                 let (digits, base64) = (hex::encode_upper(&binary), format!("{}\n", STANDARD.encode(&binary)));
-                for answer in [binary.as_slice(), digits.as_bytes(), base64.as_bytes()] {
+                let spaced = binary.iter().map(|byte| hex::encode([*byte])).collect::<Vec<_>>().join(" ");
+                for answer in [binary.as_slice(), digits.as_bytes(), spaced.as_bytes(), base64.as_bytes()] {
                     assert_eq!(verified_signature(expected.key(), &message, answer), Ok(expected.signature()));
                     assert!(verified_signature(expected.key(), &[0; 32], answer).unwrap_err().contains("not valid"));
                 }
