@@ -7,7 +7,7 @@ use crate::context::{AssetBook, GlobalArguments};
 use crate::submission::acting::{SigningArguments, act, parse};
 use crate::terminal::display_names::normalised;
 use crate::terminal::failure::Failure;
-use crate::terminal::showing::{table, text};
+use crate::terminal::showing::{key_text, table, text};
 use clap::{Args, Subcommand, ValueEnum};
 use syndic_client::api::account::{self, AccountStatus, AccountsQuery};
 use syndic_client::api::families::key_recovery::{KEY_RECOVERY, KeyRecovery};
@@ -249,7 +249,7 @@ async fn show(global: &GlobalArguments, account: &str) -> Result<(), Failure> {
         ));
     }
     global.answer(&found, || {
-        let keys = found.keys.iter().map(|key| format!("\nkey       {} weight {}", key.key, key.weight));
+        let keys = found.keys.iter().map(|key| format!("\nkey       {} weight {}", key_text(&key.key), key.weight));
         format!(
             "{} {}\nstatus    {}\nopened    {}\nassets    {}\nthreshold {}{}",
             found.account,

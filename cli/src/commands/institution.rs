@@ -9,7 +9,7 @@ use crate::submission::acting::{SigningArguments, act, parse};
 use crate::terminal::failure::Failure;
 use crate::terminal::output;
 use crate::terminal::reading;
-use crate::terminal::showing::{table, text};
+use crate::terminal::showing::{key_text, table, text};
 use clap::{Args, Subcommand};
 use serde::Serialize;
 use std::path::PathBuf;
@@ -300,7 +300,7 @@ fn standing(institution: &Institution) -> String {
 fn describe(institution: &Institution) -> String {
     let none = || "none".to_owned();
     let keys: Vec<String> =
-        institution.operator_keys.iter().map(|key| format!("{} (weight {})", key.key, key.weight)).collect();
+        institution.operator_keys.iter().map(|key| format!("{} (weight {})", key_text(&key.key), key.weight)).collect();
     let mut lines = vec![
         format!("{} \"{}\", {}, stake {}", institution.code, institution.name, status(institution), institution.stake),
         format!("operator keys  {}; threshold {}", keys.join(", "), institution.threshold),

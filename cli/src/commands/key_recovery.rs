@@ -5,6 +5,7 @@ use super::account::consents::Suspension;
 use crate::context::{AssetBook, GlobalArguments};
 use crate::submission::acting::{Signed, SigningArguments, act, act_signed};
 use crate::terminal::failure::Failure;
+use crate::terminal::showing::key_text;
 use clap::{Args, Subcommand};
 use syndic_client::api::families::key_recovery::{KEY_RECOVERY, KeyRecovery};
 use syndic_client::api::routes::path;
@@ -68,8 +69,11 @@ pub(crate) async fn run(global: &GlobalArguments, command: &KeyRecoveryCommand) 
         KeyRecoveryCommand::Show { account } => {
             let pending: KeyRecovery = client.fetch(&path(KEY_RECOVERY, &account.to_string()), &()).await?;
             global.answer(&pending, || {
-                let keys: String =
-                    pending.keys.iter().map(|key| format!("new key    {} weight {}\n", key.key, key.weight)).collect();
+                let keys: String = pending
+                    .keys
+                    .iter()
+                    .map(|key| format!("new key    {} weight {}\n", key_text(&key.key), key.weight))
+                    .collect();
                 let [from, until] = [pending.effective, pending.until].map(|time| utc(Timestamp::new(time.0)));
                 format!(
                     "{keys}threshold  {}\nthe new keys can take over from {from} until {until}\n\

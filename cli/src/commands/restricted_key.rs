@@ -6,7 +6,7 @@ use crate::signing::key_file;
 use crate::submission::acting::{SigningArguments, act, parse, with_reference};
 use crate::terminal::display_names::normalised;
 use crate::terminal::failure::Failure;
-use crate::terminal::showing::{table, text};
+use crate::terminal::showing::{key_text, table, text};
 use clap::builder::{PossibleValue, PossibleValuesParser};
 use clap::{Args, Subcommand};
 use std::path::PathBuf;
@@ -163,7 +163,7 @@ async fn list(global: &GlobalArguments, client: &Client, book: &AssetBook, owner
             .zip(daily_limits)
             .map(|(spent, limit)| format!("{} of {}", money(spent), money(limit)));
         rows.add_row([
-            key.key.0.to_string(),
+            key_text(&key.key.0.to_string()),
             label.as_ref().map(|label| label.0.to_string()).unwrap_or_default(),
             asset_prefix.as_ref().map_or(names.clone(), |prefix| format!("{names} ({}*)", prefix.0)),
             spent.collect::<Vec<_>>().join(", "),

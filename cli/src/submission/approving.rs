@@ -6,6 +6,7 @@ use crate::signing::signing_key::SigningKey;
 use crate::submission::unsigned::Secret;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::quoting::word;
+use crate::terminal::showing::key_text;
 use clap::Args;
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -324,7 +325,9 @@ impl Shown {
         ];
         rows.extend((!terms.note.as_str().is_empty()).then(|| ("note", terms.note.to_string())));
         rows.extend(request.approved_by.iter().map(|key| ("approved by", key.0.to_string())));
-        rows.extend(request.awaited.iter().map(|key| ("awaits", format!("{} (weight {})", key.key, key.weight))));
+        rows.extend(
+            request.awaited.iter().map(|key| ("awaits", format!("{} (weight {})", key_text(&key.key), key.weight))),
+        );
         rows.extend(request.rejected_by.iter().map(|key| ("rejected by", key.0.to_string())));
         let rows = rows.into_iter().map(|(name, value)| format!("{name:<12} {value}"));
         let meaning = (1usize..).zip(&request.meaning).map(|(number, words)| format!("{number:>2}. {words}"));

@@ -1,6 +1,15 @@
-//! Tables on a terminal.
+//! Tables and keys on a terminal.
 
 use comfy_table::{Table, presets};
+use syndic_types::signature::PublicKey;
+
+/// A key from a node's answer, with its type if its text does not show that.
+pub(crate) fn key_text(text: &str) -> String {
+    match text.parse::<PublicKey>() {
+        Ok(key) if key.is_fingerprint() => format!("{text} ({})", key.scheme().title()),
+        _ => text.to_owned(),
+    }
+}
 
 /// A table without borders, its headings in capital letters.
 pub(crate) fn table<const N: usize>(headings: [&str; N]) -> Table {
