@@ -18,7 +18,7 @@ LONG_KEY, SHORT_KEY = "123e4567-e89b-12d3-a456-426614174000", "9c2815b3ccba36daa
 #: Two chunks.
 PAYOUT_LINES = 70
 #: What the steps add to each account, in hundredths.
-CHANGES = {"alice": -5950, "bob": 3400, "carol": 100, "shop": 1200}
+CHANGES = {"alice": -4750, "bob": 2200, "carol": 100, "shop": 1200}
 
 ONE_SUBMISSION: tuple[Point, ...] = (("before", 1), ("after", 1))
 TWO_SUBMISSIONS: tuple[Point, ...] = (*ONE_SUBMISSION, ("before", 2), ("after", 2))
@@ -102,6 +102,8 @@ class Scenario:
                 task("return-more", "return_payment", "bob", payee=bob, payment=f"{payment}:0", amount="3.00"),
                 kills=(("before", 2), ("after", 2)),
             ),
+            # Two numbers are taken, and then the whole amount is too much.
+            replace(task("return-rest", "return_payment", "bob", payee=bob, payment=payment), kills=(("after", 4),)),
             task("issue", "issue_voucher", "AB carol", **voucher, **parties, count=3, min_purchase="10.00"),
             task("present", "present_voucher", "alice", holder=alice, voucher=VOUCHER, code=CODE),
             task("redeem", "redeem_voucher", "shop", merchant=shop, code=CODE, purchase="20.00", sale="S-1"),
@@ -118,7 +120,24 @@ class Scenario:
             {"id": "a", "payee": MISSING, "amount": "1.00"},
             {"id": "b", "payee": self.accounts["carol"], "amount": "3"},
         ]
+        # The ledger treats a key that was replaced or revoked like any other key that is not the account's.
+        former = [self.keys["shop"]]
         return [
+            *(
+                replace(self.tasks[name].again("former-key"), key_files=former).ends("already_done")
+                for name in ("open", "pay", "hold", "collect")
+            ),
+            (replace(pay.again("former-key-other", amount="12.51"), key_files=former), conflict),
+            (
+                replace(pay.again("former-key-new", idempotency_key="new"), key_files=former),
+                {"outcome": "refused", "code": "unauthorised"},
+            ),
+            (self.tasks["collect"].again("other-mandate", reference="gym-18"), other_order | {"differs": ["mandate"]}),
+            (self.tasks["return-rest"].again("stated", amount="20.00"), conflict),
+            (
+                self.tasks["return-rest"].again("nothing-left", idempotency_key="nothing-left"),
+                {"outcome": "refused", "code": "already_returned"},
+            ),
             (pay.again("other", amount="12.51"), conflict),
             (self.tasks["hold"].again("other", valid_for=7_200_000), conflict),
             (self.tasks["hold"].again("key-of-pay", idempotency_key="pay"), conflict),

@@ -76,7 +76,7 @@ type ReturnPaymentRequest struct {
 	Payee wire.AccountID
 	// Payment is TRANSACTION, or TRANSACTION:INSTRUCTION or TRANSACTION:INSTRUCTION.PART if that is ambiguous.
 	Payment string
-	// Amount is an exact decimal. The default is the amount of the payment.
+	// Amount is an exact decimal. The default is all that has not been returned yet.
 	Amount string
 	// ReasonCode (ISO 20022) and Reason are optional.
 	ReasonCode, Reason string
@@ -101,15 +101,14 @@ func (c *Client) ReturnPayment(ctx context.Context, r ReturnPaymentRequest) (Tas
 	if err != nil {
 		return TaskResult{}, err
 	}
-	amount, err := c.optionalAmountOf(ctx, "Amount", r.Amount, record.Asset)
+	stated, err := c.optionalAmountOf(ctx, "Amount", r.Amount, record.Asset)
 	if err != nil {
 		return TaskResult{}, err
 	}
-	amount = cmp.Or(amount, record.Amount)
 	original := wire.PaymentReturnOriginal{
 		ID: id, Payer: record.Originator, Payee: r.Payee, Asset: record.Asset, Amount: record.Amount, Time: record.Time,
 	}
-	numbered := func(sequence uint32) func(ledgerTime) []wire.Instruction {
+	numbered := func(amount wire.Amount, sequence uint32) func(ledgerTime) []wire.Instruction {
 		return func(at ledgerTime) []wire.Instruction {
 			var action wire.PaymentReturnAction = wire.PaymentReturnActionReturn{Amount: amount, Sequence: sequence}
 			if record.IsRepeat && at.protocol >= 4 {
@@ -118,12 +117,47 @@ func (c *Client) ReturnPayment(ctx context.Context, r ReturnPaymentRequest) (Tas
 			return only(wire.InstructionPaymentReturn{Original: original, Action: action, Code: r.ReasonCode, Reason: r.Reason})
 		}
 	}
-	for sequence := uint32(1); ; sequence++ {
-		result, err := c.run(ctx, task{r.Signers, r.IdempotencyKey, wire.ActorAccount(r.Payee), numbered(sequence), numbered(0)})
-		if result.Outcome != TaskRefused || result.Code != "return_repeated" || sequence == maxReturns {
+	owner, amount, sequence := wire.ActorAccount(r.Payee), cmp.Or(stated, record.Amount), uint32(1)
+	for {
+		result, err := c.run(ctx, task{r.Signers, r.IdempotencyKey, owner, numbered(amount, sequence), numbered(stated, 0)})
+		switch {
+		case result.Code == "return_repeated" && sequence < maxReturns:
+			sequence++
+		case result.Code == "return_exceeds_payment" && stated == 0:
+			rest, unread := c.restOf(ctx, record)
+			if unread != nil {
+				return TaskResult{}, unread
+			}
+			if rest == 0 || rest >= amount {
+				return result, err
+			}
+			amount = rest
+		default:
 			return result, err
 		}
 	}
+}
+
+// restOf returns what the returns and refunds in the node's history leave of a payment.
+func (c *Client) restOf(ctx context.Context, record paymentRecord) (wire.Amount, error) {
+	name, rest := record.ID, record.Amount
+	if !record.IsRepeat {
+		name, _, _ = strings.Cut(name, ".")
+	}
+	query := url.Values{
+		"account": {record.Beneficiary.String()}, "counterparty": {record.Originator.String()},
+		"from": {strconv.FormatUint(uint64(record.Time), 10)},
+	}
+	open := func(p paymentsPage) ([]paymentRecord, error) { return p.Payments, nil }
+	for each, err := range paginate(ctx, c, "/v1/payments", query, func(paymentsPage) error { return nil }, open) {
+		if err != nil {
+			return 0, err
+		}
+		if each.Returns == name && each.Asset == record.Asset && each.Originator == record.Beneficiary {
+			rest -= min(rest, each.Amount)
+		}
+	}
+	return rest, nil
 }
 
 type paymentRecord struct {
@@ -133,6 +167,7 @@ type paymentRecord struct {
 	Asset        wire.Asset     `json:"asset"`
 	Amount       wire.Amount    `json:"amount"`
 	Time         wire.Timestamp `json:"time"`
+	Returns      string         `json:"returns"`
 	IsRepeat     bool           `json:"is_repeat"`
 	IsReturnable bool           `json:"is_returnable"`
 }

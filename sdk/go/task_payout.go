@@ -22,6 +22,11 @@ const (
 	payoutValidity  = time.Hour
 )
 
+// lineConflict replaces the usual advice, because a new key would pay the other lines of the list again.
+const lineConflict = "this line was paid with other details, and other lines may be paid too: " +
+	"do not send the list under a new key; " +
+	"restore this line, give any further payment a new line id, and call again with the same key"
+
 // PayOutRequest is the argument of [Client.PayOut].
 type PayOutRequest struct {
 	Payer wire.AccountID
@@ -208,7 +213,9 @@ func (k keyCheck) result() (TaskResult, error) {
 	case "same", "details-unknown":
 		return alreadyDone(k.Transaction, k.Status == "same"), nil
 	case "different":
-		return keyConflict(k.Transaction, codeOrderRepeated, k.Differs), nil
+		result := keyConflict(k.Transaction, codeOrderRepeated, k.Differs)
+		result.Message = lineConflict
+		return result, nil
 	case "pending":
 		return unknown(codeOrderPending, errOrderPending), nil
 	}
@@ -279,8 +286,8 @@ func (c *Client) sendChunk(
 	}
 	for _, event := range outcome.Events {
 		var detail struct {
-			Kind    string  `json:"kind"`
-			Failure Refusal `json:"failure"`
+			Kind    string      `json:"kind"`
+			Failure lineFailure `json:"failure"`
 		}
 		err := json.Unmarshal(event.Detail, &detail)
 		if detail.Kind != "" && detail.Kind != "payout-line-refused" {
@@ -294,14 +301,37 @@ func (c *Client) sendChunk(
 	return TaskResult{}, true
 }
 
-func resultOfLine(failure Refusal, chunk Outcome) TaskResult {
+// lineFailure says why a line of an applied chunk was not paid.
+type lineFailure struct {
+	Code  string              `json:"code"`
+	Cause string              `json:"cause"`
+	First *wire.TransactionID `json:"payment_transaction"`
+}
+
+func (f lineFailure) reason() string {
+	switch f.Code {
+	case "no_account":
+		return "there is no account " + f.Cause
+	case "account_closed":
+		return "account " + f.Cause + " is closed"
+	case "account_frozen":
+		return "account " + f.Cause + ", or its balance of the asset, is frozen"
+	case "short":
+		return "insufficient funds"
+	case "payment_not_allowed":
+		return "the ledger's rules do not allow the payment, for example because of a pause or an ineligible account"
+	}
+	return "the ledger refused the line"
+}
+
+func resultOfLine(failure lineFailure, chunk Outcome) TaskResult {
 	switch failure.Code {
 	case codeOrderRepeated:
 		return alreadyDone(failure.First, false)
 	case codeOrderPending:
 		return unknown(codeOrderPending, errOrderPending)
 	}
-	result := refused(failure.Code, cmp.Or(failure.Message, "the line was refused"))
+	result := refused(failure.Code, failure.reason())
 	result.Transaction, result.Height = &chunk.ID, chunk.Height
 	return result
 }

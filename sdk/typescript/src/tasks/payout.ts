@@ -21,6 +21,10 @@ import { checkFields, checkName, unitsOf } from './values.js';
 const LINES_MAX = 10_000;
 const CHECKS_MAX = 250;
 const OPEN_FOR = 3_600_000n;
+/** A new key, the usual remedy for a conflict, would pay the other lines of the list again. */
+const LINE_CONFLICT =
+  'this line was paid with other details, and other lines may be paid too: do not send the list under a new key; ' +
+  'restore this line, give any further payment a new line id, and call again with the same key';
 
 /** A line without a result is unpaid. */
 interface Line {
@@ -52,7 +56,9 @@ function linesOf({ payer, asset, lines, idempotencyKey }: PayOutRequest, decimal
 
 function resultOfCheck({ status, transaction, differs }: Api['KeyCheck']): TaskResult | undefined {
   if (status === 'new') return undefined;
-  if (status === 'different') return new TaskResult('key_conflict', { transaction, code: 'order_repeated', differs });
+  if (status === 'different') {
+    return new TaskResult('key_conflict', { transaction, code: 'order_repeated', differs, message: LINE_CONFLICT });
+  }
   if (status === 'same' || status === 'details-unknown') {
     return new TaskResult('already_done', { transaction, detailsKnown: status === 'same' });
   }
@@ -80,15 +86,29 @@ async function check(
   }
 }
 
+/** The failure of a line has a code and an account, but no message. */
+function reasonOf(code: string, account: string): string {
+  const reasons: Record<string, string> = {
+    no_account: `there is no account ${account}`,
+    account_closed: `account ${account} is closed`,
+    account_frozen: `account ${account}, or its balance of the asset, is frozen`,
+    short: 'insufficient funds',
+    order_pending: 'another payout is paying this line',
+    payment_not_allowed:
+      "the ledger's rules do not allow the payment, for example because of a pause or an ineligible account",
+  };
+  return reasons[code] ?? `the ledger refused the line with ${code}`;
+}
+
 function resultOfLine(status: Api['TransactionStatus'], instruction: number): TaskResult {
   const refusal = status.events?.find(
     (each) => each.instruction === instruction && each.detail.kind === 'payout-line-refused',
   );
   const receipt = { transaction: status.id, height: status.height };
   if (!refusal) return new TaskResult('done', receipt);
-  const { code, payment_transaction: transaction } = refusal.detail.failure ?? {};
+  const { code, cause = '', payment_transaction: transaction } = refusal.detail.failure ?? {};
   if (code === 'order_repeated') return new TaskResult('already_done', { transaction, detailsKnown: false });
-  const reason = `the ledger refused the line with ${String(code)}`;
+  const reason = reasonOf(String(code), cause);
   return new TaskResult(code === 'order_pending' ? 'unknown' : 'refused', { ...receipt, code, reason });
 }
 

@@ -81,7 +81,7 @@ export interface ReturnPaymentRequest extends TaskOptions {
   payee: string;
   /** `TRANSACTION`, `TRANSACTION:INSTRUCTION` or `TRANSACTION:INSTRUCTION.PART`. */
   payment: string;
-  /** The default is the whole payment. */
+  /** The default is all that has not been returned yet. */
   amount?: string | undefined;
   reasonCode?: string | undefined;
   reason?: string | undefined;

@@ -30,6 +30,19 @@ async function findPayment(
   return found[0] ?? invalid(`payment: ${payment} is no returnable payment to ${payee}`);
 }
 
+/** What the returns and refunds in the node's history leave of a payment. */
+async function restOf(ledger: Ledger, record: Api['PaymentRecord'], signal: AbortSignal | undefined): Promise<bigint> {
+  const name = record.is_repeat ? record.id : record.id.split('.')[0];
+  const query = { account: record.beneficiary, counterparty: record.originator, from: record.time };
+  let rest = BigInt(record.amount);
+  for await (const page of pages(ledger, '/v1/payments', query, signal)) {
+    for (const { returns, asset, originator, amount } of page.payments) {
+      if (returns === name && asset === record.asset && originator === record.beneficiary) rest -= BigInt(amount);
+    }
+  }
+  return rest;
+}
+
 export async function returnPayment(ledger: Ledger, request: ReturnPaymentRequest): Promise<TaskResult> {
   const task = new Task(ledger, 'returnPayment', request, 'payee payment amount? reasonCode? reason?');
   const { payee, reasonCode: code = '', reason = '' } = request;
@@ -37,16 +50,24 @@ export async function returnPayment(ledger: Ledger, request: ReturnPaymentReques
   const { asset, originator: payer = '' } = record;
   const [id = '', part = '0'] = record.id.split('.');
   const original = { id, payer, payee, asset, amount: BigInt(record.amount), time: BigInt(record.time) };
-  const amount = request.amount === undefined ? original.amount : await task.units('amount', request.amount, asset);
-  for (let attempt = 1; ; attempt++) {
+  const stated = request.amount === undefined ? undefined : await task.units('amount', request.amount, asset);
+  let units = stated ?? original.amount;
+  for (let attempt = 1; ;) {
     const result = await task.claimWithFingerprint(payee, ({ protocol }, isFingerprint) => {
-      const sequence = isFingerprint ? 0 : attempt;
+      const [amount, sequence] = isFingerprint ? [stated ?? 0n, 0] : [units, attempt];
       const action: PaymentReturnAction =
         record.is_repeat && protocol >= 4
           ? { type: 'ReturnPart', part: Number(part), amount, sequence }
           : { type: 'Return', amount, sequence };
       return [{ type: 'PaymentReturn', original, action, code, reason }];
     });
-    if (result.code !== 'return_repeated' || attempt === SEQUENCE_MAX) return result;
+    if (result.code === 'return_repeated' && attempt < SEQUENCE_MAX) {
+      attempt++;
+      continue;
+    }
+    if (result.code !== 'return_exceeds_payment' || stated !== undefined) return result;
+    const rest = await restOf(ledger, record, request.signal);
+    if (rest <= 0n || rest >= units) return result;
+    units = rest;
   }
 }

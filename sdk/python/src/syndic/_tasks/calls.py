@@ -256,7 +256,7 @@ class Tasks(Session):
         reason: str | None = None,
         timeout: timedelta = TIMEOUT,
     ) -> TaskResult:
-        """Returns all or part of a payment, named by its transaction id or an entry's `payment`. Its payee signs."""
+        """Returns `amount` or the rest of a payment: a transaction id or an entry's `payment`. Its payee signs."""
         call = Call(self, signers, idempotency_key, timeout)
         return await returns.return_payment(
             call, AccountId.parse(payee), payment, amount, reason_code or "", reason or ""

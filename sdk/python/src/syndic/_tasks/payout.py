@@ -3,7 +3,7 @@
 import secrets
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 from itertools import islice
 from typing import Any, Literal
@@ -30,6 +30,21 @@ _PENDING = TaskResult(
     code="order_pending",
     message=f"another payout has claimed this line, and may still pay it: later, {CALL_AGAIN}",
 )
+#: A new key, the usual remedy for a conflict, would pay the other lines of the list again.
+_LINE_CONFLICT = (
+    "this line was paid with other details, and other lines may be paid too: do not send the list under a new key; "
+    "restore this line, give any further payment a new line id, and call again with the same key"
+)
+#: The failure of a line has a code and an account, but no message.
+_REASONS = {
+    "no_account": "there is no account {}",
+    "account_closed": "account {} is closed",
+    "account_frozen": "account {}, or its balance of the asset, is frozen",
+    "short": "insufficient funds",
+    "payment_not_allowed": (
+        "the ledger's rules do not allow the payment, for example because of a pause or an ineligible account"
+    ),
+}
 
 
 def _split(count: int) -> int:
@@ -76,7 +91,7 @@ class _KeyCheck:
         if self.status in ("same", "details-unknown"):
             return already_done(self.transaction, details_known=self.status == "same")
         if self.status == "different":
-            return key_conflict(self.transaction, "order_repeated", self.differs)
+            return replace(key_conflict(self.transaction, "order_repeated", self.differs), message=_LINE_CONFLICT)
         return _PENDING if self.status == "pending" else None
 
 
@@ -107,7 +122,8 @@ def _line_results(applied: Applied, count: int) -> list[TaskResult]:
         elif code == "order_pending":
             results[place] = _PENDING
         else:
-            results[place] = refused(code, failure.get("message", code), applied.transaction, applied.height)
+            reason = _REASONS.get(code, "the ledger refused the line with {1}").format(failure.get("cause"), code)
+            results[place] = refused(code, reason, applied.transaction, applied.height)
     return results
 
 

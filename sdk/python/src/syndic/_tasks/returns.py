@@ -29,6 +29,7 @@ class _Record:
     is_repeat: bool
     originator: AccountId | None = None
     beneficiary: AccountId | None = None
+    returns: str | None = None
 
 
 def _records(page: Any) -> list[_Record]:
@@ -59,14 +60,25 @@ async def _find(session: Session, payee: AccountId, payment: str) -> _Record:
     raise ValueError(f"{payee} received no payment in {payment} that can be returned: check the account's statement")
 
 
+async def _rest(session: Session, payee: AccountId, record: _Record) -> int:
+    """What the returns and refunds in the node's history leave of a payment."""
+    name = record.id if record.is_repeat else record.id.partition(".")[0]
+    query = {"account": payee, "counterparty": record.originator, "from": record.time}
+    rest = record.amount
+    async for each in Pages(session._transport, "/v1/payments", query, _records, allow_gaps=True):
+        if (each.returns, each.asset, each.originator) == (name, record.asset, payee):
+            rest -= each.amount
+    return rest
+
+
 async def return_payment(
     call: Call, payee: AccountId, payment: str, amount: str | Decimal | None, code: str, reason: str
 ) -> TaskResult:
     record = await _find(call.session, payee, payment)
     assert record.originator is not None
-    units = record.amount
+    stated = 0
     if amount is not None:
-        units = values.units("amount", amount, await call.session._decimals_of(record.asset))
+        stated = values.units("amount", amount, await call.session._decimals_of(record.asset))
     transaction, instruction, part = re.split("[:.]", record.id)
     original = wire.PaymentReturnOriginal(
         id=wire.PaymentId(transaction=bytes.fromhex(transaction), instruction=int(instruction)),
@@ -77,15 +89,21 @@ async def return_payment(
         time=record.time,
     )
 
-    def build(sequence: int, moment: Moment) -> list[wire.Instruction]:
+    def build(units: int, sequence: int, moment: Moment) -> list[wire.Instruction]:
         action: wire.PaymentReturnAction = wire.PaymentReturnActionReturn(amount=units, sequence=sequence)
         if record.is_repeat and moment.protocol >= 4:
             action = wire.PaymentReturnActionReturnPart(part=int(part), amount=units, sequence=sequence)
         fields = wire.PaymentReturnInstruction(original=original, action=action, code=code, reason=reason)
         return [wire.InstructionPaymentReturn(fields)]
 
-    for sequence in range(1, SEQUENCE_MAX + 1):
-        result = await call.perform_varying(payee, partial(build, sequence), request=partial(build, 0))
-        if result.code != "return_repeated":
-            break
-    return result
+    units, sequence = stated or record.amount, 1
+    while True:
+        result = await call.perform_varying(payee, partial(build, units, sequence), request=partial(build, stated, 0))
+        if result.code == "return_repeated" and sequence < SEQUENCE_MAX:
+            sequence += 1
+        elif result.code == "return_exceeds_payment" and not stated:
+            if not 0 < (rest := await _rest(call.session, payee, record)) < units:
+                return result
+            units = rest
+        else:
+            return result

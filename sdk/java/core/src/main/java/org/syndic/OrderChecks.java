@@ -63,7 +63,7 @@ final class OrderChecks {
                 results.put(lines.get(i).order().id(), switch (check.status()) {
                     case "same" -> TaskResults.alreadyDone(check.transaction(), true);
                     case "details-unknown" -> TaskResults.alreadyDone(check.transaction(), false);
-                    case "different" -> TaskResults.conflict(check.transaction(), "order_repeated", check.differs());
+                    case "different" -> TaskResults.lineConflict(check.transaction(), check.differs());
                     case "pending" -> pending(check.transaction());
                     default -> throw new NoResponseException("a check has the unknown status " + check.status());
                 });

@@ -29,7 +29,20 @@ final class Payout {
     /** The lines that the ledger found to be paid although the check did not. */
     private final List<Wire.PayoutLine> repeated = new ArrayList<>();
 
-    record Failure(String code, Optional<String> cause, Optional<Digest> paymentTransaction) { }
+    record Failure(String code, Optional<String> cause, Optional<Digest> paymentTransaction) {
+        String reason() {
+            String account = cause.orElse("");
+            return switch (code) {
+                case "no_account" -> "there is no account " + account;
+                case "account_closed" -> "account " + account + " is closed";
+                case "account_frozen" -> "account " + account + ", or its balance of the asset, is frozen";
+                case "short" -> "insufficient funds";
+                case "payment_not_allowed" -> "the ledger's rules do not allow the payment, for example because of a "
+                        + "pause or an ineligible account";
+                default -> "the ledger refused the line with " + code;
+            };
+        }
+    }
 
     Payout(Task task, List<Wire.PayoutLine> lines) {
         this.task = task;
@@ -113,7 +126,7 @@ final class Payout {
             return OrderChecks.pending(failure.paymentTransaction());
         }
         return TaskResults.refused(Optional.of(applied.id()), applied.status().height(), failure.code(),
-                "the ledger refused the line: " + failure.code() + failure.cause().map(" for "::concat).orElse(""));
+                failure.reason());
     }
 
     private void compareRepeated() {

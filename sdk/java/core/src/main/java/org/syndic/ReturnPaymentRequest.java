@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.syndic.task.TaskResult;
@@ -27,7 +27,8 @@ public final class ReturnPaymentRequest extends TaskRequest<ReturnPaymentRequest
 
     record PaymentRecord(
             String id, boolean isReturnable, boolean isRepeat, Optional<AccountId> originator,
-            Optional<AccountId> beneficiary, AssetCode asset, Amount amount, Instant time) { }
+            Optional<AccountId> beneficiary, AssetCode asset, Amount amount, Instant time,
+            Optional<String> returns) { }
 
     /** Required. Sets the account that received the payment. */
     public ReturnPaymentRequest payee(AccountId value) {
@@ -46,7 +47,7 @@ public final class ReturnPaymentRequest extends TaskRequest<ReturnPaymentRequest
         return this;
     }
 
-    /** Sets the amount to return, in the asset's unit. The default is the whole payment. */
+    /** Sets the amount to return, in the asset's unit. The default is all that has not been returned yet. */
     public ReturnPaymentRequest amount(BigDecimal value) {
         amount = Arguments.positive("amount", value);
         return this;
@@ -78,24 +79,48 @@ public final class ReturnPaymentRequest extends TaskRequest<ReturnPaymentRequest
         var original = new Wire.PaymentReturnOriginal(
                 new Wire.PaymentId(Digest.parse(id.group(1)), Integer.parseInt(id.group(2))), found.originator().get(),
                 payee, found.asset(), found.amount(), found.time(), Optional.empty());
-        Amount returned = amount == null ? found.amount() : task.amount("amount", amount, found.asset());
+        Amount stated = amount == null ? Amount.ZERO : task.amount("amount", amount, found.asset());
         boolean namesPart = found.isRepeat() && id.group(3) != null
                 && task.context().clock().read().protocol().filter(protocol -> protocol.inForce() >= 4).isPresent();
-        Function<Integer, List<Wire.Instruction>> instructions = sequence -> {
+        BiFunction<Amount, Integer, List<Wire.Instruction>> instructions = (returned, sequence) -> {
             Wire.PaymentReturnAction action = namesPart
                     ? new Wire.PaymentReturnAction.ReturnPart(Integer.parseInt(id.group(3)), returned, sequence)
                     : new Wire.PaymentReturnAction.Return(returned, sequence);
             return List.of(new Wire.Instruction.PaymentReturn(
                     new Wire.PaymentReturnInstruction(original, action, reasonCode.orElse(""), reason.orElse(""))));
         };
-        // Earlier partial returns of the payment have taken the first sequence numbers.
-        for (int sequence = 1;; sequence++) {
-            List<Wire.Instruction> attempt = instructions.apply(sequence);
-            var result = task.runAs(new Wire.Actor.Account(payee), instructions.apply(0), (now, start) -> attempt);
-            if (sequence == SEQUENCE_MAX || !result.code().equals(Optional.of("return_repeated"))) {
+        List<Wire.Instruction> unvarying = instructions.apply(stated, 0);
+        Amount units = amount == null ? found.amount() : stated;
+        int sequence = 1;
+        while (true) {
+            List<Wire.Instruction> attempt = instructions.apply(units, sequence);
+            var result = task.runAs(new Wire.Actor.Account(payee), unvarying, (now, start) -> attempt);
+            String code = result.code().orElse("");
+            // Earlier partial returns of the payment have taken the first sequence numbers.
+            if ("return_repeated".equals(code) && sequence < SEQUENCE_MAX) {
+                sequence++;
+            } else if ("return_exceeds_payment".equals(code) && amount == null) {
+                Amount rest = rest(task.context(), found);
+                if (rest.equals(Amount.ZERO) || rest.compareTo(units) >= 0) {
+                    return result;
+                }
+                units = rest;
+            } else {
                 return result;
             }
         }
+    }
+
+    /** Returns what the returns and refunds in the node's history leave of a payment. */
+    private Amount rest(TaskContext context, PaymentRecord paid) {
+        Optional<String> name = Optional.of(paid.isRepeat() ? paid.id() : paid.id().split("\\.")[0]);
+        Request request = Request.get("/v1/payments").with("account", payee)
+                .with("counterparty", paid.originator().orElseThrow()).with("from", paid.time().toEpochMilli());
+        Amount returned = new Pages<>(context.transport(), request, "payments", PaymentRecord.class, page -> { })
+                .findAll(each -> each.returns().equals(name) && each.asset().equals(paid.asset())
+                        && each.originator().equals(paid.beneficiary()))
+                .stream().map(PaymentRecord::amount).reduce(Amount.ZERO, Amount::plus);
+        return returned.compareTo(paid.amount()) < 0 ? paid.amount().minus(returned) : Amount.ZERO;
     }
 
     private PaymentRecord find(TaskContext context) {

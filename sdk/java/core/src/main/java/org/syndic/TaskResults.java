@@ -74,6 +74,15 @@ final class TaskResults {
                 TaskOutcome.KEY_CONFLICT, first, Optional.empty(), Optional.of(code), message, true, differs);
     }
 
+    /** A new key, the usual remedy for a conflict, would pay the other lines of the list again. */
+    static TaskResult lineConflict(Optional<Digest> first, List<String> differs) {
+        String message = "this line was paid with other details, and other lines may be paid too: "
+                + "do not send the list under a new key; "
+                + "restore this line, give any further payment a new line id, and call again with the same key";
+        return new TaskResult(TaskOutcome.KEY_CONFLICT, first, Optional.empty(), Optional.of("order_repeated"), message,
+                true, differs);
+    }
+
     static TaskResult refused(Optional<Digest> id, Optional<Long> height, String code, String reason) {
         return result(TaskOutcome.REFUSED, id, height, Optional.of(code),
                 reason + "; remove the cause, then call again with the same idempotency key");
