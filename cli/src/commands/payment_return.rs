@@ -50,7 +50,8 @@ pub(crate) struct Return {
     /// Amount to return [default: all that is left]
     #[arg(allow_negative_numbers = true, value_parser = amount_text)]
     pub(crate) amount: Option<String>,
-    /// Number of this return among the payment's returns and refunds; the ledger uses it to detect duplicates
+    /// Number of this return among the payment's returns and refunds; the ledger uses it to detect duplicates. With
+    /// --idempotency-key, the default is the next number
     // With an idempotency key the default is 0, which stands for the next number.
     #[arg(
         long,

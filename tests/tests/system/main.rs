@@ -53,6 +53,7 @@ mod integration {
     mod bridge;
     mod bridge_rig;
     mod bridge_sinks;
+    mod command_retries;
     mod dev_network;
 }
 

@@ -1,0 +1,119 @@
+//! Commands of `syndic` that are run again, on `syndic-node dev`.
+#![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't reach its network has failed")]
+
+use serde_json::Value;
+use syndic_client::test_network::TestNetwork;
+use syndic_tests::network::processes::{Said, programs, text};
+use syndic_tests::network::shell::Shell;
+
+const NAMES: &str = "A=AB11-1001 B=CD23-2002 S=AB83-3003 ALICE='--key net/keys/alice.key' \
+                     BOB='--key net/keys/bob.key'";
+
+struct Scene {
+    network: TestNetwork,
+    shell: Shell,
+}
+
+impl Scene {
+    fn start() -> Self {
+        let shell = Shell::installed();
+        let directory = shell.path("net");
+        let arguments = ["--dir", directory.to_str().unwrap()];
+        Self { network: TestNetwork::start_with(programs().join("syndic-node"), &arguments).unwrap(), shell }
+    }
+
+    fn run(&self, command: &str) -> Said {
+        let node = self.network.client().node();
+        self.shell.run(&format!("export SYNDIC_NODE={node} no_proxy='*'; {NAMES}; syndic {command}"))
+    }
+
+    #[track_caller]
+    fn done(&self, command: &str) -> Value {
+        self.run(&format!("{command} --json")).done().json()
+    }
+
+    #[track_caller]
+    fn refused(&self, command: &str, code: &str) {
+        assert_eq!(self.run(&format!("{command} --json")).json()["code"], code, "{command}");
+    }
+
+    /// Runs a command twice, and returns the answer to the repeat.
+    #[track_caller]
+    fn twice(&self, command: &str) -> Value {
+        let (first, again) = (self.done(command), self.done(command));
+        assert_eq!(again["code"], "idempotency_key_repeated", "{command}");
+        for field in ["transaction", "link", "voucher_code"] {
+            assert_eq!(first[field], again[field], "{command}");
+        }
+        again
+    }
+
+    /// Gives Alice's account the keys `m.key`, `p.key` and `q.key`, of which two must sign.
+    fn replace_keys(&self) {
+        let holders = [("m", "sm2"), ("p", "p256"), ("q", "p256")].map(|(name, scheme)| {
+            let made = self.run(&format!("keys new --scheme {scheme} --unprotected --out {name}.key")).done();
+            format!("--holder {}", made.out.trim())
+        });
+        self.done(&format!("account set-keys $A --threshold 2 {} $ALICE", holders.join(" ")));
+    }
+}
+
+#[test]
+fn a_reference_needs_the_same_keys_in_any_order() {
+    let scene = Scene::start();
+    scene.replace_keys();
+    assert!(scene.run("account show $A").done().out.contains("(SM2) weight 1"));
+
+    let pay = "transfer 7 DEM --from $A --to $B";
+    let first = scene.done(&format!("{pay} --key m.key,p.key"));
+    let retry = format!("{pay} --reference {}", text(&first, "reference"));
+    assert_eq!(scene.done(&format!("{retry} --key p.key,m.key"))["transaction"], first["transaction"]);
+    scene.refused(&format!("{retry} --key m.key,q.key"), "reference_reused");
+
+    // A reference of an earlier release names no signers, so only the duplicate check stops this.
+    let old = format!("{}{}", text(&first, "reference").get(..12).unwrap(), "7".repeat(20));
+    let invoice = format!("{pay} --end-to-end-id INV1 --reference {old}");
+    let paid = scene.done(&format!("{invoice} --key m.key,p.key"));
+    assert_eq!(scene.done(&format!("{invoice} --key m.key,p.key"))["transaction"], paid["transaction"]);
+    scene.refused(&format!("{invoice} --key m.key,q.key"), "similar_order");
+
+    let gift = scene.done("gift create 1 DEM --from $A --key m.key,p.key");
+    let retry = format!("gift create 1 DEM --from $A --reference {}", text(&gift, "reference"));
+    assert_eq!(scene.done(&format!("{retry} --key p.key,m.key"))["link"], gift["link"]);
+    let other = scene.run(&format!("{retry} --key m.key,q.key"));
+    assert!(other.status == 2 && !other.err.contains("link:"), "{other:?}");
+
+    let waiting = scene.run("gift create 1 DEM --from $A --key m.key --for-approval ap1").done();
+    let (_, hint) = waiting.out.split_once("runs: syndic ").unwrap();
+    scene.run(&hint.trim().replace("FILE", "p.key --yes")).done();
+}
+
+#[test]
+fn an_idempotency_key_tells_a_repeat_from_another_command() {
+    let scene = Scene::start();
+    let gift = scene.twice("gift create 10 DEM --from $A $ALICE --idempotency-key $A/gift");
+    scene.done(&format!("gift claim {} --to $B", gift["link"]));
+    scene.refused("gift create 11 DEM --from $A $ALICE --idempotency-key $A/gift", "idempotency_key_conflict");
+
+    let hold = "hold reserve h 5 DEM --from $A --to $S $ALICE";
+    scene.done(&format!("{hold} --idempotency-key $A/hold"));
+    scene.done(hold);
+    scene.refused(&format!("{hold} --for 30d --idempotency-key $A/longer"), "hold_exists");
+    scene.refused(&format!("{hold} --remittance other"), "hold_exists");
+
+    let pay = "transfer 10 DEM --from $A --to $B $ALICE --idempotency-key $A/pay";
+    let paid = text(&scene.done(pay), "transaction");
+    scene.twice(&format!("return {paid} 3 $BOB --idempotency-key $B/part"));
+    let rest = scene.twice(&format!("return {paid} $BOB --idempotency-key $B/rest"));
+    assert_eq!(rest["postings"][0]["amount"], "700");
+    scene.refused(&format!("return {paid} $BOB --idempotency-key $B/part"), "idempotency_key_conflict");
+
+    scene.twice("mandate grant m --payer $B --creditor $A --asset DEM --max-each 5 $BOB --idempotency-key $B/grant");
+    let collect = "mandate collect m 5 --payer $B --creditor $A --run r --order 1 $ALICE";
+    scene.done(collect);
+    scene.replace_keys();
+    assert_eq!(text(&scene.done(pay), "transaction"), paid);
+    scene.refused(&pay.replace("10 DEM", "9 DEM"), "idempotency_key_conflict");
+    scene.refused(collect, "order_repeated");
+    scene.refused(&pay.replace("$A/pay", "$A/new"), "unauthorised");
+}
