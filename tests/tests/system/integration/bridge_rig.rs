@@ -211,7 +211,8 @@ impl Service {
 
     pub(super) fn control(&self, action: &str, port: Option<u16>) -> Said {
         let mut script = Command::new(checkout().join("scripts/services.sh"));
-        script.arg(format!("{}-{action}", self.name)).arg(self.path()).args(port.map(|port| port.to_string()));
+        script.arg(format!("{}-{action}", self.name)).args((action != "install").then(|| self.path()));
+        script.args(port.map(|port| port.to_string()));
         Said::of(&mut script)
     }
 }

@@ -93,9 +93,9 @@ fn sigterm_stops_a_replica_that_waits_for_a_snapshot() {
     let mut network = Network::found_with(&["AB", "CD", "EF", "GH"], PARAMETERS);
     let place = network.add_replica(&[network.as_upstream(0)]).place;
     network.nodes[place].start();
-    network.wait("the replica looks for a snapshot", || {
+    network.wait("the replica begins state sync", || {
         let (_, body) = network.nodes[place].get("/health/ready").ok()?;
-        body.contains("snapshot").then_some(())
+        body.contains("the node is joining").then_some(())
     });
     // Without a handler the signal would kill it, or be ignored in process 1 of a container.
     assert!(network.nodes[place].stop().success());
