@@ -7,8 +7,8 @@ use super::report::{Report, median, quantile, rounded};
 use serde_json::json;
 
 const VALIDATORS: usize = 4;
-/// Transfers a second, which a slow machine bears too.
-const PER_SECOND: f64 = 1000.0;
+/// Transfers a second. At a rate that saturates a slow machine, the wait for the CPU would hide a delayed vote.
+const PER_SECOND: f64 = 250.0;
 
 /// Measures both by turns, so that whatever else the machine does meets both.
 pub fn stalled(extent: &Extent, report: &mut Report) {
