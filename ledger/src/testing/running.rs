@@ -57,6 +57,7 @@ impl Script {
     pub(crate) fn outcome_with_key(self, program: &str, old: PublicKey, new: PublicKey) -> String {
         let (start, last) = program.rsplit_once('|').unwrap_or(("unlimited", program));
         let mut world = self.run(start, false).0;
+        world.use_default_retention();
         world.now += 1000;
         let mut transaction = world.transaction(last.trim(), None);
         let mut bytes = codec::encode(&transaction.instructions);

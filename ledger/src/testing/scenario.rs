@@ -25,8 +25,7 @@ impl Script {
     #[track_caller]
     pub(crate) fn play(self, scenario: &str) -> World {
         let mut world = World { protocol: self.protocol, verbs: self.verbs, ..World::new() };
-        let Some(StateValue::Parameters(state)) = world.values.get_mut(&StateKey::Parameters) else { panic!() };
-        state.parameters.order_retention = Parameters::DEFAULT.order_retention;
+        world.use_default_retention();
         world.step("unlimited");
         world.play(scenario);
         world
@@ -34,6 +33,12 @@ impl Script {
 }
 
 impl World {
+    /// Lets objects last for days.
+    pub(super) fn use_default_retention(&mut self) {
+        let Some(StateValue::Parameters(state)) = self.values.get_mut(&StateKey::Parameters) else { panic!() };
+        state.parameters.order_retention = Parameters::DEFAULT.order_retention;
+    }
+
     /// Checks more steps. The audit runs after each of them.
     #[track_caller]
     pub(crate) fn play(&mut self, scenario: &str) -> &mut Self {
