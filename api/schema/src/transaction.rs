@@ -35,7 +35,7 @@ pub struct SubmitRequest {
 pub struct KeySignature {
     /// The public key: `ed25519:` and 64 hexadecimal digits, or `p256:` or `sm2:` and 66 (not the fingerprint).
     pub key: String,
-    /// The signature: the key's prefix and 128 hexadecimal digits. For P-256 and SM2 these are `r` and `s`.
+    /// The signature: `ed25519:`, `p256:` or `sm2:`, and 128 hexadecimal digits (for the last two, `r` and `s`).
     pub signature: String,
 }
 

@@ -5778,7 +5778,7 @@ export interface components {
         KeySignature: {
             /** @description The public key: `ed25519:` and 64 hexadecimal digits, or `p256:` or `sm2:` and 66 (not the fingerprint). */
             key: string;
-            /** @description The signature: the key's prefix and 128 hexadecimal digits. For P-256 and SM2 these are `r` and `s`. */
+            /** @description The signature: `ed25519:`, `p256:` or `sm2:`, and 128 hexadecimal digits (for the last two, `r` and `s`). */
             signature: string;
         };
         /**
