@@ -1,4 +1,4 @@
-//! A sink's dead-letter queue: one file for each event that was set aside, so that other processes can work on it.
+//! A sink's dead-letter queue: one file for each refused event, so that other processes can work on it.
 //!
 //! - an event enters only if the operator has set `dead_letter_after`, and only after the destination has refused it;
 //! - it is on disk before the cursor passes it; if the queue is full or cannot be written, the sink keeps retrying.
@@ -19,7 +19,7 @@ const LETTERS_MAX: usize = 10_000;
 
 pub(crate) struct DeadLetters {
     directory: PathBuf,
-    /// The number of refusals after which an event is set aside; none for never.
+    /// The number of refusals after which an event is dead-lettered; none for never.
     after: Option<NonZeroU16>,
     letters_max: usize,
 }
@@ -90,7 +90,7 @@ impl DeadLetters {
         }
     }
 
-    /// Sets an event aside if it has been refused often enough. Returns whether the sink may go on without it.
+    /// Dead-letters an event if it has been refused often enough. Returns whether the sink may go on without it.
     pub(super) async fn takes(&self, event: &CloudEvent, refusals: u16, reason: &Error, progress: &Progress) -> bool {
         if self.after.is_none_or(|after| refusals < after.get()) {
             return false;

@@ -1,5 +1,5 @@
 //! Webhooks, signed by the Standard Webhooks scheme. An event is retried until the receiver answers with a 2xx status,
-//! or the operator's `dead_letter_after` sets it aside.
+//! or the operator's `dead_letter_after` moves it to the dead-letter queue.
 //!
 //! Requests go to the configured URL only: no redirect is followed and no proxy is used.
 

@@ -207,7 +207,7 @@ pub(crate) async fn act_signed(
     submit(global, client, (signing, *secret), assets, &transaction).await
 }
 
-/// Whether the ledger applies the instructions once, whoever signs them and however often.
+/// Whether the ledger applies the instructions at most once, regardless of signers and retries.
 fn is_applied_once(signing: &SigningArguments, instructions: &[Instruction]) -> bool {
     signing.idempotency_key.is_some()
         || signing.is_idempotent

@@ -14,7 +14,7 @@ pub enum TaskError {
     Input {
         /// The argument's name.
         argument: String,
-        /// What is wrong with it.
+        /// The reason why it is invalid.
         reason: String,
     },
     /// A read failed, the credential was refused, or no node could be reached.
