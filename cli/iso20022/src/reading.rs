@@ -105,7 +105,7 @@ impl Walker {
             return Err(format!("the name of an element is longer than {NAME_BYTES_MAX} bytes"));
         }
         // An amount without a currency must not take that of an earlier one.
-        if matches!(name, "Amt" | "InstdAmt") {
+        if matches!(name, "Amt" | "InstdAmt") || name.ends_with("IntrBkSttlmAmt") {
             self.currency.clear();
         }
         for (count, attribute) in tag.attributes().enumerate() {

@@ -66,7 +66,7 @@ fn begin_group<W: Write>(output: W, header: &Header<'_>) -> io::Result<Writer<W>
     Ok(writer)
 }
 
-fn write_reason<W: Write>(writer: &mut Writer<W>, code: &str, reason: &str) -> io::Result<()> {
+pub(crate) fn write_reason<W: Write>(writer: &mut Writer<W>, code: &str, reason: &str) -> io::Result<()> {
     writer.open("StsRsnInf")?;
     writer.value("Rsn/Cd", code)?;
     for piece in reason.chars().collect::<Vec<_>>().chunks(105) {

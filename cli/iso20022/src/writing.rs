@@ -53,9 +53,13 @@ impl<W: Write> Writer<W> {
     }
 
     pub(crate) fn amount(&mut self, amount: &str, currency: &str) -> io::Result<()> {
+        self.named_amount("Amt", amount, currency)
+    }
+
+    pub(crate) fn named_amount(&mut self, name: &str, amount: &str, currency: &str) -> io::Result<()> {
         writeln!(
             self.output,
-            "{:indent$}<Amt Ccy=\"{}\">{amount}</Amt>",
+            "{:indent$}<{name} Ccy=\"{}\">{amount}</{name}>",
             "",
             escape(currency),
             indent = 2 * self.open.len()

@@ -1,0 +1,332 @@
+//! Reading pacs.008, pacs.002 and pacs.004, in any version and envelope.
+
+use super::{Address, Fault, Kind, Message, NOT_PROVIDED, Original, Party, Refusal, Transaction};
+use super::{is_valid_amount, is_valid_country, is_valid_currency, is_valid_uetr};
+use crate::decimal::Decimal;
+use crate::initiation::electronic_reference;
+use crate::reading::{Element, walk};
+
+/// The most transactions in one message.
+pub const TRANSACTIONS_MAX: usize = 1_000;
+
+/// Elements of a credit transfer that change neither who is paid, nor how much, nor when. Any other element that is not
+/// read rejects the transaction, among them ultimate parties, intermediaries and instructions for a bank's staff.
+const WITHOUT_EFFECT: &[&str] = &[
+    "PmtId",
+    "PmtTpInf",
+    "SttlmPrty",
+    "SttlmTmIndctn",
+    "AccptncDtTm",
+    "PoolgAdjstmntDt",
+    "InstdAmt",
+    "XchgRate",
+    "ChrgBr",
+    "ChrgsInf",
+    "PrvsInstgAgt1",
+    "PrvsInstgAgt1Acct",
+    "PrvsInstgAgt2",
+    "PrvsInstgAgt2Acct",
+    "PrvsInstgAgt3",
+    "PrvsInstgAgt3Acct",
+    "InstgAgt",
+    "InstdAgt",
+    "InitgPty",
+    "Dbtr",
+    "DbtrAcct",
+    "DbtrAgt",
+    "Cdtr",
+    "CdtrAcct",
+    "CdtrAgt",
+    "Purp",
+    "RgltryRptg",
+    "Tax",
+    "RltdRmtInf",
+    "RmtInf",
+    "SplmtryData",
+];
+
+/// An element that has ended.
+struct Field<'a> {
+    element: &'a Element<'a>,
+    has_children: bool,
+}
+
+impl Field<'_> {
+    fn fault(&self, code: &str, reason: impl std::fmt::Display) -> Fault {
+        Fault::new(code, self.element.fault(reason).to_string())
+    }
+
+    /// Its text, with spaces for line breaks and tabs.
+    fn text(&self, characters_max: usize) -> Result<String, Fault> {
+        let text = self.element.text.replace(['\n', '\r', '\t'], " ");
+        let is_forbidden = |character: char| character.is_control() || matches!(character, '\u{fffe}' | '\u{ffff}');
+        if self.has_children || text.is_empty() {
+            Err(self.fault("CH16", "it must contain a text and no other element"))
+        } else if text.contains(is_forbidden) {
+            Err(self.fault("CH16", "it contains a control character"))
+        } else if text.chars().count() > characters_max {
+            Err(self.fault("CH15", format_args!("it is longer than {characters_max} characters")))
+        } else {
+            Ok(text)
+        }
+    }
+
+    /// Stores a field that occurs at most once.
+    fn set(&self, place: &mut String, characters_max: usize) -> Result<(), Fault> {
+        if !place.is_empty() {
+            return Err(self.fault("CH17", "it occurs twice"));
+        }
+        *place = self.text(characters_max)?;
+        Ok(())
+    }
+
+    /// Like [`Self::set`], but stores only a text of the right form.
+    fn set_if(&self, place: &mut String, is_valid: fn(&str) -> bool, expected: &str) -> Result<(), Fault> {
+        if !is_valid(self.element.text) {
+            return Err(self.fault("CH16", format_args!("expected {expected}")));
+        }
+        self.set(place, usize::MAX)
+    }
+
+    /// Adds a text to others, which may have 140 characters together.
+    fn append(&self, all: &mut String, separator: &str, text: &str) -> Result<(), Fault> {
+        let separator = if all.is_empty() { "" } else { separator };
+        if all.chars().count() + separator.len() + text.chars().count() > 140 {
+            return Err(self.fault("CH15", "together with the parts before it, it is longer than 140 characters"));
+        }
+        all.extend([separator, text]);
+        Ok(())
+    }
+
+    fn decimal(&self) -> Result<Decimal, Fault> {
+        self.text(64)?.parse().map_err(|reason| self.fault("AM12", reason))
+    }
+}
+
+impl Address {
+    fn take(&mut self, path: &str, field: &Field<'_>) -> Result<(), Fault> {
+        match path {
+            "StrtNm" => field.set(&mut self.street, 70),
+            "BldgNb" => field.set(&mut self.building, 16),
+            "PstCd" => field.set(&mut self.post_code, 16),
+            "TwnNm" => field.set(&mut self.town, 35),
+            "Ctry" => field.set_if(&mut self.country, is_valid_country, "a country code of two capital letters"),
+            _ if path.starts_with("AdrTp") => Ok(()),
+            _ => field.append(&mut self.other, ", ", &field.text(140)?),
+        }
+    }
+}
+
+impl Party {
+    /// Takes an element by its path after `Dbtr` or `Cdtr`.
+    fn take(&mut self, path: &str, field: &Field<'_>) -> Result<(), Fault> {
+        match path {
+            "/Nm" => field.set(&mut self.name, 140),
+            "Acct/Id/IBAN" | "Acct/Id/Othr/Id" if !self.iban.is_empty() || !self.account.is_empty() => {
+                Err(field.fault("CH17", "the party has a second account"))
+            }
+            "Acct/Id/IBAN" => field.set(&mut self.iban, 34),
+            "Acct/Id/Othr/Id" => field.set(&mut self.account, 34),
+            "Agt/FinInstnId/BIC" | "Agt/FinInstnId/BICFI" => field.set(&mut self.bic, 11),
+            "Agt/FinInstnId/ClrSysMmbId/MmbId" | "Agt/FinInstnId/Othr/Id" if field.element.text != NOT_PROVIDED => {
+                field.set(&mut self.member, 35)
+            }
+            _ => path.strip_prefix("/PstlAdr/").map_or(Ok(()), |path| self.address.take(path, field)),
+        }
+    }
+}
+
+impl Transaction {
+    fn take_amount(&mut self, field: &Field<'_>) -> Result<(), Fault> {
+        if !self.currency.is_empty() {
+            return Err(field.fault("CH17", "the transaction has a second amount"));
+        }
+        self.amount = field.decimal()?;
+        if !is_valid_currency(field.element.currency) {
+            return Err(field.fault("AM11", "its Ccy must be a currency code of three capital letters"));
+        }
+        field.element.currency.clone_into(&mut self.currency);
+        if !is_valid_amount(self.amount) {
+            return Err(field.fault("AM12", "it is negative, or has more than 18 digits or 5 decimals"));
+        }
+        Ok(())
+    }
+
+    fn take_uetr(&mut self, field: &Field<'_>) -> Result<(), Fault> {
+        field.set_if(&mut self.uetr, is_valid_uetr, "a version 4 UUID in lower case")
+    }
+
+    fn take_from_transfer(&mut self, path: &str, field: &Field<'_>) -> Result<(), Fault> {
+        let top = path.split('/').next().unwrap_or_default();
+        match path {
+            "PmtId/InstrId" => field.set(&mut self.id, 35),
+            "PmtId/EndToEndId" => field.set(&mut self.end_to_end_id, 35),
+            "PmtId/TxId" => field.set(&mut self.transaction_id, 35),
+            "PmtId/UETR" => self.take_uetr(field),
+            "IntrBkSttlmAmt" => self.take_amount(field),
+            "IntrBkSttlmDt" => field.set(&mut self.settlement_date, 16),
+            "RmtInf/Ustrd" | "RmtInf/Strd/AddtlRmtInf" | "RmtInf/Strd/RfrdDocInf/Nb" => {
+                field.append(&mut self.remittance, " ", &field.text(140)?)
+            }
+            "RmtInf/Strd/CdtrRefInf/Ref" => {
+                field.append(&mut self.remittance, " ", &electronic_reference(&field.text(35)?))
+            }
+            _ if !WITHOUT_EFFECT.contains(&top) => {
+                Err(Fault::new("CH17", format!("line {}: the element {top} is not supported", field.element.line)))
+            }
+            _ => match (path.strip_prefix("Dbtr"), path.strip_prefix("Cdtr")) {
+                (Some(path), _) => self.debtor.take(path, field),
+                (_, Some(path)) => self.creditor.take(path, field),
+                (None, None) => Ok(()),
+            },
+        }
+    }
+
+    /// Takes an element of a status report or a return.
+    fn take_from_answer(&mut self, path: &str, field: &Field<'_>) -> Result<(), Fault> {
+        match path {
+            "RtrId" | "StsId" => field.set(&mut self.id, 35),
+            "OrgnlEndToEndId" => field.set(&mut self.end_to_end_id, 35),
+            "OrgnlTxId" => field.set(&mut self.transaction_id, 35),
+            "OrgnlUETR" => self.take_uetr(field),
+            "RtrdIntrBkSttlmAmt" => self.take_amount(field),
+            "IntrBkSttlmDt" => field.set(&mut self.settlement_date, 16),
+            "TxSts" => field.set(&mut self.status, 4),
+            "RtrRsnInf/Rsn/Cd" | "StsRsnInf/Rsn/Cd" if self.reason.is_empty() => field.set(&mut self.reason, 4),
+            _ => Ok(()),
+        }
+    }
+
+    /// The first element that this type of transaction requires and this one lacks.
+    fn missing(&self, kind: Kind) -> Option<&'static str> {
+        let lacks = |text: &str, name| text.is_empty().then_some(name);
+        match kind {
+            Kind::Transfer => lacks(&self.uetr, "UETR")
+                .or(lacks(&self.end_to_end_id, "EndToEndId"))
+                .or(lacks(&self.currency, "IntrBkSttlmAmt")),
+            Kind::Return => lacks(&self.uetr, "OrgnlUETR").or(lacks(&self.currency, "RtrdIntrBkSttlmAmt")),
+            Kind::Status => lacks(&self.uetr, "OrgnlUETR").or(lacks(&self.status, "TxSts")),
+        }
+    }
+}
+
+#[derive(Default)]
+struct Reading {
+    original: Original,
+    count: String,
+    /// `CtrlSum` and the total settlement amount.
+    sums: Vec<Decimal>,
+    settlement_date: String,
+    open: Transaction,
+    transactions: Vec<Transaction>,
+    /// The path of the element that ended last.
+    previous: String,
+}
+
+impl Reading {
+    fn take(&mut self, element: &Element<'_>) -> Result<(), Fault> {
+        if self.original.name.is_empty() {
+            element.message.clone_into(&mut self.original.name);
+        }
+        let kind = kind_of(element.message)?;
+        let has_children = self.previous.strip_prefix(element.path).is_some_and(|rest| rest.starts_with('/'));
+        element.path.clone_into(&mut self.previous);
+        let field = Field { element, has_children };
+        match (kind, element.path.split_once('/').unwrap_or((element.path, ""))) {
+            (_, ("GrpHdr", path)) => self.take_from_header(path, &field),
+            (Kind::Transfer, ("CdtTrfTxInf", path))
+            | (Kind::Status, ("TxInfAndSts", path))
+            | (Kind::Return, ("TxInf", path)) => {
+                let taken = match kind {
+                    _ if path.is_empty() => return self.close(kind, element.line),
+                    Kind::Transfer => self.open.take_from_transfer(path, &field),
+                    Kind::Status | Kind::Return => self.open.take_from_answer(path, &field),
+                };
+                self.open.fault = self.open.fault.take().or(taken.err());
+                Ok(())
+            }
+            (_, ("SplmtryData", _)) | (Kind::Status, ("OrgnlGrpInfAndSts", _)) | (Kind::Return, ("OrgnlGrpInf", _)) => {
+                Ok(())
+            }
+            (_, (top, _)) => Err(Fault::new("FF01", format!("line {}: unexpected element {top}", element.line))),
+        }
+    }
+
+    fn take_from_header(&mut self, path: &str, field: &Field<'_>) -> Result<(), Fault> {
+        match path {
+            "MsgId" => field.set(&mut self.original.id, 35),
+            "NbOfTxs" => field.set(&mut self.count, 15),
+            "IntrBkSttlmDt" => field.set(&mut self.settlement_date, 16),
+            "CtrlSum" | "TtlIntrBkSttlmAmt" | "TtlRtrdIntrBkSttlmAmt" => {
+                self.sums.push(field.decimal()?);
+                if self.sums.len() > 2 { Err(field.fault("CH17", "it occurs twice")) } else { Ok(()) }
+            }
+            "GrpRtr" if matches!(field.element.text, "true" | "1") => {
+                Err(field.fault("CH17", "a group cannot be returned as a whole: name each payment by its UETR"))
+            }
+            _ => Ok(()),
+        }
+    }
+
+    fn close(&mut self, kind: Kind, line: usize) -> Result<(), Fault> {
+        if self.transactions.len() >= TRANSACTIONS_MAX {
+            return Err(Fault::new("AM18", format!("the message has more than {TRANSACTIONS_MAX} transactions")));
+        }
+        let mut transaction = std::mem::take(&mut self.open);
+        let missing = |name| Fault::new("CH21", format!("line {line}: the transaction has no {name}"));
+        transaction.fault = transaction.fault.take().or_else(|| transaction.missing(kind).map(missing));
+        if transaction.end_to_end_id == NOT_PROVIDED {
+            transaction.end_to_end_id.clear();
+        }
+        self.transactions.push(transaction);
+        Ok(())
+    }
+
+    fn finish(&mut self, name: &str) -> Result<Message, Fault> {
+        name.clone_into(&mut self.original.name);
+        let (kind, count) = (kind_of(name)?, self.transactions.len());
+        if self.original.id.is_empty() {
+            return Err(Fault::new("CH21", "the group header has no MsgId"));
+        }
+        if count == 0 {
+            return Err(Fault::new("AM18", "the message has no transaction"));
+        }
+        if kind != Kind::Status && self.count.parse::<usize>().ok() != Some(count) {
+            let text = format!("NbOfTxs is {:?}, but the message has {count} transactions", self.count);
+            return Err(Fault::new("AM18", text));
+        }
+        let sum = self.transactions.iter().fold(Decimal::ZERO, |sum, transaction| sum + transaction.amount);
+        if let Some(declared) = self.sums.iter().find(|declared| **declared != sum) {
+            let text = format!("the group header states a total of {declared:.2}, but the amounts add up to {sum:.2}");
+            return Err(Fault::new("AM10", text));
+        }
+        let mut transactions = std::mem::take(&mut self.transactions);
+        for transaction in transactions.iter_mut().filter(|transaction| transaction.settlement_date.is_empty()) {
+            transaction.settlement_date.clone_from(&self.settlement_date);
+        }
+        Ok(Message { kind, original: self.original.clone(), transactions })
+    }
+}
+
+fn kind_of(name: &str) -> Result<Kind, Fault> {
+    let other = || Fault::new("AG02", format!("this is a {name} message: expected pacs.008, pacs.004 or pacs.002"));
+    Kind::of(name).ok_or_else(other)
+}
+
+/// Reads a message in UTF-8. A transaction with a defect of its own is returned with its [`Transaction::fault`].
+///
+/// # Errors
+/// The input is not well-formed, is another message, has too many transactions, or disagrees with its control totals.
+pub fn read(input: &[u8]) -> Result<Message, Refusal> {
+    let (mut reading, mut fault) = (Reading::default(), None);
+    let walked = walk(input, |element| {
+        fault = reading.take(element).err();
+        Ok(fault.is_none())
+    });
+    let message = match (fault, walked) {
+        (Some(fault), _) => Err(fault),
+        (None, Err(error)) => Err(Fault::new("FF01", error.to_string())),
+        (None, Ok(name)) => reading.finish(&name),
+    };
+    message.map_err(|fault| Refusal { original: reading.original, fault })
+}

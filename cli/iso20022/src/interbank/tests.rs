@@ -1,0 +1,140 @@
+use super::*;
+
+const UETR: &str = "8a562c67-ca16-48ba-b074-65581be6f011";
+const HEADER: Header<'static> = Header { id: "M1", created: "2027-01-04T09:30:00Z" };
+const MARKUP: &str = "R&D <Nm>\"x\"</Nm> ]]> '; DROP TABLE inbox; -- 张三";
+
+fn payment() -> Transaction {
+    let [street, building, post_code, town, country, other] =
+        ["Na Příkopě", "28", "115 03", "Praha", "CZ", "3rd floor"].map(str::to_owned);
+    let address = Address { street, building, post_code, town, country, other };
+    let [iban, bic, member] = ["DE89370400440532013000", "COBADEFFXXX", "AB"].map(str::to_owned);
+    let debtor = Party { name: MARKUP.to_owned(), address, iban, bic, member, ..Party::default() };
+    let [name, account, member] = ["Bob", "CD23-2002", "CD"].map(str::to_owned);
+    let creditor = Party { name, account, member, ..Party::default() };
+    let [id, transaction_id, end_to_end_id, uetr, currency, settlement_date, remittance] =
+        ["I1", "T1", "E1", UETR, "EUR", "2027-01-04", MARKUP].map(str::to_owned);
+    let amount = "12.5".parse().unwrap();
+    Transaction {
+        id,
+        transaction_id,
+        end_to_end_id,
+        uetr,
+        amount,
+        currency,
+        settlement_date,
+        debtor,
+        creditor,
+        remittance,
+        ..Transaction::default()
+    }
+}
+
+fn written(write: impl FnOnce(&mut Vec<u8>) -> std::io::Result<()>) -> String {
+    let mut bytes = Vec::new();
+    write(&mut bytes).unwrap();
+    String::from_utf8(bytes).unwrap()
+}
+
+fn transfer() -> String {
+    written(|output| write_transfer(output, &HEADER, &payment()))
+}
+
+/// The sample with one replacement.
+fn changed(from: &str, to: &str) -> String {
+    assert!(transfer().contains(from), "{from}");
+    transfer().replace(from, to)
+}
+
+#[test]
+fn a_transfer_is_read_as_it_was_written() {
+    let original = Original { name: "pacs.008.001.08".to_owned(), id: "M1".to_owned() };
+    let expected = Message { kind: Kind::Transfer, original, transactions: vec![payment()] };
+    assert_eq!(read(transfer().as_bytes()), Ok(expected));
+}
+
+#[test]
+fn a_return_and_a_status_report_name_the_original_payment() {
+    let original = Original { name: "pacs.008.001.08".to_owned(), id: "M0".to_owned() };
+    let returned = Transaction { reason: "AC04".to_owned(), ..payment() };
+    let message = read(written(|output| write_return(output, &HEADER, &original, &returned)).as_bytes()).unwrap();
+    let (debtor, creditor, remittance) = Default::default();
+    assert_eq!(message.kind, Kind::Return);
+    assert_eq!(message.transactions, [Transaction { debtor, creditor, remittance, ..returned.clone() }]);
+
+    let reasons = vec![Fault::new("AC06", MARKUP.repeat(5)), Fault::new("AM05", "")];
+    let statuses = [TransactionStatus { transaction: &returned, status: "RJCT", reasons }];
+    let message = read(written(|output| write_statuses(output, &HEADER, &original, &statuses)).as_bytes()).unwrap();
+    let Transaction { uetr, status, reason, fault, .. } = &message.transactions[0];
+    assert_eq!((uetr.as_str(), status.as_str(), reason.as_str(), fault), (UETR, "RJCT", "AC06", &None));
+}
+
+#[test]
+fn a_defect_of_a_transaction_is_reported_with_its_code() {
+    let (name, address) =
+        (format!(">{}<", "é".repeat(141)), format!("<AdrLine>{}</AdrLine>", "x".repeat(70)).repeat(2));
+    let uetr = format!("<UETR>{UETR}</UETR>");
+    for (from, to, expected) in [
+        (uetr.as_str(), "", "CH21: line 10: the transaction has no UETR"),
+        ("-48ba-", "-18ba-", "CH16: line 15: UETR"),
+        ("<EndToEndId>E1</EndToEndId>", "", "CH21"),
+        (">12.5<", ">12,5<", "AM12"),
+        (">12.5<", ">-12.5<", "AM12"),
+        (">12.5<", ">12.500001<", "AM12"),
+        (">12.5<", ">1234567890123456789<", "AM12"),
+        (">12.5<", ">9<ChrgBr/>1<", "CH17"),
+        (">Bob<", ">Eve<Nm/>Bob<", "CH16"),
+        (" Ccy=\"EUR\"", "", "AM11"),
+        ("<ChrgBr>", "<IntrBkSttlmAmt Ccy=\"EUR\">1</IntrBkSttlmAmt><ChrgBr>", "CH17"),
+        ("<CdtrAcct><Id>", "<CdtrAcct><Id><IBAN>GB29NWBK60161331926819</IBAN>", "CH17"),
+        ("<Nm>Bob</Nm>", "<Nm>Bob</Nm><Nm>Eve</Nm>", "CH17"),
+        (">Bob<", name.as_str(), "CH15"),
+        (">Bob<", ">B\0b<", "CH16"),
+        ("<AdrLine>3rd floor</AdrLine>", address.as_str(), "CH15"),
+        (">CZ<", ">Czechia<", "CH16"),
+        ("<RmtInf>", "<UltmtCdtr><Nm>Eve</Nm></UltmtCdtr><RmtInf>", "CH17"),
+    ] {
+        let message = read(changed(from, to).as_bytes()).unwrap();
+        let fault = message.transactions[0].fault.as_ref().map(Fault::to_string).unwrap_or_default();
+        assert!(fault.starts_with(expected), "{to}: {fault}");
+    }
+}
+
+#[test]
+fn a_defect_of_the_message_rejects_all_of_it() {
+    let many = format!("{}<CdtTrfTxInf>", "<CdtTrfTxInf/>".repeat(TRANSACTIONS_MAX));
+    for (from, to, code, id) in [
+        ("<NbOfTxs>1<", "<NbOfTxs>2<", "AM18", "M1"),
+        ("<CdtTrfTxInf>", many.as_str(), "AM18", "M1"),
+        ("</NbOfTxs>", "</NbOfTxs><CtrlSum>12.51</CtrlSum>", "AM10", "M1"),
+        ("</NbOfTxs>", "</NbOfTxs><TtlIntrBkSttlmAmt Ccy=\"EUR\">1</TtlIntrBkSttlmAmt>", "AM10", "M1"),
+        ("</Document>", "", "FF01", "M1"),
+        ("CdtTrfTxInf", "TxInf", "FF01", "M1"),
+        ("<Document", "<!DOCTYPE a [<!ENTITY b \"c\">]><Document", "FF01", ""),
+        ("<MsgId>M1</MsgId>", "", "CH21", ""),
+        ("pacs.008", "pacs.009", "AG02", ""),
+    ] {
+        let refusal = read(changed(from, to).as_bytes()).unwrap_err();
+        assert_eq!((refusal.fault.code.as_str(), refusal.original.id.as_str()), (code, id), "{refusal}");
+    }
+}
+
+#[test]
+fn no_prefix_of_a_message_is_accepted() {
+    let text = transfer();
+    let bytes = text.trim_end().as_bytes();
+    assert!((0..bytes.len()).all(|length| read(&bytes[..length]).is_err()));
+}
+
+#[test]
+fn a_payment_that_the_schema_cannot_hold_is_not_written() {
+    for payment in [
+        Transaction { amount: "1234567890123456789".parse().unwrap(), ..payment() },
+        Transaction { amount: "0.000001".parse().unwrap(), ..payment() },
+        Transaction { currency: "EURO".to_owned(), ..payment() },
+        Transaction { uetr: UETR.to_uppercase(), ..payment() },
+    ] {
+        assert!(write_transfer(Vec::new(), &HEADER, &payment).is_err(), "{payment:?}");
+        assert!(write_return(Vec::new(), &HEADER, &Original::default(), &payment).is_err(), "{payment:?}");
+    }
+}

@@ -1,0 +1,221 @@
+//! Writing pacs.008, pacs.002 and pacs.004. A message is valid against its schema, or it is not written.
+
+use super::{Address, Fault, Kind, NOT_PROVIDED, Party, Transaction};
+use super::{is_valid_amount, is_valid_bic, is_valid_country, is_valid_currency, is_valid_uetr};
+use crate::status::write_reason;
+use crate::writing::Writer;
+use std::io::{self, Write};
+
+/// The group header of a message that is written.
+#[derive(Debug, Clone, Copy)]
+pub struct Header<'a> {
+    /// The message's id, of at most 35 characters.
+    pub id: &'a str,
+    /// When it is made, in RFC 3339.
+    pub created: &'a str,
+}
+
+/// The message to which another one refers. A part that is unknown is empty.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Original {
+    /// Its name and version, such as `pacs.008.001.08`.
+    pub name: String,
+    /// Its `MsgId`.
+    pub id: String,
+}
+
+/// The status of one transaction of an earlier message.
+#[derive(Debug, Clone)]
+pub struct TransactionStatus<'a> {
+    /// The transaction, of which only the references are written.
+    pub transaction: &'a Transaction,
+    /// An ISO 20022 transaction status code, such as `ACSC`.
+    pub status: &'a str,
+    /// The reasons for it.
+    pub reasons: Vec<Fault>,
+}
+
+const fn or_not_provided(text: &str) -> &str {
+    if text.is_empty() { NOT_PROVIDED } else { text }
+}
+
+fn begin<W: Write>(output: W, kind: Kind, root: &'static str, header: &Header<'_>) -> io::Result<Writer<W>> {
+    let mut writer = Writer::begin(output, kind.name(), root)?;
+    writer.open("GrpHdr")?;
+    writer.id("MsgId", header.id)?;
+    writer.value("CreDtTm", header.created)?;
+    if kind != Kind::Status {
+        writer.value("NbOfTxs", 1)?;
+        writer.value("SttlmInf/SttlmMtd", "CLRG")?;
+    }
+    writer.close()?;
+    Ok(writer)
+}
+
+fn check(payment: &Transaction) -> io::Result<()> {
+    if is_valid_amount(payment.amount) && is_valid_currency(&payment.currency) && is_valid_uetr(&payment.uetr) {
+        return Ok(());
+    }
+    let Transaction { amount, currency, uetr, .. } = payment;
+    let text = format!("ISO 20022 cannot express the payment {uetr} of {amount} {currency}");
+    Err(io::Error::new(io::ErrorKind::InvalidInput, text))
+}
+
+/// Opens an element and writes the original message's id and name into it.
+fn open_original<W: Write>(writer: &mut Writer<W>, name: &'static str, original: &Original) -> io::Result<()> {
+    let printable: String = original.name.chars().filter(char::is_ascii_graphic).collect();
+    writer.open(name)?;
+    writer.id("OrgnlMsgId", or_not_provided(&original.id))?;
+    writer.id("OrgnlMsgNmId", or_not_provided(&printable))
+}
+
+fn write_references<W: Write>(writer: &mut Writer<W>, original: &Transaction) -> io::Result<()> {
+    writer.id("OrgnlEndToEndId", or_not_provided(&original.end_to_end_id))?;
+    writer.id("OrgnlTxId", &original.transaction_id)?;
+    if is_valid_uetr(&original.uetr) { writer.value("OrgnlUETR", &original.uetr) } else { Ok(()) }
+}
+
+fn write_address<W: Write>(writer: &mut Writer<W>, address: &Address) -> io::Result<()> {
+    if *address == Address::default() {
+        return Ok(());
+    }
+    writer.open("PstlAdr")?;
+    writer.text("StrtNm", &address.street, 70)?;
+    writer.text("BldgNb", &address.building, 16)?;
+    writer.text("PstCd", &address.post_code, 16)?;
+    writer.text("TwnNm", &address.town, 35)?;
+    // The schema allows only a code there, but screening must still see any other text.
+    writer.text(if is_valid_country(&address.country) { "Ctry" } else { "AdrLine" }, &address.country, 70)?;
+    for line in address.other.chars().collect::<Vec<_>>().chunks(70).take(6) {
+        writer.value("AdrLine", String::from_iter(line))?;
+    }
+    writer.close()
+}
+
+/// Writes a party's name and address inside the nested elements `names`.
+fn write_party<W: Write>(writer: &mut Writer<W>, names: &[&'static str], party: &Party) -> io::Result<()> {
+    names.iter().try_for_each(|name| writer.open(name))?;
+    writer.text("Nm", &party.name, 140)?;
+    write_address(writer, &party.address)?;
+    names.iter().try_for_each(|_| writer.close())
+}
+
+fn write_account<W: Write>(writer: &mut Writer<W>, name: &str, party: &Party) -> io::Result<()> {
+    if party.iban.is_empty() {
+        writer.text(&format!("{name}/Id/Othr/Id"), &party.account, 34)
+    } else {
+        writer.value(&format!("{name}/Id/IBAN"), &party.iban)
+    }
+}
+
+fn write_agent<W: Write>(writer: &mut Writer<W>, name: &'static str, party: &Party) -> io::Result<()> {
+    writer.open(name)?;
+    writer.open("FinInstnId")?;
+    if is_valid_bic(&party.bic) {
+        writer.value("BICFI", &party.bic)?;
+    }
+    writer.id("ClrSysMmbId/MmbId", &party.member)?;
+    writer.close()?;
+    writer.close()
+}
+
+/// Writes both parties, their accounts and their banks. The reference to an original payment wraps each party in `Pty`.
+fn write_parties<W: Write>(writer: &mut Writer<W>, payment: &Transaction, is_wrapped: bool) -> io::Result<()> {
+    let names = |name| if is_wrapped { vec![name, "Pty"] } else { vec![name] };
+    write_party(writer, &names("Dbtr"), &payment.debtor)?;
+    write_account(writer, "DbtrAcct", &payment.debtor)?;
+    write_agent(writer, "DbtrAgt", &payment.debtor)?;
+    write_agent(writer, "CdtrAgt", &payment.creditor)?;
+    write_party(writer, &names("Cdtr"), &payment.creditor)?;
+    write_account(writer, "CdtrAcct", &payment.creditor)
+}
+
+/// Writes a pacs.008 with one payment.
+///
+/// # Errors
+/// The schema cannot hold the payment's amount, currency or UETR, or the output fails.
+pub fn write_transfer(output: impl Write, header: &Header<'_>, payment: &Transaction) -> io::Result<()> {
+    check(payment)?;
+    let mut writer = begin(output, Kind::Transfer, "FIToFICstmrCdtTrf", header)?;
+    writer.open("CdtTrfTxInf")?;
+    writer.open("PmtId")?;
+    writer.id("InstrId", &payment.id)?;
+    writer.id("EndToEndId", or_not_provided(&payment.end_to_end_id))?;
+    writer.id("TxId", &payment.transaction_id)?;
+    writer.value("UETR", &payment.uetr)?;
+    writer.close()?;
+    writer.named_amount("IntrBkSttlmAmt", &payment.amount.to_string(), &payment.currency)?;
+    writer.value("IntrBkSttlmDt", &payment.settlement_date)?;
+    writer.value("ChrgBr", "SLEV")?;
+    write_parties(&mut writer, payment, false)?;
+    writer.text("RmtInf/Ustrd", &payment.remittance, 140)?;
+    writer.end()
+}
+
+/// Writes a pacs.004 that returns one payment in full. `payment` has the original's references and parties, and the
+/// return's id, settlement date and reason.
+///
+/// # Errors
+/// The schema cannot hold the payment's amount, currency or UETR, or the output fails.
+pub fn write_return(
+    output: impl Write,
+    header: &Header<'_>,
+    original: &Original,
+    payment: &Transaction,
+) -> io::Result<()> {
+    check(payment)?;
+    let mut writer = begin(output, Kind::Return, "PmtRtr", header)?;
+    writer.open("TxInf")?;
+    writer.id("RtrId", &payment.id)?;
+    open_original(&mut writer, "OrgnlGrpInf", original)?;
+    writer.close()?;
+    write_references(&mut writer, payment)?;
+    for name in ["OrgnlIntrBkSttlmAmt", "RtrdIntrBkSttlmAmt"] {
+        writer.named_amount(name, &payment.amount.to_string(), &payment.currency)?;
+    }
+    writer.value("IntrBkSttlmDt", &payment.settlement_date)?;
+    writer.value("ChrgBr", "SLEV")?;
+    writer.text("RtrRsnInf/Rsn/Cd", &payment.reason, 4)?;
+    writer.open("OrgnlTxRef")?;
+    writer.text("RmtInf/Ustrd", &payment.remittance, 140)?;
+    write_parties(&mut writer, payment, true)?;
+    writer.end()
+}
+
+/// Writes a pacs.002 with the statuses of transactions of one message.
+///
+/// # Errors
+/// The output fails.
+pub fn write_statuses(
+    output: impl Write,
+    header: &Header<'_>,
+    original: &Original,
+    statuses: &[TransactionStatus<'_>],
+) -> io::Result<()> {
+    let mut writer = begin(output, Kind::Status, "FIToFIPmtStsRpt", header)?;
+    for TransactionStatus { transaction, status, reasons } in statuses {
+        writer.open("TxInfAndSts")?;
+        open_original(&mut writer, "OrgnlGrpInf", original)?;
+        writer.close()?;
+        writer.id("OrgnlInstrId", &transaction.id)?;
+        write_references(&mut writer, transaction)?;
+        writer.value("TxSts", status)?;
+        for reason in reasons {
+            write_reason(&mut writer, &reason.code, &reason.text)?;
+        }
+        writer.close()?;
+    }
+    writer.end()
+}
+
+/// Writes a pacs.002 that rejects a message as a whole.
+///
+/// # Errors
+/// The output fails.
+pub fn write_refusal(output: impl Write, header: &Header<'_>, original: &Original, fault: &Fault) -> io::Result<()> {
+    let mut writer = begin(output, Kind::Status, "FIToFIPmtStsRpt", header)?;
+    open_original(&mut writer, "OrgnlGrpInfAndSts", original)?;
+    writer.value("GrpSts", "RJCT")?;
+    write_reason(&mut writer, &fault.code, &fault.text)?;
+    writer.end()
+}
