@@ -8,6 +8,7 @@ pub mod credentials;
 
 pub(crate) mod caller;
 pub(crate) mod enforce;
+pub(crate) mod gateways;
 pub(crate) mod names;
 pub(crate) mod observe;
 pub(crate) mod policy;
@@ -64,6 +65,8 @@ pub struct Access {
     tls: Vec<(Listener, Tls)>,
     limits: rate_limit::Limits,
     pub(crate) names: names::CustomerNames,
+    /// Set on a private ledger.
+    pub(crate) gateways: Option<gateways::Gateways>,
     pub(crate) public_transactions: rate_limit::Accepted,
     signed_reads: signed_read::SignedReads,
     log: Option<log::AccessLog>,
@@ -82,6 +85,7 @@ impl Default for Access {
             tls: Vec::new(),
             limits: rate_limit::Limits::default(),
             names: names::CustomerNames::default(),
+            gateways: None,
             public_transactions: rate_limit::Accepted::default(),
             signed_reads: signed_read::SignedReads::since(real_time()),
             log: None,
@@ -106,7 +110,8 @@ impl Access {
     /// As for [`Self::load`].
     #[doc(hidden)]
     pub fn load_for(config: &Config) -> Result<Self, RunError> {
-        Self::load_with(&config.access, oidc::Options::of(config).map_err(said)?)
+        let access = Self::load_with(&config.access, oidc::Options::of(config).map_err(said)?)?;
+        Ok(Self { gateways: gateways::Gateways::of(config).map_err(said)?, ..access })
     }
 
     fn load_with(config: &AccessConfig, options: oidc::Options) -> Result<Self, RunError> {
@@ -242,6 +247,7 @@ impl Access {
             ("reload", reload),
             ("credentials", credentials),
             ("certificate", self.certificate_fault()),
+            ("gateway", self.gateways.as_ref().and_then(gateways::Gateways::fault)),
             ("oidc", self.oidc.as_ref().and_then(oidc::Provider::fault)),
         ];
         all.into_iter().filter_map(|(key, text)| Some((key.to_owned(), text?))).collect()

@@ -19,11 +19,13 @@ pub(crate) mod coverage;
 pub(crate) mod elections;
 pub(crate) mod entitlements;
 pub(crate) mod events;
+pub(crate) mod gateway;
 pub(crate) mod gifts;
 pub(crate) mod health;
 pub(crate) mod history_range;
 pub(crate) mod holds;
 pub(crate) mod institutions;
+pub(crate) mod interbank;
 pub(crate) mod kyc;
 pub(crate) mod mandates;
 pub mod metrics;
@@ -68,12 +70,14 @@ use axum::http::Method;
 use axum::middleware::from_fn_with_state;
 use std::sync::Arc;
 use syndic_api_schema::families::authority::{CONSENTS, SUCCESSORS};
+use syndic_api_schema::families::interbank::views::{BUNDLES, CHANNELS};
 use syndic_api_schema::families::kyc::KYC;
 use syndic_api_schema::families::settlement::views;
 use syndic_api_schema::families::{
     agreement, alias, approvals, attestation, campaign, contract, distribution, entitlement, firm_quote, fx, hold,
     key_recovery, mandate, payout, policy, restricted_key, sealed, standby, standing_order,
 };
+use syndic_api_schema::gateway::{GATEWAY, OUTBOUND, OUTBOUND_PROOF, OUTBOUND_QUERY, PAYEES};
 use syndic_api_schema::history::HISTORY_RANGE;
 use syndic_api_schema::node::NODE;
 use syndic_api_schema::problem::Problem;
@@ -196,6 +200,8 @@ routed! {
     get views::OBLIGATIONS => settlement::list_obligations (Read, Scoped, Private);
     get views::REPORTS => settlement::get_report (Read, Scoped, Private);
     get views::TARIFFS => settlement::get_tariff (Read, Open, Private);
+    get CHANNELS => interbank::list_interbank_channels (Read, Scoped, Private);
+    get BUNDLES => interbank::list_interbank_bundles (Read, Scoped, Private);
     get fx::QUOTES => quotes::list_quotes (Read, Scoped, Private);
     get firm_quote::QUOTE_STATUS => quotes::get_quote_status (Read, Open, Private);
     get policy::HOLDERS => assets::get_holder (Read, OfQuery(&["account"]), Signed);
@@ -208,6 +214,12 @@ routed! {
     get SUCCESSORS => authority::list_successors (Read, Open, Private);
     get KYC => kyc::get_kyc (Read, Scoped, Signed);
     get sealed::SEALING_KEYS => kyc::list_sealing_keys (Read, Open, Public);
+    get GATEWAY => gateway::get_gateway (Read, Open, Public);
+    post PAYEES => gateway::add_payee (Submit, Scoped, Private);
+    get PAYEES => gateway::get_payee (Submit, OfQuery(&["payer"]), Signed);
+    get OUTBOUND => gateway::get_outbound (Read, Scoped, Signed);
+    post OUTBOUND_QUERY => gateway::query_outbound (Read, Scoped, Private);
+    get OUTBOUND_PROOF => gateway::prove_outbound (Read, Scoped, Signed);
     get routes::RECORDS => records::get_record (Read, Open, Private);
     get routes::EVENTS => events::stream_events (Read, Scoped, Signed);
     get routes::GENESIS => openapi::get_genesis (Read, Everybody, Private);

@@ -29,6 +29,7 @@ pub(crate) mod help;
 pub(crate) mod history;
 pub(crate) mod hold;
 pub(crate) mod institution;
+pub(crate) mod interbank;
 pub(crate) mod journal;
 pub(crate) mod key_recovery;
 pub(crate) mod keys;
@@ -37,6 +38,7 @@ pub(crate) mod mandate;
 pub(crate) mod notarise;
 pub(crate) mod offer;
 pub(crate) mod pay_file;
+pub(crate) mod payee;
 pub(crate) mod payment_return;
 pub(crate) mod payments;
 pub(crate) mod profile;
@@ -123,6 +125,9 @@ pub(crate) enum Command {
     Asset(asset::Asset),
     /// Pay one account
     Transfer(transfer::Transfer),
+    /// Add and confirm payees at other banks, on a private ledger
+    #[command(subcommand)]
+    Payee(payee::PayeeCommand),
     /// Pay several accounts in one transaction
     Split(split::Split),
     /// Refund a payment in full or in part
@@ -154,6 +159,9 @@ pub(crate) enum Command {
     /// Queue obligations between institutions, and settle them net in cycles
     #[command(subcommand)]
     Settlement(settlement::SettlementCommand),
+    /// Follow, read, prove and audit the payments that banks exchange in encrypted bundles
+    #[command(subcommand)]
+    Interbank(interbank::InterbankCommand),
     /// Quote exchange rates, and pay from one currency into another
     #[command(subcommand)]
     Fx(fx::FxCommand),
@@ -280,6 +288,7 @@ async fn run_command(global: &GlobalArguments, command: Command) -> Result<(), F
         Command::Account(account) => account::run(global, &account).await,
         Command::Asset(asset) => asset::run(global, &asset).await,
         Command::Transfer(transfer) => transfer::run(global, &transfer).await,
+        Command::Payee(command) => payee::run(global, &command).await,
         Command::Split(split) => split::run(global, &split).await,
         Command::Refund(refund) => refund::run(global, &refund).await,
         Command::Hold(command) => hold::run(global, &command).await,
@@ -291,6 +300,7 @@ async fn run_command(global: &GlobalArguments, command: Command) -> Result<(), F
         Command::Fx(command) => fx::run(global, &command).await,
         Command::Kyc(command) => kyc::run(global, &command).await,
         Command::SealingKey(command) => sealing_key::run(global, &command).await,
+        Command::Interbank(command) => interbank::run(global, &command).await,
         Command::Settlement(command) => settlement::run(global, &command).await,
         Command::Gift(command) => gift::run(global, &command).await,
         Command::Offer(command) => offer::run(global, &command).await,

@@ -3,7 +3,9 @@
 pub(crate) mod acting;
 pub(crate) mod approving;
 pub(crate) mod ordering;
+pub(crate) mod outbound;
 pub(crate) mod outcomes;
 pub(crate) mod reference;
 pub(crate) mod retrying;
+pub(crate) mod sending;
 pub(crate) mod unsigned;

@@ -1,14 +1,16 @@
 //! A network of real nodes on this machine, for `syndic testnet` and for the system tests.
 //!
-//! - everything is done with the two programs and the HTTP API, as an operator would do it;
-//! - no process gets a signal unless it runs a node of the network's own directory.
+//! - everything is done with the programs and the HTTP API, as an operator would do it;
+//! - no process gets a signal unless it runs a node or a gateway of the network's own directory.
 
 mod bootstrap;
 mod programs;
 
 pub(crate) mod directory;
 pub(crate) mod first_payment;
+pub(crate) mod gateway;
 pub(crate) mod membership;
+pub(crate) mod private;
 pub(crate) mod process;
 pub(crate) mod status;
 pub(crate) mod traffic;

@@ -6,9 +6,11 @@
 
 mod address;
 mod approvals;
+mod bundles;
 mod consortium;
 mod coverage;
 mod following;
+mod gateway;
 #[cfg(test)]
 mod growth_tests;
 mod lists;
@@ -224,7 +226,7 @@ impl Client {
     /// # Errors
     /// No answer, or one without a chain id.
     pub async fn chain(&self) -> Result<ChainId, ClientError> {
-        let ask = async || {
+        let ask = || async {
             let status = self.status().await?;
             let digest = status.chain.parse();
             digest.map(ChainId).map_err(|_| self.unreadable("the chain id is not a valid digest"))

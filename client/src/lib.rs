@@ -9,6 +9,7 @@ pub use syndic_api_schema::{self as api, genesis_file, recovery_file, time_text}
 
 pub mod client;
 pub mod events;
+pub mod outbound;
 pub mod profile;
 pub mod signer;
 pub mod submission;
@@ -23,6 +24,10 @@ pub mod trust;
 pub mod decoders;
 #[doc(hidden)]
 pub mod display_name;
+#[doc(hidden)]
+pub mod interbank;
+#[doc(hidden)]
+pub mod sealing;
 
 #[cfg(test)]
 mod genesis_file_tests;

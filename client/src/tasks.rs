@@ -7,6 +7,7 @@
 //! - Times come from the node's clock, never from this machine's.
 
 mod error;
+mod other_banks;
 mod payments;
 mod payout;
 mod reading;

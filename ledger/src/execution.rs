@@ -82,6 +82,8 @@ pub(crate) struct Execution<'o, 'a> {
     pub(crate) work: u64,
     /// What the signer of the present instruction gave up of a reservation in its favour.
     pub(crate) forgone: Option<(AssetCode, Amount)>,
+    /// What the signer of the present instruction promised to pay without reserving it.
+    pub(crate) promised: Option<(AssetCode, Amount)>,
 }
 
 /// An account that exists, and whether it can act.
@@ -143,6 +145,7 @@ impl<'o, 'a> Execution<'o, 'a> {
             in_transit: Vec::new(),
             work: 0,
             forgone: None,
+            promised: None,
         })
     }
 

@@ -22,6 +22,7 @@ mod gift;
 mod governance;
 mod hold;
 pub(crate) mod idempotency;
+mod interbank;
 mod key_recovery;
 mod kyc;
 mod mandate;

@@ -9,7 +9,7 @@ use crate::growth::{DAY_MILLISECONDS, Growth};
 use crate::state::{Overlay, StateRead, Touched, Unreadable};
 use syndic_types::account::AccountId;
 use syndic_types::codec::{self, Version};
-use syndic_types::families::authority;
+use syndic_types::families::{authority, interbank};
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::{Actor, Instruction};
 use syndic_types::numbers::Timestamp;
@@ -133,12 +133,21 @@ fn added(touched: &[Touched<'_>]) -> (u64, u64) {
         if matches!(key, StateKey::Holding(..)) {
             made = made.saturating_add(u64::from(before.is_none() && after.is_some()));
             emptied = emptied.saturating_add(u64::from(before.is_some() && after.is_none()));
-        } else if !matches!(key, StateKey::Authority(authority::Key::KeyChanges(_) | authority::Key::Suspensions(_))) {
-            // Those two exist once for each account, and no full quota may keep a stolen key in force.
+        } else if !is_free(key) {
             others = others.saturating_add(after.map_or(0, size).saturating_sub(before.map_or(0, size)));
         }
     }
     (made.saturating_sub(emptied), others)
+}
+
+/// Whether an entry is bounded by others that were charged. No full quota may keep a stolen key in force, and each of those two
+/// counts exists once for an account. A channel has at most 16 bundles, and would use up any quota at several a second.
+const fn is_free(key: &StateKey) -> bool {
+    matches!(
+        key,
+        StateKey::Authority(authority::Key::KeyChanges(_) | authority::Key::Suspensions(_))
+            | StateKey::Interbank(interbank::Key::Bundle(..))
+    )
 }
 
 /// Counts entries against an account's daily limit, if they fit.

@@ -9,8 +9,8 @@ use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::auction::AuctionState;
 use syndic_types::families::{
-    agreement, alias, attestation, campaign, contract, distribution, fx, kyc, mandate, payment_return, payout, policy,
-    settlement,
+    agreement, alias, attestation, campaign, contract, distribution, fx, interbank, kyc, mandate, payment_return,
+    payout, policy, settlement,
 };
 use syndic_types::families::{approvals, authority, entitlement, firm_quote, standby};
 use syndic_types::gift::GiftState;
@@ -403,6 +403,7 @@ impl<'a> Overlay<'a> {
         firm_quote(key: firm_quote::Key) = StateKey::FirmQuote(key) => FirmQuote(firm_quote::State);
         approvals(key: approvals::Key) = StateKey::Approvals(key) => Approvals(approvals::State);
         standby(key: standby::Key) = StateKey::Standby(key) => Standby(standby::State);
+        interbank(key: interbank::Key) = StateKey::Interbank(key) => Interbank(interbank::State);
         sponsorship(code: InstitutionCode) = StateKey::Sponsorship(code) => Sponsorship(SponsorshipState);
     }
 }

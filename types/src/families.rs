@@ -20,6 +20,7 @@ pub mod gift;
 pub mod governance;
 pub mod hold;
 pub mod idempotency;
+pub mod interbank;
 pub mod key_recovery;
 pub mod kyc;
 pub mod mandate;
@@ -77,7 +78,8 @@ macro_rules! with_families {
                 FirmQuote firm_quote,
                 Approvals approvals,
                 PaymentOrder payment_order,
-                Standby standby
+                Standby standby,
+                Interbank interbank
             ]
             $($arguments)*
         }

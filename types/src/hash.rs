@@ -191,6 +191,12 @@ contexts! {
     Document = "syndic 2026 document v1",
     /// What a standby's link key signs to prove possession.
     LinkKey = "syndic 2026 link key v1",
+    /// A line of an interbank bundle, without its amount.
+    InterbankLine = "syndic 2026 interbank line v1",
+    /// A leaf of an interbank bundle's tree: a line's amount and the hash of the rest.
+    InterbankLeaf = "syndic 2026 interbank leaf v1",
+    /// An inner node of an interbank bundle's tree.
+    InterbankNode = "syndic 2026 interbank node v1",
 }
 
 fn keys() -> &'static [blake3::hazmat::ContextKey] {

@@ -3,6 +3,7 @@
 pub use crate::freeze::FreezeGrade;
 pub use crate::keys::WeightedKey;
 
+use crate::extended::{extended, with_whole_list};
 use crate::families::ReceiptEvent;
 use crate::number::Whole;
 use crate::payment::Movement;
@@ -114,30 +115,39 @@ pub struct HistoryPage {
     pub missing_through: Option<Whole>,
 }
 
-/// A transaction that affected an account.
-#[json]
-pub struct HistoryEntry {
-    /// The block height.
-    pub height: Whole,
-    /// The transaction's zero-based index in the block.
-    pub position: u32,
-    /// The block time, in milliseconds since 1970.
-    pub time: Whole,
-    /// The transaction id.
-    pub transaction: String,
-    /// The outcome.
-    pub state: TransactionState,
-    /// The postings to this account, in order.
-    pub postings: Vec<Posting>,
-    /// A human-readable description of each instruction.
-    pub meaning: Vec<String>,
-    /// The account's payments in it, with counterparty and references.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub payments: Vec<Movement>,
-    /// What its instructions did beyond postings, such as reserving a hold.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub events: Vec<ReceiptEvent>,
+extended! {
+    /// A transaction that affected an account.
+    pub struct HistoryEntry {
+        /// The block height.
+        pub height: Whole,
+        /// The transaction's zero-based index in the block.
+        pub position: u32,
+        /// The block time, in milliseconds since 1970.
+        pub time: Whole,
+        /// The transaction id.
+        pub transaction: String,
+        /// The outcome.
+        pub state: TransactionState,
+        /// The postings to this account, in order.
+        pub postings: Vec<Posting>,
+        /// A human-readable description of each instruction.
+        pub meaning: Vec<String>,
+        /// The account's payments in it, with counterparty and references.
+        #[serde(default, skip_serializing_if = "Vec::is_empty")]
+        pub payments: Vec<Movement>,
+        /// What its instructions did beyond postings, such as reserving a hold. In JSON it lacks the events of
+        /// protocol 4.
+        #[serde(default, skip_serializing_if = "Vec::is_empty")]
+        pub events: Vec<ReceiptEvent>,
+    }
+    struct HistoryEntryJson = "HistoryEntryJson" {
+        /// All events, if one of them needs protocol 4 or later, which clients of release 0.2.0 cannot read.
+        all_events: Option<Vec<ReceiptEvent>>,
+    }
+    struct HistoryEntryView;
 }
+
+with_whole_list!(HistoryEntry, HistoryEntryJson, HistoryEntryView, events, all_events);
 
 /// Accounts whose status is wanted.
 #[json]

@@ -5,6 +5,7 @@
 //! A block's event comes after those of its transactions, and its position is their number.
 
 use crate::booking::Booking;
+use crate::extended::{extended, with_whole_list};
 use crate::families::ReceiptEvent;
 use crate::number::Whole;
 use crate::payment::Movement;
@@ -46,47 +47,56 @@ pub enum EventKind {
     Transaction,
 }
 
-/// An event.
-#[json]
-pub struct Event {
-    /// `height:position`; also the SSE id.
-    pub cursor: String,
-    /// The event type.
-    pub kind: EventKind,
-    /// The height of the block.
-    pub height: Whole,
-    /// The time of the block, in milliseconds since 1970.
-    pub time: Whole,
-    /// Block events: the block digest.
-    pub block: Option<String>,
-    /// Block events: the institution that proposed the block.
-    pub leader: Option<String>,
-    /// Block events: the number of transactions executed.
-    pub transactions: Option<u32>,
-    /// Block events: the number of transactions applied.
-    pub applied: Option<u32>,
-    /// Transaction events: the transaction id.
-    pub transaction: Option<String>,
-    /// Transaction events: the outcome.
-    pub state: Option<TransactionState>,
-    /// Transaction events: a human-readable description of each instruction.
-    #[serde(default)]
-    pub meaning: Vec<String>,
-    /// For a transaction: its payments, with their references; only those of `account` if the stream has one.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub payments: Vec<Movement>,
-    /// What its instructions did beyond postings, such as reserving a hold.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub events: Vec<ReceiptEvent>,
-    /// With `details`: the kind of each instruction that the credential may see.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub kinds: Vec<String>,
-    /// With `details`: the accounts in the credential's scope that the transaction names or posts to.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub accounts: Vec<AccountText>,
-    /// With `details`: the debits and credits of those accounts.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub bookings: Vec<Booking>,
-    /// With `details`: the refusal code of a refused transaction.
-    pub refusal: Option<String>,
+extended! {
+    /// An event.
+    pub struct Event {
+        /// `height:position`; also the SSE id.
+        pub cursor: String,
+        /// The event type.
+        pub kind: EventKind,
+        /// The height of the block.
+        pub height: Whole,
+        /// The time of the block, in milliseconds since 1970.
+        pub time: Whole,
+        /// Block events: the block digest.
+        pub block: Option<String>,
+        /// Block events: the institution that proposed the block.
+        pub leader: Option<String>,
+        /// Block events: the number of transactions executed.
+        pub transactions: Option<u32>,
+        /// Block events: the number of transactions applied.
+        pub applied: Option<u32>,
+        /// Transaction events: the transaction id.
+        pub transaction: Option<String>,
+        /// Transaction events: the outcome.
+        pub state: Option<TransactionState>,
+        /// Transaction events: a human-readable description of each instruction.
+        #[serde(default)]
+        pub meaning: Vec<String>,
+        /// For a transaction: its payments, with their references; only those of `account` if the stream has one.
+        #[serde(default, skip_serializing_if = "Vec::is_empty")]
+        pub payments: Vec<Movement>,
+        /// What its instructions did beyond postings, such as reserving a hold. In JSON it lacks the events of
+        /// protocol 4.
+        #[serde(default, skip_serializing_if = "Vec::is_empty")]
+        pub events: Vec<ReceiptEvent>,
+        /// With `details`: the kind of each instruction that the credential may see.
+        #[serde(default, skip_serializing_if = "Vec::is_empty")]
+        pub kinds: Vec<String>,
+        /// With `details`: the accounts in the credential's scope that the transaction names or posts to.
+        #[serde(default, skip_serializing_if = "Vec::is_empty")]
+        pub accounts: Vec<AccountText>,
+        /// With `details`: the debits and credits of those accounts.
+        #[serde(default, skip_serializing_if = "Vec::is_empty")]
+        pub bookings: Vec<Booking>,
+        /// With `details`: the refusal code of a refused transaction.
+        pub refusal: Option<String>,
+    }
+    struct EventMessageJson = "EventMessageJson" {
+        /// All events, if one of them needs protocol 4 or later, which clients of release 0.2.0 cannot read.
+        all_events: Option<Vec<ReceiptEvent>>,
+    }
+    struct EventView;
 }
+
+with_whole_list!(Event, EventMessageJson, EventView, events, all_events);

@@ -1,33 +1,48 @@
 //! Released structs whose JSON has gained fields. A new field in the struct itself would break programs that build it.
 
-/// Declares a public struct, and a private one with further optional fields, which is its JSON form.
+/// Declares a public struct, and two private ones with further optional fields: its JSON form, which is read and described,
+/// and a borrowed view of that form, which is written.
 ///
-/// The caller implements `From<Public> for Json` and `TryFrom<Json> for Public` with the generated `Json::of`, which
-/// leaves the further fields empty, and `Json::released`, which drops them.
+/// The caller implements `Serialize` with the generated `View::of`, which leaves the further fields empty, and
+/// `TryFrom<Json> for Public` with `Json::released`, which drops them.
 macro_rules! extended {
     (
         $(#[doc = $doc:literal])*
-        pub struct $Public:ident { $($(#[doc = $field_doc:literal])* pub $field:ident: $Type:ty,)* }
+        pub struct $Public:ident {
+            $($(#[doc = $field_doc:literal])* $(#[serde($($serde:tt)*)])? pub $field:ident: $Type:ty,)*
+        }
         $(#[$attribute:meta])*
-        struct $Json:ident = $name:literal { $($(#[doc = $more_doc:literal])* $more:ident: $More:ty,)* }
+        struct $Json:ident = $name:literal { $($(#[doc = $more_doc:literal])* $more:ident: Option<$More:ty>,)* }
+        struct $View:ident;
     ) => {
         $(#[doc = $doc])*
-        #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
-        #[serde(try_from = $name, into = $name)]
+        #[derive(Debug, Clone, PartialEq, Eq, serde::Deserialize)]
+        #[serde(try_from = $name)]
         pub struct $Public { $($(#[doc = $field_doc])* pub $field: $Type,)* }
 
         $(#[doc = $doc])*
         #[syndic_api_schema_derive::json]
         $(#[$attribute])*
-        struct $Json { $($(#[doc = $field_doc])* $field: $Type,)* $($(#[doc = $more_doc])* $more: $More,)* }
+        struct $Json {
+            $($(#[doc = $field_doc])* $(#[serde($($serde)*)])? $field: $Type,)*
+            $($(#[doc = $more_doc])* $more: Option<$More>,)*
+        }
 
         impl $Json {
-            fn of(public: $Public) -> Self {
-                Self { $($field: public.$field,)* $($more: None,)* }
-            }
-
             fn released(self) -> $Public {
                 $Public { $($field: self.$field,)* }
+            }
+        }
+
+        #[syndic_api_schema_derive::json(view)]
+        struct $View<'a> {
+            $($(#[serde($($serde)*)])? $field: &'a $Type,)*
+            $($more: Option<&'a $More>,)*
+        }
+
+        impl<'a> $View<'a> {
+            const fn of(public: &'a $Public) -> Self {
+                Self { $($field: &public.$field,)* $($more: None,)* }
             }
         }
 
@@ -45,3 +60,28 @@ macro_rules! extended {
     };
 }
 pub(crate) use extended;
+
+/// The conversions of an [`extended`] struct with a list whose items have a method `needs_newer_client`. In JSON the list
+/// leaves those items out, and a further field then has all.
+macro_rules! with_whole_list {
+    ($Public:ident, $Json:ident, $View:ident, $list:ident, $whole:ident) => {
+        impl serde::Serialize for $Public {
+            fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+                let view = $View::of(self);
+                if !self.$list.iter().any(|item| item.needs_newer_client()) {
+                    return serde::Serialize::serialize(&view, serializer);
+                }
+                let released: Vec<_> = self.$list.iter().filter(|item| !item.needs_newer_client()).cloned().collect();
+                serde::Serialize::serialize(&$View { $list: &released, $whole: Some(&self.$list), ..view }, serializer)
+            }
+        }
+
+        impl From<$Json> for $Public {
+            fn from(mut json: $Json) -> Self {
+                json.$list = json.$whole.take().unwrap_or(json.$list);
+                json.released()
+            }
+        }
+    };
+}
+pub(crate) use with_whole_list;

@@ -14,6 +14,7 @@ pub mod firm_quote;
 pub mod fx;
 pub mod hold;
 pub mod idempotency;
+pub mod interbank;
 pub mod key_recovery;
 pub mod kyc;
 pub mod mandate;
@@ -75,6 +76,11 @@ pub struct ReceiptEvent {
 }
 
 impl ReceiptEvent {
+    /// Whether clients of release 0.2.0 would refuse a whole answer for this event.
+    pub(crate) const fn needs_newer_client(&self) -> bool {
+        matches!(self.detail, EventDetail::Interbank(_))
+    }
+
     /// The events of a receipt.
     pub fn all_of(receipt: &receipt::Receipt) -> Vec<Self> {
         let event = |event: &receipt::Event| {

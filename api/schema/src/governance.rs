@@ -1,10 +1,11 @@
 //! Governance: changes of the consortium, and the proposals that make them.
 
 use crate::election::TrialElection;
-use crate::extended::extended;
+use crate::extended::{extended, with_whole_list};
 use crate::field_error::FieldError;
 use crate::genesis_file::{InstitutionEntry, KeysEntry, ParametersEntry};
 use crate::number::Whole;
+use serde::{Serialize, Serializer};
 use syndic_api_schema_derive::json;
 use syndic_types::families::alias;
 use syndic_types::governance as types;
@@ -78,6 +79,7 @@ extended! {
         /// For `assign-bank-code`: the bank code or BIC.
         bank_code: Option<String>,
     }
+    struct ChangeView;
 }
 
 const UNUSED_FIELD: &str = "a change has a field that its kind does not use: remove the field";
@@ -93,11 +95,15 @@ impl ChangeJson {
     }
 }
 
-impl From<Change> for ChangeJson {
-    fn from(change: Change) -> Self {
-        let mut json = Self::of(change);
-        *json.code() = json.asset.take();
-        json
+impl Serialize for Change {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let (view, code) = (ChangeView::of(self), self.asset.as_ref());
+        let view = match self.kind {
+            ChangeKind::Succeed => ChangeView { asset: &None, successor: code, ..view },
+            ChangeKind::AssignBankCode => ChangeView { asset: &None, bank_code: code, ..view },
+            _ => view,
+        };
+        view.serialize(serializer)
     }
 }
 
@@ -112,6 +118,11 @@ impl TryFrom<ChangeJson> for Change {
 }
 
 impl Change {
+    /// Whether clients of release 0.2.0 would refuse a whole answer for this change.
+    const fn needs_newer_client(&self) -> bool {
+        matches!(self.kind, ChangeKind::Succeed | ChangeKind::AssignBankCode)
+    }
+
     fn new(kind: ChangeKind) -> Self {
         let (institution, stake, node_key, operator, admission, parameters) = Default::default();
         Self { kind, institution, stake, node_key, operator, admission, parameters, previous: None, asset: None }
@@ -336,24 +347,10 @@ extended! {
         /// All changes in structured form, in the order of `differences`. Present only if `changes` leaves some out.
         all_changes: Option<Vec<Change>>,
     }
+    struct ProposalView;
 }
 
-impl From<Proposal> for ProposalJson {
-    fn from(proposal: Proposal) -> Self {
-        let is_released = |change: &Change| !matches!(change.kind, ChangeKind::Succeed | ChangeKind::AssignBankCode);
-        let mut json = Self::of(proposal);
-        json.all_changes = (!json.changes.iter().all(is_released)).then(|| json.changes.clone());
-        json.changes.retain(is_released);
-        json
-    }
-}
-
-impl From<ProposalJson> for Proposal {
-    fn from(mut json: ProposalJson) -> Self {
-        json.changes = json.all_changes.take().unwrap_or(json.changes);
-        json.released()
-    }
-}
+with_whole_list!(Proposal, ProposalJson, ProposalView, changes, all_changes);
 
 /// Proposals, newest first.
 #[json]

@@ -19,6 +19,7 @@ pub mod election;
 pub mod event;
 mod extended;
 pub mod families;
+pub mod gateway;
 pub mod gift;
 pub mod governance;
 pub mod history;
@@ -27,6 +28,8 @@ pub mod instruction;
 pub mod lookup;
 pub mod mirror;
 pub mod name;
+#[doc(hidden)]
+pub mod name_matching;
 pub mod node;
 pub mod number;
 pub mod offer;

@@ -5,11 +5,12 @@
 
 pub use crate::refusal::{Direction, Posting, Refusal};
 
-use crate::extended::extended;
+use crate::extended::{extended, with_whole_list};
 use crate::families::ReceiptEvent;
 use crate::instruction::InstructionFields;
 use crate::number::Whole;
 use crate::problem::Problem;
+use serde::{Serialize, Serializer};
 use syndic_api_schema_derive::json;
 use syndic_types::instruction::Instruction;
 
@@ -98,34 +99,43 @@ pub enum TransactionState {
     Unknown,
 }
 
-/// The status of a transaction.
-#[json]
-pub struct TransactionStatus {
-    /// The transaction id.
-    pub id: String,
-    /// The outcome.
-    pub state: TransactionState,
-    /// Always true: resubmitting the same signed transaction is idempotent.
-    pub is_safe_to_repeat: bool,
-    /// The height of its block.
-    pub height: Option<Whole>,
-    /// The transaction's zero-based index in the block.
-    pub position: Option<u32>,
-    /// The digest of its block.
-    pub block: Option<String>,
-    /// The time of its block, in milliseconds since 1970.
-    pub time: Option<Whole>,
-    /// The reason for the refusal, if the transaction was refused.
-    pub refusal: Option<Refusal>,
-    /// The debits and credits, in order.
-    #[serde(default)]
-    pub postings: Vec<Posting>,
-    /// The transaction's content, if this node still has it.
-    pub content: Option<TransactionContent>,
-    /// What its instructions did beyond postings, such as reserving a hold.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub events: Vec<ReceiptEvent>,
+extended! {
+    /// The status of a transaction.
+    pub struct TransactionStatus {
+        /// The transaction id.
+        pub id: String,
+        /// The outcome.
+        pub state: TransactionState,
+        /// Always true: resubmitting the same signed transaction is idempotent.
+        pub is_safe_to_repeat: bool,
+        /// The height of its block.
+        pub height: Option<Whole>,
+        /// The transaction's zero-based index in the block.
+        pub position: Option<u32>,
+        /// The digest of its block.
+        pub block: Option<String>,
+        /// The time of its block, in milliseconds since 1970.
+        pub time: Option<Whole>,
+        /// The reason for the refusal, if the transaction was refused.
+        pub refusal: Option<Refusal>,
+        /// The debits and credits, in order.
+        #[serde(default)]
+        pub postings: Vec<Posting>,
+        /// The transaction's content, if this node still has it.
+        pub content: Option<TransactionContent>,
+        /// What its instructions did beyond postings, such as reserving a hold. In JSON it lacks the events of
+        /// protocol 4.
+        #[serde(default, skip_serializing_if = "Vec::is_empty")]
+        pub events: Vec<ReceiptEvent>,
+    }
+    struct StatusJson = "StatusJson" {
+        /// All events, if one of them needs protocol 4 or later, which clients of release 0.2.0 cannot read.
+        all_events: Option<Vec<ReceiptEvent>>,
+    }
+    struct StatusView;
 }
+
+with_whole_list!(TransactionStatus, StatusJson, StatusView, events, all_events);
 
 extended! {
     /// The content of a transaction.
@@ -145,6 +155,7 @@ extended! {
         /// The instructions, if one of them needs protocol 4 or later, which clients of release 0.2.0 cannot read.
         all_instructions: Option<Vec<InstructionFields>>,
     }
+    struct ContentView;
 }
 
 /// Whether clients of release 0.2.0 would refuse a whole answer for this instruction.
@@ -153,14 +164,14 @@ fn needs_newer_client(fields: &InstructionFields) -> bool {
         && Instruction::try_from(fields).is_ok_and(|instruction| instruction.since() >= 4)
 }
 
-impl From<TransactionContent> for ContentJson {
-    fn from(content: TransactionContent) -> Self {
-        let mut json = Self::of(content);
+impl Serialize for TransactionContent {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let (none, mut view) = (Vec::new(), ContentView::of(self));
         // All or none, so that no index names another instruction.
-        if json.instructions.iter().any(needs_newer_client) {
-            json.all_instructions = Some(std::mem::take(&mut json.instructions));
+        if self.instructions.iter().any(needs_newer_client) {
+            (view.instructions, view.all_instructions) = (&none, Some(&self.instructions));
         }
-        json
+        view.serialize(serializer)
     }
 }
 

@@ -31,7 +31,7 @@ pub struct ReservationsQuery {
 pub struct AllReservationsQuery {
     /// The account that made them or is a party to them.
     pub account: AccountText,
-    /// Whether to list claims, firm quotes and deferred captures too; false if missing.
+    /// Whether to list claims, firm quotes, open bundles and deferred captures too; false if missing.
     pub all: Option<bool>,
     /// The `next` of the previous page.
     pub after: Option<String>,

@@ -3,8 +3,6 @@
 //! - no name appears in an error or in the log;
 //! - a file that cannot be read leaves the previous records in force.
 
-mod matching;
-
 use crate::server::error::Failure;
 use std::collections::HashMap;
 use std::fs::File;
@@ -13,6 +11,7 @@ use std::path::Path;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 use syndic_api_schema::name::{NAME_CHARACTERS_MAX, NameMatch};
+use syndic_api_schema::name_matching;
 use syndic_api_schema::problem::ProblemKind;
 use syndic_types::account::AccountId;
 use syndic_types::institution::InstitutionCode;
@@ -94,7 +93,7 @@ impl Records {
 
     /// The best result among the names of an account.
     pub(crate) fn check(&self, account: AccountId, given: &str) -> NameMatch {
-        self.0.get(&account).map_or(NameMatch::NotAvailable, |names| matching::best(given, names))
+        self.0.get(&account).map_or(NameMatch::NotAvailable, |names| name_matching::best(given, names))
     }
 }
 

@@ -6,7 +6,7 @@
 //! 3. [`accounts`]: which accounts are missing, and who can sign for the payers;
 //! 4. [`journal`]: what was sent, kept beside the result, so that an edited file shows;
 //! 5. [`paid`]: what the ledger has paid already, and whether as the file says; [`forecast`]: what it would refuse;
-//! 6. [`payouts`] and [`sending`]: many at once, until each [`outcome`] is known;
+//! 6. [`payouts`] and [`sending`]: many at once, until each [`outcome`] is known, also at [`other_banks`];
 //! 7. [`report`]: the result file, and what it sums to; [`status_report`]: the same as pain.002; [`left_out`]: the bad rows;
 //!    [`outputs`]: where they may go.
 //!
@@ -24,6 +24,7 @@ pub(crate) mod left_out;
 pub(crate) mod message;
 pub(crate) mod naming;
 pub(crate) mod orders;
+pub(crate) mod other_banks;
 pub(crate) mod outcome;
 pub(crate) mod outputs;
 pub(crate) mod paid;

@@ -9,17 +9,21 @@ use crate::back_office::calendar::local_text;
 use crate::context::AssetBook;
 use crate::submission::approving::command_for;
 use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::output;
 use crate::terminal::showing::{table, text};
 use jiff::tz::TimeZone;
 use serde::Serialize;
+use std::collections::BTreeMap;
+use std::time::Duration;
 use syndic_client::api::families::payout::PayoutTotal;
 use syndic_client::api::families::payout::stored::{StoredFile, StoredFileStatus, StoredLine, StoredLineStatus};
 use syndic_client::api::number::Whole;
 use syndic_client::api::text::{AccountText, PaymentText};
 use syndic_client::client::Client;
+use syndic_client::outbound::Delivery;
 use syndic_types::families::payout::{CHUNK_LINES, Header, Line, PayoutId, leaves};
 use syndic_types::hash::Digest;
-use syndic_types::instruction::Actor;
+use syndic_types::instruction::{Actor, PaymentId};
 use syndic_types::numbers::Timestamp;
 use syndic_types::receipt_tree::receipts_root;
 
@@ -180,13 +184,43 @@ pub(crate) async fn checked_lines(
     Err(Failure::new(Exit::Unreachable, error).hint("do not rely on this node: choose another with --node"))
 }
 
-/// A table of a file's lines.
-pub(crate) fn lines_text(lines: &[StoredLine], book: &AssetBook) -> String {
+/// The present states of the lines that a private ledger has paid to other banks.
+pub(crate) async fn deliveries(client: &Client, lines: &[StoredLine]) -> Result<Vec<Delivery>, Failure> {
+    let paid = || lines.iter().filter(|line| line.status == StoredLineStatus::Paid);
+    if paid().next().is_none() {
+        return Ok(Vec::new());
+    }
+    let Some(gateway) = client.gateway().await? else { return Ok(Vec::new()) };
+    let mut deliveries = Vec::new();
+    for StoredLine { line, payment, .. } in paid().filter(|own| gateway.is_proxy(own.line.payee.0)) {
+        let unnamed = || Failure::new(Exit::Unreachable, "the node does not name the payment of a paid line");
+        deliveries.push(Delivery::new(payment.as_ref().ok_or_else(unnamed)?.0.into(), line.payee.0));
+    }
+    client.await_deliveries(&mut deliveries, Duration::ZERO).await;
+    Ok(deliveries)
+}
+
+/// Says what the number of paid lines means on a private ledger.
+pub(crate) async fn note_paid(client: &Client, files: &[FileSummary]) -> Result<(), Failure> {
+    if files.iter().any(|file| file.paid > 0) && client.gateway().await?.is_some() {
+        output::note(
+            "note:  `paid` counts debited lines; one to another bank may be pending or returned, which `show --lines` tells",
+        );
+    }
+    Ok(())
+}
+
+/// A table of a file's lines. One to another bank has the state of its delivery.
+pub(crate) fn lines_text(lines: &[StoredLine], deliveries: &[Delivery], book: &AssetBook) -> String {
+    let deliveries: BTreeMap<PaymentId, String> =
+        deliveries.iter().map(|delivery| (delivery.payment.0.instruction, delivery.to_string())).collect();
     let mut rows = table(["order", "payee", "amount", "end-to-end id", "remittance", "status"]);
-    for StoredLine { line, status, failure, .. } in lines {
+    for StoredLine { line, status, payment, failure, .. } in lines {
         let status = match status {
             StoredLineStatus::Pending => "pending",
-            StoredLineStatus::Paid => "paid",
+            StoredLineStatus::Paid => {
+                payment.as_ref().and_then(|id| deliveries.get(&id.0)).map_or("paid", String::as_str)
+            }
             StoredLineStatus::Refused => "refused",
             StoredLineStatus::NotRun => "not run",
         };

@@ -8,6 +8,7 @@ use crate::signing::key_file;
 use crate::signing::signing_key::SigningKey;
 use crate::submission::acting::{Signed, SigningArguments, act_signed};
 use crate::submission::approving::{self, Shown};
+use crate::submission::outbound::{Listed, Outbound};
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::output;
 use crate::terminal::showing::{table, text};
@@ -21,12 +22,14 @@ use std::time::{Duration, Instant};
 use syndic_client::api::families::approvals::{ApprovalStatus, ApprovalsQuery};
 use syndic_client::api::families::payout::stored::{StoredFile, StoredFileStatus, StoredLine};
 use syndic_client::api::text::PublicKeyText;
+use syndic_client::api::transaction::TransactionState;
 use syndic_client::client::Client;
 use syndic_client::time_text::utc;
 use syndic_types::families::approvals::{Instruction, Keys, Reference};
 use syndic_types::families::payout::{self, Header, PayoutId};
 use syndic_types::instruction::{Actor, Instruction as AnyInstruction};
 use syndic_types::signature::PublicKey;
+use syndic_types::transaction::TransactionId;
 
 /// How long the last approver waits to see the request executed.
 const EXECUTION_WAIT: Duration = Duration::from_secs(10);
@@ -107,6 +110,9 @@ struct Answer<'a> {
     files: Vec<FileSummary>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     lines: Vec<StoredLine>,
+    /// Its payments to other banks, and those of the lines.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    outbound: Vec<Listed>,
 }
 
 /// What every step of a command needs.
@@ -190,13 +196,20 @@ impl Session<'_> {
             lines.extend(stored_files::checked_lines(&self.client, id, header).await?);
         }
         let zone = TimeZone::system();
-        let files = self.files(&shown).await?.iter().map(|file| FileSummary::of(file, &self.book, &zone)).collect();
-        let answer = Answer { request: &shown, files, lines };
+        let files: Vec<FileSummary> =
+            self.files(&shown).await?.iter().map(|file| FileSummary::of(file, &self.book, &zone)).collect();
+        stored_files::note_paid(&self.client, &files).await?;
+        let (own, deliveries) =
+            (self.outbound(&shown, Duration::ZERO).await?, stored_files::deliveries(&self.client, &lines).await?);
+        let outbound = own.iter().flat_map(Outbound::listed).chain(deliveries.iter().map(Listed::of)).collect();
+        let answer = Answer { request: &shown, files, lines, outbound };
         self.global.answer(&answer, || {
             let mut parts = vec![shown.text()];
             parts.extend(answer.files.iter().map(FileSummary::description));
-            parts.extend((!answer.lines.is_empty()).then(|| stored_files::lines_text(&answer.lines, &self.book)));
-            parts.push(shown.next_step());
+            parts.extend(
+                (!answer.lines.is_empty()).then(|| stored_files::lines_text(&answer.lines, &deliveries, &self.book)),
+            );
+            parts.push(shown.next_step() + own.as_ref().map(Outbound::text).unwrap_or_default().as_str());
             parts.join("\n\n")
         });
         Ok(())
@@ -212,8 +225,7 @@ impl Session<'_> {
             ApprovalStatus::Pending | ApprovalStatus::Approved | ApprovalStatus::Executed
         );
         if keys.is_empty() && is_alive {
-            self.answer("already approved", &shown);
-            return Ok(());
+            return self.answer_approved("already approved", &shown, signing).await;
         }
         if shown.request.status != ApprovalStatus::Pending {
             let error = format!("the request takes no more approvals: {}", shown.next_step());
@@ -244,8 +256,7 @@ impl Session<'_> {
             let shown = self.fetch(&approve.name).await?;
             let is_executing = shown.request.status == ApprovalStatus::Approved && shown.request.blocked.is_none();
             if !is_executing || started.elapsed() > patience {
-                self.answer("approved", &shown);
-                return Ok(());
+                return self.answer_approved("approved", &shown, signing).await;
             }
             tokio::time::sleep(Duration::from_millis(200)).await;
         }
@@ -299,6 +310,38 @@ impl Session<'_> {
         let signing = &SigningArguments { is_idempotent: true, ..signing.clone() };
         let signed = Signed { signing, keys, secret: None };
         act_signed(&global, &self.client, &signed, &self.book, instructions).await.map(drop)
+    }
+
+    /// The outcomes of an executed request's payments to other banks; none on a ledger without a gateway.
+    async fn outbound(&self, shown: &Shown, timeout: Duration) -> Result<Option<Outbound>, Failure> {
+        let Some(id) = shown.request.executed_in.as_ref().map(|id| TransactionId(id.0)) else { return Ok(None) };
+        if self.client.gateway().await?.is_none() {
+            return Ok(None);
+        }
+        let status = self.client.transaction(id, None, Duration::ZERO).await?;
+        if status.state != TransactionState::Applied {
+            let error = format!("the request was executed, but the node does not have its transaction {id}");
+            return Err(
+                Failure::new(Exit::Unknown, error).hint("ask a node with that history whether it paid another bank")
+            );
+        }
+        Outbound::of(&self.client, id, &status, timeout).await.map(Some)
+    }
+
+    /// Fails if the request was executed, and one of its payments to other banks is pending or returned.
+    async fn answer_approved(&self, done: &str, shown: &Shown, signing: &SigningArguments) -> Result<(), Failure> {
+        let Some(outbound) = self.outbound(shown, Duration::from_secs(signing.timeout)).await? else {
+            self.answer(done, shown);
+            return Ok(());
+        };
+        let (terms, answer) = (
+            &shown.terms,
+            Answer { request: shown, files: Vec::new(), lines: Vec::new(), outbound: outbound.listed() },
+        );
+        self.global.answer_done(&answer, || {
+            format!("{done}: request {} of {}\n{}{}", terms.reference, terms.owner, shown.next_step(), outbound.text())
+        });
+        outbound.verdict(self.client.node())
     }
 
     fn answer(&self, done: &str, shown: &Shown) {

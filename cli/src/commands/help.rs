@@ -6,14 +6,14 @@ use clap::{Arg, Command, CommandFactory};
 
 /// The headings, each with its commands in the order in which they are listed.
 const GROUPS: [(&str, &str); 8] = [
-    ("Pay", "transfer split refund return recall hold mandate standing-order fx sign submit tx"),
+    ("Pay", "transfer payee split refund return recall hold mandate standing-order fx sign submit tx"),
     (
         "Accounts and keys",
         "account balance history asset alias keys restricted-key key-recovery sealing-key kyc profile",
     ),
     ("Back office", "pay-file file approval scheduled payments statement journal reconcile exceptions"),
     ("Commerce", "request gift voucher offer auction"),
-    ("Agreements and settlement", "escrow agreement contract attestation settlement distribution"),
+    ("Agreements and settlement", "escrow agreement contract attestation settlement interbank distribution"),
     ("Verify", "proof verify checkpoint audit notarise block watch"),
     ("Govern", "institution proposal validators candidates delegate evidence"),
     ("Run a network", "status testnet found genesis recovery bench completions"),

@@ -3,7 +3,7 @@
 mod dossier;
 
 use crate::context::{AssetBook, GlobalArguments};
-use crate::signing::sealing::{Opener, keys_of, seal};
+use crate::signing::sealing::{keys_of, load_opener};
 use crate::signing::signing_key::random;
 use crate::submission::acting::{SigningArguments, act, with_reference};
 use crate::terminal::failure::{Exit, Failure};
@@ -18,6 +18,7 @@ use syndic_client::api::number::Whole;
 use syndic_client::api::text::AccountText;
 use syndic_client::api::text::{Hex, HexText};
 use syndic_client::client::Client;
+use syndic_client::sealing::seal;
 use syndic_client::time_text::{duration, utc};
 use syndic_types::account::AccountId;
 use syndic_types::codec;
@@ -121,7 +122,8 @@ pub(crate) async fn run(global: &GlobalArguments, command: &KycCommand) -> Resul
             let dossier = Dossier::read(dossier)?;
             check_shared(client, (account, to), &dossier).await?;
             let (reader, context) = (keys_of(client, to.institution).await?.0, context(client, (account, to)).await?);
-            let ciphertext = HexText(Hex(seal(&reader, &dossier.bytes(), &context, &random()?)?));
+            let ciphertext =
+                HexText(Hex(seal(&reader, &dossier.bytes(), &context, &random()?).map_err(Failure::usage)?));
             let sealed = SealedDossier {
                 format: SEALED_FORMAT.to_owned(),
                 account: AccountText(account),
@@ -197,7 +199,7 @@ async fn open(
 ) -> Result<(), Failure> {
     let sealed: SealedDossier = read_json(file, "a sealed dossier")?;
     let accounts @ (account, to) = (sealed.account.0, sealed.to.0);
-    let plaintext = Opener::load(key)?
+    let plaintext = load_opener(key)?
         .open(&sealed.ciphertext.0.0, &context(client, accounts).await?)
         .filter(|_| sealed.format == SEALED_FORMAT);
     let plaintext = plaintext.ok_or_else(|| {

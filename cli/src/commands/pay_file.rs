@@ -17,7 +17,7 @@ use crate::back_office::pay_file::paid::Payments;
 use crate::back_office::pay_file::report::{self, Summary, beside};
 use crate::back_office::pay_file::sending::{Placed, Sender};
 use crate::back_office::pay_file::status_report::Results;
-use crate::back_office::pay_file::{outputs, payouts};
+use crate::back_office::pay_file::{other_banks, outputs, payouts};
 use crate::context::{AssetBook, GlobalArguments};
 use crate::signing::key_file;
 use crate::signing::signing_key::SigningKey;
@@ -172,7 +172,7 @@ async fn pay(global: &GlobalArguments, command: &PayFile, purpose: Purpose) -> R
         orders.iter().enumerate().filter(|(place, _)| !outcomes.contains_key(place)).collect();
     accounts.keep_missing_of(to_send.iter().map(|(_, order)| *order));
     let to_pay: Vec<&Order> = to_send.iter().map(|(_, order)| *order).collect();
-    let payees = check_payees(&command.payee_check, &client, &to_pay).await?;
+    let payees = check_payees(&command.payee_check, &client, accounts.gateway.as_ref(), &to_pay).await?;
     drop(to_pay);
     command.show(&input, payees.stops.iter().cloned());
     warnings.extend(of_rows.into_iter().chain(payees.warnings.iter().cloned()));
@@ -196,6 +196,7 @@ async fn pay(global: &GlobalArguments, command: &PayFile, purpose: Purpose) -> R
         let Forecast { refused, shortfalls } = Forecast::of(&client, &book, &accounts, &due).await?;
         let predicted = command.predict(&input, &orders, &refused);
         outcomes.extend(refused.into_iter().map(|(place, detail)| (place, Outcome::not_sent(detail))));
+        command.follow((&payments, &accounts), &orders, &mut outcomes, &mut earlier).await;
         warnings.extend(command.track(&payments, &orders, &input, &mut earlier).await);
         note_opened(&opened, "would be opened first");
         let summary = Summary { is_dry_run: true, shortfalls, ..sum_up(&outcomes, &earlier, warnings) };
@@ -219,6 +220,7 @@ async fn pay(global: &GlobalArguments, command: &PayFile, purpose: Purpose) -> R
     progress.finish();
     payments.settle(&orders, &mut sent).await;
     outcomes.append(&mut sent);
+    command.follow((&payments, &accounts), &orders, &mut outcomes, &mut earlier).await;
     warnings.extend(command.track(&payments, &orders, &input, &mut earlier).await);
     let result = report::write_result(&written.result, &orders, &outcomes, &earlier.remarks, &decimals_of);
     let results =
@@ -263,12 +265,23 @@ fn verdict(summary: &Summary, result: &Path) -> Result<(), Failure> {
         return Err(Failure::new(Exit::Unknown, format!("the outcome of {} orders is unknown", summary.unknown))
             .hint("run the same command again; no order is paid twice"));
     }
+    if summary.in_transit > 0 {
+        return Err(Failure::new(
+            Exit::Unknown,
+            format!("{} orders to other banks are debited, and still pending", summary.in_transit),
+        )
+        .hint("run the same command again to wait for their outcomes; no order is paid twice")
+        .code("payment_pending"));
+    }
+    let returned = (summary.undelivered > 0).then(|| {
+        format!("{} orders to other banks were returned, and need new ids to be paid again", summary.undelivered)
+    });
     let refused = (summary.refused > 0).then(|| format!("{} orders were refused", summary.refused));
     let otherwise = (summary.paid_otherwise > 0)
         .then(|| format!("{} orders were already paid with details that differ from the file", summary.paid_otherwise));
     let left_out = (summary.skipped > 0)
         .then(|| format!("{} invalid rows were skipped; the --skip-bad file gives the reasons", summary.skipped));
-    let wrong: Vec<String> = refused.into_iter().chain(otherwise).chain(left_out).collect();
+    let wrong: Vec<String> = refused.into_iter().chain(returned).chain(otherwise).chain(left_out).collect();
     if wrong.is_empty() {
         return Ok(());
     }
@@ -380,7 +393,7 @@ impl PayFile {
         }
     }
 
-    /// Opens the accounts that are missing for what will be sent, if that was asked for.
+    /// Opens the accounts that are missing for what will be sent: proxy accounts always, and others if that was asked for.
     async fn open_accounts(
         &self,
         client: &Client,
@@ -388,6 +401,8 @@ impl PayFile {
         accounts: &mut Accounts,
         keys: &[SigningKey],
     ) -> Result<(), Failure> {
+        let warning = other_banks::open_payees(client, accounts, to_send, Duration::from_secs(self.timeout)).await?;
+        note_warnings(warning.as_slice());
         if accounts.missing.is_empty() || !self.open_accounts {
             return Ok(());
         }
@@ -438,6 +453,17 @@ mod tests {
         let object = serde_json::to_value(Answer { summary: &summary, failure: Some(verdict.object()) }).unwrap();
         assert_eq!((&object["paid_otherwise"], &object["exit_status"]), (&1.into(), &1.into()), "{object}");
         assert!(object["hint"].as_str().unwrap().contains(NEW_ID_HINT), "{object}");
+    }
+
+    #[test]
+    fn a_file_is_not_done_while_an_order_to_another_bank_is_pending_or_returned() {
+        let exit = |summary: Summary| verdict(&summary, Path::new("r.csv")).err().map(|failure| failure.exit);
+        assert_eq!(exit(Summary { pending: 1, ..Summary::default() }), None);
+        assert_eq!(
+            exit(Summary { pending: 1, in_transit: 1, undelivered: 1, ..Summary::default() }),
+            Some(Exit::Unknown)
+        );
+        assert_eq!(exit(Summary { undelivered: 1, ..Summary::default() }), Some(Exit::Refused));
     }
 
     #[test]

@@ -3,6 +3,7 @@
 use crate::back_office::stored_files::{self, FileSummary};
 use crate::context::{AssetBook, GlobalArguments, has_protocol_4};
 use crate::submission::acting::{Signed, SigningArguments, act_signed, parse};
+use crate::submission::outbound::Listed;
 use crate::terminal::failure::{Exit, Failure};
 use clap::{Args, Subcommand};
 use jiff::tz::TimeZone;
@@ -59,6 +60,8 @@ struct Answer {
     file: FileSummary,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     lines: Vec<StoredLine>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    outbound: Vec<Listed>,
 }
 
 pub(crate) async fn run(global: &GlobalArguments, command: &ScheduledCommand) -> Result<(), Failure> {
@@ -71,6 +74,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &ScheduledCommand) ->
         ScheduledCommand::List { account } => {
             let found = client.stored_files(*account, None).await?;
             let files: Vec<FileSummary> = found.iter().map(|file| FileSummary::of(file, &book, &zone)).collect();
+            stored_files::note_paid(&client, &files).await?;
             global.answer(&serde_json::json!({ "files": files }), || match files.is_empty() {
                 true => format!("{account} has no stored files"),
                 false => stored_files::list(&files),
@@ -82,10 +86,15 @@ pub(crate) async fn run(global: &GlobalArguments, command: &ScheduledCommand) ->
                 let header = file.header.read().map_err(Failure::usage)?;
                 lines = stored_files::checked_lines(&client, file.id(), &header).await?;
             }
-            let answer = Answer { file: FileSummary::of(&file, &book, &zone), lines };
+            let deliveries = stored_files::deliveries(&client, &lines).await?;
+            let outbound = deliveries.iter().map(Listed::of).collect();
+            let answer = Answer { file: FileSummary::of(&file, &book, &zone), lines, outbound };
+            stored_files::note_paid(&client, std::slice::from_ref(&answer.file)).await?;
             global.answer(&answer, || match answer.lines.is_empty() {
                 true => answer.file.text(),
-                false => format!("{}\n\n{}", answer.file.text(), stored_files::lines_text(&answer.lines, &book)),
+                false => {
+                    format!("{}\n\n{}", answer.file.text(), stored_files::lines_text(&answer.lines, &deliveries, &book))
+                }
             });
         }
         ScheduledCommand::Cancel(cancel) => {

@@ -1,7 +1,7 @@
 //! `syndic sealing-key`: the keys to which payment details and customer documents are encrypted.
 
 use crate::context::{AssetBook, GlobalArguments};
-use crate::signing::sealing::Opener;
+use crate::signing::sealing::load_opener;
 use crate::submission::acting::{SigningArguments, act};
 use crate::terminal::failure::Failure;
 use crate::terminal::showing::{table, text};
@@ -39,14 +39,14 @@ pub(crate) enum SealingKeyCommand {
 }
 
 fn sealing_key(given: &str) -> Result<SealingKey, &'static str> {
-    let usable = parse_hex(given).filter(|key| crate::signing::sealing::seal(key, &[], &[], &[0; 32]).is_ok());
+    let usable = parse_hex(given).filter(|key| syndic_client::sealing::seal(key, &[], &[], &[0; 32]).is_ok());
     usable.ok_or("expected the 64 hexadecimal digits that `syndic sealing-key show FILE` prints")
 }
 
 pub(crate) async fn run(global: &GlobalArguments, command: &SealingKeyCommand) -> Result<(), Failure> {
     match command {
         SealingKeyCommand::Show { file } => {
-            let public = hex::encode(Opener::load(file)?.1);
+            let public = hex::encode(load_opener(file)?.public());
             global.answer(&serde_json::json!({"public": public}), || public.clone());
         }
         SealingKeyCommand::Publish { public, institution, auditor, signing } => {

@@ -7,7 +7,7 @@ use crate::back_office::statement::presenting::{Background, Presented};
 use crate::back_office::statement::{Statement, verifying};
 use crate::back_office::statuses;
 use crate::context::GlobalArguments;
-use crate::signing::sealing::Opener;
+use crate::signing::sealing::load_opener;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::output;
 use clap::{Args, ValueEnum};
@@ -145,7 +145,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &StatementCommand) ->
     }
     let (client, mut export) = (global.client()?, Export::begin(command.output.as_deref(), format == Format::Xlsx)?);
     let with_evidence = format == Format::Json && !command.no_evidence && command.sealing_key.is_empty();
-    let openers = command.sealing_key.iter().map(|path| Opener::load(path)).collect::<Result<Vec<_>, _>>()?;
+    let openers = command.sealing_key.iter().map(|path| load_opener(path)).collect::<Result<Vec<_>, _>>()?;
     if with_evidence {
         crate::terminal::output::note(format_args!(
             "note:  the evidence shows whole transactions, with other parties' payments and balances; --no-evidence leaves it out"

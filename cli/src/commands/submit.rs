@@ -1,11 +1,13 @@
 //! `syndic submit`: combine the signatures in transaction files, and send the transaction.
 
 use crate::context::{AssetBook, GlobalArguments};
-use crate::submission::acting::{self, SigningArguments};
-use crate::submission::unsigned;
+use crate::submission::acting::SigningArguments;
+use crate::submission::outbound::Proxies;
+use crate::submission::{sending, unsigned};
 use crate::terminal::failure::{Exit, Failure};
 use clap::Args;
 use std::path::PathBuf;
+use std::time::Duration;
 
 /// Send a signed transaction file; sending it again never executes it twice
 #[derive(Debug, Args)]
@@ -31,8 +33,12 @@ pub(crate) async fn run(global: &GlobalArguments, submit: &Submit) -> Result<(),
     unsigned::check_decimals(&file, &assets)?;
     // The same file is the same transaction.
     let signing = SigningArguments { is_idempotent: true, timeout: submit.timeout, ..SigningArguments::default() };
-    let submitted = acting::submit(global, &client, (&signing, None), &assets, &signed).await;
-    submitted.map(drop).map_err(|failure| match failure.exit {
+    let submitted = async {
+        let proxies = Proxies::of(&client, &signed.content.instructions).await?;
+        proxies.open(&client, Duration::from_secs(submit.timeout)).await?;
+        sending::submit(global, &client, (&signing, None), &assets, (&signed, proxies)).await
+    };
+    submitted.await.map(drop).map_err(|failure| match failure.exit {
         // Whoever has the file can have sent it before, or send it later.
         Exit::Usage | Exit::Unreachable => failure.hint(format!(
             "the signed file stays valid until {}, and an earlier attempt may still succeed: submit it again, and write \

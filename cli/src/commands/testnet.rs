@@ -11,9 +11,10 @@ use crate::terminal::quoting;
 use crate::testnet::directory::{DEFAULT_DIRECTORY, Members, Node, Testnet, default_codes};
 use crate::testnet::first_payment::{self, FirstPayment};
 use crate::testnet::membership::Change;
+use crate::testnet::private::{self, PrivateLedger};
 use crate::testnet::status::{self, Table};
 use crate::testnet::{Programs, failed, file_error, process};
-use clap::{Args, Subcommand};
+use clap::{Args, Subcommand, ValueEnum};
 use rustix::process::Signal;
 use std::collections::BTreeSet;
 use std::io::IsTerminal;
@@ -54,6 +55,9 @@ pub(crate) struct TestnetCommand {
     /// Additional institutions that have accounts but no node
     #[arg(long, global = true, value_name = "CODES", help_heading = NEW_NETWORK)]
     accounts_only: Vec<String>,
+    /// Banks that keep their customers on a private ledger of four more nodes, with a gateway
+    #[arg(long, global = true, value_name = "CODES", help_heading = NEW_NETWORK)]
+    private: Vec<String>,
     /// Node N listens for peers on PORT+N-1, and serves its API 100 ports above that
     #[arg(long, global = true, value_name = "PORT", env = "SYNDIC_TESTNET_BASE_PORT", default_value_t = 7000)]
     #[arg(value_parser = clap::value_parser!(u16).range(1024..=65_000), help_heading = NEW_NETWORK)]
@@ -87,10 +91,27 @@ enum Action {
     Remove(NodeNumber),
     /// Rotate a running node's vote key and node key, under payment load
     Rotate(NodeNumber),
+    /// Start, stop or kill a gateway of a private ledger
+    Gateway {
+        /// What to do
+        verb: GatewayVerb,
+        /// The bank that owns the private ledger
+        bank: InstitutionCode,
+        /// Gateway number; `up` starts only the first
+        #[arg(id = "N", default_value_t = 1)]
+        number: u16,
+    },
     /// Show the end of a node's log and follow it
     Logs(NodeNumber),
     /// Stop all nodes and delete the network with its keys and its chain
     Reset,
+}
+
+#[derive(Debug, Clone, Copy, ValueEnum)]
+enum GatewayVerb {
+    Start,
+    Stop,
+    Kill,
 }
 
 #[derive(Debug, Args)]
@@ -123,6 +144,7 @@ fn change(global: &GlobalArguments, action: &Action, testnet: &Testnet) -> Resul
     let mut text = String::new();
     match action {
         Action::Down => {
+            private::stop_all(testnet)?;
             process::end(testnet, &testnet.nodes_to_stop()?, Signal::TERM)?;
             output::note(format_args!("all nodes of {} are stopped", testnet.shown.display()));
         }
@@ -155,12 +177,29 @@ fn change(global: &GlobalArguments, action: &Action, testnet: &Testnet) -> Resul
             Change::begin(testnet, global.json)?.remove(&testnet.node(*number)?)?;
             return show_table(global, testnet);
         }
+        Action::Gateway { verb, bank, number } => control_gateway(testnet, *verb, *bank, *number)?,
         Action::Up | Action::Status | Action::Logs(_) | Action::Reset => {}
     }
     if global.json || !text.is_empty() {
         global.answer_done(&Table::of(testnet)?, || text);
     }
     Ok(())
+}
+
+fn control_gateway(testnet: &Testnet, verb: GatewayVerb, bank: InstitutionCode, number: u16) -> Result<(), Failure> {
+    let ledgers = private::ledgers(testnet)?;
+    let own = ledgers.iter().filter(|ledger| ledger.bank == bank.as_str() && ledger.network.exists());
+    let gateway = own.flat_map(|ledger| &ledger.gateways).find(|gateway| gateway.number == number);
+    let gateway = gateway.ok_or_else(|| {
+        failed(format!("{bank} has no gateway {number} in {}", testnet.shown.display())).hint(testnet.command("status"))
+    })?;
+    let (result, state) = match verb {
+        GatewayVerb::Start => (gateway.start(&Programs::find()?), "is started"),
+        GatewayVerb::Stop => (gateway.end(Signal::TERM), "is stopped"),
+        GatewayVerb::Kill if gateway.process.id().is_some() => (gateway.end(Signal::KILL), "was killed"),
+        GatewayVerb::Kill => return Err(failed(format!("gateway {number} of {bank} is not running"))),
+    };
+    result.map(|()| output::note(format_args!("gateway {number} of {bank} {state}")))
 }
 
 fn show_table(global: &GlobalArguments, testnet: &Testnet) -> Result<(), Failure> {
@@ -179,8 +218,10 @@ fn up(global: &GlobalArguments, command: &TestnetCommand, testnet: &Testnet) -> 
     let programs = Programs::find()?;
     let _lock = testnet.lock()?;
     let is_new = !testnet.exists();
+    let banks = read_codes("--private", &command.private)?;
     if is_new {
         let members = new_members(command)?;
+        private::check_new(&programs, &members, &banks)?;
         members.nodes.iter().try_for_each(process::check_ports)?;
         testnet.create(&programs, &members, command.epoch)?;
     }
@@ -190,9 +231,16 @@ fn up(global: &GlobalArguments, command: &TestnetCommand, testnet: &Testnet) -> 
         return Err(failed(format!("the network in {shown} has {count} nodes, not {wanted}"))
             .hint(format!("choose another --dir, or delete this network: {}", testnet.command("reset"))));
     }
+    let ledgers = private::choose(testnet, &programs, &members, &banks)?;
     members.nodes.iter().try_for_each(|node| process::start(testnet, &programs, node))?;
     status::wait_ready(testnet, &members.nodes)?;
-    let payment = (!command.no_payment).then(|| first_payment::make(testnet, &programs, &members)).transpose()?;
+    private::start_all(testnet, &programs, &members, &ledgers, command.epoch)?;
+    let payment = match ledgers.as_slice() {
+        _ if command.no_payment => None,
+        [] => Some(first_payment::make(testnet, &programs, &members)?),
+        [_] => None,
+        [payer, payee, ..] => Some(private::first_payment(testnet, &programs, [payer, payee])?),
+    };
     let wait = if is_new { status::wait_connected } else { status::wait_in_sync };
     wait(testnet, &members.nodes)?;
     if is_new {
@@ -201,7 +249,11 @@ fn up(global: &GlobalArguments, command: &TestnetCommand, testnet: &Testnet) -> 
     let table = Table::of(testnet)?;
     global.answer_done(&table, || {
         let paid = payment.as_ref().map(|payment| format!("payment: {}\n", payment.description)).unwrap_or_default();
-        format!("{paid}{table}\n{}", next_steps(testnet, &programs, members.first(), payment.as_ref()))
+        let next = match ledgers.first() {
+            Some(ledger) => private_steps(testnet, &programs, ledger, payment.as_ref()),
+            None => next_steps(testnet, &programs, members.first(), payment.as_ref()),
+        };
+        format!("{paid}{table}\n{next}")
     });
     Ok(())
 }
@@ -236,12 +288,13 @@ fn new_members(command: &TestnetCommand) -> Result<Members, Failure> {
     Ok(Members { nodes: nodes.collect::<Result<_, _>>()?, accounts_only })
 }
 
+fn path_export(programs: &Programs) -> Option<String> {
+    programs.missing_from_path().map(|directory| format!("export PATH={}:\"$PATH\"", quoting::path(directory)))
+}
+
 fn next_steps(testnet: &Testnet, programs: &Programs, first: &Node, payment: Option<&FirstPayment>) -> String {
     let (url, file) = (first.url(), |name: &str| quoting::path(&testnet.shown.join(name)));
-    let mut lines = Vec::new();
-    lines.extend(
-        programs.missing_from_path().map(|directory| format!("export PATH={}:\"$PATH\"", quoting::path(directory))),
-    );
+    let mut lines = Vec::from_iter(path_export(programs));
     if std::env::var("SYNDIC_NODE").unwrap_or_else(|_| crate::context::DEFAULT_NODE.to_owned()) != url {
         lines.push(format!("export SYNDIC_NODE={url}"));
     }
@@ -256,6 +309,30 @@ fn next_steps(testnet: &Testnet, programs: &Programs, first: &Node, payment: Opt
     }
     lines.extend(["kill 2", "start 2", "add", "down"].map(|command| testnet.command(command)));
     format!("What to type next:\n  {}\n\nBlocks, accounts and assets in a browser: {url}/", lines.join("\n  "))
+}
+
+fn private_steps(
+    testnet: &Testnet,
+    programs: &Programs,
+    ledger: &PrivateLedger,
+    payment: Option<&FirstPayment>,
+) -> String {
+    let (url, key) = (ledger.url(), quoting::path(&testnet.shown.join("keys/alice.key")));
+    let mut lines = Vec::from_iter(path_export(programs));
+    lines.extend([format!("export SYNDIC_NODE={url}"), "syndic status".to_owned()]);
+    if let Some(FirstPayment { alice, bob, .. }) = payment {
+        lines.extend([
+            format!("syndic payee add {bob} --from {alice} --name Bob"),
+            format!("syndic transfer 5 DEM --from {alice} --to {bob} --key {key}"),
+        ]);
+    }
+    lines.extend(["kill", "start"].map(|verb| testnet.command(&format!("gateway {verb} {}", ledger.bank))));
+    lines.push(testnet.command("down"));
+    format!(
+        "What to type next:\n  {}\n\nThe private ledger of {} in a browser: {url}/",
+        lines.join("\n  "),
+        ledger.bank
+    )
 }
 
 fn line_count(text: &str) -> Result<String, std::num::ParseIntError> {
@@ -282,6 +359,7 @@ fn reset(global: &GlobalArguments, testnet: &Testnet, is_confirmed: bool) -> Res
             confirm(testnet)?;
         }
         let _lock = testnet.lock()?;
+        private::stop_all(testnet)?;
         process::end(testnet, &testnet.nodes_to_stop()?, Signal::TERM)?;
         testnet.delete()?;
         output::note(format_args!("deleted {shown}"));

@@ -3,9 +3,11 @@
 use super::history::moved;
 use crate::context::{AssetBook, GlobalArguments};
 use crate::submission::acting::parse;
+use crate::submission::outbound::{Listed, Outbound};
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::output;
 use clap::Args;
+use serde::Serialize;
 use std::time::Duration;
 use syndic_client::api::coverage::MISSING_HISTORY_HINT;
 use syndic_client::api::transaction::{TransactionState, TransactionStatus};
@@ -22,18 +24,30 @@ pub(crate) struct Tx {
     wait: u64,
 }
 
+/// The transaction, and its payments to other banks.
+#[derive(Serialize)]
+struct Answer<'a> {
+    #[serde(flatten)]
+    status: &'a TransactionStatus,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    outbound: Vec<Listed>,
+}
+
 pub(crate) async fn run(global: &GlobalArguments, tx: &Tx) -> Result<(), Failure> {
     let client = global.client()?;
-    let status = client.transaction(parse("transaction", &tx.id)?, None, Duration::from_secs(tx.wait)).await?;
+    let (id, wait) = (parse("transaction", &tx.id)?, Duration::from_secs(tx.wait));
+    let status = client.transaction(id, None, wait).await?;
     let book = AssetBook::load(&client).await?;
     let missing = client.coverage().missing_history.filter(|_| status.state == TransactionState::Unknown);
-    global.answer(&status, || describe(&status, &book, missing.is_some()));
+    let outbound = Outbound::of(&client, id, &status, wait).await?;
+    let answer = Answer { status: &status, outbound: outbound.listed() };
+    global.answer(&answer, || describe(&status, &book, missing.is_some()) + outbound.text().as_str());
     if let Some(missing) = missing {
         output::note(format_args!("note:  {missing}"));
         output::note(format_args!("hint:  if the transaction may be older, {MISSING_HISTORY_HINT}"));
     }
     match status.state {
-        TransactionState::Applied => Ok(()),
+        TransactionState::Applied => outbound.verdict(client.node()),
         TransactionState::Refused => Err(Failure::reported(Exit::Refused)),
         TransactionState::Expired => Err(Failure::reported(Exit::Expired)),
         TransactionState::Unknown => Err(Failure::reported(Exit::Unknown)),

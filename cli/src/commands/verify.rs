@@ -1,6 +1,7 @@
 //! `syndic verify`: check a proof file against a genesis or a checkpoint, without a network.
 
 use super::history::moved;
+use super::interbank;
 use crate::back_office::statement::Statement;
 use crate::back_office::statement::verifying::{self, TrustAnchors, Unproven};
 use crate::context::{AssetBook, GlobalArguments};
@@ -15,6 +16,7 @@ use syndic_client::api::account::FreezeGrade;
 use syndic_client::api::number::Whole;
 use syndic_client::api::proof::{ProofDocument, ProofSubject};
 use syndic_client::checkpoint::Checkpoint;
+use syndic_client::interbank::PaymentProof;
 use syndic_client::time_text::utc;
 use syndic_client::{genesis_file, proof_file};
 use syndic_types::genesis::Genesis;
@@ -24,7 +26,7 @@ use syndic_types::validator_set::ValidatorSet;
 /// Verify a proof file offline against a genesis file or a checkpoint
 #[derive(Debug, Args)]
 pub(crate) struct Verify {
-    /// Proof file, or a statement in JSON
+    /// Proof file, payment proof, or statement in JSON
     proof: PathBuf,
     /// Trusted genesis file
     #[arg(long, value_name = "FILE", required_unless_present = "checkpoint")]
@@ -39,12 +41,12 @@ pub(crate) struct Verify {
 }
 
 #[derive(Serialize)]
-struct Report<'a> {
+struct Report<'a, T> {
     is_true: bool,
     /// `true`, `false` or `cannot tell`.
     verdict: &'static str,
     #[serde(skip_serializing_if = "Option::is_none")]
-    proven: Option<&'a ProofDocument>,
+    proven: Option<&'a T>,
     #[serde(skip_serializing_if = "Option::is_none")]
     reason: Option<String>,
 }
@@ -52,44 +54,53 @@ struct Report<'a> {
 pub(crate) fn run(global: &GlobalArguments, verify: &Verify) -> Result<(), Failure> {
     let genesis = verify.genesis.as_deref().map(read_genesis).transpose()?;
     let trusted = trust_anchors(genesis.as_ref(), &verify.checkpoint)?;
-    let result = match read_text(&verify.proof)? {
-        Some(text) if is_statement(&text) => return verify_statement(global, &text, &trusted, genesis.as_ref()),
-        Some(text) => proof_file::verify_from_any(&text, &trusted.first, &trusted.further).map_err(|error| {
-            if error.is_undecided() { Unproven::unanchored(error) } else { Unproven::False(error.to_string()) }
-        }),
-        None => Err(Unproven::False("the file is not valid UTF-8".to_owned())),
+    let Some(text) = read_text(&verify.proof)? else {
+        return Err(report_unproven(global, Unproven::False("the file is not valid UTF-8".to_owned())));
     };
-    match result {
-        Ok((proven, validators)) => {
-            if let Some(path) = &verify.save_checkpoint {
-                fs::write(path, Checkpoint::of(&validators).to_text())
-                    .map_err(|error| Failure::usage(format!("{}: {error}", path.display())))?;
-            }
-            let report = Report { is_true: true, verdict: "true", proven: Some(&proven), reason: None };
-            let book = genesis.as_ref().map(AssetBook::of).unwrap_or_default();
-            global.answer(&report, || {
-                let saved = verify.save_checkpoint.as_ref().map(|path| {
-                    format!(
-                        "\ncheckpoint of epoch {} written to {}, fingerprint {}",
-                        validators.epoch(),
-                        path.display(),
-                        validators.digest()
-                    )
-                });
-                format!("true: {}{}", sentence(&proven, &book), saved.unwrap_or_default())
-            });
-            Ok(())
-        }
-        Err(unproven) => Err(report_unproven(global, unproven)),
+    let book = genesis.as_ref().map(AssetBook::of).unwrap_or_default();
+    let unproven = |is_undecided: bool, reason: String| {
+        report_unproven(global, if is_undecided { Unproven::unanchored(reason) } else { Unproven::False(reason) })
+    };
+    let format = format_of(&text);
+    if format.starts_with("syndic statement") {
+        verify_statement(global, &text, &trusted, genesis.as_ref())
+    } else if format.starts_with("syndic payment proof") {
+        let (proven, validators) = PaymentProof::verify(&text, &trusted.first, &trusted.further)
+            .map_err(|error| unproven(error.is_undecided(), error.to_string()))?;
+        report_proven(global, verify, &proven, &validators, &interbank::proof::sentence(&proven, &book))
+    } else {
+        let (proven, validators) = proof_file::verify_from_any(&text, &trusted.first, &trusted.further)
+            .map_err(|error| unproven(error.is_undecided(), error.to_string()))?;
+        report_proven(global, verify, &proven, &validators, &sentence(&proven, &book))
     }
 }
 
-fn is_statement(text: &str) -> bool {
+fn report_proven(
+    global: &GlobalArguments,
+    verify: &Verify,
+    proven: &impl Serialize,
+    validators: &ValidatorSet,
+    sentence: &str,
+) -> Result<(), Failure> {
+    let mut saved = String::new();
+    if let Some(path) = &verify.save_checkpoint {
+        fs::write(path, Checkpoint::of(validators).to_text())
+            .map_err(|error| Failure::usage(format!("{}: {error}", path.display())))?;
+        let (epoch, fingerprint) = (validators.epoch(), validators.digest());
+        saved = format!("\ncheckpoint of epoch {epoch} written to {}, fingerprint {fingerprint}", path.display());
+    }
+    let report = Report { is_true: true, verdict: "true", proven: Some(proven), reason: None };
+    global.answer(&report, || format!("true: {sentence}{saved}"));
+    Ok(())
+}
+
+/// The field `format` of a JSON file; empty if there is none.
+fn format_of(text: &str) -> String {
     #[derive(serde::Deserialize)]
     struct Format {
         format: String,
     }
-    serde_json::from_str::<Format>(text).is_ok_and(|found| found.format.starts_with("syndic statement"))
+    serde_json::from_str::<Format>(text).map(|found| found.format).unwrap_or_default()
 }
 
 fn verify_statement(
@@ -117,7 +128,7 @@ fn report_unproven(global: &GlobalArguments, unproven: Unproven) -> Failure {
         Unproven::Undecided(reason) => ("cannot tell", reason, Exit::Unknown),
     };
     let text = format!("{verdict}: {reason}");
-    global.answer(&Report { is_true: false, verdict, proven: None, reason: Some(reason) }, || text);
+    global.answer(&Report::<()> { is_true: false, verdict, proven: None, reason: Some(reason) }, || text);
     Failure::reported(exit)
 }
 

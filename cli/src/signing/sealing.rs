@@ -1,21 +1,15 @@
-//! Sealing with HPKE (RFC 9180, base mode: X25519, HKDF-SHA256, ChaCha20-Poly1305). `docs/reference/sealed-formats.md` has
-//! the formats.
+//! Sealed notes of transfers, and sealing keys from key files. `docs/reference/sealed-formats.md` has the formats.
 //!
 //! A sealing key is derived from an ordinary key file, so passphrases and hardware tokens protect it too.
 
 use crate::signing::key_file;
 use crate::terminal::failure::Failure;
-use hpke::aead::ChaCha20Poly1305;
-use hpke::kdf::HkdfSha256;
-use hpke::kem::X25519HkdfSha256 as X25519;
-use hpke::rand_core::{Infallible, TryCryptoRng, TryRng};
-use hpke::{Deserializable, Kem, OpModeR, OpModeS, Serializable};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use std::path::Path;
-use syndic_client::api::families::sealed::{SEALING_KEYS, SealedNote, SealingKeyList};
-use syndic_client::api::mirror::Read;
+use syndic_client::api::families::sealed::SealedNote;
 use syndic_client::client::Client;
+use syndic_client::sealing::{DERIVATION, Opener, published_keys, seal};
 use syndic_types::account::AccountId;
 use syndic_types::codec::{self, Bytes, List};
 use syndic_types::families::sealed::{Envelope, Note, SealingKey};
@@ -25,88 +19,14 @@ use syndic_types::hash::{self, Context};
 use syndic_types::institution::InstitutionCode;
 use syndic_types::signature::Signature;
 
-const INFO: &[u8] = b"syndic sealed 1";
-/// What a key file signs to give its sealing key. It is not 32 bytes long, so no transaction signature is the same.
-const DERIVATION: &[u8] = b"syndic sealing key 1";
 /// A note is padded to a multiple of so many bytes, so that its length tells little.
 const PADDING_BYTES: usize = 128;
 
-/// The secret half of a sealing key.
-pub(crate) struct Opener(<X25519 as Kem>::PrivateKey, pub(crate) SealingKey);
-
-impl Opener {
-    pub(crate) fn load(path: &Path) -> Result<Self, Failure> {
-        let key = key_file::load_all(&[path])?.pop().ok_or_else(|| Failure::usage("no key file was given"))?;
-        let Signature::Ed25519(material) = key.derive(DERIVATION)?;
-        Ok(Self::derive(&material))
-    }
-
-    fn derive(material: &[u8]) -> Self {
-        let (secret, public) = X25519::derive_keypair(material);
-        Self(secret, public.to_bytes().into())
-    }
-
-    /// The plaintext, if it was sealed to this key with this context and has not been changed.
-    pub(crate) fn open(&self, sealed: &[u8], context: &[u8]) -> Option<Vec<u8>> {
-        let (encapsulated, ciphertext) = sealed.split_at_checked(32)?;
-        let encapsulated = Deserializable::from_bytes(encapsulated).ok()?;
-        hpke::single_shot_open::<ChaCha20Poly1305, HkdfSha256, X25519>(
-            &OpModeR::Base,
-            &self.0,
-            &encapsulated,
-            INFO,
-            ciphertext,
-            context,
-        )
-        .ok()
-    }
-}
-
-/// Random bytes that follow from a secret and all that is sealed, so that a repeated command signs the same transaction.
-struct Derived(blake3::OutputReader);
-
-impl TryRng for Derived {
-    type Error = Infallible;
-
-    fn try_next_u32(&mut self) -> Result<u32, Infallible> {
-        self.try_next_u64().map(|number| number as u32)
-    }
-
-    fn try_next_u64(&mut self) -> Result<u64, Infallible> {
-        let mut bytes = [0; 8];
-        self.try_fill_bytes(&mut bytes).map(|()| u64::from_le_bytes(bytes))
-    }
-
-    fn try_fill_bytes(&mut self, bytes: &mut [u8]) -> Result<(), Infallible> {
-        self.0.fill(bytes);
-        Ok(())
-    }
-}
-
-impl TryCryptoRng for Derived {}
-
-/// The encapsulated key, followed by the ciphertext.
-pub(crate) fn seal(
-    reader: &SealingKey,
-    plaintext: &[u8],
-    context: &[u8],
-    secret: &[u8; 32],
-) -> Result<Vec<u8>, Failure> {
-    let fault = |error| Failure::usage(format!("cannot seal to the key {}: {error}", hex::encode(reader)));
-    let mut random = Derived(
-        blake3::Hasher::new_keyed(secret).update(&codec::encode(&(reader, context))).update(plaintext).finalize_xof(),
-    );
-    let key = Deserializable::from_bytes(reader).map_err(fault)?;
-    let (encapsulated, ciphertext) = hpke::single_shot_seal_with_rng::<ChaCha20Poly1305, HkdfSha256, X25519>(
-        &OpModeS::Base,
-        &key,
-        INFO,
-        plaintext,
-        context,
-        &mut random,
-    )
-    .map_err(fault)?;
-    Ok([encapsulated.to_bytes().as_slice(), &ciphertext].concat())
+/// The sealing key of a key file.
+pub(crate) fn load_opener(path: &Path) -> Result<Opener, Failure> {
+    let key = key_file::load_all(&[path])?.pop().ok_or_else(|| Failure::usage("no key file was given"))?;
+    let Signature::Ed25519(material) = key.derive(DERIVATION)?;
+    Ok(Opener::derive(&material))
 }
 
 /// An institution's key, and that of its auditor.
@@ -114,12 +34,10 @@ pub(crate) async fn keys_of(
     client: &Client,
     institution: InstitutionCode,
 ) -> Result<(SealingKey, Option<SealingKey>), Failure> {
-    let all: SealingKeyList = client.fetch(SEALING_KEYS, &()).await?;
-    let own = all.institutions.iter().find(|own| own.institution.0 == institution).ok_or_else(|| {
+    published_keys(client, institution).await?.ok_or_else(|| {
         Failure::usage(format!("institution {institution} has published no sealing key; nothing was sent"))
             .hint("its operator publishes one with `syndic sealing-key publish`")
-    })?;
-    Read::read_as(&own.key, "key").and_then(|key| Ok((key, own.auditor.read_as("auditor")?))).map_err(Failure::usage)
+    })
 }
 
 /// What a sealed note says.
@@ -150,7 +68,8 @@ impl Details {
         plaintext.resize(plaintext.len().next_multiple_of(PADDING_BYTES), b' ');
         let commitment = commitment(&plaintext);
         let envelope = |reader: &SealingKey| {
-            let sealed = seal(reader, &plaintext, &codec::encode(&(payment, commitment)), secret)?;
+            let sealed =
+                seal(reader, &plaintext, &codec::encode(&(payment, commitment)), secret).map_err(Failure::usage)?;
             Ok(Envelope { reader: *reader, ciphertext: Bytes::try_from(sealed).map_err(Failure::usage)? })
         };
         let envelopes = readers.iter().map(envelope).collect::<Result<Vec<_>, Failure>>()?;
@@ -161,7 +80,7 @@ impl Details {
     pub(crate) fn open(note: &SealedNote, payment: Payment, keys: &[Opener]) -> Result<Self, &'static str> {
         let own = keys
             .iter()
-            .find_map(|key| Some((key, note.envelopes.iter().find(|envelope| envelope.reader.0.0 == key.1)?)));
+            .find_map(|key| Some((key, note.envelopes.iter().find(|envelope| envelope.reader.0.0 == key.public())?)));
         let (key, envelope) = own.ok_or("[sealed]")?;
         let plaintext = key.open(&envelope.ciphertext.0.0, &codec::encode(&(payment, note.commitment.0)));
         let plaintext = plaintext.filter(|plaintext| commitment(plaintext) == note.commitment.0);
@@ -191,7 +110,7 @@ mod tests {
         let (payment, keys) =
             ((ChainId(Digest::ZERO), payer, payee), [b"bank", b"audi", b"else"].map(|seed| Opener::derive(seed)));
         let details = Details { payer_name: "张伟".into(), payee_name: "Müller".into(), remittance: "rent".into() };
-        let readers = BTreeSet::from([keys[0].1, keys[1].1]);
+        let readers = BTreeSet::from([keys[0].public(), keys[1].public()]);
         let seal = |details: &Details, secret| SealedNote::of(&details.seal(payment, &readers, &[secret; 32]).unwrap());
         let note = seal(&details, 1);
         assert!(note == seal(&details, 1) && note.commitment != seal(&details, 2).commitment);
@@ -205,7 +124,7 @@ mod tests {
         two_faced
             .envelopes
             .iter_mut()
-            .for_each(|each| each.ciphertext.0.0 = super::seal(&keys[0].1, &other, &context, &[3; 32]).unwrap());
+            .for_each(|each| each.ciphertext.0.0 = super::seal(&keys[0].public(), &other, &context, &[3; 32]).unwrap());
         assert_eq!(Details::open(&two_faced, payment, &keys[..1]), Err("[sealed, and damaged]"));
     }
 }

@@ -1,40 +1,34 @@
-//! Acting on the ledger: sign, submit, wait, and say in one line what happened.
+//! Acting on the ledger: the options of a command that signs, and the transaction that follows from them.
 
 use crate::clock::{now, valid_for};
 use crate::context::{AssetBook, GlobalArguments};
 use crate::signing::key_file;
 use crate::signing::signing_key::{SigningKey, random};
 use crate::submission::approving::RequestArguments;
-use crate::submission::ordering::{Payment, Repeated};
-use crate::submission::outcomes::{Made, short_meaning, told};
+use crate::submission::outbound::Proxies;
 use crate::submission::reference::{fits, fresh, is_tied};
-use crate::submission::retrying::{CONFLICT, applied_before, first_reference};
+use crate::submission::retrying::first_reference;
+use crate::submission::sending::submit;
 use crate::submission::unsigned;
 pub(crate) use crate::submission::unsigned::Secret;
 use crate::terminal::failure::{Exit, Failure};
-use crate::terminal::{output, quoting};
+use crate::terminal::output;
 use clap::Args;
-use serde::Serialize;
 use std::collections::BTreeSet;
 use std::fmt;
 use std::path::PathBuf;
 use std::sync::{Arc, OnceLock};
-use std::time::{Duration, Instant};
-use syndic_client::api::families::ReceiptEvent;
-use syndic_client::api::families::idempotency::REPEATED;
+use std::time::Duration;
 use syndic_client::api::instruction::parse_actor;
-use syndic_client::api::number::Whole;
-use syndic_client::api::refusal::ORDER_REPEATED;
-use syndic_client::api::transaction::{Posting, TransactionState, TransactionStatus};
 use syndic_client::client::Client;
 use syndic_client::signer::Signer;
 use syndic_client::submission::{SubmitError, build, valid_until_of};
 use syndic_types::families::idempotency;
 use syndic_types::hash::{self, parse_hex};
-use syndic_types::instruction::{Instruction, Transfer, TransferAmount};
+use syndic_types::instruction::{Instruction, Transfer};
 use syndic_types::numbers::Timestamp;
 use syndic_types::signature::PublicKey;
-use syndic_types::transaction::{SignedTransaction, TransactionError, TransactionId, VALIDITY_MILLISECONDS_MAX};
+use syndic_types::transaction::{TransactionError, VALIDITY_MILLISECONDS_MAX};
 
 /// How a reference of this program can be told from any other bytes: its time is within the last year. An old one is
 /// executed no more, and a node says what became of it.
@@ -105,32 +99,6 @@ impl fmt::Debug for LoadedKeys {
     }
 }
 
-/// What happened, for programs.
-#[derive(Serialize)]
-struct Report<'a> {
-    state: TransactionState,
-    transaction: &'a str,
-    /// Set if it was done before, and nothing moved now: `order_repeated` or `idempotency_key_repeated`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    code: Option<&'a str>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    payment_transaction: Option<&'a str>,
-    reference: String,
-    height: Option<Whole>,
-    position: Option<u32>,
-    block: Option<&'a str>,
-    time: Option<Whole>,
-    meaning: &'a [String],
-    postings: &'a [Posting],
-    #[serde(skip_serializing_if = "<[_]>::is_empty")]
-    events: &'a [ReceiptEvent],
-    milliseconds: Whole,
-    #[serde(flatten)]
-    made: Option<Made>,
-    #[serde(flatten)]
-    secret: Option<Secret<'a>>,
-}
-
 /// Signs instructions with the given keys, submits them and says what happened.
 pub(crate) async fn act(
     global: &GlobalArguments,
@@ -186,6 +154,8 @@ pub(crate) async fn act_signed(
     if !signing.is_repeat() {
         check_schemes(client, keys).await?;
     }
+    let proxies = Proxies::of(client, &instructions).await?;
+    proxies.open(client, Duration::from_secs(signing.timeout)).await?;
     let mut keys = keys.clone();
     if let Some(name) = &signing.for_approval {
         let request = signing.approval.request(client, (name.as_str(), signing.begun()), &keys, &instructions).await?;
@@ -204,11 +174,11 @@ pub(crate) async fn act_signed(
     }
     let signers: Vec<&dyn Signer> = keys.iter().map(|key| key as &dyn Signer).collect();
     let transaction = client.build_and_sign(instructions, &signers, reference, valid_until_of(&reference)).await?;
-    submit(global, client, (signing, *secret), assets, &transaction).await
+    submit(global, client, (signing, *secret), assets, (&transaction, proxies)).await
 }
 
 /// Whether the ledger applies the instructions at most once, regardless of signers and retries.
-fn is_applied_once(signing: &SigningArguments, instructions: &[Instruction]) -> bool {
+pub(super) fn is_applied_once(signing: &SigningArguments, instructions: &[Instruction]) -> bool {
     signing.idempotency_key.is_some()
         || signing.is_idempotent
         || signing.for_approval.is_some()
@@ -244,90 +214,6 @@ async fn check_schemes(client: &Client, keys: &[SigningKey]) -> Result<(), Failu
         .code("protocol_not_active"))
 }
 
-/// Submits a signed transaction and says what happened; gives its id.
-pub(crate) async fn submit(
-    global: &GlobalArguments,
-    client: &Client,
-    (signing, secret): (&SigningArguments, Option<Secret<'_>>),
-    assets: &AssetBook,
-    signed: &SignedTransaction,
-) -> Result<String, Failure> {
-    let (started, instructions) = (Instant::now(), &*signed.content.instructions);
-    let mut written = hex::encode(signed.content.reference);
-    let order = instructions.iter().find_map(ordered);
-    let is_once = is_applied_once(signing, instructions);
-    if signing.reference.is_none() && !is_once {
-        note_new(&written);
-    }
-    let (id, patience) = (signed.content.id(), Duration::from_secs(signing.timeout));
-    let submitted = match signing.is_repeat() {
-        true => client.submit_again(signed, patience).await,
-        false => client.submit(signed, patience).await,
-    };
-    let first = first_with_key(client, signing, instructions, submitted.as_ref().err()).await?;
-    let (status, repeat) = match (submitted, first) {
-        (Ok(status), _) => (status, None),
-        (Err(_), Some(first)) => {
-            let status = client.transaction(first, None, Duration::ZERO).await?;
-            written = status.content.as_ref().map(|content| content.reference.clone()).unwrap_or_default();
-            // A node that has pruned the receipt still knows that the key was applied.
-            (TransactionStatus { state: TransactionState::Applied, ..status }, Some(REPEATED))
-        }
-        (Err(error), None) => match paid_before(client, order, &error).await {
-            Some((transfer, before)) => {
-                before.compare(transfer, assets)?;
-                written = before.status.content.as_ref().map(|content| content.reference.clone()).unwrap_or_default();
-                (before.status, Some(ORDER_REPEATED))
-            }
-            None if signing.is_repeat() && matches!(error, SubmitError::Expired { .. }) => {
-                let hint = "if any argument differs from the first attempt, that attempt may have succeeded: check \
-                            the account's history before retrying";
-                return Err(Failure::from(error).hint(hint));
-            }
-            None => return Err(explain(error, client.node(), &id.to_string(), &written, is_once)),
-        },
-    };
-    // So that what the command asks next is answered with its effects, by whichever node.
-    client.require_height(status.height.unwrap_or_default().0);
-    let milliseconds = u64::try_from(started.elapsed().as_millis()).unwrap_or(u64::MAX);
-    let meanings = meanings(instructions, &status, assets);
-    let report = Report {
-        state: status.state,
-        transaction: &status.id,
-        code: repeat,
-        payment_transaction: repeat.map(|_| status.id.as_str()),
-        reference: written,
-        height: status.height,
-        position: status.position,
-        block: status.block.as_deref(),
-        time: status.time,
-        meaning: &meanings,
-        postings: &status.postings,
-        events: &status.events,
-        milliseconds: Whole(milliseconds),
-        made: Made::of(instructions),
-        // A repeat with an idempotency key has the same instructions, and so the same secret.
-        secret: secret.filter(|_| repeat != Some(ORDER_REPEATED)),
-    };
-    global.answer_done(&report, || match repeat {
-        Some(code) => format!(
-            "{}: {}; final in block {}, transaction {}",
-            if code == REPEATED { "already done, not done again" } else { "already paid, not paid again" },
-            meanings.join("; "),
-            status.height.unwrap_or_default(),
-            status.id
-        ),
-        None => {
-            let short = instructions
-                .iter()
-                .zip(&meanings)
-                .map(|(each, long)| short_meaning(each).unwrap_or_else(|| long.clone()));
-            sentence(&short.chain(told(&status.events, assets)).collect::<Vec<_>>(), &status, milliseconds)
-        }
-    });
-    Ok(status.id)
-}
-
 /// Reads `OWNER/KEY`.
 fn idempotency_key(text: &str) -> Result<idempotency::Instruction, String> {
     let parts = text.split_once('/').filter(|(_, key)| !key.is_empty());
@@ -337,88 +223,11 @@ fn idempotency_key(text: &str) -> Result<idempotency::Instruction, String> {
     Ok(idempotency::Instruction::Claim { by, key: key.parse().map_err(|reason| format!("{reason}"))? })
 }
 
-/// The transaction that applied the same instructions with the same idempotency key.
-async fn first_with_key(
-    client: &Client,
-    signing: &SigningArguments,
-    instructions: &[Instruction],
-    error: Option<&SubmitError>,
-) -> Result<Option<TransactionId>, Failure> {
-    let refusal = match error {
-        Some(SubmitError::RefusedBeforeSending(problem)) => problem.refusal.as_ref(),
-        Some(SubmitError::Refused(status)) => status.refusal.as_ref(),
-        _ => None,
-    };
-    let Some(refusal) = refusal else { return Ok(None) };
-    match refusal.code.as_str() {
-        REPEATED => refusal.payment_transaction.as_deref().map(|id| parse("transaction", id)).transpose(),
-        CONFLICT | ORDER_REPEATED => Ok(None),
-        _ => Box::pin(applied_before(client, signing.idempotency_key.as_ref(), instructions)).await,
-    }
-}
-
 /// The transfer that an instruction makes for an order.
-fn ordered(instruction: &Instruction) -> Option<&Transfer> {
+pub(super) fn ordered(instruction: &Instruction) -> Option<&Transfer> {
     match instruction {
         Instruction::Transfer(transfer) if transfer.order.is_some() => Some(transfer),
         _ => None,
-    }
-}
-
-/// What a refused order has to do with an earlier payment, if there is one.
-async fn paid_before<'a>(
-    client: &Client,
-    order: Option<&'a Transfer>,
-    error: &SubmitError,
-) -> Option<(&'a Transfer, Repeated)> {
-    match error {
-        SubmitError::RefusedBeforeSending(_) | SubmitError::Refused(_) => {
-            Some((order?, Repeated::find(client, order?).await?))
-        }
-        _ => None,
-    }
-}
-
-/// What was done, in words. Where the ledger chose the amount, it is the one that moved.
-fn meanings(instructions: &[Instruction], status: &TransactionStatus, assets: &AssetBook) -> Vec<String> {
-    let exact = |place: usize, instruction: &Instruction| match (instruction, u8::try_from(place)) {
-        (Instruction::Transfer(transfer), Ok(place)) if !matches!(transfer.amount, TransferAmount::Exact(_)) => {
-            let amount = TransferAmount::Exact(Payment::of(status, place)?.amount);
-            Some(Instruction::Transfer(Transfer { amount, ..transfer.clone() }))
-        }
-        _ => None,
-    };
-    let all = instructions.iter().enumerate();
-    all.map(|(place, instruction)| assets.describe(exact(place, instruction).as_ref().unwrap_or(instruction))).collect()
-}
-
-fn sentence(meanings: &[String], status: &TransactionStatus, milliseconds: u64) -> String {
-    let height = status.height.map(|height| height.to_string()).unwrap_or_default();
-    let (seconds, tenths) = (milliseconds / 1000, milliseconds % 1000 / 100);
-    format!(
-        "done: {}; final in block {height} after {seconds}.{tenths} s, transaction {}",
-        meanings.join("; "),
-        status.id
-    )
-}
-
-fn explain(error: SubmitError, node: &str, id: &str, reference: &str, is_once: bool) -> Failure {
-    match error {
-        error @ SubmitError::Unknown { .. } => {
-            let repeating = if is_once {
-                "run the same command again, which is idempotent".to_owned()
-            } else {
-                format!("retry safely by running the same command with --reference {reference}")
-            };
-            let node = quoting::word(node);
-            Failure::from(error)
-                .hint(format!("check the outcome with `syndic tx {id} --wait 30 --node {node}`, or {repeating}"))
-        }
-        other => Failure::from(other).hint_for(
-            CONFLICT,
-            "look at that transaction with `syndic tx` before you choose another key. A repeat needs the same options \
-             and, for a link or code, the same keys",
-        ),
     }
 }
 
@@ -428,7 +237,7 @@ pub(crate) fn may_take_effect(outcome: &Result<String, Failure>) -> bool {
 }
 
 /// Said before anything is sent, also to programs: one that is killed while it waits has nothing else to repeat by.
-fn note_new(reference: &str) {
+pub(super) fn note_new(reference: &str) {
     output::note(format_args!("note:  to retry this command without executing it twice, add --reference {reference}"));
 }
 
@@ -551,8 +360,6 @@ pub(crate) fn parse<T: std::str::FromStr<Err: std::fmt::Display>>(name: &str, te
 mod tests {
     use super::*;
     use syndic_client::submission::fresh_reference;
-    use syndic_types::account::AccountId;
-    use syndic_types::numbers::Amount;
 
     fn signing(reference: Option<String>) -> SigningArguments {
         SigningArguments { reference, timeout: 1, valid_for: 300, ..SigningArguments::default() }
@@ -575,25 +382,5 @@ mod tests {
             let failure = reference(&signing(Some(text.to_owned()))).unwrap_err();
             assert_eq!(failure.exit, Exit::Usage, "{text}");
         }
-    }
-
-    #[test]
-    fn an_amount_that_the_ledger_chose_is_the_one_that_moved() {
-        let account = |code: &str| AccountId { institution: code.parse().unwrap(), number: 1.into() };
-        let (from, to) = (account("AB"), account("CD"));
-        let amount = TransferAmount::UpTo { min: Amount::new(100), max: Amount::new(500) };
-        let asset = "DEM".parse().unwrap();
-        let (order, end_to_end_id, remittance, refundable_until) = (None, None, None, None);
-        let transfer = Transfer { from, to, asset, amount, order, end_to_end_id, remittance, refundable_until };
-        let status = serde_json::json!({
-            "id": "t", "state": "applied", "is_safe_to_repeat": true,
-            "postings": [
-                {"instruction": 1, "account": from.to_string(), "asset": "DEM", "amount": "321", "direction": "debit", "after": "0"},
-                {"instruction": 1, "account": to.to_string(), "asset": "DEM", "amount": "321", "direction": "credit", "after": "321"}
-            ]
-        });
-        let instructions = [Instruction::AccountClose { account: from }, Instruction::Transfer(transfer)];
-        let said = meanings(&instructions, &serde_json::from_value(status).unwrap(), &AssetBook::default());
-        assert_eq!(said[1], format!("{from} pays 321 minor units of DEM to {to}"));
     }
 }

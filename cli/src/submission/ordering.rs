@@ -80,6 +80,8 @@ async fn is_same_by_key(client: &Client, transfer: &Transfer) -> Option<bool> {
 pub(crate) struct Repeated {
     /// The transaction that paid it.
     pub(crate) status: TransactionStatus,
+    /// The index of the instruction that paid it.
+    pub(crate) instruction: u8,
     pub(crate) payment: Payment,
     /// The transfer that paid it, if the node still has its text.
     paid: Option<InstructionFields>,
@@ -98,7 +100,7 @@ impl Repeated {
         let is_transfer =
             paid.as_ref().is_some_and(|paid| matches!(Instruction::try_from(paid), Ok(Instruction::Transfer(_))));
         let is_same_by_key = if is_transfer { None } else { is_same_by_key(client, transfer).await };
-        Some(Self { status, payment, paid, is_same_by_key })
+        Some(Self { status, instruction: place, payment, paid, is_same_by_key })
     }
 
     /// Fails if something else was paid than the transfer asks for.
@@ -189,7 +191,7 @@ mod tests {
             content: None::<TransactionContent>,
         };
         let payment = Payment::of(&status, 0).unwrap();
-        Repeated { status, payment, paid: has_text.then_some(fields), is_same_by_key: None }
+        Repeated { status, instruction: 0, payment, paid: has_text.then_some(fields), is_same_by_key: None }
     }
 
     #[test]

@@ -223,8 +223,8 @@ impl Testnet {
         }
     }
 
-    /// Makes a new network in the locked directory, which is empty or holds an interrupted attempt.
-    pub(crate) fn create(&self, programs: &Programs, members: &Members, epoch_seconds: u32) -> Result<(), Failure> {
+    /// Empties and marks the locked directory, which is empty or holds an interrupted attempt.
+    pub(super) fn prepare(&self) -> Result<(), Failure> {
         let entries = std::fs::read_dir(&self.root).map_err(file_error(&self.shown))?;
         let entries: Vec<PathBuf> = entries.flatten().map(|entry| entry.path()).collect();
         if !entries.is_empty() && !self.is_marked() {
@@ -237,9 +237,12 @@ impl Testnet {
             removed.map_err(file_error(path))?;
         }
         let note = "A test network. `syndic testnet reset` deletes it.\n";
-        std::fs::write(&marker, note)
-            .and_then(|()| std::fs::create_dir(&self.keys))
-            .map_err(file_error(&self.shown))?;
+        std::fs::write(&marker, note).and_then(|()| std::fs::create_dir(&self.keys)).map_err(file_error(&self.shown))
+    }
+
+    /// Makes a new network in the locked directory.
+    pub(crate) fn create(&self, programs: &Programs, members: &Members, epoch_seconds: u32) -> Result<(), Failure> {
+        self.prepare()?;
         let others = match members.accounts_only.len() {
             0 => String::new(),
             count => format!(" and {count} institutions without a node"),

@@ -6,7 +6,7 @@ use super::directory::{Members, Testnet};
 use super::programs::{Programs, run};
 use super::{failed, file_error};
 use crate::terminal::failure::Failure;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use syndic_types::account::AccountId;
 
 /// The payment that was made.
@@ -18,40 +18,79 @@ pub(crate) struct FirstPayment {
     pub(crate) description: String,
 }
 
-pub(crate) fn make(testnet: &Testnet, programs: &Programs, members: &Members) -> Result<FirstPayment, Failure> {
-    let steps = testnet.path("payment");
-    std::fs::create_dir_all(&steps).map_err(file_error(&steps))?;
-    let once = |step: &str, signer: &str, arguments: &[&str]| {
-        let path = steps.join(step);
+/// Commands that run once on a network.
+pub(super) struct Steps<'a> {
+    programs: &'a Programs,
+    directory: PathBuf,
+    url: String,
+}
+
+impl<'a> Steps<'a> {
+    pub(super) fn of(testnet: &Testnet, programs: &'a Programs, members: &Members) -> Result<Self, Failure> {
+        let directory = testnet.path("payment");
+        std::fs::create_dir_all(&directory).map_err(file_error(&directory))?;
+        Ok(Self { programs, directory, url: members.first().url() })
+    }
+
+    /// Runs `syndic` with some keys unless the step is done, and returns its output.
+    pub(super) fn once(&self, step: &str, keys: &[&Path], arguments: &[&str]) -> Result<String, Failure> {
+        let path = self.directory.join(step);
         if let Ok(output) = std::fs::read_to_string(&path) {
-            return Ok::<String, Failure>(output);
+            return Ok(output);
         }
-        let mut command = programs.syndic();
-        command.args(["--node", &members.first().url()]).args(arguments).arg("--key").arg(testnet.key(signer));
+        let mut command = self.programs.syndic();
+        command.args(["--node", &self.url]).args(arguments);
+        for key in keys {
+            command.arg("--key").arg(key);
+        }
         let output = run(&mut command)?;
         std::fs::write(&path, &output).map_err(file_error(&path))?;
         Ok(output)
-    };
-    let (issuer, other) = (&members.first().code, &members.second().code);
-    let (alice, bob) = (account(issuer, 1001)?, account(other, 2002)?);
-    let (from, to) = (alice.to_string(), bob.to_string());
-    once("currency", issuer, &["asset", "create", "DEM", "--issuer", issuer, "--name", "Demonstration money"])?;
-    for (name, label, account, bank) in [("alice", "Alice", &from, issuer), ("bob", "Bob", &to, other)] {
-        let holder = public_key(testnet, programs, name)?;
-        once(name, bank, &["account", "open", account, "--holder", &holder, "--label", label])?;
     }
-    once("mint", issuer, &["asset", "mint", "DEM", "1000", "--to", &from])?;
-    let transfer = ["transfer", "12.50", "DEM", "--from", &from, "--to", &to, "--run", "demonstration", "--order", "1"];
-    let output = once("transfer", "alice", &transfer)?;
-    Ok(FirstPayment { alice, bob, description: output.trim_start_matches("done: ").trim_end().to_owned() })
+
+    pub(super) fn create_currency(&self, issuer: &str, key: &Path) -> Result<(), Failure> {
+        let create = ["asset", "create", "DEM", "--issuer", issuer, "--name", "Demonstration money"];
+        self.once("currency", &[key], &create).map(drop)
+    }
+
+    pub(super) fn open(&self, step: &str, key: &Path, [account, holder, label]: [&str; 3]) -> Result<(), Failure> {
+        self.once(step, &[key], &["account", "open", account, "--holder", holder, "--label", label]).map(drop)
+    }
+
+    /// Gives Alice money, and pays Bob.
+    pub(super) fn pay(
+        &self,
+        [issuer, payer]: [&Path; 2],
+        alice: AccountId,
+        bob: AccountId,
+    ) -> Result<FirstPayment, Failure> {
+        let (from, to) = (alice.to_string(), bob.to_string());
+        self.once("mint", &[issuer], &["asset", "mint", "DEM", "1000", "--to", &from])?;
+        let transfer =
+            ["transfer", "12.50", "DEM", "--from", &from, "--to", &to, "--run", "demonstration", "--order", "1"];
+        let output = self.once("transfer", &[payer], &transfer)?;
+        Ok(FirstPayment { alice, bob, description: output.trim_start_matches("done: ").trim_end().to_owned() })
+    }
 }
 
-fn account(institution: &str, number: u64) -> Result<AccountId, Failure> {
+pub(crate) fn make(testnet: &Testnet, programs: &Programs, members: &Members) -> Result<FirstPayment, Failure> {
+    let steps = Steps::of(testnet, programs, members)?;
+    let (issuer, other) = (&members.first().code, &members.second().code);
+    let (alice, bob) = (account(issuer, 1001)?, account(other, 2002)?);
+    steps.create_currency(issuer, &testnet.key(issuer))?;
+    for (name, label, account, bank) in [("alice", "Alice", alice, issuer), ("bob", "Bob", bob, other)] {
+        let holder = public_key(testnet, programs, name)?;
+        steps.open(name, &testnet.key(bank), [&account.to_string(), &holder, label])?;
+    }
+    steps.pay([&testnet.key(issuer), &testnet.key("alice")], alice, bob)
+}
+
+pub(super) fn account(institution: &str, number: u64) -> Result<AccountId, Failure> {
     Ok(AccountId { institution: institution.parse().map_err(failed)?, number: number.into() })
 }
 
-/// The public key of a person, whose key is made at the first call.
-fn public_key(testnet: &Testnet, programs: &Programs, name: &str) -> Result<String, Failure> {
+/// The public key with a name, which is made at the first call.
+pub(super) fn public_key(testnet: &Testnet, programs: &Programs, name: &str) -> Result<String, Failure> {
     let path: &Path = &testnet.key(name);
     if path.exists() {
         return Ok(crate::signing::key_file::KeyFile::read(path)?.public.to_string());

@@ -72,6 +72,12 @@ impl Programs {
         Command::new(&self.node)
     }
 
+    /// A command of the `syndic-gateway` beside `syndic` or else on the `PATH`, if there is one.
+    pub(super) fn gateway(&self) -> Option<Command> {
+        let beside = self.cli.parent().map(Path::to_owned);
+        find_file("syndic-gateway", beside.into_iter().chain(search_path())).map(Command::new)
+    }
+
     /// Writes an unprotected key file, and returns its public key.
     ///
     /// # Errors

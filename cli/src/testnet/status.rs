@@ -1,6 +1,7 @@
 //! What the nodes of a test network report: waiting until they are ready, and the table of nodes.
 
 use super::directory::{Members, Node, Testnet};
+use super::private::{self, PrivateLedger};
 use super::{poll, process};
 use crate::terminal::failure::Failure;
 use serde::Serialize;
@@ -71,6 +72,54 @@ fn wait(testnet: &Testnet, node: &Node, otherwise: &str, condition: impl Fn() ->
 pub(crate) struct Table {
     nodes: Vec<Row>,
     accounts_only: Vec<String>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    private: Vec<PrivateTable>,
+}
+
+/// The nodes and gateways of a bank's private ledger.
+#[derive(Debug, Serialize)]
+struct PrivateTable {
+    bank: String,
+    directory: String,
+    #[serde(flatten)]
+    table: Table,
+    gateways: Vec<GatewayRow>,
+}
+
+#[derive(Debug, Serialize)]
+struct GatewayRow {
+    gateway: u16,
+    metrics: String,
+    process: Option<i32>,
+    is_ready: bool,
+}
+
+impl PrivateTable {
+    fn of(ledger: &PrivateLedger) -> Result<Self, Failure> {
+        let mut gateways = Vec::new();
+        for own in &ledger.gateways {
+            let (process, metrics) = (own.process.id(), format!("http://{}", own.metrics));
+            gateways.push(GatewayRow {
+                gateway: own.number,
+                metrics,
+                process,
+                is_ready: process.is_some() && own.is_ready(),
+            });
+        }
+        let directory = ledger.network.shown.display().to_string();
+        Ok(Self { bank: ledger.bank.clone(), directory, table: Table::of(&ledger.network)?, gateways })
+    }
+}
+
+impl fmt::Display for PrivateTable {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(formatter, "\nprivate ledger of {}, in {}\n{}", self.bank, self.directory, self.table)?;
+        self.gateways.iter().try_for_each(|GatewayRow { gateway, metrics, process, is_ready }| match process {
+            Some(id) if *is_ready => writeln!(formatter, "gateway {gateway}: ready, process {id}"),
+            Some(id) => writeln!(formatter, "gateway {gateway}: not ready, process {id}; see {metrics}/health/ready"),
+            None => writeln!(formatter, "gateway {gateway}: stopped"),
+        })
+    }
 }
 
 /// A field is null where the node is stopped or does not answer.
@@ -101,7 +150,10 @@ impl Table {
                 peers: status.map(|status| status.peers.iter().filter(|peer| peer.is_connected).count()),
             }
         };
-        Ok(Self { nodes: nodes.into_iter().map(row).collect(), accounts_only })
+        let ledgers = private::ledgers(testnet)?;
+        let private = ledgers.iter().filter(|ledger| ledger.network.exists()).map(PrivateTable::of);
+        let private = private.collect::<Result<_, _>>()?;
+        Ok(Self { nodes: nodes.into_iter().map(row).collect(), accounts_only, private })
     }
 }
 
@@ -119,6 +171,7 @@ impl fmt::Display for Table {
             let process = row.process.map_or("stopped".to_owned(), |id| id.to_string());
             line([&row.node.to_string(), &row.institution, role, &row.api, &height, &peers, &process])?;
         }
-        self.accounts_only.iter().try_for_each(|code| line(["-", code, "accounts", "", "", "", ""]))
+        self.accounts_only.iter().try_for_each(|code| line(["-", code, "accounts", "", "", "", ""]))?;
+        self.private.iter().try_for_each(|ledger| write!(formatter, "{ledger}"))
     }
 }

@@ -108,6 +108,11 @@ impl ClientOptions {
         Ok(builder)
     }
 
+    /// Whether requests to a node are authenticated by signed reads.
+    pub(super) fn signs_reads_at(&self, node: &str) -> bool {
+        self.reader.is_some() && !self.tokens.contains_key(node)
+    }
+
     /// Adds the credential for a node to a request; `signed` is the path and query of a `GET`.
     pub(super) fn authorize(
         &self,

@@ -6,8 +6,8 @@ use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
 use std::marker::PhantomData;
 use syndic_api_schema::families::{
-    agreement, approvals, authority, contract, entitlement, fx, hold, mandate, payout, policy, restricted_key,
-    settlement, standing_order,
+    agreement, approvals, authority, contract, entitlement, fx, hold, interbank, mandate, payout, policy,
+    restricted_key, settlement, standing_order,
 };
 use syndic_api_schema::{account, asset, booking, governance, order, payment_record, voucher};
 
@@ -56,6 +56,8 @@ pages! {
     fx::QuotePage: quotes "after",
     governance::ProposalList: proposals "before",
     hold::HoldPage: holds "after",
+    interbank::views::BundlePage: bundles "after",
+    interbank::views::ChannelPage: channels "after",
     mandate::MandatePage: mandates "after",
     order::PaidOrderPage: orders "before",
     payout::PayoutPage: payouts "after",

@@ -1,6 +1,7 @@
 //! The tasks for accounts, payments, holds, mandates and returns.
 
 use super::error::TaskError;
+use super::other_banks::lacks_account;
 use super::requests::{Capture, Collect, GrantMandate, Hold, OpenAccount, Pay, Release, ReturnPayment};
 use super::result::TaskResult;
 use super::run::{Call, Moment};
@@ -47,7 +48,7 @@ impl Client {
         self.run_fixed(&call, Actor::Institution(account.institution), open).await
     }
 
-    /// Pays an amount.
+    /// Pays an amount. For a customer of another bank, it waits until the payment is settled or returned.
     ///
     /// # Errors
     /// Nothing was sent; see [`TaskError`].
@@ -62,7 +63,15 @@ impl Client {
             remittance: optional("remittance", request.remittance)?,
             refundable_until: None,
         };
-        self.run_fixed(&call, Actor::Account(request.payer), Instruction::Transfer(transfer)).await
+        let (Pay { payer, payee, .. }, instruction) = (request, Instruction::Transfer(transfer));
+        let is_proxy = self.is_proxy(payer, payee).await?;
+        let mut result = self.run_fixed(&call, Actor::Account(payer), instruction.clone()).await?;
+        if is_proxy && lacks_account(&result) {
+            self.confirm_payee(payer, payee, None, call.timeout).await?;
+            result = self.run_fixed(&call, Actor::Account(payer), instruction).await?;
+        }
+        // The transfer follows the claim of the key.
+        Ok(if is_proxy { self.delivered(&call, result, (1, payee)).await } else { result })
     }
 
     /// Reserves an amount, which the payee then captures or releases.
@@ -190,6 +199,7 @@ impl Client {
             Some(amount) => Some(self.amount_of("amount", amount, original.asset).await?),
             None => None,
         };
+        let is_proxy = self.is_proxy(request.payee, original.payer).await?;
         let (mut amount, mut sequence) = (stated.unwrap_or(original.amount), 1);
         loop {
             let moment = self.moment().await?;
@@ -214,6 +224,8 @@ impl Client {
                     }
                     amount = rest;
                 }
+                // The return follows the two claims.
+                _ if is_proxy => return Ok(self.delivered(&call, result, (2, original.payer)).await),
                 _ => return Ok(result),
             }
         }

@@ -32,8 +32,15 @@ const ORDER_PENDING: &str = "order_pending";
 const LINE_CONFLICT: &str = "this line was paid with other details, and other lines may be paid too: do not send the list under \
                              a new key; restore this line, give any further payment a new line id, and call again with the same key";
 /// The outcome of a list is the first of these that a line has.
-const PRECEDENCE: [TaskOutcome; 5] =
-    [TaskOutcome::KeyConflict, TaskOutcome::Unknown, TaskOutcome::Expired, TaskOutcome::Refused, TaskOutcome::Done];
+const PRECEDENCE: [TaskOutcome; 7] = [
+    TaskOutcome::KeyConflict,
+    TaskOutcome::Unknown,
+    TaskOutcome::Expired,
+    TaskOutcome::Pending,
+    TaskOutcome::Refused,
+    TaskOutcome::Returned,
+    TaskOutcome::Done,
+];
 
 /// What became of one line.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -50,7 +57,7 @@ pub struct LineResult {
 #[non_exhaustive]
 #[must_use = "some lines may not have been paid: check `outcome`, or call `require_done`"]
 pub struct PayoutResult {
-    /// The first that any line has of: key conflict, unknown, expired, refused, done, already done.
+    /// The first that any line has of: key conflict, unknown, expired, pending, refused, returned, done, already done.
     pub outcome: TaskOutcome,
     /// The lines, in the order of the request.
     pub lines: Vec<LineResult>,
@@ -162,12 +169,24 @@ impl Client {
     /// # Errors
     /// Nothing was paid; see [`TaskError`].
     pub async fn pay_out(&self, request: PayOut<'_>, call: Call<'_>) -> Result<PayoutResult, TaskError> {
-        let lines = lines_of(&request, &call, self.decimals_of(request.asset).await?)?;
+        let parties: Vec<_> = request.lines.iter().map(|line| (request.payer, line.payee)).collect();
+        let gateway = self.gateway_for(&parties).await?;
+        let mut lines = self.pay_list(&request, &call).await?;
+        if let Some(gateway) = gateway {
+            self.deliver_lines(&gateway, (request, call), &mut lines).await;
+        }
+        let worst = PRECEDENCE.into_iter().find(|outcome| lines.iter().any(|line| line.result.outcome == *outcome));
+        Ok(PayoutResult { outcome: worst.unwrap_or(TaskOutcome::AlreadyDone), lines })
+    }
+
+    /// Pays the unpaid lines on this ledger, and gives each line's result.
+    pub(super) async fn pay_list(&self, request: &PayOut<'_>, call: &Call<'_>) -> Result<Vec<LineResult>, TaskError> {
+        let lines = lines_of(request, call, self.decimals_of(request.asset).await?)?;
         let mut results = self.check_lines(&lines).await?;
         if !results.iter().flatten().any(|result| result.outcome == TaskOutcome::KeyConflict) {
             let unpaid = lines.iter().zip(&results).filter(|(_, result)| result.is_none());
             let unpaid: Vec<Line> = unpaid.map(|(line, _)| line.clone()).collect();
-            let mut paid = self.pay_lines(&call, &unpaid).await?;
+            let mut paid = self.pay_lines(call, &unpaid).await?;
             self.compare_repeats(&unpaid, &mut paid).await;
             for (result, paid) in results.iter_mut().filter(|result| result.is_none()).zip(paid) {
                 *result = Some(paid);
@@ -175,13 +194,11 @@ impl Client {
         }
         let not_sent =
             || TaskResult::refused("not_sent", "not sent, because another line has a key conflict".to_owned());
-        let lines: Vec<LineResult> = lines
+        Ok(lines
             .iter()
             .zip(results)
             .map(|(line, result)| LineResult { id: line.order.id.to_string(), result: result.unwrap_or_else(not_sent) })
-            .collect();
-        let worst = PRECEDENCE.into_iter().find(|outcome| lines.iter().any(|line| line.result.outcome == *outcome));
-        Ok(PayoutResult { outcome: worst.unwrap_or(TaskOutcome::AlreadyDone), lines })
+            .collect())
     }
 
     /// The result of each line whose key is used. A node of release 0.2.0 cannot tell, and leaves the check to the ledger.

@@ -1,7 +1,8 @@
-//! The six outcomes of a task, and how the end of a submission maps to them.
+//! The outcomes of a task, and how the end of a submission maps to them.
 
 use super::error::TaskError;
 use crate::client::ClientError;
+use crate::outbound::Delivery;
 use crate::submission::SubmitError;
 use std::fmt;
 use syndic_api_schema::problem::ProblemKind;
@@ -10,6 +11,8 @@ use syndic_api_schema::transaction::TransactionStatus;
 use syndic_types::transaction::TransactionId;
 
 const CALL_AGAIN: &str = "call again with the same idempotency key and arguments";
+/// A new key would pay the other lines of a list again.
+const PAY_AGAIN: &str = "to pay again, use a new key; in a list, keep the key and use a new line id";
 
 /// How a task ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
@@ -27,6 +30,10 @@ pub enum TaskOutcome {
     Expired,
     /// It may have been done, or may still be. Call again with the same key.
     Unknown,
+    /// The payer is debited, but the payment to another bank is not settled or returned yet. Call again with the same key.
+    Pending,
+    /// The payment to another bank was returned. The key stays used.
+    Returned,
 }
 
 impl TaskOutcome {
@@ -45,6 +52,8 @@ impl fmt::Display for TaskOutcome {
             Self::Refused => "refused",
             Self::Expired => "expired",
             Self::Unknown => "unknown",
+            Self::Pending => "pending",
+            Self::Returned => "returned",
         })
     }
 }
@@ -60,7 +69,7 @@ pub struct TaskResult {
     pub transaction: Option<TransactionId>,
     /// The block of this call's transaction, if the ledger applied or refused it.
     pub height: Option<u64>,
-    /// The refusal code, or the problem code of a request that a node rejected.
+    /// The refusal code, the problem code of a request that a node rejected, or the ISO 20022 reason code of a return.
     pub code: Option<String>,
     /// What happened, and what to do.
     pub message: String,
@@ -117,6 +126,21 @@ impl TaskResult {
 
     pub(super) fn unknown(transaction: Option<TransactionId>, reason: impl fmt::Display) -> Self {
         Self::new(TaskOutcome::Unknown, transaction, format!("the outcome is not known ({reason}): {CALL_AGAIN}"))
+    }
+
+    /// This result of a payment to another bank, given what the gateway says about it.
+    pub(super) fn after(&self, delivery: &Delivery) -> Self {
+        if delivery.is_pending() {
+            return self.pending(delivery);
+        }
+        let Some(reason) = delivery.reason() else { return self.clone() };
+        let message = format!("the payment was {delivery}, and its amount goes back to the payer: {PAY_AGAIN}");
+        Self { outcome: TaskOutcome::Returned, code: Some(reason.to_string()), message, ..self.clone() }
+    }
+
+    pub(super) fn pending(&self, state: impl fmt::Display) -> Self {
+        let message = format!("the payer is debited, and the payment is {state}: {CALL_AGAIN}");
+        Self { outcome: TaskOutcome::Pending, message, ..self.clone() }
     }
 
     /// The result of a submission that was not applied. With `has_fingerprint`, instruction 1 claims the request's fingerprint.

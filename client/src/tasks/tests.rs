@@ -103,6 +103,54 @@ fn each_line_of_an_applied_chunk_has_its_own_outcome() {
 }
 
 #[tokio::test]
+async fn a_payment_to_another_bank_is_done_only_once_it_is_settled() {
+    let (alice, bob) = accounts();
+    let call = Call::new("k", &[]).timeout(std::time::Duration::ZERO);
+    for (state, expected) in
+        [("settled", "done "), ("returned", "returned AC04"), ("sent", "pending "), ("queued", "pending ")]
+    {
+        let payment = json!({"payment": format!("{}:1.0", "11".repeat(32)), "state": state, "payer": alice.to_string(),
+            "payee": bob.to_string(), "asset": "DEM", "amount": "5", "reason_code": "AC04"});
+        let (client, _) = serving(vec![json!({"payments": [payment]}).to_string()]);
+        let result = client.delivered(&call, TaskResult::done(&status(&json!({}))), (1, bob)).await;
+        assert_eq!(format!("{} {}", result.outcome, result.code.as_deref().unwrap_or_default()), expected);
+        assert_eq!(result.require_done().is_ok(), state == "settled");
+    }
+    let (client, _) = serving(Vec::new());
+    let unnamed = client.delivered(&call, TaskResult::already_done(None, true), (1, bob)).await;
+    assert_eq!(unnamed.outcome, TaskOutcome::Pending);
+}
+
+#[tokio::test]
+async fn only_the_paid_lines_to_other_banks_take_the_outcome_of_their_own_payment() {
+    let (alice, bob) = accounts();
+    let lines = [("a", alice), ("b", bob), ("c", bob), ("d", bob)].map(|(id, payee)| PayoutLine::new(id, payee, "1"));
+    let done = TaskResult::done(&status(&json!({})));
+    let paid = [done.clone(), done.clone(), TaskResult::refused("short", String::new()), done];
+    let mut results: Vec<LineResult> =
+        lines.iter().zip(paid).map(|(line, result)| LineResult { id: line.id.to_owned(), result }).collect();
+    let order = |id: &str, instruction: u8| {
+        json!({"payer": alice.to_string(), "run": "k", "id": id, "is_paid": true, "transaction": "11".repeat(32),
+            "instruction": instruction})
+    };
+    let payment = |instruction: u8, state: &str| {
+        json!({"payment": format!("{}:{instruction}.0", "11".repeat(32)), "state": state, "payer": alice.to_string(),
+            "payee": bob.to_string(), "asset": "DEM", "amount": "100"})
+    };
+    let answers = [
+        json!({"height": "7", "orders": [order("b", 2), order("d", 4)]}),
+        json!({"payments": [payment(2, "returned"), payment(4, "settled")]}),
+    ];
+    let (client, _) = serving(answers.iter().map(Value::to_string).collect());
+    let gateway = syndic_api_schema::gateway::GatewayInfo::new(alice.institution, [bob.institution]);
+    let request = PayOut::new(alice, "DEM".parse().unwrap(), &lines);
+    client.deliver_lines(&gateway, (request, Call::new("k", &[])), &mut results).await;
+    let outcomes: Vec<String> = results.iter().map(|line| line.result.outcome.to_string()).collect();
+    assert_eq!(outcomes, ["done", "returned", "refused", "done"]);
+    assert_eq!(results[1].result.code.as_deref(), Some("MS03"));
+}
+
+#[tokio::test]
 async fn a_statement_needs_the_whole_history_of_the_right_account() {
     let (alice, bob) = accounts();
     let asset = json!({"asset": "DEM", "issuer": "AB", "kind": "currency", "decimals": 2, "name": "Demo", "supply": "1",

@@ -248,3 +248,20 @@ fn entitlement() -> Value {
         ),
     ])
 }
+
+fn interbank() -> Value {
+    Value::Moves(vec![
+        in_currency(
+            "Gross bundle",
+            "clearing 1000 in GEM | join N in GEM; join B in GEM | sealing NEW; sealing YZ \
+             | bundle NEW YZ 1 send 10 until END in GEM",
+            "bundle NEW YZ 1 accept in GEM",
+        ),
+        in_currency(
+            "Net bundle",
+            "clearing 1000 in GEM | join N in GEM; join B in GEM | sealing NEW; sealing YZ \
+             | limit YZ NEW none 10 in GEM | bundle NEW YZ 1 send 10 net until END in GEM",
+            "bundle NEW YZ 1 accept in GEM | cycle 1 in GEM",
+        ),
+    ])
+}

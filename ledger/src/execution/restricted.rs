@@ -1,8 +1,9 @@
 //! What restricted keys may sign, and what they spend.
 //!
 //! - each family declares the permission that its instructions need;
-//! - spending is whatever an instruction takes from the available balance, whether it pays or only reserves it;
-//! - no instruction is permitted that lets others debit the account later, such as funding a campaign or sealing a bid.
+//! - spending is whatever an instruction takes from the available balance, whether it pays or only reserves it, and the
+//!   total of a net interbank bundle;
+//! - no instruction is permitted that lets others debit the account uncounted, such as funding a campaign or sealing a bid.
 
 use super::{Execution, Stop};
 use crate::state::{Overlay, Unreadable};
@@ -76,8 +77,11 @@ impl Execution<'_, '_> {
     pub(crate) fn charged_to(&mut self, key: Key, run: impl FnOnce(&mut Self) -> Result<(), Stop>) -> Result<(), Stop> {
         let Actor::Account(account) = key.owner else { return run(self) };
         let earlier = self.written_holdings(account);
-        self.forgone = None;
+        (self.forgone, self.promised) = (None, None);
         run(self)?;
+        if let Some((asset, amount)) = self.promised {
+            self.charge(key, asset, amount)?;
+        }
         if let Some((asset, amount)) = self.forgone.filter(|_| self.config.releases_count_as_spending) {
             // A key without a limit for the asset works only as a payee's, whose task is to capture and release.
             let state = stored(self.overlay, key)?;

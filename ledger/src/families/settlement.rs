@@ -1,11 +1,12 @@
 //! Clearings, their members and their queues.
 //!
-//! - only a debtor enters an obligation, directly or by a tariff or voucher setting that it signed;
+//! - only a debtor enters an obligation, directly or by a tariff, voucher setting or bundle that it signed;
 //! - an obligation reserves nothing. It stays queued until a cycle settles it, its creditor waives it, or
 //!   one of the two is removed and the other closes out.
 
 mod checks;
 mod close_out;
+mod credit;
 pub(crate) mod cycle;
 mod history;
 mod retail;
@@ -74,13 +75,7 @@ impl Family for Rules {
             | Instruction::Waive { currency, creditor: member, .. }
             | Instruction::Limit { currency, by: member, .. }
             | Instruction::CloseOut { currency, by: member, .. }
-            | Instruction::Voucher { currency, by: member, .. } => {
-                match clearing(signers.overlay, currency)?.map(|clearing| clearing.account_of(member)) {
-                    Some(Some(account)) => signers.account(account),
-                    Some(None) => signers.refuse(RefusalReason::Settlement(Refusal::NoMember(member))),
-                    None => signers.refuse(RefusalReason::Settlement(Refusal::NoClearing(currency))),
-                }
-            }
+            | Instruction::Voucher { currency, by: member, .. } => authorise_member(signers, currency, member),
             Instruction::Tariff { from_asset, to_asset, .. } => {
                 signers.issuer_of(from_asset).and_then(|()| signers.issuer_of(to_asset))
             }
@@ -134,7 +129,20 @@ const fn check_form(is_valid: bool) -> Result<(), Stop> {
     if is_valid { Ok(()) } else { Err(refused(Refusal::Malformed)) }
 }
 
-fn clearing(overlay: &mut Overlay<'_>, currency: AssetCode) -> Result<Option<Clearing>, Unreadable> {
+/// Requires the keys of a member's settlement account.
+pub(super) fn authorise_member(
+    signers: &mut Signers<'_, '_>,
+    currency: AssetCode,
+    member: InstitutionCode,
+) -> Result<(), Unreadable> {
+    match clearing(signers.overlay, currency)?.map(|clearing| clearing.account_of(member)) {
+        Some(Some(account)) => signers.account(account),
+        Some(None) => signers.refuse(RefusalReason::Settlement(Refusal::NoMember(member))),
+        None => signers.refuse(RefusalReason::Settlement(Refusal::NoClearing(currency))),
+    }
+}
+
+pub(super) fn clearing(overlay: &mut Overlay<'_>, currency: AssetCode) -> Result<Option<Clearing>, Unreadable> {
     Ok(if let Some(State::Clearing(clearing)) = overlay.settlement(Key::Clearing(currency))? {
         Some(clearing.clone())
     } else {
@@ -171,6 +179,11 @@ impl Execution<'_, '_> {
 
     fn clearing(&mut self, currency: AssetCode) -> Result<Clearing, Stop> {
         clearing(self.overlay, currency)?.ok_or(refused(Refusal::NoClearing(currency)))
+    }
+
+    /// A member's settlement account.
+    pub(super) fn member_account(&mut self, currency: AssetCode, member: InstitutionCode) -> Result<AccountId, Stop> {
+        self.clearing(currency)?.account_of(member).ok_or(refused(Refusal::NoMember(member)))
     }
 
     fn clearing_member(&mut self, currency: AssetCode, institution: InstitutionCode) -> Result<Member, Stop> {
@@ -247,6 +260,7 @@ impl Execution<'_, '_> {
             .collect();
         members.sort();
         let members = List::try_from(members).map_err(|_| refused(Refusal::TooManyMembers))?;
+        self.move_sender(currency, account)?;
         self.emit(EventKind::Settlement(Event::Membership { currency, institution, is_member: true }));
         self.put_settlement(Key::Clearing(currency), Some(State::Clearing(Clearing { members, ..clearing })))
     }

@@ -11,11 +11,11 @@
 //! - `file A B 5CZK prepare FROM UNTIL` begins a stored file of one line, which `store` and `release` continue;
 //! - `approval A B 5CZK submit UNTIL` requests a transfer, and `approve` approves it;
 //! - `return B A 5CZK` returns a payment of A's in full, and takes `part 1`;
-//! - `permit A till transfer 5CZK` grants a restricted key, which may also be for `hold`;
+//! - `permit A till transfer 5CZK` grants a restricted key, which may also be for `hold` or `interbank`;
 //! - `recover A KEY` starts a key recovery that `recovered A` completes after three days;
 //! - `alias A TEXT`; `consent A E` and `rely E A DOCUMENTS` share a customer check.
 
-use super::families::{agreement, contract, distribution, fx, settlement};
+use super::families::{agreement, contract, distribution, fx, interbank, settlement};
 use super::reservations::UNKNOWN;
 use super::{Script, account, actor, after, asset, key, money, option, payment_of_step};
 use crate::execution::listed;
@@ -33,7 +33,8 @@ use syndic_types::numbers::Timestamp;
 use syndic_types::receipt_tree::{ReceiptPath, receipts_root};
 use syndic_types::state::{StateKey, StateValue};
 
-/// Protocol 4, with the verbs of agreements, distributions, FX and settlement. Those of contracts follow the word `contract`.
+/// Protocol 4, with the verbs of agreements, distributions, FX, settlement and bundles. Those of contracts follow the word
+/// `contract`.
 pub(crate) const COMBINED: Script = Script { protocol: 4, verbs };
 
 type Values = BTreeMap<StateKey, StateValue>;
@@ -46,6 +47,7 @@ fn verbs(words: &[&str]) -> Option<Instruction> {
         .or_else(|| distribution::verbs(words))
         .or_else(|| fx::verbs(words))
         .or_else(|| settlement::verbs(words))
+        .or_else(|| interbank::verbs(words))
 }
 
 pub(super) fn instruction(values: &Values, words: &[&str]) -> Option<Instruction> {
@@ -95,11 +97,15 @@ fn of_assets(values: &Values, words: &[&str]) -> Option<Instruction> {
 fn of_accounts(words: &[&str]) -> Option<Instruction> {
     Some(match *words {
         ["suspend", name] => authority::Instruction::Suspend { account: account(name) }.into(),
-        ["permit", owner, name, permission @ ("transfer" | "hold"), sum] => {
-            use restricted_key::Permission::{Hold, Transfer};
+        ["permit", owner, name, permission @ ("transfer" | "hold" | "interbank"), sum] => {
+            let permission = match permission {
+                "hold" => restricted_key::Permission::Hold,
+                "interbank" => restricted_key::Permission::Interbank,
+                _ => restricted_key::Permission::Transfer,
+            };
             let (asset, amount) = money(sum);
             let terms = restricted_key::Terms {
-                permissions: listed([if permission == "hold" { Hold } else { Transfer }]),
+                permissions: listed([permission]),
                 daily_limits: listed([restricted_key::Limit { asset, amount }]),
                 asset_prefix: "".parse().unwrap(),
                 until: after("9d"),

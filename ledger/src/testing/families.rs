@@ -4,4 +4,5 @@ pub(crate) mod agreement;
 pub(crate) mod contract;
 pub(crate) mod distribution;
 pub(crate) mod fx;
+pub(crate) mod interbank;
 pub(crate) mod settlement;

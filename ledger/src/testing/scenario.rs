@@ -137,6 +137,11 @@ impl World {
         sum
     }
 
+    /// How many transactions an account's history shows.
+    pub(crate) fn history_length(&self, name: &str) -> usize {
+        self.histories.get(&account(name)).map_or(0, Vec::len)
+    }
+
     /// The accounts and assets of which something is reserved.
     pub(crate) fn reserved_holdings(&self) -> Vec<StateKey> {
         let reserves = |value: &StateValue| matches!(value, StateValue::Holding(own) if !own.held.is_zero());

@@ -53,6 +53,8 @@ pub enum Permission {
     Record,
     /// For an institution: creating and minting vouchers and points whose codes begin with the key's prefix.
     Campaign,
+    /// For a settlement account: sending, accepting and rejecting interbank bundles. From protocol 4.
+    Interbank,
 }
 
 /// An amount of an asset.
@@ -90,7 +92,10 @@ pub enum Instruction {
 
 impl Described for Instruction {
     fn since(&self) -> u32 {
-        3
+        match self {
+            Self::Grant(_, terms) if terms.permissions.contains(&Permission::Interbank) => 4,
+            Self::Grant(..) | Self::Revoke(_) => 3,
+        }
     }
 
     fn steps(&self) -> usize {

@@ -8,6 +8,7 @@ use syn::{Data, DeriveInput, Field, Type, parse_macro_input, parse_quote};
 /// - `#[json]` derives `Debug`, `Clone`, `PartialEq`, `Eq`, `Serialize`, `Deserialize` and `ToSchema`.
 /// - `#[json(query)]` declares the parameters of a query: it derives `IntoParams` instead of `ToSchema`, and refuses
 ///   unknown parameters.
+/// - `#[json(view)]` declares a struct of references, which is only written: it derives `Serialize` alone.
 ///
 /// A field of type `Option` may be absent, and is never written or described as `null`. A field with a `serde` attribute of
 /// its own is left as it is.
@@ -15,13 +16,15 @@ use syn::{Data, DeriveInput, Field, Type, parse_macro_input, parse_quote};
 #[proc_macro_attribute]
 pub fn json(arguments: proc_macro::TokenStream, item: proc_macro::TokenStream) -> proc_macro::TokenStream {
     let mut item = parse_macro_input!(item as DeriveInput);
-    let (described, describe_field) = match arguments.to_string().as_str() {
-        "" => (quote!(#[derive(utoipa::ToSchema)]), quote!(schema)),
+    let common = quote!(#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]);
+    let (derived, describe_field) = match arguments.to_string().as_str() {
+        "" => (quote!(#common #[derive(utoipa::ToSchema)]), Some(quote!(schema))),
         "query" => (
-            quote!(#[derive(utoipa::IntoParams)] #[serde(deny_unknown_fields)] #[into_params(parameter_in = Query)]),
-            quote!(param),
+            quote!(#common #[derive(utoipa::IntoParams)] #[serde(deny_unknown_fields)] #[into_params(parameter_in = Query)]),
+            Some(quote!(param)),
         ),
-        _ => return quote!(compile_error!("expected #[json] or #[json(query)]");).into(),
+        "view" => (quote!(#[derive(serde::Serialize)]), None),
+        _ => return quote!(compile_error!("expected #[json], #[json(query)] or #[json(view)]");).into(),
     };
     let fields: Vec<&mut Field> = match &mut item.data {
         Data::Struct(data) => data.fields.iter_mut().collect(),
@@ -31,16 +34,19 @@ pub fn json(arguments: proc_macro::TokenStream, item: proc_macro::TokenStream) -
     for field in fields {
         if is_option(&field.ty) && !field.attrs.iter().any(|attribute| attribute.path().is_ident("serde")) {
             field.attrs.push(parse_quote!(#[serde(default, skip_serializing_if = "Option::is_none")]));
-            field.attrs.push(parse_quote!(#[#describe_field(nullable = false)]));
+            if let Some(describe_field) = &describe_field {
+                field.attrs.push(parse_quote!(#[#describe_field(nullable = false)]));
+            }
         }
     }
-    quote!(#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)] #described #item).into()
+    quote!(#derived #item).into()
 }
 
 fn is_option(ty: &Type) -> bool {
     match ty {
         // A type that has passed through a declarative macro.
         Type::Group(group) => is_option(&group.elem),
+        Type::Reference(reference) => is_option(&reference.elem),
         Type::Path(path) => path.path.segments.last().is_some_and(|segment| segment.ident == "Option"),
         _ => false,
     }

@@ -2,10 +2,12 @@
 
 use super::FamilyJson;
 use super::idempotency::ActorText;
+use crate::extended::extended;
 use crate::field_error::FieldError;
 use crate::lookup::{Details, Lookup};
 use crate::number::Whole;
 use crate::text::{AssetText, Format, PublicKeyText, texts};
+use serde::{Serialize, Serializer};
 use syndic_api_schema_derive::json;
 use syndic_types::asset::ASSET_CODE_LENGTH_MAX;
 use syndic_types::codec::{List, Text};
@@ -92,6 +94,8 @@ permissions! {
     Record "record",
     /// For an institution: create and mint vouchers and points under an asset prefix.
     Campaign "campaign",
+    /// For a settlement account: send, accept and reject interbank bundles. Needs protocol 4.
+    Interbank "interbank",
 }
 
 /// An amount of an asset per day.
@@ -260,15 +264,40 @@ pub struct RestrictedKeysQuery {
     pub after: Option<PublicKeyText>,
 }
 
-/// A restricted key that can sign now.
-#[json]
-pub struct RestrictedKey {
-    /// The public key.
-    pub key: PublicKeyText,
-    /// What it may do.
-    pub terms: KeyTerms,
-    /// What it has spent today (UTC), for each of its limits.
-    pub spent_today: Vec<DailyAmount>,
+extended! {
+    /// A restricted key that can sign now.
+    pub struct RestrictedKey {
+        /// The public key.
+        pub key: PublicKeyText,
+        /// What it may do. In JSON its `permissions` lack those of protocol 4.
+        pub terms: KeyTerms,
+        /// What it has spent today (UTC), for each of its limits.
+        pub spent_today: Vec<DailyAmount>,
+    }
+    struct RestrictedKeyJson = "RestrictedKeyJson" {
+        /// All permissions, if one of them needs protocol 4 or later, which clients of release 0.2.0 cannot read.
+        all_permissions: Option<Vec<KeyPermission>>,
+    }
+    struct RestrictedKeyView;
+}
+
+impl Serialize for RestrictedKey {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let (view, all) = (RestrictedKeyView::of(self), &self.terms.permissions);
+        if !all.contains(&KeyPermission::Interbank) {
+            return view.serialize(serializer);
+        }
+        let mut terms = self.terms.clone();
+        terms.permissions.retain(|permission| *permission != KeyPermission::Interbank);
+        RestrictedKeyView { terms: &terms, all_permissions: Some(all), ..view }.serialize(serializer)
+    }
+}
+
+impl From<RestrictedKeyJson> for RestrictedKey {
+    fn from(mut json: RestrictedKeyJson) -> Self {
+        json.terms.permissions = json.all_permissions.take().unwrap_or(json.terms.permissions);
+        json.released()
+    }
 }
 
 impl RestrictedKey {

@@ -2,6 +2,7 @@
 
 mod back_office;
 mod coverage;
+mod gateway;
 mod grpc;
 mod names;
 mod pages;
@@ -54,7 +55,7 @@ impl Doors {
         let (world, directory) = (World::of(genesis).await, tempfile::tempdir().unwrap());
         let text = format!("institution = 'AA'\npublic = '127.0.0.1:1'\npublic_url = '{PUBLIC_URL}'\n{settings}");
         let config = Config::parse(&directory.path().join("node.toml"), &text).unwrap();
-        let access = Arc::new(Access::open(&config.access).unwrap());
+        let access = Arc::new(Access::open_for(&config).unwrap());
         let [api, public, metrics] = [Listener::Protected, Listener::Public, Listener::Metrics].map(|listener| {
             router_for(Arc::new(Api::new(world.shared.clone(), access.clone())), listener, Hosts::any())
         });
@@ -168,8 +169,9 @@ fn all_routes() -> BTreeSet<String> {
 }
 
 // Written out here, and not taken from the route table: a new route fails these tests until somebody decides where it belongs.
-const SUBMITTING: &str = "/v1/transactions /v1/transactions/batch /v1/transactions/prepare";
+const SUBMITTING: &str = "/v1/transactions /v1/transactions/batch /v1/transactions/prepare /v1/payees";
 const MONITORING: &str = "/metrics /health/live /health/ready /health/serving";
+const OUTBOUND: &str = "/v1/outbound/{payment} /v1/outbound/{payment}/proof";
 const OF_AN_ACCOUNT: &str = "/v1/accounts/{account} /v1/accounts/{account}/balances /v1/accounts/{account}/history \
     /v1/accounts/{account}/orders /v1/accounts/{account}/key-recovery /v1/restricted-keys /v1/orders \
     /v1/requests /v1/holds/lookup /v1/events /v1/bookings /v1/aliases /v1/payouts /v1/standing-orders \
@@ -179,7 +181,7 @@ const OF_AN_ACCOUNT: &str = "/v1/accounts/{account} /v1/accounts/{account}/balan
 const PUBLIC: &str = "/v1/status /v1/transactions /v1/transactions/prepare /v1/transactions/{transaction} /v1/assets \
     /v1/assets/{asset} /v1/proofs/steps /v1/gifts/{gift} /v1/offers /v1/offers/{offer} /v1/vouchers /v1/vouchers/{asset} \
     /v1/requests/{request} /v1/shown/{code} /v1/auctions /v1/auctions/{auction} /v1/sealing-keys /v1/wallets/{key} \
-    /openapi.json";
+    /openapi.json /v1/gateway";
 const FOR_ANY_CREDENTIAL: &str = "/v1/accounts /v1/blocks /v1/blocks/{height} /v1/election /v1/institutions /v1/orders/query \
     /v1/parameters /v1/proofs/receipt /v1/proposals /v1/proposals/trial /v1/proposals/{proposal} /v1/records \
     /v1/transactions/batch /v1/transactions/query /v1/validators /v1/accounts/query /v1/aliases/query \
@@ -187,7 +189,8 @@ const FOR_ANY_CREDENTIAL: &str = "/v1/accounts /v1/blocks /v1/blocks/{height} /v
     /v1/settlement/obligations /v1/settlement/reports /v1/settlement/tariffs /v1/quotes /v1/distributions \
     /v1/assets/{asset}/holders /v1/distributions/funding /v1/attesters /v1/successors /v1/standbys /v1/quote-status \
     /v1/payment-checks/keys /v1/payment-checks/run /v1/payment-checks/recent/query /v1/payment-checks/payers \
-    /v1/history /v1/names/check /v1/names/query /v1/payment-statuses /v1/open-items /v1/agreements/awards /v1/node";
+    /v1/history /v1/names/check /v1/names/query /v1/payment-statuses /v1/open-items /v1/agreements/awards /v1/node \
+    /v1/interbank/channels /v1/interbank/bundles";
 
 #[tokio::test]
 async fn every_route_refuses_a_missing_wrong_expired_or_revoked_credential() {
@@ -231,7 +234,7 @@ async fn every_route_is_walked_with_every_role_and_a_narrow_scope() {
     for scope in [account(1).to_string(), "BB".to_owned()] {
         let token = doors.token(Role::Operator, &scope, |_| {});
         let admitted = &all_routes() - &routes_with(&doors.api, &token, account(2), &[403]).await;
-        assert_eq!(admitted, set(&[PUBLIC, FOR_ANY_CREDENTIAL, MONITORING]), "{scope}");
+        assert_eq!(admitted, set(&[PUBLIC, FOR_ANY_CREDENTIAL, MONITORING, OUTBOUND, "/v1/outbound/query"]), "{scope}");
     }
     for scope in [account(1).to_string(), "AA".to_owned()] {
         let token = doors.token(Role::Operator, &scope, |_| {});
@@ -254,7 +257,7 @@ async fn a_visitor_gets_only_the_public_routes_whatever_token_it_has() {
         );
         assert_eq!(
             routes_with(&doors.public, &authorization, account(2), &[401]).await,
-            set(&[OF_AN_ACCOUNT, "/v1/proofs/receipt"])
+            set(&[OF_AN_ACCOUNT, OUTBOUND, "/v1/proofs/receipt /v1/payees"])
         );
     }
     let status: Status = serde_json::from_str(&ask(&doors.public, "", routes::STATUS, None).await.1).unwrap();

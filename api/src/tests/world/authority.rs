@@ -30,7 +30,7 @@ async fn apply(world: &mut World, seed: u8, instruction: Value) -> String {
 }
 
 /// Executes instructions that the keys with these seeds sign, and returns the id of their transaction.
-async fn execute(world: &mut World, seeds: &[u8], instructions: Vec<Instruction>) -> String {
+pub(super) async fn execute(world: &mut World, seeds: &[u8], instructions: Vec<Instruction>) -> String {
     let keys: Vec<_> = seeds.iter().copied().map(key).collect();
     let content = Transaction { instructions: List::try_from(instructions).unwrap(), ..world.pay(1, None).content };
     let signed = Transaction { signers: signers_of(&keys), ..content }.sign(&keys);

@@ -25,7 +25,8 @@ async fn the_node_tells_its_state_and_describes_itself() {
     let (_, genesis) = world.get_text(routes::GENESIS).await;
     assert_eq!(genesis_file::parse(&genesis).unwrap().chain(), world.shared.chain);
     let description: serde_json::Value = world.get("/openapi.json").await;
-    assert_eq!(description["paths"].as_object().unwrap().len(), ROUTED.len());
+    let operations = description["paths"].as_object().unwrap().values().map(|path| path.as_object().unwrap().len());
+    assert_eq!(operations.sum::<usize>(), ROUTED.len());
     world.shared.board.post_fault("the disk is full".to_owned(), false);
     for path in ["/health/live", "/health/ready", "/health/serving"] {
         let problem = world.problem(path).await;

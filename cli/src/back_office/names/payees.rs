@@ -1,6 +1,6 @@
 //! The payee name check: each payee's bank compares the name in the file with its own records.
 //!
-//! - a name is sent only to a node that the payee's institution runs on this chain;
+//! - a name is sent only to a node that the payee's institution runs on this chain, or through the gateway to that bank;
 //! - a name that differs stops the file, and so does a check that was asked for and cannot be made;
 //! - any other name that is not checked is counted in a note.
 
@@ -9,7 +9,10 @@ use crate::back_office::pay_file::orders::Order;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::output;
 use clap::Args;
+use futures::StreamExt;
 use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+use syndic_client::api::gateway::GatewayInfo;
 use syndic_client::api::name::{
     AccountName, NAMES_CHECK, NAMES_PER_REQUEST_MAX, NameCheckAnswer, NameCheckRequest, NameMatch,
 };
@@ -18,6 +21,11 @@ use syndic_client::client::Client;
 use syndic_client::profile::Profile;
 use syndic_types::account::AccountId;
 use syndic_types::institution::InstitutionCode;
+
+/// How many enquiries are on their way to other banks at once.
+const ENQUIRIES_AT_ONCE: usize = 16;
+/// How long one of them may take.
+const ENQUIRY_PATIENCE: Duration = Duration::from_secs(60);
 
 // A doc comment here would replace the description of the command.
 #[derive(Debug, Clone, Default, Args)]
@@ -88,18 +96,28 @@ fn payee_of(order: &Order) -> Option<Payee<'_>> {
 pub(crate) async fn check_payees(
     arguments: &PayeeCheckArguments,
     client: &Client,
+    gateway: Option<&GatewayInfo>,
     orders: &[&Order],
 ) -> Result<PayeeFindings, Failure> {
     if arguments.skip_payee_check {
         return Ok(PayeeFindings::default());
     }
+    let is_proxy = |order: &Order| gateway.is_some_and(|gateway| gateway.is_proxy(order.payee));
+    let (proxied, mut orders): (Vec<&Order>, Vec<&Order>) = orders.iter().copied().partition(|order| is_proxy(order));
+    // A bank limits each customer's enquiries, so none is made unasked.
+    let (asked, unasked): (Vec<&Order>, Vec<&Order>) = proxied
+        .into_iter()
+        .partition(|order| arguments.check_payees || arguments.node_of(order.payee.institution).is_some());
+    let mut results = ask_gateway(client, &asked).await.map_err(not_checked)?;
+    let count = unasked.iter().filter(|order| payee_of(order).is_some()).count();
+    let skipped = (count > 0)
+        .then(|| format!("{count} payee name(s) at other banks were not checked; --check-payees asks those banks"));
     let mut by_bank: BTreeMap<InstitutionCode, BTreeSet<Payee<'_>>> = BTreeMap::new();
     for payee in orders.iter().filter_map(|order| payee_of(order)) {
         by_bank.entry(payee.0.institution).or_default().insert(payee);
     }
     let is_own_needed = by_bank.keys().any(|code| arguments.node_of(*code).is_none());
     let own = if is_own_needed { records_at(client).await.map_err(not_checked)? } else { None };
-    let mut results: BTreeMap<Payee<'_>, NameMatch> = BTreeMap::new();
     for (code, payees) in by_bank {
         let payees: Vec<Payee<'_>> = payees.into_iter().collect();
         let found = match arguments.node_of(code) {
@@ -109,7 +127,10 @@ pub(crate) async fn check_payees(
         };
         results.extend(payees.into_iter().zip(found.map_err(not_checked)?));
     }
-    let findings = arguments.judge(orders, &results);
+    orders.extend(asked);
+    orders.sort_by_key(|order| order.line);
+    let mut findings = arguments.judge(&orders, &results);
+    findings.warnings.extend(skipped);
     findings.warnings.iter().for_each(|warning| output::note(format_args!("note:  {warning}")));
     Ok(findings)
 }
@@ -181,6 +202,29 @@ fn warnings(unasked: &BTreeMap<InstitutionCode, usize>, unrecorded: usize, overr
         warnings.push(format!("{overridden} payee name(s) are not confirmed, and were accepted as you asked"));
     }
     warnings
+}
+
+/// Has the gateway ask the banks of the orders' payees, once for each account and name.
+async fn ask_gateway<'a>(client: &Client, orders: &[&'a Order]) -> Result<BTreeMap<Payee<'a>, NameMatch>, Failure> {
+    let mut payers: BTreeMap<Payee<'a>, AccountId> = BTreeMap::new();
+    for order in orders.iter().copied() {
+        payers.extend(payee_of(order).map(|payee| (payee, order.payer)));
+    }
+    let ask = async |(payee, payer): (Payee<'a>, AccountId)| {
+        (payee, client.confirm_payee(payer, payee.0, Some(one_line(payee.1).as_str()), ENQUIRY_PATIENCE).await)
+    };
+    let (mut answers, mut results) =
+        (futures::stream::iter(payers).map(ask).buffered(ENQUIRIES_AT_ONCE), BTreeMap::new());
+    while let Some((payee, answer)) = answers.next().await {
+        let Some(result) = answer?.result else {
+            return Err(Failure::new(
+                Exit::Unreachable,
+                format!("{} did not answer about {}", payee.0.institution, payee.0),
+            ));
+        };
+        results.insert(payee, result);
+    }
+    Ok(results)
 }
 
 /// The institution whose records a node has, if it offers any.

@@ -1,6 +1,7 @@
 //! The accounts of a file: which are missing, who can sign for the payers, and opening those that are missing.
 
 use super::orders::Order;
+use super::other_banks::credited;
 use crate::back_office::similar::is_unavailable;
 use crate::clock::valid_for;
 use crate::signing::signing_key::SigningKey;
@@ -14,6 +15,7 @@ use syndic_client::api::account::{Account, AccountStatus, AccountsAnswer, Accoun
 use syndic_client::api::families::restricted_key::{
     KeyPermission, RESTRICTED_KEYS, RestrictedKey, RestrictedKeyPage, RestrictedKeysQuery,
 };
+use syndic_client::api::gateway::GatewayInfo;
 use syndic_client::api::page::PAGE_LIMIT_MAX;
 use syndic_client::api::payment_check::PayerQuery;
 use syndic_client::api::problem::ProblemKind;
@@ -47,6 +49,10 @@ pub(crate) struct Accounts {
     pub(crate) missing: BTreeSet<AccountId>,
     /// Those outside the credential's scope.
     pub(crate) hidden: BTreeSet<AccountId>,
+    /// The ledger's gateway, if it has one and an order goes to another institution.
+    pub(crate) gateway: Option<GatewayInfo>,
+    /// The proxy accounts that the gateway has yet to open. They count as hidden, not as missing.
+    pub(crate) new_payees: BTreeSet<AccountId>,
     /// The payers for which only a restricted key was given, with that key. It signs transfers, but no payout.
     pub(crate) delegated: BTreeMap<AccountId, RestrictedKey>,
 }
@@ -58,6 +64,8 @@ impl Accounts {
         all.extend(orders.iter().flat_map(|order| [order.payer, order.payee]));
         let progress = Progress::start(u64::try_from(all.len()).unwrap_or(u64::MAX), "accounts looked up");
         let (payers, mut accounts) = (payers_of(orders), Self::default());
+        let crossing = orders.iter().find(|order| order.payer.institution != credited(order).institution);
+        accounts.gateway = client.gateway_for(crossing.map(|order| (order.payer, credited(order))).as_slice()).await?;
         let payees: Vec<AccountId> = all.difference(&payers).copied().collect();
         for some in payees.chunks(PAGE_LIMIT_MAX as usize) {
             let request = AccountsRequest { accounts: some.iter().copied().map(AccountText).collect() };
@@ -137,6 +145,19 @@ impl Accounts {
             self.delegated.extend(granted.into_iter().find(may_pay).map(|key| (payer, key)));
         }
         Ok(())
+    }
+
+    /// Whether an order credits a customer of another bank.
+    pub(crate) fn pays_other_bank(&self, order: &Order) -> bool {
+        self.gateway.as_ref().is_some_and(|gateway| gateway.is_proxy(credited(order)))
+    }
+
+    /// Leaves the missing proxy accounts to the gateway, so that no other key opens one.
+    pub(crate) fn set_new_payees_aside(&mut self) {
+        let Some(gateway) = &self.gateway else { return };
+        (self.new_payees, self.missing) =
+            self.missing.iter().copied().partition::<BTreeSet<AccountId>, _>(|account| gateway.is_proxy(*account));
+        self.hidden.extend(&self.new_payees);
     }
 
     /// Leaves out missing accounts that no order names: nobody asked for them.

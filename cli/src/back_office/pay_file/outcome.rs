@@ -22,6 +22,10 @@ pub(crate) enum Outcome {
     PaidOtherwise { transaction: Id, height: Option<u64>, payment: Box<Payment>, detail: String },
     /// Not paid yet: it is in a stored file that awaits approval or its date.
     Pending { detail: String },
+    /// Debited on a private ledger, and not yet settled with the payee's bank or returned.
+    InTransit { transaction: Id, height: Option<u64>, detail: String },
+    /// Debited on a private ledger, and returned with this ISO 20022 reason code instead of being settled.
+    Returned { transaction: Id, height: Option<u64>, detail: String, code: Box<str> },
     /// Not paid, with the ledger's code if the ledger refused it.
     Refused { transaction: Option<Id>, detail: String, code: Option<Box<str>> },
     /// Not known; giving the command again is safe.
@@ -35,6 +39,16 @@ impl Outcome {
             (ORDER_REPEATED, Some(first)) => Self::PaidBefore { transaction: first.0.to_string().into(), height: None },
             (ORDER_PENDING, _) => Self::Unknown { transaction: None, detail: failure.message() },
             (code, _) => Self::Refused { transaction, detail: failure.message(), code: Some(code.into()) },
+        }
+    }
+
+    /// The transaction and its height, if the order was paid as the file says.
+    pub(crate) fn paid(&self) -> Option<(Id, Option<u64>)> {
+        match self {
+            Self::Paid { transaction, height } | Self::PaidBefore { transaction, height } => {
+                Some((transaction.clone(), *height))
+            }
+            _ => None,
         }
     }
 

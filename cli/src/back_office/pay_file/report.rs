@@ -39,9 +39,15 @@ pub(crate) struct Summary {
     pub(crate) paid_otherwise: usize,
     pub(crate) refused: usize,
     pub(crate) unknown: usize,
-    /// In a stored file that awaits approval or its date.
+    /// In a stored file that awaits approval or its date, or on the way to another bank.
     #[serde(skip_serializing_if = "is_zero")]
     pub(crate) pending: usize,
+    /// Those of the pending ones that are on the way to another bank.
+    #[serde(skip_serializing_if = "is_zero")]
+    pub(crate) in_transit: usize,
+    /// Debited for another bank, and returned instead of being settled.
+    #[serde(skip_serializing_if = "is_zero")]
+    pub(crate) undelivered: usize,
     /// Paid before, and returned since, in full or in part.
     #[serde(skip_serializing_if = "is_zero")]
     pub(crate) returned: usize,
@@ -87,7 +93,8 @@ impl Outcome {
             Self::Paid { .. } => "paid",
             Self::PaidBefore { .. } => "paid before",
             Self::PaidOtherwise { .. } => "paid otherwise",
-            Self::Pending { .. } => "pending",
+            Self::Pending { .. } | Self::InTransit { .. } => "pending",
+            Self::Returned { .. } => "returned",
             Self::Refused { .. } => "refused",
             Self::Unknown { .. } => "unknown",
         }
@@ -124,7 +131,8 @@ pub(crate) fn sum_up(
             Some(Outcome::Paid { .. }) => (Some(&mut summary.paid), true),
             Some(Outcome::PaidBefore { .. }) => (Some(&mut summary.paid_before), true),
             Some(Outcome::PaidOtherwise { .. }) => (Some(&mut summary.paid_otherwise), true),
-            Some(Outcome::Pending { .. }) => (Some(&mut summary.pending), false),
+            Some(Outcome::Pending { .. } | Outcome::InTransit { .. }) => (Some(&mut summary.pending), false),
+            Some(Outcome::Returned { .. }) => (Some(&mut summary.undelivered), false),
             Some(Outcome::Refused { .. }) => (Some(&mut summary.refused), false),
             Some(Outcome::Unknown { .. }) => (Some(&mut summary.unknown), false),
         };
@@ -135,6 +143,7 @@ pub(crate) fn sum_up(
         }
     }
     let written = |sums: BTreeMap<String, Sum>| sums.into_iter().map(|(name, sum)| (name, sum.text())).collect();
+    summary.in_transit = outcomes.values().filter(|outcome| matches!(outcome, Outcome::InTransit { .. })).count();
     summary.totals = written(totals);
     summary.amounts = written(amounts);
     summary
@@ -148,12 +157,15 @@ impl Summary {
             count => format!("{count} paid with different details, "),
         };
         let pending = if self.pending > 0 { format!(", {} pending", self.pending) } else { String::new() };
+        let returned = if self.undelivered > 0 { format!(", {} returned", self.undelivered) } else { String::new() };
         let head = if self.is_dry_run {
             let decided =
-                [self.paid_before, self.paid_otherwise, self.pending, self.refused, self.unknown].into_iter().sum();
+                [self.paid_before, self.paid_otherwise, self.pending, self.undelivered, self.refused, self.unknown]
+                    .into_iter()
+                    .sum();
             let refused = if self.refused > 0 { format!(", {} would be refused", self.refused) } else { String::new() };
             format!(
-                "run {}: {} orders; {} paid before, {otherwise}{} would be paid{refused}{pending}; nothing was sent",
+                "run {}: {} orders; {} paid before, {otherwise}{} would be paid{refused}{pending}{returned}; nothing was sent",
                 self.run,
                 self.orders,
                 self.paid_before,
@@ -161,7 +173,7 @@ impl Summary {
             )
         } else {
             format!(
-                "run {}: {} orders; {} paid, {} paid before, {otherwise}{} refused, {} unknown{pending}",
+                "run {}: {} orders; {} paid, {} paid before, {otherwise}{} refused, {} unknown{pending}{returned}",
                 self.run, self.orders, self.paid, self.paid_before, self.refused, self.unknown
             )
         };
@@ -222,9 +234,9 @@ pub(crate) fn write_result(
         let payment = payment_of(order, Some(outcome));
         let (from, to) = order.debit.as_ref().map_or((order.payer, payment.payee), |debit| (payment.payee, debit.to));
         let (transaction, height, detail) = match outcome {
-            Outcome::PaidOtherwise { transaction, height, detail, .. } => {
-                (transaction.clone(), *height, detail.clone())
-            }
+            Outcome::PaidOtherwise { transaction, height, detail, .. }
+            | Outcome::InTransit { transaction, height, detail }
+            | Outcome::Returned { transaction, height, detail, .. } => (transaction.clone(), *height, detail.clone()),
             Outcome::Paid { transaction, height } | Outcome::PaidBefore { transaction, height } => {
                 (transaction.clone(), *height, remarks.get(&place).cloned().unwrap_or_default())
             }

@@ -38,7 +38,8 @@ impl Results<'_> {
             Some(Outcome::Refused { detail, code, .. }) => {
                 Status::Rejected(code.as_deref().map_or(NARRATIVE, iso_code), detail)
             }
-            Some(Outcome::Unknown { .. } | Outcome::Pending { .. }) => Status::Pending,
+            Some(Outcome::Returned { detail, code, .. }) => Status::Rejected(code, detail),
+            Some(Outcome::Unknown { .. } | Outcome::Pending { .. } | Outcome::InTransit { .. }) => Status::Pending,
             None => {
                 let fault = self
                     .faults

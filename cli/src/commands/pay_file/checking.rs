@@ -10,6 +10,7 @@ use crate::back_office::pay_file::left_out;
 use crate::back_office::pay_file::message::Message;
 use crate::back_office::pay_file::naming::Directory;
 use crate::back_office::pay_file::orders::{self, Known, Order, OrderFile};
+use crate::back_office::pay_file::other_banks::credited;
 use crate::back_office::pay_file::report::beside;
 use crate::back_office::similar;
 use crate::context::AssetBook;
@@ -104,12 +105,18 @@ impl PayFile {
             return Err(self.input.fault("--all-or-nothing needs a file with one payer; nothing was paid"));
         }
         let keys = self.keys().map_err(|failure| failure.code(SIGNING_KEY))?;
-        let accounts = Accounts::look_up(client, &orders, &keys).await?;
+        let mut accounts = Accounts::look_up(client, &orders, &keys).await?;
+        if self.all_or_nothing && orders.iter().any(|order| accounts.pays_other_bank(order)) {
+            return Err(self.input.fault(
+                "--all-or-nothing cannot cover payees at other banks, which may return single orders; nothing was paid",
+            ));
+        }
         let able: BTreeSet<AccountId> = accounts.signers(&orders, &keys).into_keys().collect();
         orders.retain(|order| {
             let fault = self.fault_of(order, &accounts, &keys, &able);
             fault.map(|reason| faults.push(Fault { line: order.line, column: String::new(), reason })).is_none()
         });
+        accounts.set_new_payees_aside();
         faults.sort_by_key(|fault| fault.line);
         self.show(input, faults.iter().map(ToString::to_string));
         if let Some(path) = &self.skip_bad {
@@ -240,7 +247,10 @@ impl PayFile {
                      the original and, if it is correct, open it with `syndic account open`"
                 ));
             }
-            if !self.open_accounts {
+            // The gateway opens a proxy account, and only to be credited.
+            let is_proxy = accounts.gateway.as_ref().is_some_and(|gateway| gateway.is_proxy(account));
+            let is_opened = if is_proxy { account == credited(order) } else { self.open_accounts };
+            if !is_opened {
                 return Some(format!("there is no account {account}: check the number with the account holder"));
             }
         }

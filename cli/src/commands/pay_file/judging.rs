@@ -4,6 +4,7 @@ use super::{FAULTS_SHOWN, PayFile};
 use crate::back_office::pay_file::accounts::Accounts;
 use crate::back_office::pay_file::input::Input;
 use crate::back_office::pay_file::orders::Order;
+use crate::back_office::pay_file::other_banks;
 use crate::back_office::pay_file::outcome::Outcome;
 use crate::back_office::pay_file::paid::{Found, Payments};
 use crate::back_office::similar::{self, Allowed, Comparison, Findings, KeyState, Resolution};
@@ -204,6 +205,23 @@ impl PayFile {
         let warnings: Vec<String> = findings.general_warnings.iter().cloned().chain(others).collect();
         super::note_warnings(&warnings);
         warnings
+    }
+
+    /// Waits for the rows that were paid to other banks; a dry run only looks. Those that are not settled no longer count
+    /// as paid before.
+    pub(super) async fn follow(
+        &self,
+        (payments, accounts): (&Payments<'_>, &Accounts),
+        orders: &[Order],
+        outcomes: &mut BTreeMap<usize, Outcome>,
+        earlier: &mut EarlierRows,
+    ) {
+        let Some(gateway) = &accounts.gateway else { return };
+        let timeout = if self.dry_run { Duration::ZERO } else { Duration::from_secs(self.timeout) };
+        other_banks::follow((payments, gateway), (orders, earlier.payments.as_slice()), outcomes, timeout).await;
+        earlier.payments.retain(|(place, _)| {
+            !matches!(outcomes.get(place), Some(Outcome::InTransit { .. } | Outcome::Returned { .. }))
+        });
     }
 
     /// Finds and shows the rows whose payment was returned or recalled since. Gives a warning if the node cannot tell.

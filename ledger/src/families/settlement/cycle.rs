@@ -85,7 +85,7 @@ pub fn settlement_preview(
 
 impl Execution<'_, '_> {
     /// Refuses a member that is suspended, or removed without a successor.
-    pub(super) fn check_active(&mut self, code: InstitutionCode) -> Result<(), Stop> {
+    pub(crate) fn check_active(&mut self, code: InstitutionCode) -> Result<(), Stop> {
         match administrator(self.overlay, code)?.is_some() {
             true => Ok(()),
             false => Err(RefusalReason::InstitutionInactive(code).into()),

@@ -2,7 +2,7 @@
 //!
 //! The creditor institution gives value at once, so each needs room under the credit line that it has granted the debtor.
 
-use super::{bilateral, check_form, refused};
+use super::{check_form, refused};
 use crate::execution::{Execution, Stop, attempted, not_zero};
 use syndic_types::account::AccountId;
 use syndic_types::asset::{AssetCode, AssetKind};
@@ -22,12 +22,7 @@ impl Execution<'_, '_> {
         amount: Amount,
         asset: AssetCode,
     ) -> Result<(), Stop> {
-        self.check_active(debtor)?;
-        self.check_active(creditor)?;
-        let owed = bilateral(&self.clearing_member(currency, debtor)?, creditor).owed.saturating_add(amount.get());
-        if owed > bilateral(&self.clearing_member(currency, creditor)?, debtor).credit_line {
-            return Err(refused(Refusal::OverCreditLine(debtor, creditor)));
-        }
+        self.check_credit_line(currency, (debtor, creditor), amount)?;
         let reference = asset.as_str().parse().unwrap_or_default();
         self.owe(currency, debtor, &[Obligation { creditor, amount, priority: PRIORITY_NORMAL, reference }])
     }

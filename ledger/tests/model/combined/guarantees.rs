@@ -22,6 +22,7 @@ macro_rules! select {
 }
 
 mod bounded_authority;
+mod bundles;
 mod completion;
 mod coverage;
 mod exchanges;
@@ -42,8 +43,8 @@ use coverage::Coverage;
 use findings::{Findings, Guarantee};
 use ledger::{Ledger, Step};
 use syndic_types::families::{
-    agreement, alias, approval, authority, contract, distribution, entitlement, firm_quote, fx, hold, mandate,
-    payment_return, payout, policy, restricted_key, settlement, standing_order,
+    agreement, alias, approval, authority, contract, distribution, entitlement, firm_quote, fx, hold, interbank,
+    mandate, payment_return, payout, policy, restricted_key, settlement, standing_order,
 };
 use syndic_types::governance::Change;
 use syndic_types::instruction::FamilyInstruction as Family;

@@ -28,7 +28,7 @@ macro_rules! kinds {
                     | payout::Instruction::Release { .. }
                 ) => None,
                 // The checkers of the guarantees cover what protocol 4 adds.
-                Family::Authority(_) | Family::Entitlement(_) | Family::FirmQuote(_)
+                Family::Authority(_) | Family::Entitlement(_) | Family::FirmQuote(_) | Family::Interbank(_)
                 | Family::Agreement(agreement::Instruction::Refund { .. })
                 | Family::Distribution(distribution::Instruction::Limit { .. })
                 | Family::Distribution(distribution::Instruction::Defer { .. })

@@ -4,6 +4,7 @@ mod backfill;
 pub(crate) mod secrets;
 mod standby;
 
+pub mod gateways;
 pub mod replicas;
 
 use super::{Config, ConfigError, Source};
@@ -13,7 +14,7 @@ use std::path::{Path, PathBuf};
 type Check = fn(&Config) -> Result<(), ConfigError>;
 
 /// These run whenever a configuration is loaded or reloaded.
-const CHECKS: &[Check] = &[replicas::check, backfill::check, secrets::check, standby::check];
+const CHECKS: &[Check] = &[replicas::check, backfill::check, secrets::check, standby::check, gateways::check];
 
 impl Config {
     /// The effective value of a key; empty if it is not set. Internal to Syndic's crates.

@@ -122,6 +122,22 @@ pub const KEYS: &[Key] = &[
                   statements and payee name checks",
     },
     Key {
+        name: "gateways",
+        default: Some(""),
+        meaning: "on a private ledger, the comma-separated URLs of the bank's gateways, as https://HOST:PORT; set it on \
+                  every node that serves customers",
+    },
+    Key {
+        name: "gateway_token",
+        default: Some(""),
+        meaning: "path of the file with the token that the gateways require",
+    },
+    Key {
+        name: "gateway_ca",
+        default: Some(""),
+        meaning: "path of the CA certificates (PEM) of the gateways, if the system does not trust them",
+    },
+    Key {
         name: "oidc_issuer",
         default: Some(""),
         meaning: "issuer URL of an OpenID Connect provider whose JWTs are accepted as credentials",

@@ -152,6 +152,11 @@ fn shown_by_added_family(before: &Ledger, after: &Ledger, own: Subject, any: &An
         Family::Settlement(settlement::Instruction::Convert { account, from_asset, amount, .. }) => {
             (own, *account, *from_asset, total(amount))
         }
+        Family::Interbank(interbank::Instruction::Send { channel, sequence, total: amount, .. }) => {
+            let [Some(payer), _] = bundles::accounts(before, *channel) else { return vec![] };
+            let key = StateKey::Interbank(interbank::Key::Bundle(*channel, *sequence));
+            (Subject::Entry(key), payer, channel.currency, total(amount))
+        }
         Family::Policy(policy::Instruction::Abandon { asset, account }) => {
             (own, *account, *asset, total(&before.holding(*account, *asset).available))
         }
@@ -198,6 +203,9 @@ fn invoked(id: PaymentId, up_to: &[Any]) -> Vec<Subject> {
         (_, Family::Fx(fx::Instruction::Pay { asset, route, .. })) => {
             let taken = [*asset].into_iter().chain(route.iter().map(|hop| hop.asset));
             taken.zip(route).map(|(from, hop)| Subject::Quote(from, hop.asset)).collect()
+        }
+        (_, Family::Interbank(interbank::Instruction::Accept { channel, sequence, .. })) => {
+            vec![Subject::Entry(StateKey::Interbank(interbank::Key::Bundle(*channel, *sequence)))]
         }
         (_, Family::Distribution(distribution::Instruction::Pay { asset, .. })) => vec![Subject::Distribution(*asset)],
         (_, Family::Entitlement(entitlement::Instruction::Claim { claim, .. })) => vec![Subject::Arrears(claim.asset)],

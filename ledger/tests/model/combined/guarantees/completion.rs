@@ -38,6 +38,14 @@ pub(super) fn observe(step: Step<'_>) {
                 }
             }
             Family::Agreement(agreement::Instruction::Run { agreement: id }) => check_paused_clause(step, *id),
+            // The receiver has accepted nothing yet, so it may still close its account.
+            Family::Interbank(&interbank::Instruction::Send {
+                channel, total, mode: interbank::Mode::Gross, ..
+            }) => {
+                if let ([Some(payer), Some(payee)], false) = (bundles::accounts(before, channel), total.is_zero()) {
+                    check_payable(before, "a bundle", pay(payer, payee, channel.currency, total));
+                }
+            }
             _ => {}
         }
     }

@@ -28,6 +28,17 @@ kinds! {
     "governance succeed": Family::Governance(Propose { changes, .. })
         if changes.iter().any(|change| matches!(change, Change::Succeed { .. })),
     "hold defer": Family::Hold(hold::Instruction { action: hold::Action::Defer { .. }, .. }),
+    "interbank accept": Family::Interbank(interbank::Instruction::Accept { .. }),
+    "interbank accept in part": Family::Interbank(interbank::Instruction::Accept { rejected, .. }) if !rejected.is_empty(),
+    "interbank expire": Family::Interbank(interbank::Instruction::Expire { .. }),
+    "interbank reject": Family::Interbank(interbank::Instruction::Reject { .. }),
+    "interbank send empty": Family::Interbank(interbank::Instruction::Send { note: None, .. }),
+    "interbank send gross": Family::Interbank(interbank::Instruction::Send {
+        note: Some(_), mode: interbank::Mode::Gross, ..
+    }),
+    "interbank send net": Family::Interbank(interbank::Instruction::Send {
+        note: Some(_), mode: interbank::Mode::Net, ..
+    }),
     "payment_return return_part": Family::PaymentReturn(payment_return::Instruction {
         action: payment_return::Action::ReturnPart { .. }, ..
     }),

@@ -93,6 +93,7 @@ impl Run<'_> {
         completion::observe(step);
         returns::observe(step);
         self.names.observe(step);
+        bundles::observe(step);
         true
     }
 
@@ -185,6 +186,10 @@ pub(super) fn program(seed: u64, protocols: [u32; 2], findings: &Rc<Findings>, c
             && let Some(cue) = cues.pop_front()
         {
             run.play(dice, cue);
+            continue;
+        }
+        if run.ledger.protocol >= 4 && dice.chance(6) {
+            run.play(dice, Cue::Generate(bundles::any));
             continue;
         }
         match dice.below(100) {

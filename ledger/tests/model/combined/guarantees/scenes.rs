@@ -23,6 +23,9 @@ const SCENES: [Scene; 10] =
     [dividend, dividend, pledged_redemption, long_pause, new_keys, escrow, escrow, stale_offer, departure, bank_codes];
 
 pub(super) fn any(dice: &Dice, ledger: &Ledger) -> Vec<Cue> {
+    if ledger.protocol >= 4 && dice.chance(12) {
+        return bundles::scene(dice, ledger);
+    }
     dice.pick(&SCENES)(dice, ledger)
 }
 

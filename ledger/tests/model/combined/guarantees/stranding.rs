@@ -84,6 +84,7 @@ pub(super) fn check_wind_down(ledger: &Ledger) {
         let is_active = match key {
             StateKey::Agreement(agreement::Key::Agreement(id)) => copy.active_agreement(id).is_some(),
             StateKey::Contract(contract::Key::Contract(id)) => copy.active_contract(id).is_some(),
+            StateKey::Interbank(interbank::Key::Bundle(..)) => true,
             _ => false,
         };
         if is_reserving || is_active {

@@ -1,7 +1,8 @@
-//! Whether two spellings are the same name, nearly the same, or different.
+//! Whether two spellings are the same name, nearly the same, or different. Internal: shared by the node and the gateway.
 
+use crate::name::NameMatch;
 use icu_normalizer::DecomposingNormalizerBorrowed;
-use syndic_api_schema::name::NameMatch;
+
 
 const TITLES: [&str; 8] = ["mr", "mrs", "ms", "miss", "dr", "prof", "herr", "frau"];
 const LEGAL_FORMS: &str =
@@ -10,7 +11,7 @@ const LEGAL_FORMS: &str =
 const LEGAL_SUFFIXES: [&str; 3] = ["股份有限公司", "有限责任公司", "有限公司"];
 
 /// The best result of a name against the recorded names of an account.
-pub(super) fn best(given: &str, recorded: &[Box<str>]) -> NameMatch {
+pub fn best(given: &str, recorded: &[Box<str>]) -> NameMatch {
     let (given, mut best) = (spellings(given), NameMatch::NoMatch);
     for recorded in recorded.iter().flat_map(|name| spellings(name)) {
         for given in given.iter().filter(|words| !words.is_empty()) {

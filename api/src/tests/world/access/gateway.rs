@@ -1,0 +1,138 @@
+//! The routes of a private ledger's node, with a prepared gateway on loopback.
+
+use super::*;
+use axum::extract::State;
+use axum::response::IntoResponse;
+use std::sync::Mutex;
+use syndic_api_schema::gateway::{GATEWAY, OUTBOUND_QUERY, PAYEES, PROXY_RECORD};
+use syndic_types::genesis::GenesisInstitution;
+use syndic_types::instruction::Actor;
+
+const TOKEN: &str = "the-token-of-the-node";
+
+/// The path and query of each request that a gateway got, with its body.
+type Requests = Arc<Mutex<Vec<String>>>;
+
+/// The id of the one payment of an account.
+fn id(payer: u64) -> String {
+    format!("{}:0.{payer}", "a1".repeat(32))
+}
+
+fn payment(payer: u64) -> Value {
+    let (from, to) = (account(payer).to_string(), account(9).to_string());
+    json!({"payment": id(payer), "state": "sent", "payer": from, "payee": to, "asset": "CZK", "amount": "5"})
+}
+
+/// Knows a payment of account 1 and one of account 2.
+async fn answer_as_gateway(State(requests): State<Requests>, request: Request<Body>) -> Response {
+    let (head, body) = request.into_parts();
+    if head.headers["authorization"] != format!("Bearer {TOKEN}") {
+        return StatusCode::UNAUTHORIZED.into_response();
+    }
+    let body = axum::body::to_bytes(body, 1 << 20).await.unwrap();
+    requests.lock().unwrap().push(format!("{} {}", head.uri, String::from_utf8_lossy(&body)));
+    let path = head.uri.path().replace("%3A", ":");
+    let answer = match [1, 2].into_iter().find(|payer| path.contains(&id(*payer))) {
+        Some(payer) if path.ends_with("/proof") => json!({"payment": id(payer), "file": "proof"}),
+        Some(payer) => payment(payer),
+        None if path == OUTBOUND_QUERY => json!({"payments": [payment(1), payment(2)]}),
+        None if path == PAYEES => json!({"payee": account(9).to_string(), "height": "1"}),
+        None => return (StatusCode::NOT_FOUND, axum::Json(Problem::new(ProblemKind::NotFound, "no"))).into_response(),
+    };
+    axum::Json(answer).into_response()
+}
+
+async fn serve(router: Router) -> String {
+    let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let url = format!("http://{}", listener.local_addr().unwrap());
+    tokio::spawn(async move { axum::serve(listener, router).await });
+    url
+}
+
+/// A node of bank AA's ledger. YY and ZZ have no node, and ZZ stands for another bank.
+async fn node_with(settings: &str) -> Doors {
+    let mut genesis = genesis();
+    let mut institutions = genesis.institutions.into_vec();
+    for (code, operator) in [("YY", 77), ("ZZ", 9)] {
+        institutions.push(GenesisInstitution {
+            code: code.parse().unwrap(),
+            operator: KeySet::single(key(operator).public()),
+            node_key: None,
+            candidate: None,
+            approvals: List::new(),
+            ..institutions[0].clone()
+        });
+    }
+    genesis.institutions = List::try_from(institutions).unwrap();
+    let mut doors = Doors::of(genesis, settings).await;
+    assert_eq!(ask(&doors.public, "", GATEWAY, None).await.0, 404);
+    let (by, topic) = (Actor::Institution("ZZ".parse().unwrap()), "AA".parse().unwrap());
+    let record = Instruction::RecordPut { by, document: PROXY_RECORD, topic, supersedes: None };
+    doors.world.submit_directly(doors.world.sign(record, clock::now().saturating_add(60_000))).await;
+    doors.world.step();
+    doors
+}
+
+/// A node whose first gateway always fails.
+async fn private_node(token: &str) -> (Doors, Requests) {
+    let requests = Requests::default();
+    let broken = serve(Router::new().fallback(async || StatusCode::BAD_GATEWAY)).await;
+    let working = serve(Router::new().fallback(answer_as_gateway).with_state(requests.clone())).await;
+    let file = tempfile::NamedTempFile::new().unwrap();
+    std::fs::write(file.path(), format!("{token}\n")).unwrap();
+    let settings = format!("gateways = '{broken},{working}'\ngateway_token = '{}'", file.path().display());
+    (node_with(&settings).await, requests)
+}
+
+#[tokio::test]
+async fn a_payment_outside_the_scope_looks_like_one_that_does_not_exist() {
+    let (doors, requests) = private_node(TOKEN).await;
+    let token = doors.token(Role::Reader, &account(1).to_string(), |_| {});
+    let get = async |payer, rest: &str| {
+        let (status, text) = ask(&doors.api, &token, &format!("/v1/outbound/{}{rest}", id(payer)), None).await;
+        (status, text.replace(&id(payer), "ID"))
+    };
+    for rest in ["", "?wait=5000", "/proof"] {
+        let foreign = get(2, rest).await;
+        assert_eq!((foreign.0, &foreign), (404, &get(3, rest).await), "{rest}");
+    }
+    assert!(requests.lock().unwrap().iter().all(|request| !request.contains("wait") && !request.contains("proof")));
+    for rest in ["", "?wait=5000", "/proof"] {
+        assert_eq!(get(1, rest).await.0, 200, "{rest}");
+    }
+
+    let query = json!({"payments": [id(1), id(2)], "wait": 5000});
+    let (_, text) = ask(&doors.api, &token, OUTBOUND_QUERY, Some(&query)).await;
+    assert_eq!(serde_json::from_str::<Value>(&text).unwrap(), json!({"payments": [payment(1)]}));
+    let waited_for = requests.lock().unwrap().pop().unwrap();
+    assert!(waited_for.contains(&id(1)) && !waited_for.contains(&id(2)), "{waited_for}");
+    let too_many = json!({"payments": vec![id(1); 1_001]});
+    assert_eq!(ask(&doors.api, &token, OUTBOUND_QUERY, Some(&too_many)).await.0, 400);
+}
+
+#[tokio::test]
+async fn only_the_payer_adds_a_payee() {
+    let (doors, requests) = private_node(TOKEN).await;
+    let token = doors.token(Role::Submitter, &account(1).to_string(), |_| {});
+    for (payer, name, expected) in [(2, "Bob".to_owned(), 403), (1, "B".repeat(141), 400), (1, "Bob".to_owned(), 200)] {
+        assert!(requests.lock().unwrap().is_empty());
+        let (payer, payee) = (account(payer).to_string(), account(9).to_string());
+        let body = json!({"payer": payer, "payee": payee, "name": name});
+        assert_eq!(ask(&doors.api, &token, PAYEES, Some(&body)).await.0, expected);
+        let query = format!("{PAYEES}?payer={payer}&payee={payee}&name={name}");
+        assert_eq!(ask(&doors.api, &token, &query, None).await.0, expected);
+    }
+    let requests = requests.lock().unwrap();
+    assert!(requests.len() == 2 && requests[0] == requests[1], "{requests:?}");
+}
+
+#[tokio::test]
+async fn without_a_usable_gateway_the_other_banks_are_listed_and_no_payment_is_denied() {
+    for doors in [private_node("an-outdated-token").await.0, node_with("").await] {
+        let (_, text) = ask(&doors.public, "", GATEWAY, None).await;
+        assert_eq!(serde_json::from_str::<Value>(&text).unwrap(), json!({"bank": "AA", "other_banks": ["ZZ"]}));
+        let token = doors.token(Role::Reader, "all", |_| {});
+        let (status, text) = ask(&doors.api, &token, &format!("/v1/outbound/{}", id(1)), None).await;
+        assert!(status == 503 && text.contains("pending") && !text.contains("127.0.0.1"), "{text}");
+    }
+}

@@ -1,0 +1,122 @@
+//! The lists of channels and bundles, and what clients of release 0.2.0 get of their events and their permission.
+
+use super::access::{Doors, ask};
+use super::authority::execute;
+use super::*;
+use crate::access::caller::Role;
+use serde_json::{Value, json};
+use syndic_api_schema::families::interbank::views::{BUNDLES, BundlePage, CHANNELS, ChannelPage};
+use syndic_api_schema::families::restricted_key::{KeyPermission, RESTRICTED_KEYS, RestrictedKeyPage};
+use syndic_types::genesis::GenesisAccount;
+
+fn settlement_account(bank: &str) -> AccountId {
+    AccountId { institution: bank.parse().unwrap(), ..account(1) }
+}
+
+/// Executes instructions that the operators of AA and BB and all accounts sign.
+async fn apply(world: &mut World, instructions: Value) -> String {
+    let all: Vec<InstructionFields> = serde_json::from_str(&instructions.to_string()).unwrap();
+    let all = all.iter().map(|fields| Instruction::try_from(fields).unwrap()).collect();
+    execute(world, &[9, 100 + b'A', 100 + b'B'], all).await
+}
+
+fn channel(lane: u8) -> Value {
+    json!({"currency": "CZK", "from": "AA", "to": "BB", "lane": lane})
+}
+
+fn send(lane: u8, sequence: u64) -> Value {
+    let envelope = |key: &str| json!({"reader": key.repeat(32), "ciphertext": "00"});
+    json!({
+        "kind": "interbank-send", "channel": channel(lane), "sequence": sequence.to_string(), "total": "250",
+        "root": "7a".repeat(32), "mode": "gross", "expires": clock::now().saturating_add(600_000).get().to_string(),
+        "bookmark": "0b", "body": "c3", "note": {"commitment": "00".repeat(32), "envelopes": [envelope("aa"), envelope("bb")]}
+    })
+}
+
+/// AA and BB are members of the clearing of CZK, and have sealing keys.
+async fn two_banks() -> Doors {
+    let mut genesis = genesis();
+    let mut accounts = genesis.accounts.into_vec();
+    accounts.push(GenesisAccount { account: settlement_account("BB"), ..accounts[0].clone() });
+    genesis.accounts = List::try_from(accounts).unwrap();
+    let mut doors = Doors::of(genesis, "").await;
+    let join = |bank: &str| json!({"kind": "settlement-join", "currency": "CZK", "account": settlement_account(bank).to_string()});
+    let register =
+        |bank: &str, key: &str| json!({"kind": "sealed-register", "institution": bank, "key": key.repeat(32)});
+    let open = json!({"kind": "settlement-open", "currency": "CZK", "anchor": "0", "interval": "60000"});
+    apply(&mut doors.world, json!([open, join("AA"), join("BB"), register("AA", "aa"), register("BB", "bb")])).await;
+    doors
+}
+
+#[tokio::test]
+async fn channels_and_open_bundles_are_listed_to_their_two_banks() {
+    let mut doors = two_banks().await;
+    let sent = apply(&mut doors.world, json!([send(0, 1), send(0, 2), send(3, 1)])).await;
+    let accept = json!({"kind": "interbank-accept", "channel": channel(0), "sequence": "1", "rejected": []});
+    apply(&mut doors.world, json!([accept])).await;
+
+    let page: ChannelPage = doors.world.get(&format!("{CHANNELS}?currency=CZK&from=AA&lane=0")).await;
+    let expected =
+        json!([{"channel": channel(0), "next_sequence": "3", "bookmark": "0b", "open": ["2"], "accepted": "1"}]);
+    assert_eq!((page.height, json!(page.channels)), (Whole(3), expected));
+    let page: BundlePage = doors.world.get(&format!("{BUNDLES}?institution=BB")).await;
+    let open: Vec<_> = page.bundles.iter().map(|bundle| (bundle.sequence.0, bundle.sent.0.to_string())).collect();
+    assert_eq!(open, [(2, format!("{sent}:1")), (1, format!("{sent}:2"))]);
+    assert!(doors.world.get::<BundlePage>(&format!("{BUNDLES}?to=AA")).await.bundles.is_empty());
+
+    let (receiver, customer) = (settlement_account("BB").to_string(), account(2).to_string());
+    for (scope, count) in [("AA", 2), (receiver.as_str(), 2), ("CC", 0), (customer.as_str(), 0)] {
+        let token = doors.token(Role::Reader, scope, |_| {});
+        for (route, list) in [(CHANNELS, "channels"), (BUNDLES, "bundles")] {
+            let answer: Value = serde_json::from_str(&ask(&doors.api, &token, route, None).await.1).unwrap();
+            assert_eq!(answer[list].as_array().unwrap().len(), count, "{scope} {route}");
+        }
+    }
+}
+
+#[tokio::test]
+async fn the_last_settlement_account_of_a_bank_that_left_still_sees_its_channels() {
+    let mut doors = two_banks().await;
+    let leave = json!({"kind": "settlement-leave", "currency": "CZK", "institution": "AA"});
+    apply(&mut doors.world, json!([send(0, 1), leave])).await;
+    let token = doors.token(Role::Reader, &settlement_account("AA").to_string(), |_| {});
+    let page: ChannelPage = serde_json::from_str(&ask(&doors.api, &token, CHANNELS, None).await.1).unwrap();
+    assert_eq!(page.channels.len(), 1);
+}
+
+#[tokio::test]
+async fn the_permission_for_bundles_is_only_in_fields_that_released_clients_ignore() {
+    let mut doors = two_banks().await;
+    let (owner, until) = (settlement_account("AA").to_string(), clock::now().saturating_add(600_000).get().to_string());
+    let grant = json!({
+        "kind": "restricted-key-grant", "owner": owner, "terms": {"permissions": ["record", "interbank"], "until": until},
+        "key": "ed25519:3b6a27bcceb6a42d62a3a8d02a6f0d73653215771de243a63ac048a18b59da29"
+    });
+    let id = apply(&mut doors.world, json!([grant])).await;
+    let page: Value = doors.world.get(&format!("{RESTRICTED_KEYS}?owner={owner}")).await;
+    assert_eq!(page["keys"][0]["terms"], json!({"permissions": ["record"], "until": until}));
+    assert_eq!(page["keys"][0]["all_permissions"], json!(["record", "interbank"]));
+    let RestrictedKeyPage { keys, .. } = serde_json::from_value(page).unwrap();
+    assert_eq!(keys[0].terms.permissions, [KeyPermission::Record, KeyPermission::Interbank]);
+    let status: Value = doors.world.get(&routes::path(routes::TRANSACTION, &id)).await;
+    assert_eq!(status["content"]["instructions"], json!([]));
+}
+
+#[tokio::test]
+async fn the_events_of_bundles_are_only_in_a_field_that_released_clients_ignore() {
+    let mut doors = two_banks().await;
+    let register = json!({"kind": "sealed-register", "institution": "AA", "key": "aa".repeat(32)});
+    let id = apply(&mut doors.world, json!([register, send(0, 1)])).await;
+    let kinds = |list: &Value| -> Vec<String> {
+        list.as_array().unwrap().iter().map(|event| event["detail"]["kind"].as_str().unwrap().to_owned()).collect()
+    };
+    let status: Value = doors.world.get(&routes::path(routes::TRANSACTION, &id)).await;
+    assert_eq!(kinds(&status["events"]), ["sealed-registered"]);
+    assert_eq!(kinds(&status["all_events"]), ["sealed-registered", "interbank-sent"]);
+    assert_eq!(serde_json::from_value::<TransactionStatus>(status).unwrap().events.len(), 2);
+
+    let path = routes::path(routes::ACCOUNT_HISTORY, &settlement_account("BB").to_string());
+    let history: Value = doors.world.get(&path).await;
+    assert!(kinds(&history["entries"][0]["all_events"]).contains(&"interbank-sent".to_owned()), "{history}");
+    assert!(!history["entries"][0]["events"].to_string().contains("interbank"), "{history}");
+}

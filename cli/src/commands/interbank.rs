@@ -1,0 +1,33 @@
+//! `syndic interbank`: follow, read, prove and audit the payments that banks exchange in bundles.
+
+mod audit;
+mod history;
+mod open;
+pub(crate) mod proof;
+mod status;
+
+use crate::context::GlobalArguments;
+use crate::terminal::failure::Failure;
+use clap::Subcommand;
+
+/// The commands.
+#[derive(Debug, Subcommand)]
+pub(crate) enum InterbankCommand {
+    /// List the shared ledger's channels, or show how far a private ledger's payments to other banks have come
+    Status(status::Status),
+    /// Decrypt a bundle with the sealing key of one of its banks or auditors, and show its payments
+    Open(open::Open),
+    /// Fetch the proof of one payment's outcome, which `syndic verify` checks against the shared ledger's genesis
+    Proof(proof::Proof),
+    /// Match a bank's bundles with its settlement account and its private ledger; exit status 1 means findings
+    Audit(audit::Audit),
+}
+
+pub(crate) async fn run(global: &GlobalArguments, command: &InterbankCommand) -> Result<(), Failure> {
+    match command {
+        InterbankCommand::Status(command) => status::run(global, command).await,
+        InterbankCommand::Open(command) => open::run(global, command).await,
+        InterbankCommand::Proof(command) => proof::run(global, command).await,
+        InterbankCommand::Audit(command) => audit::run(global, command).await,
+    }
+}

@@ -1,0 +1,393 @@
+//! The payments of a transaction that go from a private ledger to customers of other banks.
+//!
+//! The receipt only shows that the payer was debited, so a command reports success only once the gateway says `settled`.
+
+use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::{output, quoting};
+use serde::Serialize;
+use std::collections::BTreeSet;
+use std::time::Duration;
+use syndic_client::api::booking::{BOOKINGS_LIMIT_MAX, BookingsQuery};
+use syndic_client::api::gateway::{GatewayInfo, OutboundId};
+use syndic_client::api::payment_record::{PAYMENTS, PaymentPage};
+use syndic_client::api::text::DigestText;
+use syndic_client::api::transaction::{Direction, Posting, TransactionState, TransactionStatus};
+use syndic_client::client::Client;
+use syndic_client::outbound::Delivery;
+use syndic_types::account::AccountId;
+use syndic_types::families::{fx, payment_order, payment_return, standing_order};
+use syndic_types::instruction::{Instruction, PaymentId};
+use syndic_types::payment_record::PaymentRecordId;
+use syndic_types::transaction::TransactionId;
+
+/// How long to try opening a proxy account that may exist already.
+const OPENING_PATIENCE: Duration = Duration::from_secs(10);
+
+/// A payer and a payee.
+type Parties = (AccountId, AccountId);
+
+/// The payments that an instruction makes at once, in the order of their parts.
+fn paid_by(instruction: &Instruction) -> Vec<Parties> {
+    match instruction {
+        Instruction::Transfer(transfer) => vec![(transfer.from, transfer.to)],
+        Instruction::Split { from, parts, .. } => parts.iter().map(|part| (*from, part.to)).collect(),
+        Instruction::PaymentReturn(own) if !matches!(own.action, payment_return::Action::Recall) => {
+            vec![(own.original.payee, own.original.payer)]
+        }
+        Instruction::Fx(own) => match &**own {
+            fx::Instruction::Pay { from, to, .. } => vec![(*from, *to)],
+            _ => Vec::new(),
+        },
+        _ => Vec::new(),
+    }
+}
+
+/// The parties of the standing order that an instruction creates.
+fn scheduled_by(instruction: &Instruction) -> Option<Parties> {
+    match instruction {
+        Instruction::StandingOrder(own) => match &own.action {
+            standing_order::Action::Create(terms) => Some((own.order.payer, terms.payee)),
+            _ => None,
+        },
+        Instruction::PaymentOrder(own) => {
+            let payment_order::Instruction::CreateDated { order, terms, .. } = &**own;
+            Some((order.payer, terms.payee))
+        }
+        _ => None,
+    }
+}
+
+fn parties_of(instructions: &[Instruction]) -> Vec<Parties> {
+    instructions.iter().flat_map(|each| paid_by(each).into_iter().chain(scheduled_by(each))).collect()
+}
+
+/// The instructions whose payees only the ledger knows, such as a refund or an escrow, and that may have paid another bank.
+fn unforeseen(instructions: &[Instruction], postings: &[Posting]) -> BTreeSet<u8> {
+    let is_foreseen = |index: u8| instructions.get(usize::from(index)).is_some_and(|own| !paid_by(own).is_empty());
+    let bank_of = |posting: &Posting| posting.account.as_deref()?.parse::<AccountId>().ok().map(|own| own.institution);
+    let debits = postings.iter().filter(|own| own.direction == Direction::Debit && own.account.is_some());
+    let mut indexes: BTreeSet<u8> = debits.map(|debit| debit.instruction).collect();
+    indexes.retain(|index| {
+        let own = || postings.iter().filter(|posting| posting.instruction == *index);
+        let banks: BTreeSet<_> = own().filter_map(bank_of).collect();
+        // A credential may see the debit alone.
+        !is_foreseen(*index) && (banks.len() > 1 || own().all(|posting| posting.direction == Direction::Debit))
+    });
+    indexes
+}
+
+/// The payments to other banks that some instructions of an applied transaction made, from the node's payment records.
+async fn discover(
+    client: &Client,
+    transaction: TransactionId,
+    indexes: &BTreeSet<u8>,
+) -> Result<Vec<Delivery>, String> {
+    if indexes.is_empty() {
+        return Ok(Vec::new());
+    }
+    let Some(gateway) = client.gateway().await.map_err(|error| error.to_string())? else { return Ok(Vec::new()) };
+    let (wanted, limit) = (Some(DigestText(transaction.0)), Some(BOOKINGS_LIMIT_MAX));
+    let query = BookingsQuery { transaction: wanted, limit, ..BookingsQuery::default() };
+    let page: PaymentPage = client.fetch(PAYMENTS, &query).await.map_err(|error| error.to_string())?;
+    if page.payments.is_empty() {
+        return Err("the node does not list its payments".to_owned());
+    }
+    let mut deliveries = Vec::new();
+    for record in &page.payments {
+        // The gateway's own bookings go to no other bank.
+        if record.originator.as_ref().is_some_and(|payer| gateway.is_proxy(payer.0)) {
+            return Ok(Vec::new());
+        }
+        if let Some(payee) = record.beneficiary.as_ref().filter(|payee| gateway.is_proxy(payee.0)) {
+            let id = record.record_id().ok_or("the node gave a malformed payment id")?;
+            deliveries
+                .extend(indexes.contains(&id.instruction.instruction).then(|| Delivery::new(OutboundId(id), payee.0)));
+        }
+    }
+    Ok(deliveries)
+}
+
+/// The proxy accounts that some instructions pay.
+#[derive(Debug, Default)]
+pub(crate) struct Proxies {
+    /// Also those of standing orders.
+    parties: Vec<Parties>,
+    /// The instruction, part and payee of each payment that is made at once.
+    payments: Vec<(u8, u16, AccountId)>,
+}
+
+impl Proxies {
+    /// Asks the node which of the payees are at other banks.
+    pub(crate) async fn of(client: &Client, instructions: &[Instruction]) -> Result<Self, Failure> {
+        let gateway = client.gateway_for(&parties_of(instructions)).await?;
+        Ok(gateway.map(|gateway| Self::at(&gateway, instructions)).unwrap_or_default())
+    }
+
+    fn at(gateway: &GatewayInfo, instructions: &[Instruction]) -> Self {
+        let mut parties = parties_of(instructions);
+        // Only the gateway debits a proxy account, and its own bookings go to no other bank.
+        if parties.iter().any(|(payer, _)| gateway.is_proxy(*payer)) {
+            return Self::default();
+        }
+        parties.retain(|(_, payee)| gateway.is_proxy(*payee));
+        let mut payments = Vec::new();
+        for (index, instruction) in (0..=u8::MAX).zip(instructions) {
+            for (part, (_, payee)) in (0..=u16::MAX).zip(paid_by(instruction)) {
+                payments.extend(gateway.is_proxy(payee).then_some((index, part, payee)));
+            }
+        }
+        Self { parties, payments }
+    }
+
+    /// Opens those that do not exist. A payment to an open one needs no gateway to be accepted.
+    pub(crate) async fn open(&self, client: &Client, timeout: Duration) -> Result<(), Failure> {
+        for &(payer, payee) in &self.parties {
+            let Err(error) = client.account(&payee.to_string()).await else { continue };
+            match error.problem().map(|problem| problem.status) {
+                Some(404) => {
+                    client
+                        .confirm_payee(payer, payee, None, timeout)
+                        .await
+                        .map_err(|error| not_opened(error.into()))?;
+                    output::note(format_args!(
+                        "note:  {payee} is a new payee at another bank; `syndic payee add --name` checks a payee's name"
+                    ));
+                }
+                // The credential may not read the account. If it is missing, the ledger refuses the payment.
+                Some(401 | 403) => {
+                    if let Err(error) = client.confirm_payee(payer, payee, None, timeout.min(OPENING_PATIENCE)).await {
+                        output::note(format_args!("warning: cannot add the payee {payee}: {error}"));
+                    }
+                }
+                _ => return Err(error.into()),
+            }
+        }
+        Ok(())
+    }
+
+    /// The same payment, as an earlier transaction made it with the instruction at this index.
+    pub(crate) fn move_to(&mut self, instruction: u8) {
+        self.payments.iter_mut().for_each(|(index, ..)| *index = instruction);
+    }
+
+    /// Waits for the outcomes of the payments that an applied transaction made with these instructions and postings.
+    pub(crate) async fn follow(
+        &self,
+        client: &Client,
+        transaction: TransactionId,
+        (instructions, postings): (&[Instruction], &[Posting]),
+        timeout: Duration,
+    ) -> Outbound {
+        let (mut deliveries, mut doubt) = (self.deliveries(transaction), None);
+        match discover(client, transaction, &unforeseen(instructions, postings)).await {
+            Ok(found) => deliveries.extend(found),
+            Err(reason) => doubt = Some(reason),
+        }
+        client.await_deliveries(&mut deliveries, timeout).await;
+        Outbound { transaction, deliveries, doubt }
+    }
+
+    fn deliveries(&self, transaction: TransactionId) -> Vec<Delivery> {
+        let delivery = |&(instruction, part, payee): &(u8, u16, AccountId)| {
+            let instruction = PaymentId { transaction, instruction };
+            Delivery::new(OutboundId(PaymentRecordId { instruction, part }), payee)
+        };
+        self.payments.iter().map(delivery).collect()
+    }
+}
+
+/// The failure of a command that could not open a proxy account, and so sent nothing.
+pub(crate) fn not_opened(failure: Failure) -> Failure {
+    let exit = if failure.exit == Exit::Usage { Exit::Usage } else { Exit::Unreachable };
+    Failure::new(exit, format!("cannot add a payee at another bank: {}; no new payment was made", failure.error))
+        .hint("a first payment needs the bank's gateway; correct the cause and run the command again")
+        .code("payee_not_added")
+}
+
+/// The outcomes of a transaction's payments to other banks.
+#[derive(Debug)]
+pub(crate) struct Outbound {
+    transaction: TransactionId,
+    deliveries: Vec<Delivery>,
+    /// Why it is not known whether the transaction made further ones.
+    doubt: Option<String>,
+}
+
+/// One of them, for programs.
+#[derive(Serialize)]
+pub(crate) struct Listed {
+    payment: String,
+    payee: String,
+    /// `settled`, `returned` or `pending`.
+    state: &'static str,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    reason_code: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    uetr: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    shared_transaction: Option<String>,
+}
+
+fn state_of(delivery: &Delivery) -> &'static str {
+    match (delivery.is_pending(), delivery.is_returned()) {
+        (true, _) => "pending",
+        (false, true) => "returned",
+        (false, false) => "settled",
+    }
+}
+
+impl Listed {
+    pub(crate) fn of(delivery: &Delivery) -> Self {
+        let answer = delivery.answer.as_ref();
+        Self {
+            payment: delivery.payment.to_string(),
+            payee: delivery.payee.to_string(),
+            state: state_of(delivery),
+            reason_code: delivery.reason().map(String::from),
+            uetr: answer.and_then(|answer| answer.uetr.clone()),
+            shared_transaction: answer.and_then(|answer| answer.shared_transaction.as_ref()).map(|id| id.0.to_string()),
+        }
+    }
+}
+
+impl Outbound {
+    /// Waits for the outcomes of the payments of any transaction. One that was not applied has none.
+    pub(crate) async fn of(
+        client: &Client,
+        transaction: TransactionId,
+        status: &TransactionStatus,
+        timeout: Duration,
+    ) -> Result<Self, Failure> {
+        // All instructions or none, because their indexes name the payments.
+        let content = status.content.iter().filter(|_| status.state == TransactionState::Applied);
+        let read = content.flat_map(|content| &content.instructions).map(|fields| Instruction::try_from(fields).ok());
+        let instructions: Vec<Instruction> = read.collect::<Option<Vec<_>>>().unwrap_or_default();
+        let proxies = Proxies::of(client, &instructions).await?;
+        Ok(proxies.follow(client, transaction, (instructions.as_slice(), status.postings.as_slice()), timeout).await)
+    }
+
+    /// `pending` if any payment is or may be, or else `returned` if any is.
+    pub(crate) fn unsettled(&self) -> Option<&'static str> {
+        if self.doubt.is_some() {
+            return Some("pending");
+        }
+        ["pending", "returned"].into_iter().find(|state| self.deliveries.iter().any(|each| state_of(each) == *state))
+    }
+
+    pub(crate) fn listed(&self) -> Vec<Listed> {
+        self.deliveries.iter().map(Listed::of).collect()
+    }
+
+    /// A line for each payment, each after a line break.
+    pub(crate) fn text(&self) -> String {
+        let lines: Vec<String> = self
+            .deliveries
+            .iter()
+            .map(|each| format!("\npayment {} to {}: {each}", each.payment, each.payee))
+            .collect();
+        lines.concat()
+    }
+
+    /// Fails unless every payment is settled. The command's answer has listed them.
+    pub(crate) fn verdict(&self, node: &str) -> Result<(), Failure> {
+        let wait = || {
+            let (transaction, node) = (self.transaction, quoting::word(node));
+            format!("do not pay it again; `syndic tx {transaction} --wait 30 --node {node}` waits for its outcome")
+        };
+        let failure = if let Some(pending) = self.deliveries.iter().find(|each| each.is_pending()) {
+            let error = format!("the payer is debited, and the payment to {} is {pending}", pending.payee);
+            Failure::new(Exit::Unknown, error).code("payment_pending").hint(wait())
+        } else if let Some(doubt) = &self.doubt {
+            let error =
+                format!("the transaction is applied, but it may have a pending payment to another bank: {doubt}");
+            Failure::new(Exit::Unknown, error).code("payment_pending").hint(wait())
+        } else if let Some(returned) = self.deliveries.iter().find(|each| each.is_returned()) {
+            Failure::new(Exit::Refused, format!("the payment to {} was {returned}", returned.payee))
+                .code("payment_returned")
+                .hint("its amount goes back to the payer; to pay it again, use a new order id or idempotency key")
+        } else {
+            return Ok(());
+        };
+        Err(failure.answered())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use syndic_client::api::gateway::{OutboundPayment, OutboundState};
+    use syndic_client::api::number::Whole;
+    use syndic_types::codec::List;
+    use syndic_types::instruction::{Share, SplitPart};
+    use syndic_types::numbers::Amount;
+
+    fn account(code: &str) -> AccountId {
+        AccountId { institution: code.parse().unwrap(), number: 1.into() }
+    }
+
+    fn split(from: &str, payees: &[&str]) -> Instruction {
+        let parts: Vec<SplitPart> = payees.iter().map(|to| SplitPart { to: account(to), share: Share::Rest }).collect();
+        let (asset, amount) = ("DEM".parse().unwrap(), Amount::new(9));
+        Instruction::Split { from: account(from), asset, amount, parts: List::try_from(parts).unwrap() }
+    }
+
+    /// The payments to CD and EF from a ledger of AB.
+    fn deliveries(instructions: &[Instruction]) -> Vec<Delivery> {
+        let gateway = GatewayInfo::new(account("AB").institution, ["CD", "EF"].map(|code| account(code).institution));
+        Proxies::at(&gateway, instructions).deliveries("11".repeat(32).parse().unwrap())
+    }
+
+    #[test]
+    fn only_a_customers_credits_to_proxy_accounts_are_awaited() {
+        let found =
+            deliveries(&[Instruction::AccountClose { account: account("AB") }, split("AB", &["CD", "GH", "EF"])]);
+        let ids: Vec<String> = found.iter().map(|each| each.payment.to_string().split_off(64)).collect();
+        assert_eq!(ids, [":1.0", ":1.2"]);
+        assert!(deliveries(&[split("AB", &["CD"]), split("CD", &["AB"])]).is_empty());
+    }
+
+    #[test]
+    fn the_node_is_asked_about_a_debit_whose_payee_is_unknown_and_may_be_at_another_bank() {
+        let posting = |instruction: u8, direction: Direction, code: Option<&str>| Posting {
+            instruction,
+            account: code.map(|code| account(code).to_string()),
+            asset: "DEM".to_owned(),
+            amount: Whole(1),
+            direction,
+            after: Whole(0),
+        };
+        // A split, a payment to another bank, one within the bank, a burn, and a debit whose credit is hidden.
+        let mut postings = Vec::new();
+        for (index, payee) in [(0, Some("CD")), (1, Some("CD")), (2, Some("AB")), (3, None)] {
+            postings.extend([posting(index, Direction::Debit, Some("AB")), posting(index, Direction::Credit, payee)]);
+        }
+        postings.push(posting(4, Direction::Debit, Some("AB")));
+        assert_eq!(unforeseen(&[split("AB", &["CD"])], &postings), BTreeSet::from([1, 4]));
+        assert_eq!(unforeseen(&[], &postings), BTreeSet::from([0, 1, 4]));
+    }
+
+    #[test]
+    fn a_command_succeeds_only_if_every_payment_is_settled() {
+        use OutboundState::{Queued, Returned, Sent, Settled};
+        for (states, expected) in [
+            ([Some(Settled), Some(Settled)], None),
+            ([Some(Settled), Some(Returned)], Some((Exit::Refused, "returned"))),
+            ([Some(Returned), Some(Sent)], Some((Exit::Unknown, "pending"))),
+            ([Some(Queued), Some(Settled)], Some((Exit::Unknown, "pending"))),
+            ([Some(Settled), None], Some((Exit::Unknown, "pending"))),
+        ] {
+            let mut found = deliveries(&[split("AB", &["CD", "EF"])]);
+            for (delivery, state) in found.iter_mut().zip(states) {
+                let Some(state) = state else { continue };
+                let (asset, amount) = ("DEM".parse().unwrap(), Amount::new(1));
+                let mut answer =
+                    OutboundPayment::queued(delivery.payment, account("AB"), delivery.payee, asset, amount);
+                answer.state = state;
+                delivery.answer = Some(answer);
+            }
+            let outbound = Outbound { transaction: "11".repeat(32).parse().unwrap(), deliveries: found, doubt: None };
+            let exit = outbound.verdict("http://127.0.0.1:7100").err().map(|failure| failure.exit);
+            assert_eq!((exit, outbound.unsettled()), expected.unzip(), "{states:?}");
+        }
+    }
+}

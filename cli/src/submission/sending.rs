@@ -1,0 +1,275 @@
+//! Sending a signed transaction: submit it, recognise a repeat, wait for the outcome, and report it.
+
+use crate::context::{AssetBook, GlobalArguments};
+use crate::submission::acting::{SigningArguments, is_applied_once, note_new, ordered, parse};
+use crate::submission::ordering::{Payment, Repeated};
+use crate::submission::outbound::{Listed, Proxies};
+use crate::submission::outcomes::{Made, short_meaning, told, word};
+use crate::submission::retrying::{CONFLICT, applied_before};
+use crate::submission::unsigned::Secret;
+use crate::terminal::failure::Failure;
+use crate::terminal::quoting;
+use serde::Serialize;
+use std::time::{Duration, Instant};
+use syndic_client::api::families::ReceiptEvent;
+use syndic_client::api::families::idempotency::REPEATED;
+use syndic_client::api::number::Whole;
+use syndic_client::api::refusal::ORDER_REPEATED;
+use syndic_client::api::transaction::{Posting, TransactionState, TransactionStatus};
+use syndic_client::client::Client;
+use syndic_client::submission::SubmitError;
+use syndic_types::instruction::{Instruction, Transfer, TransferAmount};
+use syndic_types::transaction::{SignedTransaction, TransactionId};
+
+/// What happened, for programs.
+#[derive(Serialize)]
+struct Report<'a> {
+    /// `applied`; or `pending` or `returned`, if a payment to another bank is.
+    state: String,
+    transaction: &'a str,
+    /// Set if it was done before, and nothing moved now: `order_repeated` or `idempotency_key_repeated`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    code: Option<&'a str>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    payment_transaction: Option<&'a str>,
+    reference: String,
+    height: Option<Whole>,
+    position: Option<u32>,
+    block: Option<&'a str>,
+    time: Option<Whole>,
+    meaning: &'a [String],
+    postings: &'a [Posting],
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    events: &'a [ReceiptEvent],
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    outbound: Vec<Listed>,
+    milliseconds: Whole,
+    #[serde(flatten)]
+    made: Option<Made>,
+    #[serde(flatten)]
+    secret: Option<Secret<'a>>,
+}
+
+/// The transaction that applied a command's instructions.
+struct Applied {
+    status: TransactionStatus,
+    /// Its reference.
+    written: String,
+    /// The refusal code, if it is an earlier transaction.
+    repeat: Option<&'static str>,
+}
+
+/// Submits a signed transaction. If an earlier one has paid its order, `proxies` then names that payment.
+async fn apply(
+    client: &Client,
+    signing: &SigningArguments,
+    assets: &AssetBook,
+    (signed, proxies): (&SignedTransaction, &mut Proxies),
+) -> Result<Applied, Failure> {
+    let instructions = &*signed.content.instructions;
+    let mut written = hex::encode(signed.content.reference);
+    let order = instructions.iter().find_map(ordered);
+    let is_once = is_applied_once(signing, instructions);
+    if signing.reference.is_none() && !is_once {
+        note_new(&written);
+    }
+    let (id, patience) = (signed.content.id(), Duration::from_secs(signing.timeout));
+    let submitted = match signing.is_repeat() {
+        true => client.submit_again(signed, patience).await,
+        false => client.submit(signed, patience).await,
+    };
+    let first = first_with_key(client, signing, instructions, submitted.as_ref().err()).await?;
+    let (status, repeat) = match (submitted, first) {
+        (Ok(status), _) => (status, None),
+        (Err(_), Some(first)) => {
+            let status = client.transaction(first, None, Duration::ZERO).await?;
+            written = status.content.as_ref().map(|content| content.reference.clone()).unwrap_or_default();
+            // A node that has pruned the receipt still knows that the key was applied.
+            (TransactionStatus { state: TransactionState::Applied, ..status }, Some(REPEATED))
+        }
+        (Err(error), None) => match paid_before(client, order, &error).await {
+            Some((transfer, before)) => {
+                before.compare(transfer, assets)?;
+                proxies.move_to(before.instruction);
+                written = before.status.content.as_ref().map(|content| content.reference.clone()).unwrap_or_default();
+                (before.status, Some(ORDER_REPEATED))
+            }
+            None if signing.is_repeat() && matches!(error, SubmitError::Expired { .. }) => {
+                let hint = "if any argument differs from the first attempt, that attempt may have succeeded: check \
+                            the account's history before retrying";
+                return Err(Failure::from(error).hint(hint));
+            }
+            None => return Err(explain(error, client.node(), &id.to_string(), &written, is_once)),
+        },
+    };
+    Ok(Applied { status, written, repeat })
+}
+
+/// Submits a signed transaction, waits for its payments to other banks, and says what happened; gives its id.
+pub(crate) async fn submit(
+    global: &GlobalArguments,
+    client: &Client,
+    (signing, secret): (&SigningArguments, Option<Secret<'_>>),
+    assets: &AssetBook,
+    (signed, mut proxies): (&SignedTransaction, Proxies),
+) -> Result<String, Failure> {
+    let (started, instructions) = (Instant::now(), &*signed.content.instructions);
+    let Applied { status, written, repeat } = apply(client, signing, assets, (signed, &mut proxies)).await?;
+    // So that what the command asks next is answered with its effects, by whichever node.
+    client.require_height(status.height.unwrap_or_default().0);
+    let transaction = status.id.parse().unwrap_or_else(|_| signed.content.id());
+    // The transaction that paid an order earlier may have made other payments too.
+    let postings: &[Posting] = if repeat == Some(ORDER_REPEATED) { &[] } else { &status.postings };
+    let outbound =
+        proxies.follow(client, transaction, (instructions, postings), Duration::from_secs(signing.timeout)).await;
+    let milliseconds = u64::try_from(started.elapsed().as_millis()).unwrap_or(u64::MAX);
+    let meanings = meanings(instructions, &status, assets);
+    let report = Report {
+        state: outbound.unsettled().map_or_else(|| word(&status.state), str::to_owned),
+        transaction: &status.id,
+        code: repeat,
+        payment_transaction: repeat.map(|_| status.id.as_str()),
+        reference: written,
+        height: status.height,
+        position: status.position,
+        block: status.block.as_deref(),
+        time: status.time,
+        meaning: &meanings,
+        postings: &status.postings,
+        events: &status.events,
+        outbound: outbound.listed(),
+        milliseconds: Whole(milliseconds),
+        made: Made::of(instructions),
+        // A repeat with an idempotency key has the same instructions, and so the same secret.
+        secret: secret.filter(|_| repeat != Some(ORDER_REPEATED)),
+    };
+    let headline = || match (outbound.unsettled(), repeat) {
+        (Some(state), _) => format!(
+            "{state}: {}; debited in block {}, transaction {}",
+            meanings.join("; "),
+            status.height.unwrap_or_default(),
+            status.id
+        ),
+        (None, Some(code)) => format!(
+            "{}: {}; final in block {}, transaction {}",
+            if code == REPEATED { "already done, not done again" } else { "already paid, not paid again" },
+            meanings.join("; "),
+            status.height.unwrap_or_default(),
+            status.id
+        ),
+        (None, None) => {
+            let short = instructions
+                .iter()
+                .zip(&meanings)
+                .map(|(each, long)| short_meaning(each).unwrap_or_else(|| long.clone()));
+            sentence(&short.chain(told(&status.events, assets)).collect::<Vec<_>>(), &status, milliseconds)
+        }
+    };
+    global.answer_done(&report, || headline() + outbound.text().as_str());
+    outbound.verdict(client.node())?;
+    Ok(status.id)
+}
+
+/// The transaction that applied the same instructions with the same idempotency key.
+async fn first_with_key(
+    client: &Client,
+    signing: &SigningArguments,
+    instructions: &[Instruction],
+    error: Option<&SubmitError>,
+) -> Result<Option<TransactionId>, Failure> {
+    let refusal = match error {
+        Some(SubmitError::RefusedBeforeSending(problem)) => problem.refusal.as_ref(),
+        Some(SubmitError::Refused(status)) => status.refusal.as_ref(),
+        _ => None,
+    };
+    let Some(refusal) = refusal else { return Ok(None) };
+    match refusal.code.as_str() {
+        REPEATED => refusal.payment_transaction.as_deref().map(|id| parse("transaction", id)).transpose(),
+        CONFLICT | ORDER_REPEATED => Ok(None),
+        _ => Box::pin(applied_before(client, signing.idempotency_key.as_ref(), instructions)).await,
+    }
+}
+
+/// What a refused order has to do with an earlier payment, if there is one.
+async fn paid_before<'a>(
+    client: &Client,
+    order: Option<&'a Transfer>,
+    error: &SubmitError,
+) -> Option<(&'a Transfer, Repeated)> {
+    match error {
+        SubmitError::RefusedBeforeSending(_) | SubmitError::Refused(_) => {
+            Some((order?, Repeated::find(client, order?).await?))
+        }
+        _ => None,
+    }
+}
+
+/// What was done, in words. Where the ledger chose the amount, it is the one that moved.
+fn meanings(instructions: &[Instruction], status: &TransactionStatus, assets: &AssetBook) -> Vec<String> {
+    let exact = |place: usize, instruction: &Instruction| match (instruction, u8::try_from(place)) {
+        (Instruction::Transfer(transfer), Ok(place)) if !matches!(transfer.amount, TransferAmount::Exact(_)) => {
+            let amount = TransferAmount::Exact(Payment::of(status, place)?.amount);
+            Some(Instruction::Transfer(Transfer { amount, ..transfer.clone() }))
+        }
+        _ => None,
+    };
+    let all = instructions.iter().enumerate();
+    all.map(|(place, instruction)| assets.describe(exact(place, instruction).as_ref().unwrap_or(instruction))).collect()
+}
+
+fn sentence(meanings: &[String], status: &TransactionStatus, milliseconds: u64) -> String {
+    let height = status.height.map(|height| height.to_string()).unwrap_or_default();
+    let (seconds, tenths) = (milliseconds / 1000, milliseconds % 1000 / 100);
+    format!(
+        "done: {}; final in block {height} after {seconds}.{tenths} s, transaction {}",
+        meanings.join("; "),
+        status.id
+    )
+}
+
+fn explain(error: SubmitError, node: &str, id: &str, reference: &str, is_once: bool) -> Failure {
+    match error {
+        error @ SubmitError::Unknown { .. } => {
+            let repeating = if is_once {
+                "run the same command again, which is idempotent".to_owned()
+            } else {
+                format!("retry safely by running the same command with --reference {reference}")
+            };
+            let node = quoting::word(node);
+            Failure::from(error)
+                .hint(format!("check the outcome with `syndic tx {id} --wait 30 --node {node}`, or {repeating}"))
+        }
+        other => Failure::from(other).hint_for(
+            CONFLICT,
+            "look at that transaction with `syndic tx` before you choose another key. A repeat needs the same options \
+             and, for a link or code, the same keys",
+        ),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use syndic_types::account::AccountId;
+    use syndic_types::numbers::Amount;
+
+    #[test]
+    fn an_amount_that_the_ledger_chose_is_the_one_that_moved() {
+        let account = |code: &str| AccountId { institution: code.parse().unwrap(), number: 1.into() };
+        let (from, to) = (account("AB"), account("CD"));
+        let amount = TransferAmount::UpTo { min: Amount::new(100), max: Amount::new(500) };
+        let asset = "DEM".parse().unwrap();
+        let (order, end_to_end_id, remittance, refundable_until) = (None, None, None, None);
+        let transfer = Transfer { from, to, asset, amount, order, end_to_end_id, remittance, refundable_until };
+        let status = serde_json::json!({
+            "id": "t", "state": "applied", "is_safe_to_repeat": true,
+            "postings": [
+                {"instruction": 1, "account": from.to_string(), "asset": "DEM", "amount": "321", "direction": "debit", "after": "0"},
+                {"instruction": 1, "account": to.to_string(), "asset": "DEM", "amount": "321", "direction": "credit", "after": "321"}
+            ]
+        });
+        let instructions = [Instruction::AccountClose { account: from }, Instruction::Transfer(transfer)];
+        let said = meanings(&instructions, &serde_json::from_value(status).unwrap(), &AssetBook::default());
+        assert_eq!(said[1], format!("{from} pays 321 minor units of DEM to {to}"));
+    }
+}

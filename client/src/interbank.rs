@@ -1,0 +1,27 @@
+//! Bundles of payments between banks: their lines, encryption, answers and payment proofs.
+//! `docs/reference/interbank-formats.md` has the formats. Internal: shared with the command line and the gateway.
+//!
+//! - sealing and opening use no clock and no randomness: equal arguments give equal bytes;
+//! - only the shared ledger's events say whether money moved; the sealed parts add who was paid, and why not.
+
+pub mod private_ledger;
+
+mod answer;
+mod bundle;
+mod document;
+mod envelopes;
+mod line;
+mod proof;
+mod reason;
+#[cfg(test)]
+mod samples;
+mod uetr;
+
+pub use answer::{Answer, AnswerError, Verdict};
+pub use bundle::{BundleId, LinesError, OpenError, Opened, SealError, Sealed, fitting, seal};
+pub use document::{LineDocument, PartyDocument};
+pub use envelopes::ReadersError;
+pub use line::{Address, EndToEndId, Line, LineFault, LineKind, Party, Text35, Text140, clean_text};
+pub use proof::{LineOutcome, PAYMENT_PROOF_FORMAT, PaymentProof, PaymentProofError};
+pub use reason::{NotAReason, Reason};
+pub use uetr::{NotAUetr, Uetr};

@@ -1,0 +1,131 @@
+//! The tasks that pay, when the payee is a customer of another bank: they are done only once the payment is settled.
+
+use super::payout::LineResult;
+use super::requests::{PayOut, PayoutLine};
+use super::result::{TaskOutcome, TaskResult};
+use super::run::Call;
+use crate::client::{Client, ClientError};
+use crate::outbound::Delivery;
+use syndic_api_schema::gateway::{GatewayInfo, OutboundId};
+use syndic_api_schema::order::{ORDERS_QUERY_MAX, OrderQuery, OrderState, OrdersRequest};
+use syndic_types::account::AccountId;
+use syndic_types::instruction::{PaymentId, RUN_LABEL_BYTES_MAX};
+
+const NO_ACCOUNT: &str = "no_account";
+const UNIDENTIFIED: &str = "pending (the node does not name the transaction that paid)";
+
+/// Whether a payment was refused because an account, such as a proxy account, is not open.
+pub(super) fn lacks_account(result: &TaskResult) -> bool {
+    result.outcome == TaskOutcome::Refused && result.code.as_deref() == Some(NO_ACCOUNT)
+}
+
+fn payment_of(state: &OrderState) -> Option<OutboundId> {
+    let transaction = state.transaction.as_deref()?.parse().ok()?;
+    Some(PaymentId { transaction, instruction: state.instruction? }.into())
+}
+
+impl Client {
+    /// Whether the payee is a customer of another bank, who is paid through the gateway.
+    pub(super) async fn is_proxy(&self, payer: AccountId, payee: AccountId) -> Result<bool, ClientError> {
+        Ok(self.gateway_for(&[(payer, payee)]).await?.is_some_and(|gateway| gateway.is_proxy(payee)))
+    }
+
+    /// The result of a task whose instruction with this index paid a proxy account.
+    pub(super) async fn delivered(
+        &self,
+        call: &Call<'_>,
+        result: TaskResult,
+        (instruction, payee): (u8, AccountId),
+    ) -> TaskResult {
+        if !result.is_done() {
+            return result;
+        }
+        let Some(transaction) = result.transaction else { return result.pending(UNIDENTIFIED) };
+        let mut deliveries = [Delivery::new(PaymentId { transaction, instruction }.into(), payee)];
+        self.await_deliveries(&mut deliveries, call.timeout).await;
+        let [delivery] = deliveries;
+        result.after(&delivery)
+    }
+
+    /// Completes the results of a list's lines to other banks. Lines have been paid, so it does not fail.
+    pub(super) async fn deliver_lines(
+        &self,
+        gateway: &GatewayInfo,
+        (request, call): (PayOut<'_>, Call<'_>),
+        results: &mut [LineResult],
+    ) {
+        let mut outbound = Vec::new();
+        for (line, own) in request.lines.iter().zip(results) {
+            if gateway.is_proxy(line.payee) {
+                outbound.push((*line, &mut own.result));
+            }
+        }
+        self.pay_new_payees(request, call, &mut outbound).await;
+        outbound.retain(|(_, result)| result.is_done());
+        let (mut deliveries, mut awaited) = (Vec::new(), Vec::new());
+        let run = call.short_key::<RUN_LABEL_BYTES_MAX>().map(|run| run.to_string()).unwrap_or_default();
+        let mut orders = Vec::new();
+        for (line, _) in &outbound {
+            orders.push(OrderQuery { payer: request.payer.to_string(), run: run.clone(), id: line.id.to_owned() });
+        }
+        let states = self.order_states(&orders).await;
+        for (index, (line, result)) in outbound.into_iter().enumerate() {
+            match states.as_ref().map(|states| states.get(index).and_then(payment_of)) {
+                Ok(Some(payment)) => {
+                    deliveries.push(Delivery::new(payment, line.payee));
+                    awaited.push(result);
+                }
+                Ok(None) => *result = result.pending(UNIDENTIFIED),
+                Err(error) => *result = result.pending(format!("pending (its state cannot be read: {error})")),
+            }
+        }
+        self.await_deliveries(&mut deliveries, call.timeout).await;
+        for (result, delivery) in awaited.into_iter().zip(&deliveries) {
+            *result = result.after(delivery);
+        }
+    }
+
+    /// Opens the proxy accounts for whose lack lines were refused, and pays those lines.
+    async fn pay_new_payees(
+        &self,
+        request: PayOut<'_>,
+        call: Call<'_>,
+        outbound: &mut [(PayoutLine<'_>, &mut TaskResult)],
+    ) {
+        let (mut lines, mut parties, mut refused) = (Vec::new(), Vec::new(), Vec::new());
+        for (line, result) in outbound {
+            if lacks_account(result) {
+                lines.push(*line);
+                parties.push((request.payer, line.payee));
+                refused.push(&mut **result);
+            }
+        }
+        if lines.is_empty() {
+            return;
+        }
+        let paid = match self.open_payees(&parties, call.timeout).await {
+            Ok(()) => self.pay_list(&PayOut::new(request.payer, request.asset, &lines), &call).await,
+            Err(error) => Err(error.into()),
+        };
+        match paid {
+            Ok(paid) => refused.into_iter().zip(paid).for_each(|(result, line)| *result = line.result),
+            Err(error) => {
+                for result in refused {
+                    result.message = format!("the first payment to this payee was not made ({error}): call again");
+                }
+            }
+        }
+    }
+
+    /// The state of each order key, in order.
+    async fn order_states(&self, orders: &[OrderQuery]) -> Result<Vec<OrderState>, ClientError> {
+        let mut states = Vec::new();
+        for some in orders.chunks(ORDERS_QUERY_MAX) {
+            states.extend(self.orders(&OrdersRequest { orders: some.to_vec() }).await?.orders);
+        }
+        if states.len() != orders.len() || states.iter().zip(orders).any(|(state, order)| state.id != order.id) {
+            return Err(self.unreadable("the results are not those of the requested orders"));
+        }
+        Ok(states)
+    }
+}
