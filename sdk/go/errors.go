@@ -13,6 +13,10 @@ var (
 	ErrExpired = errors.New("the transaction expired without being executed (if it was new, check the local clock)")
 	// ErrUnknown means that the transaction may still be executed. Submit the same transaction again.
 	ErrUnknown = errors.New("the outcome of the transaction is not known")
+	// ErrPending means that the payer is debited, but the payment to another bank is not settled or returned yet.
+	ErrPending = errors.New("the payment to another bank is pending")
+	// ErrReturned means that the payment to another bank was returned to the payer.
+	ErrReturned = errors.New("the payment to another bank was returned")
 	// ErrCursorUnavailable means that the nodes cannot resume events at the cursor, because they have pruned its
 	// block or the cursor is from another chain.
 	ErrCursorUnavailable = errors.New("the event cursor is not available")

@@ -39,8 +39,17 @@ func newPayment() *Transaction {
 // scripted starts a server that gives these answers in order, for sequences of faults that a real node cannot be made
 // to produce. The conformance scenario runs against real nodes.
 func scripted(t *testing.T, answers ...http.HandlerFunc) string {
+	return scriptedWith(t, problem(404, ProblemNotFound), answers...)
+}
+
+// scriptedWith is like scripted, with an answer to every request for the ledger's gateway.
+func scriptedWith(t *testing.T, gateway http.HandlerFunc, answers ...http.HandlerFunc) string {
 	var mutex sync.Mutex
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Path == "/v1/gateway" {
+			gateway(w, r)
+			return
+		}
 		mutex.Lock()
 		if len(answers) == 0 {
 			mutex.Unlock()

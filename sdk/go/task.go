@@ -47,11 +47,8 @@ func (c *Client) attempt(ctx context.Context, t task) (TaskResult, Outcome, erro
 	if err := checkAuthority(t.signers, t.key); err != nil {
 		return TaskResult{}, Outcome{}, err
 	}
-	if _, ok := ctx.Deadline(); !ok {
-		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeout(ctx, DefaultTaskTimeout)
-		defer cancel()
-	}
+	ctx, cancel := withTaskTimeout(ctx)
+	defer cancel()
 	at, err := c.readTime(ctx)
 	if err != nil {
 		return TaskResult{}, Outcome{}, err

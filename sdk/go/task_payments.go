@@ -53,7 +53,8 @@ type PayRequest struct {
 	Signers        []Signer
 }
 
-// Pay transfers an amount. The payer signs.
+// Pay transfers an amount. The payer signs. For a customer of another bank, it waits until the payment is settled or
+// returned.
 func (c *Client) Pay(ctx context.Context, r PayRequest) (TaskResult, error) {
 	if err := cmp.Or(checkAccount("Payer", r.Payer), checkAccount("Payee", r.Payee)); err != nil {
 		return TaskResult{}, err
@@ -67,7 +68,23 @@ func (c *Client) Pay(ctx context.Context, r PayRequest) (TaskResult, error) {
 		transfer.Remittance, transfer.EndToEndID = optional(r.Remittance), optional(r.EndToEndID)
 		return only(transfer)
 	}
-	return c.run(ctx, task{r.Signers, r.IdempotencyKey, wire.ActorAccount(r.Payer), build, nil})
+	banks, err := c.otherBanksFor(ctx, r.Payer, r.Payee)
+	if err != nil {
+		return TaskResult{}, err
+	}
+	payment := task{r.Signers, r.IdempotencyKey, wire.ActorAccount(r.Payer), build, nil}
+	result, err := c.run(ctx, payment)
+	if banks.has(r.Payee) && result.lacksAccount() {
+		if _, err := c.ConfirmPayee(ctx, ConfirmPayeeRequest{Payer: r.Payer, Payee: r.Payee}); err != nil {
+			return TaskResult{}, err
+		}
+		result, err = c.run(ctx, payment)
+	}
+	if err != nil || !banks.has(r.Payee) {
+		return result, err
+	}
+	// The transfer follows the claim of the key.
+	return c.delivered(ctx, result, 1, r.Payee)
 }
 
 // ReturnPaymentRequest is the argument of [Client.ReturnPayment].
@@ -117,6 +134,10 @@ func (c *Client) ReturnPayment(ctx context.Context, r ReturnPaymentRequest) (Tas
 			return only(wire.InstructionPaymentReturn{Original: original, Action: action, Code: r.ReasonCode, Reason: r.Reason})
 		}
 	}
+	banks, err := c.otherBanksFor(ctx, r.Payee, record.Originator)
+	if err != nil {
+		return TaskResult{}, err
+	}
 	owner, amount, sequence := wire.ActorAccount(r.Payee), cmp.Or(stated, record.Amount), uint32(1)
 	for {
 		result, err := c.run(ctx, task{r.Signers, r.IdempotencyKey, owner, numbered(amount, sequence), numbered(stated, 0)})
@@ -132,6 +153,9 @@ func (c *Client) ReturnPayment(ctx context.Context, r ReturnPaymentRequest) (Tas
 				return result, err
 			}
 			amount = rest
+		case err == nil && banks.has(record.Originator):
+			// The return follows the two claims.
+			return c.delivered(ctx, result, 2, record.Originator)
 		default:
 			return result, err
 		}

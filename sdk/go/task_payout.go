@@ -51,8 +51,8 @@ type PayoutLine struct {
 
 // PayoutResult is the result of [Client.PayOut].
 type PayoutResult struct {
-	// Outcome is the first that any line has of TaskKeyConflict, TaskUnknown, TaskExpired, TaskRefused, TaskDone and
-	// TaskAlreadyDone.
+	// Outcome is the first that any line has of TaskKeyConflict, TaskUnknown, TaskExpired, TaskPending, TaskRefused,
+	// TaskReturned, TaskDone and TaskAlreadyDone.
 	Outcome TaskOutcome
 	// Lines is in the order of the request.
 	Lines []PayoutLineResult
@@ -91,13 +91,21 @@ type payoutItem struct {
 func (c *Client) PayOut(ctx context.Context, r PayOutRequest) (PayoutResult, error) {
 	result := PayoutResult{Lines: make([]PayoutLineResult, len(r.Lines))}
 	items, err := c.payoutItems(ctx, r, result.Lines)
+	var banks otherBanks
+	if err == nil {
+		var payees []wire.AccountID
+		for _, line := range r.Lines {
+			payees = append(payees, line.Payee)
+		}
+		banks, err = c.otherBanksFor(ctx, r.Payer, payees...)
+	}
 	if err == nil {
 		err = c.checkLines(ctx, items, func(item payoutItem, checked TaskResult) { *item.result = checked })
 	}
 	if err != nil {
 		return PayoutResult{}, err
 	}
-	unpaid := slices.DeleteFunc(items, func(item payoutItem) bool { return item.result.Outcome != "" })
+	unpaid := slices.DeleteFunc(slices.Clone(items), func(item payoutItem) bool { return item.result.Outcome != "" })
 	if outcomeOfLines(result.Lines) == TaskKeyConflict {
 		settleAll(unpaid, refused("not_sent", "the line was not sent, because another differs from its first payment"))
 	} else if len(unpaid) > 0 {
@@ -105,12 +113,13 @@ func (c *Client) PayOut(ctx context.Context, r PayOutRequest) (PayoutResult, err
 			return PayoutResult{}, err
 		}
 	}
+	c.deliverLines(ctx, r, slices.DeleteFunc(items, func(item payoutItem) bool { return !banks.has(item.line.Payee) }))
 	result.Outcome = outcomeOfLines(result.Lines)
 	return result, result.RequireDone()
 }
 
 func outcomeOfLines(lines []PayoutLineResult) TaskOutcome {
-	for _, outcome := range []TaskOutcome{TaskKeyConflict, TaskUnknown, TaskExpired, TaskRefused, TaskDone} {
+	for _, outcome := range []TaskOutcome{TaskKeyConflict, TaskUnknown, TaskExpired, TaskPending, TaskRefused, TaskReturned, TaskDone} {
 		if slices.ContainsFunc(lines, func(line PayoutLineResult) bool { return line.Outcome == outcome }) {
 			return outcome
 		}
@@ -161,12 +170,8 @@ func (c *Client) checkLines(ctx context.Context, items []payoutItem, used func(p
 		for _, item := range batch {
 			keys = append(keys, orderKeyOf(item.line))
 		}
-		body, err := json.Marshal(map[string]any{"keys": keys})
-		if err != nil {
-			return err
-		}
-		r := request{path: "/v1/payment-checks/keys", body: body, contentType: "application/json", isRead: true}
-		checked, err := read(ctx, c, r, func(a answer) error { return checkSubject("length", len(a.Checks), len(batch)) })
+		hasAll := func(a answer) error { return checkSubject("length", len(a.Checks), len(batch)) }
+		checked, err := post(ctx, c, "/v1/payment-checks/keys", map[string]any{"keys": keys}, hasAll)
 		if problem := asProblem(err); problem != nil && problem.Status == http.StatusNotFound {
 			// A node of release 0.2.0 lacks the route. The ledger still pays each line only once.
 			return nil

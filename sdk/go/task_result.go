@@ -25,6 +25,11 @@ const (
 	TaskExpired TaskOutcome = "expired"
 	// TaskUnknown means that the change may still be made. Call again with the same key and arguments.
 	TaskUnknown TaskOutcome = "unknown"
+	// TaskPending means that the payer is debited, but the payment to another bank is not settled or returned yet. Call
+	// again with the same key and arguments.
+	TaskPending TaskOutcome = "pending"
+	// TaskReturned means that the payment to another bank was returned. The key stays used.
+	TaskReturned TaskOutcome = "returned"
 )
 
 const callAgain = "call again with the same idempotency key and arguments"
@@ -43,7 +48,8 @@ type TaskResult struct {
 	Transaction *wire.TransactionID
 	// Height is the block of the transaction that this call submitted, or 0.
 	Height wire.Height
-	// Code is stable, such as "short" for insufficient funds. It is set for TaskRefused and TaskKeyConflict.
+	// Code is stable, such as "short" for insufficient funds. It is set for TaskRefused and TaskKeyConflict. For
+	// TaskReturned it is an ISO 20022 reason code, such as "AC04".
 	Code string
 	// Message is for people, and says what to do.
 	Message string
@@ -66,8 +72,8 @@ func (r TaskResult) RequireDone() error {
 	return &TaskError{r}
 }
 
-// TaskError is the error of a task that is not done. It wraps [ErrRefused], [ErrExpired] or [ErrUnknown] if the result
-// has that outcome.
+// TaskError is the error of a task that is not done. It wraps [ErrRefused], [ErrExpired], [ErrUnknown], [ErrPending] or
+// [ErrReturned] if the result has that outcome.
 type TaskError struct {
 	Result TaskResult
 }

@@ -21,6 +21,8 @@ class ScriptedNode(HTTPServer):
         super().__init__(("127.0.0.1", 0), Handler)
         self.url = f"http://127.0.0.1:{self.server_port}"
         self.responses: list[Response] = []
+        #: The answer to `/v1/gateway`, which is not among the responses or the requests.
+        self.gateway = problem(404, "not-found")
         self.requests: list[Handler] = []
 
 
@@ -29,8 +31,11 @@ class Handler(BaseHTTPRequestHandler):
 
     def do_GET(self) -> None:
         self.body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
-        self.server.requests.append(self)
-        status, content = self.server.responses.pop(0) if self.server.responses[1:] else self.server.responses[0]
+        if self.path == "/v1/gateway":
+            status, content = self.server.gateway
+        else:
+            self.server.requests.append(self)
+            status, content = self.server.responses.pop(0) if self.server.responses[1:] else self.server.responses[0]
         if callable(content):
             content = content(self.body)
         self.send_response_only(status)

@@ -30,6 +30,7 @@ export { type LocalSigner, type Signer, generateSigner, signerFromSeed } from '.
 export { type SubmitOptions, type SubmitOutcome, earlierPayment } from './submission.js';
 export { TaskClient } from './task-client.js';
 export type { AccountEvent, AccountEvents, AccountStatement, Entry } from './tasks/bookings.js';
+export type { PayeeCheck } from './tasks/other-banks.js';
 export type * from './tasks/requests.js';
 export { type PayoutLineResult, PayoutResult, TaskError, type TaskOutcome, TaskResult } from './tasks/result.js';
 export { newVoucherCode } from './tasks/values.js';

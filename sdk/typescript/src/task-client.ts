@@ -1,6 +1,7 @@
 import { Client } from './client.js';
 import type { Signer } from './signer.js';
 import { type AccountEvents, type AccountStatement, followAccount, statement } from './tasks/bookings.js';
+import { type PayeeCheck, confirmPayee } from './tasks/other-banks.js';
 import * as payments from './tasks/payments.js';
 import { payOut } from './tasks/payout.js';
 import type * as requests from './tasks/requests.js';
@@ -22,7 +23,7 @@ export class TaskClient extends Client {
     return payments.openAccount(this.ledger(), request);
   }
 
-  /** Pays an exact amount once. */
+  /** Pays an exact amount once. For a customer of another bank, it waits until the payment is settled or returned. */
   pay(request: requests.PayRequest): Promise<TaskResult> {
     return payments.pay(this.ledger(), request);
   }
@@ -30,6 +31,11 @@ export class TaskClient extends Client {
   /** Pays each line of a list once. Calling it again pays only the lines that are still unpaid. */
   payOut(request: requests.PayOutRequest): Promise<PayoutResult> {
     return payOut(this.ledger(), request);
+  }
+
+  /** On a private ledger: opens a payee at another bank, and asks that bank whether the name is the holder's. */
+  confirmPayee(request: requests.ConfirmPayeeRequest): Promise<PayeeCheck> {
+    return confirmPayee(this.ledger(), request);
   }
 
   /** Reserves an amount for a payee. The payer signs. */
@@ -88,6 +94,7 @@ export class TaskClient extends Client {
   }
 
   private ledger(): Ledger {
-    return { client: this, transport: this.transport, chain: this.options.chain };
+    const { chain, readAs, token } = this.options;
+    return { client: this, transport: this.transport, chain, signsReads: readAs !== undefined && !token };
   }
 }

@@ -16,10 +16,11 @@ export interface Request {
 export const problem = (status: number, code: string, refusal?: object): Response =>
   Response.json({ status, code, detail: code, refusal }, { status });
 
-/** It knows its status and the asset DEM, and asks `answer` for everything else. */
+/** It knows its status, its gateway if any, and the asset DEM, and asks `answer` for everything else. */
 export function scriptedClient(
   answer: (request: Request) => object,
   nodes = ['http://node.test'],
+  gateway?: object,
 ): { client: sdk.TaskClient; submitted: sdk.Transaction[] } {
   const submitted: sdk.Transaction[] = [];
   const times = { node_time: String(NODE_TIME), block_time: String(NODE_TIME - 500) };
@@ -29,6 +30,9 @@ export function scriptedClient(
   };
   const fetch: sdk.Fetch = (text, { body }) => {
     const url = new URL(text);
+    if (url.pathname === '/v1/gateway') {
+      return Promise.resolve(gateway ? Response.json(gateway) : problem(404, 'not-found'));
+    }
     const transaction = body instanceof Uint8Array ? sdk.decodeTransaction({ hex: sdk.toHex(body) }) : undefined;
     if (transaction) submitted.push(transaction);
     const found =

@@ -27,6 +27,8 @@ READ_RETRIES = 10
 RETRY_AFTER_MAX = 5.0
 #: Problem codes that say nothing about the request itself.
 TRANSIENT_CODES = frozenset({"try-later", "not-ready", "failed"})
+#: The POST routes that only read, and must see the client's own transactions.
+READING_POSTS = ("/v1/payment-checks/", "/v1/orders/query", "/v1/outbound/query")
 
 _lock = threading.Lock()
 
@@ -108,7 +110,7 @@ class Transport:
             headers["Authorization"] = f"Bearer {token}"
         if body is not None:
             headers["Content-Type"] = "application/octet-stream" if isinstance(body, bytes) else "application/json"
-        if self._min_height and (body is None or path.startswith("/v1/payment-checks/")):
+        if self._min_height and (body is None or path.startswith(READING_POSTS)):
             headers["Syndic-Min-Height"] = str(self._min_height)
         return headers
 

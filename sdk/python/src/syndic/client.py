@@ -121,6 +121,7 @@ class Client:
     open_account = _blocking(Tasks.open_account)
     pay = _blocking(Tasks.pay)
     pay_out = _blocking(Tasks.pay_out)
+    confirm_payee = _blocking(Tasks.confirm_payee)
     hold = _blocking(Tasks.hold)
     capture = _blocking(Tasks.capture)
     release = _blocking(Tasks.release)

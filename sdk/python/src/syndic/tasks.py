@@ -5,6 +5,7 @@ import secrets
 from dataclasses import dataclass
 from datetime import datetime
 from decimal import Decimal
+from typing import Literal
 
 from syndic._identifiers import AccountId
 from syndic.errors import SyndicError
@@ -22,6 +23,10 @@ class TaskOutcome(str, enum.Enum):
     EXPIRED = "expired"
     #: It may have been done. Call again with the same idempotency key and arguments.
     UNKNOWN = "unknown"
+    #: The payer is debited, but the payment to another bank is not settled yet. Call again with the same key.
+    PENDING = "pending"
+    #: The payment to another bank was returned. The key stays used.
+    RETURNED = "returned"
 
     def __str__(self) -> str:
         return str(self.value)
@@ -29,7 +34,15 @@ class TaskOutcome(str, enum.Enum):
 
 _DONE = (TaskOutcome.DONE, TaskOutcome.ALREADY_DONE)
 #: A payout has the first of these outcomes that any of its lines has.
-_BY_URGENCY = (TaskOutcome.KEY_CONFLICT, TaskOutcome.UNKNOWN, TaskOutcome.EXPIRED, TaskOutcome.REFUSED, *_DONE)
+_BY_URGENCY = (
+    TaskOutcome.KEY_CONFLICT,
+    TaskOutcome.UNKNOWN,
+    TaskOutcome.EXPIRED,
+    TaskOutcome.PENDING,
+    TaskOutcome.REFUSED,
+    TaskOutcome.RETURNED,
+    *_DONE,
+)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -40,7 +53,7 @@ class TaskResult:
     #: For `already_done` and `key_conflict`, the earlier transaction.
     transaction: str | None = None
     height: int | None = None
-    #: The refusal code, such as `short`.
+    #: The refusal code, such as `short`, or the ISO 20022 reason code of a return, such as `AC04`.
     code: str | None = None
     #: False if the key was used earlier, but the node cannot tell whether for the same details.
     details_known: bool = True
@@ -93,6 +106,16 @@ class PayoutResult:
             count = f"{sum(not line.is_done for line in self.lines)} of {len(self.lines)} lines are not done"
             raise TaskError(f"{outcome}: {count}; line {first.id!r}: {first.message}", self)
         return self
+
+
+@dataclass(frozen=True, kw_only=True)
+class PayeeCheck:
+    """How a name compares with the records of the payee's bank."""
+
+    #: `None` if no name was given, or the bank has not answered yet.
+    result: Literal["match", "close-match", "no-match", "not-available"] | None = None
+    #: For `not-available`, an ISO 20022 reason code, such as `AC01`.
+    reason_code: str | None = None
 
 
 class TaskError(SyndicError):

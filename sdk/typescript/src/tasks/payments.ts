@@ -5,6 +5,7 @@ import { invalid } from '../codec.js';
 import type { HoldAction, Instruction, MandateLimit } from '../generated/types.js';
 import { singleKey } from '../identifiers.js';
 import { grantMandate as grant, mandateInstruction, transfer } from '../instructions.js';
+import { delivered, lacksAccount, openPayee, proxiesOf } from './other-banks.js';
 import type * as requests from './requests.js';
 import type { TaskResult } from './result.js';
 import { type Ledger, Task, shortKey } from './task.js';
@@ -34,7 +35,16 @@ export async function pay(ledger: Ledger, request: requests.PayRequest): Promise
   const task = new Task(ledger, 'pay', request, 'payer payee asset amount remittance? endToEndId?');
   const { payer, payee, asset } = request;
   const amount = await task.units('amount', request.amount, asset);
-  return task.claim(payer, transfer({ from: payer, to: payee, asset, amount, ...referencesOf(request) }));
+  const instruction = transfer({ from: payer, to: payee, asset, amount, ...referencesOf(request) });
+  const proxies = await proxiesOf(ledger.client, payer, [payee], request.signal);
+  let result = await task.claim(payer, instruction);
+  if (proxies.size === 0) return result;
+  if (lacksAccount(result)) {
+    await openPayee(task, payer, payee);
+    result = await task.claim(payer, instruction);
+  }
+  // The transfer follows the claim of the key.
+  return delivered(task, result, 1, payee);
 }
 
 const onHold = ({ payer, payee, reference }: requests.ReleaseRequest, action: HoldAction): Instruction => ({

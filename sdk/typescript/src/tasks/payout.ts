@@ -11,6 +11,7 @@ import * as codecs from '../generated/codecs.js';
 import type { Instruction, PayoutInstruction, PayoutLine } from '../generated/types.js';
 import { throwIfAborted } from '../timing.js';
 import { paymentId } from '../well-known.js';
+import { PAYMENTS_MAX, awaitDeliveries, lacksAccount, openPayee, outboundId, proxiesOf } from './other-banks.js';
 import { referencesOf } from './payments.js';
 import { CHUNK_LINES, payoutTree, slices } from './payout-tree.js';
 import type { PayOutRequest } from './requests.js';
@@ -150,29 +151,74 @@ async function send(task: Task, request: PayOutRequest, lines: readonly Line[]):
   return undefined;
 }
 
+/** Gives each of these unpaid lines a result. It throws only if it has paid none, or is aborted. */
+async function pay(task: Task, request: PayOutRequest, lines: readonly Line[]): Promise<void> {
+  const stop = await send(task, request, lines);
+  const repeated = lines.filter(({ result }) => result?.outcome === 'already_done');
+  // Without this answer, those lines stay paid with unknown details.
+  await check(task.ledger, repeated, request.signal, (status) => status === 'same' || status === 'different').catch(
+    () => undefined,
+  );
+  for (const line of lines) {
+    line.result ??= new TaskResult(stop?.outcome ?? 'unknown', { code: stop?.code, message: stop?.message });
+  }
+}
+
+/** Opens the proxy accounts for whose lack these lines were refused, and pays the lines. */
+async function payNewPayees(task: Task, request: PayOutRequest, lines: readonly Line[]): Promise<void> {
+  if (lines.length === 0) return;
+  for (const line of lines) line.result = undefined;
+  try {
+    for (const payee of new Set(lines.map(({ wire }) => wire.payee))) await openPayee(task, request.payer, payee);
+    await pay(task, request, lines);
+  } catch (error) {
+    throwIfAborted(request.signal);
+    const reason = `the first payment to this payee was not made (${messageOf(error)})`;
+    for (const line of lines) line.result ??= new TaskResult('refused', { code: 'no_account', reason });
+  }
+}
+
+/** Waits for those of some lines to proxy accounts that were paid. A line whose payment is not found is pending. */
+async function deliver(task: Task, lines: readonly Line[]): Promise<void> {
+  const paid = lines.flatMap((line) => (line.result?.isDone ? [{ line, result: line.result }] : []));
+  const payments = new Map<string, string | undefined>();
+  try {
+    for (const some of slices(paid, PAYMENTS_MAX)) {
+      const orders = some.map(({ line }) => ({ payer: line.wire.payer, ...line.wire.order }));
+      const answer = await task.ledger.client.post('/v1/orders/query', { orders }, task.signal);
+      for (const each of answer.orders) payments.set(each.id, outboundId(each.transaction, each.instruction));
+    }
+  } catch {
+    throwIfAborted(task.signal);
+  }
+  const deliveries = paid.map(({ line, result }) => {
+    const { order, payee } = line.wire;
+    return { line, payment: payments.get(order.id), payee, result };
+  });
+  await awaitDeliveries(task, deliveries);
+  for (const { line, result } of deliveries) line.result = result;
+}
+
 export async function payOut(ledger: Ledger, request: PayOutRequest): Promise<PayoutResult> {
   const task = new Task(ledger, 'payOut', request, 'payer asset lines');
   const { signal } = request;
   const count = Array.isArray(request.lines) ? request.lines.length : 0;
   if (count < 1 || count > LINES_MAX) invalid(`lines: expected a list of 1 to ${LINES_MAX} lines`);
   const lines = linesOf(request, await decimalsOf(ledger, request.asset, signal));
+  const payees = lines.map(({ wire }) => wire.payee);
+  const proxies = await proxiesOf(ledger.client, request.payer, payees, signal);
   await check(ledger, lines, signal, () => true).catch((error: unknown) => {
     // Nodes of release 0.2.0 lack this route. The ledger still refuses each line that is paid.
     if (!(error instanceof ProblemError && error.status === 404)) throw error;
   });
   const unpaid = lines.filter(({ result }) => !result);
-  let stop: TaskResult | undefined;
-  if (lines.some(({ result }) => result?.outcome === 'key_conflict')) {
-    stop = new TaskResult('refused', { code: 'not_sent', reason: 'another line conflicts with an earlier payment' });
-  } else if (unpaid.length > 0) {
-    stop = await send(task, request, unpaid);
-    const repeated = unpaid.filter(({ result }) => result?.outcome === 'already_done');
-    // Without this answer, those lines stay paid with unknown details.
-    await check(ledger, repeated, signal, (status) => status === 'same' || status === 'different').catch(
-      () => undefined,
-    );
-  }
+  const hasConflict = lines.some(({ result }) => result?.outcome === 'key_conflict');
+  if (unpaid.length > 0 && !hasConflict) await pay(task, request, unpaid);
+  const outbound = lines.filter(({ wire }) => proxies.has(wire.payee));
+  const toNewPayees = outbound.filter(({ result }) => lacksAccount(result));
+  await payNewPayees(task, request, toNewPayees);
+  await deliver(task, outbound);
   const unsent = (): TaskResult =>
-    new TaskResult(stop?.outcome ?? 'unknown', { code: stop?.code, message: stop?.message });
+    new TaskResult('refused', { code: 'not_sent', reason: 'another line conflicts with an earlier payment' });
   return new PayoutResult(lines.map(({ wire, result }) => Object.assign(result ?? unsent(), { id: wire.order.id })));
 }

@@ -39,6 +39,13 @@ export interface PayRequest extends TaskOptions, PaymentReferences {
   amount: string;
 }
 
+export interface ConfirmPayeeRequest extends Pick<TaskOptions, 'timeout' | 'signal'> {
+  payer: string;
+  payee: string;
+  /** Without a name, the payee's bank is not asked. */
+  name?: string | undefined;
+}
+
 export interface ReleaseRequest extends TaskOptions {
   payer: string;
   payee: string;

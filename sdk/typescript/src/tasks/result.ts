@@ -2,7 +2,9 @@
 
 import { type SubmitOutcome, earlierPayment } from '../submission.js';
 
-export type TaskOutcome = 'done' | 'already_done' | 'key_conflict' | 'refused' | 'expired' | 'unknown';
+/** Only a payment from a private ledger to another bank can be `pending` or `returned`. */
+export type TaskOutcome =
+  'done' | 'already_done' | 'key_conflict' | 'refused' | 'expired' | 'unknown' | 'pending' | 'returned';
 
 const AGAIN = 'call again with the same idempotency key and arguments';
 
@@ -13,6 +15,9 @@ const MESSAGES: Record<TaskOutcome, string> = {
   refused: 'nothing was changed: correct the cause and call again',
   expired: `the transaction expired and changed nothing: ${AGAIN}`,
   unknown: `the outcome is unknown: ${AGAIN}`,
+  pending: `the payer is debited, and the payment is pending: ${AGAIN}`,
+  returned:
+    'its amount goes back to the payer: to pay again, use a new key; in a list, keep the key and use a new line id',
 };
 
 export interface ResultDetails {
@@ -34,7 +39,7 @@ export class TaskResult {
   /** For `already_done` and `key_conflict`, this is the earlier transaction. */
   readonly transaction: string | undefined;
   readonly height: string | undefined;
-  /** The code of the refusal or problem. */
+  /** The code of the refusal or problem, or the ISO 20022 reason code of a return. */
   readonly code: string | undefined;
   /** Says what happened and what to do. */
   readonly message: string;
@@ -65,10 +70,21 @@ export class TaskResult {
 
 export type PayoutLineResult = TaskResult & { readonly id: string };
 
-const MOST_URGENT_FIRST: readonly TaskOutcome[] = ['key_conflict', 'unknown', 'expired', 'refused', 'done'];
+const MOST_URGENT_FIRST: readonly TaskOutcome[] = [
+  'key_conflict',
+  'unknown',
+  'expired',
+  'pending',
+  'refused',
+  'returned',
+  'done',
+];
 
 export class PayoutResult {
-  /** The first that any line has of `key_conflict`, `unknown`, `expired`, `refused`, `done` and `already_done`. */
+  /**
+   * The first that any line has of `key_conflict`, `unknown`, `expired`, `pending`, `refused`, `returned`, `done` and
+   * `already_done`.
+   */
   readonly outcome: TaskOutcome;
   readonly isDone: boolean;
   /** In the order of the request. */

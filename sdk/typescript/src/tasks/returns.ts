@@ -4,6 +4,7 @@ import type { Api } from '../api.js';
 import { invalid } from '../codec.js';
 import { MissingHistoryError } from '../errors.js';
 import type { PaymentReturnAction } from '../generated/types.js';
+import { delivered, proxiesOf } from './other-banks.js';
 import { pages } from './pages.js';
 import type { ReturnPaymentRequest } from './requests.js';
 import type { TaskResult } from './result.js';
@@ -51,6 +52,7 @@ export async function returnPayment(ledger: Ledger, request: ReturnPaymentReques
   const [id = '', part = '0'] = record.id.split('.');
   const original = { id, payer, payee, asset, amount: BigInt(record.amount), time: BigInt(record.time) };
   const stated = request.amount === undefined ? undefined : await task.units('amount', request.amount, asset);
+  const proxies = await proxiesOf(ledger.client, payee, [payer], request.signal);
   let units = stated ?? original.amount;
   for (let attempt = 1; ;) {
     const result = await task.claimWithFingerprint(payee, ({ protocol }, isFingerprint) => {
@@ -65,7 +67,10 @@ export async function returnPayment(ledger: Ledger, request: ReturnPaymentReques
       attempt++;
       continue;
     }
-    if (result.code !== 'return_exceeds_payment' || stated !== undefined) return result;
+    if (result.code !== 'return_exceeds_payment' || stated !== undefined) {
+      // The return follows the two claims.
+      return proxies.size > 0 ? delivered(task, result, 2, payer) : result;
+    }
     const rest = await restOf(ledger, record, request.signal);
     if (rest <= 0n || rest >= units) return result;
     units = rest;

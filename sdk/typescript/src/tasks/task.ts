@@ -34,6 +34,8 @@ export interface Ledger {
   client: Client;
   transport: Transport;
   chain: string | undefined;
+  /** Whether the client signs its reads instead of sending a token. */
+  signsReads: boolean;
 }
 
 export interface Clock {
@@ -62,10 +64,11 @@ export const shortKey = (key: string): string =>
 
 export class Task {
   readonly signers: Signer[];
-  private readonly ledger: Ledger;
+  readonly ledger: Ledger;
+  /** In milliseconds. */
+  readonly timeout: number;
+  readonly signal: AbortSignal | undefined;
   private readonly key: string;
-  private readonly timeout: number;
-  private readonly signal: AbortSignal | undefined;
 
   /** `names` are the task's own fields, as for `checkFields`. */
   constructor(ledger: Ledger, name: string, request: TaskOptions, names: string) {

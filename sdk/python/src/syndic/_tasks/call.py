@@ -24,7 +24,7 @@ class Call:
         self.session = session
         self.signers = values.signer_list(signers)
         self.key = values.identifier("idempotency_key", key, values.KEY_BYTES_MAX)
-        self._timeout = values.milliseconds("timeout", timeout) / 1000
+        self.timeout = values.milliseconds("timeout", timeout) / 1000
 
     async def submit(self, build: Build) -> Outcome:
         """Raises only if nothing was sent that can be applied."""
@@ -33,7 +33,7 @@ class Call:
         signed = await session.sign(build(moment), self.signers, valid_until=moment.now + DEFAULT_VALIDITY_MS)
         pending = Pending(signed)
         try:
-            await Submission(session._transport, [pending], self._timeout).run(as_batch=False)
+            await Submission(session._transport, [pending], self.timeout).run(as_batch=False)
         except Exception as error:
             # For example, the application's token function failed before a repeat.
             if not pending.may_be_queued:

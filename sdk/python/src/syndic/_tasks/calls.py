@@ -8,7 +8,7 @@ from typing import Any
 from syndic import codec, wire
 from syndic._identifiers import AccountId, PublicKey
 from syndic._session import Moment, Session
-from syndic._tasks import returns, values
+from syndic._tasks import other_banks, returns, values
 from syndic._tasks.call import Call, result_of
 from syndic._tasks.payout import Payout
 from syndic._transport import require_subject
@@ -18,7 +18,7 @@ from syndic.events import AsyncStream
 from syndic.instructions import transfer
 from syndic.keys import Signer
 from syndic.models import Event, TransactionEvent
-from syndic.tasks import AccountEvent, PayoutLine, PayoutResult, Statement, TaskResult
+from syndic.tasks import AccountEvent, PayeeCheck, PayoutLine, PayoutResult, Statement, TaskResult
 
 Account = AccountId | str
 Amount = str | Decimal
@@ -80,13 +80,30 @@ class Tasks(Session):
         end_to_end_id: str | None = None,
         timeout: timedelta = TIMEOUT,
     ) -> TaskResult:
-        """Pays an amount such as `"12.50"`, once for each idempotency key of the payer."""
+        """Pays an amount such as `"12.50"`, once for each idempotency key of the payer.
+
+        For a customer of another bank, it waits until the payment is settled or returned.
+        """
         call = Call(self, signers, idempotency_key, timeout)
         units = await self._units("amount", amount, asset)
         payment = transfer(
             payer, payee, asset, units, remittance=remittance or None, end_to_end_id=end_to_end_id or None
         )
-        return await call.perform(payer, payment)
+        debtor, creditor = AccountId.parse(payer), AccountId.parse(payee)
+        if not await other_banks.proxies(self, debtor, [creditor]):
+            return await call.perform(payer, payment)
+        if other_banks.lacks_account(result := await call.perform(payer, payment)):
+            await other_banks.confirm_payee(self, debtor, creditor, None, call.timeout)
+            result = await call.perform(payer, payment)
+        # The transfer follows the claim of the key.
+        return await other_banks.delivered(call, result, 1, creditor)
+
+    async def confirm_payee(
+        self, *, payer: Account, payee: Account, name: str | None = None, timeout: timedelta = TIMEOUT
+    ) -> PayeeCheck:
+        """On a private ledger: opens a payee at another bank, and asks that bank whether `name` is the holder's."""
+        seconds = values.milliseconds("timeout", timeout) / 1000
+        return await other_banks.confirm_payee(self, AccountId.parse(payer), AccountId.parse(payee), name, seconds)
 
     async def pay_out(
         self,

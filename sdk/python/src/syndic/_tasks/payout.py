@@ -12,7 +12,7 @@ from syndic import _json, codec, wire
 from syndic._crypto import digest
 from syndic._identifiers import AccountId
 from syndic._session import Moment
-from syndic._tasks import values
+from syndic._tasks import other_banks, values
 from syndic._tasks.call import CALL_AGAIN, Call, already_done, key_conflict, refused, result_of
 from syndic.amounts import AMOUNT_MAX
 from syndic.errors import ApiError
@@ -160,13 +160,32 @@ class Payout:
         wire.PAYOUT_LINE.encode(self._lines[line.id])
 
     async def run(self) -> PayoutResult:
+        payees = (line.payee for line in self._lines.values())
+        proxies = await other_banks.proxies(self._call.session, self._payer, payees)
         self._results = await self._check(list(self._lines.values()))
         unpaid = [line for name, line in self._lines.items() if name not in self._results]
         if any(result.outcome is TaskOutcome.KEY_CONFLICT for result in self._results.values()):
             self._end(refused("not_sent", "nothing was sent, because another line was paid with other details"))
         elif unpaid:
             await self._pay(unpaid)
+        if outbound := [line for line in self._lines.values() if line.payee in proxies]:
+            await self._pay_new_payees(outbound)
+            self._results |= await other_banks.delivered_lines(self._call, outbound, self._results)
         return PayoutResult(lines=tuple(LineResult(id=name, **vars(self._results[name])) for name in self._lines))
+
+    async def _pay_new_payees(self, outbound: Sequence[wire.PayoutLine]) -> None:
+        """Opens the proxy accounts for whose lack lines were refused, and pays those lines."""
+        if not (lines := [line for line in outbound if other_banks.lacks_account(self._results[line.order.id])]):
+            return
+        for line in lines:
+            del self._results[line.order.id]
+        try:
+            for payee in dict.fromkeys(line.payee for line in lines):
+                await other_banks.confirm_payee(self._call.session, self._payer, payee, None, self._call.timeout)
+            await self._pay(lines)
+        except Exception as error:
+            # Other lines may have been paid.
+            self._end(refused("no_account", f"the first payment to this payee was not made ({error})"))
 
     def _end(self, result: TaskResult) -> None:
         """Gives the result to every line that has none."""

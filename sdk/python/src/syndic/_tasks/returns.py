@@ -9,7 +9,7 @@ from typing import Any
 from syndic import _json, wire
 from syndic._identifiers import AccountId
 from syndic._session import Moment, Pages, Session
-from syndic._tasks import values
+from syndic._tasks import other_banks, values
 from syndic._tasks.call import Call
 from syndic.errors import IncompleteHistoryError
 from syndic.tasks import TaskResult
@@ -96,6 +96,7 @@ async def return_payment(
         fields = wire.PaymentReturnInstruction(original=original, action=action, code=code, reason=reason)
         return [wire.InstructionPaymentReturn(fields)]
 
+    is_proxy = await other_banks.proxies(call.session, payee, [original.payer])
     units, sequence = stated or record.amount, 1
     while True:
         result = await call.perform_varying(payee, partial(build, units, sequence), request=partial(build, stated, 0))
@@ -106,4 +107,5 @@ async def return_payment(
                 return result
             units = rest
         else:
-            return result
+            # The return follows the two claims.
+            return await other_banks.delivered(call, result, 2, original.payer) if is_proxy else result

@@ -20,6 +20,7 @@ import org.syndic.proof.ProofException;
 import org.syndic.proof.Proofs;
 import org.syndic.proof.Proven;
 import org.syndic.proof.Validators;
+import org.syndic.task.PayeeCheck;
 import org.syndic.task.PayoutResult;
 import org.syndic.task.Statement;
 import org.syndic.task.TaskResult;
@@ -69,7 +70,7 @@ public final class Client {
         return request.run(request.start(tasks));
     }
 
-    /** Pays an amount. */
+    /** Pays an amount. For a customer of another bank, it waits until the payment is settled or returned. */
     public TaskResult pay(PayRequest request) {
         return request.run(request.start(tasks));
     }
@@ -77,6 +78,11 @@ public final class Client {
     /** Pays a list, line by line. A repeated call pays only the lines that are still unpaid. */
     public PayoutResult payOut(PayOutRequest request) {
         return request.run(request.start(tasks));
+    }
+
+    /** On a private ledger: opens a payee at another bank, and asks that bank whether the name is the holder's. */
+    public PayeeCheck confirmPayee(ConfirmPayeeRequest request) {
+        return request.run(tasks);
     }
 
     /** Reserves an amount for a payee. */

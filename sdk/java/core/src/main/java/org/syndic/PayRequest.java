@@ -77,6 +77,14 @@ public final class PayRequest extends TaskRequest<PayRequest> {
                 Arguments.required("asset", asset), task.amount("amount", amount, asset));
         remittance.ifPresent(transfer::remittance);
         endToEndId.ifPresent(transfer::endToEndId);
-        return task.run(new Wire.Actor.Account(payer), transfer.build());
+        OtherBanks banks = task.otherBanks();
+        boolean isProxy = banks.isProxy(payer, payee);
+        TaskResult result = task.run(new Wire.Actor.Account(payer), transfer.build());
+        if (isProxy && OtherBanks.lacksAccount(result)) {
+            banks.confirm(payer, payee, Optional.empty());
+            result = task.run(new Wire.Actor.Account(payer), transfer.build());
+        }
+        // The transfer follows the claim of the key.
+        return isProxy ? banks.delivered(result, 1, payee) : result;
     }
 }

@@ -7,10 +7,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.syndic.api.ReceiptEvent;
 import org.syndic.task.PayoutResult;
 import org.syndic.task.TaskOutcome;
 import org.syndic.task.TaskResult;
+import org.syndic.wire.AccountId;
 import org.syndic.wire.Amount;
 import org.syndic.wire.Bytes;
 import org.syndic.wire.Digest;
@@ -50,6 +52,8 @@ final class Payout {
     }
 
     PayoutResult run() {
+        Set<AccountId> proxies =
+                task.otherBanks().proxies(lines.get(0).payer(), lines.stream().map(Wire.PayoutLine::payee).toList());
         results.putAll(OrderChecks.check(task.context().transport(), lines));
         List<Wire.PayoutLine> unpaid = lines.stream().filter(line -> !results.containsKey(id(line))).toList();
         if (results.values().stream().anyMatch(result -> result.outcome() == TaskOutcome.KEY_CONFLICT)) {
@@ -59,8 +63,30 @@ final class Payout {
             pay(unpaid);
             compareRepeated();
         }
+        List<Wire.PayoutLine> outbound = lines.stream().filter(line -> proxies.contains(line.payee())).toList();
+        payNewPayees(outbound.stream().filter(line -> OtherBanks.lacksAccount(results.get(id(line)))).toList());
+        task.otherBanks().deliverLines(outbound, results);
         return new PayoutResult(
                 lines.stream().map(line -> new PayoutResult.Line(id(line), results.get(id(line)))).toList());
+    }
+
+    /** Opens the proxy accounts for whose lack these lines were refused, and pays the lines. */
+    private void payNewPayees(List<Wire.PayoutLine> refused) {
+        if (refused.isEmpty()) {
+            return;
+        }
+        refused.forEach(line -> results.remove(id(line)));
+        repeated.clear();
+        try {
+            refused.stream().map(Wire.PayoutLine::payee).distinct()
+                    .forEach(payee -> task.otherBanks().confirm(refused.get(0).payer(), payee, Optional.empty()));
+            pay(refused);
+            compareRepeated();
+        } catch (RuntimeException e) {
+            // Other lines may be paid, so the caller needs a result.
+            finishRest(TaskResults.refused(Optional.empty(), Optional.empty(), "no_account",
+                    "the first payment to this payee was not made: " + e.getMessage()));
+        }
     }
 
     private void pay(List<Wire.PayoutLine> unpaid) {

@@ -89,6 +89,7 @@ public final class ReturnPaymentRequest extends TaskRequest<ReturnPaymentRequest
             return List.of(new Wire.Instruction.PaymentReturn(
                     new Wire.PaymentReturnInstruction(original, action, reasonCode.orElse(""), reason.orElse(""))));
         };
+        boolean isProxy = task.otherBanks().isProxy(payee, original.payer());
         List<Wire.Instruction> unvarying = instructions.apply(stated, 0);
         Amount units = amount == null ? found.amount() : stated;
         int sequence = 1;
@@ -106,7 +107,8 @@ public final class ReturnPaymentRequest extends TaskRequest<ReturnPaymentRequest
                 }
                 units = rest;
             } else {
-                return result;
+                // The return follows the two claims.
+                return isProxy ? task.otherBanks().delivered(result, 2, original.payer()) : result;
             }
         }
     }

@@ -38,6 +38,10 @@ record Task(TaskContext context, String key, List<Signer> signers, Duration time
         return new Task(context, key, Stream.concat(signers.stream(), Stream.of(signer)).toList(), timeout);
     }
 
+    OtherBanks otherBanks() {
+        return new OtherBanks(context.transport(), timeout);
+    }
+
     Amount amount(String name, BigDecimal value, AssetCode asset) {
         Arguments.required(name, value);
         int decimals = context.decimals(asset);

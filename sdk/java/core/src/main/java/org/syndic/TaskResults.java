@@ -92,6 +92,17 @@ final class TaskResults {
         return result(TaskOutcome.UNKNOWN, id, Optional.empty(), code, reason + "; " + REPEAT);
     }
 
+    static TaskResult pending(TaskResult debited, String reason) {
+        return result(TaskOutcome.PENDING, debited.transaction(), debited.height(), Optional.empty(),
+                "the payer is debited, and the payment is pending (" + reason + "); " + REPEAT);
+    }
+
+    static TaskResult returned(TaskResult debited, String code) {
+        return result(TaskOutcome.RETURNED, debited.transaction(), debited.height(), Optional.of(code),
+                "the payment was returned with " + code + ", and its amount goes back to the payer; "
+                        + "to pay again, use a new key; in a list, keep the key and use a new line id");
+    }
+
     private static TaskResult result(
             TaskOutcome outcome, Optional<Digest> id, Optional<Long> height, Optional<String> code, String message) {
         return new TaskResult(outcome, id, height, code, message, true, List.of());

@@ -20,6 +20,9 @@ final class ScriptedNode implements AutoCloseable {
     private final HttpServer server;
     private final Queue<Reply> replies = new ConcurrentLinkedQueue<>();
     private final List<Received> received = new CopyOnWriteArrayList<>();
+    /** The reply about the ledger's gateway. Such requests are outside the script. */
+    private volatile Reply gateway =
+            new Reply(404, request -> "{\"status\": 404, \"code\": \"not-found\", \"detail\": \"scripted\"}");
 
     /** The body has single quotes in place of double ones. Status 0 drops the connection. */
     record Reply(int status, Function<Bytes, String> body) { }
@@ -51,6 +54,11 @@ final class ScriptedNode implements AutoCloseable {
 
     ScriptedNode reply(int status, Function<Bytes, String> body) {
         replies.add(new Reply(status, body.andThen(text -> text.replace('\'', '"'))));
+        return this;
+    }
+
+    ScriptedNode withGatewayTo(String bank) {
+        gateway = new Reply(200, request -> "{\"other_banks\": [\"" + bank + "\"]}");
         return this;
     }
 
@@ -92,9 +100,12 @@ final class ScriptedNode implements AutoCloseable {
     private void respond(HttpExchange exchange) throws IOException {
         try (exchange) {
             Bytes request = Bytes.of(exchange.getRequestBody().readAllBytes());
-            received.add(new Received(exchange.getRequestURI().toString(),
-                    exchange.getRequestHeaders().getFirst("Syndic-Min-Height"), request));
-            Reply reply = replies.poll();
+            Reply reply = gateway;
+            if (!"/v1/gateway".equals(exchange.getRequestURI().getPath())) {
+                received.add(new Received(exchange.getRequestURI().toString(),
+                        exchange.getRequestHeaders().getFirst("Syndic-Min-Height"), request));
+                reply = replies.poll();
+            }
             if (reply != null && reply.status() != 0) {
                 exchange.getResponseHeaders().add("Syndic-Chain", "11".repeat(32));
                 exchange.getResponseHeaders().add("Syndic-Cursor", "7:0");

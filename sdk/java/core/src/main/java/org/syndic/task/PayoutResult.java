@@ -7,8 +7,8 @@ import java.util.List;
 /** The result of a payout, with its lines in the order of the request. */
 public record PayoutResult(List<Line> lines) {
     private static final List<TaskOutcome> PRECEDENCE = List.of(
-            TaskOutcome.KEY_CONFLICT, TaskOutcome.UNKNOWN, TaskOutcome.EXPIRED, TaskOutcome.REFUSED,
-            TaskOutcome.DONE, TaskOutcome.ALREADY_DONE);
+            TaskOutcome.KEY_CONFLICT, TaskOutcome.UNKNOWN, TaskOutcome.EXPIRED, TaskOutcome.PENDING,
+            TaskOutcome.REFUSED, TaskOutcome.RETURNED, TaskOutcome.DONE, TaskOutcome.ALREADY_DONE);
 
     /** The result of one line. */
     public record Line(String id, TaskResult result) { }

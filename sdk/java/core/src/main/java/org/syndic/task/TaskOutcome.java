@@ -15,7 +15,11 @@ public enum TaskOutcome {
     /** The transaction was not executed in time. Call again with the same key and arguments. */
     EXPIRED,
     /** The transaction may still take effect. Call again with the same key and arguments. */
-    UNKNOWN;
+    UNKNOWN,
+    /** The payer is debited, but the payment to another bank is not settled yet. Call again with the same key. */
+    PENDING,
+    /** The payment to another bank was returned. The key stays used. */
+    RETURNED;
 
     /** Returns whether the request has taken effect, now or earlier. */
     public boolean isDone() {

@@ -1,0 +1,305 @@
+package syndic
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/http"
+	"slices"
+	"time"
+
+	"syndic.local/sdk/wire"
+)
+
+const (
+	maxPaymentsPerQuery = 1000
+	// maxGatewayWait is the longest that one request asks the gateway to wait.
+	maxGatewayWait = 5 * time.Second
+	gatewayPause   = 200 * time.Millisecond
+	codeNoAccount  = "no_account"
+)
+
+var (
+	errUnidentified = errors.New("the node does not name the transaction that paid")
+	errUnanswered   = errors.New("the payee's bank has not answered yet")
+)
+
+// NameMatch is how a name compares with the records of the payee's bank.
+type NameMatch string
+
+// The results of [Client.ConfirmPayee].
+const (
+	NameMatches      NameMatch = "match"
+	NameCloseMatch   NameMatch = "close-match"
+	NameNoMatch      NameMatch = "no-match"
+	NameNotAvailable NameMatch = "not-available"
+)
+
+// ConfirmPayeeRequest is the argument of [Client.ConfirmPayee].
+type ConfirmPayeeRequest struct {
+	Payer, Payee wire.AccountID
+	// Name is optional. Without it, the payee's bank is not asked.
+	Name string
+}
+
+// PayeeCheck is the result of [Client.ConfirmPayee].
+type PayeeCheck struct {
+	// Result is empty if the request had no name, or the bank has not answered yet.
+	Result NameMatch `json:"result"`
+	// ReasonCode (ISO 20022) is set for NameNotAvailable.
+	ReasonCode string `json:"reason_code"`
+}
+
+// ConfirmPayee opens a payee at another bank on a private ledger, and asks that bank whether the name is the holder's.
+// Without a deadline, it waits for [DefaultTaskTimeout].
+func (c *Client) ConfirmPayee(ctx context.Context, r ConfirmPayeeRequest) (PayeeCheck, error) {
+	if err := cmp.Or(checkAccount("Payer", r.Payer), checkAccount("Payee", r.Payee)); err != nil {
+		return PayeeCheck{}, err
+	}
+	ctx, cancel := withTaskTimeout(ctx)
+	defer cancel()
+	type answer struct {
+		PayeeCheck
+		Payee  wire.AccountID `json:"payee"`
+		Height wire.Height    `json:"height"`
+	}
+	body := map[string]any{"payer": r.Payer, "payee": r.Payee, "wait": maxGatewayWait.Milliseconds()}
+	if r.Name != "" {
+		body["name"] = r.Name
+	}
+	for isOpen := false; ; {
+		found, err := post(ctx, c, "/v1/payees", body, func(a answer) error { return checkSubject("payee", a.Payee, r.Payee) })
+		problem := asProblem(err)
+		if isFinal(err) || r.Name != "" && problem != nil && problem.Status == http.StatusTooManyRequests {
+			return PayeeCheck{}, err
+		}
+		if err == nil {
+			isOpen = true
+			c.RequireHeight(found.Height)
+			if r.Name == "" || found.Result != "" {
+				return found.PayeeCheck, nil
+			}
+		}
+		if pauseForGateway(ctx) {
+			continue
+		}
+		if isOpen {
+			return PayeeCheck{}, nil
+		}
+		return PayeeCheck{}, withContextError(ctx, err)
+	}
+}
+
+// post sends a JSON request that is safe to repeat.
+func post[T any](ctx context.Context, c *Client, path string, body any, check func(T) error) (T, error) {
+	encoded, err := json.Marshal(body)
+	if err != nil {
+		var zero T
+		return zero, err
+	}
+	return read(ctx, c, request{path: path, body: encoded, contentType: "application/json", isRead: true}, check)
+}
+
+func withTaskTimeout(ctx context.Context) (context.Context, context.CancelFunc) {
+	if _, ok := ctx.Deadline(); ok {
+		return context.WithCancel(ctx)
+	}
+	return context.WithTimeout(ctx, DefaultTaskTimeout)
+}
+
+// pauseForGateway returns false if the context has ended.
+func pauseForGateway(ctx context.Context) bool {
+	select {
+	case <-ctx.Done():
+		return false
+	case <-time.After(gatewayPause):
+		return true
+	}
+}
+
+// otherBanks lists the institutions whose accounts on a private ledger are proxy accounts.
+type otherBanks []wire.Institution
+
+func (b otherBanks) has(account wire.AccountID) bool { return slices.Contains(b, account.Institution) }
+
+// otherBanksFor asks the node only if a payee is at another institution than the payer. The answer is never cached,
+// because a bank can be added at any time.
+func (c *Client) otherBanksFor(ctx context.Context, payer wire.AccountID, payees ...wire.AccountID) (otherBanks, error) {
+	if !slices.ContainsFunc(payees, func(payee wire.AccountID) bool { return payee.Institution != payer.Institution }) {
+		return nil, nil
+	}
+	type gateway struct {
+		OtherBanks otherBanks `json:"other_banks"`
+	}
+	found, err := read(ctx, c, request{path: "/v1/gateway"}, func(g gateway) error {
+		if g.OtherBanks == nil {
+			return errors.New("it has no list of banks")
+		}
+		return nil
+	})
+	if problem := asProblem(err); problem != nil && problem.Code == ProblemNotFound {
+		return nil, nil
+	}
+	return found.OtherBanks, err
+}
+
+func (r TaskResult) lacksAccount() bool { return r.Outcome == TaskRefused && r.Code == codeNoAccount }
+
+func (r *TaskResult) setPending(reason error) {
+	r.Outcome, r.cause = TaskPending, fmt.Errorf("%w: %w", ErrPending, reason)
+	r.Message = fmt.Sprintf("the payer is debited, and the payment is pending (%v): %s", reason, callAgain)
+}
+
+func (r *TaskResult) setReturned(code string) {
+	r.Outcome, r.Code, r.cause = TaskReturned, cmp.Or(code, "MS03"), ErrReturned
+	r.Message = "the payment was returned with " + r.Code + ", and its amount goes back to the payer: " +
+		"to pay again, use a new key; in a list, keep the key and use a new line id"
+}
+
+// delivery is a payment to a proxy account, with the place of its result.
+type delivery struct {
+	payment string
+	payee   wire.AccountID
+	result  *TaskResult
+}
+
+func outboundID(transaction wire.TransactionID, instruction uint8) string {
+	return fmt.Sprintf("%s:%d.0", transaction, instruction)
+}
+
+// delivered returns the result of a done task whose instruction with this index paid a proxy account.
+func (c *Client) delivered(ctx context.Context, result TaskResult, instruction uint8, payee wire.AccountID) (TaskResult, error) {
+	if result.Transaction == nil {
+		result.setPending(errUnidentified)
+	} else {
+		c.awaitDeliveries(ctx, []delivery{{outboundID(*result.Transaction, instruction), payee, &result}})
+	}
+	return result, result.RequireDone()
+}
+
+// awaitDeliveries changes the result of each payment that is not settled. Without a deadline, it waits until
+// [DefaultTaskTimeout] passes without another payment ending.
+func (c *Client) awaitDeliveries(ctx context.Context, deliveries []delivery) {
+	var failure error
+	for pending := range slices.Chunk(deliveries, maxPaymentsPerQuery) {
+		for len(pending) > 0 && failure == nil {
+			pending, failure = c.awaitProgress(ctx, pending)
+		}
+		for _, each := range pending {
+			each.result.setPending(failure)
+		}
+	}
+}
+
+type outboundPayment struct {
+	Payment    string         `json:"payment"`
+	Payee      wire.AccountID `json:"payee"`
+	State      string         `json:"state"`
+	ReasonCode string         `json:"reason_code"`
+}
+
+// awaitProgress returns the payments that are still pending once one has ended, or all of them with an error.
+func (c *Client) awaitProgress(ctx context.Context, pending []delivery) ([]delivery, error) {
+	ctx, cancel := withTaskTimeout(ctx)
+	defer cancel()
+	type answer struct {
+		Payments []outboundPayment `json:"payments"`
+	}
+	var ids []string
+	for _, each := range pending {
+		ids = append(ids, each.payment)
+	}
+	for {
+		// The gateway answers before the deadline, so that the payments which have ended are not reported as pending.
+		deadline, _ := ctx.Deadline()
+		body := map[string]any{"payments": ids, "wait": min(max(time.Until(deadline)/2, 0), maxGatewayWait).Milliseconds()}
+		found, err := post(ctx, c, "/v1/outbound/query", body, func(answer) error { return nil })
+		if rest := takeOutcomes(pending, found.Payments); len(rest) < len(pending) {
+			return rest, nil
+		}
+		if isFinal(err) || !pauseForGateway(ctx) {
+			return pending, withContextError(ctx, cmp.Or(err, errUnanswered))
+		}
+	}
+}
+
+// takeOutcomes notes the returns, and gives the payments that are neither settled nor returned.
+func takeOutcomes(pending []delivery, answers []outboundPayment) (rest []delivery) {
+	byID := map[string]outboundPayment{}
+	for _, each := range answers {
+		byID[each.Payment] = each
+	}
+	for _, each := range pending {
+		found := byID[each.payment]
+		if found.Payee != each.payee || found.State != "settled" && found.State != "returned" {
+			rest = append(rest, each)
+		} else if found.State == "returned" {
+			each.result.setReturned(found.ReasonCode)
+		}
+	}
+	return rest
+}
+
+// deliverLines completes the results of lines to proxy accounts. Lines have been paid, so it returns no error.
+func (c *Client) deliverLines(ctx context.Context, r PayOutRequest, items []payoutItem) {
+	c.payNewPayees(ctx, r, slices.DeleteFunc(slices.Clone(items), func(item payoutItem) bool { return !item.result.lacksAccount() }))
+	paid := slices.DeleteFunc(slices.Clone(items), func(item payoutItem) bool { return !item.result.IsDone() })
+	var deliveries []delivery
+	var failure error
+	for batch := range slices.Chunk(paid, maxPaymentsPerQuery) {
+		var orders []orderState
+		if failure == nil {
+			orders, failure = c.orderStates(ctx, batch)
+		}
+		for i, item := range batch {
+			if failure != nil || orders[i].ID != item.line.Order.ID || orders[i].Transaction == nil || orders[i].Instruction == nil {
+				item.result.setPending(cmp.Or(failure, errUnidentified))
+				continue
+			}
+			deliveries = append(deliveries, delivery{outboundID(*orders[i].Transaction, *orders[i].Instruction), item.line.Payee, item.result})
+		}
+	}
+	c.awaitDeliveries(ctx, deliveries)
+}
+
+// payNewPayees opens the proxy accounts for whose lack lines were refused, and pays those lines.
+func (c *Client) payNewPayees(ctx context.Context, r PayOutRequest, items []payoutItem) {
+	if len(items) == 0 {
+		return
+	}
+	var err error
+	opened := map[wire.AccountID]bool{}
+	for _, item := range items {
+		if payee := item.line.Payee; err == nil && !opened[payee] {
+			_, err = c.ConfirmPayee(ctx, ConfirmPayeeRequest{Payer: r.Payer, Payee: payee})
+			opened[payee] = true
+		}
+	}
+	if err == nil {
+		err = c.sendPayout(ctx, r, items)
+	}
+	if err != nil {
+		settleAll(items, refused(codeNoAccount, fmt.Sprintf("the first payment to this payee was not made: %v", err)))
+	}
+}
+
+type orderState struct {
+	ID          string              `json:"id"`
+	Transaction *wire.TransactionID `json:"transaction"`
+	Instruction *uint8              `json:"instruction"`
+}
+
+func (c *Client) orderStates(ctx context.Context, items []payoutItem) ([]orderState, error) {
+	type answer struct {
+		Orders []orderState `json:"orders"`
+	}
+	var orders []any
+	for _, item := range items {
+		orders = append(orders, map[string]any{"payer": item.line.Payer, "run": item.line.Order.Run, "id": item.line.Order.ID})
+	}
+	check := func(a answer) error { return checkSubject("length", len(a.Orders), len(items)) }
+	found, err := post(ctx, c, "/v1/orders/query", map[string]any{"orders": orders}, check)
+	return found.Orders, err
+}

@@ -1,0 +1,185 @@
+"""Payments from a private ledger to customers of other banks. Such a payment is done only once it is settled."""
+
+import time
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, replace
+from functools import partial
+from typing import Any, Literal
+
+from syndic import _json, wire
+from syndic._identifiers import AccountId
+from syndic._session import Session
+from syndic._tasks.call import CALL_AGAIN, Call
+from syndic._transport import TRANSIENT_CODES, require_subject
+from syndic.errors import ApiError, NodeError
+from syndic.tasks import PayeeCheck, TaskOutcome, TaskResult
+
+PAYMENTS_PER_REQUEST = 1000
+#: The longest that one request asks the gateway to wait, in seconds.
+WAIT_MAX = 5.0
+PAUSE = 0.2
+UNIDENTIFIED = "the node does not name the transaction that paid"
+
+
+@dataclass(frozen=True, kw_only=True)
+class _Gateway:
+    other_banks: tuple[str, ...]
+
+
+@dataclass(frozen=True, kw_only=True)
+class _Outbound:
+    payment: str
+    payee: AccountId
+    state: Literal["queued", "sent", "settled", "returned"]
+    reason_code: str = "MS03"
+
+
+@dataclass(frozen=True, kw_only=True)
+class _Order:
+    id: str
+    transaction: str | None = None
+    instruction: int | None = None
+
+
+def lacks_account(result: TaskResult) -> bool:
+    return result.outcome is TaskOutcome.REFUSED and result.code == "no_account"
+
+
+def _is_temporary(error: Exception) -> bool:
+    return isinstance(error, NodeError) or (isinstance(error, ApiError) and error.code in TRANSIENT_CODES)
+
+
+def _wait(deadline: float) -> float:
+    return min(max(deadline - time.monotonic(), 0), WAIT_MAX)
+
+
+def _pending(result: TaskResult, reason: object) -> TaskResult:
+    message = f"the payer is debited, and the payment is pending ({reason}): {CALL_AGAIN}"
+    return replace(result, outcome=TaskOutcome.PENDING, message=message)
+
+
+def _returned(result: TaskResult, code: str) -> TaskResult:
+    message = (
+        f"the payment was returned with {code}, and its amount goes back to the payer: "
+        "to pay again, use a new key; in a list, keep the key and use a new line id"
+    )
+    return replace(result, outcome=TaskOutcome.RETURNED, code=code, message=message)
+
+
+async def proxies(session: Session, payer: AccountId, payees: Iterable[AccountId]) -> set[AccountId]:
+    """Those of the payees that are paid through a gateway. Never cached, because a bank can be added at any time."""
+    if not (foreign := {payee for payee in payees if payee.institution != payer.institution}):
+        return set()
+    try:
+        gateway = await session._transport.read("/v1/gateway", {}, partial(_json.parse, _Gateway))
+    except ApiError as error:
+        if error.code == "not-found":
+            return set()
+        raise
+    return {payee for payee in foreign if payee.institution in gateway.other_banks}
+
+
+async def confirm_payee(
+    session: Session, payer: AccountId, payee: AccountId, name: str | None, timeout: float
+) -> PayeeCheck:
+    def convert(answer: Any) -> PayeeCheck:
+        require_subject("payee", answer["payee"], payee)
+        session._transport.observe_height(_json.whole_number(answer["height"]))
+        return _json.parse(PayeeCheck, answer)
+
+    deadline = time.monotonic() + timeout
+    while True:
+        wait = _wait(deadline)
+        body = {"payer": str(payer), "payee": str(payee), "wait": int(wait * 1000)} | ({"name": name} if name else {})
+        try:
+            check = await session._transport.read("/v1/payees", {}, convert, body, wait)
+        except (NodeError, ApiError) as error:
+            is_over_limit = name and isinstance(error, ApiError) and error.status == 429
+            if is_over_limit or not _is_temporary(error) or time.monotonic() >= deadline:
+                raise
+        else:
+            if not name or check.result or time.monotonic() >= deadline:
+                return check
+        await session._transport.io.sleep(PAUSE)
+
+
+async def _await_outcomes(call: Call, payments: dict[str, tuple[AccountId, TaskResult]]) -> dict[str, TaskResult]:
+    """Waits until each payment has ended, or the timeout passes without one more ending. It raises no exception."""
+
+    def convert(answer: Any) -> list[_Outbound]:
+        return [_json.parse(_Outbound, each) for each in answer["payments"]]
+
+    transport, pending = call.session._transport, dict(payments)
+    ended: dict[str, TaskResult] = {}
+    deadline, reason, ids = time.monotonic() + call.timeout, "the payee's bank has not answered yet", list(payments)
+    try:
+        for start in range(0, len(ids), PAYMENTS_PER_REQUEST):
+            while asked := [each for each in ids[start : start + PAYMENTS_PER_REQUEST] if each in pending]:
+                wait, count = _wait(deadline), len(ended)
+                answers: list[_Outbound] = []
+                try:
+                    body = {"payments": asked, "wait": int(wait * 1000)}
+                    answers = await transport.read("/v1/outbound/query", {}, convert, body, wait)
+                except (NodeError, ApiError) as error:
+                    if not _is_temporary(error) or time.monotonic() >= deadline:
+                        raise
+                for answer in answers:
+                    is_own = answer.payment in pending and pending[answer.payment][0] == answer.payee
+                    if is_own and answer.state in ("settled", "returned"):
+                        _, result = pending.pop(answer.payment)
+                        ended[answer.payment] = (
+                            result if answer.state == "settled" else _returned(result, answer.reason_code)
+                        )
+                if len(ended) > count:
+                    deadline = time.monotonic() + call.timeout
+                elif time.monotonic() >= deadline:
+                    break
+                else:
+                    await transport.io.sleep(PAUSE)
+    except Exception as error:
+        # An exception would tell the caller that nothing was paid.
+        reason = f"its state cannot be read: {error}"
+    return ended | {payment: _pending(result, reason) for payment, (_, result) in pending.items()}
+
+
+async def delivered(call: Call, result: TaskResult, instruction: int, payee: AccountId) -> TaskResult:
+    """The result of a task whose instruction with this index paid a proxy account."""
+    if not result.is_done:
+        return result
+    if result.transaction is None:
+        return _pending(result, UNIDENTIFIED)
+    payment = f"{result.transaction}:{instruction}.0"
+    return (await _await_outcomes(call, {payment: (payee, result)}))[payment]
+
+
+async def _payments_of(session: Session, lines: Sequence[wire.PayoutLine]) -> dict[str, str]:
+    """The id of each paid line's payment, by the line's id."""
+
+    def convert(answer: Any) -> list[_Order]:
+        return [_json.parse(_Order, each) for each in answer["orders"]]
+
+    orders: list[_Order] = []
+    for start in range(0, len(lines), PAYMENTS_PER_REQUEST):
+        part = lines[start : start + PAYMENTS_PER_REQUEST]
+        body = {"orders": [{"payer": str(line.payer), "run": line.order.run, "id": line.order.id} for line in part]}
+        orders += await session._transport.read("/v1/orders/query", {}, convert, body)
+    named = (order for order in orders if order.transaction and order.instruction is not None)
+    return {order.id: f"{order.transaction}:{order.instruction}.0" for order in named}
+
+
+async def delivered_lines(
+    call: Call, lines: Sequence[wire.PayoutLine], results: dict[str, TaskResult]
+) -> dict[str, TaskResult]:
+    """The results of those of some lines to proxy accounts that were paid, by their ids."""
+    payments: dict[str, str] = {}
+    reason = UNIDENTIFIED
+    paid = [line for line in lines if results[line.order.id].is_done]
+    try:
+        payments = await _payments_of(call.session, paid)
+    except Exception as error:
+        reason = f"its state cannot be read: {error}"
+    payees = {line.order.id: line.payee for line in paid}
+    ended = await _await_outcomes(
+        call, {payments[name]: (payee, results[name]) for name, payee in payees.items() if name in payments}
+    )
+    return {name: ended[payments[name]] if name in payments else _pending(results[name], reason) for name in payees}

@@ -1,0 +1,166 @@
+/** Payments from a private ledger to customers of other banks. Such a payment is done only once it is settled. */
+
+import { parseAccount } from '../account-id.js';
+import type { Api } from '../api.js';
+import type { Client } from '../client.js';
+import { ConnectionError, ProblemError, messageOf } from '../errors.js';
+import { sleep, throwIfAborted } from '../timing.js';
+import { isTransient } from '../transport.js';
+import { slices } from './payout-tree.js';
+import type { ConfirmPayeeRequest } from './requests.js';
+import { TaskResult } from './result.js';
+import type { Ledger, Task } from './task.js';
+import { checkFields, millisecondsOf, optional } from './values.js';
+
+export const PAYMENTS_MAX = 1000;
+/** The longest that one request asks the gateway to wait, in milliseconds. */
+const WAIT_MAX = 5000;
+const PAUSE = 200;
+
+/** How a name compares with the records of the payee's bank. */
+export interface PayeeCheck {
+  /** Undefined if no name was given, or the bank has not answered yet. */
+  result: Api['NameMatch'] | undefined;
+  /** For `not-available`, an ISO 20022 reason code, such as `AC01`. */
+  reasonCode: string | undefined;
+}
+
+/** A payment to a proxy account, with the result that the private ledger gave it. */
+export interface Delivery {
+  /** Undefined if the node did not name it. */
+  payment: string | undefined;
+  payee: string;
+  result: TaskResult;
+}
+
+const waitUntil = (deadline: number): number =>
+  Math.round(Math.min(Math.max(deadline - performance.now(), 0), WAIT_MAX));
+
+export const lacksAccount = (result: TaskResult | undefined): boolean =>
+  result?.outcome === 'refused' && result.code === 'no_account';
+
+/** The payees that are paid through a gateway. Nothing is cached, because a bank can be added at any time. */
+export async function proxiesOf(
+  client: Client,
+  payer: string,
+  payees: readonly string[],
+  signal?: AbortSignal,
+): Promise<Set<string>> {
+  const bankOf = (account: string): string => parseAccount(account).institution;
+  if (payees.every((payee) => bankOf(payee) === bankOf(payer))) return new Set();
+  const gateway = await client.find('/v1/gateway', { signal });
+  return new Set(payees.filter((payee) => gateway?.other_banks.includes(bankOf(payee))));
+}
+
+export async function confirmPayee(ledger: Ledger, request: ConfirmPayeeRequest): Promise<PayeeCheck> {
+  checkFields('confirmPayee', request, 'payer payee name? timeout? signal?');
+  const { client, transport, signsReads } = ledger;
+  const { payer, payee, signal } = request;
+  const name = optional(request.name);
+  const deadline = performance.now() + millisecondsOf('timeout', request.timeout ?? { seconds: 30 });
+  for (const account of [payer, payee]) parseAccount(account);
+  for (;;) {
+    const query = { payer, payee, wait: waitUntil(deadline), ...(name === undefined ? {} : { name }) };
+    try {
+      // Only a GET can be a signed read.
+      const answer = await (signsReads
+        ? client.get('/v1/payees', { query, signal })
+        : client.post('/v1/payees', query, signal));
+      if (answer.payee !== payee) throw new ConnectionError(transport.node, 'the response is about another payee');
+      client.requireHeight(answer.height);
+      if (name === undefined || answer.result !== undefined || performance.now() >= deadline) {
+        return { result: answer.result, reasonCode: answer.reason_code };
+      }
+    } catch (error) {
+      const isOverLimit = name !== undefined && error instanceof ProblemError && error.status === 429;
+      if (isOverLimit || !isTransient(error) || performance.now() >= deadline) throw error;
+    }
+    await sleep(PAUSE, signal);
+    throwIfAborted(signal);
+  }
+}
+
+/** Opens a proxy account, within the task's timeout. */
+export const openPayee = ({ ledger, timeout, signal }: Task, payer: string, payee: string): Promise<PayeeCheck> =>
+  confirmPayee(ledger, { payer, payee, timeout: { milliseconds: timeout }, signal });
+
+/** The states of those payments that the gateway knows. */
+async function statesOf(task: Task, payments: string[], deadline: number): Promise<Api['OutboundPayment'][]> {
+  const { client, signsReads } = task.ledger;
+  const { signal } = task;
+  if (!signsReads) {
+    return (await client.post('/v1/outbound/query', { payments, wait: waitUntil(deadline) }, signal)).payments;
+  }
+  const found = [];
+  for (const payment of payments) {
+    const query = { wait: found.length === 0 ? waitUntil(deadline) : 0 };
+    const state = await client.find('/v1/outbound/{payment}', { path: { payment }, query, signal });
+    if (state) found.push(state);
+  }
+  return found;
+}
+
+function changed(result: TaskResult, outcome: 'pending' | 'returned', reason: string, code?: string): TaskResult {
+  const { transaction, height, detailsKnown } = result;
+  return new TaskResult(outcome, { transaction, height, detailsKnown, reason, code });
+}
+
+/** Notes the returns, and gives the payments that are neither settled nor returned. */
+function takeOutcomes(pending: readonly Delivery[], answers: readonly Api['OutboundPayment'][]): Delivery[] {
+  const byId = new Map<string | undefined, Api['OutboundPayment']>(answers.map((each) => [each.payment, each]));
+  return pending.filter((delivery) => {
+    const answer = byId.get(delivery.payment);
+    if (answer?.payee !== delivery.payee) return true;
+    if (answer.state !== 'returned') return answer.state !== 'settled';
+    const code = answer.reason_code ?? 'MS03';
+    delivery.result = changed(delivery.result, 'returned', `the payment was returned with ${code}`, code);
+    return false;
+  });
+}
+
+/**
+ * Changes the result of each payment that is not settled. It waits until the task's timeout passes without another
+ * payment ending, and throws only if it is aborted.
+ */
+export async function awaitDeliveries(task: Task, deliveries: readonly Delivery[]): Promise<void> {
+  const leave = (pending: readonly Delivery[], reason: string): void => {
+    for (const each of pending) each.result = changed(each.result, 'pending', reason);
+  };
+  const named = deliveries.filter(({ payment }) => payment !== undefined);
+  const unnamed = deliveries.filter(({ payment }) => payment === undefined);
+  leave(unnamed, 'the node does not name the payment');
+  let deadline = performance.now() + task.timeout;
+  let failure: string | undefined;
+  for (const some of slices(named, PAYMENTS_MAX)) {
+    let pending: readonly Delivery[] = some;
+    while (pending.length > 0 && failure === undefined) {
+      const count = pending.length;
+      const ids = pending.flatMap(({ payment }) => payment ?? []);
+      try {
+        pending = takeOutcomes(pending, await statesOf(task, ids, deadline));
+      } catch (error) {
+        if (!isTransient(error) || performance.now() >= deadline) failure = messageOf(error);
+      }
+      throwIfAborted(task.signal);
+      if (pending.length < count) deadline = performance.now() + task.timeout;
+      else if (failure !== undefined || performance.now() >= deadline) break;
+      else await sleep(PAUSE, task.signal);
+    }
+    leave(pending, failure ?? "the payee's bank has not answered yet");
+  }
+}
+
+export const outboundId = (transaction: string | undefined, instruction: number | undefined): string | undefined =>
+  transaction === undefined || instruction === undefined ? undefined : `${transaction}:${instruction}.0`;
+
+/** The result of a task whose instruction with this index paid a proxy account. */
+export async function delivered(
+  task: Task,
+  result: TaskResult,
+  instruction: number,
+  payee: string,
+): Promise<TaskResult> {
+  const delivery = { payment: outboundId(result.transaction, instruction), payee, result };
+  if (result.isDone) await awaitDeliveries(task, [delivery]);
+  return delivery.result;
+}
