@@ -53,8 +53,8 @@ async function openTill(account: string, signer: Signer): Promise<Till | undefin
     client.get('/v1/accounts/{account}', { path: { account } }),
     collect(client.list('/v1/restricted-keys', 'keys', { query: { owner: account } })),
   ]);
-  const terms = keys.find(({ key }) => key === signer.publicKey)?.terms;
-  if (!terms || !isTillKey(terms)) return undefined;
+  const { terms, all_permissions } = keys.find(({ key }) => key === signer.publicKey) ?? {};
+  if (!terms || all_permissions || !isTillKey(terms)) return undefined;
   // The node rejects a revoked and an expired key alike, so the till remembers the expiry to tell them apart.
   await store.set(expiryKey(signer.publicKey), Number(terms.until));
   return {

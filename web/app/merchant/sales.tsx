@@ -16,6 +16,7 @@ import { dateTime, decimalText, money } from '../shared/format.ts';
 import { useAction, useLoad } from '../shared/hooks.ts';
 import { common, defineMessages } from '../shared/i18n.ts';
 import { ledgerNow } from '../shared/ledger.ts';
+import { isAt, otherBanks } from '../shared/other-banks.ts';
 import { checkSimilar, SimilarPaymentError } from '../shared/similar.ts';
 import { Button, ConfirmSheet, Empty, Field, Loaded, Row, Segmented, Stat, Text, toast } from '../shared/ui/index.ts';
 import { SimilarQuestion } from '../shared/ui/similar-question.tsx';
@@ -45,6 +46,7 @@ const t = defineMessages(
     customer: 'To',
     sale: 'Sale',
     done: (amount: string) => `Refunded ${amount}`,
+    pending: (amount: string) => `Sent ${amount} to the customer’s bank. If it refuses, the amount comes back.`,
   },
   {
     period: '时间范围',
@@ -66,6 +68,7 @@ const t = defineMessages(
     customer: '退至',
     sale: '单号',
     done: (amount) => `已退款 ${amount}`,
+    pending: (amount) => `${amount} 已发往顾客的银行；如被拒收，款项将退回。`,
   },
 );
 
@@ -148,6 +151,7 @@ function RefundSheet({ shop, refundable, onClose }: { shop: Shop; refundable: Re
     };
     const { payer: to, asset, endToEndId } = original;
     const pays = { from: shop.account, to, asset, amount, endToEndId };
+    const isOutbound = isAt(await otherBanks(shop.client, shop.account, [to]), to);
     await apply(shop, {
       id: `refund:${payment.payment}:${sequence}:${amount}`,
       since,
@@ -157,7 +161,7 @@ function RefundSheet({ shop, refundable, onClose }: { shop: Shop; refundable: Re
         { type: 'PaymentReturn', original, action: { type: 'Return', amount, sequence }, code: '', reason: '' },
       ],
     });
-    toast(t.done(money(amount, payment.unit)));
+    toast((isOutbound ? t.pending : t.done)(money(amount, payment.unit)));
     onClose();
   });
   const stop = refund.error instanceof SimilarPaymentError ? refund.error : undefined;

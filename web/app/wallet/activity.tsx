@@ -6,10 +6,12 @@ import { dateTime } from '../shared/format.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { common, defineMessages } from '../shared/i18n.ts';
 import { cached } from '../shared/ledger.ts';
+import { isAt, otherBanks } from '../shared/other-banks.ts';
 import { Button, Empty, Facts, Loaded, Row, Sheet, Text } from '../shared/ui/index.ts';
 import { loadSum, shortSumText, type Sum, sumText } from './assets.ts';
 import { DAY, useWallet } from './context.ts';
 import { refundIntent } from './mandates.tsx';
+import { OutboundBadge } from './other-bank.tsx';
 import { Tab } from './screen.tsx';
 import { words } from './words.ts';
 
@@ -101,9 +103,14 @@ async function describe(client: Client, booking: Api['Booking']): Promise<Entry>
   return { booking, sum: await loadSum(booking), kind: instruction?.kind ?? booking.kind, gift: instruction?.gift };
 }
 
+/** The account that a debit paid, or none. */
+const payeeOf = ({ direction, counterparty }: Api['Booking']): string[] =>
+  direction === 'debit' && counterparty !== undefined ? [counterparty] : [];
+
 async function loadPage(client: Client, account: string, after: string | undefined) {
   const page = await client.get('/v1/bookings', { query: { account, newest_first: true, limit: PAGE_SIZE, after } });
-  return { ...page, entries: await Promise.all(page.bookings.map((booking) => describe(client, booking))) };
+  const banks = await otherBanks(client, account, page.bookings.flatMap(payeeOf));
+  return { ...page, banks, entries: await Promise.all(page.bookings.map((booking) => describe(client, booking))) };
 }
 
 function titleOf({ kind, booking }: Entry): string {
@@ -131,12 +138,12 @@ function Bookings({ after }: { after?: string }): JSX.Element {
   const [opened, setOpened] = useState<Entry>();
   return (
     <Loaded of={page}>
-      {({ entries, next, missing_through: missing }) => (
+      {({ entries, banks, next, missing_through: missing }) => (
         <>
           {entries.length === 0 && !after && !next && <Empty icon="history" title={t.none} />}
           <ul class="list">
             {entries.map((entry, index) => (
-              <BookingRow key={index} entry={entry} onClick={() => setOpened(entry)} />
+              <BookingRow key={index} entry={entry} banks={banks} onClick={() => setOpened(entry)} />
             ))}
           </ul>
           {opened && <Details entry={opened} onClose={() => setOpened(undefined)} />}
@@ -156,8 +163,9 @@ function Bookings({ after }: { after?: string }): JSX.Element {
   );
 }
 
-function BookingRow({ entry, onClick }: { entry: Entry; onClick: () => void }): JSX.Element {
+function BookingRow({ entry, banks, onClick }: { entry: Entry; banks: string[]; onClick: () => void }): JSX.Element {
   const { booking, sum } = entry;
+  const payee = payeeOf(booking).find((account) => isAt(banks, account));
   const about = sum.of.voucher ? sum.of.name : (booking.remittance ?? booking.counterparty);
   return (
     <Row
@@ -169,7 +177,7 @@ function BookingRow({ entry, onClick }: { entry: Entry; onClick: () => void }): 
               <Text>{about}</Text>
             </span>
           )}
-          {dateTime(booking.time)}
+          {dateTime(booking.time)} {payee && <OutboundBadge payment={booking.payment} payee={payee} />}
         </>
       }
       value={<span class={`wallet-${booking.direction}`}>{signOf(entry) + shortSumText(sum)}</span>}

@@ -12,6 +12,7 @@ import { ConfirmSheet, Notice, ResultScreen, Text, toast } from '../shared/ui/in
 import { SimilarQuestion } from '../shared/ui/similar-question.tsx';
 import type { Sum } from './assets.ts';
 import type { Session, Wallet } from './context.ts';
+import { OutboundResult } from './other-bank.tsx';
 import { type ResultKind, results } from './results.ts';
 import { forgetBid } from './sealed-bids.ts';
 import { words } from './words.ts';
@@ -55,6 +56,8 @@ export interface Receipt {
   to?: string;
   /** The name that the payee gave. Nobody has verified it. */
   toName?: string | undefined;
+  /** `to` is at another bank, so the first instruction's payment is pending until it is settled or returned. */
+  isOutbound?: boolean;
   /** The route to continue at. `{id}` stands for the id of what the first instruction created. */
   next: string;
   /** The screen at `next` is itself the result, such as a gift with its link. */
@@ -264,10 +267,20 @@ function Ended({ outcome, onDone }: { outcome: Outcome; onDone: () => void }): J
     time !== undefined && [words.time, dateTime(time)],
     [words.transaction, outcome.transaction.slice(0, 16)],
   ];
+  const repeat = outcome.isRepeat && <Notice>{t.repeat}</Notice>;
+  if (receipt?.isOutbound && receipt.to !== undefined) {
+    const payment = `${outcome.transaction}:0`;
+    const shown = { amount: amountOf(receipt), facts, onDone };
+    return (
+      <OutboundResult key={payment} payment={payment} payee={receipt.to} {...shown}>
+        {repeat}
+      </OutboundResult>
+    );
+  }
   const title = results[receipt?.result ?? 'done'];
   return (
     <ResultScreen tone="success" title={title} amount={amountOf(receipt)} facts={facts} onDone={onDone}>
-      {outcome.isRepeat && <Notice>{t.repeat}</Notice>}
+      {repeat}
     </ResultScreen>
   );
 }

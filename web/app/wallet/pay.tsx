@@ -1,13 +1,14 @@
 // Paying an account: typed in, or from a payment code.
-import { transfer } from '@syndic/sdk';
+import { type Client, transfer } from '@syndic/sdk';
 import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
 import { type PaymentCode, readPaymentCode } from '../shared/emv.ts';
 import { UserError } from '../shared/errors.ts';
 import { parseAmount, time } from '../shared/format.ts';
-import { useLoad } from '../shared/hooks.ts';
+import { useAction, useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { ledgerNow } from '../shared/ledger.ts';
-import { Button, Empty, Facts, Field, Form, Loaded, Notice, Text } from '../shared/ui/index.ts';
+import { Button, Empty, ErrorNotice, Facts, Field, Form, Loaded, Notice, Text } from '../shared/ui/index.ts';
 import { type Asset, availableOf, loadAsset, type Sum, sumText } from './assets.ts';
 import { MINUTE, useWallet } from './context.ts';
 import {
@@ -21,6 +22,7 @@ import {
   useInput,
 } from './fields.tsx';
 import { type Intent, payeeFacts } from './flow.tsx';
+import { addPayee, isAtOtherBank, NameNotice } from './other-bank.tsx';
 import { RequestScreen } from './request.tsx';
 import { Screen } from './screen.tsx';
 import { words } from './words.ts';
@@ -38,6 +40,10 @@ const t = defineMessages(
     name: 'Name in the code',
     unverified: 'Anyone can put a name into a code. Check the account number if you are unsure.',
     damaged: 'This payment code is damaged. Scan it again.',
+    holder: 'Account holder’s name',
+    holderHint: 'This account is at another bank, which checks the name before you pay. Leave it empty to skip that.',
+    confirmAnyway: 'Pay anyway',
+    otherBank: 'The payment goes to another bank. Once that bank has accepted it, you cannot take it back.',
   },
   {
     title: '转账',
@@ -51,11 +57,17 @@ const t = defineMessages(
     name: '收款码上的名称',
     unverified: '收款码上的名称未经核实，如有疑问请核对账号。',
     damaged: '收款码已损坏，请重新扫描。',
+    holder: '对方户名',
+    holderHint: '这是他行账户，付款前由对方银行核对户名。留空则不核对。',
+    confirmAnyway: '仍要支付',
+    otherBank: '这是跨行付款，对方银行接收后无法撤回。',
   },
 );
 
 const SIMILAR_WITHIN = 10 * MINUTE;
 const NOTE_BYTES = 560;
+/** In characters. */
+const NAME_MAX = 140;
 
 /** Warns of an equal payment in the last minutes, which may have come from another device. */
 function SimilarPayment({ to, sum }: { to: string; sum: Sum }): JSX.Element | null {
@@ -93,10 +105,33 @@ function paymentIntent(from: string, to: string, sum: Sum, note: string, code?: 
   };
 }
 
+/** The same payment to a customer of another bank, with that bank's answer about the name. */
+async function toOtherBank(client: Client, intent: Intent, from: string, to: string, sum: Sum, name: string) {
+  const match = await addPayee(client, from, to, name);
+  const details = (
+    <>
+      <NameNotice name={name} match={match} />
+      <SimilarPayment to={to} sum={sum} />
+      <p class="muted small">{t.otherBank}</p>
+    </>
+  );
+  const isDoubtful = match === 'close-match' || match === 'no-match';
+  const warning = isDoubtful && { confirm: t.confirmAnyway, isDangerous: true };
+  return { ...intent, ...warning, details, receipt: { ...intent.receipt, isOutbound: true } };
+}
+
 export function Pay({ asset, to }: { asset?: string; to?: string }): JSX.Element {
-  const { account, review } = useWallet();
+  const { account, client, review } = useWallet();
   const { holding, field: choice } = useHoldingChoice(t.with, asset);
-  const [payee, amount, note] = [useInput(to), useInput(), useInput()];
+  const [payee, amount, note, holder] = [useInput(to), useInput(), useInput(), useInput()];
+  const [asksName, setAsksName] = useState(false);
+  const prepare = useAction(async (recipient: string, sum: Sum, text: string) => {
+    const intent = paymentIntent(account, recipient, sum, text);
+    const isOutbound = await isAtOtherBank(client, account, recipient);
+    setAsksName(isOutbound);
+    if (!isOutbound) review(intent);
+    else if (asksName) review(await toOtherBank(client, intent, account, recipient, sum, holder.text.trim()));
+  });
   if (!holding) {
     return (
       <Screen title={t.title}>
@@ -109,17 +144,21 @@ export function Pay({ asset, to }: { asset?: string; to?: string }): JSX.Element
     const text = readText(note, NOTE_BYTES);
     if (recipient === account) payee.fail(t.self);
     else if (recipient && units && text !== undefined) {
-      review(paymentIntent(account, recipient, { amount: units, of: holding }, text));
+      prepare.run(recipient, { amount: units, of: holding }, text);
     }
   };
   return (
     <Screen title={t.title}>
       <Form onSubmit={submit}>
         <AccountField label={t.payee} input={payee} />
+        {asksName && (
+          <Field label={t.holder} hint={t.holderHint} maxLength={NAME_MAX} autocomplete="off" {...bind(holder)} />
+        )}
         {choice}
         <AmountField input={amount} of={holding} available={holding.available} />
         <Field label={words.optionalNote} autocomplete="off" {...bind(note)} />
-        <Button type="submit" kind="primary" block>
+        <ErrorNotice error={prepare.error} />
+        <Button type="submit" kind="primary" busy={prepare.busy} block>
           {words.review}
         </Button>
       </Form>
@@ -148,14 +187,19 @@ export function PayCode({ text }: { text: string }): JSX.Element {
 }
 
 function CodeForm({ code, of }: { code: PaymentCode; of: Asset }): JSX.Element {
-  const { account, holdings, review } = useWallet();
+  const { account, client, holdings, review } = useWallet();
   const [amount, note] = [useInput(code.amount), useInput()];
   const available = availableOf(holdings, of.asset);
+  const name = code.name === code.account ? undefined : code.name;
+  const prepare = useAction(async (sum: Sum, text: string) => {
+    const intent = paymentIntent(account, code.account, sum, text, code);
+    const isOutbound = await isAtOtherBank(client, account, code.account);
+    review(isOutbound ? await toOtherBank(client, intent, account, code.account, sum, name ?? '') : intent);
+  });
   const submit = () => {
     const [units, text] = [readAmount(amount, of, available), readText(note, NOTE_BYTES)];
-    if (units && text !== undefined) review(paymentIntent(account, code.account, { amount: units, of }, text, code));
+    if (units && text !== undefined) prepare.run({ amount: units, of }, text);
   };
-  const name = code.name === code.account ? undefined : code.name;
   if (code.account === account) return <Notice>{t.self}</Notice>;
   return (
     <Form onSubmit={submit}>
@@ -171,7 +215,8 @@ function CodeForm({ code, of }: { code: PaymentCode; of: Asset }): JSX.Element {
       </div>
       <AmountField input={amount} of={of} available={available} isFixed={code.amount !== undefined} />
       <Field label={words.optionalNote} autocomplete="off" {...bind(note)} />
-      <Button type="submit" kind="primary" block>
+      <ErrorNotice error={prepare.error} />
+      <Button type="submit" kind="primary" busy={prepare.busy} block>
         {words.review}
       </Button>
     </Form>

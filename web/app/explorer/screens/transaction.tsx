@@ -167,7 +167,7 @@ function Refusal({ refusal }: { refusal: Api['Refusal'] }): VNode {
 function Outcome({ outcome }: { outcome: Api['TransactionStatus'] }): VNode {
   const session = useSession();
   const { id, state, height, time, refusal, content, postings = [], events = [] } = outcome;
-  const eventKinds = [...new Set(events.map(({ detail }): string => detail.kind))];
+  const eventKinds = [...new Set((outcome.all_events ?? events).map(({ detail }): string => detail.kind))];
   return (
     <>
       {state === 'unknown' && <Notice tone="warning">{t.unknown}</Notice>}
