@@ -291,10 +291,10 @@ syndic_install_browser() {
   syndic_apt_install 'to test the pages in a real browser' chromium
 }
 
-# What a build of the whole workspace needs beyond the node: the bridge's Kafka client links to OpenSSL.
+# What a build of the whole workspace needs beyond the node: the bridge and the gateway link to OpenSSL.
 syndic_install_bridge_tools() {
   pkg-config --exists openssl 2> /dev/null && return 0
-  syndic_apt_install "the bridge's Kafka client needs OpenSSL" pkg-config libssl-dev
+  syndic_apt_install 'the bridge and the gateway need OpenSSL' pkg-config libssl-dev
 }
 
 # Cargo judges by file times whether a crate is up to date, and would take what another checkout has built into the same
@@ -406,7 +406,7 @@ syndic_build() {
   fi
   directory=$(syndic_program_directory) || return 1
   syndic_prepare || return 1
-  [[ " $* " != *' syndic-bridge '* ]] || syndic_install_bridge_tools || return 1
+  [[ " $* " != *' syndic-bridge '* && " $* " != *' syndic-gateway '* ]] || syndic_install_bridge_tools || return 1
   SYNDIC_BIN=$directory syndic_built_into=$directory
   for program in "$@"; do
     [ ! -x "$SYNDIC_BIN/$program" ] || continue

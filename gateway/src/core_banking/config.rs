@@ -1,0 +1,52 @@
+//! The table `[core_banking]` of the gateway's configuration. `docs/integrate/core-banking.md` describes its keys.
+
+use crate::connection::read_text;
+use serde::Deserialize;
+use std::collections::BTreeMap;
+use std::fmt;
+use std::net::SocketAddr;
+use std::path::{Path, PathBuf};
+
+/// The listener for a core banking system, the database, and the names of banks and accounts in messages.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct CoreBankingConfig {
+    pub(super) listen: SocketAddr,
+    pub(super) token_file: PathBuf,
+    pub(super) certificate: Option<PathBuf>,
+    pub(super) certificate_key: Option<PathBuf>,
+    pub(super) client_ca: Option<PathBuf>,
+    pub(super) suspense_account: String,
+    pub(super) database: DatabaseConfig,
+    #[serde(default)]
+    pub(super) banks: BTreeMap<String, BankConfig>,
+}
+
+#[derive(Clone, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct DatabaseConfig {
+    pub(super) url: String,
+    pub(super) schema: Option<String>,
+    pub(super) password_file: Option<PathBuf>,
+    pub(super) ca: Option<PathBuf>,
+    pub(super) client_certificate: Option<PathBuf>,
+}
+
+/// Leaves out the URL, which may contain a password.
+impl fmt::Debug for DatabaseConfig {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.debug_struct("DatabaseConfig").field("schema", &self.schema).finish_non_exhaustive()
+    }
+}
+
+#[derive(Debug, Clone, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct BankConfig {
+    pub(super) bic: Option<String>,
+    pub(super) iban: Option<String>,
+}
+
+/// A file's text without the white space around it.
+pub(super) fn read_secret(directory: &Path, file: &Path) -> Result<String, String> {
+    read_text(&directory.join(file)).map_err(|fault| fault.to_string())
+}

@@ -1,0 +1,261 @@
+//! Connections to PostgreSQL.
+//!
+//! A connection returns to its pool only after its work has succeeded. After an error or a cancellation it is closed, which
+//! rolls its transaction back.
+
+use super::config::{DatabaseConfig, read_secret};
+use crate::fault::Fault;
+use openssl::error::ErrorStack;
+use openssl::ssl::{SslConnector, SslFiletype, SslMethod, SslVersion};
+use openssl::x509::store::X509StoreBuilder;
+use postgres_openssl::MakeTlsConnector;
+use std::collections::BTreeMap;
+use std::net::IpAddr;
+use std::path::Path;
+use std::sync::{Arc, Mutex, PoisonError};
+use std::time::Duration;
+use syndic_types::institution::InstitutionCode;
+use tokio::sync::{Semaphore, SemaphorePermit};
+use tokio::task::JoinSet;
+use tokio_postgres::config::{Host, SslMode, TargetSessionAttrs};
+use tokio_postgres::types::{FromSql, ToSql};
+use tokio_postgres::{Client, Row, Statement};
+
+const SCHEMA: &str = include_str!("schema.sql");
+/// The `version` in the table `state`.
+const SCHEMA_VERSION: i32 = 1;
+/// The most connections of one pool.
+const CONNECTIONS_MAX: usize = 4;
+/// How long a statement, or the wait for a connection, may take.
+const TIMEOUT: Duration = Duration::from_secs(30);
+/// The timeouts release the locks of a gateway that hangs. A status must never be reported before it is durable, but a
+/// setting that also waits for a standby is kept.
+const SETTINGS: &str = "SET idle_in_transaction_session_timeout = '15s'; SET statement_timeout = '25s';
+    SET default_transaction_isolation = 'read committed';
+    SELECT set_config('synchronous_commit', 'on', false) WHERE current_setting('synchronous_commit') IN ('off', 'local')";
+
+pub(super) type Parameters<'a> = &'a [&'a (dyn ToSql + Sync)];
+
+/// The database and how to reach it.
+pub(super) struct Server {
+    settings: tokio_postgres::Config,
+    tls: MakeTlsConnector,
+    schema: String,
+    bank: InstitutionCode,
+}
+
+struct Connection {
+    client: Client,
+    statements: BTreeMap<&'static str, Statement>,
+    /// Dropping it closes the connection.
+    _driver: JoinSet<Result<(), tokio_postgres::Error>>,
+}
+
+pub(super) struct Pool {
+    server: Arc<Server>,
+    idle: Mutex<Vec<Connection>>,
+    permits: Semaphore,
+}
+
+/// A connection that is in use.
+pub(super) struct Session<'a> {
+    pool: &'a Pool,
+    connection: Connection,
+    _permit: SemaphorePermit<'a>,
+}
+
+/// Leaves out the detail of a server's error, because it can quote a row with a customer's name.
+fn describe(error: &tokio_postgres::Error) -> String {
+    match (error.as_db_error(), std::error::Error::source(error)) {
+        (Some(error), _) => format!("PostgreSQL: {} (SQLSTATE {})", error.message(), error.code().code()),
+        (None, Some(cause)) => format!("PostgreSQL: {error}: {cause}"),
+        (None, None) => format!("PostgreSQL: {error}"),
+    }
+}
+
+fn timed_out() -> Fault {
+    Fault::Unavailable(format!("PostgreSQL did not answer within {} seconds", TIMEOUT.as_secs()))
+}
+
+async fn in_time<T>(step: impl Future<Output = Result<T, tokio_postgres::Error>>) -> Result<T, Fault> {
+    let result = tokio::time::timeout(TIMEOUT, step).await.map_err(|_| timed_out())?;
+    result.map_err(|error| Fault::Unavailable(describe(&error)))
+}
+
+/// The value of a column.
+pub(super) fn column<'a, T: FromSql<'a>>(row: &'a Row, index: usize) -> Result<T, Fault> {
+    row.try_get(index).map_err(|error| Fault::Stopped(format!("the tables were changed: {}", describe(&error))))
+}
+
+fn is_local(settings: &tokio_postgres::Config) -> bool {
+    let is_local_host = |host: &Host| match host {
+        Host::Tcp(name) => name == "localhost" || name.parse::<IpAddr>().is_ok_and(|address| address.is_loopback()),
+        Host::Unix(_) => true,
+    };
+    settings.get_hosts().iter().all(is_local_host) && settings.get_hostaddrs().iter().all(IpAddr::is_loopback)
+}
+
+/// A connector that trusts only `ca`, and checks the server's name.
+fn connector(config: &DatabaseConfig, directory: &Path) -> Result<MakeTlsConnector, ErrorStack> {
+    let mut builder = SslConnector::builder(SslMethod::tls_client())?;
+    builder.set_min_proto_version(Some(SslVersion::TLS1_2))?;
+    builder.set_cert_store(X509StoreBuilder::new()?.build());
+    postgres_openssl::set_postgresql_alpn(&mut builder)?;
+    if let Some(ca) = &config.ca {
+        builder.set_ca_file(directory.join(ca))?;
+    }
+    if let Some(identity) = &config.client_certificate {
+        builder.set_certificate_chain_file(directory.join(identity))?;
+        builder.set_private_key_file(directory.join(identity), SslFiletype::PEM)?;
+    }
+    Ok(MakeTlsConnector::new(builder.build()))
+}
+
+impl Server {
+    pub(super) fn new(config: &DatabaseConfig, directory: &Path, bank: InstitutionCode) -> Result<Self, String> {
+        let schema = config.schema.clone().unwrap_or_else(|| "syndic_gateway".to_owned());
+        let is_plain = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'_';
+        if !(1..=63).contains(&schema.len()) || !schema.bytes().all(is_plain) {
+            return Err("`database.schema` must be 1 to 63 of a-z, 0-9 and _".to_owned());
+        }
+        let invalid = |error| format!("`database.url`: {}", describe(&error));
+        let mut settings = config.url.parse::<tokio_postgres::Config>().map_err(invalid)?;
+        if settings.get_hosts().is_empty() {
+            return Err("`database.url` has no host".to_owned());
+        }
+        let wants_tls = settings.get_ssl_mode() == SslMode::Require || config.client_certificate.is_some();
+        if config.ca.is_none() && (wants_tls || !is_local(&settings)) {
+            return Err("set `database.ca`: TLS needs it, and a server on another machine needs TLS".to_owned());
+        }
+        if let Some(file) = &config.password_file {
+            settings.password(read_secret(directory, file)?);
+        }
+        // OpenSSL's errors do not name the file, and its bindings panic at a path that is no valid C string.
+        for file in [&config.ca, &config.client_certificate].into_iter().flatten() {
+            read_secret(directory, file)?;
+            directory.join(file).to_str().ok_or("the path of a certificate is not UTF-8")?;
+        }
+        let tls = connector(config, directory)
+            .map_err(|error| format!("`database.ca` or `database.client_certificate` is invalid: {error}"))?;
+        settings.ssl_mode(if config.ca.is_some() { SslMode::Require } else { SslMode::Disable });
+        settings.target_session_attrs(TargetSessionAttrs::ReadWrite).application_name("syndic-gateway");
+        if settings.get_connect_timeout().is_none() {
+            settings.connect_timeout(Duration::from_secs(5));
+        }
+        Ok(Self { settings, tls, schema, bank })
+    }
+
+    async fn connect(&self) -> Result<Connection, Fault> {
+        let (client, driver) = in_time(self.settings.connect(self.tls.clone())).await?;
+        let connection = Connection { client, statements: BTreeMap::new(), _driver: JoinSet::from_iter([driver]) };
+        let client = &connection.client;
+        in_time(client.batch_execute(&format!("SET search_path = \"{}\"; {SETTINGS}", self.schema))).await?;
+        let row = in_time(client.query_one("SELECT current_setting('server_encoding')", &[])).await?;
+        let encoding: String = column(&row, 0)?;
+        if encoding != "UTF8" {
+            return Err(Fault::Stopped(format!("the database has the encoding {encoding}, but names need UTF8")));
+        }
+        in_time(self.create_tables(client)).await?;
+        let row = in_time(client.query_one("SELECT version, bank FROM state", &[])).await?;
+        let (version, bank): (i32, String) = (column(&row, 0)?, column(&row, 1)?);
+        if version != SCHEMA_VERSION {
+            return Err(Fault::Stopped(format!("the tables have version {version}: upgrade the gateway")));
+        }
+        if bank != self.bank.as_str() {
+            return Err(Fault::Stopped(format!("the schema {} belongs to {bank}, not {}", self.schema, self.bank)));
+        }
+        Ok(connection)
+    }
+
+    /// Creates what is missing. Even with IF NOT EXISTS, creating needs privileges that the role may lack.
+    async fn create_tables(&self, client: &Client) -> Result<(), tokio_postgres::Error> {
+        client.batch_execute("BEGIN; SELECT pg_advisory_xact_lock(hashtext('syndic-gateway'))").await?;
+        let schema = self.schema.as_str();
+        if client.query_opt("SELECT 1 FROM pg_namespace WHERE nspname = $1", &[&schema]).await?.is_none() {
+            client.batch_execute(&format!("CREATE SCHEMA \"{schema}\"")).await?;
+        }
+        let select = "SELECT 1 FROM pg_tables WHERE schemaname = $1 AND tablename = 'state'";
+        if client.query_opt(select, &[&schema]).await?.is_none() {
+            client.batch_execute(SCHEMA).await?;
+            let insert = "INSERT INTO state (version, bank) VALUES ($1, $2)";
+            client.execute(insert, &[&SCHEMA_VERSION, &self.bank.as_str()]).await?;
+        }
+        client.batch_execute("COMMIT").await
+    }
+}
+
+impl Pool {
+    pub(super) fn new(server: Arc<Server>) -> Self {
+        Self { server, idle: Mutex::default(), permits: Semaphore::new(CONNECTIONS_MAX) }
+    }
+
+    pub(super) async fn session(&self) -> Result<Session<'_>, Fault> {
+        let permit = tokio::time::timeout(TIMEOUT, self.permits.acquire()).await;
+        let _permit = permit.ok().and_then(Result::ok).ok_or_else(timed_out)?;
+        let connection = match self.take_idle() {
+            Some(connection) => connection,
+            None => self.server.connect().await?,
+        };
+        Ok(Session { pool: self, connection, _permit })
+    }
+
+    fn take_idle(&self) -> Option<Connection> {
+        let mut idle = self.idle.lock().unwrap_or_else(PoisonError::into_inner);
+        idle.retain(|connection| !connection.client.is_closed());
+        idle.pop()
+    }
+
+    /// Runs one statement in a transaction of its own.
+    pub(super) async fn query(&self, sql: &'static str, parameters: Parameters<'_>) -> Result<Vec<Row>, Fault> {
+        let mut session = self.session().await?;
+        let rows = session.query(sql, parameters).await?;
+        session.release();
+        Ok(rows)
+    }
+}
+
+impl Session<'_> {
+    /// Runs a statement. Its text is a constant, so users' text can reach the server only as a parameter.
+    pub(super) async fn query(&mut self, sql: &'static str, parameters: Parameters<'_>) -> Result<Vec<Row>, Fault> {
+        let Connection { client, statements, .. } = &mut self.connection;
+        let statement = match statements.get(sql).cloned() {
+            Some(statement) => statement,
+            None => {
+                let statement = in_time(client.prepare(sql)).await?;
+                statements.insert(sql, statement.clone());
+                statement
+            }
+        };
+        in_time(client.query(&statement, parameters)).await
+    }
+
+    /// Returns the connection, which has no open transaction, to its pool.
+    pub(super) fn release(self) {
+        self.pool.idle.lock().unwrap_or_else(PoisonError::into_inner).push(self.connection);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_database_on_another_machine_needs_a_certificate_authority() {
+        let server = |keys: &str| Server::new(&toml::from_str(keys).unwrap(), Path::new("."), "AB".parse().unwrap());
+        for url in ["host=127.0.0.1", "host=/run/postgresql", "postgresql://localhost/gateway"] {
+            assert_eq!(server(&format!("url = '{url}'")).unwrap().settings.get_ssl_mode(), SslMode::Disable);
+        }
+        for (keys, expected) in [
+            ("url = 'host=db.example'", "set `database.ca`"),
+            ("url = 'host=localhost,db.example sslmode=disable'", "set `database.ca`"),
+            ("url = 'host=localhost hostaddr=192.0.2.1'", "set `database.ca`"),
+            ("url = 'host=localhost sslmode=require'", "set `database.ca`"),
+            ("url = 'host=db.example'\nca = 'missing.pem'", "missing.pem"),
+            ("url = 'dbname=gateway'", "no host"),
+            ("url = 'host=localhost'\nschema = 'a\"; DROP'", "`database.schema`"),
+        ] {
+            let error = server(keys).err().unwrap();
+            assert!(error.contains(expected), "{keys}: {error}");
+        }
+    }
+}

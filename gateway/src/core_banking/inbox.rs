@@ -1,0 +1,235 @@
+//! The inbox: the payments and returns that the core system submits.
+//!
+//! A UETR keeps its first answer. A repeated transaction gets the current status and is never rejected for being repeated,
+//! because the core system would then refund a payment that is on its way.
+
+use super::Backend;
+use super::database::column;
+use super::journal::Write;
+use super::messages::{now, return_of};
+use super::queue::{enqueue, line_in};
+use crate::fault::Fault;
+use syndic_client::interbank::{Line, Reason, Uetr};
+use syndic_iso20022::interbank::{
+    self as iso, Fault as Rejection, Kind, Message, NOT_PROVIDED, Original, TransactionStatus,
+};
+use syndic_types::asset::AssetCode;
+use syndic_types::families::interbank::Channel;
+use tokio_postgres::Row;
+
+const FIND: &str = "SELECT fingerprint, status, reason, reason_text, currency, line FROM inbox WHERE uetr = $1";
+
+/// A transaction's status code and the reasons for it.
+type Status = (&'static str, Vec<Rejection>);
+
+/// The core system's references to a transaction.
+#[derive(Default)]
+pub(super) struct References {
+    /// Its id is empty if the gateway made the transaction.
+    pub(super) message: Original,
+    pub(super) instruction_id: String,
+    pub(super) transaction_id: String,
+}
+
+impl References {
+    fn of(message: &Message, transaction: &iso::Transaction) -> Self {
+        Self {
+            message: Original { name: storable(&message.original.name), id: message.original.id.clone() },
+            instruction_id: transaction.id.clone(),
+            transaction_id: transaction.transaction_id.clone(),
+        }
+    }
+
+    /// The references in the first four columns of a row.
+    pub(super) fn in_row(row: &Row) -> Result<Self, Fault> {
+        let message = Original { name: column(row, 0)?, id: column(row, 1)? };
+        Ok(Self { message, instruction_id: column(row, 2)?, transaction_id: column(row, 3)? })
+    }
+}
+
+/// PostgreSQL cannot store the character U+0000, which the name of an element or a namespace may contain.
+fn storable(text: &str) -> String {
+    text.replace(char::is_control, " ")
+}
+
+/// What makes two credit transfers with one UETR the same payment. It leaves out whatever a core system may write
+/// differently when it sends a payment again.
+fn fingerprint(transfer: &iso::Transaction) -> Vec<u8> {
+    let iso::Transaction { end_to_end_id, amount, currency, debtor, creditor, .. } = transfer;
+    let (payer, payee) =
+        (format!("{}{}", debtor.iban, debtor.account), format!("{}{}", creditor.iban, creditor.account));
+    let text = format!("{end_to_end_id}\n{amount}\n{currency}\n{payer}\n{payee}");
+    blake3::derive_key("syndic 2026 core banking fingerprint v1", text.as_bytes()).to_vec()
+}
+
+fn rejected(rejection: Rejection) -> Status {
+    ("RJCT", vec![rejection])
+}
+
+/// Whether a row of [`FIND`] has this payment. Unlike the fingerprint, this recognises an account that is written in another
+/// way, and a payment that was [readmitted](Backend::readmit).
+fn has_payment(row: &Row, payment: Option<&(AssetCode, Line)>) -> Result<bool, Fault> {
+    let stored: Option<&str> = column(row, 4)?;
+    let Some((_, line)) = payment.filter(|(currency, _)| stored == Some(currency.as_str())) else { return Ok(false) };
+    let essentials =
+        |own: &Line| (own.kind, own.amount, own.payer.account, own.payee.account, own.end_to_end_id.clone());
+    Ok(essentials(&line_in(row, 5)?) == essentials(line))
+}
+
+/// The status of a transaction whose UETR is in the inbox, if it is.
+async fn repeated(
+    write: &mut Write<'_>,
+    uetr: Uetr,
+    fingerprint: &[u8],
+    payment: Option<&(AssetCode, Line)>,
+) -> Result<Option<Status>, Fault> {
+    let rows = write.query(FIND, &[&uetr.to_string()]).await?;
+    let Some(row) = rows.first() else { return Ok(None) };
+    if column::<&[u8]>(row, 0)? != fingerprint && !has_payment(row, payment)? {
+        let text = "another payment has this UETR, and is not affected: give this one a new UETR";
+        return Ok(Some(rejected(Rejection::new("AM05", text))));
+    }
+    let note = Rejection::new("AM05", "it was received before and is not executed again: this is its current status");
+    Ok(Some(match column::<&str>(row, 1)? {
+        "RJCT" => ("RJCT", vec![Rejection { code: column(row, 2)?, text: column(row, 3)? }, note]),
+        "ACSC" => ("ACSC", vec![note]),
+        _ => ("ACTC", vec![note]),
+    }))
+}
+
+/// Adds a line to the inbox, and queues it. A return has an empty fingerprint.
+pub(super) async fn admit(
+    write: &mut Write<'_>,
+    (currency, line): (AssetCode, &Line),
+    amount: &str,
+    fingerprint: &[u8],
+    references: &References,
+) -> Result<(), Fault> {
+    let insert =
+        "INSERT INTO inbox (uetr, fingerprint, message_name, message_id, instruction_id, transaction_id, currency,
+        amount, line, status) VALUES ($1, $2, $3, $4, $5, $6, $7, $8::text::numeric, $9, 'ACTC')";
+    let References { message: Original { name, id }, instruction_id, transaction_id } = references;
+    let (uetr, code, bytes) = (line.uetr.to_string(), currency.to_string(), line.to_bytes());
+    write
+        .query(insert, &[&uetr, &fingerprint, name, id, instruction_id, transaction_id, &code, &amount, &bytes])
+        .await?;
+    enqueue(write, currency, line).await
+}
+
+/// Records a rejection, so that a copy of the request that is still on its way to another gateway is rejected too.
+async fn refuse(
+    write: &mut Write<'_>,
+    uetr: Uetr,
+    fingerprint: &[u8],
+    references: &References,
+    rejection: &Rejection,
+) -> Result<(), Fault> {
+    let insert =
+        "INSERT INTO inbox (uetr, fingerprint, message_name, message_id, instruction_id, transaction_id, status,
+        reason, reason_text) VALUES ($1, $2, $3, $4, $5, $6, 'RJCT', $7, $8)";
+    let References { message: Original { name, id }, instruction_id, transaction_id } = references;
+    write.append("refusal", &[uetr.0.as_slice(), fingerprint]);
+    let (uetr, code, text) = (uetr.to_string(), &rejection.code, storable(&rejection.text));
+    write.query(insert, &[&uetr, &fingerprint, name, id, instruction_id, transaction_id, code, &text]).await.map(drop)
+}
+
+impl Backend {
+    /// Stores the transactions of a message, all or none, and returns the status of each.
+    pub(super) async fn submit<'a>(&self, message: &'a Message) -> Result<Vec<TransactionStatus<'a>>, Fault> {
+        let mut write = self.begin_request().await?;
+        let mut statuses = Vec::new();
+        for transaction in &message.transactions {
+            let references = References::of(message, transaction);
+            let (status, reasons) = match (message.kind, transaction.uetr.parse::<Uetr>(), &transaction.fault) {
+                (Kind::Transfer, Ok(uetr), _) => {
+                    self.submit_payment(&mut write, uetr, transaction, &references).await?
+                }
+                (_, _, Some(rejection)) => rejected(rejection.clone()),
+                (_, Err(error), None) => rejected(Rejection::new("CH16", error.to_string())),
+                (Kind::Status, Ok(_), None) if transaction.status != "RJCT" => ("RCVD", Vec::new()),
+                (_, Ok(original), None) => self.submit_return(&mut write, original, transaction, &references).await?,
+            };
+            statuses.push(TransactionStatus { transaction, status, reasons });
+        }
+        self.commit(write).await?;
+        Ok(statuses)
+    }
+
+    /// Puts lines that were paid and then lost in a restore back into the inbox, where the engine books them as settled. The
+    /// core system then gets their final status, also if it submits them again.
+    pub(super) async fn readmit(&self, channel: Channel, lines: &[Line]) -> Result<(), Fault> {
+        let currency = channel.currency;
+        let unknown = || Fault::Stopped(format!("{channel} has lost bundles: add {currency} to `currencies`"));
+        let decimals = *self.translator.membership.currencies.get(&currency).ok_or_else(unknown)?;
+        let message = Original { name: String::new(), id: NOT_PROVIDED.to_owned() };
+        let (references, mut write) = (References { message, ..References::default() }, self.begin().await?);
+        for line in lines {
+            let uetr = line.uetr.to_string();
+            if !write.query(FIND, &[&uetr]).await?.is_empty() {
+                return Err(Fault::Stopped(format!(
+                    "{uetr} was paid on {channel}, but the inbox has another record of it"
+                )));
+            }
+            let amount = line.amount.to_decimal(decimals);
+            admit(&mut write, (currency, line), &amount, &[], &references).await?;
+        }
+        self.commit(write).await.map(drop)
+    }
+
+    async fn submit_payment(
+        &self,
+        write: &mut Write<'_>,
+        uetr: Uetr,
+        transfer: &iso::Transaction,
+        references: &References,
+    ) -> Result<Status, Fault> {
+        let (fingerprint, payment) = (fingerprint(transfer), self.translator.payment(uetr, transfer, now()));
+        if let Some(status) = repeated(write, uetr, &fingerprint, payment.as_ref().ok()).await? {
+            return Ok(status);
+        }
+        match payment {
+            Ok((currency, line)) => {
+                admit(write, (currency, &line), &transfer.amount.to_string(), &fingerprint, references).await?;
+                Ok(("ACTC", Vec::new()))
+            }
+            Err(rejection) => {
+                refuse(write, uetr, &fingerprint, references, &rejection).await?;
+                Ok(rejected(rejection))
+            }
+        }
+    }
+
+    /// Returns a delivered credit, for a pacs.004 or for a pacs.002 that rejects it. Its parties and amount are the
+    /// credit's, whatever the message says.
+    async fn submit_return(
+        &self,
+        write: &mut Write<'_>,
+        original: Uetr,
+        request: &iso::Transaction,
+        references: &References,
+    ) -> Result<Status, Fault> {
+        let select = "SELECT currency, amount::text, line FROM credits WHERE uetr = $1 AND disposition = 'delivered'";
+        let rows = write.query(select, &[&request.uetr]).await?;
+        let Some(row) = rows.first() else {
+            return Ok(rejected(Rejection::new("NOOR", "no payment with this UETR was credited to a customer")));
+        };
+        let (code, amount, credit): (&str, &str, Line) = (column(row, 0)?, column(row, 1)?, line_in(row, 2)?);
+        let currency = code.parse::<AssetCode>().map_err(Fault::stopped)?;
+        // The stored amount decides, so that a repetition is recognised whatever the configuration has become.
+        if !request.currency.is_empty() && (request.currency != code || amount.parse().ok() != Some(request.amount)) {
+            let text = format!("a payment is returned in full, and this one was {amount} {code}");
+            return Ok(rejected(Rejection::new("AM09", text)));
+        }
+        let uetr = Uetr::of_return(original);
+        if let Some(status) = repeated(write, uetr, &[], None).await? {
+            return Ok(status);
+        }
+        if let Err(rejection) = self.translator.check_route(currency, credit.payer.account.institution) {
+            refuse(write, uetr, &[], references, &rejection).await?;
+            return Ok(rejected(rejection));
+        }
+        let line = return_of(&credit, uetr, request.reason.parse().unwrap_or(Reason::MS03));
+        admit(write, (currency, &line), amount, &[], references).await?;
+        Ok(("ACTC", Vec::new()))
+    }
+}

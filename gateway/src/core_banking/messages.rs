@@ -1,0 +1,209 @@
+//! Translating between ISO 20022 transactions and the lines of a bundle.
+
+use super::config::CoreBankingConfig;
+use super::naming::Naming;
+use crate::books::Membership;
+use jiff::civil::Date;
+use jiff::tz::TimeZone;
+use std::time::{SystemTime, UNIX_EPOCH};
+use syndic_client::interbank::{Address, Line, LineKind, Party, Reason, Uetr, clean_text};
+use syndic_iso20022::Decimal;
+use syndic_iso20022::interbank::{self as iso, Fault as Rejection};
+use syndic_types::account::AccountId;
+use syndic_types::asset::AssetCode;
+use syndic_types::institution::InstitutionCode;
+use syndic_types::numbers::{Amount, Timestamp};
+
+/// How far the first time zone is ahead of UTC.
+const ZONE_AHEAD_MILLISECONDS_MAX: u64 = 14 * 60 * 60 * 1000;
+
+pub(super) struct Translator {
+    pub(super) membership: Membership,
+    pub(super) naming: Naming,
+    /// The account that receives money which has no other owner.
+    pub(super) suspense: AccountId,
+}
+
+pub(super) fn now() -> Timestamp {
+    let elapsed = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
+    Timestamp::new(u64::try_from(elapsed.as_millis()).unwrap_or_default())
+}
+
+fn instant(time: Timestamp) -> jiff::Timestamp {
+    let milliseconds = i64::try_from(time.get()).ok();
+    milliseconds.and_then(|time| jiff::Timestamp::from_millisecond(time).ok()).unwrap_or_default()
+}
+
+/// A time in RFC 3339.
+pub(super) fn time_text(time: Timestamp) -> String {
+    instant(time).to_string()
+}
+
+fn date(time: Timestamp) -> Date {
+    instant(time).to_zoned(TimeZone::UTC).date()
+}
+
+fn check_date(text: &str, now: Timestamp) -> Result<(), Rejection> {
+    match text.get(..10).and_then(|date| date.parse::<Date>().ok()) {
+        None if text.is_empty() => Ok(()),
+        None => Err(Rejection::new("DT01", format!("IntrBkSttlmDt {text:?} is not a date"))),
+        Some(wanted) if wanted > date(now.saturating_add(ZONE_AHEAD_MILLISECONDS_MAX)) => {
+            Err(Rejection::new("DT04", format!("IntrBkSttlmDt is {wanted}, but payments settle at once")))
+        }
+        Some(_) => Ok(()),
+    }
+}
+
+/// The line that gives a payment back to its payer.
+pub(super) fn return_of(payment: &Line, uetr: Uetr, reason: Reason) -> Line {
+    let kind = LineKind::Return { original: payment.uetr, reason };
+    Line { uetr, kind, payer: payment.payee.clone(), payee: payment.payer.clone(), ..payment.clone() }
+}
+
+/// A side of a payment, and the reason codes for its account, bank and name.
+struct Role {
+    name: &'static str,
+    account_code: &'static str,
+    bank_code: &'static str,
+    name_code: &'static str,
+}
+
+const DEBTOR: Role = Role { name: "debtor", account_code: "AC02", bank_code: "RC03", name_code: "RR02" };
+const CREDITOR: Role = Role { name: "creditor", account_code: "AC03", bank_code: "RC04", name_code: "RR03" };
+
+impl Translator {
+    pub(super) fn new(config: &CoreBankingConfig, membership: &Membership) -> Result<Self, String> {
+        let (naming, bank) = (Naming::new(&config.banks)?, membership.bank);
+        let suspense = naming.account(&config.suspense_account).filter(|account| account.institution == bank);
+        let suspense = suspense.ok_or_else(|| format!("`suspense_account` must be an account of {bank}"))?;
+        for (currency, decimals) in &membership.currencies {
+            if !iso::is_valid_currency(currency.as_str()) || *decimals > 5 {
+                return Err(format!(
+                    "ISO 20022 cannot express {currency}: it allows three letters and up to 5 decimals"
+                ));
+            }
+        }
+        Ok(Self { membership: membership.clone(), naming, suspense })
+    }
+
+    /// An amount as messages have it, if they can hold it.
+    pub(super) fn decimal(&self, currency: AssetCode, amount: Amount) -> Option<Decimal> {
+        let decimals = self.membership.currencies.get(&currency)?;
+        Some(Decimal::of_units(i128::from(amount.get()), *decimals)).filter(|amount| iso::is_valid_amount(*amount))
+    }
+
+    /// The currency and line of a credit transfer of the core system.
+    pub(super) fn payment(
+        &self,
+        uetr: Uetr,
+        transfer: &iso::Transaction,
+        now: Timestamp,
+    ) -> Result<(AssetCode, Line), Rejection> {
+        transfer.fault.clone().map_or(Ok(()), Err)?;
+        let (currency, amount) = self.money(transfer)?;
+        check_date(&transfer.settlement_date, now)?;
+        let (payer, payee) = (self.customer(&transfer.debtor, &DEBTOR)?, self.customer(&transfer.creditor, &CREDITOR)?);
+        let bank = self.membership.bank;
+        if payer.account.institution != bank {
+            return Err(Rejection::new("AC02", format!("the debtor's account {} is not at {bank}", payer.account)));
+        }
+        self.check_route(currency, payee.account.institution)?;
+        let mut line = Line::new(uetr, LineKind::Payment, amount, payer, payee);
+        line.end_to_end_id = clean_text(&transfer.end_to_end_id);
+        line.remittance = clean_text(&transfer.remittance);
+        Ok((currency, line))
+    }
+
+    /// Rejects what the engine has no channel for.
+    pub(super) fn check_route(&self, currency: AssetCode, to: InstitutionCode) -> Result<(), Rejection> {
+        if !self.membership.currencies.contains_key(&currency) {
+            return Err(Rejection::new("AM03", format!("this gateway does not pay in {currency}")));
+        }
+        if !self.membership.other_banks.contains(&to) {
+            return Err(Rejection::new("CNOR", format!("this gateway does not pay customers of {to}")));
+        }
+        Ok(())
+    }
+
+    fn money(&self, transaction: &iso::Transaction) -> Result<(AssetCode, Amount), Rejection> {
+        let iso::Transaction { amount, currency: code, .. } = transaction;
+        let known = self.membership.currencies.iter().find(|(currency, _)| currency.as_str() == code.as_str());
+        let Some((currency, decimals)) = known else {
+            return Err(Rejection::new("AM03", format!("this gateway does not pay in {code}")));
+        };
+        match amount.to_units(*decimals).map(u64::try_from) {
+            None => Err(Rejection::new("CH20", format!("{amount} {code} has more than {decimals} decimals"))),
+            Some(Err(_)) => Err(Rejection::new("AM02", format!("{amount} {code} is too large"))),
+            Some(Ok(0)) => Err(Rejection::new("AM01", "the amount is zero")),
+            Some(Ok(units)) => Ok((*currency, Amount::new(units))),
+        }
+    }
+
+    fn customer(&self, party: &iso::Party, role: &Role) -> Result<Party, Rejection> {
+        let (whose, text) = (role.name, if party.iban.is_empty() { &party.account } else { &party.iban });
+        let Some(account) = self.naming.account(text) else {
+            let text =
+                format!("the {whose}'s account {text:?} is no valid account id and no IBAN of a configured bank");
+            return Err(Rejection::new(role.account_code, text));
+        };
+        if self.naming.contradicts(party, account.institution) {
+            let text = format!("the {whose}'s account is at {}, but its agent is another bank", account.institution);
+            return Err(Rejection::new(role.bank_code, text));
+        }
+        if party.name.is_empty() {
+            return Err(Rejection::new(role.name_code, format!("the {whose} has no name")));
+        }
+        let address = Address {
+            street: clean_text(&party.address.street),
+            building: clean_text(&party.address.building),
+            post_code: clean_text(&party.address.post_code),
+            town: clean_text(&party.address.town),
+            country: clean_text(&party.address.country),
+            other: clean_text(&party.address.other),
+        };
+        Ok(Party { address, ..Party::new(account, &party.name) })
+    }
+
+    /// A line as a transaction that settled at a time, if a message can hold its amount.
+    pub(super) fn transaction(&self, currency: AssetCode, line: &Line, time: Timestamp) -> Option<iso::Transaction> {
+        Some(iso::Transaction {
+            end_to_end_id: line.end_to_end_id.to_string(),
+            uetr: line.uetr.to_string(),
+            amount: self.decimal(currency, line.amount)?,
+            currency: currency.to_string(),
+            settlement_date: date(time).to_string(),
+            debtor: self.party(&line.payer),
+            creditor: self.party(&line.payee),
+            remittance: line.remittance.to_string(),
+            ..iso::Transaction::default()
+        })
+    }
+
+    fn party(&self, party: &Party) -> iso::Party {
+        let address = iso::Address {
+            street: party.address.street.to_string(),
+            building: party.address.building.to_string(),
+            post_code: party.address.post_code.to_string(),
+            town: party.address.town.to_string(),
+            country: party.address.country.to_string(),
+            other: party.address.other.to_string(),
+        };
+        iso::Party { name: party.name.to_string(), address, ..self.naming.party(party.account) }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_settlement_date_must_have_begun_in_some_time_zone() {
+        let at = |time: &str| Timestamp::new(time.parse::<jiff::Timestamp>().unwrap().as_millisecond().unsigned_abs());
+        let code = |date: &str, time: &str| check_date(date, at(time)).err().map(|rejection| rejection.code);
+        assert_eq!(code("2027-01-02", "2027-01-01T09:59:59Z").as_deref(), Some("DT04"));
+        assert_eq!(code("2027-02-30", "2027-03-01T00:00:00Z").as_deref(), Some("DT01"));
+        for date in ["2027-01-02", "2027-01-02+14:00", "2020-01-01", ""] {
+            assert_eq!(code(date, "2027-01-01T10:00:00Z"), None, "{date}");
+        }
+    }
+}

@@ -1,0 +1,328 @@
+//! The engine: the jobs that move payments between a bank's books and the shared ledger.
+//!
+//! - the shared ledger accepts each sequence number once, and each bookmark continues the one before, so every outgoing
+//!   payment belongs to exactly one bundle, whichever gateway sent it;
+//! - the books are written only for a final closing event. The clock decides what is proposed, never what is booked;
+//! - progress is recorded only up to closings that are booked, and booking is idempotent;
+//! - all state here is a cache. A job can be cancelled at any `await`, and the process killed at any time.
+//!
+//! The engine has no timers, tasks or randomness. A driver calls [`Engine::take_due`], runs those jobs concurrently, and
+//! reports each to [`Engine::finish`].
+
+mod answer;
+mod book;
+mod enquiries;
+mod follow;
+mod plan;
+mod resume;
+mod send;
+mod state;
+
+pub use enquiries::EnquiryRefused;
+pub use resume::{Loss, Missing};
+
+use crate::books::{Books, Mark, Membership, Position, lane_of};
+use crate::fault::Fault;
+use crate::metrics::Metrics;
+use crate::screening::{Direction, Screening};
+use crate::settings::Settings;
+use crate::shared::SharedLedger;
+use state::State;
+use std::collections::BTreeSet;
+use std::fmt;
+use std::sync::{Arc, Mutex, OnceLock, PoisonError};
+use syndic_client::api::name::NameMatch;
+use syndic_client::interbank::{BundleId, Line, LineKind, Party, Reason, Uetr};
+use syndic_client::sealing::Opener;
+use syndic_types::account::AccountId;
+use syndic_types::asset::AssetCode;
+use syndic_types::codec;
+use syndic_types::families::interbank::Channel;
+use syndic_types::families::sealed::SealingKey;
+use syndic_types::genesis::ChainId;
+use syndic_types::institution::InstitutionCode;
+use syndic_types::numbers::{Amount, Timestamp};
+use tokio::sync::watch;
+
+/// How often an idle gateway moves its bookmarks, records its progress and anchors its books, in milliseconds.
+const HEARTBEAT_MILLISECONDS: u64 = 10 * 60 * 1000;
+/// How long a transaction without a bundle's expiry stays valid, in milliseconds.
+const VALIDITY_MILLISECONDS: u64 = 60 * 1000;
+
+/// What an engine works with.
+pub struct Parts {
+    /// The shared ledger.
+    pub shared: Arc<dyn SharedLedger>,
+    /// The bank's books.
+    pub books: Arc<dyn Books>,
+    /// The bank's screening.
+    pub screening: Arc<dyn Screening>,
+    /// The bank's sealing keys, current and former.
+    pub keys: Vec<Opener>,
+    /// The present time.
+    pub clock: Box<dyn Fn() -> Timestamp + Send + Sync>,
+    /// The metrics.
+    pub metrics: Metrics,
+}
+
+/// A unit of work. No job runs twice at the same time.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Job {
+    /// Recovers the state from both ledgers, and checks that they belong together.
+    Start,
+    /// Reads the shared ledger's next events.
+    Follow,
+    /// Waits for the books to grow.
+    Watch,
+    /// Sends a channel's next bundle.
+    Send(Channel),
+    /// Answers an open bundle.
+    Answer(Channel, u64),
+    /// Books a channel's oldest closing.
+    Book(Channel),
+    /// Records progress in the books.
+    Record,
+    /// Anchors the books on the shared ledger.
+    Anchor,
+    /// Repeats the returns that the books had to put off.
+    Sweep,
+}
+
+impl Job {
+    /// Every value of [`Self::label`].
+    pub const LABELS: [&str; 9] = ["start", "follow", "watch", "send", "answer", "book", "record", "anchor", "sweep"];
+
+    /// Its value of the metrics' label `task`.
+    pub const fn label(self) -> &'static str {
+        match self {
+            Self::Start => "start",
+            Self::Follow => "follow",
+            Self::Watch => "watch",
+            Self::Send(_) => "send",
+            Self::Answer(..) => "answer",
+            Self::Book(_) => "book",
+            Self::Record => "record",
+            Self::Anchor => "anchor",
+            Self::Sweep => "sweep",
+        }
+    }
+}
+
+impl fmt::Display for Job {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Send(channel) | Self::Book(channel) => write!(formatter, "{} {channel}", self.label()),
+            Self::Answer(channel, sequence) => write!(formatter, "answer bundle {sequence} of {channel}"),
+            _ => formatter.write_str(self.label()),
+        }
+    }
+}
+
+/// One gateway's engine.
+pub struct Engine {
+    settings: Settings,
+    parts: Parts,
+    chain: OnceLock<ChainId>,
+    state: Mutex<State>,
+    /// Signals that an outgoing bundle was booked.
+    booked: watch::Sender<()>,
+}
+
+impl Engine {
+    /// An engine that has read nothing yet.
+    pub fn new(settings: Settings, parts: Parts) -> Self {
+        let state = Mutex::new(State::new(&settings));
+        parts.metrics.prepare(&Job::LABELS);
+        Self { settings, parts, chain: OnceLock::new(), state, booked: watch::channel(()).0 }
+    }
+
+    /// The jobs that should start now. They count as running until they are [finished](Self::finish).
+    pub fn take_due(&self) -> Vec<Job> {
+        let now = self.now();
+        self.with(|state| {
+            state.publish(&self.parts.metrics, now);
+            state.take_due(now)
+        })
+    }
+
+    /// Runs a job.
+    ///
+    /// # Errors
+    /// The fault, for [`Self::finish`].
+    pub async fn run(&self, job: Job) -> Result<(), Fault> {
+        match job {
+            Job::Start => self.start().await,
+            Job::Follow => self.follow().await,
+            Job::Watch => self.watch().await,
+            Job::Send(channel) => self.send(channel).await,
+            Job::Answer(channel, sequence) => self.answer(channel, sequence).await,
+            Job::Book(channel) => self.book(channel).await,
+            Job::Record => self.record().await,
+            Job::Anchor => self.anchor().await,
+            Job::Sweep => self.sweep().await,
+        }
+    }
+
+    /// Ends a job that has returned or was cancelled. A failed one is due again after a pause.
+    pub fn finish(&self, job: Job, result: Result<(), Fault>) {
+        let now = self.now();
+        if result.is_err() {
+            self.parts.metrics.failures.with_label_values(&[job.label()]).inc();
+        }
+        self.with(|state| state.finish(job, result, now));
+    }
+
+    /// The report of the fault that stopped the engine, if one did.
+    pub fn stopped(&self) -> Option<String> {
+        self.with(|state| state.stopped.clone())
+    }
+
+    /// Why the engine is not moving payments, if it is not.
+    pub fn problem(&self) -> Option<String> {
+        self.with(|state| state.problem())
+    }
+
+    /// The bank, its counterparties and its currencies.
+    pub const fn membership(&self) -> &Membership {
+        &self.settings.membership
+    }
+
+    /// Changes whenever outcomes were booked or enquiries answered.
+    pub fn subscribe(&self) -> watch::Receiver<()> {
+        self.booked.subscribe()
+    }
+
+    /// The channel of an outgoing payment.
+    pub fn channel_of(&self, currency: AssetCode, line: &Line) -> Channel {
+        let lane = lane_of(line.payer.account, self.settings.lanes);
+        Channel { currency, from: self.bank(), to: line.payee.account.institution, lane }
+    }
+
+    /// Whether a bundle covers this position of a channel's queue.
+    pub fn is_sent(&self, channel: Channel, position: Position) -> bool {
+        self.with(|state| {
+            state.lanes.get(&channel).and_then(|lane| lane.end).is_some_and(|end| position <= end.position)
+        })
+    }
+
+    /// Asks the payee's bank whether a name is the payee's, and returns the answer once there is one. Repeating the call
+    /// sends no second enquiry.
+    ///
+    /// # Errors
+    /// The payer has reached its limit, or the gateway cannot take the enquiry now.
+    pub fn enquire(
+        &self,
+        payer: AccountId,
+        payee: AccountId,
+        name: &str,
+    ) -> Result<Option<(NameMatch, Option<Reason>)>, EnquiryRefused> {
+        let chain = self.chain().map_err(|_| EnquiryRefused::Busy)?;
+        let currency = *self.settings.membership.currencies.keys().next().ok_or(EnquiryRefused::Busy)?;
+        let channel = Channel { currency, from: self.bank(), to: payee.institution, lane: 0 };
+        let uetr = Uetr::derive(chain, &codec::encode(&("enquiry", payer, payee, name)));
+        let line = Line::new(uetr, LineKind::Enquiry, Amount::ZERO, Party::new(payer, ""), Party::new(payee, name));
+        line.check(channel).map_err(|_| EnquiryRefused::Invalid)?;
+        let (now, limit) = (self.now(), self.settings.enquiries_per_customer);
+        self.with(|state| {
+            let lane = state.lanes.get_mut(&channel).ok_or(EnquiryRefused::Invalid)?;
+            let answer = state.enquiries.ask(channel, line, limit, now)?;
+            if answer.is_none() {
+                lane.due_at = Timestamp::ZERO;
+            }
+            Ok(answer)
+        })
+    }
+
+    /// The closure cannot `await`, so the lock is never held across one.
+    fn with<T>(&self, act: impl FnOnce(&mut State) -> T) -> T {
+        act(&mut self.state.lock().unwrap_or_else(PoisonError::into_inner))
+    }
+
+    fn now(&self) -> Timestamp {
+        (self.parts.clock)()
+    }
+
+    const fn bank(&self) -> InstitutionCode {
+        self.settings.membership.bank
+    }
+
+    fn chain(&self) -> Result<ChainId, Fault> {
+        self.chain.get().copied().ok_or_else(|| Fault::unavailable("the gateway has not reached the shared ledger yet"))
+    }
+
+    fn bundle_id(&self, channel: Channel, sequence: u64) -> Result<BundleId, Fault> {
+        Ok(BundleId { chain: self.chain()?, channel, sequence })
+    }
+
+    /// The bank's published key, which every gateway of the bank must have, and that key with its auditor's.
+    async fn own_key(&self) -> Result<(&Opener, BTreeSet<SealingKey>), Fault> {
+        let bank = self.bank();
+        let Some((key, auditor)) = self.parts.shared.keys(bank).await? else {
+            return Err(Fault::unavailable(format!("{bank} has no sealing key; run `syndic sealing-key publish`")));
+        };
+        let Some(own) = self.parts.keys.iter().find(|own| own.public() == key) else {
+            return Err(Fault::unavailable(format!(
+                "{bank} has published the sealing key {}, which is not among `sealing_key_files`; add its key file",
+                hex::encode(key)
+            )));
+        };
+        Ok((own, std::iter::once(key).chain(auditor).collect()))
+    }
+
+    /// The bank's published key, and the readers of a note between the bank and another.
+    async fn readers(&self, other: InstitutionCode) -> Result<(&Opener, BTreeSet<SealingKey>), Fault> {
+        let (own, theirs) = futures::join!(self.own_key(), self.parts.shared.keys(other));
+        let (own, mut readers) = own?;
+        // If the other bank has no key, the ledger refuses the bundle and says so.
+        if let Some((key, auditor)) = theirs? {
+            readers.extend(std::iter::once(key).chain(auditor));
+        }
+        Ok((own, readers))
+    }
+
+    /// For each line, the reason to reject it, if any. Without an answer, all lines are rejected.
+    async fn screen(&self, direction: Direction, currency: AssetCode, lines: &[Line]) -> Vec<Option<Reason>> {
+        if lines.is_empty() {
+            return Vec::new();
+        }
+        let failure = match self.parts.screening.screen(direction, currency, lines).await {
+            Ok(results) if results.len() == lines.len() => {
+                let rejections = self.parts.metrics.screening_rejections.with_label_values(&[direction.label()]);
+                rejections.inc_by(results.iter().flatten().count() as u64);
+                return results;
+            }
+            Ok(results) => format!("{} results for {} payments", results.len(), lines.len()),
+            Err(failure) => failure.to_string(),
+        };
+        self.parts.metrics.screening_failures.with_label_values(&[direction.label()]).inc();
+        tracing::warn!("{} screening failed, so {} payments are rejected: {failure}", direction.label(), lines.len());
+        vec![Some(Reason::AB06); lines.len()]
+    }
+
+    async fn verify(&self, mark: Mark) -> Result<(), Fault> {
+        if mark.position == Mark::START.position { Ok(()) } else { self.parts.books.verify(mark).await }
+    }
+
+    /// Checks that the books have lost nothing that this gateway wrote or that a bookmark covers.
+    async fn verify_witness(&self) -> Result<(), Fault> {
+        self.verify(self.with(|state| state.witness)).await
+    }
+
+    /// Moves the witness to a later mark. The earlier one is verified last, so that a restore in between is noticed.
+    async fn advance_witness(&self, mark: Mark) -> Result<(), Fault> {
+        loop {
+            let earlier = self.with(|state| state.witness);
+            self.verify(earlier).await?;
+            let is_done = self.with(|state| {
+                let is_unchanged = state.witness == earlier;
+                if is_unchanged {
+                    state.witness = earlier.max(mark);
+                }
+                is_unchanged
+            });
+            if is_done {
+                return Ok(());
+            }
+        }
+    }
+}

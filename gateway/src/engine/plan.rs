@@ -1,0 +1,151 @@
+//! Which of a queue's waiting payments go into the next bundle.
+//!
+//! - a plan covers a prefix of the queue, and each covered payment is either a line or withheld, and then returned;
+//! - a bookmark has room for one reason, so the prefix ends before a valid payment that is withheld for a second reason.
+
+use crate::books::Outgoing;
+use syndic_client::interbank::{Line, Reason, fitting};
+use syndic_types::families::interbank::Channel;
+use syndic_types::numbers::{Amount, Timestamp};
+
+/// What the ledger's refusals have shown so far.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Refused {
+    /// A bundle with this total was refused. The next attempt has half of it, or one smaller payment.
+    pub(super) total: Amount,
+    pub(super) reason: Reason,
+}
+
+/// The payments that wait, and what limits them.
+pub(super) struct Waiting<'a> {
+    pub(super) channel: Channel,
+    pub(super) payments: &'a [Outgoing],
+    /// For each payment, why screening rejected it.
+    pub(super) screened: &'a [Option<Reason>],
+    /// A payment that entered the books up to this time waits no longer for liquidity.
+    pub(super) overdue: Timestamp,
+}
+
+#[derive(Debug, Default, PartialEq, Eq)]
+pub(super) struct Plan {
+    /// The number of payments that the bundle decides.
+    pub(super) covered: usize,
+    /// The enquiries, followed by the payments that are sent.
+    pub(super) lines: Vec<Line>,
+    pub(super) withheld: Option<Reason>,
+}
+
+impl Plan {
+    pub(super) fn total(&self) -> Amount {
+        self.lines.iter().fold(Amount::ZERO, |total, line| total.saturating_add(line.amount.get()))
+    }
+}
+
+impl Waiting<'_> {
+    pub(super) fn plan(&self, enquiries: &[Line], refused: Option<Refused>) -> Plan {
+        let mut plan = Plan { lines: enquiries.to_vec(), ..Plan::default() };
+        // For each line, the number of payments before it.
+        let mut places = vec![0; enquiries.len()];
+        let mut total = Amount::ZERO;
+        for (payment, screened) in self.payments.iter().zip(self.screened) {
+            let amount = payment.line.amount;
+            if payment.line.check(self.channel).is_err() {
+                // Its reason is found again when it is returned.
+                plan.covered += 1;
+                continue;
+            }
+            let too_large = refused.filter(|refused| amount >= refused.total).map(|refused| refused.reason);
+            if screened.is_none() && too_large.is_some() && payment.time > self.overdue {
+                break;
+            }
+            if let Some(reason) = screened.or(too_large) {
+                if *plan.withheld.get_or_insert(reason) != reason {
+                    break;
+                }
+            } else {
+                let sum = total.saturating_add(amount.get());
+                if !total.is_zero() && refused.is_some_and(|refused| sum.get() > refused.total.get() / 2) {
+                    break;
+                }
+                total = sum;
+                places.push(plan.covered);
+                plan.lines.push(payment.line.clone());
+            }
+            plan.covered += 1;
+        }
+        let count = fitting(&plan.lines);
+        if let Some(place) = places.get(count) {
+            plan.covered = *place;
+            plan.lines.truncate(count);
+        }
+        plan
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::books::{Mark, Position};
+    use syndic_client::interbank::{LineKind, Party, Uetr, clean_text};
+    use syndic_types::genesis::ChainId;
+    use syndic_types::hash::Digest;
+
+    fn payment(index: u8, amount: u64, time: u64) -> Outgoing {
+        let party = |account: &str| Party::new(account.parse().unwrap(), "A name");
+        let uetr = Uetr::derive(ChainId(Digest::ZERO), &[index]);
+        let line = Line::new(uetr, LineKind::Payment, Amount::new(amount), party("AB11-1001"), party("CD23-2002"));
+        let mark = Mark { position: Position(u128::from(index) + 1), check: [0; 8] };
+        Outgoing { mark, time: Timestamp::new(time), line, id: None }
+    }
+
+    fn plan(payments: &[Outgoing], screened: &[Option<Reason>], refused: Option<u64>) -> Plan {
+        let (from, to) = ("AB".parse().unwrap(), "CD".parse().unwrap());
+        let channel = Channel { currency: "EUR".parse().unwrap(), from, to, lane: 0 };
+        let refused = refused.map(|total| Refused { total: Amount::new(total), reason: Reason::AM04 });
+        Waiting { channel, payments, screened, overdue: Timestamp::new(5) }.plan(&[], refused)
+    }
+
+    /// A payment is its amount, followed by `!` if it is overdue, or by `/` and the code of its screening.
+    fn check(queue: &str, refused: Option<u64>, expected: &str) {
+        let (mut payments, mut screened) = (Vec::new(), Vec::new());
+        for (index, word) in (0..=u8::MAX).zip(queue.split(' ')) {
+            let (amount, code) = word.split_once('/').unwrap_or((word, ""));
+            let time = if amount.ends_with('!') { 5 } else { 6 };
+            payments.push(payment(index, amount.trim_end_matches('!').parse().unwrap(), time));
+            screened.push(code.parse::<Reason>().ok());
+        }
+        let plan = plan(&payments, &screened, refused);
+        let amounts: Vec<u64> = plan.lines.iter().map(|line| line.amount.get()).collect();
+        assert_eq!(format!("{} {amounts:?} {:?}", plan.covered, plan.withheld), expected, "{queue}");
+    }
+
+    #[test]
+    fn invalid_and_screened_payments_are_covered_but_not_sent() {
+        check("1 0 2/RR04 3 4/RR04", None, "5 [1, 3] Some(RR04)");
+        check("1 2/RR04 3 4/AB06 5", None, "3 [1, 3] Some(RR04)");
+    }
+
+    #[test]
+    fn after_a_refusal_only_an_overdue_payment_that_is_itself_too_large_is_withheld() {
+        check("30 20 40 10", Some(100), "2 [30, 20] None");
+        check("70! 50!", Some(120), "1 [70] None");
+        check("70 5", Some(70), "0 [] None");
+        check("70! 5 90! 80 1", Some(70), "3 [5] Some(AM04)");
+    }
+
+    #[test]
+    fn a_total_that_would_overflow_is_split() {
+        check("18446744073709551615 0 1", None, "2 [18446744073709551615] None");
+    }
+
+    #[test]
+    fn the_range_ends_before_the_first_line_that_does_not_fit() {
+        let mut payments: Vec<Outgoing> = (0..128).map(|index| payment(index, 1, 6)).collect();
+        for payment in &mut payments {
+            payment.line.remittance = clean_text(&"𠮷".repeat(140));
+        }
+        let plan = plan(&payments, &[None; 128], None);
+        assert!((1..128).contains(&plan.covered));
+        assert_eq!(plan.lines.len(), plan.covered);
+    }
+}

@@ -1,0 +1,309 @@
+//! What the engine remembers between jobs, and which jobs are due. None of it needs to survive a restart.
+
+use super::enquiries::Enquiries;
+use super::{HEARTBEAT_MILLISECONDS, Job};
+use crate::books::{Cursor, Mark, Position};
+use crate::fault::Fault;
+use crate::metrics::Metrics;
+use crate::settings::Settings;
+use crate::shared::{ClosedBundle, OpenBundle};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use syndic_client::interbank::Reason;
+use syndic_types::families::interbank::{Channel, FIRST_SEQUENCE};
+use syndic_types::numbers::Timestamp;
+
+/// The most closings that wait for the books. Beyond this, no further events are read.
+const UNBOOKED_MAX: usize = 4096;
+/// The most bundles that are answered at the same time.
+const ANSWERS_MAX: usize = 64;
+/// How often progress is recorded while bundles close.
+const RECORD_MILLISECONDS: u64 = 10 * 1000;
+/// The pause after a job's first failure. It doubles up to [`PAUSE_MILLISECONDS_MAX`].
+const PAUSE_MILLISECONDS_MIN: u64 = 50;
+const PAUSE_MILLISECONDS_MAX: u64 = 2000;
+/// The first pause of a return that failed for a temporary reason. It doubles up to the heartbeat.
+const RETURN_PAUSE_MILLISECONDS_MIN: u64 = 2000;
+/// A job that has failed so often in a row makes the gateway not ready.
+const FAILURES_TOLERATED: u32 = 3;
+
+/// A channel on which this bank sends.
+#[derive(Debug)]
+pub(super) struct Lane {
+    pub(super) next_sequence: u64,
+    /// The end of the last bookmark, if there is one.
+    pub(super) end: Option<Mark>,
+    /// The queue has no payment between the last bookmark and this mark.
+    pub(super) scanned: Mark,
+    /// When an empty bundle next moves the bookmark.
+    pub(super) heartbeat_at: Timestamp,
+    /// When the lane next has work.
+    pub(super) due_at: Timestamp,
+    /// It does not run before this, even if it has work.
+    pub(super) paused_until: Timestamp,
+    /// Until then, returns that were queued again leave only with other lines.
+    pub(super) returns_wait_until: Timestamp,
+    /// The length of their last pause in milliseconds, or 0 if a payment has settled since.
+    pub(super) return_pause: u64,
+    /// When the first waiting payment entered the books.
+    pub(super) oldest: Option<Timestamp>,
+    /// Whether the ledger refused the first waiting payment.
+    pub(super) is_refused: bool,
+    /// The screening results of at most one page of waiting payments, each with its time.
+    pub(super) screened: BTreeMap<Position, (Timestamp, Option<Reason>)>,
+}
+
+/// A closing that is not known to be booked.
+#[derive(Debug, Clone)]
+pub(super) struct Unbooked {
+    /// A cursor before its event.
+    pub(super) resume: Cursor,
+    pub(super) bundle: ClosedBundle,
+}
+
+#[derive(Debug)]
+struct Failing {
+    count: u32,
+    retry_at: Timestamp,
+    report: String,
+}
+
+#[derive(Debug)]
+pub(super) struct State {
+    pub(super) is_started: bool,
+    pub(super) stopped: Option<String>,
+    /// The last event that was read.
+    pub(super) cursor: Cursor,
+    /// Bundles that were sent up to here and are still open came with the snapshot.
+    pub(super) snapshot: Cursor,
+    /// The head of the books.
+    pub(super) head: Position,
+    /// The latest mark that the books must never lose.
+    pub(super) witness: Mark,
+    pub(super) lanes: BTreeMap<Channel, Lane>,
+    /// The incoming bundles to answer. The ledger allows 16 on each channel.
+    pub(super) open: BTreeMap<(Channel, u64), OpenBundle>,
+    pub(super) unbooked: VecDeque<Unbooked>,
+    /// Each channel's count of accepted bundles at its last closing.
+    pub(super) accepted: BTreeMap<Channel, u64>,
+    pub(super) enquiries: Enquiries,
+    pub(super) recorded: Cursor,
+    pub(super) recorded_at: Timestamp,
+    /// The cursor before the latest closing that was booked.
+    pub(super) last_booked: Option<Cursor>,
+    pub(super) anchor_at: Timestamp,
+    pub(super) sweep_at: Timestamp,
+    running: BTreeSet<Job>,
+    failing: BTreeMap<Job, Failing>,
+    published_at: Timestamp,
+}
+
+impl State {
+    pub(super) fn new(settings: &Settings) -> Self {
+        let (membership, mut lanes) = (&settings.membership, BTreeMap::new());
+        for (currency, to) in membership
+            .currencies
+            .keys()
+            .flat_map(|currency| membership.other_banks.iter().map(move |to| (*currency, *to)))
+        {
+            for lane in 0..settings.lanes {
+                lanes.insert(Channel { currency, from: membership.bank, to, lane }, Lane::new());
+            }
+        }
+        Self {
+            is_started: false,
+            stopped: None,
+            cursor: Cursor::default(),
+            snapshot: Cursor::default(),
+            head: Position::default(),
+            witness: Mark::START,
+            lanes,
+            open: BTreeMap::new(),
+            unbooked: VecDeque::new(),
+            accepted: BTreeMap::new(),
+            enquiries: Enquiries::default(),
+            recorded: Cursor::default(),
+            recorded_at: Timestamp::ZERO,
+            last_booked: None,
+            anchor_at: Timestamp::ZERO,
+            sweep_at: Timestamp::ZERO,
+            running: BTreeSet::new(),
+            failing: BTreeMap::new(),
+            published_at: Timestamp::ZERO,
+        }
+    }
+
+    /// Every closing up to this cursor is booked.
+    pub(super) fn progress(&self) -> Cursor {
+        self.unbooked.front().map_or(self.cursor, |first| first.resume)
+    }
+
+    pub(super) fn take_due(&mut self, now: Timestamp) -> Vec<Job> {
+        let mut due = self.wanted(now);
+        due.retain(|job| !self.running.contains(job) && self.failing.get(job).is_none_or(|own| own.retry_at <= now));
+        self.running.extend(due.iter().copied());
+        due.into_iter().collect()
+    }
+
+    fn wanted(&self, now: Timestamp) -> BTreeSet<Job> {
+        if self.stopped.is_some() {
+            return BTreeSet::new();
+        }
+        if !self.is_started {
+            return BTreeSet::from([Job::Start]);
+        }
+        let mut jobs = BTreeSet::from([Job::Watch]);
+        jobs.extend((self.unbooked.len() < UNBOOKED_MAX).then_some(Job::Follow));
+        jobs.extend(self.unbooked.iter().map(|own| Job::Book(own.bundle.closing.channel)));
+        // Lane 0 goes first: its first bookmark fixes the number of lanes for every gateway.
+        let has_bookmark = |channel: Channel| self.lanes.get(&channel).is_some_and(|lane| lane.end.is_some());
+        for (channel, lane) in &self.lanes {
+            let may_send = channel.lane == 0 || has_bookmark(Channel { lane: 0, ..*channel });
+            jobs.extend((may_send && lane.due_at.max(lane.paused_until) <= now).then_some(Job::Send(*channel)));
+        }
+        // A bank without a bookmark has accepted nothing, so books without progress can then start at the present.
+        if self.lanes.values().any(|lane| lane.end.is_some()) {
+            let answers = self.open.keys().map(|(channel, sequence)| Job::Answer(*channel, *sequence));
+            let running = self.running.iter().filter(|job| matches!(job, Job::Answer(..))).count();
+            let is_ready =
+                |job: &Job| !self.running.contains(job) && self.failing.get(job).is_none_or(|own| own.retry_at <= now);
+            jobs.extend(answers.filter(is_ready).take(ANSWERS_MAX.saturating_sub(running)));
+        }
+        let has_booked = self.last_booked.is_some_and(|cursor| self.recorded <= cursor);
+        let interval = if has_booked { RECORD_MILLISECONDS } else { HEARTBEAT_MILLISECONDS };
+        jobs.extend((self.recorded_at.saturating_add(interval) <= now).then_some(Job::Record));
+        jobs.extend((self.anchor_at <= now).then_some(Job::Anchor));
+        jobs.extend((self.sweep_at <= now).then_some(Job::Sweep));
+        jobs
+    }
+
+    pub(super) fn finish(&mut self, job: Job, result: Result<(), Fault>, now: Timestamp) {
+        self.running.remove(&job);
+        let earlier = self.failing.remove(&job);
+        match result {
+            Ok(()) if earlier.as_ref().is_some_and(|own| own.count >= FAILURES_TOLERATED) => {
+                tracing::info!("{job} works again")
+            }
+            Ok(()) => {}
+            Err(Fault::Stopped(report)) => {
+                tracing::error!("the gateway has stopped: {job}: {}", printable(&report));
+                self.stopped.get_or_insert(report);
+            }
+            Err(Fault::Unavailable(report)) => {
+                let count = earlier.map_or(1, |own| own.count.saturating_add(1));
+                if count.is_power_of_two() {
+                    tracing::warn!("{job} failed (attempt {count}): {}", printable(&report));
+                }
+                let pause = (PAUSE_MILLISECONDS_MIN << (count - 1).min(16)).min(PAUSE_MILLISECONDS_MAX);
+                self.failing.insert(job, Failing { count, retry_at: now.saturating_add(pause), report });
+                if let Job::Send(channel) = job {
+                    self.wake(channel);
+                }
+            }
+        }
+        let open = &self.open;
+        self.failing.retain(|job, _| match job {
+            Job::Answer(channel, sequence) => open.contains_key(&(*channel, *sequence)),
+            _ => true,
+        });
+    }
+
+    /// Has an idle lane move its bookmark, unless one covers every booking. The witness is lost in a restart, and only a
+    /// bookmark then shows that restored books lack those bookings.
+    pub(super) fn cover_witness(&mut self) {
+        if self.lanes.values().filter_map(|lane| lane.end).any(|end| end.position >= self.witness.position) {
+            return;
+        }
+        if let Some(lane) = self.lanes.values_mut().find(|lane| lane.end.is_some() && lane.oldest.is_none()) {
+            (lane.heartbeat_at, lane.due_at) = (Timestamp::ZERO, Timestamp::ZERO);
+        }
+    }
+
+    /// The ends of the last bookmarks.
+    pub(super) fn ends(&self) -> BTreeSet<Mark> {
+        self.lanes.values().filter_map(|lane| lane.end).collect()
+    }
+
+    pub(super) fn wake(&mut self, channel: Channel) {
+        self.update(channel, |lane| lane.due_at = Timestamp::ZERO);
+    }
+
+    pub(super) fn update(&mut self, channel: Channel, act: impl FnOnce(&mut Lane)) {
+        if let Some(lane) = self.lanes.get_mut(&channel) {
+            act(lane);
+        }
+    }
+
+    pub(super) fn problem(&self) -> Option<String> {
+        if let Some(report) = &self.stopped {
+            return Some(format!("stopped: {report}"));
+        }
+        // Payments move without these two.
+        let mut failing = self.failing.iter().filter(|(job, _)| !matches!(job, Job::Anchor | Job::Sweep));
+        let failing = failing.find(|(_, own)| own.count >= FAILURES_TOLERATED);
+        let failing = failing.map(|(job, own)| format!("{job} fails: {}", own.report));
+        failing.or_else(|| (!self.is_started).then(|| "starting".to_owned()))
+    }
+
+    /// Sets the gauges, at most 4 times a second.
+    pub(super) fn publish(&mut self, metrics: &Metrics, now: Timestamp) {
+        if now.get().abs_diff(self.published_at.get()) < 250 {
+            return;
+        }
+        self.published_at = now;
+        let gauge = |number: u64| i64::try_from(number).unwrap_or(i64::MAX);
+        let is_up = |is_of_part: fn(&Job) -> bool| {
+            self.is_started && !self.failing.iter().any(|(job, own)| is_of_part(job) && own.count >= FAILURES_TOLERATED)
+        };
+        metrics.stopped.set(i64::from(self.stopped.is_some()));
+        metrics.up.with_label_values(&["shared"]).set(i64::from(is_up(|job| *job == Job::Follow)));
+        let are_books_up = is_up(|job| matches!(job, Job::Watch | Job::Book(_) | Job::Record));
+        metrics.up.with_label_values(&["books"]).set(i64::from(are_books_up));
+        metrics.shared_height.set(gauge(self.cursor.height));
+        metrics.unbooked_bundles.set(gauge(self.unbooked.len() as u64));
+        metrics.unanswered_bundles.set(gauge(self.open.len() as u64));
+        for (channel, lane) in &self.lanes {
+            let (name, age) = (channel.to_string(), lane.oldest.map_or(0, |oldest| now.since(oldest) / 1000));
+            metrics.oldest_queued_seconds.with_label_values(&[name.as_str()]).set(gauge(age));
+            metrics.waiting_for_liquidity.with_label_values(&[name.as_str()]).set(i64::from(lane.is_refused));
+        }
+    }
+}
+
+impl Lane {
+    const fn new() -> Self {
+        Self {
+            next_sequence: FIRST_SEQUENCE,
+            end: None,
+            scanned: Mark::START,
+            heartbeat_at: Timestamp::ZERO,
+            due_at: Timestamp::ZERO,
+            paused_until: Timestamp::ZERO,
+            returns_wait_until: Timestamp::ZERO,
+            return_pause: 0,
+            oldest: None,
+            is_refused: false,
+            screened: BTreeMap::new(),
+        }
+    }
+
+    /// Starts the next pause of returns. Each attempt adds to both ledgers, and uses up the key's daily limit.
+    pub(super) fn delay_returns(&mut self, now: Timestamp) {
+        if self.returns_wait_until <= now {
+            self.return_pause = (2 * self.return_pause).clamp(RETURN_PAUSE_MILLISECONDS_MIN, HEARTBEAT_MILLISECONDS);
+            self.returns_wait_until = now.saturating_add(self.return_pause);
+        }
+    }
+
+    /// Notes that the bundle before `next_sequence` is on the ledger, unless a later one is known.
+    pub(super) fn advance(&mut self, next_sequence: u64, end: Mark, heartbeat_at: Timestamp) {
+        if next_sequence > self.next_sequence {
+            (self.next_sequence, self.end, self.heartbeat_at) = (next_sequence, Some(end), heartbeat_at);
+            (self.due_at, self.is_refused) = (Timestamp::ZERO, false);
+        }
+    }
+}
+
+/// A server's answer can be part of a report.
+fn printable(report: &str) -> String {
+    report.replace(char::is_control, " ")
+}

@@ -1,0 +1,230 @@
+//! The books of a bank that keeps its customers on a private ledger.
+//!
+//! - a customer pays a customer of another bank by paying its proxy account, and the ledger's history is the queue;
+//! - every booking is one transaction that claims the idempotency key of its line, whatever the outcome;
+//! - everything in memory is a cache of final blocks, so any number of gateways can share the ledger.
+//!
+//! `syndic_client::interbank::private_ledger` has the accounts and references on which auditors rely.
+
+mod banks;
+mod booking;
+mod config;
+mod currencies;
+mod deferred;
+mod history;
+mod incoming;
+mod ledger;
+mod node;
+mod outcomes;
+mod progress;
+mod records;
+mod setup;
+#[cfg(test)]
+mod tests;
+
+pub use config::PrivateConfig;
+pub use setup::setup;
+
+use crate::books::{
+    Books, Closing, Customers, Mark, Membership, Outcome, Outgoing, Page, Position, Progress, Queue, Tracked,
+};
+use crate::fault::Fault;
+use async_trait::async_trait;
+use ledger::Ledger;
+use std::sync::Arc;
+use std::sync::atomic::AtomicBool;
+use syndic_client::api::account::AccountStatus;
+use syndic_client::api::gateway::OutboundId;
+use syndic_client::api::name::NameMatch;
+use syndic_client::interbank::private_ledger::{Anchor, position_account, suspense_account};
+use syndic_client::interbank::{Line, Party, Reason};
+use syndic_types::account::AccountId;
+use syndic_types::families::interbank::Channel;
+use syndic_types::instruction::Instruction;
+
+/// A bank's private ledger.
+pub struct PrivateBooks {
+    ledger: Arc<dyn Ledger>,
+    membership: Membership,
+    position: AccountId,
+    suspense: AccountId,
+    records: records::CustomerRecords,
+    are_banks_recorded: AtomicBool,
+    currencies: currencies::Known,
+    deferred: deferred::Blocks,
+    recent: history::Recent,
+    outcomes: outcomes::Known,
+}
+
+impl PrivateBooks {
+    /// Reads the files that the configuration names. It does not contact a node.
+    ///
+    /// # Errors
+    /// A file or an address cannot be used.
+    pub fn new(config: &PrivateConfig, membership: &Membership) -> Result<Self, Fault> {
+        let records = records::CustomerRecords::open(config.customers_file.as_deref(), membership.bank)?;
+        Ok(Self::on(Arc::new(node::Nodes::new(config)?), membership, records))
+    }
+
+    fn on(ledger: Arc<dyn Ledger>, membership: &Membership, records: records::CustomerRecords) -> Self {
+        booking::register_metrics();
+        Self {
+            ledger,
+            membership: membership.clone(),
+            position: position_account(membership.bank),
+            suspense: suspense_account(membership.bank),
+            records,
+            are_banks_recorded: AtomicBool::new(false),
+            currencies: currencies::Known::default(),
+            deferred: deferred::Blocks::default(),
+            recent: history::Recent::default(),
+            outcomes: outcomes::Known::default(),
+        }
+    }
+
+    /// Records the configured banks and currencies on the ledger.
+    async fn set_up(&self) -> Result<(), Fault> {
+        self.enable_banks().await?;
+        self.enable_currencies().await?;
+        self.check_setup().await
+    }
+
+    async fn check_setup(&self) -> Result<(), Fault> {
+        self.check_banks().await?;
+        self.check_currencies().await
+    }
+
+    /// Whether a customer of this bank could hold the account.
+    fn is_customer(&self, account: AccountId) -> bool {
+        account.institution == self.membership.bank && account != self.position && account != self.suspense
+    }
+
+    fn is_proxy(&self, account: AccountId) -> bool {
+        self.membership.other_banks.contains(&account.institution)
+    }
+
+    /// Fills in the parties' names and addresses. An account's label stands in for a missing record.
+    async fn name_parties(&self, payments: &mut [Outgoing]) -> Result<(), Fault> {
+        let records = self.records.current().await;
+        let mut unnamed = Vec::new();
+        for payment in payments.iter_mut() {
+            match records.party(payment.line.payer.account) {
+                Some(party) => payment.line.payer = party,
+                None => unnamed.push(payment.line.payer.account),
+            }
+            unnamed.push(payment.line.payee.account);
+        }
+        let accounts = self.ledger.accounts(&unnamed, None).await?;
+        for party in payments.iter_mut().flat_map(|payment| [&mut payment.line.payer, &mut payment.line.payee]) {
+            if let Some(found) = accounts.get(&party.account) {
+                *party = Party::new(party.account, &found.label);
+            }
+        }
+        Ok(())
+    }
+}
+
+#[async_trait]
+impl Books for PrivateBooks {
+    async fn head(&self, known: Position) -> Result<Mark, Fault> {
+        self.check_setup().await?;
+        if self.recent.end().is_some_and(|end| end.position == known) {
+            self.ledger.await_block_after(history::height_of(known)).await;
+        }
+        self.refresh().await
+    }
+
+    async fn verify(&self, mark: Mark) -> Result<(), Fault> {
+        self.check_mark(mark).await
+    }
+
+    async fn outgoing(
+        &self,
+        queue: Queue,
+        after: Position,
+        until: Option<Position>,
+        limit: usize,
+    ) -> Result<Page, Fault> {
+        let mut page = self.page(queue, after, until, limit.max(1)).await?;
+        if !page.payments.is_empty() {
+            self.name_parties(&mut page.payments).await?;
+        }
+        Ok(page)
+    }
+
+    async fn conclude(&self, closing: &Closing, outcomes: &[(Outgoing, Outcome)]) -> Result<Mark, Fault> {
+        self.check_age(closing).await?;
+        self.book_outcomes(closing, outcomes).await
+    }
+
+    async fn check(&self, channel: Channel, lines: &[Line]) -> Result<Vec<Option<Reason>>, Fault> {
+        self.check_setup().await?;
+        self.objections(channel.currency, lines).await
+    }
+
+    async fn confirm(&self, lines: &[Line]) -> Result<Vec<(NameMatch, Option<Reason>)>, Fault> {
+        let payees: Vec<AccountId> = lines.iter().map(|line| line.payee.account).collect();
+        let accounts = self.ledger.accounts(&payees, None).await?;
+        let records = self.records.current().await;
+        let answer = |payee: &Party| match accounts.get(&payee.account).filter(|_| self.is_customer(payee.account)) {
+            None => (NameMatch::NotAvailable, Some(Reason::AC01)),
+            Some(found) if found.status == AccountStatus::Closed => (NameMatch::NotAvailable, Some(Reason::AC04)),
+            // Never the label, which the holder can set to any name.
+            Some(_) => (records.compare(payee.account, payee.name.as_str()), None),
+        };
+        Ok(lines.iter().map(|line| answer(&line.payee)).collect())
+    }
+
+    async fn credit(&self, closing: &Closing, lines: &[(u8, Line)]) -> Result<Mark, Fault> {
+        self.check_age(closing).await?;
+        self.book_credits(closing, lines).await
+    }
+
+    async fn progress(&self) -> Result<Option<Progress>, Fault> {
+        self.read_progress().await
+    }
+
+    async fn record_progress(&self, progress: Progress) -> Result<(), Fault> {
+        self.write_progress(progress).await
+    }
+
+    /// A payment that is made again has a new id, and only its payer can be debited. So the engine reports these lines.
+    async fn readmit(&self, _channel: Channel, _lines: &[Line]) -> Result<(), Fault> {
+        Ok(())
+    }
+
+    async fn sweep(&self) -> Result<(), Fault> {
+        self.retry_deferred().await
+    }
+
+    async fn anchor(&self, settlement_account: AccountId) -> Result<Option<Instruction>, Fault> {
+        let block = self.ledger.attested().await?;
+        Ok(block.map(|block| Anchor { height: block.height, block: block.digest }.instruction(settlement_account)))
+    }
+}
+
+#[async_trait]
+impl Customers for PrivateBooks {
+    async fn open_payee(&self, payer: AccountId, payee: AccountId) -> Result<Option<u64>, Fault> {
+        let accounts = self.ledger.accounts(&[payer], None).await?;
+        let is_open = accounts.get(&payer).is_some_and(|found| found.status != AccountStatus::Closed);
+        if !is_open || !self.is_customer(payer) || !self.is_proxy(payee) {
+            return Ok(None);
+        }
+        // Without a name until the other bank confirms one: the label travels with other customers' payments too.
+        self.open_proxies(&[Party::new(payee, "")]).await?;
+        Ok(Some(self.ledger.required_height()))
+    }
+
+    fn require_height(&self, height: u64) {
+        self.ledger.require_height(height);
+    }
+
+    async fn name_payee(&self, payee: AccountId, name: &str) -> Result<(), Fault> {
+        self.open_proxies(&[Party::new(payee, name)]).await
+    }
+
+    async fn payments(&self, ids: &[OutboundId]) -> Result<Vec<Tracked>, Fault> {
+        self.track(ids).await
+    }
+}

@@ -1,0 +1,169 @@
+//! Incoming lines: the reasons to reject them, and their credits.
+//!
+//! A credit goes from the position account through the payer's proxy account to the payee, so that the statement names the
+//! real payer. If the payee cannot take it, it goes to suspense and from there into the outgoing queue as a return.
+
+use super::PrivateBooks;
+use super::booking::{Entry, Money, fitted, note_parked};
+use super::ledger::Verdict;
+use crate::books::{Closing, Mark};
+use crate::fault::Fault;
+use std::collections::{BTreeMap, BTreeSet};
+use syndic_client::api::account::AccountStatus;
+use syndic_client::api::payment_record::PaymentRecord;
+use syndic_client::api::text::AccountText;
+use syndic_client::interbank::private_ledger::ReturnOrder;
+use syndic_client::interbank::{Line, LineKind, Party, Reason, Uetr};
+use syndic_types::account::{AccountId, KeySet};
+use syndic_types::asset::AssetCode;
+use syndic_types::instruction::Instruction;
+use syndic_types::transaction::TransactionId;
+
+struct Incoming<'a> {
+    books: &'a PrivateBooks,
+    closing: &'a Closing,
+    index: u8,
+    line: &'a Line,
+    /// For a return, the settled payment that it names.
+    original: Option<&'a PaymentRecord>,
+}
+
+impl Entry for Incoming<'_> {
+    fn key(&self) -> String {
+        let Closing { channel, sequence, .. } = self.closing;
+        format!("in {} {} {} {sequence} {}", channel.currency, channel.from, channel.lane, self.index)
+    }
+
+    fn ways(&self, refused: Reason) -> Vec<Vec<Instruction>> {
+        let Self { books, closing, line, .. } = *self;
+        let (proxy, payee) = (line.payer.account, line.payee.account);
+        let (money, uetr) = (Money(closing.channel.currency, line.amount), line.uetr.to_string());
+        let (reference, shared) = (line.end_to_end_id.as_str(), closing.transaction.to_string());
+        let receive = money.transfer(books.position, proxy, &uetr, &shared);
+        let park = money.transfer(books.position, books.suspense, &uetr, &format!("from {proxy} for {payee}"));
+        let is_customer = books.is_customer(payee);
+        let mut ways = Vec::new();
+        if let LineKind::Return { original, reason } = line.kind {
+            // Only if the ledger would move the amount between the line's own parties, in its currency.
+            let is_same = |record: &&PaymentRecord| {
+                let parties = [Some(AccountText(payee)), Some(AccountText(proxy))];
+                record.asset.0 == money.0 && [record.originator.clone(), record.beneficiary.clone()] == parties
+            };
+            let back = self.original.filter(is_same).and_then(|paid| money.give_back(paid, reason, reason.meaning()));
+            let plain = money.transfer(proxy, payee, reference, &format!("return of {original}: {reason}"));
+            let deliveries = back.into_iter().chain([plain]).filter(|_| is_customer);
+            ways.extend(deliveries.map(|delivery| vec![receive.clone(), delivery]));
+        } else {
+            if is_customer {
+                ways.push(vec![receive, money.transfer(proxy, payee, reference, line.remittance.as_str())]);
+            }
+            let order =
+                ReturnOrder { reason: if is_customer { refused } else { Reason::AC01 }, original: line.uetr, payee };
+            ways.push(vec![park.clone(), money.transfer(books.suspense, proxy, reference, &order.to_string())]);
+        }
+        ways.push(vec![park]);
+        ways
+    }
+}
+
+impl PrivateBooks {
+    /// For each line, why it could not be credited now.
+    pub(super) async fn objections(&self, currency: AssetCode, lines: &[Line]) -> Result<Vec<Option<Reason>>, Fault> {
+        let asked: Vec<AccountId> = lines.iter().map(|line| line.payee.account).chain([self.position]).collect();
+        let accounts = self.ledger.accounts(&asked, Some(currency)).await?;
+        let mut funds = accounts.get(&self.position).map_or(0, |position| position.available);
+        let objection = |line: &Line| {
+            let payee = line.payee.account;
+            let reason = match accounts.get(&payee).filter(|_| self.is_customer(payee)) {
+                _ if !self.is_proxy(line.payer.account) => Some(Reason::RC01),
+                _ if matches!(line.kind, LineKind::Return { .. }) => None,
+                None => Some(Reason::AC01),
+                Some(found) if found.status == AccountStatus::Closed => Some(Reason::AC04),
+                Some(found) => found.is_blocked.then_some(Reason::AC06),
+            };
+            if reason.is_some() {
+                return reason;
+            }
+            let Some(left) = funds.checked_sub(line.amount.get()) else {
+                tracing::warn!(
+                    "the position account cannot cover incoming payment {}: mint {currency} to it",
+                    line.uetr
+                );
+                return Some(Reason::AM04);
+            };
+            funds = left;
+            None
+        };
+        Ok(lines.iter().map(objection).collect())
+    }
+
+    pub(super) async fn book_credits(&self, closing: &Closing, lines: &[(u8, Line)]) -> Result<Mark, Fault> {
+        let lines: Vec<&(u8, Line)> = lines.iter().filter(|(_, line)| line.kind != LineKind::Enquiry).collect();
+        let payers: Vec<Party> = lines.iter().map(|(_, line)| line.payer.clone()).collect();
+        if let Some(stranger) = payers.iter().find(|payer| !self.is_proxy(payer.account)) {
+            let bank = stranger.account.institution;
+            return Err(Fault::stopped(format!("a payment from {bank} was accepted, but it is not in `other_banks`")));
+        }
+        self.open_proxies(&payers).await?;
+        let returned: Vec<Uetr> = lines.iter().filter_map(|(_, line)| original_of(line)).collect();
+        let originals = self.settled_payments(&returned).await?;
+        let mut entries = Vec::new();
+        for (index, line) in lines {
+            let original = original_of(line).and_then(|uetr| originals.get(&uetr));
+            entries.push(Incoming { books: self, closing, index: *index, line, original });
+        }
+        let (booked, mark) = self.book(&entries).await?;
+        for (entry, booked) in entries.iter().zip(booked) {
+            if booked.and_then(|booked| booked.way).is_some_and(|way| way + 1 == entry.ways(Reason::MS03).len()) {
+                note_parked("incoming", entry.line.uetr);
+            }
+        }
+        Ok(mark)
+    }
+
+    /// Those of some outgoing payments that were settled.
+    async fn settled_payments(&self, uetrs: &[Uetr]) -> Result<BTreeMap<Uetr, PaymentRecord>, Fault> {
+        let concluded = self.concluded(uetrs).await?;
+        let transactions: BTreeSet<TransactionId> =
+            concluded.values().filter_map(|each| Some(each.settled?.0.instruction.transaction)).collect();
+        let records = self.payments_of(transactions).await?;
+        Ok(concluded
+            .into_iter()
+            .filter_map(|(uetr, each)| Some((uetr, records.get(&each.settled?)?.clone())))
+            .collect())
+    }
+
+    /// Opens the proxy accounts that are missing, and gives those without a label their party's name.
+    pub(super) async fn open_proxies(&self, parties: &[Party]) -> Result<(), Fault> {
+        self.check_banks().await?;
+        let parties: BTreeMap<AccountId, &Party> = parties.iter().map(|party| (party.account, party)).collect();
+        let asked: Vec<AccountId> = parties.keys().copied().collect();
+        let existing = self.ledger.accounts(&asked, None).await?;
+        let mut changes = Vec::new();
+        for (account, party) in parties {
+            let (keys, label) = (KeySet::single(self.ledger.key()), fitted(party.name.as_str()));
+            match existing.get(&account) {
+                None => changes.push(vec![Instruction::AccountOpen { account, keys, label }]),
+                Some(found) if found.label.is_empty() && !party.name.as_str().is_empty() => {
+                    changes.push(vec![Instruction::AccountLabel { account, label }]);
+                }
+                Some(_) => {}
+            }
+        }
+        // Another gateway may have been faster, so only the state tells whether a refusal matters.
+        let verdicts = self.ledger.submit(changes).await?;
+        let refusal = verdicts.into_iter().find_map(|verdict| match verdict {
+            Verdict::Refused { message, .. } => Some(message),
+            Verdict::Applied(_) | Verdict::Claimed(_) => None,
+        });
+        let Some(message) = refusal else { return Ok(()) };
+        if self.ledger.accounts(&asked, None).await?.len() == asked.len() {
+            return Ok(());
+        }
+        Err(Fault::unavailable(format!("the private ledger refused to open a proxy account: {message}")))
+    }
+}
+
+const fn original_of(line: &Line) -> Option<Uetr> {
+    if let LineKind::Return { original, .. } = line.kind { Some(original) } else { None }
+}

@@ -1,0 +1,333 @@
+//! The shared ledger through the HTTP API of the bank's own nodes, which the gateway trusts.
+
+use super::{Change, Changes, ChannelHead, OpenBundle, SharedLedger, Snapshot, Submitted};
+use crate::books::Cursor;
+use crate::fault::Fault;
+use crate::settings::Settings;
+use async_trait::async_trait;
+use std::collections::BTreeSet;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, Mutex, PoisonError};
+use std::time::Duration;
+use syndic_client::api::event::{Event, EventsQuery};
+use syndic_client::api::families::interbank::views::InterbankQuery;
+use syndic_client::api::families::settlement::views::{Clearing, SETTLEMENT, SettlementQuery};
+use syndic_client::api::problem::ProblemKind;
+use syndic_client::api::text::{AssetText, InstitutionText};
+use syndic_client::api::transaction::{TransactionState, TransactionStatus};
+use syndic_client::client::{Client, ClientError};
+use syndic_client::interbank::{BundleId, Sealed, Uetr};
+use syndic_client::sealing::{Opener, published_keys};
+use syndic_client::signer::{Signer, sign};
+use syndic_client::submission::{SubmitError, build, fresh_reference};
+use syndic_types::account::AccountId;
+use syndic_types::families::interbank::{self, Channel};
+use syndic_types::families::sealed::SealingKey;
+use syndic_types::genesis::ChainId;
+use syndic_types::institution::InstitutionCode;
+use syndic_types::instruction::{Instruction, PaymentId};
+use syndic_types::numbers::Timestamp;
+use syndic_types::scheme::AnySecretKey;
+use syndic_types::transaction::TransactionId;
+use tokio::sync::mpsc;
+use tokio::task::JoinHandle;
+
+/// The position after every event of a block.
+const END_OF_BLOCK: u32 = u32::MAX - 1;
+/// The most events that are read ahead.
+const READ_AHEAD_MAX: usize = 256;
+/// After this long without an event, the node is asked whether it is still in step with the network.
+const SILENCE: Duration = Duration::from_secs(2);
+/// How long a submission is repeated before its outcome counts as unknown.
+const PATIENCE: Duration = Duration::from_secs(10);
+
+/// The shared ledger, for one bank.
+pub struct SharedNodes {
+    client: Arc<Client>,
+    key: AnySecretKey,
+    settings: Settings,
+    has_checked_terms: AtomicBool,
+    /// The open event stream. A call takes it out, so a cancelled call closes it.
+    feed: Mutex<Option<Feed>>,
+    /// The nodes that have refused the present cursor.
+    without_history: Mutex<BTreeSet<String>>,
+}
+
+struct Feed {
+    node: String,
+    cursor: Cursor,
+    events: mpsc::Receiver<Result<Event, ClientError>>,
+    reader: JoinHandle<()>,
+}
+
+impl Drop for Feed {
+    fn drop(&mut self) {
+        self.reader.abort();
+    }
+}
+
+impl SharedNodes {
+    /// Makes no request yet. The key signs for the settlement account.
+    pub fn new(client: Client, key: AnySecretKey, settings: Settings) -> Self {
+        Self {
+            client: Arc::new(client),
+            key,
+            settings,
+            has_checked_terms: AtomicBool::new(false),
+            feed: Mutex::default(),
+            without_history: Mutex::default(),
+        }
+    }
+
+    /// The proof file of a payment whose bundle a transaction closed; none if the payment was not in that bundle.
+    ///
+    /// # Errors
+    /// The nodes lack the history or the attestation, or none of the keys opens the bundle.
+    pub async fn prove(
+        &self,
+        channel: Channel,
+        uetr: Uetr,
+        closed: TransactionId,
+        keys: &[Opener],
+    ) -> Result<Option<String>, Fault> {
+        let status = self.client.transaction(closed, None, Duration::ZERO).await.map_err(unavailable)?;
+        if status.state != TransactionState::Applied {
+            self.client.use_next_node();
+            return Err(Fault::unavailable(format!("the shared ledger's node does not have transaction {closed}")));
+        }
+        for (_, event) in self.client.interbank_events(&status.events).map_err(unavailable)? {
+            let interbank::Event::Closed { channel: own, sequence, sent, .. } = event else { continue };
+            if own != channel {
+                continue;
+            }
+            let Some(sealed) = Sealed::of(&self.instruction(sent).await?) else { continue };
+            let id = BundleId { chain: self.chain().await?, channel, sequence };
+            let opened = sealed.open(id, keys).map_err(Fault::unavailable)?;
+            let Some(index) = opened.lines().iter().position(|line| line.uetr == uetr) else { continue };
+            let receipt = self.client.prove_receipt(&closed.to_string(), None).await.map_err(unavailable)?;
+            return Ok(Some(opened.prove(index, &receipt).map_err(Fault::unavailable)?.to_text()));
+        }
+        Ok(None)
+    }
+
+    /// Checks the configured currencies and settlement account against the ledger.
+    async fn check_terms(&self) -> Result<(), Fault> {
+        for (currency, decimals) in &self.settings.membership.currencies {
+            let actual = self.client.asset(&currency.to_string()).await.map_err(unavailable)?.decimals;
+            if actual != *decimals {
+                return Err(Fault::stopped(format!(
+                    "{currency} has {actual} decimals on the shared ledger, but {decimals} in `currencies`"
+                )));
+            }
+            let query = SettlementQuery { currency: AssetText(*currency) };
+            let clearing: Clearing = self.client.fetch(SETTLEMENT, &query).await.map_err(unavailable)?;
+            let bank = self.settings.membership.bank;
+            let Some(member) = clearing.members.iter().find(|member| member.institution.0 == bank) else {
+                // A bank that has left still sends the empty bundles that return its customers' payments.
+                let (currency_text, from) = (Some(AssetText(*currency)), Some(InstitutionText(bank)));
+                let sent = InterbankQuery { currency: currency_text, from, ..InterbankQuery::default() };
+                if !self.client.interbank_channels(&sent).await.map_err(unavailable)?.channels.is_empty() {
+                    continue;
+                }
+                return Err(Fault::unavailable(format!(
+                    "{bank} is not a member of the clearing in {currency}, or the credential may not see its account"
+                )));
+            };
+            self.check_account(member.forecast.account.0)?;
+        }
+        Ok(())
+    }
+
+    /// The events of another settlement account would not be in the stream.
+    fn check_account(&self, actual: AccountId) -> Result<(), Fault> {
+        let configured = self.settings.settlement_account;
+        if actual == configured || self.settings.reads_all_events {
+            return Ok(());
+        }
+        Err(Fault::stopped(format!(
+            "the bank settles through {actual}, but `shared.settlement_account` is {configured}; to change the account, or \
+             to use one for each currency, set `shared.all_events = true`"
+        )))
+    }
+
+    fn check_applied(&self, status: &TransactionStatus) -> Result<(), Fault> {
+        self.client.require_height(status.height.as_ref().map_or(0, |height| height.0));
+        for (_, event) in self.client.interbank_events(&status.events).map_err(unavailable)? {
+            let (interbank::Event::Sent { channel, payer, payee, .. }
+            | interbank::Event::Closed { channel, payer, payee, .. }) = event;
+            let own = if channel.from == self.settings.membership.bank { Some(payer) } else { payee };
+            own.map_or(Ok(()), |account| self.check_account(account))?;
+        }
+        Ok(())
+    }
+
+    fn open_feed(&self, chain: ChainId, cursor: Cursor) -> Feed {
+        let query = EventsQuery {
+            after: Some(cursor.to_string()),
+            transactions: Some(true),
+            account: (!self.settings.reads_all_events).then(|| self.settings.settlement_account.to_string()),
+            chain: Some(chain.0.to_string()),
+            details: None,
+        };
+        let (client, node) = (self.client.clone(), self.client.node().to_owned());
+        let (url, (sender, events)) = (node.clone(), mpsc::channel(READ_AHEAD_MAX));
+        let reader = tokio::spawn(async move {
+            let mut stream = client.events_of(&url, &query);
+            loop {
+                let next = stream.next().await;
+                let has_failed = next.is_err();
+                if sender.send(next).await.is_err() || has_failed {
+                    return;
+                }
+            }
+        });
+        Feed { node, cursor, events, reader }
+    }
+
+    /// Moves the feed's cursor over an event, and returns its changes.
+    fn take_event(&self, feed: &mut Feed, event: Result<Event, ClientError>) -> Result<Vec<Change>, Fault> {
+        let event = event.map_err(|error| self.stream_fault(feed, &error))?;
+        let cursor = event.cursor.parse::<Cursor>().map_err(Fault::unavailable)?;
+        if cursor <= feed.cursor {
+            return Err(Fault::unavailable(format!("{} sent event {cursor} after {}", feed.node, feed.cursor)));
+        }
+        let mut changes = Vec::new();
+        if let (Some(id), Some(TransactionState::Applied)) = (&event.transaction, event.state) {
+            let transaction =
+                id.parse::<TransactionId>().map_err(|_| Fault::unavailable("an event has an invalid id"))?;
+            for (instruction, own) in self.client.interbank_events(&event.events).map_err(unavailable)? {
+                changes.push(Change::of(own, PaymentId { transaction, instruction }, Timestamp::new(event.time.0)));
+            }
+        }
+        feed.cursor = cursor;
+        Ok(changes)
+    }
+
+    fn stream_fault(&self, feed: &Feed, error: &ClientError) -> Fault {
+        if self.client.node() == feed.node {
+            self.client.use_next_node();
+        }
+        let mut lacking = self.without_history.lock().unwrap_or_else(PoisonError::into_inner);
+        if error.problem().is_some_and(|problem| problem.code == ProblemKind::NotFound) {
+            lacking.insert(feed.node.clone());
+        }
+        if self.client.nodes().iter().all(|node| lacking.contains(node)) {
+            return Fault::stopped(format!(
+                "no node has the shared ledger's events after {}, so the outcomes of bundles are unknown: {error}; add a \
+                 node with that history to `shared.nodes`",
+                feed.cursor
+            ));
+        }
+        Fault::unavailable(format!("cannot read the shared ledger's events: {error}"))
+    }
+
+    /// Checks that silence means an idle ledger, and not a node that is cut off.
+    async fn check_node(&self) -> Result<(), Fault> {
+        let status = self.client.status().await.map_err(unavailable)?;
+        if !status.is_synced {
+            let node = self.client.node().to_owned();
+            self.client.use_next_node();
+            let problem = status.problem.unwrap_or_else(|| "it is not in step with the network".to_owned());
+            return Err(Fault::unavailable(format!("the shared ledger's node {node} has no new blocks: {problem}")));
+        }
+        Ok(())
+    }
+}
+
+#[async_trait]
+impl SharedLedger for SharedNodes {
+    async fn chain(&self) -> Result<ChainId, Fault> {
+        self.client.chain().await.map_err(unavailable)
+    }
+
+    async fn snapshot(&self, min_height: u64) -> Result<Snapshot, Fault> {
+        self.client.require_height(min_height);
+        if !self.has_checked_terms.load(Ordering::Relaxed) {
+            self.check_terms().await?;
+            self.has_checked_terms.store(true, Ordering::Relaxed);
+        }
+        let bank = Some(InstitutionText(self.settings.membership.bank));
+        let outgoing = InterbankQuery { from: bank.clone(), ..InterbankQuery::default() };
+        let incoming = InterbankQuery { to: bank, ..InterbankQuery::default() };
+        let height = self.client.status().await.map_err(unavailable)?.height.0;
+        self.client.require_height(height);
+        let channels = self.client.interbank_channels(&outgoing).await.map_err(unavailable)?.channels;
+        let bundles = self.client.interbank_bundles(&incoming).await.map_err(unavailable)?.bundles;
+        let channels = channels.into_iter().map(|own| ChannelHead {
+            channel: own.channel.channel(),
+            next_sequence: own.next_sequence.0,
+            bookmark: own.bookmark.0.0,
+        });
+        let open = bundles.into_iter().map(|own| OpenBundle {
+            channel: own.channel.channel(),
+            sequence: own.sequence.0,
+            sent: own.sent.0,
+        });
+        let cursor = Cursor { height, position: END_OF_BLOCK };
+        Ok(Snapshot { cursor, channels: channels.collect(), open: open.collect() })
+    }
+
+    async fn changes(&self, after: Cursor) -> Result<Changes, Fault> {
+        let chain = self.chain().await?;
+        let kept = self.feed.lock().unwrap_or_else(PoisonError::into_inner).take();
+        let mut feed = kept.filter(|feed| feed.cursor == after).unwrap_or_else(|| self.open_feed(chain, after));
+        let Ok(first) = tokio::time::timeout(SILENCE, feed.events.recv()).await else {
+            self.check_node().await?;
+            if self.client.node() == feed.node {
+                *self.feed.lock().unwrap_or_else(PoisonError::into_inner) = Some(feed);
+            }
+            return Ok(Changes { changes: Vec::new(), cursor: after });
+        };
+        let first = first.ok_or_else(|| Fault::unavailable("the stream of the shared ledger's events ended"))?;
+        let mut changes = self.take_event(&mut feed, first)?;
+        for _ in 0..READ_AHEAD_MAX {
+            if !changes.is_empty() {
+                break;
+            }
+            let Ok(next) = feed.events.try_recv() else { break };
+            changes = self.take_event(&mut feed, next)?;
+        }
+        let cursor = feed.cursor;
+        self.client.require_height(cursor.height);
+        self.without_history.lock().unwrap_or_else(PoisonError::into_inner).clear();
+        *self.feed.lock().unwrap_or_else(PoisonError::into_inner) = Some(feed);
+        Ok(Changes { changes, cursor })
+    }
+
+    async fn instruction(&self, id: PaymentId) -> Result<interbank::Instruction, Fault> {
+        self.client.interbank_instruction(id).await.map_err(unavailable)?.ok_or_else(|| {
+            self.client.use_next_node();
+            Fault::unavailable(format!(
+                "the node does not have instruction {id}; add a node with that history to `shared.nodes`"
+            ))
+        })
+    }
+
+    async fn keys(&self, bank: InstitutionCode) -> Result<Option<(SealingKey, Option<SealingKey>)>, Fault> {
+        published_keys(&self.client, bank).await.map_err(unavailable)
+    }
+
+    async fn submit(&self, instruction: Instruction, valid_until: Timestamp) -> Result<Submitted, Fault> {
+        let chain = self.chain().await?;
+        let signed = {
+            let signer: &dyn Signer = &self.key;
+            let built = build(chain, vec![instruction], &[signer.public()], fresh_reference(valid_until), valid_until);
+            sign(built.map_err(Fault::unavailable)?, &[signer]).map_err(Fault::unavailable)?
+        };
+        let (refusal, report) = match self.client.submit(&signed, PATIENCE).await {
+            Ok(status) => return self.check_applied(&status).map(|()| Submitted::Applied),
+            Err(SubmitError::Refused(status)) => (status.refusal, "the transaction was refused".to_owned()),
+            Err(SubmitError::RefusedBeforeSending(problem)) => {
+                let problem = *problem;
+                (problem.refusal, problem.detail)
+            }
+            Err(error) => (None, error.to_string()),
+        };
+        let refusal = refusal.ok_or(Fault::Unavailable(report))?;
+        Ok(Submitted::Refused { code: refusal.code, message: refusal.message })
+    }
+}
+
+fn unavailable(error: ClientError) -> Fault {
+    Fault::Unavailable(format!("the shared ledger: {error}"))
+}

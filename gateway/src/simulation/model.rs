@@ -1,0 +1,93 @@
+//! A bank's books as a list of entries with a hash chain. It panics if a line gets two different outcomes.
+
+use crate::books::{Closing, Mark, Outcome, Outgoing, Position, Progress, is_temporary};
+use std::collections::BTreeMap;
+use syndic_client::interbank::{Line, LineKind, Reason, Uetr};
+use syndic_types::families::interbank::Channel;
+use syndic_types::numbers::Timestamp;
+use syndic_types::transaction::TransactionId;
+
+#[derive(Debug, Clone, Default)]
+pub(super) struct Model {
+    /// The mark of every write, at positions from 1.
+    marks: Vec<Mark>,
+    pub(super) payments: Vec<Outgoing>,
+    pub(super) decided: BTreeMap<Position, (Outcome, TransactionId)>,
+    credits: BTreeMap<(Channel, u64, u8), Line>,
+    pub(super) progress: Option<Progress>,
+}
+
+impl Model {
+    pub(super) fn head(&self) -> Mark {
+        self.marks.last().copied().unwrap_or(Mark::START)
+    }
+
+    pub(super) fn mark_at(&self, position: Position) -> Option<Mark> {
+        self.marks.get(usize::try_from(position.0).ok()?.checked_sub(1)?).copied()
+    }
+
+    fn write(&mut self, uetr: Uetr) -> Mark {
+        let head = self.head();
+        let hash = blake3::hash(&[head.check.as_slice(), uetr.0.as_slice()].concat());
+        let mark = Mark { position: Position(head.position.0 + 1), check: hash.as_bytes()[..8].try_into().unwrap() };
+        self.marks.push(mark);
+        mark
+    }
+
+    pub(super) fn enqueue(&mut self, line: Line, time: Timestamp) {
+        let mark = self.write(line.uetr);
+        self.payments.push(Outgoing { mark, time, line, id: None });
+    }
+
+    pub(super) fn conclude(&mut self, closing: &Closing, payment: &Outgoing, outcome: Outcome, now: Timestamp) {
+        assert!(self.payments.contains(payment), "an outcome for a payment that these books do not have");
+        let decision = (outcome, closing.transaction);
+        if let Some(earlier) = self.decided.insert(payment.mark.position, decision) {
+            assert_eq!(earlier, decision, "two outcomes for {}", payment.line.uetr);
+            return;
+        }
+        self.write(payment.line.uetr);
+        if payment.line.kind != LineKind::Payment && matches!(outcome, Outcome::Returned(why) if is_temporary(why)) {
+            self.enqueue(payment.line.clone(), now);
+        }
+    }
+
+    pub(super) fn credit(&mut self, closing: &Closing, index: u8, line: &Line, is_deliverable: bool, now: Timestamp) {
+        if let Some(earlier) = self.credits.insert((closing.channel, closing.sequence, index), line.clone()) {
+            assert_eq!(&earlier, line, "two lines under one idempotency key");
+            return;
+        }
+        self.write(line.uetr);
+        if !is_deliverable && line.kind == LineKind::Payment {
+            let kind = LineKind::Return { original: line.uetr, reason: Reason::AC04 };
+            let (payer, payee) = (line.payee.clone(), line.payer.clone());
+            self.enqueue(Line::new(Uetr::of_return(line.uetr), kind, line.amount, payer, payee), now);
+        }
+    }
+
+    pub(super) fn outcomes(&self) -> Vec<Option<Outcome>> {
+        self.payments.iter().map(|own| self.decided.get(&own.mark.position).map(|(outcome, _)| *outcome)).collect()
+    }
+
+    /// The UETR and amount of each outgoing line that settled, sorted.
+    pub(super) fn settled(&self) -> Vec<(Uetr, u64)> {
+        let settled =
+            self.payments.iter().zip(self.outcomes()).filter(|(_, outcome)| *outcome == Some(Outcome::Settled));
+        sorted(settled.map(|(payment, _)| &payment.line))
+    }
+
+    /// The same for each incoming line that was credited.
+    pub(super) fn credited(&self) -> Vec<(Uetr, u64)> {
+        sorted(self.credits.values())
+    }
+
+    pub(super) fn credit_count(&self) -> usize {
+        self.credits.len()
+    }
+}
+
+fn sorted<'a>(lines: impl Iterator<Item = &'a Line>) -> Vec<(Uetr, u64)> {
+    let mut lines: Vec<(Uetr, u64)> = lines.map(|line| (line.uetr, line.amount.get())).collect();
+    lines.sort_unstable();
+    lines
+}

@@ -1,0 +1,237 @@
+//! A gateway's connections to the simulated world. Each call can fail before its effect, or lose its answer after it.
+
+use super::world::{
+    CHAIN, CLOSED, CLOSING, LISTED_BY_RECEIVER, LISTED_BY_SENDER, OPEN, World, account, code, currency,
+};
+use crate::books::{Books, Closing, Cursor, Mark, Outcome, Outgoing, Page, Position, Progress, Queue};
+use crate::fault::Fault;
+use crate::screening::{Direction, Screening, ScreeningError};
+use crate::shared::{Changes, ChannelHead, OpenBundle, SharedLedger, Snapshot, Submitted};
+use async_trait::async_trait;
+use std::sync::{Arc, Mutex};
+use std::task::Poll;
+use syndic_client::api::name::NameMatch;
+use syndic_client::api::name_matching;
+use syndic_client::interbank::{Line, Reason};
+use syndic_types::asset::AssetCode;
+use syndic_types::families::interbank::{self, Channel, Key, State};
+use syndic_types::families::sealed::{self, SealingKey};
+use syndic_types::genesis::ChainId;
+use syndic_types::institution::InstitutionCode;
+use syndic_types::instruction::{Instruction, PaymentId};
+use syndic_types::numbers::Timestamp;
+use syndic_types::state::{StateKey, StateValue};
+
+pub(super) struct Port {
+    pub(super) bank: usize,
+    pub(super) world: Arc<Mutex<World>>,
+}
+
+impl Port {
+    async fn call<T: Send>(&self, act: impl FnOnce(&mut World) -> Result<T, Fault> + Send) -> Result<T, Fault> {
+        self.travel("the request was lost").await?;
+        let result = act(&mut self.world.lock().unwrap());
+        self.travel("the answer was lost").await?;
+        result
+    }
+
+    /// Ends the step, and may then fail.
+    async fn travel(&self, loss: &'static str) -> Result<(), Fault> {
+        let mut has_yielded = false;
+        std::future::poll_fn(
+            |_| if std::mem::replace(&mut has_yielded, true) { Poll::Ready(()) } else { Poll::Pending },
+        )
+        .await;
+        if self.world.lock().unwrap().is_unlucky() { Err(Fault::unavailable(loss)) } else { Ok(()) }
+    }
+}
+
+fn end_of(height: usize) -> Cursor {
+    Cursor { height: height as u64, position: 0 }
+}
+
+#[async_trait]
+impl SharedLedger for Port {
+    async fn chain(&self) -> Result<ChainId, Fault> {
+        self.call(|_| Ok(CHAIN)).await
+    }
+
+    async fn snapshot(&self, _min_height: u64) -> Result<Snapshot, Fault> {
+        // As on a node, the state can be newer than the cursor.
+        let cursor = self.call(|world| Ok(end_of(world.blocks.len()))).await?;
+        self.call(|world| {
+            let mut snapshot = Snapshot { cursor, channels: Vec::new(), open: Vec::new() };
+            for entry in world.ledger.state() {
+                let (StateKey::Interbank(key), StateValue::Interbank(state)) = entry else { continue };
+                match (*key, &**state) {
+                    (Key::Channel(channel), State::Channel(own)) if channel.from == code(self.bank) => {
+                        let (next_sequence, bookmark) = (own.next_sequence, own.bookmark.to_vec());
+                        snapshot.channels.push(ChannelHead { channel, next_sequence, bookmark });
+                    }
+                    (Key::Bundle(channel, sequence), State::Bundle(own)) if channel.to == code(self.bank) => {
+                        snapshot.open.push(OpenBundle { channel, sequence, sent: own.sent });
+                    }
+                    _ => {}
+                }
+            }
+            Ok(snapshot)
+        })
+        .await
+    }
+
+    async fn changes(&self, after: Cursor) -> Result<Changes, Fault> {
+        self.call(|world| {
+            let height = after.height as usize;
+            Ok(match world.blocks.get(height) {
+                Some(changes) => Changes { changes: changes.clone(), cursor: end_of(height + 1) },
+                None => Changes { changes: Vec::new(), cursor: after },
+            })
+        })
+        .await
+    }
+
+    async fn instruction(&self, id: PaymentId) -> Result<interbank::Instruction, Fault> {
+        self.call(|world| Ok(world.instructions[&id.transaction].clone())).await
+    }
+
+    async fn keys(&self, bank: InstitutionCode) -> Result<Option<(SealingKey, Option<SealingKey>)>, Fault> {
+        self.call(|world| match world.ledger.state().get(&StateKey::Sealed(sealed::Key(bank))) {
+            Some(StateValue::Sealed(state)) => Ok(Some((state.key, state.auditor))),
+            _ => Ok(None),
+        })
+        .await
+    }
+
+    async fn submit(&self, instruction: Instruction, valid_until: Timestamp) -> Result<Submitted, Fault> {
+        self.call(move |world| {
+            if !world.is_halted && !world.is_unlucky() {
+                return Ok(world.execute(instruction));
+            }
+            let due = world.now().saturating_add(world.below(2000) as u64);
+            world.delayed.push((due, valid_until, instruction));
+            Err(Fault::unavailable("it is queued, but not yet in a block"))
+        })
+        .await
+    }
+}
+
+#[async_trait]
+impl Books for Port {
+    async fn head(&self, _known: Position) -> Result<Mark, Fault> {
+        self.call(|world| Ok(world.books[self.bank].head())).await
+    }
+
+    async fn verify(&self, mark: Mark) -> Result<(), Fault> {
+        self.call(|world| match world.books[self.bank].mark_at(mark.position) {
+            Some(found) if found == mark => Ok(()),
+            _ => Err(Fault::stopped(format!("the books were restored: they lack entry {}", mark.position.0))),
+        })
+        .await
+    }
+
+    async fn outgoing(
+        &self,
+        queue: Queue,
+        after: Position,
+        until: Option<Position>,
+        limit: usize,
+    ) -> Result<Page, Fault> {
+        self.call(|world| {
+            let limit = if world.is_unlucky() { 1 } else { limit };
+            let books = &world.books[self.bank];
+            let end = until.and_then(|until| books.mark_at(until)).unwrap_or_else(|| books.head());
+            let in_range =
+                books.payments.iter().filter(|own| after < own.mark.position && own.mark.position <= end.position);
+            let held = in_range.filter(|own| queue.holds(currency(), own.line.payer.account, own.line.payee.account));
+            let payments: Vec<Outgoing> = held.take(limit).cloned().collect();
+            let end = payments.get(limit - 1).map_or(end, |last| last.mark);
+            Ok(Page { payments, end })
+        })
+        .await
+    }
+
+    async fn conclude(&self, closing: &Closing, outcomes: &[(Outgoing, Outcome)]) -> Result<Mark, Fault> {
+        // Line by line, so that a crash can leave a bundle half booked.
+        for (payment, outcome) in outcomes {
+            self.call(|world| {
+                let now = world.now();
+                world.books[self.bank].conclude(closing, payment, *outcome, now);
+                Ok(())
+            })
+            .await?;
+        }
+        self.head(Position(0)).await
+    }
+
+    async fn check(&self, _channel: Channel, lines: &[Line]) -> Result<Vec<Option<Reason>>, Fault> {
+        let closed = account(self.bank, CLOSED);
+        self.call(|_| Ok(lines.iter().map(|line| (line.payee.account == closed).then_some(Reason::AC04)).collect()))
+            .await
+    }
+
+    async fn confirm(&self, lines: &[Line]) -> Result<Vec<(NameMatch, Option<Reason>)>, Fault> {
+        self.call(|_| {
+            let answer = |line: &Line| {
+                if line.payee.account == account(self.bank, OPEN) {
+                    (name_matching::best(line.payee.name.as_str(), &["Bob Smith".into()]), None)
+                } else {
+                    (NameMatch::NotAvailable, Some(Reason::AC01))
+                }
+            };
+            Ok(lines.iter().map(answer).collect())
+        })
+        .await
+    }
+
+    async fn credit(&self, closing: &Closing, lines: &[(u8, Line)]) -> Result<Mark, Fault> {
+        for (index, line) in lines {
+            self.call(|world| {
+                let (now, is_deliverable) = (world.now(), line.payee.account != account(self.bank, CLOSING));
+                world.books[self.bank].credit(closing, *index, line, is_deliverable, now);
+                Ok(())
+            })
+            .await?;
+        }
+        self.head(Position(0)).await
+    }
+
+    async fn readmit(&self, _channel: Channel, _lines: &[Line]) -> Result<(), Fault> {
+        Ok(())
+    }
+
+    async fn progress(&self) -> Result<Option<Progress>, Fault> {
+        self.call(|world| Ok(world.books[self.bank].progress)).await
+    }
+
+    async fn record_progress(&self, progress: Progress) -> Result<(), Fault> {
+        self.call(|world| {
+            world.books[self.bank].progress = Some(progress);
+            Ok(())
+        })
+        .await
+    }
+}
+
+#[async_trait]
+impl Screening for Port {
+    async fn screen(
+        &self,
+        direction: Direction,
+        _currency: AssetCode,
+        lines: &[Line],
+    ) -> Result<Vec<Option<Reason>>, ScreeningError> {
+        let listed = match direction {
+            Direction::Outgoing => account(1 - self.bank, LISTED_BY_SENDER),
+            Direction::Incoming => account(self.bank, LISTED_BY_RECEIVER),
+        };
+        let results = self.call(|world| {
+            if world.is_screening_down {
+                return Err(Fault::unavailable("no answer"));
+            }
+            // With faults, two gateways can get different results for one payment.
+            let is_hit = |line: &Line| (line.payee.account == listed || world.is_unlucky()).then_some(Reason::RR04);
+            Ok(lines.iter().map(is_hit).collect::<Vec<Option<Reason>>>())
+        });
+        results.await.map_err(|_| ScreeningError::Timeout)
+    }
+}
