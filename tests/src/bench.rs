@@ -13,6 +13,7 @@ pub mod contracts;
 pub mod file;
 pub mod goals;
 pub mod grpc;
+pub mod interbank;
 pub mod join;
 pub mod links;
 pub mod load;

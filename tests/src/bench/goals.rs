@@ -18,7 +18,7 @@ enum Bound {
 const LEADER_TIMEOUT: Bound = Bound::AtMost(Parameters::DEFAULT.leader_timeout as f64);
 
 /// The figures by their places in the report (RFC 6901).
-const GOALS: [(&str, Bound); 31] = [
+const GOALS: [(&str, Bound); 33] = [
     ("/file/ratio", Bound::AtLeast(5.0)),
     ("/file/large/time_per_order_ratio", Bound::AtMost(1.5)),
     ("/file/large/client_peak_rss_mb", Bound::AtMost(500.0)),
@@ -41,6 +41,8 @@ const GOALS: [(&str, Bound); 31] = [
     ("/cycle/peak_rss_mb", Bound::AtMost(400.0)),
     ("/dividend/payment_max_ms", Bound::AtMost(1000.0)),
     ("/dividend/peak_rss_mb", Bound::AtMost(400.0)),
+    ("/interbank/bundles/ratio", Bound::AtLeast(10.0)),
+    ("/interbank/lone/ratio", Bound::AtMost(6.0)),
     ("/links/slow/final_p99_ms", Bound::TwoDelaysAbove("/links/well/final_p99_ms")),
     ("/links/under_load/slow/final_p99_ms", Bound::TwoDelaysAbove("/links/under_load/well/final_p99_ms")),
     ("/links/cut/final_p99_ms", LEADER_TIMEOUT),

@@ -8,7 +8,9 @@ use syndic_tests::bench::cases;
 use syndic_tests::bench::cases::Extent;
 use syndic_tests::bench::goals;
 use syndic_tests::bench::report::Report;
-use syndic_tests::bench::{bulk, contracts, file, grpc, join, links, members, mirror, replica, scale, sustained};
+use syndic_tests::bench::{
+    bulk, contracts, file, grpc, interbank, join, links, members, mirror, replica, scale, sustained,
+};
 
 /// The node's allocator, because `scale` measures the memory of a store in this program.
 #[global_allocator]
@@ -39,6 +41,8 @@ enum Case {
     Contracts,
     /// Payments during a settlement cycle and during a dividend
     Bulk,
+    /// Payments in bundles, and a lone payment between two private ledgers
+    Interbank,
     /// 4, 7 and 10 nodes
     Nodes,
     /// A file of orders
@@ -167,6 +171,7 @@ fn main() -> ExitCode {
             Case::Members => members::members(&extent, &mut report),
             Case::Contracts => contracts::contracts(&extent, &mut report),
             Case::Bulk => bulk::bulk(&extent, &mut report),
+            Case::Interbank => interbank::interbank(&extent, &mut report),
             Case::Nodes => cases::nodes(&extent, &mut report),
             Case::File => file::pay(&extent, &mut report),
             Case::Distant => links::distant(&extent, &mut report),

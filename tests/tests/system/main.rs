@@ -55,6 +55,7 @@ mod integration {
     mod bridge_sinks;
     mod command_retries;
     mod dev_network;
+    mod interbank;
 }
 
 mod market {

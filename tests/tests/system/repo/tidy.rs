@@ -24,6 +24,7 @@ const IMPORTS: &[(&str, &[&str])] = &[
     ("api", &["types", "consensus", "ledger", "storage", "network", "api-schema", "node-core", "web", "grpc"]),
     ("node", &["types", "consensus", "ledger", "storage", "network", "api-schema", "client", "node-core", "api"]),
     ("bridge", &["types", "client"]),
+    ("gateway", &["types", "client", "iso20022"]),
     ("cli/iso20022", &[]),
     ("cli", &["types", "client", "iso20022", "ledger", "contract"]),
     ("tests/sim", &["types", "consensus", "ledger"]),

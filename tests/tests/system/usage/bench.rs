@@ -46,6 +46,8 @@ fn a_quick_measurement_has_every_figure() {
     positive(said.get("file").unwrap(), "orders_per_second");
     positive(said.get("contracts").unwrap(), "ratio");
     ["cycle", "dividend"].iter().for_each(|case| assert!(positive(said.get(*case).unwrap(), "payment_max_ms") > 0.0));
+    let interbank = said.get("interbank").unwrap();
+    ["bundles", "lone"].iter().for_each(|case| _ = positive(interbank.get(*case).unwrap(), "ratio"));
     let links = said.get("links").unwrap();
     check_rate(links.get("rate").unwrap());
     ["well", "slow", "cut"].iter().for_each(|case| assert!(positive(links.get(*case).unwrap(), "final_p99_ms") > 0.0));

@@ -21,7 +21,7 @@ fn every_demonstration_takes_the_common_options_and_rejects_wrong_ones() {
     let shell = Shell::in_checkout();
     let help = shell.run("scripts/demo --help").done().out;
     let names = help.lines().filter_map(|line| line.strip_prefix("  scripts/demo ")?.split(' ').next());
-    assert_eq!(names.clone().count(), 12, "{help}");
+    assert_eq!(names.clone().count(), 13, "{help}");
     for name in names {
         assert_eq!(shell.run(&format!("scripts/demo {name} --help")).done().out, help);
         for (arguments, error) in [
@@ -240,4 +240,48 @@ fn a_standby_takes_the_seat_under_load_and_a_backfilled_replica_gives_the_archiv
         assert!(count.as_u64().unwrap() > 0, "{report}");
     }
     assert_eq!(report["old_machine"], serde_json::json!({"state": "observer", "last_vote_view": null}), "{report}");
+}
+
+/// The demonstration compares every order and balance itself. This checks that it met every case.
+fn check_interbank(environment: &str, arguments: &str, orders: u64) -> serde_json::Value {
+    let shell = Shell::installed();
+    // Not through a link to `scripts`: the demonstration reads `tests/iso20022` from the checkout.
+    let demo = checkout().join("scripts/demo");
+    let command =
+        format!("{environment} '{}' interbank --json {arguments} --base-port {}", demo.display(), shell.base_port);
+    let report = shell.run(&command).done().json();
+    let count = |pointer: &str| report.pointer(pointer).and_then(serde_json::Value::as_u64).unwrap_or_default();
+    assert_eq!([count("/orders"), count("/credited") + count("/returned")], [orders; 2], "{report}");
+    for bank in ["CD", "EF"] {
+        for ending in ["credited", "closed", "screened_by_sender", "screened_by_receiver"] {
+            assert!(count(&format!("/by_payee_bank/{bank}/{ending}")) > 0, "{ending} at {bank}: {report}");
+        }
+    }
+    for pointer in ["/by_payee_bank/CD/timed_out", "/by_payee_bank/EF/closed_late", "/core_payments/settled"] {
+        assert!(count(pointer) > 0, "{pointer}: {report}");
+    }
+    assert!((0..6).all(|outage| count(&format!("/outages/{outage}/in_transit")) > 0), "{report}");
+    for place in ["data_directory", "api"] {
+        assert_eq!(report["third_member"][place]["found"], 0, "{report}");
+    }
+    report
+}
+
+#[test]
+#[ignore = "needs data"]
+fn real_orders_cross_between_banks_exactly_once_through_outages_and_stay_private() {
+    let report = check_interbank(&with_data(), "--orders 240", 240);
+    assert!(report["messages"]["validated_by_xmllint"].as_u64().unwrap() > 0, "{report}");
+}
+
+#[test]
+#[ignore = "soak"]
+fn all_real_orders_cross_between_banks_exactly_once() {
+    check_interbank(&with_data(), "", 5177);
+}
+
+#[test]
+#[ignore = "soak"]
+fn generated_orders_cross_between_banks_exactly_once() {
+    check_interbank(WITHOUT_DATA, "", 1000);
 }

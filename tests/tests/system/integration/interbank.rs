@@ -1,0 +1,123 @@
+//! Single payments between two private ledgers as their customers see them, and a private ledger that is restored from a
+//! backup. `scripts/demo interbank` covers files, outages and the core banking system.
+#![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't run a command has failed")]
+
+use syndic_client::client::Client;
+use syndic_client::signer::Signer;
+use syndic_client::tasks::{Call, Pay, TaskOutcome};
+use syndic_tests::network::processes::{PATIENCE, Said, number, text, until};
+use syndic_tests::network::shell::Shell;
+use syndic_types::account::AccountId;
+use syndic_types::hash::parse_hex;
+use syndic_types::signature::SecretKey;
+
+const ALICE: &str = "AB11-1001";
+const BOB: &str = "CD23-2002";
+/// Above the base port: the first API of each private ledger, and the metrics of AB's first gateway.
+const AB_API: u16 = 120;
+const CD_API: u16 = 130;
+const AB_GATEWAY_METRICS: u16 = 125;
+const STOP_AB: &str = "syndic testnet gateway stop AB && syndic testnet down --dir testnet/private-AB";
+const START_AB: &str = "syndic testnet up --no-payment --dir testnet/private-AB && syndic testnet gateway start AB";
+
+struct Banks(Shell);
+
+impl Banks {
+    fn url(&self, offset: u16) -> String {
+        format!("http://127.0.0.1:{}", self.0.base_port + offset)
+    }
+
+    fn at(&self, api: u16, arguments: &str) -> Said {
+        self.0.run(&format!("syndic --node {} --json {arguments}", self.url(api)))
+    }
+
+    fn transfer(&self, amount: &str, payee: &str, timeout_seconds: u32) -> Said {
+        let key = "--key testnet/keys/alice.key";
+        self.at(AB_API, &format!("transfer {amount} DEM --from {ALICE} --to {payee} {key} --timeout {timeout_seconds}"))
+    }
+
+    /// Waits until Alice and Bob have these balances, in cents.
+    #[track_caller]
+    fn await_balances(&self, expected: [u64; 2]) {
+        let read = || {
+            [(AB_API, ALICE), (CD_API, BOB)].map(|(api, account)| {
+                number(&self.at(api, &format!("balance {account} DEM")).done().json()["balances"][0], "available")
+            })
+        };
+        until(PATIENCE, || (read() == expected.map(Some)).then_some(()));
+        assert_eq!(read(), expected.map(Some));
+    }
+
+    /// The task `pay`, as the SDKs have it.
+    fn pay_twice(&self, payee: AccountId, idempotency_key: &str) -> [TaskOutcome; 2] {
+        let file = std::fs::read_to_string(self.0.path("testnet/keys/alice.key")).unwrap();
+        let seed = file.lines().find_map(|line| line.strip_prefix("secret: ")).and_then(parse_hex).unwrap();
+        let (key, client) = (SecretKey::from_seed(&seed), Client::new(&self.url(AB_API)).unwrap());
+        let (signers, runtime) = ([&key as &dyn Signer], tokio::runtime::Runtime::new().unwrap());
+        let call = || {
+            let payment = Pay::new(ALICE.parse().unwrap(), payee, "DEM".parse().unwrap(), "0.50");
+            runtime.block_on(client.pay(payment, Call::new(idempotency_key, &signers))).unwrap().outcome
+        };
+        [call(), call()]
+    }
+}
+
+#[test]
+fn a_customer_sees_each_outcome_and_a_restored_private_ledger_stops_its_gateway_until_it_is_resumed() {
+    let banks = Banks(Shell::installed());
+    // The network's own first payment gives Alice 1000.00 DEM, and pays 12.50 DEM to Bob.
+    banks.0.run("syndic testnet up --private AB,CD --epoch 0").done();
+    let nobody = AccountId { institution: "CD".parse().unwrap(), number: 404u64.into() };
+
+    let settled = banks.transfer("5", BOB, 120).done().json();
+    assert_eq!([&settled["state"], &settled["outbound"][0]["state"]], ["applied", "settled"], "{settled}");
+    let returned = banks.transfer("7", &nobody.to_string(), 120);
+    let outbound = &returned.json()["outbound"][0];
+    assert_eq!(returned.status, 1, "{returned:?}");
+    assert_eq!([&outbound["state"], &outbound["reason_code"]], ["returned", "AC01"], "{returned:?}");
+    assert_eq!(banks.pay_twice(BOB.parse().unwrap(), "rent"), [TaskOutcome::Done, TaskOutcome::AlreadyDone]);
+    assert_eq!(banks.pay_twice(nobody, "mistake"), [TaskOutcome::Returned; 2]);
+    banks.await_balances([98_200, 1_800]);
+
+    // The backup is taken while a payment waits for the gateway.
+    banks.0.run("syndic testnet gateway stop AB").done();
+    let pending = banks.transfer("2", BOB, 10);
+    assert_eq!((pending.status, text(&pending.json(), "state").as_str()), (4, "pending"), "{pending:?}");
+    banks.await_balances([98_000, 1_800]);
+    banks.0.run(&format!("{STOP_AB} && mkdir backup && cp -a testnet/private-AB/node-* backup && {START_AB}")).done();
+    let payment = text(&pending.json()["outbound"][0], "payment");
+    banks.at(AB_API, &format!("tx {} --wait 120", payment.split(':').next().unwrap())).done();
+    banks.transfer("3", BOB, 120).done();
+    banks.await_balances([97_700, 2_300]);
+    let audit = format!(
+        "syndic interbank audit AB --sealing-key testnet/keys/auditor.key --private-node {}",
+        banks.url(AB_API)
+    );
+    banks.0.run(&audit).done();
+
+    // The restored ledger has the payment of 2.00 DEM as unsent again, and lacks that of 3.00 DEM.
+    let restore = "rm -r testnet/private-AB/node-* && mv backup/* testnet/private-AB";
+    banks.0.run(&format!("{STOP_AB} && {restore} && {START_AB}")).done();
+    let health = format!("curl --silent --noproxy '*' {}/health/ready", banks.url(AB_GATEWAY_METRICS));
+    let report = until(PATIENCE, || {
+        // Further blocks show that the node is not merely behind.
+        banks.at(AB_API, &format!("account label {ALICE} Alice --key testnet/keys/alice.key")).done();
+        Some(banks.0.run(&health).out).filter(|report| report.starts_with("stopped"))
+    });
+    assert!(report.as_ref().is_some_and(|report| report.contains("restored to an earlier state")), "{report:?}");
+    banks.await_balances([98_000, 2_300]);
+    let findings = banks.0.run(&format!("{audit} --grace 0"));
+    assert_eq!(findings.status, 1, "{findings:?}");
+
+    // The payment of 2.00 DEM is not sent again, and the operator learns about that of 3.00 DEM.
+    let resume = "syndic-gateway resume --config testnet/private-AB/gateway-1/gateway.toml --accept-loss";
+    let resumed =
+        banks.0.run(&format!("syndic testnet gateway stop AB && {resume} && syndic testnet gateway start AB"));
+    let report = resumed.done().out;
+    assert!(
+        report.contains("are settled: 1") && report.contains(&format!("3.00 DEM from {ALICE} to {BOB}")),
+        "{report}"
+    );
+    banks.transfer("1", BOB, 120).done();
+    banks.await_balances([97_900, 2_400]);
+}
