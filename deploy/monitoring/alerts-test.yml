@@ -835,3 +835,228 @@ tests:
             exp_annotations:
               summary: "No node of AB has been backed up for 36 hours"
               runbook: docs/operate/alerts.md#syndicbackupold
+
+  - name: SyndicGatewayDown
+    interval: 1m
+    input_series:
+      - series: up{job="syndic-gateway", instance="bad"}
+        values: 1 0x10
+      - series: up{job="syndic-gateway", instance="good"}
+        values: 1 0 1x10
+    alert_rule_test:
+      - alertname: SyndicGatewayDown
+        eval_time: 0m
+        exp_alerts: []
+      - alertname: SyndicGatewayDown
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: syndic-gateway, instance: bad}
+            exp_annotations:
+              summary: "Prometheus cannot scrape the gateway bad"
+              runbook: docs/operate/alerts.md#syndicgatewaydown
+
+  - name: SyndicGatewaysAllDown
+    interval: 1m
+    input_series:
+      - series: up{job="syndic-gateway", instance="bad", bank="AB"}
+        values: 1 0x10
+      - series: up{job="syndic-gateway", instance="bad-2", bank="AB"}
+        values: 1 1 1 0x10
+      - series: up{job="syndic-gateway", instance="down", bank="CD"}
+        values: 0x12
+      - series: up{job="syndic-gateway", instance="good", bank="CD"}
+        values: 1x12
+    alert_rule_test:
+      - alertname: SyndicGatewaysAllDown
+        eval_time: 2m
+        exp_alerts: []
+      - alertname: SyndicGatewaysAllDown
+        eval_time: 4m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: syndic-gateway, bank: AB}
+            exp_annotations:
+              summary: "Prometheus cannot scrape any gateway, so payments between banks have stopped"
+              runbook: docs/operate/alerts.md#syndicgatewaysalldown
+
+  - name: SyndicGatewayStopped
+    interval: 1m
+    input_series:
+      - series: syndic_gateway_stopped{job="syndic-gateway", instance="bad"}
+        values: 0 1x10
+      - series: syndic_gateway_stopped{job="syndic-gateway", instance="good"}
+        values: 0x11
+    alert_rule_test:
+      - alertname: SyndicGatewayStopped
+        eval_time: 0m
+        exp_alerts: []
+      - alertname: SyndicGatewayStopped
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: syndic-gateway, instance: bad}
+            exp_annotations:
+              summary: "The gateway bad has stopped and needs an operator"
+              runbook: docs/operate/alerts.md#syndicgatewaystopped
+
+  - name: SyndicGatewayCutOff
+    interval: 1m
+    input_series:
+      - series: syndic_gateway_up{job="syndic-gateway", instance="bad", part="books"}
+        values: 1 0x10
+      - series: syndic_gateway_up{job="syndic-gateway", instance="good", part="books"}
+        values: 1 0 1x10
+      - series: syndic_gateway_up{job="syndic-gateway", instance="stopped", part="books"}
+        values: 0x11
+      - series: syndic_gateway_stopped{job="syndic-gateway", instance="stopped"}
+        values: 1x11
+    alert_rule_test:
+      - alertname: SyndicGatewayCutOff
+        eval_time: 0m
+        exp_alerts: []
+      - alertname: SyndicGatewayCutOff
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: syndic-gateway, instance: bad, part: books}
+            exp_annotations:
+              summary: "The gateway bad is cut off from one side: books"
+              runbook: docs/operate/alerts.md#syndicgatewaycutoff
+
+  - name: SyndicGatewayPaymentsWaiting
+    interval: 1m
+    input_series:
+      - series: syndic_gateway_oldest_queued_seconds{job="syndic-gateway", instance="bad", channel="EUR/AB/CD/0"}
+        values: 0 121+60x10
+      - series: syndic_gateway_oldest_queued_seconds{job="syndic-gateway", instance="good", channel="EUR/AB/CD/0"}
+        values: 120x11
+    alert_rule_test:
+      - alertname: SyndicGatewayPaymentsWaiting
+        eval_time: 0m
+        exp_alerts: []
+      - alertname: SyndicGatewayPaymentsWaiting
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: syndic-gateway, instance: bad, channel: EUR/AB/CD/0}
+            exp_annotations:
+              summary: "A payment on EUR/AB/CD/0 has waited at bad for more than 2 minutes"
+              runbook: docs/operate/alerts.md#syndicgatewaypaymentswaiting
+
+  - name: SyndicGatewayBookingStuck
+    interval: 1m
+    input_series:
+      - series: syndic_gateway_unbooked_bundles{job="syndic-gateway", instance="bad"}
+        values: 0 1x12
+      - series: syndic_gateway_unbooked_bundles{job="syndic-gateway", instance="good"}
+        values: 0 1 1 0 1 1 0 1 1 0 1 1
+      - series: syndic_gateway_payments_total{job="syndic-gateway", instance="bad", direction="incoming", outcome="settled"}
+        values: 7x13
+      - series: syndic_gateway_unbooked_bundles{job="syndic-gateway", instance="busy"}
+        values: 1x13
+      - series: syndic_gateway_payments_total{job="syndic-gateway", instance="busy", direction="incoming", outcome="settled"}
+        values: 0+100x13
+    alert_rule_test:
+      - alertname: SyndicGatewayBookingStuck
+        eval_time: 4m
+        exp_alerts: []
+      - alertname: SyndicGatewayBookingStuck
+        eval_time: 9m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: syndic-gateway, instance: bad}
+            exp_annotations:
+              summary: "The gateway bad has booked none of its closed bundles for 5 minutes"
+              runbook: docs/operate/alerts.md#syndicgatewaybookingstuck
+
+  - name: SyndicGatewayShortOfLiquidity
+    interval: 1m
+    input_series:
+      - series: syndic_gateway_waiting_for_liquidity{job="syndic-gateway", instance="bad", channel="EUR/AB/CD/0"}
+        values: 0 1x10
+      - series: syndic_gateway_waiting_for_liquidity{job="syndic-gateway", instance="good", channel="EUR/AB/CD/0"}
+        values: 0 1 0x10
+    alert_rule_test:
+      - alertname: SyndicGatewayShortOfLiquidity
+        eval_time: 0m
+        exp_alerts: []
+      - alertname: SyndicGatewayShortOfLiquidity
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: syndic-gateway, instance: bad, channel: EUR/AB/CD/0}
+            exp_annotations:
+              summary: "The shared ledger refuses the payments of bad on EUR/AB/CD/0"
+              runbook: docs/operate/alerts.md#syndicgatewayshortofliquidity
+
+  - name: SyndicGatewayScreeningFailing
+    interval: 1m
+    input_series:
+      - series: syndic_gateway_screening_failures_total{job="syndic-gateway", instance="bad", direction="incoming"}
+        values: 0 0 1x10
+      - series: syndic_gateway_screening_failures_total{job="syndic-gateway", instance="good", direction="incoming"}
+        values: 3x12
+    alert_rule_test:
+      - alertname: SyndicGatewayScreeningFailing
+        eval_time: 1m
+        exp_alerts: []
+      - alertname: SyndicGatewayScreeningFailing
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: syndic-gateway, instance: bad, direction: incoming}
+            exp_annotations:
+              summary: "The gateway bad rejected incoming payments because screening gave no result"
+              runbook: docs/operate/alerts.md#syndicgatewayscreeningfailing
+
+  - name: SyndicGatewayBundlesFailing
+    interval: 1m
+    input_series:
+      - series: syndic_gateway_bundles_total{job="syndic-gateway", instance="bad", direction="outgoing", outcome="expired"}
+        values: 0 0 1x10
+      - series: syndic_gateway_bundles_total{job="syndic-gateway", instance="good", direction="outgoing", outcome="expired"}
+        values: 3x12
+      - series: syndic_gateway_bundles_total{job="syndic-gateway", instance="good", direction="outgoing", outcome="accepted"}
+        values: 0+9x12
+    alert_rule_test:
+      - alertname: SyndicGatewayBundlesFailing
+        eval_time: 1m
+        exp_alerts: []
+      - alertname: SyndicGatewayBundlesFailing
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: syndic-gateway, instance: bad, direction: outgoing, outcome: expired}
+            exp_annotations:
+              summary: "The gateway bad saw outgoing bundles close as expired"
+              runbook: docs/operate/alerts.md#syndicgatewaybundlesfailing
+
+  - name: SyndicGatewaySuspense
+    interval: 1m
+    input_series:
+      - series: syndic_gateway_suspense_total{job="syndic-gateway", instance="bad"}
+        values: 0 0 1x10
+      - series: syndic_gateway_suspense_total{job="syndic-gateway", instance="good"}
+        values: 3x12
+    alert_rule_test:
+      - alertname: SyndicGatewaySuspense
+        eval_time: 1m
+        exp_alerts: []
+      - alertname: SyndicGatewaySuspense
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: syndic-gateway, instance: bad}
+            exp_annotations:
+              summary: "The gateway bad has parked a payment in the suspense account"
+              runbook: docs/operate/alerts.md#syndicgatewaysuspense
+
+  - name: SyndicGatewayJobFailing
+    interval: 1m
+    input_series:
+      - series: syndic_gateway_failures_total{job="syndic-gateway", instance="bad", task="anchor"}
+        values: 0+2x30
+      - series: syndic_gateway_failures_total{job="syndic-gateway", instance="good", task="anchor"}
+        values: 0 2 4x30
+    alert_rule_test:
+      - alertname: SyndicGatewayJobFailing
+        eval_time: 10m
+        exp_alerts: []
+      - alertname: SyndicGatewayJobFailing
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: syndic-gateway, instance: bad}
+            exp_annotations:
+              summary: "A job of the gateway bad has been failing for 15 minutes"
+              runbook: docs/operate/alerts.md#syndicgatewayjobfailing

@@ -1,4 +1,4 @@
-# Prometheus alert rules for Syndic nodes. The scrape job must be named "syndic".
+# Prometheus alert rules for Syndic nodes and gateways. The nodes' scrape job must be named "syndic".
 # Severity "critical" should page an operator; "warning" should open a ticket.
 groups:
   - name: syndic-availability
@@ -364,3 +364,109 @@ groups:
         annotations:
           summary: "No node of {{ $labels.institution }} has been backed up for 36 hours"
           runbook: docs/operate/alerts.md#syndicbackupold
+
+  # The scrape job of the gateways must be named "syndic-gateway".
+  - name: syndic-gateway
+    rules:
+      - alert: SyndicGatewayDown
+        expr: up{job="syndic-gateway"} == 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Prometheus cannot scrape the gateway {{ $labels.instance }}"
+          runbook: docs/operate/alerts.md#syndicgatewaydown
+
+      # If you scrape the gateways of several banks, give each target a label `bank`.
+      - alert: SyndicGatewaysAllDown
+        expr: max by (job, bank) (up{job="syndic-gateway"}) == 0
+        for: 30s
+        labels:
+          severity: critical
+        annotations:
+          summary: "Prometheus cannot scrape any gateway, so payments between banks have stopped"
+          runbook: docs/operate/alerts.md#syndicgatewaysalldown
+
+      - alert: SyndicGatewayStopped
+        expr: syndic_gateway_stopped{job="syndic-gateway"} == 1
+        labels:
+          severity: critical
+        annotations:
+          summary: "The gateway {{ $labels.instance }} has stopped and needs an operator"
+          runbook: docs/operate/alerts.md#syndicgatewaystopped
+
+      - alert: SyndicGatewayCutOff
+        expr: |
+          syndic_gateway_up{job="syndic-gateway"} == 0
+          unless on (instance) syndic_gateway_stopped{job="syndic-gateway"} == 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "The gateway {{ $labels.instance }} is cut off from one side: {{ $labels.part }}"
+          runbook: docs/operate/alerts.md#syndicgatewaycutoff
+
+      # Above the default of max_wait_seconds, after which a payment without liquidity is returned.
+      - alert: SyndicGatewayPaymentsWaiting
+        expr: syndic_gateway_oldest_queued_seconds{job="syndic-gateway"} > 120
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "A payment on {{ $labels.channel }} has waited at {{ $labels.instance }} for more than 2 minutes"
+          runbook: docs/operate/alerts.md#syndicgatewaypaymentswaiting
+
+      # A busy gateway often has a bundle to book, so the rule also requires that none was booked.
+      - alert: SyndicGatewayBookingStuck
+        expr: |
+          min_over_time(syndic_gateway_unbooked_bundles{job="syndic-gateway"}[5m]) > 0
+          unless on (instance) sum by (instance) (increase(syndic_gateway_payments_total{job="syndic-gateway"}[5m])) > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "The gateway {{ $labels.instance }} has booked none of its closed bundles for 5 minutes"
+          runbook: docs/operate/alerts.md#syndicgatewaybookingstuck
+
+      - alert: SyndicGatewayShortOfLiquidity
+        expr: syndic_gateway_waiting_for_liquidity{job="syndic-gateway"} == 1
+        for: 30s
+        labels:
+          severity: critical
+        annotations:
+          summary: "The shared ledger refuses the payments of {{ $labels.instance }} on {{ $labels.channel }}"
+          runbook: docs/operate/alerts.md#syndicgatewayshortofliquidity
+
+      - alert: SyndicGatewayScreeningFailing
+        expr: increase(syndic_gateway_screening_failures_total{job="syndic-gateway"}[5m]) > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: "The gateway {{ $labels.instance }} rejected {{ $labels.direction }} payments because screening gave no result"
+          runbook: docs/operate/alerts.md#syndicgatewayscreeningfailing
+
+      - alert: SyndicGatewayBundlesFailing
+        expr: increase(syndic_gateway_bundles_total{job="syndic-gateway", outcome=~"rejected|expired|cancelled"}[10m]) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "The gateway {{ $labels.instance }} saw {{ $labels.direction }} bundles close as {{ $labels.outcome }}"
+          runbook: docs/operate/alerts.md#syndicgatewaybundlesfailing
+
+      - alert: SyndicGatewaySuspense
+        expr: increase(syndic_gateway_suspense_total{job="syndic-gateway"}[1h]) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "The gateway {{ $labels.instance }} has parked a payment in the suspense account"
+          runbook: docs/operate/alerts.md#syndicgatewaysuspense
+
+      # Two gateways sometimes race, and a node sometimes restarts, so single failures are normal.
+      - alert: SyndicGatewayJobFailing
+        expr: sum by (job, instance) (increase(syndic_gateway_failures_total{job="syndic-gateway"}[5m])) > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "A job of the gateway {{ $labels.instance }} has been failing for 15 minutes"
+          runbook: docs/operate/alerts.md#syndicgatewayjobfailing

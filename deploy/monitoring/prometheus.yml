@@ -1,4 +1,4 @@
-# An example Prometheus configuration for Syndic nodes. See docs/operate/monitor.md.
+# An example Prometheus configuration for Syndic nodes and gateways. See docs/operate/monitor.md.
 global:
   scrape_interval: 15s
   evaluation_interval: 15s
@@ -22,3 +22,8 @@ scrape_configs:
     static_configs:
       # The `metrics` address of each node.
       - targets: ["127.0.0.1:7300"]
+
+  - job_name: syndic-gateway
+    static_configs:
+      # The `metrics` address of each gateway, such as "127.0.0.1:9400".
+      - targets: []

@@ -4,6 +4,7 @@ import json
 import math
 import os
 import re
+import secrets
 import signal
 import subprocess
 import sys
@@ -74,6 +75,7 @@ class Network:
         self.programs, self.directory, self.base_port = programs, directory, base_port
         self.targets = [f"127.0.0.1:{base_port + 150 + index}" for index in range(NODES)]
         self.tls_url = f"https://127.0.0.1:{base_port + 160}"
+        self.gateway = f"127.0.0.1:{base_port + 170}"
         self.token = ""
 
     def testnet(self, *arguments: str) -> None:
@@ -98,6 +100,32 @@ class Network:
         run(self.programs / "syndic", *connection, *payment, "--key", self.directory / "keys/alice.key")
 
 
+@contextmanager
+def running_gateway(network: Network) -> Iterator[None]:
+    """Runs a gateway. The network is no private ledger, so the gateway exports its metrics but moves no payment."""
+    config, nodes = network.directory / "gateway.toml", f'["http://127.0.0.1:{network.base_port + 100}"]'
+    (network.directory / "gateway.token").write_text(secrets.token_hex(16))
+    config.write_text(f"""\
+bank = "AB"
+other_banks = ["CD"]
+currencies = {{ DEM = 2 }}
+metrics = "{network.gateway}"
+private = {{ nodes = {nodes}, key_file = "keys/bob.key" }}
+api = {{ listen = "127.0.0.1:{network.base_port + 171}", token_file = "gateway.token" }}
+
+[shared]
+nodes = {nodes}
+settlement_account = "AB11-1001"
+key_file = "keys/alice.key"
+sealing_key_files = ["keys/alice.key"]
+""")
+    with subprocess.Popen([network.programs / "syndic-gateway", "run", "--config", config]) as process:
+        try:
+            yield
+        finally:
+            process.kill()
+
+
 class Prometheus:
     def __init__(self, address: str) -> None:
         self.address = address
@@ -116,12 +144,14 @@ class Prometheus:
 
 
 @contextmanager
-def scraping(targets: list[str], directory: Path, port: int) -> Iterator[Prometheus]:
+def scraping(network: Network, directory: Path, port: int) -> Iterator[Prometheus]:
     """Runs Prometheus with the example configuration, changed only in its targets and intervals."""
     example = (MONITORING / "prometheus.yml").read_text()
-    config, count = re.subn(r"(?m)^( +- targets:) .*", rf"\1 {json.dumps(targets)}", example)
-    if count != 1:
-        raise CheckError(f"prometheus.yml has {count} lists of targets instead of 1")
+    lists = [network.targets, [network.gateway]]
+    first, *others = re.split(r"(?m)(?<=- targets: ).*", example)
+    if len(others) != len(lists):
+        raise CheckError(f"prometheus.yml has {len(others)} lists of targets instead of {len(lists)}")
+    config = first + "".join(json.dumps(targets) + rest for targets, rest in zip(lists, others, strict=True))
     (directory / "prometheus.yml").write_text(re.sub(r"_interval: \w+", "_interval: 1s", config))
     (directory / "alerts.yml").symlink_to(MONITORING / "alerts.yml")
     address, log = f"127.0.0.1:{port}", directory / "prometheus.log"
@@ -184,7 +214,7 @@ def check_exposition(target: str) -> None:
 
 
 def unknown_names(prometheus: Prometheus, query: str) -> list[str]:
-    """Lists the metrics of a query, and the labels in their selectors, that no node exports."""
+    """Lists the metrics of a query, and the labels in their selectors, that no node or gateway exports."""
     bare = re.sub(r'"[^"]*"|\[[^]]*]|\b(by|without|on|ignoring|group_left|group_right) *\([^)]*\)', " ", query)
     problems = []
     for name, matchers in re.findall(r"\b([a-zA-Z_][\w:]*)\b(?!\()(?:\{([^}]*)})?", bare):
@@ -244,6 +274,17 @@ def check_queries(prometheus: Prometheus, network: Network) -> None:
     )
 
 
+def check_gateway(prometheus: Prometheus, network: Network) -> None:
+    def silent() -> list[str]:
+        query = f'ALERTS{{alertname=~"SyndicGateway(CutOff|Stopped)", instance="{network.gateway}"}}'
+        return [] if prometheus.has_data(query) else [query]
+
+    eventually("a gateway that cannot use its books raises an alert", silent)
+    text = get(f"http://{network.gateway}/metrics")
+    lint = subprocess.run(["promtool", "check", "metrics"], input=text, capture_output=True, text=True, check=False)
+    require("promtool accepts the gateway's /metrics", (lint.stdout + lint.stderr).splitlines())
+
+
 def check_outage(prometheus: Prometheus, network: Network) -> None:
     """A pending alert counts as active: the rule tests cover the delay until it fires."""
     watched = ("SyndicNodeDown", "SyndicQuorumLost", "SyndicNotVoting", "SyndicLeftValidatorSet")
@@ -275,9 +316,10 @@ def main() -> None:
             for _ in range(3):
                 network.pay()
             check_exposition(network.targets[0])
-            with scraping(network.targets, Path(name), base_port + 190) as prometheus:
+            with running_gateway(network), scraping(network, Path(name), base_port + 190) as prometheus:
                 check_alerts_are_complete(prometheus.rules())
                 check_queries(prometheus, network)
+                check_gateway(prometheus, network)
                 check_outage(prometheus, network)
         finally:
             if (network.directory / "genesis.json").exists():

@@ -1,6 +1,6 @@
 apiVersion: v2
 name: syndic
-description: One institution's validator, standby, replicas and bridge in a Syndic network
+description: One institution's validator, standby, replicas, bridge and gateways in a Syndic network
 type: application
 version: 0.1.0
 # ReadWriteOncePod volumes are generally available from this release.

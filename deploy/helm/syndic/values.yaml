@@ -83,6 +83,27 @@ bridge:
   data: { size: 1Gi, storageClass: "" }
   resources: { requests: { cpu: 100m, memory: 256Mi } }
 
+# Gateways to the bank's private ledger or core banking system. They have no volumes.
+gateway:
+  enabled: false
+  count: 2
+  # A Secret with the keys token, ca.pem and settlement.key, the sealing keys, and the files that `tables` names. It is
+  # mounted at /etc/syndic/gateway.
+  secret: syndic-gateway
+  otherBanks: []
+  # Each currency with its number of decimals, such as EUR: 2.
+  currencies: {}
+  settlementAccount: ""
+  # The Secret's keys that hold the bank's sealing keys, newest first.
+  sealingKeys: [sealing.key]
+  # `shared.all_events` of gateway.toml.
+  allEvents: false
+  # The other tables of gateway.toml: [private] and [api], or [core_banking], with `listen = "0.0.0.0:7400"`.
+  tables: ""
+  # The Service through which the private ledger's nodes or the core system connect.
+  service: { type: ClusterIP, annotations: {} }
+  resources: { requests: { cpu: 500m, memory: 512Mi } }
+
 # A CronJob that runs syndic-backup in the first replica's pod.
 backup:
   enabled: false

@@ -54,3 +54,29 @@ metrics = "0.0.0.0:9464"
 
 {{ required "the bridge needs bridge.sinks" .Values.bridge.sinks }}
 {{- end }}
+
+{{- define "syndic.gatewayConfig" -}}
+{{- $own := .Values.gateway }}
+{{- if not (and $own.otherBanks $own.currencies) }}{{ fail "the gateway needs gateway.otherBanks and gateway.currencies" }}{{ end }}
+{{- $sealing := list }}
+{{- range $own.sealingKeys }}{{ $sealing = append $sealing (printf "/etc/syndic/gateway/%s" .) }}{{ end -}}
+bank = {{ quote .Values.institution }}
+other_banks = {{ toJson $own.otherBanks }}
+metrics = "0.0.0.0:9400"
+
+[currencies]
+{{- range $code, $decimals := $own.currencies }}
+{{ quote $code }} = {{ int $decimals }}
+{{- end }}
+
+[shared]
+nodes = ["https://{{ .Release.Name }}-api:7443"]
+token_file = "/etc/syndic/gateway/token"
+ca = "/etc/syndic/gateway/ca.pem"
+settlement_account = {{ required "the gateway needs gateway.settlementAccount" $own.settlementAccount | quote }}
+key_file = "/etc/syndic/gateway/settlement.key"
+sealing_key_files = {{ toJson $sealing }}
+all_events = {{ $own.allEvents }}
+
+{{ required "the gateway needs gateway.tables" $own.tables }}
+{{- end }}
