@@ -10,6 +10,7 @@ fn found(liars: &[u16], views: u64, restarts: bool) -> Found {
 }
 
 #[test]
+#[ignore = "soak"]
 fn the_search_by_groups_finds_all_that_is_found_state_by_state_and_no_more() {
     for (liar, views, restarts) in [(0, 1, true), (1, 1, true), (3, 2, false)] {
         let plain = search(Bounds { liars: vec![liar], views, restarts, is_plain: true, time: TIME });

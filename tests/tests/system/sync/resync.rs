@@ -6,7 +6,6 @@ use std::process::Command;
 use std::time::Duration;
 use syndic_client::genesis_file;
 use syndic_storage::{BatchStore, ChainStore};
-use syndic_testkit::suite_or_soak;
 use syndic_tests::byzantine::payments::Payments;
 use syndic_tests::faults::crashes::payer::{Load, Payer};
 use syndic_tests::network::members::{epoch, replace_node_key};
@@ -101,6 +100,7 @@ fn pay_much(payments: &mut Payments, node: &Node) {
 
 /// It leaves while all is quiet, so only what it executes on its way shows it how full the blocks are that it missed.
 #[test]
+#[ignore = "soak"]
 fn a_node_that_missed_full_blocks_finds_by_itself_that_a_snapshot_is_cheaper() {
     let mut network = Network::found_with(&CODES, SHORT_EPOCHS);
     network.nodes.iter().for_each(|node| node.configure("snapshot_every = \"4\""));
@@ -108,7 +108,7 @@ fn a_node_that_missed_full_blocks_finds_by_itself_that_a_snapshot_is_cheaper() {
     network.start_all();
     let mut payments = Payments::prepare(&network);
     network.nodes[3].kill();
-    for round in 0..suite_or_soak(800, 1000) {
+    for round in 0..1000 {
         pay_much(&mut payments, &network.nodes[round % 3]);
     }
     let height = network.nodes[0].height();
