@@ -178,7 +178,9 @@ impl Client {
         let _ = rustls::crypto::ring::default_provider().install_default();
         let nodes = urls.iter().map(|url| base(url)).collect::<Result<Vec<_>, _>>()?;
         let first = nodes.first().ok_or_else(|| ClientError::Address { url: String::new() })?;
-        let mut http = reqwest::Client::builder().connect_timeout(CONNECT_TIMEOUT).no_proxy();
+        // Release 0.2.0 sends no user agent, which is how a node recognises that release's requests for a statement.
+        let agent = concat!("syndic-client/", env!("CARGO_PKG_VERSION"));
+        let mut http = reqwest::Client::builder().user_agent(agent).connect_timeout(CONNECT_TIMEOUT).no_proxy();
         if !nodes.iter().any(|node| node.starts_with("https://")) {
             // The system may have no CA certificates, and reading them takes time.
             http = http.tls_certs_only([]);

@@ -196,7 +196,8 @@ impl Ledger for Service {
             newest_first: Some(request.newest_first),
             ..BookingsQuery::default()
         };
-        let Json(page) = bookings::list_bookings(State(self.0.clone()), caller, Arguments(query)).await?;
+        let headers = axum::http::HeaderMap::new();
+        let Json(page) = bookings::list_bookings(State(self.0.clone()), caller, headers, Arguments(query)).await?;
         Ok(Response::new(History {
             bookings: page.bookings.into_iter().map(messages::booking).collect(),
             next: page.next.unwrap_or_default(),

@@ -11,6 +11,7 @@ use crate::server::error::{Failure, parsed};
 use crate::server::extract::Arguments;
 use axum::Json;
 use axum::extract::State;
+use axum::http::{HeaderMap, header};
 use std::ops::Range;
 use std::sync::Arc;
 use syndic_api_schema::booking::{BOOKINGS, BOOKINGS_LIMIT_MAX, Booking, BookingPage, BookingsQuery};
@@ -18,7 +19,7 @@ use syndic_api_schema::number::Whole;
 use syndic_api_schema::payment_record::{Conversion, PAYMENTS, PaymentPage, PaymentRecord};
 use syndic_api_schema::payment_status::TrackedPayment;
 use syndic_api_schema::refusal::Direction;
-use syndic_api_schema::text::DigestText;
+use syndic_api_schema::text::{AccountText, DigestText};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::institution::InstitutionCode;
@@ -29,6 +30,8 @@ use syndic_types::transaction::TransactionId;
 
 /// About how many transactions one page looks at, and how many blocks at most.
 const READ_MAX: usize = 10_000;
+/// The page size with which `syndic statement` of release 0.2.0 reads bookings.
+const RELEASED_STATEMENT_LIMIT: u32 = 5_000;
 
 /// Lists or searches bookings, oldest first.
 ///
@@ -44,10 +47,37 @@ const READ_MAX: usize = 10_000;
 pub(crate) async fn list_bookings(
     State(api): State<Arc<Api>>,
     caller: Caller,
+    headers: HeaderMap,
     Arguments(query): Arguments<BookingsQuery>,
 ) -> Result<Json<BookingPage>, Failure> {
+    let names_providers = is_released_statement(&headers, &query);
     let search = Search::new(caller.scope, query)?;
-    api.scan(move |api| search.bookings(api)).await.map(Json)
+    api.scan(move |api| search.bookings(api, names_providers)).await.map(Json)
+}
+
+/// Whether this is exactly the request of `syndic statement` of release 0.2.0, whose verifier accepts the credit of a conversion
+/// only if it names the provider. Every other request gets the originator, also from that release: its `syndic return` pays the
+/// counterparty.
+fn is_released_statement(headers: &HeaderMap, query: &BookingsQuery) -> bool {
+    !headers.contains_key(header::USER_AGENT)
+        && matches!(
+            query,
+            BookingsQuery {
+                account: Some(_),
+                from: Some(_),
+                until: Some(_),
+                limit: Some(RELEASED_STATEMENT_LIMIT),
+                institution: None,
+                transaction: None,
+                end_to_end_id: None,
+                order: None,
+                run: None,
+                counterparty: None,
+                amount: None,
+                newest_first: None,
+                ..
+            }
+        )
 }
 
 /// Lists or searches payments, oldest first.
@@ -103,12 +133,18 @@ impl Search {
         Ok(Self { scope, institution, is_newest_first: query.newest_first == Some(true), cursor, query })
     }
 
-    fn bookings(&self, api: &Api) -> Result<BookingPage, Failure> {
+    fn bookings(&self, api: &Api, names_providers: bool) -> Result<BookingPage, Failure> {
+        let written = |(mut booking, leg): (Booking, Leg)| {
+            if names_providers && booking.direction == Direction::Credit {
+                booking.counterparty = leg.from.map(AccountText);
+            }
+            booking
+        };
         let Page { items, next, missing_through } = self.page(api, |posted| {
             let is_shown = |account| self.shows(account);
             let all = Booking::with_legs(posted.block, posted.receipt, posted.instructions, is_shown, posted.state);
             let found = all.into_iter().filter(|(booking, leg)| self.matches_booking(posted, booking, leg));
-            Ok(found.map(|(booking, _)| booking).collect())
+            Ok(found.map(written).collect())
         })?;
         Ok(BookingPage { bookings: items, next, missing_through })
     }

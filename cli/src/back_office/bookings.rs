@@ -54,6 +54,8 @@ pub(crate) async fn each(
     mut take: impl FnMut(Booking) -> bool,
 ) -> Result<Option<u64>, Failure> {
     query.limit = query.limit.or(Some(PAGE_LIMIT));
+    // With a stated order, a node does not take this for a statement of release 0.2.0, even if a proxy drops the user agent.
+    query.newest_first = query.newest_first.or(Some(false));
     let (progress, mut missing) = (Progress::start(0, "bookings read"), None);
     loop {
         let page = when_indexed(|| client.fetch::<BookingPage>(BOOKINGS, &query)).await?;

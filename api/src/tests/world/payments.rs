@@ -151,6 +151,29 @@ async fn a_conversion_is_one_payment_and_is_returned_to_its_originator() {
 }
 
 #[tokio::test]
+async fn only_the_statement_request_of_release_0_2_0_gets_the_provider_of_a_conversion() {
+    let mut world = World::of(two_currencies()).await;
+    let id = convert(&mut world).await;
+    let period = format!("/v1/bookings?account={}&from=0&until=4102444800000", account(PAYEE));
+    for (rest, agent, counterparty) in [
+        ("limit=5000".to_owned(), None, PROVIDER),
+        ("limit=5000&asset=USD".to_owned(), None, PROVIDER),
+        ("limit=5000".to_owned(), Some("syndic-client/0.3.0"), PAYER),
+        ("limit=1000".to_owned(), None, PAYER),
+        ("limit=5000&newest_first=false".to_owned(), None, PAYER),
+        (format!("limit=5000&transaction={id}"), None, PAYER),
+    ] {
+        let mut request = Request::builder().uri(format!("{period}&{rest}")).header("host", "localhost");
+        if let Some(agent) = agent {
+            request = request.header("user-agent", agent);
+        }
+        let (_, bytes) = world.answer(request.body(Body::empty()).unwrap()).await;
+        let page: BookingPage = serde_json::from_slice(&bytes).unwrap();
+        assert_eq!(page.bookings[0].counterparty, Some(AccountText(account(counterparty))), "{rest} {agent:?}");
+    }
+}
+
+#[tokio::test]
 async fn a_node_without_the_content_still_returns_a_conversion_only_to_its_originator() {
     let mut world = World::of(two_currencies()).await;
     world.loses_batches = true;
