@@ -51,7 +51,8 @@ pub trait Books: Send + Sync {
     /// Books the outcomes of outgoing payments. The idempotency key is the payment's, and is the same for both outcomes.
     ///
     /// A returned line of the kind `Return` has no customer to go back to: queue it again if [`is_temporary`] holds for
-    /// the reason, and otherwise park it in suspense. The mark in the result covers these writes.
+    /// the reason, and otherwise park it in suspense. The mark in the result covers these writes. Books may instead record
+    /// an outcome that they cannot book yet, for [`Self::sweep`].
     ///
     /// # Errors
     /// [`Fault::Stopped`] if a payment already has the other outcome, or if the closing is so old that the books may have
@@ -95,7 +96,13 @@ pub trait Books: Send + Sync {
         )))
     }
 
-    /// Tries again the returns that the books had to put off. The engine calls it every minute.
+    /// The positions of the waiting payments that repeat a line given to [`Self::readmit`] under a new UETR. The engine
+    /// returns them with `AM05`.
+    async fn repeats(&self, _channel: Channel, _payments: &[Outgoing]) -> Result<BTreeSet<Position>, Fault> {
+        Ok(BTreeSet::new())
+    }
+
+    /// Tries again the bookings that the books had to put off. The engine calls it every minute.
     async fn sweep(&self) -> Result<(), Fault> {
         Ok(())
     }

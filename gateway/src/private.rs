@@ -14,6 +14,7 @@ mod deferred;
 mod history;
 mod incoming;
 mod ledger;
+mod lost;
 mod node;
 mod outcomes;
 mod progress;
@@ -31,6 +32,7 @@ use crate::books::{
 use crate::fault::Fault;
 use async_trait::async_trait;
 use ledger::Ledger;
+use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
 use syndic_client::api::account::AccountStatus;
@@ -188,9 +190,13 @@ impl Books for PrivateBooks {
         self.write_progress(progress).await
     }
 
-    /// A payment that is made again has a new id, and only its payer can be debited. So the engine reports these lines.
-    async fn readmit(&self, _channel: Channel, _lines: &[Line]) -> Result<(), Fault> {
-        Ok(())
+    /// A payment that is made again has a new id, and only its payer can be debited. So the lines stay out of the queue.
+    async fn readmit(&self, channel: Channel, lines: &[Line]) -> Result<(), Fault> {
+        self.record_lost(channel.currency, lines).await
+    }
+
+    async fn repeats(&self, channel: Channel, payments: &[Outgoing]) -> Result<BTreeSet<Position>, Fault> {
+        self.find_repeats(channel.currency, payments).await
     }
 
     async fn sweep(&self) -> Result<(), Fault> {

@@ -61,9 +61,18 @@ impl Engine {
             return Ok(());
         }
         // After the reading, so that the page is known to continue the history of the last bookmark and of every booking.
-        let (continues, has_bookings) = futures::join!(self.verify(draft.after), self.verify_witness());
-        continues.and(has_bookings)?;
-        let screened = self.screen_waiting(channel, payments).await;
+        let (continues, has_bookings, repeats) = futures::join!(
+            self.verify(draft.after),
+            self.verify_witness(),
+            self.parts.books.repeats(channel, payments)
+        );
+        let repeats = continues.and(has_bookings).and(repeats)?;
+        let mut screened = self.screen_waiting(channel, payments).await;
+        for (payment, reason) in payments.iter().zip(&mut screened) {
+            if repeats.contains(&payment.mark.position) {
+                *reason = Some(Reason::AM05);
+            }
+        }
         let overdue = self.now().saturating_sub(self.settings.max_wait_milliseconds);
         self.propose(&draft, Waiting { channel, payments, screened: &screened, overdue }, enquiries).await
     }

@@ -45,8 +45,8 @@ pub(super) trait Entry: Sync {
     /// The ways to book it, best first. `refused` says why the first one failed, once it has.
     fn ways(&self, refused: Reason) -> Vec<Vec<Instruction>>;
 
-    /// Whether the gateway may go on although no way works.
-    fn may_stay_unbooked(&self) -> bool {
+    /// Whether the gateway may go on although no way works, given the code of the last refusal.
+    fn may_stay_unbooked(&self, _code: &str) -> bool {
         false
     }
 }
@@ -116,7 +116,7 @@ fn reason_of(code: &str) -> Reason {
 
 /// Whether a refusal is the bank's to resolve. Another way would then turn a delay into a return.
 fn must_wait(code: &str, entry: &impl Entry) -> bool {
-    code == "state_full" || (matches!(code, "short" | "asset_paused") && !entry.may_stay_unbooked())
+    code == "state_full" || (matches!(code, "short" | "asset_paused") && !entry.may_stay_unbooked(code))
 }
 
 impl PrivateBooks {
@@ -158,7 +158,7 @@ impl PrivateBooks {
                         let refused = if way == 0 { reason_of(&code) } else { refused };
                         let report = format!("the private ledger refused the booking `{}`: {message}", entry.key());
                         let has_another_way = entry.ways(refused).len() > way + 1;
-                        if must_wait(&code, entry) || !(has_another_way || entry.may_stay_unbooked()) {
+                        if must_wait(&code, entry) || !(has_another_way || entry.may_stay_unbooked(&code)) {
                             return Err(Fault::Unavailable(report));
                         } else if has_another_way {
                             open.push((index, refused));

@@ -15,6 +15,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use syndic_client::api::gateway::OutboundId;
 use syndic_client::api::payment_record::{PaymentRecord, PaymentRecordKind};
 use syndic_client::interbank::{LineKind, Reason, Uetr};
+use syndic_types::asset::AssetCode;
 use syndic_types::instruction::{Actor, DocumentHash, Instruction};
 use syndic_types::numbers::Amount;
 use syndic_types::transaction::TransactionId;
@@ -80,9 +81,10 @@ impl Entry for Conclusion {
         self.ways.clone()
     }
 
-    /// Points may have expired, and an asset may be paused. That must not hold up a channel, so the return is deferred.
-    fn may_stay_unbooked(&self) -> bool {
-        self.is_foreign_asset
+    /// Points may have expired, and an asset may be paused. A proxy account may be frozen. None of that must hold up a
+    /// channel, so the booking is deferred.
+    fn may_stay_unbooked(&self, code: &str) -> bool {
+        self.is_foreign_asset || matches!(code, "account_frozen" | "holding_frozen")
     }
 }
 
@@ -106,7 +108,9 @@ impl PrivateBooks {
             let id = id_of(outgoing)?;
             let payment = Uetr::of_payment(chain, id.0);
             entries.push(match (*outcome, records.get(&id)) {
-                (Outcome::Settled, _) => self.settlement(closing, payment, id, outgoing),
+                (Outcome::Settled, _) => {
+                    self.settlement(closing.channel.currency, closing.transaction, payment, id, outgoing)
+                }
                 (Outcome::Returned(reason), Some(record)) => {
                     self.refund(Some(closing.transaction), payment, record, outgoing, reason)
                 }
@@ -117,8 +121,11 @@ impl PrivateBooks {
         }
         let (booked, mark) = self.book(&entries).await?;
         let mut earlier = Vec::new();
-        for ((entry, booked), (outgoing, _)) in entries.iter().zip(booked).zip(outcomes) {
+        for ((entry, booked), (outgoing, outcome)) in entries.iter().zip(booked).zip(outcomes) {
             let Some(booked) = booked else {
+                if !entry.is_foreign_asset {
+                    self.record_outcome(entry.payment, *outcome, closing.transaction).await?;
+                }
                 self.defer(outgoing.mark.position).await?;
                 continue;
             };
@@ -153,9 +160,30 @@ impl PrivateBooks {
             way.extend((left > 0).then(|| rest.transfer(proxy, self.suspense, &payment.to_string(), &text)));
             (entry.ways, entry.parks_at) = (vec![way], (left > 0).then_some(0));
         }
-        let booked = self.book(std::slice::from_ref(&entry)).await?.0.pop().flatten();
+        self.book_deferred(&entry).await
+    }
+
+    /// Tries again to book the recorded outcome of a payment in a currency, and says whether it is now booked.
+    pub(super) async fn conclude_again(
+        &self,
+        payment: Uetr,
+        record: &PaymentRecord,
+        outgoing: &Outgoing,
+    ) -> Result<bool, Fault> {
+        let entry = match self.recorded_outcome(payment).await? {
+            None => return Ok(false),
+            Some((Outcome::Settled, shared)) => {
+                self.settlement(record.asset.0, shared, payment, id_of(outgoing)?, outgoing)
+            }
+            Some((Outcome::Returned(reason), shared)) => self.refund(Some(shared), payment, record, outgoing, reason),
+        };
+        self.book_deferred(&entry).await
+    }
+
+    async fn book_deferred(&self, entry: &Conclusion) -> Result<bool, Fault> {
+        let booked = self.book(std::slice::from_ref(entry)).await?.0.pop().flatten();
         if booked.is_some_and(|booked| booked.way.is_some() && booked.way == entry.parks_at) {
-            note_parked("outgoing", payment);
+            note_parked("outgoing", entry.payment);
         }
         Ok(booked.is_some())
     }
@@ -178,9 +206,16 @@ impl PrivateBooks {
         Ok(())
     }
 
-    fn settlement(&self, closing: &Closing, payment: Uetr, id: OutboundId, outgoing: &Outgoing) -> Conclusion {
-        let (line, shared_transaction) = (&outgoing.line, closing.transaction);
-        let (money, text) = (Money(closing.channel.currency, line.amount), format!("{id} {shared_transaction}"));
+    fn settlement(
+        &self,
+        currency: AssetCode,
+        shared_transaction: TransactionId,
+        payment: Uetr,
+        id: OutboundId,
+        outgoing: &Outgoing,
+    ) -> Conclusion {
+        let line = &outgoing.line;
+        let (money, text) = (Money(currency, line.amount), format!("{id} {shared_transaction}"));
         Conclusion {
             payment,
             concluded: Concluded {

@@ -1,4 +1,5 @@
 mod memory;
+mod recovery;
 
 use super::ledger::Verdict;
 use super::*;

@@ -87,7 +87,8 @@ fn a_customer_sees_each_outcome_and_a_restored_private_ledger_stops_its_gateway_
     banks.0.run(&format!("{STOP_AB} && mkdir backup && cp -a testnet/private-AB/node-* backup && {START_AB}")).done();
     let payment = text(&pending.json()["outbound"][0], "payment");
     banks.at(AB_API, &format!("tx {} --wait 120", payment.split(':').next().unwrap())).done();
-    banks.transfer("3", BOB, 120).done();
+    let order = format!("{BOB} --run june --order lost");
+    banks.transfer("3", &order, 120).done();
     banks.await_balances([97_700, 2_300]);
     let audit = format!(
         "syndic interbank audit AB --sealing-key testnet/keys/auditor.key --private-node {}",
@@ -118,6 +119,8 @@ fn a_customer_sees_each_outcome_and_a_restored_private_ledger_stops_its_gateway_
         report.contains("are settled: 1") && report.contains(&format!("3.00 DEM from {ALICE} to {BOB}")),
         "{report}"
     );
+    let repeat = banks.transfer("3", &order, 120);
+    assert_eq!(repeat.json()["outbound"][0]["reason_code"], "AM05", "{repeat:?}");
     banks.transfer("1", BOB, 120).done();
     banks.await_balances([97_900, 2_400]);
 }
