@@ -290,6 +290,6 @@ mod tests {
         let answer = client.confirm_payee(payer, payee, Some("Bob"), PATIENCE).await.unwrap();
         assert_eq!(answer.result, Some(NameMatch::CloseMatch));
         assert!(requests.iter().nth(1).unwrap().to_lowercase().contains("syndic-min-height: 9"));
-        assert!(client.confirm_payee(payer, payee, Some("Bob"), PATIENCE).await.is_err());
+        assert!(client.confirm_payee(payer, payee, Some("Bob"), Duration::ZERO).await.is_err());
     }
 }

@@ -4589,6 +4589,19 @@ func decodeEventKindStandby(d *decoder) (v EventKindStandby) {
 func (EventKindStandby) isEventKind() {
 }
 
+func (v EventKindInterbank) encode(e *encoder) {
+	putUint[uint32](25, e)
+	put(e, "Value", v.Value, putVariant[InterbankEvent])
+}
+
+func decodeEventKindInterbank(d *decoder) (v EventKindInterbank) {
+	v.Value = decodeInterbankEvent(d)
+	return v
+}
+
+func (EventKindInterbank) isEventKind() {
+}
+
 func decodeEventKind(d *decoder) EventKind {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -4642,6 +4655,8 @@ func decodeEventKind(d *decoder) EventKind {
 		return decodeEventKindPaymentOrder(d)
 	case 24:
 		return decodeEventKindStandby(d)
+	case 25:
+		return decodeEventKindInterbank(d)
 	default:
 		d.fail(checkTag("EventKind", tag))
 		return nil
@@ -7399,6 +7414,19 @@ func decodeInstructionStandby(d *decoder) (v InstructionStandby) {
 func (InstructionStandby) isInstruction() {
 }
 
+func (v InstructionInterbank) encode(e *encoder) {
+	putUint[uint32](68, e)
+	put(e, "Value", v.Value, putVariant[InterbankInstruction])
+}
+
+func decodeInstructionInterbank(d *decoder) (v InstructionInterbank) {
+	v.Value = decodeInterbankInstruction(d)
+	return v
+}
+
+func (InstructionInterbank) isInstruction() {
+}
+
 func decodeInstruction(d *decoder) Instruction {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -7538,8 +7566,582 @@ func decodeInstruction(d *decoder) Instruction {
 		return decodeInstructionPaymentOrder(d)
 	case 67:
 		return decodeInstructionStandby(d)
+	case 68:
+		return decodeInstructionInterbank(d)
 	default:
 		d.fail(checkTag("Instruction", tag))
+		return nil
+	}
+}
+
+func (v InterbankBundle) encode(e *encoder) {
+	putByte(1, e)
+	put(e, "Sent", v.Sent, PaymentID.encode)
+	put(e, "Payer", v.Payer, AccountID.encode)
+	put(e, "Currency", v.Currency, putAsset)
+	put(e, "Total", v.Total, Amount.encode)
+	put(e, "Root", v.Root, Digest.encode)
+	put(e, "Mode", v.Mode, InterbankMode.encode)
+	put(e, "Expires", v.Expires, Timestamp.encode)
+}
+
+func decodeInterbankBundle(d *decoder) (v InterbankBundle) {
+	d.version(1)
+	v.Sent = decodePaymentID(d)
+	v.Payer = decodeAccountID(d)
+	v.Currency = getAsset(d)
+	v.Total = decodeAmount(d)
+	v.Root = decodeDigest(d)
+	v.Mode = decodeInterbankMode(d)
+	v.Expires = decodeTimestamp(d)
+	return v
+}
+
+func (v InterbankChannel) encode(e *encoder) {
+	put(e, "Currency", v.Currency, putAsset)
+	put(e, "From", v.From, putInstitution)
+	put(e, "To", v.To, putInstitution)
+	put(e, "Lane", v.Lane, putByte)
+}
+
+func decodeInterbankChannel(d *decoder) (v InterbankChannel) {
+	v.Currency = getAsset(d)
+	v.From = getInstitution(d)
+	v.To = getInstitution(d)
+	v.Lane = getByte(d)
+	return v
+}
+
+func (v InterbankChannelState) encode(e *encoder) {
+	putByte(1, e)
+	put(e, "NextSequence", v.NextSequence, putUint[uint64])
+	put(e, "Bookmark", v.Bookmark, putBytes(64))
+	put(e, "Open", v.Open, putList(16, putUint[uint64]))
+	put(e, "Accepted", v.Accepted, putUint[uint64])
+	put(e, "Obligation", v.Obligation, putOption(putUint[uint64]))
+}
+
+func decodeInterbankChannelState(d *decoder) (v InterbankChannelState) {
+	d.version(1)
+	v.NextSequence = getUint[uint64](d)
+	v.Bookmark = getBytes(64)(d)
+	v.Open = getList(16, getUint[uint64])(d)
+	v.Accepted = getUint[uint64](d)
+	v.Obligation = getOption(getUint[uint64])(d)
+	return v
+}
+
+func (v InterbankClosing) encode(e *encoder) {
+	e.fail(checkTag("InterbankClosing", v, 0, 1, 2, 3, 4))
+	putUint(v, e)
+}
+
+func decodeInterbankClosing(d *decoder) (v InterbankClosing) {
+	v = getUint[InterbankClosing](d)
+	d.fail(checkTag("InterbankClosing", v, 0, 1, 2, 3, 4))
+	return v
+}
+
+func (v InterbankEventSent) encode(e *encoder) {
+	putUint[uint32](0, e)
+	put(e, "Channel", v.Channel, InterbankChannel.encode)
+	put(e, "Sequence", v.Sequence, putUint[uint64])
+	put(e, "Payer", v.Payer, AccountID.encode)
+	put(e, "Payee", v.Payee, putOption(AccountID.encode))
+	put(e, "Total", v.Total, Amount.encode)
+	put(e, "Root", v.Root, Digest.encode)
+	put(e, "Mode", v.Mode, InterbankMode.encode)
+	put(e, "Expires", v.Expires, Timestamp.encode)
+	put(e, "PreviousBookmark", v.PreviousBookmark, putBytes(64))
+	put(e, "Bookmark", v.Bookmark, putBytes(64))
+}
+
+func decodeInterbankEventSent(d *decoder) (v InterbankEventSent) {
+	v.Channel = decodeInterbankChannel(d)
+	v.Sequence = getUint[uint64](d)
+	v.Payer = decodeAccountID(d)
+	v.Payee = getOption(decodeAccountID)(d)
+	v.Total = decodeAmount(d)
+	v.Root = decodeDigest(d)
+	v.Mode = decodeInterbankMode(d)
+	v.Expires = decodeTimestamp(d)
+	v.PreviousBookmark = getBytes(64)(d)
+	v.Bookmark = getBytes(64)(d)
+	return v
+}
+
+func (InterbankEventSent) isInterbankEvent() {
+}
+
+func (v InterbankEventClosed) encode(e *encoder) {
+	putUint[uint32](1, e)
+	put(e, "Channel", v.Channel, InterbankChannel.encode)
+	put(e, "Sequence", v.Sequence, putUint[uint64])
+	put(e, "Sent", v.Sent, PaymentID.encode)
+	put(e, "Payer", v.Payer, AccountID.encode)
+	put(e, "Payee", v.Payee, putOption(AccountID.encode))
+	put(e, "Total", v.Total, Amount.encode)
+	put(e, "Root", v.Root, Digest.encode)
+	put(e, "Mode", v.Mode, InterbankMode.encode)
+	put(e, "Closing", v.Closing, InterbankClosing.encode)
+	put(e, "Settled", v.Settled, Amount.encode)
+	put(e, "Rejected", v.Rejected, putList(128, putByte))
+	put(e, "Code", v.Code, putOption(putText(4)))
+	put(e, "Obligation", v.Obligation, putOption(putUint[uint64]))
+	put(e, "Accepted", v.Accepted, putUint[uint64])
+}
+
+func decodeInterbankEventClosed(d *decoder) (v InterbankEventClosed) {
+	v.Channel = decodeInterbankChannel(d)
+	v.Sequence = getUint[uint64](d)
+	v.Sent = decodePaymentID(d)
+	v.Payer = decodeAccountID(d)
+	v.Payee = getOption(decodeAccountID)(d)
+	v.Total = decodeAmount(d)
+	v.Root = decodeDigest(d)
+	v.Mode = decodeInterbankMode(d)
+	v.Closing = decodeInterbankClosing(d)
+	v.Settled = decodeAmount(d)
+	v.Rejected = getList(128, getByte)(d)
+	v.Code = getOption(getText(4))(d)
+	v.Obligation = getOption(getUint[uint64])(d)
+	v.Accepted = getUint[uint64](d)
+	return v
+}
+
+func (InterbankEventClosed) isInterbankEvent() {
+}
+
+func decodeInterbankEvent(d *decoder) InterbankEvent {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	case 0:
+		return decodeInterbankEventSent(d)
+	case 1:
+		return decodeInterbankEventClosed(d)
+	default:
+		d.fail(checkTag("InterbankEvent", tag))
+		return nil
+	}
+}
+
+func (v InterbankInstructionSend) encode(e *encoder) {
+	putUint[uint32](0, e)
+	put(e, "Channel", v.Channel, InterbankChannel.encode)
+	put(e, "Sequence", v.Sequence, putUint[uint64])
+	put(e, "Total", v.Total, Amount.encode)
+	put(e, "Root", v.Root, Digest.encode)
+	put(e, "Mode", v.Mode, InterbankMode.encode)
+	put(e, "Expires", v.Expires, Timestamp.encode)
+	put(e, "Bookmark", v.Bookmark, putBytes(64))
+	put(e, "Note", v.Note, putOption(SealedNote.encode))
+	put(e, "Body", v.Body, putBytes(49152))
+}
+
+func decodeInterbankInstructionSend(d *decoder) (v InterbankInstructionSend) {
+	v.Channel = decodeInterbankChannel(d)
+	v.Sequence = getUint[uint64](d)
+	v.Total = decodeAmount(d)
+	v.Root = decodeDigest(d)
+	v.Mode = decodeInterbankMode(d)
+	v.Expires = decodeTimestamp(d)
+	v.Bookmark = getBytes(64)(d)
+	v.Note = getOption(decodeSealedNote)(d)
+	v.Body = getBytes(49152)(d)
+	return v
+}
+
+func (InterbankInstructionSend) isInterbankInstruction() {
+}
+
+func (v InterbankInstructionAccept) encode(e *encoder) {
+	putUint[uint32](1, e)
+	put(e, "Channel", v.Channel, InterbankChannel.encode)
+	put(e, "Sequence", v.Sequence, putUint[uint64])
+	put(e, "Rejected", v.Rejected, putList(128, InterbankRejectedLine.encode))
+	put(e, "Note", v.Note, putOption(SealedNote.encode))
+}
+
+func decodeInterbankInstructionAccept(d *decoder) (v InterbankInstructionAccept) {
+	v.Channel = decodeInterbankChannel(d)
+	v.Sequence = getUint[uint64](d)
+	v.Rejected = getList(128, decodeInterbankRejectedLine)(d)
+	v.Note = getOption(decodeSealedNote)(d)
+	return v
+}
+
+func (InterbankInstructionAccept) isInterbankInstruction() {
+}
+
+func (v InterbankInstructionReject) encode(e *encoder) {
+	putUint[uint32](2, e)
+	put(e, "Channel", v.Channel, InterbankChannel.encode)
+	put(e, "Sequence", v.Sequence, putUint[uint64])
+	put(e, "Code", v.Code, putText(4))
+}
+
+func decodeInterbankInstructionReject(d *decoder) (v InterbankInstructionReject) {
+	v.Channel = decodeInterbankChannel(d)
+	v.Sequence = getUint[uint64](d)
+	v.Code = getText(4)(d)
+	return v
+}
+
+func (InterbankInstructionReject) isInterbankInstruction() {
+}
+
+func (v InterbankInstructionExpire) encode(e *encoder) {
+	putUint[uint32](3, e)
+	put(e, "Channel", v.Channel, InterbankChannel.encode)
+	put(e, "Sequence", v.Sequence, putUint[uint64])
+}
+
+func decodeInterbankInstructionExpire(d *decoder) (v InterbankInstructionExpire) {
+	v.Channel = decodeInterbankChannel(d)
+	v.Sequence = getUint[uint64](d)
+	return v
+}
+
+func (InterbankInstructionExpire) isInterbankInstruction() {
+}
+
+func decodeInterbankInstruction(d *decoder) InterbankInstruction {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	case 0:
+		return decodeInterbankInstructionSend(d)
+	case 1:
+		return decodeInterbankInstructionAccept(d)
+	case 2:
+		return decodeInterbankInstructionReject(d)
+	case 3:
+		return decodeInterbankInstructionExpire(d)
+	default:
+		d.fail(checkTag("InterbankInstruction", tag))
+		return nil
+	}
+}
+
+func (v InterbankKeyChannel) encode(e *encoder) {
+	putUint[uint32](0, e)
+	InterbankChannel.encode(InterbankChannel(v), e)
+}
+
+func decodeInterbankKeyChannel(d *decoder) (v InterbankKeyChannel) {
+	return InterbankKeyChannel(decodeInterbankChannel(d))
+}
+
+func (InterbankKeyChannel) isInterbankKey() {
+}
+
+func (v InterbankKeyBundle) encode(e *encoder) {
+	putUint[uint32](1, e)
+	put(e, "Channel", v.Channel, InterbankChannel.encode)
+	put(e, "Value", v.Value, putUint[uint64])
+}
+
+func decodeInterbankKeyBundle(d *decoder) (v InterbankKeyBundle) {
+	v.Channel = decodeInterbankChannel(d)
+	v.Value = getUint[uint64](d)
+	return v
+}
+
+func (InterbankKeyBundle) isInterbankKey() {
+}
+
+func (v InterbankKeySender) encode(e *encoder) {
+	putUint[uint32](2, e)
+	put(e, "Asset", v.Asset, putAsset)
+	put(e, "Institution", v.Institution, putInstitution)
+}
+
+func decodeInterbankKeySender(d *decoder) (v InterbankKeySender) {
+	v.Asset = getAsset(d)
+	v.Institution = getInstitution(d)
+	return v
+}
+
+func (InterbankKeySender) isInterbankKey() {
+}
+
+func decodeInterbankKey(d *decoder) InterbankKey {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	case 0:
+		return decodeInterbankKeyChannel(d)
+	case 1:
+		return decodeInterbankKeyBundle(d)
+	case 2:
+		return decodeInterbankKeySender(d)
+	default:
+		d.fail(checkTag("InterbankKey", tag))
+		return nil
+	}
+}
+
+func (v InterbankMode) encode(e *encoder) {
+	e.fail(checkTag("InterbankMode", v, 0, 1))
+	putUint(v, e)
+}
+
+func decodeInterbankMode(d *decoder) (v InterbankMode) {
+	v = getUint[InterbankMode](d)
+	d.fail(checkTag("InterbankMode", v, 0, 1))
+	return v
+}
+
+func (v InterbankRefusalMalformed) encode(e *encoder) {
+	putUint[uint32](0, e)
+}
+
+func decodeInterbankRefusalMalformed(d *decoder) (v InterbankRefusalMalformed) {
+	return v
+}
+
+func (InterbankRefusalMalformed) isInterbankRefusal() {
+}
+
+func (v InterbankRefusalWrongSequence) encode(e *encoder) {
+	putUint[uint32](1, e)
+	put(e, "Value", v.Value, putUint[uint64])
+}
+
+func decodeInterbankRefusalWrongSequence(d *decoder) (v InterbankRefusalWrongSequence) {
+	v.Value = getUint[uint64](d)
+	return v
+}
+
+func (InterbankRefusalWrongSequence) isInterbankRefusal() {
+}
+
+func (v InterbankRefusalChannelFull) encode(e *encoder) {
+	putUint[uint32](2, e)
+}
+
+func decodeInterbankRefusalChannelFull(d *decoder) (v InterbankRefusalChannelFull) {
+	return v
+}
+
+func (InterbankRefusalChannelFull) isInterbankRefusal() {
+}
+
+func (v InterbankRefusalNoSealingKey) encode(e *encoder) {
+	putUint[uint32](3, e)
+	put(e, "Value", v.Value, putInstitution)
+}
+
+func decodeInterbankRefusalNoSealingKey(d *decoder) (v InterbankRefusalNoSealingKey) {
+	v.Value = getInstitution(d)
+	return v
+}
+
+func (InterbankRefusalNoSealingKey) isInterbankRefusal() {
+}
+
+func (v InterbankRefusalWrongReaders) encode(e *encoder) {
+	putUint[uint32](4, e)
+}
+
+func decodeInterbankRefusalWrongReaders(d *decoder) (v InterbankRefusalWrongReaders) {
+	return v
+}
+
+func (InterbankRefusalWrongReaders) isInterbankRefusal() {
+}
+
+func (v InterbankRefusalNoBundle) encode(e *encoder) {
+	putUint[uint32](5, e)
+	put(e, "Value", v.Value, putUint[uint64])
+}
+
+func decodeInterbankRefusalNoBundle(d *decoder) (v InterbankRefusalNoBundle) {
+	v.Value = getUint[uint64](d)
+	return v
+}
+
+func (InterbankRefusalNoBundle) isInterbankRefusal() {
+}
+
+func (v InterbankRefusalAlreadyClosed) encode(e *encoder) {
+	putUint[uint32](6, e)
+	put(e, "Value", v.Value, putUint[uint64])
+}
+
+func decodeInterbankRefusalAlreadyClosed(d *decoder) (v InterbankRefusalAlreadyClosed) {
+	v.Value = getUint[uint64](d)
+	return v
+}
+
+func (InterbankRefusalAlreadyClosed) isInterbankRefusal() {
+}
+
+func (v InterbankRefusalExpired) encode(e *encoder) {
+	putUint[uint32](7, e)
+	Timestamp.encode(Timestamp(v), e)
+}
+
+func decodeInterbankRefusalExpired(d *decoder) (v InterbankRefusalExpired) {
+	return InterbankRefusalExpired(decodeTimestamp(d))
+}
+
+func (InterbankRefusalExpired) isInterbankRefusal() {
+}
+
+func (v InterbankRefusalNotExpired) encode(e *encoder) {
+	putUint[uint32](8, e)
+	Timestamp.encode(Timestamp(v), e)
+}
+
+func decodeInterbankRefusalNotExpired(d *decoder) (v InterbankRefusalNotExpired) {
+	return InterbankRefusalNotExpired(decodeTimestamp(d))
+}
+
+func (InterbankRefusalNotExpired) isInterbankRefusal() {
+}
+
+func (v InterbankRefusalLineRepeated) encode(e *encoder) {
+	putUint[uint32](9, e)
+	put(e, "Value", v.Value, putByte)
+}
+
+func decodeInterbankRefusalLineRepeated(d *decoder) (v InterbankRefusalLineRepeated) {
+	v.Value = getByte(d)
+	return v
+}
+
+func (InterbankRefusalLineRepeated) isInterbankRefusal() {
+}
+
+func (v InterbankRefusalLineNotProved) encode(e *encoder) {
+	putUint[uint32](10, e)
+	put(e, "Value", v.Value, putByte)
+}
+
+func decodeInterbankRefusalLineNotProved(d *decoder) (v InterbankRefusalLineNotProved) {
+	v.Value = getByte(d)
+	return v
+}
+
+func (InterbankRefusalLineNotProved) isInterbankRefusal() {
+}
+
+func (v InterbankRefusalRejectedAboveTotal) encode(e *encoder) {
+	putUint[uint32](11, e)
+}
+
+func decodeInterbankRefusalRejectedAboveTotal(d *decoder) (v InterbankRefusalRejectedAboveTotal) {
+	return v
+}
+
+func (InterbankRefusalRejectedAboveTotal) isInterbankRefusal() {
+}
+
+func decodeInterbankRefusal(d *decoder) InterbankRefusal {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	case 0:
+		return decodeInterbankRefusalMalformed(d)
+	case 1:
+		return decodeInterbankRefusalWrongSequence(d)
+	case 2:
+		return decodeInterbankRefusalChannelFull(d)
+	case 3:
+		return decodeInterbankRefusalNoSealingKey(d)
+	case 4:
+		return decodeInterbankRefusalWrongReaders(d)
+	case 5:
+		return decodeInterbankRefusalNoBundle(d)
+	case 6:
+		return decodeInterbankRefusalAlreadyClosed(d)
+	case 7:
+		return decodeInterbankRefusalExpired(d)
+	case 8:
+		return decodeInterbankRefusalNotExpired(d)
+	case 9:
+		return decodeInterbankRefusalLineRepeated(d)
+	case 10:
+		return decodeInterbankRefusalLineNotProved(d)
+	case 11:
+		return decodeInterbankRefusalRejectedAboveTotal(d)
+	default:
+		d.fail(checkTag("InterbankRefusal", tag))
+		return nil
+	}
+}
+
+func (v InterbankRejectedLine) encode(e *encoder) {
+	put(e, "Index", v.Index, putByte)
+	put(e, "Amount", v.Amount, Amount.encode)
+	put(e, "Inner", v.Inner, Digest.encode)
+	put(e, "Path", v.Path, putList(7, Digest.encode))
+}
+
+func decodeInterbankRejectedLine(d *decoder) (v InterbankRejectedLine) {
+	v.Index = getByte(d)
+	v.Amount = decodeAmount(d)
+	v.Inner = decodeDigest(d)
+	v.Path = getList(7, decodeDigest)(d)
+	return v
+}
+
+func (v InterbankSender) encode(e *encoder) {
+	putByte(1, e)
+	put(e, "Account", v.Account, AccountID.encode)
+}
+
+func decodeInterbankSender(d *decoder) (v InterbankSender) {
+	d.version(1)
+	v.Account = decodeAccountID(d)
+	return v
+}
+
+func (v InterbankStateChannel) encode(e *encoder) {
+	putUint[uint32](0, e)
+	InterbankChannelState.encode(InterbankChannelState(v), e)
+}
+
+func decodeInterbankStateChannel(d *decoder) (v InterbankStateChannel) {
+	return InterbankStateChannel(decodeInterbankChannelState(d))
+}
+
+func (InterbankStateChannel) isInterbankState() {
+}
+
+func (v InterbankStateBundle) encode(e *encoder) {
+	putUint[uint32](1, e)
+	InterbankBundle.encode(InterbankBundle(v), e)
+}
+
+func decodeInterbankStateBundle(d *decoder) (v InterbankStateBundle) {
+	return InterbankStateBundle(decodeInterbankBundle(d))
+}
+
+func (InterbankStateBundle) isInterbankState() {
+}
+
+func (v InterbankStateSender) encode(e *encoder) {
+	putUint[uint32](2, e)
+	InterbankSender.encode(InterbankSender(v), e)
+}
+
+func decodeInterbankStateSender(d *decoder) (v InterbankStateSender) {
+	return InterbankStateSender(decodeInterbankSender(d))
+}
+
+func (InterbankStateSender) isInterbankState() {
+}
+
+func decodeInterbankState(d *decoder) InterbankState {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	case 0:
+		return decodeInterbankStateChannel(d)
+	case 1:
+		return decodeInterbankStateBundle(d)
+	case 2:
+		return decodeInterbankStateSender(d)
+	default:
+		d.fail(checkTag("InterbankState", tag))
 		return nil
 	}
 }
@@ -13682,6 +14284,19 @@ func decodeRefusalReasonStandby(d *decoder) (v RefusalReasonStandby) {
 func (RefusalReasonStandby) isRefusalReason() {
 }
 
+func (v RefusalReasonInterbank) encode(e *encoder) {
+	putUint[uint32](129, e)
+	put(e, "Value", v.Value, putVariant[InterbankRefusal])
+}
+
+func decodeRefusalReasonInterbank(d *decoder) (v RefusalReasonInterbank) {
+	v.Value = decodeInterbankRefusal(d)
+	return v
+}
+
+func (RefusalReasonInterbank) isRefusalReason() {
+}
+
 func decodeRefusalReason(d *decoder) RefusalReason {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -13943,6 +14558,8 @@ func decodeRefusalReason(d *decoder) RefusalReason {
 		return decodeRefusalReasonPaymentOrder(d)
 	case 128:
 		return decodeRefusalReasonStandby(d)
+	case 129:
+		return decodeRefusalReasonInterbank(d)
 	default:
 		d.fail(checkTag("RefusalReason", tag))
 		return nil
@@ -14136,13 +14753,13 @@ func decodeRestrictedKeyLimit(d *decoder) (v RestrictedKeyLimit) {
 }
 
 func (v RestrictedKeyPermission) encode(e *encoder) {
-	e.fail(checkTag("RestrictedKeyPermission", v, 0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12))
+	e.fail(checkTag("RestrictedKeyPermission", v, 0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13))
 	putUint(v, e)
 }
 
 func decodeRestrictedKeyPermission(d *decoder) (v RestrictedKeyPermission) {
 	v = getUint[RestrictedKeyPermission](d)
-	d.fail(checkTag("RestrictedKeyPermission", v, 0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12))
+	d.fail(checkTag("RestrictedKeyPermission", v, 0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13))
 	return v
 }
 
@@ -16785,6 +17402,19 @@ func decodeStateKeyStandby(d *decoder) (v StateKeyStandby) {
 func (StateKeyStandby) isStateKey() {
 }
 
+func (v StateKeyInterbank) encode(e *encoder) {
+	putUint[uint32](54, e)
+	put(e, "Value", v.Value, putVariant[InterbankKey])
+}
+
+func decodeStateKeyInterbank(d *decoder) (v StateKeyInterbank) {
+	v.Value = decodeInterbankKey(d)
+	return v
+}
+
+func (StateKeyInterbank) isStateKey() {
+}
+
 func decodeStateKey(d *decoder) StateKey {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -16896,6 +17526,8 @@ func decodeStateKey(d *decoder) StateKey {
 		return decodeStateKeyPaymentOrder(d)
 	case 53:
 		return decodeStateKeyStandby(d)
+	case 54:
+		return decodeStateKeyInterbank(d)
 	default:
 		d.fail(checkTag("StateKey", tag))
 		return nil
@@ -17577,6 +18209,19 @@ func decodeStateValueStandby(d *decoder) (v StateValueStandby) {
 func (StateValueStandby) isStateValue() {
 }
 
+func (v StateValueInterbank) encode(e *encoder) {
+	putUint[uint32](54, e)
+	put(e, "Value", v.Value, putVariant[InterbankState])
+}
+
+func decodeStateValueInterbank(d *decoder) (v StateValueInterbank) {
+	v.Value = decodeInterbankState(d)
+	return v
+}
+
+func (StateValueInterbank) isStateValue() {
+}
+
 func decodeStateValue(d *decoder) StateValue {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -17688,6 +18333,8 @@ func decodeStateValue(d *decoder) StateValue {
 		return decodeStateValuePaymentOrder(d)
 	case 53:
 		return decodeStateValueStandby(d)
+	case 54:
+		return decodeStateValueInterbank(d)
 	default:
 		d.fail(checkTag("StateValue", tag))
 		return nil
@@ -18476,6 +19123,30 @@ func decodeInto(d *decoder, target any) {
 		*target = decodeInstitutionStatus(d)
 	case *Instruction:
 		*target = decodeInstruction(d)
+	case *InterbankBundle:
+		*target = decodeInterbankBundle(d)
+	case *InterbankChannel:
+		*target = decodeInterbankChannel(d)
+	case *InterbankChannelState:
+		*target = decodeInterbankChannelState(d)
+	case *InterbankClosing:
+		*target = decodeInterbankClosing(d)
+	case *InterbankEvent:
+		*target = decodeInterbankEvent(d)
+	case *InterbankInstruction:
+		*target = decodeInterbankInstruction(d)
+	case *InterbankKey:
+		*target = decodeInterbankKey(d)
+	case *InterbankMode:
+		*target = decodeInterbankMode(d)
+	case *InterbankRefusal:
+		*target = decodeInterbankRefusal(d)
+	case *InterbankRejectedLine:
+		*target = decodeInterbankRejectedLine(d)
+	case *InterbankSender:
+		*target = decodeInterbankSender(d)
+	case *InterbankState:
+		*target = decodeInterbankState(d)
 	case *Invariant:
 		*target = decodeInvariant(d)
 	case *KYCCheck:

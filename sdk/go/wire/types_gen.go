@@ -2054,7 +2054,7 @@ type Event struct {
 // [EventKindMandate], [EventKindStandingOrder], [EventKindAttestation], [EventKindAgreement],
 // [EventKindSettlement], [EventKindFX], [EventKindPolicy], [EventKindDistribution], [EventKindKYC],
 // [EventKindSealed], [EventKindContract], [EventKindCampaign], [EventKindAuthority], [EventKindEntitlement],
-// [EventKindFirmQuote], [EventKindApprovals], [EventKindPaymentOrder], [EventKindStandby].
+// [EventKindFirmQuote], [EventKindApprovals], [EventKindPaymentOrder], [EventKindStandby], [EventKindInterbank].
 type EventKind interface {
 	Value
 	isEventKind()
@@ -2173,6 +2173,11 @@ type EventKindPaymentOrder struct {
 // EventKindStandby: Of `standby`.
 type EventKindStandby struct {
 	Value StandbyEvent
+}
+
+// EventKindInterbank: Of `interbank`.
+type EventKindInterbank struct {
+	Value InterbankEvent
 }
 
 // Failure: Why a payment failed in a transaction that was applied all the same: a line of a payout, or a date of a
@@ -3089,7 +3094,7 @@ const (
 // [InstructionAgreement], [InstructionSettlement], [InstructionFX], [InstructionPolicy],
 // [InstructionDistribution], [InstructionKYC], [InstructionSealed], [InstructionContract], [InstructionCampaign],
 // [InstructionAuthority], [InstructionEntitlement], [InstructionFirmQuote], [InstructionApprovals],
-// [InstructionPaymentOrder], [InstructionStandby].
+// [InstructionPaymentOrder], [InstructionStandby], [InstructionInterbank].
 type Instruction interface {
 	Value
 	isInstruction()
@@ -3573,6 +3578,284 @@ type InstructionPaymentOrder struct {
 type InstructionStandby struct {
 	Value StandbyInstruction
 }
+
+// InstructionInterbank: An instruction of `interbank`.
+type InstructionInterbank struct {
+	Value InterbankInstruction
+}
+
+// InterbankBundle: An open bundle.
+type InterbankBundle struct {
+	// The instruction that sent it, which has its note and body.
+	Sent PaymentID
+	// The settlement account that sent it.
+	Payer AccountID
+	// The channel's currency.
+	Currency Asset
+	// The sum of its lines.
+	Total Amount
+	// The root of the tree of its lines.
+	Root Digest
+	// How it settles.
+	Mode InterbankMode
+	// When it expires (exclusive).
+	Expires Timestamp
+}
+
+// InterbankChannel: An ordered series of bundles from one bank to another.
+type InterbankChannel struct {
+	// The currency, which has a clearing.
+	Currency Asset
+	// The bank that sends.
+	From Institution
+	// The bank that receives.
+	To Institution
+	// The lane, from 0 to 15.
+	Lane uint8
+}
+
+// InterbankChannelState: A channel. It is never deleted, so no sequence number is used twice.
+type InterbankChannelState struct {
+	// The sequence number of the next bundle.
+	NextSequence uint64
+	// The bookmark of the last bundle.
+	Bookmark []byte
+	// The sequence numbers of the open bundles, in ascending order.
+	Open []uint64
+	// How many bundles were accepted.
+	Accepted uint64
+	// The number of the sender's obligation to which the last net bundle was added. It may have been settled since.
+	Obligation *uint64
+}
+
+// InterbankClosing: How a bundle closed. Only an accepted one pays anything.
+type InterbankClosing uint32
+
+// The values of InterbankClosing.
+const (
+	// The receiver accepted every line that the event does not list as rejected.
+	InterbankClosingAccepted InterbankClosing = 0
+	// The receiver rejected it as a whole.
+	InterbankClosingRejected InterbankClosing = 1
+	// The receiver did not answer in time.
+	InterbankClosingExpired InterbankClosing = 2
+	// The currency's issuer ended its reservation for a claw-back.
+	InterbankClosingCancelled InterbankClosing = 3
+	// It had no lines.
+	InterbankClosingEmpty InterbankClosing = 4
+)
+
+// InterbankEvent: An event. Every bundle has exactly one of each, an empty one both in the same instruction. It is
+// one of [InterbankEventSent], [InterbankEventClosed].
+type InterbankEvent interface {
+	Value
+	isInterbankEvent()
+}
+
+// InterbankEventSent: A bundle was sent. It covers the sender's books after `previous_bookmark`, up to `bookmark`.
+// `payer` and `payee` are the settlement accounts. Only an empty bundle can go to a bank without one, or come from
+// a bank's former one.
+type InterbankEventSent struct {
+	Channel          InterbankChannel
+	Sequence         uint64
+	Payer            AccountID
+	Payee            *AccountID
+	Total            Amount
+	Root             Digest
+	Mode             InterbankMode
+	Expires          Timestamp
+	PreviousBookmark []byte
+	Bookmark         []byte
+}
+
+// InterbankEventClosed: The bundle of the instruction `sent` closed. `settled` was paid, or added to the sender's
+// obligation with the number `obligation`. `accepted` counts the channel's accepted bundles so far, and `code` is
+// the reason of a whole rejection.
+type InterbankEventClosed struct {
+	Channel    InterbankChannel
+	Sequence   uint64
+	Sent       PaymentID
+	Payer      AccountID
+	Payee      *AccountID
+	Total      Amount
+	Root       Digest
+	Mode       InterbankMode
+	Closing    InterbankClosing
+	Settled    Amount
+	Rejected   []uint8
+	Code       *string
+	Obligation *uint64
+	Accepted   uint64
+}
+
+// InterbankInstruction: An instruction. It is one of [InterbankInstructionSend], [InterbankInstructionAccept],
+// [InterbankInstructionReject], [InterbankInstructionExpire].
+type InterbankInstruction interface {
+	Value
+	isInterbankInstruction()
+}
+
+// InterbankInstructionSend: Opens the channel's next bundle. The sender's settlement account signs. A bundle
+// without a body is empty: it has no note, a total and a root of zero, and only moves the bookmark.
+type InterbankInstructionSend struct {
+	Channel  InterbankChannel
+	Sequence uint64
+	Total    Amount
+	Root     Digest
+	Mode     InterbankMode
+	Expires  Timestamp
+	Bookmark []byte
+	Note     *SealedNote
+	Body     []byte
+}
+
+// InterbankInstructionAccept: Settles a bundle without the rejected lines, which are in ascending order. The
+// receiver's settlement account signs.
+type InterbankInstructionAccept struct {
+	Channel  InterbankChannel
+	Sequence uint64
+	Rejected []InterbankRejectedLine
+	Note     *SealedNote
+}
+
+// InterbankInstructionReject: Releases a whole bundle, with an ISO 20022 reason code. The receiver's settlement
+// account signs.
+type InterbankInstructionReject struct {
+	Channel  InterbankChannel
+	Sequence uint64
+	Code     string
+}
+
+// InterbankInstructionExpire: Releases a bundle that has expired. No party signs: nodes send it.
+type InterbankInstructionExpire struct {
+	Channel  InterbankChannel
+	Sequence uint64
+}
+
+// InterbankKey: A state key. It is one of [InterbankKeyChannel], [InterbankKeyBundle], [InterbankKeySender].
+type InterbankKey interface {
+	Value
+	isInterbankKey()
+}
+
+// InterbankKeyChannel: A channel on which something was sent.
+type InterbankKeyChannel InterbankChannel
+
+// InterbankKeyBundle: An open bundle, by its sequence number.
+type InterbankKeyBundle struct {
+	Channel InterbankChannel
+	Value   uint64
+}
+
+// InterbankKeySender: A bank that has sent a bundle in a currency.
+type InterbankKeySender struct {
+	Asset       Asset
+	Institution Institution
+}
+
+// InterbankMode: How an accepted bundle settles.
+type InterbankMode uint32
+
+// The values of InterbankMode.
+const (
+	// At once, from funds that were reserved when it was sent.
+	InterbankModeGross InterbankMode = 0
+	// As an obligation in the clearing, within the receiver's credit line.
+	InterbankModeNet InterbankMode = 1
+)
+
+// InterbankRefusal: Why an instruction is refused. It is one of [InterbankRefusalMalformed],
+// [InterbankRefusalWrongSequence], [InterbankRefusalChannelFull], [InterbankRefusalNoSealingKey],
+// [InterbankRefusalWrongReaders], [InterbankRefusalNoBundle], [InterbankRefusalAlreadyClosed],
+// [InterbankRefusalExpired], [InterbankRefusalNotExpired], [InterbankRefusalLineRepeated],
+// [InterbankRefusalLineNotProved], [InterbankRefusalRejectedAboveTotal].
+type InterbankRefusal interface {
+	Value
+	isInterbankRefusal()
+}
+
+// InterbankRefusalMalformed: The instruction can't work.
+type InterbankRefusalMalformed struct{}
+
+// InterbankRefusalWrongSequence: The channel's next sequence number is this one.
+type InterbankRefusalWrongSequence struct {
+	Value uint64
+}
+
+// InterbankRefusalChannelFull: The channel has its most open bundles.
+type InterbankRefusalChannelFull struct{}
+
+// InterbankRefusalNoSealingKey: This institution has published no sealing key.
+type InterbankRefusalNoSealingKey struct {
+	Value Institution
+}
+
+// InterbankRefusalWrongReaders: The note is not sealed to exactly the two banks and their auditors.
+type InterbankRefusalWrongReaders struct{}
+
+// InterbankRefusalNoBundle: The bundle with this sequence number was not sent.
+type InterbankRefusalNoBundle struct {
+	Value uint64
+}
+
+// InterbankRefusalAlreadyClosed: The bundle with this sequence number is closed.
+type InterbankRefusalAlreadyClosed struct {
+	Value uint64
+}
+
+// InterbankRefusalExpired: The bundle expired at this time.
+type InterbankRefusalExpired Timestamp
+
+// InterbankRefusalNotExpired: The bundle is open until this time.
+type InterbankRefusalNotExpired Timestamp
+
+// InterbankRefusalLineRepeated: The rejected line with this index is repeated or out of order.
+type InterbankRefusalLineRepeated struct {
+	Value uint8
+}
+
+// InterbankRefusalLineNotProved: The path of the rejected line with this index does not lead to the bundle's root.
+type InterbankRefusalLineNotProved struct {
+	Value uint8
+}
+
+// InterbankRefusalRejectedAboveTotal: The rejected lines add up to more than the bundle's total.
+type InterbankRefusalRejectedAboveTotal struct{}
+
+// InterbankRejectedLine: A line that the receiver rejects, with the proof of its amount.
+type InterbankRejectedLine struct {
+	// Its position in the bundle, from 0.
+	Index uint8
+	// Its amount.
+	Amount Amount
+	// The hash of everything else in the line.
+	Inner Digest
+	// The 7 siblings from its leaf upwards.
+	Path []Digest
+}
+
+// InterbankSender: A bank that has sent a bundle. The entry is never deleted, so the bank can give up on payments
+// after it has left the clearing.
+type InterbankSender struct {
+	// Its settlement account, or the last one that it had.
+	Account AccountID
+}
+
+// InterbankState: A state entry. It is one of [InterbankStateChannel], [InterbankStateBundle],
+// [InterbankStateSender].
+type InterbankState interface {
+	Value
+	isInterbankState()
+}
+
+// InterbankStateChannel: Of `Key::Channel`.
+type InterbankStateChannel InterbankChannelState
+
+// InterbankStateBundle: Of `Key::Bundle`.
+type InterbankStateBundle InterbankBundle
+
+// InterbankStateSender: Of `Key::Sender`.
+type InterbankStateSender InterbankSender
 
 // Invariant: A rule that no transaction breaks. The tags are part of the format: new ones are added at the end.
 type Invariant uint32
@@ -5800,7 +6083,7 @@ type Refusal struct {
 // [RefusalReasonSettlement], [RefusalReasonFX], [RefusalReasonPolicy], [RefusalReasonDistribution],
 // [RefusalReasonKYC], [RefusalReasonSealed], [RefusalReasonContract], [RefusalReasonCampaign],
 // [RefusalReasonAuthority], [RefusalReasonEntitlement], [RefusalReasonFirmQuote], [RefusalReasonApprovals],
-// [RefusalReasonPaymentOrder], [RefusalReasonStandby].
+// [RefusalReasonPaymentOrder], [RefusalReasonStandby], [RefusalReasonInterbank].
 type RefusalReason interface {
 	Value
 	isRefusalReason()
@@ -6450,6 +6733,11 @@ type RefusalReasonStandby struct {
 	Value StandbyRefusal
 }
 
+// RefusalReasonInterbank: Of `interbank`.
+type RefusalReasonInterbank struct {
+	Value InterbankRefusal
+}
+
 // RequestState: A request as the ledger keeps it.
 type RequestState struct {
 	// What is asked for.
@@ -6583,6 +6871,8 @@ const (
 	RestrictedKeyPermissionRecord RestrictedKeyPermission = 11
 	// For an institution: creating and minting vouchers and points whose codes begin with the key's prefix.
 	RestrictedKeyPermissionCampaign RestrictedKeyPermission = 12
+	// For a settlement account: sending, accepting and rejecting interbank bundles. From protocol 4.
+	RestrictedKeyPermissionInterbank RestrictedKeyPermission = 13
 )
 
 // RestrictedKeyRefusal: Why a restricted key can't be used, granted or revoked. It is one of
@@ -7507,7 +7797,7 @@ type StandingOrderTerms struct {
 // [StateKeyPaymentReturn], [StateKeyMandate], [StateKeyStandingOrder], [StateKeyAttestation], [StateKeyAgreement],
 // [StateKeySettlement], [StateKeyFX], [StateKeyPolicy], [StateKeyDistribution], [StateKeyKYC], [StateKeySealed],
 // [StateKeyContract], [StateKeyCampaign], [StateKeyAuthority], [StateKeyEntitlement], [StateKeyFirmQuote],
-// [StateKeyApprovals], [StateKeyPaymentOrder], [StateKeyStandby].
+// [StateKeyApprovals], [StateKeyPaymentOrder], [StateKeyStandby], [StateKeyInterbank].
 type StateKey interface {
 	Value
 	isStateKey()
@@ -7736,6 +8026,11 @@ type StateKeyPaymentOrder PaymentOrderKey
 // StateKeyStandby: Of `standby`.
 type StateKeyStandby StandbyKey
 
+// StateKeyInterbank: Of `interbank`.
+type StateKeyInterbank struct {
+	Value InterbankKey
+}
+
 // StateProof: What the state says about one key, and the way to the state root.
 type StateProof struct {
 	// The key.
@@ -7760,7 +8055,8 @@ type StateProof struct {
 // [StateValueStandingOrder], [StateValueAttestation], [StateValueAgreement], [StateValueSettlement],
 // [StateValueFX], [StateValuePolicy], [StateValueDistribution], [StateValueKYC], [StateValueSealed],
 // [StateValueContract], [StateValueCampaign], [StateValueAuthority], [StateValueEntitlement],
-// [StateValueFirmQuote], [StateValueApprovals], [StateValuePaymentOrder], [StateValueStandby].
+// [StateValueFirmQuote], [StateValueApprovals], [StateValuePaymentOrder], [StateValueStandby],
+// [StateValueInterbank].
 type StateValue interface {
 	Value
 	isStateValue()
@@ -7951,6 +8247,11 @@ type StateValuePaymentOrder struct {
 
 // StateValueStandby: Of `standby`.
 type StateValueStandby StandbyState
+
+// StateValueInterbank: Of `interbank`.
+type StateValueInterbank struct {
+	Value InterbankState
+}
 
 // Statement: What a proof is about. It is one of [StatementState], [StatementReceipt], [StatementLine].
 type Statement interface {

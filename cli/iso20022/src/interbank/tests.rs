@@ -8,7 +8,7 @@ fn payment() -> Transaction {
     let [street, building, post_code, town, country, other] =
         ["Na Příkopě", "28", "115 03", "Praha", "CZ", "3rd floor"].map(str::to_owned);
     let address = Address { street, building, post_code, town, country, other };
-    let [iban, bic, member] = ["DE89370400440532013000", "COBADEFFXXX", "AB"].map(str::to_owned);
+    let [iban, bic, member] = ["DE89370400440532013000", "COBADEFF370", "AB"].map(str::to_owned);
     let debtor = Party { name: MARKUP.to_owned(), address, iban, bic, member, ..Party::default() };
     let [name, account, member] = ["Bob", "CD23-2002", "CD"].map(str::to_owned);
     let creditor = Party { name, account, member, ..Party::default() };

@@ -31,6 +31,8 @@ from syndic.wire import (
     HEIGHT,
     HOLD_ID,
     HOLD_TERMS,
+    INTERBANK_CHANNEL,
+    INTERBANK_MODE,
     KEY_SET,
     MANDATE_ID,
     MANDATE_LIMIT,
@@ -89,6 +91,8 @@ from syndic.wire import (
     Height,
     HoldId,
     HoldTerms,
+    InterbankChannel,
+    InterbankMode,
     KeySet,
     MandateId,
     MandateLimit,
@@ -2704,6 +2708,41 @@ STANDBY_KEY: codec.Codec[StandbyKey] = codec.INSTITUTION
 
 
 @dataclass(frozen=True)
+class InterbankKeyChannel:
+    """A channel on which something was sent."""
+
+    value: InterbankChannel
+
+
+@dataclass(frozen=True, kw_only=True)
+class InterbankKeyBundle:
+    """An open bundle, by its sequence number."""
+
+    channel: InterbankChannel
+    value: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class InterbankKeySender:
+    """A bank that has sent a bundle in a currency."""
+
+    asset: str
+    institution: str
+
+
+#: A state key.
+InterbankKey: TypeAlias = InterbankKeyChannel | InterbankKeyBundle | InterbankKeySender
+INTERBANK_KEY: codec.Codec[InterbankKey] = codec.Union(
+    "InterbankKey",
+    {
+        0: codec.Struct(InterbankKeyChannel, value=INTERBANK_CHANNEL),
+        1: codec.Struct(InterbankKeyBundle, channel=INTERBANK_CHANNEL, value=codec.U64),
+        2: codec.Struct(InterbankKeySender, asset=codec.ASSET, institution=codec.INSTITUTION),
+    },
+)
+
+
+@dataclass(frozen=True)
 class StateKeyParameters:
     """The consortium's parameters."""
 
@@ -3079,6 +3118,13 @@ class StateKeyStandby:
     value: StandbyKey
 
 
+@dataclass(frozen=True)
+class StateKeyInterbank:
+    """Of `interbank`."""
+
+    value: InterbankKey
+
+
 #: What a value of the state is about. The tags are part of the format.
 StateKey: TypeAlias = (
     StateKeyParameters
@@ -3135,6 +3181,7 @@ StateKey: TypeAlias = (
     | StateKeyApprovals
     | StateKeyPaymentOrder
     | StateKeyStandby
+    | StateKeyInterbank
 )
 STATE_KEY: codec.Codec[StateKey] = codec.Union(
     "StateKey",
@@ -3193,6 +3240,7 @@ STATE_KEY: codec.Codec[StateKey] = codec.Union(
         51: codec.Struct(StateKeyApprovals, value=APPROVALS_KEY),
         52: codec.Struct(StateKeyPaymentOrder, value=PAYMENT_ORDER_KEY),
         53: codec.Struct(StateKeyStandby, value=STANDBY_KEY),
+        54: codec.Struct(StateKeyInterbank, value=INTERBANK_KEY),
     },
 )
 
@@ -4209,6 +4257,105 @@ StandbyEvent: TypeAlias = NoReturn
 STANDBY_EVENT: codec.Codec[StandbyEvent] = codec.Union("StandbyEvent", {})
 
 
+class InterbankClosing(enum.Enum):
+    """How a bundle closed. Only an accepted one pays anything."""
+
+    #: The receiver accepted every line that the event does not list as rejected.
+    ACCEPTED = 0
+    #: The receiver rejected it as a whole.
+    REJECTED = 1
+    #: The receiver did not answer in time.
+    EXPIRED = 2
+    #: The currency's issuer ended its reservation for a claw-back.
+    CANCELLED = 3
+    #: It had no lines.
+    EMPTY = 4
+
+
+INTERBANK_CLOSING: codec.Codec[InterbankClosing] = codec.Enum(InterbankClosing)
+
+
+@dataclass(frozen=True, kw_only=True)
+class InterbankEventSent:
+    """A bundle was sent. It covers the sender's books after `previous_bookmark`, up to `bookmark`. `payer` and
+    `payee` are the settlement accounts. Only an empty bundle can go to a bank without one, or come from a bank's
+    former one.
+    """
+
+    channel: InterbankChannel
+    sequence: int
+    payer: AccountId
+    payee: AccountId | None = None
+    total: Amount
+    root: Digest
+    mode: InterbankMode
+    expires: Timestamp
+    previous_bookmark: bytes
+    bookmark: bytes
+
+
+@dataclass(frozen=True, kw_only=True)
+class InterbankEventClosed:
+    """The bundle of the instruction `sent` closed. `settled` was paid, or added to the sender's obligation with the
+    number `obligation`. `accepted` counts the channel's accepted bundles so far, and `code` is the reason of a whole
+    rejection.
+    """
+
+    channel: InterbankChannel
+    sequence: int
+    sent: PaymentId
+    payer: AccountId
+    payee: AccountId | None = None
+    total: Amount
+    root: Digest
+    mode: InterbankMode
+    closing: InterbankClosing
+    settled: Amount
+    rejected: Sequence[int]
+    code: str | None = None
+    obligation: int | None = None
+    accepted: int
+
+
+#: An event. Every bundle has exactly one of each, an empty one both in the same instruction.
+InterbankEvent: TypeAlias = InterbankEventSent | InterbankEventClosed
+INTERBANK_EVENT: codec.Codec[InterbankEvent] = codec.Union(
+    "InterbankEvent",
+    {
+        0: codec.Struct(
+            InterbankEventSent,
+            channel=INTERBANK_CHANNEL,
+            sequence=codec.U64,
+            payer=ACCOUNT_ID,
+            payee=codec.Option(ACCOUNT_ID),
+            total=AMOUNT,
+            root=DIGEST,
+            mode=INTERBANK_MODE,
+            expires=TIMESTAMP,
+            previous_bookmark=codec.Bytes(64),
+            bookmark=codec.Bytes(64),
+        ),
+        1: codec.Struct(
+            InterbankEventClosed,
+            channel=INTERBANK_CHANNEL,
+            sequence=codec.U64,
+            sent=PAYMENT_ID,
+            payer=ACCOUNT_ID,
+            payee=codec.Option(ACCOUNT_ID),
+            total=AMOUNT,
+            root=DIGEST,
+            mode=INTERBANK_MODE,
+            closing=INTERBANK_CLOSING,
+            settled=AMOUNT,
+            rejected=codec.List(128, codec.U8),
+            code=codec.Option(codec.Text(4)),
+            obligation=codec.Option(codec.U64),
+            accepted=codec.U64,
+        ),
+    },
+)
+
+
 @dataclass(frozen=True)
 class EventKindIdempotency:
     """Of `idempotency`."""
@@ -4384,6 +4531,13 @@ class EventKindStandby:
     value: StandbyEvent
 
 
+@dataclass(frozen=True)
+class EventKindInterbank:
+    """Of `interbank`."""
+
+    value: InterbankEvent
+
+
 #: An event, by its family.
 EventKind: TypeAlias = (
     EventKindIdempotency
@@ -4411,6 +4565,7 @@ EventKind: TypeAlias = (
     | EventKindApprovals
     | EventKindPaymentOrder
     | EventKindStandby
+    | EventKindInterbank
 )
 EVENT_KIND: codec.Codec[EventKind] = codec.Union(
     "EventKind",
@@ -4440,6 +4595,7 @@ EVENT_KIND: codec.Codec[EventKind] = codec.Union(
         22: codec.Struct(EventKindApprovals, value=APPROVALS_EVENT),
         23: codec.Struct(EventKindPaymentOrder, value=PAYMENT_ORDER_EVENT),
         24: codec.Struct(EventKindStandby, value=STANDBY_EVENT),
+        25: codec.Struct(EventKindInterbank, value=INTERBANK_EVENT),
     },
 )
 
@@ -5165,6 +5321,226 @@ INSTITUTION_STATE: codec.Codec[InstitutionState] = codec.Struct(
     unjailed=codec.Option(EPOCH),
     offence=codec.Option(OFFENCE),
     settled=codec.List(8, DIGEST),
+)
+
+
+@dataclass(frozen=True, kw_only=True)
+class InterbankBundle:
+    """An open bundle."""
+
+    #: The instruction that sent it, which has its note and body.
+    sent: PaymentId
+    #: The settlement account that sent it.
+    payer: AccountId
+    #: The channel's currency.
+    currency: str
+    #: The sum of its lines.
+    total: Amount
+    #: The root of the tree of its lines.
+    root: Digest
+    #: How it settles.
+    mode: InterbankMode
+    #: When it expires (exclusive).
+    expires: Timestamp
+
+
+INTERBANK_BUNDLE: codec.Codec[InterbankBundle] = codec.Struct(
+    InterbankBundle,
+    version=codec.Version(1),
+    sent=PAYMENT_ID,
+    payer=ACCOUNT_ID,
+    currency=codec.ASSET,
+    total=AMOUNT,
+    root=DIGEST,
+    mode=INTERBANK_MODE,
+    expires=TIMESTAMP,
+)
+
+
+@dataclass(frozen=True, kw_only=True)
+class InterbankChannelState:
+    """A channel. It is never deleted, so no sequence number is used twice."""
+
+    #: The sequence number of the next bundle.
+    next_sequence: int
+    #: The bookmark of the last bundle.
+    bookmark: bytes
+    #: The sequence numbers of the open bundles, in ascending order.
+    open: Sequence[int]
+    #: How many bundles were accepted.
+    accepted: int
+    #: The number of the sender's obligation to which the last net bundle was added. It may have been settled since.
+    obligation: int | None = None
+
+
+INTERBANK_CHANNEL_STATE: codec.Codec[InterbankChannelState] = codec.Struct(
+    InterbankChannelState,
+    version=codec.Version(1),
+    next_sequence=codec.U64,
+    bookmark=codec.Bytes(64),
+    open=codec.List(16, codec.U64),
+    accepted=codec.U64,
+    obligation=codec.Option(codec.U64),
+)
+
+
+@dataclass(frozen=True)
+class InterbankRefusalMalformed:
+    """The instruction can't work."""
+
+
+@dataclass(frozen=True)
+class InterbankRefusalWrongSequence:
+    """The channel's next sequence number is this one."""
+
+    value: int
+
+
+@dataclass(frozen=True)
+class InterbankRefusalChannelFull:
+    """The channel has its most open bundles."""
+
+
+@dataclass(frozen=True)
+class InterbankRefusalNoSealingKey:
+    """This institution has published no sealing key."""
+
+    value: str
+
+
+@dataclass(frozen=True)
+class InterbankRefusalWrongReaders:
+    """The note is not sealed to exactly the two banks and their auditors."""
+
+
+@dataclass(frozen=True)
+class InterbankRefusalNoBundle:
+    """The bundle with this sequence number was not sent."""
+
+    value: int
+
+
+@dataclass(frozen=True)
+class InterbankRefusalAlreadyClosed:
+    """The bundle with this sequence number is closed."""
+
+    value: int
+
+
+@dataclass(frozen=True)
+class InterbankRefusalExpired:
+    """The bundle expired at this time."""
+
+    value: Timestamp
+
+
+@dataclass(frozen=True)
+class InterbankRefusalNotExpired:
+    """The bundle is open until this time."""
+
+    value: Timestamp
+
+
+@dataclass(frozen=True)
+class InterbankRefusalLineRepeated:
+    """The rejected line with this index is repeated or out of order."""
+
+    value: int
+
+
+@dataclass(frozen=True)
+class InterbankRefusalLineNotProved:
+    """The path of the rejected line with this index does not lead to the bundle's root."""
+
+    value: int
+
+
+@dataclass(frozen=True)
+class InterbankRefusalRejectedAboveTotal:
+    """The rejected lines add up to more than the bundle's total."""
+
+
+#: Why an instruction is refused.
+InterbankRefusal: TypeAlias = (
+    InterbankRefusalMalformed
+    | InterbankRefusalWrongSequence
+    | InterbankRefusalChannelFull
+    | InterbankRefusalNoSealingKey
+    | InterbankRefusalWrongReaders
+    | InterbankRefusalNoBundle
+    | InterbankRefusalAlreadyClosed
+    | InterbankRefusalExpired
+    | InterbankRefusalNotExpired
+    | InterbankRefusalLineRepeated
+    | InterbankRefusalLineNotProved
+    | InterbankRefusalRejectedAboveTotal
+)
+INTERBANK_REFUSAL: codec.Codec[InterbankRefusal] = codec.Union(
+    "InterbankRefusal",
+    {
+        0: codec.Struct(InterbankRefusalMalformed),
+        1: codec.Struct(InterbankRefusalWrongSequence, value=codec.U64),
+        2: codec.Struct(InterbankRefusalChannelFull),
+        3: codec.Struct(InterbankRefusalNoSealingKey, value=codec.INSTITUTION),
+        4: codec.Struct(InterbankRefusalWrongReaders),
+        5: codec.Struct(InterbankRefusalNoBundle, value=codec.U64),
+        6: codec.Struct(InterbankRefusalAlreadyClosed, value=codec.U64),
+        7: codec.Struct(InterbankRefusalExpired, value=TIMESTAMP),
+        8: codec.Struct(InterbankRefusalNotExpired, value=TIMESTAMP),
+        9: codec.Struct(InterbankRefusalLineRepeated, value=codec.U8),
+        10: codec.Struct(InterbankRefusalLineNotProved, value=codec.U8),
+        11: codec.Struct(InterbankRefusalRejectedAboveTotal),
+    },
+)
+
+
+@dataclass(frozen=True)
+class InterbankSender:
+    """A bank that has sent a bundle. The entry is never deleted, so the bank can give up on payments after it has
+    left the clearing.
+    """
+
+    #: Its settlement account, or the last one that it had.
+    account: AccountId
+
+
+INTERBANK_SENDER: codec.Codec[InterbankSender] = codec.Struct(
+    InterbankSender,
+    version=codec.Version(1),
+    account=ACCOUNT_ID,
+)
+
+
+@dataclass(frozen=True)
+class InterbankStateChannel:
+    """Of `Key::Channel`."""
+
+    value: InterbankChannelState
+
+
+@dataclass(frozen=True)
+class InterbankStateBundle:
+    """Of `Key::Bundle`."""
+
+    value: InterbankBundle
+
+
+@dataclass(frozen=True)
+class InterbankStateSender:
+    """Of `Key::Sender`."""
+
+    value: InterbankSender
+
+
+#: A state entry.
+InterbankState: TypeAlias = InterbankStateChannel | InterbankStateBundle | InterbankStateSender
+INTERBANK_STATE: codec.Codec[InterbankState] = codec.Union(
+    "InterbankState",
+    {
+        0: codec.Struct(InterbankStateChannel, value=INTERBANK_CHANNEL_STATE),
+        1: codec.Struct(InterbankStateBundle, value=INTERBANK_BUNDLE),
+        2: codec.Struct(InterbankStateSender, value=INTERBANK_SENDER),
+    },
 )
 
 
@@ -7545,6 +7921,13 @@ class RefusalReasonStandby:
     value: StandbyRefusal
 
 
+@dataclass(frozen=True)
+class RefusalReasonInterbank:
+    """Of `interbank`."""
+
+    value: InterbankRefusal
+
+
 #: Why the ledger refused an instruction. The tags are part of the format: new ones are added at the end.
 RefusalReason: TypeAlias = (
     RefusalReasonUnauthorised
@@ -7676,6 +8059,7 @@ RefusalReason: TypeAlias = (
     | RefusalReasonApprovals
     | RefusalReasonPaymentOrder
     | RefusalReasonStandby
+    | RefusalReasonInterbank
 )
 REFUSAL_REASON: codec.Codec[RefusalReason] = codec.Union(
     "RefusalReason",
@@ -7821,6 +8205,7 @@ REFUSAL_REASON: codec.Codec[RefusalReason] = codec.Union(
         126: codec.Struct(RefusalReasonApprovals, value=APPROVALS_REFUSAL),
         127: codec.Struct(RefusalReasonPaymentOrder, value=PAYMENT_ORDER_REFUSAL),
         128: codec.Struct(RefusalReasonStandby, value=STANDBY_REFUSAL),
+        129: codec.Struct(RefusalReasonInterbank, value=INTERBANK_REFUSAL),
     },
 )
 
@@ -9572,6 +9957,13 @@ class StateValueStandby:
     value: StandbyState
 
 
+@dataclass(frozen=True)
+class StateValueInterbank:
+    """Of `interbank`."""
+
+    value: InterbankState
+
+
 #: A value of the state.
 StateValue: TypeAlias = (
     StateValueParameters
@@ -9628,6 +10020,7 @@ StateValue: TypeAlias = (
     | StateValueApprovals
     | StateValuePaymentOrder
     | StateValueStandby
+    | StateValueInterbank
 )
 STATE_VALUE: codec.Codec[StateValue] = codec.Union(
     "StateValue",
@@ -9686,5 +10079,6 @@ STATE_VALUE: codec.Codec[StateValue] = codec.Union(
         51: codec.Struct(StateValueApprovals, value=APPROVALS_STATE),
         52: codec.Struct(StateValuePaymentOrder, value=PAYMENT_ORDER_STATE),
         53: codec.Struct(StateValueStandby, value=STANDBY_STATE),
+        54: codec.Struct(StateValueInterbank, value=INTERBANK_STATE),
     },
 )

@@ -1343,6 +1343,8 @@ class RestrictedKeyPermission(enum.Enum):
     RECORD = 11
     #: For an institution: creating and minting vouchers and points whose codes begin with the key's prefix.
     CAMPAIGN = 12
+    #: For a settlement account: sending, accepting and rejecting interbank bundles. From protocol 4.
+    INTERBANK = 13
 
 
 RESTRICTED_KEY_PERMISSION: codec.Codec[RestrictedKeyPermission] = codec.Enum(RestrictedKeyPermission)
@@ -3900,6 +3902,142 @@ STANDBY_INSTRUCTION: codec.Codec[StandbyInstruction] = codec.Union(
 
 
 @dataclass(frozen=True, kw_only=True)
+class InterbankChannel:
+    """An ordered series of bundles from one bank to another."""
+
+    #: The currency, which has a clearing.
+    currency: str
+    #: The bank that sends.
+    from_: str
+    #: The bank that receives.
+    to: str
+    #: The lane, from 0 to 15.
+    lane: int
+
+
+INTERBANK_CHANNEL: codec.Codec[InterbankChannel] = codec.Struct(
+    InterbankChannel,
+    currency=codec.ASSET,
+    from_=codec.INSTITUTION,
+    to=codec.INSTITUTION,
+    lane=codec.U8,
+)
+
+
+class InterbankMode(enum.Enum):
+    """How an accepted bundle settles."""
+
+    #: At once, from funds that were reserved when it was sent.
+    GROSS = 0
+    #: As an obligation in the clearing, within the receiver's credit line.
+    NET = 1
+
+
+INTERBANK_MODE: codec.Codec[InterbankMode] = codec.Enum(InterbankMode)
+
+
+@dataclass(frozen=True, kw_only=True)
+class InterbankRejectedLine:
+    """A line that the receiver rejects, with the proof of its amount."""
+
+    #: Its position in the bundle, from 0.
+    index: int
+    #: Its amount.
+    amount: Amount
+    #: The hash of everything else in the line.
+    inner: Digest
+    #: The 7 siblings from its leaf upwards.
+    path: Sequence[Digest]
+
+
+INTERBANK_REJECTED_LINE: codec.Codec[InterbankRejectedLine] = codec.Struct(
+    InterbankRejectedLine,
+    index=codec.U8,
+    amount=AMOUNT,
+    inner=DIGEST,
+    path=codec.List(7, DIGEST),
+)
+
+
+@dataclass(frozen=True, kw_only=True)
+class InterbankInstructionSend:
+    """Opens the channel's next bundle. The sender's settlement account signs. A bundle without a body is empty: it
+    has no note, a total and a root of zero, and only moves the bookmark.
+    """
+
+    channel: InterbankChannel
+    sequence: int
+    total: Amount
+    root: Digest
+    mode: InterbankMode
+    expires: Timestamp
+    bookmark: bytes
+    note: SealedNote | None = None
+    body: bytes
+
+
+@dataclass(frozen=True, kw_only=True)
+class InterbankInstructionAccept:
+    """Settles a bundle without the rejected lines, which are in ascending order. The receiver's settlement account
+    signs.
+    """
+
+    channel: InterbankChannel
+    sequence: int
+    rejected: Sequence[InterbankRejectedLine]
+    note: SealedNote | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class InterbankInstructionReject:
+    """Releases a whole bundle, with an ISO 20022 reason code. The receiver's settlement account signs."""
+
+    channel: InterbankChannel
+    sequence: int
+    code: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class InterbankInstructionExpire:
+    """Releases a bundle that has expired. No party signs: nodes send it."""
+
+    channel: InterbankChannel
+    sequence: int
+
+
+#: An instruction.
+InterbankInstruction: TypeAlias = (
+    InterbankInstructionSend | InterbankInstructionAccept | InterbankInstructionReject | InterbankInstructionExpire
+)
+INTERBANK_INSTRUCTION: codec.Codec[InterbankInstruction] = codec.Union(
+    "InterbankInstruction",
+    {
+        0: codec.Struct(
+            InterbankInstructionSend,
+            channel=INTERBANK_CHANNEL,
+            sequence=codec.U64,
+            total=AMOUNT,
+            root=DIGEST,
+            mode=INTERBANK_MODE,
+            expires=TIMESTAMP,
+            bookmark=codec.Bytes(64),
+            note=codec.Option(SEALED_NOTE),
+            body=codec.Bytes(49152),
+        ),
+        1: codec.Struct(
+            InterbankInstructionAccept,
+            channel=INTERBANK_CHANNEL,
+            sequence=codec.U64,
+            rejected=codec.List(128, INTERBANK_REJECTED_LINE),
+            note=codec.Option(SEALED_NOTE),
+        ),
+        2: codec.Struct(InterbankInstructionReject, channel=INTERBANK_CHANNEL, sequence=codec.U64, code=codec.Text(4)),
+        3: codec.Struct(InterbankInstructionExpire, channel=INTERBANK_CHANNEL, sequence=codec.U64),
+    },
+)
+
+
+@dataclass(frozen=True, kw_only=True)
 class InstructionAccountOpen:
     """An institution opens an account under its code."""
 
@@ -4535,6 +4673,13 @@ class InstructionStandby:
     value: StandbyInstruction
 
 
+@dataclass(frozen=True)
+class InstructionInterbank:
+    """An instruction of `interbank`."""
+
+    value: InterbankInstruction
+
+
 #: What a transaction asks for. The order of the variants is part of the wire format.
 Instruction: TypeAlias = (
     InstructionAccountOpen
@@ -4605,6 +4750,7 @@ Instruction: TypeAlias = (
     | InstructionApprovals
     | InstructionPaymentOrder
     | InstructionStandby
+    | InstructionInterbank
 )
 INSTRUCTION: codec.Codec[Instruction] = codec.Union(
     "Instruction",
@@ -4727,6 +4873,7 @@ INSTRUCTION: codec.Codec[Instruction] = codec.Union(
         65: codec.Struct(InstructionApprovals, value=APPROVALS_INSTRUCTION),
         66: codec.Struct(InstructionPaymentOrder, value=PAYMENT_ORDER_INSTRUCTION),
         67: codec.Struct(InstructionStandby, value=STANDBY_INSTRUCTION),
+        68: codec.Struct(InstructionInterbank, value=INTERBANK_INSTRUCTION),
     },
 )
 

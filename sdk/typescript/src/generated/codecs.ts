@@ -959,6 +959,7 @@ export const EventKind: c.Codec<t.EventKind> = /* @__PURE__ */ c.lazy(() =>
     Approvals: [22, c.struct({ value: ApprovalsEvent })],
     PaymentOrder: [23, c.struct({ value: PaymentOrderEvent })],
     Standby: [24, c.struct({ value: StandbyEvent })],
+    Interbank: [25, c.struct({ value: InterbankEvent })],
   }),
 );
 
@@ -1469,6 +1470,151 @@ export const Instruction: c.Codec<t.Instruction> = /* @__PURE__ */ c.lazy(() =>
     Approvals: [65, c.struct({ value: ApprovalsInstruction })],
     PaymentOrder: [66, c.struct({ value: PaymentOrderInstruction })],
     Standby: [67, c.struct({ value: StandbyInstruction })],
+    Interbank: [68, c.struct({ value: InterbankInstruction })],
+  }),
+);
+
+export const InterbankBundle: c.Codec<t.InterbankBundle> = /* @__PURE__ */ c.lazy(() =>
+  c.struct({
+    version: c.version(1),
+    sent: PaymentId,
+    payer: AccountId,
+    currency: w.asset,
+    total: Amount,
+    root: Digest,
+    mode: InterbankMode,
+    expires: Timestamp,
+  }),
+);
+
+export const InterbankChannel: c.Codec<t.InterbankChannel> = /* @__PURE__ */ c.lazy(() =>
+  c.struct({
+    currency: w.asset,
+    from: w.institution,
+    to: w.institution,
+    lane: c.u8,
+  }),
+);
+
+export const InterbankChannelState: c.Codec<t.InterbankChannelState> = /* @__PURE__ */ c.lazy(() =>
+  c.struct({
+    version: c.version(1),
+    nextSequence: c.u64,
+    bookmark: c.bytes(64),
+    open: c.list(16, c.u64),
+    accepted: c.u64,
+    obligation: c.option(c.u64),
+  }),
+);
+
+export const InterbankClosing: c.Codec<t.InterbankClosing> = /* @__PURE__ */ c.lazy(() =>
+  c.names({ Accepted: 0, Rejected: 1, Expired: 2, Cancelled: 3, Empty: 4 }),
+);
+
+export const InterbankEvent: c.Codec<t.InterbankEvent> = /* @__PURE__ */ c.lazy(() =>
+  c.union({
+    Sent: [0, c.struct({
+      channel: InterbankChannel,
+      sequence: c.u64,
+      payer: AccountId,
+      payee: c.option(AccountId),
+      total: Amount,
+      root: Digest,
+      mode: InterbankMode,
+      expires: Timestamp,
+      previousBookmark: c.bytes(64),
+      bookmark: c.bytes(64),
+    })],
+    Closed: [1, c.struct({
+      channel: InterbankChannel,
+      sequence: c.u64,
+      sent: PaymentId,
+      payer: AccountId,
+      payee: c.option(AccountId),
+      total: Amount,
+      root: Digest,
+      mode: InterbankMode,
+      closing: InterbankClosing,
+      settled: Amount,
+      rejected: c.list(128, c.u8),
+      code: c.option(c.text(4)),
+      obligation: c.option(c.u64),
+      accepted: c.u64,
+    })],
+  }),
+);
+
+export const InterbankInstruction: c.Codec<t.InterbankInstruction> = /* @__PURE__ */ c.lazy(() =>
+  c.union({
+    Send: [0, c.struct({
+      channel: InterbankChannel,
+      sequence: c.u64,
+      total: Amount,
+      root: Digest,
+      mode: InterbankMode,
+      expires: Timestamp,
+      bookmark: c.bytes(64),
+      note: c.option(SealedNote),
+      body: c.bytes(49152),
+    })],
+    Accept: [1, c.struct({
+      channel: InterbankChannel,
+      sequence: c.u64,
+      rejected: c.list(128, InterbankRejectedLine),
+      note: c.option(SealedNote),
+    })],
+    Reject: [2, c.struct({ channel: InterbankChannel, sequence: c.u64, code: c.text(4) })],
+    Expire: [3, c.struct({ channel: InterbankChannel, sequence: c.u64 })],
+  }),
+);
+
+export const InterbankKey: c.Codec<t.InterbankKey> = /* @__PURE__ */ c.lazy(() =>
+  c.union({
+    Channel: [0, InterbankChannel],
+    Bundle: [1, c.struct({ channel: InterbankChannel, value: c.u64 })],
+    Sender: [2, c.struct({ asset: w.asset, institution: w.institution })],
+  }),
+);
+
+export const InterbankMode: c.Codec<t.InterbankMode> = /* @__PURE__ */ c.lazy(() =>
+  c.names({ Gross: 0, Net: 1 }),
+);
+
+export const InterbankRefusal: c.Codec<t.InterbankRefusal> = /* @__PURE__ */ c.lazy(() =>
+  c.union({
+    Malformed: [0],
+    WrongSequence: [1, c.struct({ value: c.u64 })],
+    ChannelFull: [2],
+    NoSealingKey: [3, c.struct({ value: w.institution })],
+    WrongReaders: [4],
+    NoBundle: [5, c.struct({ value: c.u64 })],
+    AlreadyClosed: [6, c.struct({ value: c.u64 })],
+    Expired: [7, c.struct({ value: Timestamp })],
+    NotExpired: [8, c.struct({ value: Timestamp })],
+    LineRepeated: [9, c.struct({ value: c.u8 })],
+    LineNotProved: [10, c.struct({ value: c.u8 })],
+    RejectedAboveTotal: [11],
+  }),
+);
+
+export const InterbankRejectedLine: c.Codec<t.InterbankRejectedLine> = /* @__PURE__ */ c.lazy(() =>
+  c.struct({
+    index: c.u8,
+    amount: Amount,
+    inner: Digest,
+    path: c.list(7, Digest),
+  }),
+);
+
+export const InterbankSender: c.Codec<t.InterbankSender> = /* @__PURE__ */ c.lazy(() =>
+  c.struct({ version: c.version(1), account: AccountId }),
+);
+
+export const InterbankState: c.Codec<t.InterbankState> = /* @__PURE__ */ c.lazy(() =>
+  c.union({
+    Channel: [0, InterbankChannelState],
+    Bundle: [1, InterbankBundle],
+    Sender: [2, InterbankSender],
   }),
 );
 
@@ -2643,6 +2789,7 @@ export const RefusalReason: c.Codec<t.RefusalReason> = /* @__PURE__ */ c.lazy(()
     Approvals: [126, c.struct({ value: ApprovalsRefusal })],
     PaymentOrder: [127, c.struct({ value: PaymentOrderRefusal })],
     Standby: [128, c.struct({ value: StandbyRefusal })],
+    Interbank: [129, c.struct({ value: InterbankRefusal })],
   }),
 );
 
@@ -2701,6 +2848,7 @@ export const RestrictedKeyPermission: c.Codec<t.RestrictedKeyPermission> = /* @_
     Reverse: 10,
     Record: 11,
     Campaign: 12,
+    Interbank: 13,
   }),
 );
 
@@ -3232,6 +3380,7 @@ export const StateKey: c.Codec<t.StateKey> = /* @__PURE__ */ c.lazy(() =>
     Approvals: [51, ApprovalsKey],
     PaymentOrder: [52, PaymentOrderKey],
     Standby: [53, c.struct({ value: StandbyKey })],
+    Interbank: [54, c.struct({ value: InterbankKey })],
   }),
 );
 
@@ -3300,6 +3449,7 @@ export const StateValue: c.Codec<t.StateValue> = /* @__PURE__ */ c.lazy(() =>
     Approvals: [51, ApprovalsState],
     PaymentOrder: [52, c.struct({ value: PaymentOrderState })],
     Standby: [53, StandbyState],
+    Interbank: [54, c.struct({ value: InterbankState })],
   }),
 );
 

@@ -1867,6 +1867,11 @@ export type EventKind =
   | {
       type: 'Standby';
       value: StandbyEvent;
+    }
+  /** Of `interbank`. */
+  | {
+      type: 'Interbank';
+      value: InterbankEvent;
     };
 
 /**
@@ -3135,7 +3140,258 @@ export type Instruction =
   | {
       type: 'Standby';
       value: StandbyInstruction;
+    }
+  /** An instruction of `interbank`. */
+  | {
+      type: 'Interbank';
+      value: InterbankInstruction;
     };
+
+/** An open bundle. */
+export interface InterbankBundle {
+  /** The instruction that sent it, which has its note and body. */
+  sent: PaymentId;
+  /** The settlement account that sent it. */
+  payer: AccountId;
+  /** The channel's currency. */
+  currency: string;
+  /** The sum of its lines. */
+  total: Amount;
+  /** The root of the tree of its lines. */
+  root: Digest;
+  /** How it settles. */
+  mode: InterbankMode;
+  /** When it expires (exclusive). */
+  expires: Timestamp;
+}
+
+/** An ordered series of bundles from one bank to another. */
+export interface InterbankChannel {
+  /** The currency, which has a clearing. */
+  currency: string;
+  /** The bank that sends. */
+  from: string;
+  /** The bank that receives. */
+  to: string;
+  /** The lane, from 0 to 15. */
+  lane: number;
+}
+
+/** A channel. It is never deleted, so no sequence number is used twice. */
+export interface InterbankChannelState {
+  /** The sequence number of the next bundle. */
+  nextSequence: bigint;
+  /** The bookmark of the last bundle. */
+  bookmark: Uint8Array;
+  /** The sequence numbers of the open bundles, in ascending order. */
+  open: readonly bigint[];
+  /** How many bundles were accepted. */
+  accepted: bigint;
+  /** The number of the sender's obligation to which the last net bundle was added. It may have been settled since. */
+  obligation?: bigint | undefined;
+}
+
+/** How a bundle closed. Only an accepted one pays anything. */
+export type InterbankClosing =
+  /** The receiver accepted every line that the event does not list as rejected. */
+  | 'Accepted'
+  /** The receiver rejected it as a whole. */
+  | 'Rejected'
+  /** The receiver did not answer in time. */
+  | 'Expired'
+  /** The currency's issuer ended its reservation for a claw-back. */
+  | 'Cancelled'
+  /** It had no lines. */
+  | 'Empty';
+
+/** An event. Every bundle has exactly one of each, an empty one both in the same instruction. */
+export type InterbankEvent =
+  /**
+   * A bundle was sent. It covers the sender's books after `previous_bookmark`, up to `bookmark`. `payer` and `payee`
+   * are the settlement accounts. Only an empty bundle can go to a bank without one, or come from a bank's former one.
+   */
+  | {
+      type: 'Sent';
+      channel: InterbankChannel;
+      sequence: bigint;
+      payer: AccountId;
+      payee?: AccountId | undefined;
+      total: Amount;
+      root: Digest;
+      mode: InterbankMode;
+      expires: Timestamp;
+      previousBookmark: Uint8Array;
+      bookmark: Uint8Array;
+    }
+  /**
+   * The bundle of the instruction `sent` closed. `settled` was paid, or added to the sender's obligation with the
+   * number `obligation`. `accepted` counts the channel's accepted bundles so far, and `code` is the reason of a whole
+   * rejection.
+   */
+  | {
+      type: 'Closed';
+      channel: InterbankChannel;
+      sequence: bigint;
+      sent: PaymentId;
+      payer: AccountId;
+      payee?: AccountId | undefined;
+      total: Amount;
+      root: Digest;
+      mode: InterbankMode;
+      closing: InterbankClosing;
+      settled: Amount;
+      rejected: readonly number[];
+      code?: string | undefined;
+      obligation?: bigint | undefined;
+      accepted: bigint;
+    };
+
+/** An instruction. */
+export type InterbankInstruction =
+  /**
+   * Opens the channel's next bundle. The sender's settlement account signs. A bundle without a body is empty: it has no
+   * note, a total and a root of zero, and only moves the bookmark.
+   */
+  | {
+      type: 'Send';
+      channel: InterbankChannel;
+      sequence: bigint;
+      total: Amount;
+      root: Digest;
+      mode: InterbankMode;
+      expires: Timestamp;
+      bookmark: Uint8Array;
+      note?: SealedNote | undefined;
+      body: Uint8Array;
+    }
+  /**
+   * Settles a bundle without the rejected lines, which are in ascending order. The receiver's settlement account signs.
+   */
+  | {
+      type: 'Accept';
+      channel: InterbankChannel;
+      sequence: bigint;
+      rejected: readonly InterbankRejectedLine[];
+      note?: SealedNote | undefined;
+    }
+  /** Releases a whole bundle, with an ISO 20022 reason code. The receiver's settlement account signs. */
+  | {
+      type: 'Reject';
+      channel: InterbankChannel;
+      sequence: bigint;
+      code: string;
+    }
+  /** Releases a bundle that has expired. No party signs: nodes send it. */
+  | {
+      type: 'Expire';
+      channel: InterbankChannel;
+      sequence: bigint;
+    };
+
+/** A state key. */
+export type InterbankKey =
+  /** A channel on which something was sent. */
+  | ({ type: 'Channel' } & InterbankChannel)
+  /** An open bundle, by its sequence number. */
+  | {
+      type: 'Bundle';
+      channel: InterbankChannel;
+      value: bigint;
+    }
+  /** A bank that has sent a bundle in a currency. */
+  | {
+      type: 'Sender';
+      asset: string;
+      institution: string;
+    };
+
+/** How an accepted bundle settles. */
+export type InterbankMode =
+  /** At once, from funds that were reserved when it was sent. */
+  | 'Gross'
+  /** As an obligation in the clearing, within the receiver's credit line. */
+  | 'Net';
+
+/** Why an instruction is refused. */
+export type InterbankRefusal =
+  /** The instruction can't work. */
+  | { type: 'Malformed' }
+  /** The channel's next sequence number is this one. */
+  | {
+      type: 'WrongSequence';
+      value: bigint;
+    }
+  /** The channel has its most open bundles. */
+  | { type: 'ChannelFull' }
+  /** This institution has published no sealing key. */
+  | {
+      type: 'NoSealingKey';
+      value: string;
+    }
+  /** The note is not sealed to exactly the two banks and their auditors. */
+  | { type: 'WrongReaders' }
+  /** The bundle with this sequence number was not sent. */
+  | {
+      type: 'NoBundle';
+      value: bigint;
+    }
+  /** The bundle with this sequence number is closed. */
+  | {
+      type: 'AlreadyClosed';
+      value: bigint;
+    }
+  /** The bundle expired at this time. */
+  | {
+      type: 'Expired';
+      value: Timestamp;
+    }
+  /** The bundle is open until this time. */
+  | {
+      type: 'NotExpired';
+      value: Timestamp;
+    }
+  /** The rejected line with this index is repeated or out of order. */
+  | {
+      type: 'LineRepeated';
+      value: number;
+    }
+  /** The path of the rejected line with this index does not lead to the bundle's root. */
+  | {
+      type: 'LineNotProved';
+      value: number;
+    }
+  /** The rejected lines add up to more than the bundle's total. */
+  | { type: 'RejectedAboveTotal' };
+
+/** A line that the receiver rejects, with the proof of its amount. */
+export interface InterbankRejectedLine {
+  /** Its position in the bundle, from 0. */
+  index: number;
+  /** Its amount. */
+  amount: Amount;
+  /** The hash of everything else in the line. */
+  inner: Digest;
+  /** The 7 siblings from its leaf upwards. */
+  path: readonly Digest[];
+}
+
+/**
+ * A bank that has sent a bundle. The entry is never deleted, so the bank can give up on payments after it has left the
+ * clearing.
+ */
+export interface InterbankSender {
+  /** Its settlement account, or the last one that it had. */
+  account: AccountId;
+}
+
+/** A state entry. */
+export type InterbankState =
+  /** Of `Key::Channel`. */
+  | ({ type: 'Channel' } & InterbankChannelState)
+  /** Of `Key::Bundle`. */
+  | ({ type: 'Bundle' } & InterbankBundle)
+  /** Of `Key::Sender`. */
+  | ({ type: 'Sender' } & InterbankSender);
 
 /** A rule that no transaction breaks. The tags are part of the format: new ones are added at the end. */
 export type Invariant =
@@ -5799,6 +6055,11 @@ export type RefusalReason =
   | {
       type: 'Standby';
       value: StandbyRefusal;
+    }
+  /** Of `interbank`. */
+  | {
+      type: 'Interbank';
+      value: InterbankRefusal;
     };
 
 /** A request as the ledger keeps it. */
@@ -5917,7 +6178,9 @@ export type RestrictedKeyPermission =
   /** Notarising documents. */
   | 'Record'
   /** For an institution: creating and minting vouchers and points whose codes begin with the key's prefix. */
-  | 'Campaign';
+  | 'Campaign'
+  /** For a settlement account: sending, accepting and rejecting interbank bundles. From protocol 4. */
+  | 'Interbank';
 
 /** Why a restricted key can't be used, granted or revoked. */
 export type RestrictedKeyRefusal =
@@ -6985,6 +7248,11 @@ export type StateKey =
   | {
       type: 'Standby';
       value: StandbyKey;
+    }
+  /** Of `interbank`. */
+  | {
+      type: 'Interbank';
+      value: InterbankKey;
     };
 
 /** What the state says about one key, and the way to the state root. */
@@ -7144,7 +7412,12 @@ export type StateValue =
       value: PaymentOrderState;
     }
   /** Of `standby`. */
-  | ({ type: 'Standby' } & StandbyState);
+  | ({ type: 'Standby' } & StandbyState)
+  /** Of `interbank`. */
+  | {
+      type: 'Interbank';
+      value: InterbankState;
+    };
 
 /** What a proof is about. */
 export type Statement =

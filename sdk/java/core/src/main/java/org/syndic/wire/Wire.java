@@ -5547,6 +5547,7 @@ public final class Wire {
                 case 22 -> new Approvals(ApprovalsEvent.CODEC.read(in));
                 case 23 -> new PaymentOrder(PaymentOrderEvent.CODEC.read(in));
                 case 24 -> new Standby(StandbyEvent.CODEC.read(in));
+                case 25 -> new Interbank(InterbankEvent.CODEC.read(in));
                 default -> throw Decoder.unknownTag("EventKind", tag);
             };
         }
@@ -5873,6 +5874,19 @@ public final class Wire {
             public void write(Encoder out) {
                 out.integer(24);
                 StandbyEvent.CODEC.write(out, this.value);
+            }
+        }
+
+        /** Of <code>interbank</code>. */
+        record Interbank(InterbankEvent value) implements EventKind {
+            public Interbank {
+                value = InterbankEvent.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(25);
+                InterbankEvent.CODEC.write(out, this.value);
             }
         }
     }
@@ -8480,6 +8494,7 @@ public final class Wire {
                 case 65 -> new Approvals(ApprovalsInstruction.CODEC.read(in));
                 case 66 -> new PaymentOrder(PaymentOrderInstruction.CODEC.read(in));
                 case 67 -> new Standby(StandbyInstruction.CODEC.read(in));
+                case 68 -> new Interbank(InterbankInstruction.CODEC.read(in));
                 default -> throw Decoder.unknownTag("Instruction", tag);
             };
         }
@@ -9711,6 +9726,831 @@ public final class Wire {
             public void write(Encoder out) {
                 out.integer(67);
                 StandbyInstruction.CODEC.write(out, this.value);
+            }
+        }
+
+        /** An instruction of <code>interbank</code>. */
+        record Interbank(InterbankInstruction value) implements Instruction {
+            public Interbank {
+                value = InterbankInstruction.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(68);
+                InterbankInstruction.CODEC.write(out, this.value);
+            }
+        }
+    }
+
+    /**
+     * An open bundle.
+     *
+     * @param sent The instruction that sent it, which has its note and body.
+     * @param payer The settlement account that sent it.
+     * @param currency The channel's currency.
+     * @param total The sum of its lines.
+     * @param root The root of the tree of its lines.
+     * @param mode How it settles.
+     * @param expires When it expires (exclusive).
+     */
+    public record InterbankBundle(
+            PaymentId sent,
+            AccountId payer,
+            AssetCode currency,
+            Amount total,
+            Digest root,
+            InterbankMode mode,
+            Instant expires) implements Encodable {
+        public static final Codec<InterbankBundle> CODEC = Codec.of(InterbankBundle::read);
+
+        private static InterbankBundle read(Decoder in) {
+            return new InterbankBundle(
+                    PaymentId.CODEC.read(in.version(1)),
+                    AccountId.CODEC.read(in),
+                    AssetCode.CODEC.read(in),
+                    Amount.CODEC.read(in),
+                    Digest.CODEC.read(in),
+                    InterbankMode.CODEC.read(in),
+                    Codecs.TIME.read(in));
+        }
+
+        public InterbankBundle {
+            sent = PaymentId.CODEC.check("sent", sent);
+            payer = AccountId.CODEC.check("payer", payer);
+            currency = AssetCode.CODEC.check("currency", currency);
+            total = Amount.CODEC.check("total", total);
+            root = Digest.CODEC.check("root", root);
+            mode = InterbankMode.CODEC.check("mode", mode);
+            expires = Codecs.TIME.check("expires", expires);
+        }
+
+        @Override
+        public void write(Encoder out) {
+            out.octet(1);
+            PaymentId.CODEC.write(out, this.sent);
+            AccountId.CODEC.write(out, this.payer);
+            AssetCode.CODEC.write(out, this.currency);
+            Amount.CODEC.write(out, this.total);
+            Digest.CODEC.write(out, this.root);
+            InterbankMode.CODEC.write(out, this.mode);
+            Codecs.TIME.write(out, this.expires);
+        }
+    }
+
+    /**
+     * An ordered series of bundles from one bank to another.
+     *
+     * @param currency The currency, which has a clearing.
+     * @param from The bank that sends.
+     * @param to The bank that receives.
+     * @param lane The lane, from 0 to 15.
+     */
+    public record InterbankChannel(
+            AssetCode currency,
+            InstitutionCode from,
+            InstitutionCode to,
+            int lane) implements Encodable {
+        public static final Codec<InterbankChannel> CODEC = Codec.of(InterbankChannel::read);
+
+        private static InterbankChannel read(Decoder in) {
+            return new InterbankChannel(
+                    AssetCode.CODEC.read(in),
+                    InstitutionCode.CODEC.read(in),
+                    InstitutionCode.CODEC.read(in),
+                    Codecs.U8.read(in));
+        }
+
+        public InterbankChannel {
+            currency = AssetCode.CODEC.check("currency", currency);
+            from = InstitutionCode.CODEC.check("from", from);
+            to = InstitutionCode.CODEC.check("to", to);
+            lane = Codecs.U8.check("lane", lane);
+        }
+
+        @Override
+        public void write(Encoder out) {
+            AssetCode.CODEC.write(out, this.currency);
+            InstitutionCode.CODEC.write(out, this.from);
+            InstitutionCode.CODEC.write(out, this.to);
+            Codecs.U8.write(out, this.lane);
+        }
+    }
+
+    /**
+     * A channel. It is never deleted, so no sequence number is used twice.
+     *
+     * @param nextSequence The sequence number of the next bundle.
+     * @param bookmark The bookmark of the last bundle.
+     * @param open The sequence numbers of the open bundles, in ascending order.
+     * @param accepted How many bundles were accepted.
+     * @param obligation The number of the sender's obligation to which the last net bundle was added. It may have been
+     *     settled since.
+     */
+    public record InterbankChannelState(
+            long nextSequence,
+            Bytes bookmark,
+            List<Long> open,
+            long accepted,
+            Optional<Long> obligation) implements Encodable {
+        public static final Codec<InterbankChannelState> CODEC = Codec.of(InterbankChannelState::read);
+
+        private static InterbankChannelState read(Decoder in) {
+            return new InterbankChannelState(
+                    Codecs.U64.read(in.version(1)),
+                    Codecs.bytes(64).read(in),
+                    Codecs.list(16, Codecs.U64).read(in),
+                    Codecs.U64.read(in),
+                    Codecs.option(Codecs.U64).read(in));
+        }
+
+        public InterbankChannelState {
+            nextSequence = Codecs.U64.check("nextSequence", nextSequence);
+            bookmark = Codecs.bytes(64).check("bookmark", bookmark);
+            open = Codecs.list(16, Codecs.U64).check("open", open);
+            accepted = Codecs.U64.check("accepted", accepted);
+            obligation = Codecs.option(Codecs.U64).check("obligation", obligation);
+        }
+
+        @Override
+        public void write(Encoder out) {
+            out.octet(1);
+            Codecs.U64.write(out, this.nextSequence);
+            Codecs.bytes(64).write(out, this.bookmark);
+            Codecs.list(16, Codecs.U64).write(out, this.open);
+            Codecs.U64.write(out, this.accepted);
+            Codecs.option(Codecs.U64).write(out, this.obligation);
+        }
+    }
+
+    /** How a bundle closed. Only an accepted one pays anything. */
+    public enum InterbankClosing implements Encodable {
+        /** The receiver accepted every line that the event does not list as rejected. */
+        ACCEPTED(0),
+        /** The receiver rejected it as a whole. */
+        REJECTED(1),
+        /** The receiver did not answer in time. */
+        EXPIRED(2),
+        /** The currency's issuer ended its reservation for a claw-back. */
+        CANCELLED(3),
+        /** It had no lines. */
+        EMPTY(4);
+
+        public static final Codec<InterbankClosing> CODEC = Codec.of(InterbankClosing::read);
+
+        private static InterbankClosing read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> ACCEPTED;
+                case 1 -> REJECTED;
+                case 2 -> EXPIRED;
+                case 3 -> CANCELLED;
+                case 4 -> EMPTY;
+                default -> throw Decoder.unknownTag("InterbankClosing", tag);
+            };
+        }
+
+        private final int tag;
+
+        InterbankClosing(int tag) {
+            this.tag = tag;
+        }
+
+        @Override
+        public void write(Encoder out) {
+            out.integer(tag);
+        }
+    }
+
+    /** An event. Every bundle has exactly one of each, an empty one both in the same instruction. */
+    public sealed interface InterbankEvent extends Encodable {
+        Codec<InterbankEvent> CODEC = Codec.of(InterbankEvent::read);
+
+        private static InterbankEvent read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> new Sent(
+                        InterbankChannel.CODEC.read(in),
+                        Codecs.U64.read(in),
+                        AccountId.CODEC.read(in),
+                        Codecs.option(AccountId.CODEC).read(in),
+                        Amount.CODEC.read(in),
+                        Digest.CODEC.read(in),
+                        InterbankMode.CODEC.read(in),
+                        Codecs.TIME.read(in),
+                        Codecs.bytes(64).read(in),
+                        Codecs.bytes(64).read(in));
+                case 1 -> new Closed(
+                        InterbankChannel.CODEC.read(in),
+                        Codecs.U64.read(in),
+                        PaymentId.CODEC.read(in),
+                        AccountId.CODEC.read(in),
+                        Codecs.option(AccountId.CODEC).read(in),
+                        Amount.CODEC.read(in),
+                        Digest.CODEC.read(in),
+                        InterbankMode.CODEC.read(in),
+                        InterbankClosing.CODEC.read(in),
+                        Amount.CODEC.read(in),
+                        Codecs.list(128, Codecs.U8).read(in),
+                        Codecs.option(Codecs.text(4)).read(in),
+                        Codecs.option(Codecs.U64).read(in),
+                        Codecs.U64.read(in));
+                default -> throw Decoder.unknownTag("InterbankEvent", tag);
+            };
+        }
+
+        /**
+         * A bundle was sent. It covers the sender's books after <code>previous_bookmark</code>, up to
+         * <code>bookmark</code>. <code>payer</code> and <code>payee</code> are the settlement accounts. Only an empty
+         * bundle can go to a bank without one, or come from a bank's former one.
+         */
+        record Sent(
+                InterbankChannel channel,
+                long sequence,
+                AccountId payer,
+                Optional<AccountId> payee,
+                Amount total,
+                Digest root,
+                InterbankMode mode,
+                Instant expires,
+                Bytes previousBookmark,
+                Bytes bookmark) implements InterbankEvent {
+            public Sent {
+                channel = InterbankChannel.CODEC.check("channel", channel);
+                sequence = Codecs.U64.check("sequence", sequence);
+                payer = AccountId.CODEC.check("payer", payer);
+                payee = Codecs.option(AccountId.CODEC).check("payee", payee);
+                total = Amount.CODEC.check("total", total);
+                root = Digest.CODEC.check("root", root);
+                mode = InterbankMode.CODEC.check("mode", mode);
+                expires = Codecs.TIME.check("expires", expires);
+                previousBookmark = Codecs.bytes(64).check("previousBookmark", previousBookmark);
+                bookmark = Codecs.bytes(64).check("bookmark", bookmark);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(0);
+                InterbankChannel.CODEC.write(out, this.channel);
+                Codecs.U64.write(out, this.sequence);
+                AccountId.CODEC.write(out, this.payer);
+                Codecs.option(AccountId.CODEC).write(out, this.payee);
+                Amount.CODEC.write(out, this.total);
+                Digest.CODEC.write(out, this.root);
+                InterbankMode.CODEC.write(out, this.mode);
+                Codecs.TIME.write(out, this.expires);
+                Codecs.bytes(64).write(out, this.previousBookmark);
+                Codecs.bytes(64).write(out, this.bookmark);
+            }
+        }
+
+        /**
+         * The bundle of the instruction <code>sent</code> closed. <code>settled</code> was paid, or added to the
+         * sender's obligation with the number <code>obligation</code>. <code>accepted</code> counts the channel's
+         * accepted bundles so far, and <code>code</code> is the reason of a whole rejection.
+         */
+        record Closed(
+                InterbankChannel channel,
+                long sequence,
+                PaymentId sent,
+                AccountId payer,
+                Optional<AccountId> payee,
+                Amount total,
+                Digest root,
+                InterbankMode mode,
+                InterbankClosing closing,
+                Amount settled,
+                List<Integer> rejected,
+                Optional<String> code,
+                Optional<Long> obligation,
+                long accepted) implements InterbankEvent {
+            public Closed {
+                channel = InterbankChannel.CODEC.check("channel", channel);
+                sequence = Codecs.U64.check("sequence", sequence);
+                sent = PaymentId.CODEC.check("sent", sent);
+                payer = AccountId.CODEC.check("payer", payer);
+                payee = Codecs.option(AccountId.CODEC).check("payee", payee);
+                total = Amount.CODEC.check("total", total);
+                root = Digest.CODEC.check("root", root);
+                mode = InterbankMode.CODEC.check("mode", mode);
+                closing = InterbankClosing.CODEC.check("closing", closing);
+                settled = Amount.CODEC.check("settled", settled);
+                rejected = Codecs.list(128, Codecs.U8).check("rejected", rejected);
+                code = Codecs.option(Codecs.text(4)).check("code", code);
+                obligation = Codecs.option(Codecs.U64).check("obligation", obligation);
+                accepted = Codecs.U64.check("accepted", accepted);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(1);
+                InterbankChannel.CODEC.write(out, this.channel);
+                Codecs.U64.write(out, this.sequence);
+                PaymentId.CODEC.write(out, this.sent);
+                AccountId.CODEC.write(out, this.payer);
+                Codecs.option(AccountId.CODEC).write(out, this.payee);
+                Amount.CODEC.write(out, this.total);
+                Digest.CODEC.write(out, this.root);
+                InterbankMode.CODEC.write(out, this.mode);
+                InterbankClosing.CODEC.write(out, this.closing);
+                Amount.CODEC.write(out, this.settled);
+                Codecs.list(128, Codecs.U8).write(out, this.rejected);
+                Codecs.option(Codecs.text(4)).write(out, this.code);
+                Codecs.option(Codecs.U64).write(out, this.obligation);
+                Codecs.U64.write(out, this.accepted);
+            }
+        }
+    }
+
+    /** An instruction. */
+    public sealed interface InterbankInstruction extends Encodable {
+        Codec<InterbankInstruction> CODEC = Codec.of(InterbankInstruction::read);
+
+        private static InterbankInstruction read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> new Send(
+                        InterbankChannel.CODEC.read(in),
+                        Codecs.U64.read(in),
+                        Amount.CODEC.read(in),
+                        Digest.CODEC.read(in),
+                        InterbankMode.CODEC.read(in),
+                        Codecs.TIME.read(in),
+                        Codecs.bytes(64).read(in),
+                        Codecs.option(SealedNote.CODEC).read(in),
+                        Codecs.bytes(49152).read(in));
+                case 1 -> new Accept(
+                        InterbankChannel.CODEC.read(in),
+                        Codecs.U64.read(in),
+                        Codecs.list(128, InterbankRejectedLine.CODEC).read(in),
+                        Codecs.option(SealedNote.CODEC).read(in));
+                case 2 -> new Reject(InterbankChannel.CODEC.read(in), Codecs.U64.read(in), Codecs.text(4).read(in));
+                case 3 -> new Expire(InterbankChannel.CODEC.read(in), Codecs.U64.read(in));
+                default -> throw Decoder.unknownTag("InterbankInstruction", tag);
+            };
+        }
+
+        /**
+         * Opens the channel's next bundle. The sender's settlement account signs. A bundle without a body is empty: it
+         * has no note, a total and a root of zero, and only moves the bookmark.
+         */
+        record Send(
+                InterbankChannel channel,
+                long sequence,
+                Amount total,
+                Digest root,
+                InterbankMode mode,
+                Instant expires,
+                Bytes bookmark,
+                Optional<SealedNote> note,
+                Bytes body) implements InterbankInstruction {
+            public Send {
+                channel = InterbankChannel.CODEC.check("channel", channel);
+                sequence = Codecs.U64.check("sequence", sequence);
+                total = Amount.CODEC.check("total", total);
+                root = Digest.CODEC.check("root", root);
+                mode = InterbankMode.CODEC.check("mode", mode);
+                expires = Codecs.TIME.check("expires", expires);
+                bookmark = Codecs.bytes(64).check("bookmark", bookmark);
+                note = Codecs.option(SealedNote.CODEC).check("note", note);
+                body = Codecs.bytes(49152).check("body", body);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(0);
+                InterbankChannel.CODEC.write(out, this.channel);
+                Codecs.U64.write(out, this.sequence);
+                Amount.CODEC.write(out, this.total);
+                Digest.CODEC.write(out, this.root);
+                InterbankMode.CODEC.write(out, this.mode);
+                Codecs.TIME.write(out, this.expires);
+                Codecs.bytes(64).write(out, this.bookmark);
+                Codecs.option(SealedNote.CODEC).write(out, this.note);
+                Codecs.bytes(49152).write(out, this.body);
+            }
+        }
+
+        /**
+         * Settles a bundle without the rejected lines, which are in ascending order. The receiver's settlement account
+         * signs.
+         */
+        record Accept(
+                InterbankChannel channel,
+                long sequence,
+                List<InterbankRejectedLine> rejected,
+                Optional<SealedNote> note) implements InterbankInstruction {
+            public Accept {
+                channel = InterbankChannel.CODEC.check("channel", channel);
+                sequence = Codecs.U64.check("sequence", sequence);
+                rejected = Codecs.list(128, InterbankRejectedLine.CODEC).check("rejected", rejected);
+                note = Codecs.option(SealedNote.CODEC).check("note", note);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(1);
+                InterbankChannel.CODEC.write(out, this.channel);
+                Codecs.U64.write(out, this.sequence);
+                Codecs.list(128, InterbankRejectedLine.CODEC).write(out, this.rejected);
+                Codecs.option(SealedNote.CODEC).write(out, this.note);
+            }
+        }
+
+        /** Releases a whole bundle, with an ISO 20022 reason code. The receiver's settlement account signs. */
+        record Reject(InterbankChannel channel, long sequence, String code) implements InterbankInstruction {
+            public Reject {
+                channel = InterbankChannel.CODEC.check("channel", channel);
+                sequence = Codecs.U64.check("sequence", sequence);
+                code = Codecs.text(4).check("code", code);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(2);
+                InterbankChannel.CODEC.write(out, this.channel);
+                Codecs.U64.write(out, this.sequence);
+                Codecs.text(4).write(out, this.code);
+            }
+        }
+
+        /** Releases a bundle that has expired. No party signs: nodes send it. */
+        record Expire(InterbankChannel channel, long sequence) implements InterbankInstruction {
+            public Expire {
+                channel = InterbankChannel.CODEC.check("channel", channel);
+                sequence = Codecs.U64.check("sequence", sequence);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(3);
+                InterbankChannel.CODEC.write(out, this.channel);
+                Codecs.U64.write(out, this.sequence);
+            }
+        }
+    }
+
+    /** A state key. */
+    public sealed interface InterbankKey extends Encodable {
+        Codec<InterbankKey> CODEC = Codec.of(InterbankKey::read);
+
+        private static InterbankKey read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> new Channel(InterbankChannel.CODEC.read(in));
+                case 1 -> new Bundle(InterbankChannel.CODEC.read(in), Codecs.U64.read(in));
+                case 2 -> new Sender(AssetCode.CODEC.read(in), InstitutionCode.CODEC.read(in));
+                default -> throw Decoder.unknownTag("InterbankKey", tag);
+            };
+        }
+
+        /** A channel on which something was sent. */
+        record Channel(InterbankChannel value) implements InterbankKey {
+            public Channel {
+                value = InterbankChannel.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(0);
+                InterbankChannel.CODEC.write(out, this.value);
+            }
+        }
+
+        /** An open bundle, by its sequence number. */
+        record Bundle(InterbankChannel channel, long value) implements InterbankKey {
+            public Bundle {
+                channel = InterbankChannel.CODEC.check("channel", channel);
+                value = Codecs.U64.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(1);
+                InterbankChannel.CODEC.write(out, this.channel);
+                Codecs.U64.write(out, this.value);
+            }
+        }
+
+        /** A bank that has sent a bundle in a currency. */
+        record Sender(AssetCode asset, InstitutionCode institution) implements InterbankKey {
+            public Sender {
+                asset = AssetCode.CODEC.check("asset", asset);
+                institution = InstitutionCode.CODEC.check("institution", institution);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(2);
+                AssetCode.CODEC.write(out, this.asset);
+                InstitutionCode.CODEC.write(out, this.institution);
+            }
+        }
+    }
+
+    /** How an accepted bundle settles. */
+    public enum InterbankMode implements Encodable {
+        /** At once, from funds that were reserved when it was sent. */
+        GROSS(0),
+        /** As an obligation in the clearing, within the receiver's credit line. */
+        NET(1);
+
+        public static final Codec<InterbankMode> CODEC = Codec.of(InterbankMode::read);
+
+        private static InterbankMode read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> GROSS;
+                case 1 -> NET;
+                default -> throw Decoder.unknownTag("InterbankMode", tag);
+            };
+        }
+
+        private final int tag;
+
+        InterbankMode(int tag) {
+            this.tag = tag;
+        }
+
+        @Override
+        public void write(Encoder out) {
+            out.integer(tag);
+        }
+    }
+
+    /** Why an instruction is refused. */
+    public sealed interface InterbankRefusal extends Encodable {
+        Codec<InterbankRefusal> CODEC = Codec.of(InterbankRefusal::read);
+
+        private static InterbankRefusal read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> new Malformed();
+                case 1 -> new WrongSequence(Codecs.U64.read(in));
+                case 2 -> new ChannelFull();
+                case 3 -> new NoSealingKey(InstitutionCode.CODEC.read(in));
+                case 4 -> new WrongReaders();
+                case 5 -> new NoBundle(Codecs.U64.read(in));
+                case 6 -> new AlreadyClosed(Codecs.U64.read(in));
+                case 7 -> new Expired(Codecs.TIME.read(in));
+                case 8 -> new NotExpired(Codecs.TIME.read(in));
+                case 9 -> new LineRepeated(Codecs.U8.read(in));
+                case 10 -> new LineNotProved(Codecs.U8.read(in));
+                case 11 -> new RejectedAboveTotal();
+                default -> throw Decoder.unknownTag("InterbankRefusal", tag);
+            };
+        }
+
+        /** The instruction can't work. */
+        record Malformed() implements InterbankRefusal {
+            @Override
+            public void write(Encoder out) {
+                out.integer(0);
+            }
+        }
+
+        /** The channel's next sequence number is this one. */
+        record WrongSequence(long value) implements InterbankRefusal {
+            public WrongSequence {
+                value = Codecs.U64.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(1);
+                Codecs.U64.write(out, this.value);
+            }
+        }
+
+        /** The channel has its most open bundles. */
+        record ChannelFull() implements InterbankRefusal {
+            @Override
+            public void write(Encoder out) {
+                out.integer(2);
+            }
+        }
+
+        /** This institution has published no sealing key. */
+        record NoSealingKey(InstitutionCode value) implements InterbankRefusal {
+            public NoSealingKey {
+                value = InstitutionCode.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(3);
+                InstitutionCode.CODEC.write(out, this.value);
+            }
+        }
+
+        /** The note is not sealed to exactly the two banks and their auditors. */
+        record WrongReaders() implements InterbankRefusal {
+            @Override
+            public void write(Encoder out) {
+                out.integer(4);
+            }
+        }
+
+        /** The bundle with this sequence number was not sent. */
+        record NoBundle(long value) implements InterbankRefusal {
+            public NoBundle {
+                value = Codecs.U64.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(5);
+                Codecs.U64.write(out, this.value);
+            }
+        }
+
+        /** The bundle with this sequence number is closed. */
+        record AlreadyClosed(long value) implements InterbankRefusal {
+            public AlreadyClosed {
+                value = Codecs.U64.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(6);
+                Codecs.U64.write(out, this.value);
+            }
+        }
+
+        /** The bundle expired at this time. */
+        record Expired(Instant value) implements InterbankRefusal {
+            public Expired {
+                value = Codecs.TIME.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(7);
+                Codecs.TIME.write(out, this.value);
+            }
+        }
+
+        /** The bundle is open until this time. */
+        record NotExpired(Instant value) implements InterbankRefusal {
+            public NotExpired {
+                value = Codecs.TIME.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(8);
+                Codecs.TIME.write(out, this.value);
+            }
+        }
+
+        /** The rejected line with this index is repeated or out of order. */
+        record LineRepeated(int value) implements InterbankRefusal {
+            public LineRepeated {
+                value = Codecs.U8.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(9);
+                Codecs.U8.write(out, this.value);
+            }
+        }
+
+        /** The path of the rejected line with this index does not lead to the bundle's root. */
+        record LineNotProved(int value) implements InterbankRefusal {
+            public LineNotProved {
+                value = Codecs.U8.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(10);
+                Codecs.U8.write(out, this.value);
+            }
+        }
+
+        /** The rejected lines add up to more than the bundle's total. */
+        record RejectedAboveTotal() implements InterbankRefusal {
+            @Override
+            public void write(Encoder out) {
+                out.integer(11);
+            }
+        }
+    }
+
+    /**
+     * A line that the receiver rejects, with the proof of its amount.
+     *
+     * @param index Its position in the bundle, from 0.
+     * @param amount Its amount.
+     * @param inner The hash of everything else in the line.
+     * @param path The 7 siblings from its leaf upwards.
+     */
+    public record InterbankRejectedLine(
+            int index,
+            Amount amount,
+            Digest inner,
+            List<Digest> path) implements Encodable {
+        public static final Codec<InterbankRejectedLine> CODEC = Codec.of(InterbankRejectedLine::read);
+
+        private static InterbankRejectedLine read(Decoder in) {
+            return new InterbankRejectedLine(
+                    Codecs.U8.read(in),
+                    Amount.CODEC.read(in),
+                    Digest.CODEC.read(in),
+                    Codecs.list(7, Digest.CODEC).read(in));
+        }
+
+        public InterbankRejectedLine {
+            index = Codecs.U8.check("index", index);
+            amount = Amount.CODEC.check("amount", amount);
+            inner = Digest.CODEC.check("inner", inner);
+            path = Codecs.list(7, Digest.CODEC).check("path", path);
+        }
+
+        @Override
+        public void write(Encoder out) {
+            Codecs.U8.write(out, this.index);
+            Amount.CODEC.write(out, this.amount);
+            Digest.CODEC.write(out, this.inner);
+            Codecs.list(7, Digest.CODEC).write(out, this.path);
+        }
+    }
+
+    /**
+     * A bank that has sent a bundle. The entry is never deleted, so the bank can give up on payments after it has left
+     * the clearing.
+     *
+     * @param account Its settlement account, or the last one that it had.
+     */
+    public record InterbankSender(AccountId account) implements Encodable {
+        public static final Codec<InterbankSender> CODEC = Codec.of(InterbankSender::read);
+
+        private static InterbankSender read(Decoder in) {
+            return new InterbankSender(AccountId.CODEC.read(in.version(1)));
+        }
+
+        public InterbankSender {
+            account = AccountId.CODEC.check("account", account);
+        }
+
+        @Override
+        public void write(Encoder out) {
+            out.octet(1);
+            AccountId.CODEC.write(out, this.account);
+        }
+    }
+
+    /** A state entry. */
+    public sealed interface InterbankState extends Encodable {
+        Codec<InterbankState> CODEC = Codec.of(InterbankState::read);
+
+        private static InterbankState read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> new Channel(InterbankChannelState.CODEC.read(in));
+                case 1 -> new Bundle(InterbankBundle.CODEC.read(in));
+                case 2 -> new Sender(InterbankSender.CODEC.read(in));
+                default -> throw Decoder.unknownTag("InterbankState", tag);
+            };
+        }
+
+        /** Of <code>Key::Channel</code>. */
+        record Channel(InterbankChannelState value) implements InterbankState {
+            public Channel {
+                value = InterbankChannelState.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(0);
+                InterbankChannelState.CODEC.write(out, this.value);
+            }
+        }
+
+        /** Of <code>Key::Bundle</code>. */
+        record Bundle(InterbankBundle value) implements InterbankState {
+            public Bundle {
+                value = InterbankBundle.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(1);
+                InterbankBundle.CODEC.write(out, this.value);
+            }
+        }
+
+        /** Of <code>Key::Sender</code>. */
+        record Sender(InterbankSender value) implements InterbankState {
+            public Sender {
+                value = InterbankSender.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(2);
+                InterbankSender.CODEC.write(out, this.value);
             }
         }
     }
@@ -16036,6 +16876,7 @@ public final class Wire {
                 case 126 -> new Approvals(ApprovalsRefusal.CODEC.read(in));
                 case 127 -> new PaymentOrder(PaymentOrderRefusal.CODEC.read(in));
                 case 128 -> new Standby(StandbyRefusal.CODEC.read(in));
+                case 129 -> new Interbank(InterbankRefusal.CODEC.read(in));
                 default -> throw Decoder.unknownTag("RefusalReason", tag);
             };
         }
@@ -17855,6 +18696,19 @@ public final class Wire {
                 StandbyRefusal.CODEC.write(out, this.value);
             }
         }
+
+        /** Of <code>interbank</code>. */
+        record Interbank(InterbankRefusal value) implements RefusalReason {
+            public Interbank {
+                value = InterbankRefusal.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(129);
+                InterbankRefusal.CODEC.write(out, this.value);
+            }
+        }
     }
 
     /**
@@ -18164,7 +19018,9 @@ public final class Wire {
         /** Notarising documents. */
         RECORD(11),
         /** For an institution: creating and minting vouchers and points whose codes begin with the key's prefix. */
-        CAMPAIGN(12);
+        CAMPAIGN(12),
+        /** For a settlement account: sending, accepting and rejecting interbank bundles. From protocol 4. */
+        INTERBANK(13);
 
         public static final Codec<RestrictedKeyPermission> CODEC = Codec.of(RestrictedKeyPermission::read);
 
@@ -18184,6 +19040,7 @@ public final class Wire {
                 case 10 -> REVERSE;
                 case 11 -> RECORD;
                 case 12 -> CAMPAIGN;
+                case 13 -> INTERBANK;
                 default -> throw Decoder.unknownTag("RestrictedKeyPermission", tag);
             };
         }
@@ -20896,6 +21753,7 @@ public final class Wire {
                 case 51 -> new Approvals(ApprovalsKey.CODEC.read(in));
                 case 52 -> new PaymentOrder(PaymentOrderKey.CODEC.read(in));
                 case 53 -> new Standby(InstitutionCode.CODEC.read(in));
+                case 54 -> new Interbank(InterbankKey.CODEC.read(in));
                 default -> throw Decoder.unknownTag("StateKey", tag);
             };
         }
@@ -21593,6 +22451,19 @@ public final class Wire {
                 InstitutionCode.CODEC.write(out, this.value);
             }
         }
+
+        /** Of <code>interbank</code>. */
+        record Interbank(InterbankKey value) implements StateKey {
+            public Interbank {
+                value = InterbankKey.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(54);
+                InterbankKey.CODEC.write(out, this.value);
+            }
+        }
     }
 
     /**
@@ -21695,6 +22566,7 @@ public final class Wire {
                 case 51 -> new Approvals(ApprovalsState.CODEC.read(in));
                 case 52 -> new PaymentOrder(PaymentOrderState.CODEC.read(in));
                 case 53 -> new Standby(StandbyState.CODEC.read(in));
+                case 54 -> new Interbank(InterbankState.CODEC.read(in));
                 default -> throw Decoder.unknownTag("StateValue", tag);
             };
         }
@@ -22398,6 +23270,19 @@ public final class Wire {
             public void write(Encoder out) {
                 out.integer(53);
                 StandbyState.CODEC.write(out, this.value);
+            }
+        }
+
+        /** Of <code>interbank</code>. */
+        record Interbank(InterbankState value) implements StateValue {
+            public Interbank {
+                value = InterbankState.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(54);
+                InterbankState.CODEC.write(out, this.value);
             }
         }
     }
