@@ -102,6 +102,11 @@ pub trait Books: Send + Sync {
         Ok(BTreeSet::new())
     }
 
+    /// The positions of the waiting payments whose payer may now move nothing. The engine returns them with `AC06`.
+    async fn blocked(&self, _channel: Channel, _payments: &[Outgoing]) -> Result<BTreeSet<Position>, Fault> {
+        Ok(BTreeSet::new())
+    }
+
     /// Tries again the bookings that the books had to put off. The engine calls it every minute.
     async fn sweep(&self) -> Result<(), Fault> {
         Ok(())

@@ -182,6 +182,11 @@ impl Engine {
         self.with(|state| state.problem())
     }
 
+    /// One line for each channel whose payments wait because of a refusal.
+    pub(crate) fn delays(&self) -> String {
+        self.with(|state| state.lanes.iter().filter_map(|(channel, lane)| lane.delay(*channel)).collect())
+    }
+
     /// The bank, its counterparties and its currencies.
     pub const fn membership(&self) -> &Membership {
         &self.settings.membership

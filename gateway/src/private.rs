@@ -10,6 +10,7 @@ mod banks;
 mod booking;
 mod config;
 mod currencies;
+mod customer_returns;
 mod deferred;
 mod history;
 mod incoming;
@@ -197,6 +198,19 @@ impl Books for PrivateBooks {
 
     async fn repeats(&self, channel: Channel, payments: &[Outgoing]) -> Result<BTreeSet<Position>, Fault> {
         self.find_repeats(channel.currency, payments).await
+    }
+
+    async fn blocked(&self, channel: Channel, payments: &[Outgoing]) -> Result<BTreeSet<Position>, Fault> {
+        let orders: Vec<&Outgoing> =
+            payments.iter().filter(|payment| customer_returns::is_customer_order(&payment.line)).collect();
+        let payers: Vec<AccountId> = orders.iter().map(|order| order.line.payer.account).collect();
+        let accounts = self.ledger.accounts(&payers, Some(channel.currency)).await?;
+        let is_blocked = |payer: AccountId| accounts.get(&payer).is_some_and(|found| found.is_blocked);
+        Ok(orders
+            .iter()
+            .filter(|order| is_blocked(order.line.payer.account))
+            .map(|order| order.mark.position)
+            .collect())
     }
 
     async fn sweep(&self) -> Result<(), Fault> {

@@ -139,7 +139,7 @@ pub(crate) async fn serve_monitoring(address: SocketAddr, engine: Arc<Engine>, m
     let ready = move || {
         std::future::ready(match engine.problem() {
             Some(problem) => (StatusCode::SERVICE_UNAVAILABLE, format!("{problem}\n")),
-            None => (StatusCode::OK, "ready\n".to_owned()),
+            None => (StatusCode::OK, format!("ready\n{}", engine.delays())),
         })
     };
     let router = Router::new()

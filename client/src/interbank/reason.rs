@@ -38,7 +38,7 @@ reasons! {
     AM01 = b"AM01", "the amount is zero";
     AM02 = b"AM02", "the amount is not allowed";
     AM03 = b"AM03", "the currency is not allowed";
-    AM04 = b"AM04", "insufficient funds";
+    AM04 = b"AM04", "a bank lacked the funds";
     AM05 = b"AM05", "duplicate payment";
     AM10 = b"AM10", "the total is not the sum of the payments";
     DS0H = b"DS0H", "the keys that were used are not allowed";

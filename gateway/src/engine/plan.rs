@@ -20,7 +20,7 @@ pub(super) struct Refused {
 pub(super) struct Waiting<'a> {
     pub(super) channel: Channel,
     pub(super) payments: &'a [Outgoing],
-    /// For each payment, why it must not be sent: screening rejected it, or it is a repeat.
+    /// For each payment, why it must not be sent: screening rejected it, it is a repeat, or its payer is frozen.
     pub(super) screened: &'a [Option<Reason>],
     /// A payment that entered the books up to this time waits no longer for liquidity.
     pub(super) overdue: Timestamp,

@@ -61,16 +61,19 @@ impl Engine {
             return Ok(());
         }
         // After the reading, so that the page is known to continue the history of the last bookmark and of every booking.
-        let (continues, has_bookings, repeats) = futures::join!(
+        let (continues, has_bookings, repeats, blocked) = futures::join!(
             self.verify(draft.after),
             self.verify_witness(),
-            self.parts.books.repeats(channel, payments)
+            self.parts.books.repeats(channel, payments),
+            self.parts.books.blocked(channel, payments)
         );
-        let repeats = continues.and(has_bookings).and(repeats)?;
+        let (repeats, blocked) = (continues.and(has_bookings).and(repeats)?, blocked?);
         let mut screened = self.screen_waiting(channel, payments).await;
         for (payment, reason) in payments.iter().zip(&mut screened) {
             if repeats.contains(&payment.mark.position) {
                 *reason = Some(Reason::AM05);
+            } else if blocked.contains(&payment.mark.position) {
+                *reason = Some(Reason::AC06);
             }
         }
         let overdue = self.now().saturating_sub(self.settings.max_wait_milliseconds);
@@ -99,7 +102,7 @@ impl Engine {
             state.update(channel, |lane| {
                 lane.oldest = page.payments.first().map(|first| first.time);
                 if page.payments.is_empty() {
-                    (lane.scanned, lane.is_refused) = (page.end, false);
+                    (lane.scanned, lane.refusal) = (page.end, None);
                     if has_more {
                         lane.due_at = Timestamp::ZERO;
                     }
@@ -187,7 +190,7 @@ impl Engine {
                 enquiries.clear();
             } else {
                 refused = Some(Refused { total, reason });
-                self.note_refusal(channel, &message);
+                self.note_refusal(channel, reason, &message);
             }
         }
     }
@@ -239,10 +242,10 @@ impl Engine {
         Ok(())
     }
 
-    fn note_refusal(&self, channel: Channel, message: &str) {
+    fn note_refusal(&self, channel: Channel, reason: Reason, message: &str) {
         self.with(|state| {
             state.update(channel, |lane| {
-                if !std::mem::replace(&mut lane.is_refused, true) {
+                if lane.refusal.replace(reason).is_none() {
                     tracing::warn!("payments on {channel} wait: {message}");
                 }
             });

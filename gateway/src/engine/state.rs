@@ -46,8 +46,8 @@ pub(super) struct Lane {
     pub(super) return_pause: u64,
     /// When the first waiting payment entered the books.
     pub(super) oldest: Option<Timestamp>,
-    /// Whether the ledger refused the first waiting payment.
-    pub(super) is_refused: bool,
+    /// Why the ledger refused the first waiting payment, if it did.
+    pub(super) refusal: Option<Reason>,
     /// The screening results of at most one page of waiting payments, each with its time.
     pub(super) screened: BTreeMap<Position, (Timestamp, Option<Reason>)>,
 }
@@ -264,12 +264,22 @@ impl State {
         for (channel, lane) in &self.lanes {
             let (name, age) = (channel.to_string(), lane.oldest.map_or(0, |oldest| now.since(oldest) / 1000));
             metrics.oldest_queued_seconds.with_label_values(&[name.as_str()]).set(gauge(age));
-            metrics.waiting_for_liquidity.with_label_values(&[name.as_str()]).set(i64::from(lane.is_refused));
+            metrics.waiting_for_liquidity.with_label_values(&[name.as_str()]).set(i64::from(lane.refusal.is_some()));
         }
     }
 }
 
 impl Lane {
+    /// A line for the health page if payments wait. It has no balance, because the page needs no token.
+    pub(super) fn delay(&self, channel: Channel) -> Option<String> {
+        let cause = if self.refusal? == Reason::AM04 {
+            "the bank's settlement account lacks funds, credit or daily limit"
+        } else {
+            "their bundle is refused; the log has the reason"
+        };
+        Some(format!("payments on {channel} wait: {cause}\n"))
+    }
+
     const fn new() -> Self {
         Self {
             next_sequence: FIRST_SEQUENCE,
@@ -281,7 +291,7 @@ impl Lane {
             returns_wait_until: Timestamp::ZERO,
             return_pause: 0,
             oldest: None,
-            is_refused: false,
+            refusal: None,
             screened: BTreeMap::new(),
         }
     }
@@ -298,7 +308,7 @@ impl Lane {
     pub(super) fn advance(&mut self, next_sequence: u64, end: Mark, heartbeat_at: Timestamp) {
         if next_sequence > self.next_sequence {
             (self.next_sequence, self.end, self.heartbeat_at) = (next_sequence, Some(end), heartbeat_at);
-            (self.due_at, self.is_refused) = (Timestamp::ZERO, false);
+            (self.due_at, self.refusal) = (Timestamp::ZERO, None);
         }
     }
 }
@@ -306,4 +316,19 @@ impl Lane {
 /// A server's answer can be part of a report.
 fn printable(report: &str) -> String {
     report.replace(char::is_control, " ")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_shortage_is_reported_until_a_bundle_is_sent() {
+        let (from, to) = ("AB".parse().unwrap(), "CD".parse().unwrap());
+        let channel = Channel { currency: "EUR".parse().unwrap(), from, to, lane: 0 };
+        let mut lane = Lane { refusal: Some(Reason::AM04), ..Lane::new() };
+        assert!(lane.delay(channel).unwrap().contains("settlement account lacks funds"));
+        lane.advance(FIRST_SEQUENCE + 1, Mark::START, Timestamp::ZERO);
+        assert_eq!(lane.delay(channel), None);
+    }
 }

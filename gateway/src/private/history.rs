@@ -305,6 +305,7 @@ impl PrivateBooks {
             let (asset, amount, time) = (record.asset.0, Amount::new(record.amount.0), Timestamp::new(record.time.0));
             let carrier = self.carrier_of(asset, time).await?;
             let Some(mut line) = self.line_of(chain, id, &record) else { continue };
+            self.describe_return(&record, &mut line).await?;
             if carrier != asset {
                 line.amount = Amount::ZERO;
             }

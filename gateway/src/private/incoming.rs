@@ -5,6 +5,7 @@
 
 use super::PrivateBooks;
 use super::booking::{Entry, Money, fitted, note_parked};
+use super::customer_returns::return_text;
 use super::ledger::Verdict;
 use crate::books::{Closing, Mark};
 use crate::fault::Fault;
@@ -40,7 +41,11 @@ impl Entry for Incoming<'_> {
         let (money, uetr) = (Money(closing.channel.currency, line.amount), line.uetr.to_string());
         let (reference, shared) = (line.end_to_end_id.as_str(), closing.transaction.to_string());
         let receive = money.transfer(books.position, proxy, &uetr, &shared);
-        let park = money.transfer(books.position, books.suspense, &uetr, &format!("from {proxy} for {payee}"));
+        let mut parked = format!("from {proxy} for {payee}");
+        if let LineKind::Return { original, reason } = line.kind {
+            parked = format!("{parked}; {}", return_text(original, reason, ""));
+        }
+        let park = money.transfer(books.position, books.suspense, &uetr, &parked);
         let is_customer = books.is_customer(payee);
         let mut ways = Vec::new();
         if let LineKind::Return { original, reason } = line.kind {
@@ -49,8 +54,10 @@ impl Entry for Incoming<'_> {
                 let parties = [Some(AccountText(payee)), Some(AccountText(proxy))];
                 record.asset.0 == money.0 && [record.originator.clone(), record.beneficiary.clone()] == parties
             };
-            let back = self.original.filter(is_same).and_then(|paid| money.give_back(paid, reason, reason.meaning()));
-            let plain = money.transfer(proxy, payee, reference, &format!("return of {original}: {reason}"));
+            let given = line.remittance.as_str();
+            let words = if given.is_empty() { reason.meaning() } else { given };
+            let back = self.original.filter(is_same).and_then(|paid| money.give_back(paid, reason, words));
+            let plain = money.transfer(proxy, payee, reference, &return_text(original, reason, given));
             let deliveries = back.into_iter().chain([plain]).filter(|_| is_customer);
             ways.extend(deliveries.map(|delivery| vec![receive.clone(), delivery]));
         } else {

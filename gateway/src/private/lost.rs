@@ -6,11 +6,12 @@
 
 use super::PrivateBooks;
 use super::booking::fitted;
+use super::customer_returns::is_customer_order;
 use super::ledger::Verdict;
 use crate::books::{Outgoing, Position};
 use crate::fault::Fault;
 use std::collections::BTreeSet;
-use syndic_client::interbank::{Line, LineKind, Uetr};
+use syndic_client::interbank::{Line, Uetr};
 use syndic_types::asset::AssetCode;
 use syndic_types::families::idempotency;
 use syndic_types::genesis::ChainId;
@@ -27,7 +28,7 @@ impl PrivateBooks {
     pub(super) async fn record_lost(&self, currency: AssetCode, lines: &[Line]) -> Result<(), Fault> {
         let (chain, by) = (self.ledger.chain().await?, Actor::Account(self.position));
         let mut claims: Vec<Vec<Instruction>> = Vec::new();
-        for line in lines.iter().filter(|line| line.kind == LineKind::Payment) {
+        for line in lines.iter().filter(|line| is_customer_order(line)) {
             let key = fitted(&key_of(chain, currency, line));
             claims.push(vec![idempotency::Instruction::Claim { by, key }.into()]);
         }
@@ -47,7 +48,7 @@ impl PrivateBooks {
         let chain = self.ledger.chain().await?;
         let (positions, keys): (Vec<Position>, Vec<String>) = payments
             .iter()
-            .filter(|payment| payment.line.kind == LineKind::Payment)
+            .filter(|payment| is_customer_order(&payment.line))
             .map(|payment| (payment.mark.position, key_of(chain, currency, &payment.line)))
             .unzip();
         let claims = self.ledger.claims(self.position, &keys).await?;

@@ -1,8 +1,9 @@
 //! The outcomes of outgoing payments: booking them, and reading them back.
 //!
 //! An outcome's first payment leaves the proxy account. It goes to the position account exactly if the line was settled.
-//! Its text begins with the payment's id if so, and otherwise with the reason code; it ends with the shared transaction,
-//! unless the asset does not travel. The outcome of points that have all expired is a record instead.
+//! Its text begins with the payment's id if so, and otherwise with the reason code, unless it is a return, which has a field
+//! for that. The text ends with the shared transaction, unless the asset does not travel. The outcome of points that have
+//! all expired is a record instead.
 
 use super::PrivateBooks;
 use super::booking::{Entry, Money, fitted, note_parked};
@@ -239,16 +240,19 @@ impl PrivateBooks {
     ) -> Conclusion {
         let (line, is_foreign_asset) = (&outgoing.line, outgoing.line.amount.is_zero());
         let (reason, shared_transaction) = if is_foreign_asset { (Reason::AM03, None) } else { (reason, closed_by) };
-        let ending = shared_transaction.map(|id| format!("; {id}")).unwrap_or_default();
+        let ending = shared_transaction.map(|id| format!("; shared transaction {id}")).unwrap_or_default();
         let (money, proxy) = (Money(record.asset.0, Amount::new(record.amount.0)), line.payee.account);
-        let (uetr, text) = (line.uetr.to_string(), format!("{reason} {}{ending}", reason.meaning()));
-        let park = money.transfer(proxy, self.suspense, &uetr, &text);
+        let (uetr, text) = (line.uetr.to_string(), format!("{}{ending}", reason.meaning()));
+        let payer = record.originator.as_ref().map(|payer| payer.0).filter(|payer| *payer != self.suspense);
+        let parked =
+            payer.map_or_else(|| format!("{reason} {text}"), |payer| format!("{reason} paid by {payer}{ending}"));
+        let park = money.transfer(proxy, self.suspense, &uetr, &parked);
         let mut ways = Vec::new();
-        if let Some(payer) = record.originator.as_ref().map(|payer| payer.0).filter(|payer| *payer != self.suspense) {
+        if let Some(payer) = payer {
             ways.extend(money.give_back(record, reason, &text).map(|back| vec![back]));
             // The return of a direct debit is refused if the payer has already taken it back from the creditor.
             if record.kind != PaymentRecordKind::DirectDebit {
-                ways.push(vec![money.transfer(proxy, payer, &uetr, &text)]);
+                ways.push(vec![money.transfer(proxy, payer, &uetr, &format!("{reason} {text}"))]);
             }
         } else if matches!(line.kind, LineKind::Return { .. }) && is_temporary(reason) {
             let order = record.remittance.as_deref().unwrap_or_default();
@@ -300,7 +304,8 @@ impl PrivateBooks {
         Some(if record.beneficiary.as_ref()?.0 == self.position {
             Concluded { outcome: Outcome::Settled, shared_transaction, settled: Some(first.parse().ok()?) }
         } else {
-            Concluded { outcome: Outcome::Returned(first.parse().ok()?), shared_transaction, settled: None }
+            let code = record.reason_code.as_deref().unwrap_or(first);
+            Concluded { outcome: Outcome::Returned(code.parse().ok()?), shared_transaction, settled: None }
         })
     }
 

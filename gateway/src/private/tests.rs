@@ -1,5 +1,6 @@
 mod memory;
 mod recovery;
+mod returns;
 
 use super::ledger::Verdict;
 use super::*;

@@ -1,0 +1,88 @@
+//! A customer's return of an incoming payment.
+//!
+//! - a full return of a payment is a return line. Anything else is a payment whose text names the original, because a core
+//!   system takes only full returns of payments;
+//! - either keeps the UETR of its own payment, and goes back to the customer if it fails;
+//! - the line follows from final blocks alone, so every gateway derives the same one.
+
+use super::PrivateBooks;
+use crate::fault::Fault;
+use syndic_client::api::booking::{BOOKINGS_LIMIT_MAX, BookingsQuery};
+use syndic_client::api::payment_record::{PaymentRecord, PaymentRecordKind};
+use syndic_client::api::text::DigestText;
+use syndic_client::interbank::private_ledger::PositionEntry;
+use syndic_client::interbank::{Line, LineKind, Reason, Uetr, clean_text};
+use syndic_types::instruction::PaymentId;
+
+/// ISO 20022's code for a customer who gave no reason.
+const NO_REASON: &str = "MS02";
+
+/// Whether an outgoing line is paid by its payer, and is not the bank's return of a payment that it could not credit.
+pub(super) fn is_customer_order(line: &Line) -> bool {
+    match line.kind {
+        LineKind::Return { original, .. } => line.uetr != Uetr::of_return(original),
+        kind => kind == LineKind::Payment,
+    }
+}
+
+/// The remittance text of a transfer that stands for a return.
+pub(super) fn return_text(original: Uetr, reason: Reason, words: &str) -> String {
+    format!("return of {original}: {reason} {words}").trim_end().to_owned()
+}
+
+fn is_return_text(text: &str) -> bool {
+    let named = text.strip_prefix("return of ").and_then(|rest| rest.split_once(':'));
+    named.is_some_and(|(original, _)| original.parse::<Uetr>().is_ok())
+}
+
+impl PrivateBooks {
+    /// Adds the original and the reason to the line of a payment, if that is a customer's return.
+    pub(super) async fn describe_return(&self, record: &PaymentRecord, line: &mut Line) -> Result<(), Fault> {
+        if record.kind != PaymentRecordKind::Return || line.kind != LineKind::Payment {
+            return Ok(());
+        }
+        let code = record.reason_code.as_deref().and_then(|code| code.parse::<Reason>().ok());
+        let reason = code.or_else(|| NO_REASON.parse().ok()).unwrap_or(Reason::MS03);
+        let words = record.remittance.as_deref().unwrap_or_default();
+        let Some((original, credit)) = self.returned_credit(record).await? else {
+            line.remittance = clean_text(format!("return: {reason} {words}").trim_end());
+            return Ok(());
+        };
+        let is_payment =
+            credit.kind == PaymentRecordKind::Transfer && !credit.remittance.as_deref().is_some_and(is_return_text);
+        if is_payment && credit.amount.0 == record.amount.0 {
+            line.kind = LineKind::Return { original, reason };
+        } else {
+            line.remittance = clean_text(&return_text(original, reason, words));
+        }
+        Ok(())
+    }
+
+    /// The credit that a return gives back, and the UETR of its line; none if no incoming line made that payment.
+    async fn returned_credit(&self, record: &PaymentRecord) -> Result<Option<(Uetr, PaymentRecord)>, Fault> {
+        let named = record.returns.as_deref().and_then(|id| id.split('.').next()?.parse::<PaymentId>().ok());
+        let Some(named) = named else { return Ok(None) };
+        self.ledger.require_height(record.height.0);
+        let query = BookingsQuery {
+            transaction: Some(DigestText(named.transaction.0)),
+            limit: Some(BOOKINGS_LIMIT_MAX),
+            ..BookingsQuery::default()
+        };
+        let page = self.ledger.payments(&query).await?;
+        if !page.incomplete.is_empty() || (page.payments.is_empty() && page.missing_through.is_some()) {
+            return Err(Fault::unavailable(format!(
+                "the private ledger's node lacks the payment that {} returns: give the gateway nodes with the full history",
+                record.id
+            )));
+        }
+        let [receipt, credit] = page.payments.as_slice() else { return Ok(None) };
+        let Some(PositionEntry::Received(original)) = PositionEntry::of(self.membership.bank, receipt) else {
+            return Ok(None);
+        };
+        let is_reversed = credit.record_id().is_some_and(|id| id.instruction == named)
+            && credit.asset.0 == record.asset.0
+            && credit.originator == record.beneficiary
+            && credit.beneficiary == record.originator;
+        Ok(is_reversed.then(|| (original, credit.clone())))
+    }
+}

@@ -1,0 +1,107 @@
+//! Customers' returns, frozen payers, and the texts of the bookings that give money back.
+
+use super::*;
+use syndic_client::api::payment_record::PaymentRecord;
+use syndic_types::families::payment_return::{self, Action};
+
+fn last_payment(bank: &Bank) -> PaymentRecord {
+    bank.ledger.history().payments.last().unwrap().clone()
+}
+
+fn give_back(bank: &Bank, credit: &PaymentRecord, amount: u64, sequence: u32) {
+    let instruction = payment_return::Instruction {
+        original: credit.original().unwrap(),
+        action: Action::Return { amount: Amount::new(amount), sequence },
+        code: booking::fitted("AM05"),
+        reason: booking::fitted("too much"),
+    };
+    bank.run(vec![instruction.into()]);
+}
+
+/// Credits 30 to customer 1.
+async fn receive(bank: &Bank) -> (Uetr, PaymentRecord) {
+    let line = incoming(0, LineKind::Payment, 30, own(1));
+    bank.books.credit(&bank.received(1), std::slice::from_ref(&line)).await.unwrap();
+    (line.1.uetr, last_payment(bank))
+}
+
+#[tokio::test]
+async fn a_full_return_is_a_return_line_and_goes_back_to_the_customer_if_it_fails() {
+    let bank = Bank::new().await;
+    let (original, credit) = receive(&bank).await;
+    give_back(&bank, &credit, 30, 1);
+    let payments = queued(&bank.books, "EUR", 100).await;
+    assert_eq!(queued(&bank.restarted(), "EUR", 1).await, payments);
+    let line = &payments[0].line;
+    assert_eq!(line.kind, LineKind::Return { original, reason: Reason::AM05 });
+    // The audit derives the same UETR.
+    assert_eq!((line.uetr, line.remittance.as_str()), (Uetr::of_payment(CHAIN, payments[0].id.unwrap().0), "too much"));
+
+    bank.books.readmit(bank.sent().channel, std::slice::from_ref(line)).await.unwrap();
+    assert_eq!(bank.books.repeats(bank.sent().channel, &payments).await.unwrap().len(), 1);
+
+    bank.books.conclude(&bank.sent(), &with(&payments, &[Outcome::Returned(Reason::AB05)])).await.unwrap();
+    assert_eq!(bank.balances(), [FUNDS + 30, 0, FUNDS - 30, FUNDS]);
+    assert_eq!(queued(&bank.books, "EUR", 100).await.len(), 1);
+}
+
+#[tokio::test]
+async fn partial_returns_are_payments_that_name_the_original() {
+    let bank = Bank::new().await;
+    let (original, credit) = receive(&bank).await;
+    give_back(&bank, &credit, 10, 1);
+    give_back(&bank, &credit, 20, 2);
+    let payments = queued(&bank.books, "EUR", 100).await;
+    assert_eq!(amounts(&payments), [10, 20]);
+    let text = format!("return of {original}: AM05 too much");
+    for payment in &payments {
+        assert_eq!((payment.line.kind, payment.line.remittance.as_str()), (LineKind::Payment, text.as_str()));
+    }
+}
+
+#[tokio::test]
+async fn an_incoming_return_is_booked_with_its_reason_and_its_own_return_is_a_payment() {
+    let bank = Bank::new().await;
+    bank.pay(1, 10, "EUR");
+    let payments = queued(&bank.books, "EUR", 100).await;
+    bank.books.conclude(&bank.sent(), &with(&payments, &[Outcome::Settled])).await.unwrap();
+    let kind = LineKind::Return { original: payments[0].line.uetr, reason: Reason::AM05 };
+    bank.books.credit(&bank.received(1), &[incoming(0, kind, 10, own(1))]).await.unwrap();
+    let credit = last_payment(&bank);
+    assert_eq!((credit.reason_code.as_deref(), credit.remittance.as_deref()), (Some("AM05"), Some("rent")));
+    give_back(&bank, &credit, 10, 1);
+    assert_eq!(queued(&bank.books, "EUR", 100).await[1].line.kind, LineKind::Payment);
+}
+
+#[tokio::test]
+async fn a_freeze_stops_the_customers_unsent_payments_but_not_the_banks_returns() {
+    let bank = Bank::new().await;
+    bank.pay(1, 5, "EUR");
+    bank.pay(2, 6, "EUR");
+    bank.freeze(1);
+    receive(&bank).await;
+    let payments = queued(&bank.books, "EUR", 100).await;
+    assert_eq!(amounts(&payments), [5, 6, 30]);
+    let blocked = bank.books.blocked(bank.sent().channel, &payments).await.unwrap();
+    assert_eq!(blocked, BTreeSet::from([payments[0].mark.position]));
+    bank.books.conclude(&bank.sent(), &with(&payments, &[Outcome::Returned(Reason::AC06)])).await.unwrap();
+    assert_eq!(bank.balances()[0], FUNDS);
+}
+
+#[tokio::test]
+async fn a_refund_labels_the_shared_transaction_and_in_suspense_names_the_payer() {
+    let bank = Bank::new().await;
+    bank.pay(1, 5, "EUR");
+    bank.pay(2, 6, "EUR");
+    bank.close(2);
+    let payments = queued(&bank.books, "EUR", 100).await;
+    let (returned, texts) =
+        (Outcome::Returned(Reason::AG01), [Reason::AG01.meaning().to_owned(), format!("AG01 paid by {}", own(2))]);
+    for (payment, text) in payments.iter().zip(texts) {
+        bank.books.conclude(&bank.sent(), &[(payment.clone(), returned)]).await.unwrap();
+        assert_eq!(last_payment(&bank).remittance, Some(format!("{text}; shared transaction {SHARED}")));
+        let tracked = bank.restarted().payments(&[payment.id.unwrap()]).await.unwrap();
+        assert_eq!(tracked[0].outcome, Some((returned, Some(SHARED))));
+    }
+    assert_eq!(last_payment(&bank).end_to_end_id, Some(payments[1].line.uetr.to_string()));
+}
