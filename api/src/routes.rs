@@ -20,6 +20,7 @@ pub(crate) mod elections;
 pub(crate) mod entitlements;
 pub(crate) mod events;
 pub(crate) mod gateway;
+mod gateway_accounts;
 pub(crate) mod gifts;
 pub(crate) mod health;
 pub(crate) mod history_range;

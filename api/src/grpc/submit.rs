@@ -82,7 +82,8 @@ fn check(
     let undecodable = |error| (None, Failure::malformed(format!("cannot decode the transaction: {error}")));
     let signed = SignedTransaction::decode(bytes).map_err(undecodable)?;
     let (id, valid_until) = (signed.content.id(), signed.content.valid_until);
-    let checked = api.check_scope(caller, [&signed.content]).and_then(|()| api.check_returns(caller, &signed));
+    let checked = api.check_scope(caller, [&signed.content]).and_then(|()| api.check_gateway_accounts(&signed.content));
+    let checked = checked.and_then(|()| api.check_returns(caller, &signed));
     checked.map_err(|failure| (Some(id), failure))?;
     api.note_validity(id, &signed.content);
     Ok(((id, Some(valid_until)), signed))

@@ -43,7 +43,7 @@ pub(crate) async fn get_gateway(State(api): State<Arc<Api>>) -> Result<Json<Gate
 
 /// The institutions that `syndic-gateway setup` has recorded as other banks, if there are any. Clients ask before each
 /// payment between institutions, so this short read does not queue behind long ones.
-fn other_banks(api: &Api) -> Result<Option<GatewayInfo>, Failure> {
+pub(super) fn other_banks(api: &Api) -> Result<Option<GatewayInfo>, Failure> {
     let (snapshot, mut bank, mut others) = (api.shared.store.snapshot()?, None::<InstitutionCode>, Vec::new());
     for entry in snapshot.scan(StatePrefix::Institutions, None)? {
         if let (StateKey::Institution(code), StateValue::Institution(state)) = entry?

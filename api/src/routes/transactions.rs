@@ -81,6 +81,7 @@ pub(crate) async fn submit_transaction(
     };
     drop(body);
     api.check_scope(&caller, [&signed.content])?;
+    api.check_gateway_accounts(&signed.content)?;
     if returns_of(&signed).next().is_some() {
         let (caller, signed) = (caller.clone(), signed.clone());
         api.long_read(move |api| api.check_returns(&caller, &signed)).await?;
@@ -245,18 +246,20 @@ pub(crate) async fn submit_batch(
     // permit until it finishes.
     let (checker, scope) = (Arc::clone(&api), caller.scope.clone());
     let decode = tokio::task::spawn_blocking(move || {
-        let decoded = read_batch(media_type, &body.bytes).and_then(|decoded| {
+        let decoded = read_batch(media_type, &body.bytes).and_then(|mut decoded| {
             let contents = decoded.iter().filter_map(|(_, signed)| Some(&signed.as_ref().ok()?.content));
             checker.check_scope(&caller, contents)?;
+            let withheld = withhold(&checker, &mut decoded);
             let mut all = decoded.iter().filter_map(|(_, signed)| signed.as_ref().ok());
-            all.try_for_each(|signed| checker.check_returns(&caller, signed)).map(|()| decoded)
+            all.try_for_each(|signed| checker.check_returns(&caller, signed))?;
+            Ok((decoded, withheld))
         });
         drop(body);
         (decoded, place)
     });
     let lost = |_| (Err(Failure::failed("the node failed to decode the batch")), None);
     let (decoded, place) = decode.await.unwrap_or_else(lost);
-    let decoded = decoded?;
+    let (decoded, withheld) = decoded?;
     let asked: Vec<Option<Asked>> = decoded
         .iter()
         .map(|(id, signed)| Some(((*id)?, signed.as_ref().ok().map(|signed| signed.content.valid_until))))
@@ -272,7 +275,7 @@ pub(crate) async fn submit_batch(
     let results = api.shared.submitter.submit_all(signed, place).await;
     let results: Vec<_> =
         asked.into_iter().zip(results.into_iter().map(|result| result.map_err(|error| scope.refusal(error)))).collect();
-    let items = if results.iter().all(|(_, result)| result.is_ok()) {
+    let mut items: Vec<BatchItem> = if results.iter().all(|(_, result)| result.is_ok()) {
         results.into_iter().map(|(asked, _)| accepted(asked)).collect()
     } else {
         let describe = move |api: &Api| {
@@ -289,7 +292,25 @@ pub(crate) async fn submit_batch(
         };
         api.long_read(describe).await?
     };
+    for (index, failure) in withheld {
+        if let Some(item) = items.get_mut(index) {
+            item.problem = Some(*failure.0);
+        }
+    }
     Ok(Json(BatchAnswer { items }))
+}
+
+/// Keeps the transactions that misuse a gateway's accounts out of the mempool. Returns the index and problem of each.
+fn withhold(api: &Api, decoded: &mut [Decoded]) -> Vec<(usize, Failure)> {
+    let mut withheld = Vec::new();
+    for (index, (_, item)) in decoded.iter_mut().enumerate() {
+        let failure = item.as_ref().ok().and_then(|signed| api.check_gateway_accounts(&signed.content).err());
+        if let Some(failure) = failure {
+            *item = Err(DecodeError::Malformed { reason: failure.0.detail.clone() });
+            withheld.push((index, failure));
+        }
+    }
+    withheld
 }
 
 fn accepted(asked: Option<Asked>) -> BatchItem {

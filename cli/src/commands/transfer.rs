@@ -121,6 +121,12 @@ async fn sealed_note(
         remittance: checked("--remittance", &transfer.remittance)?,
     };
     let ((payer, payee), mut readers) = ((payment.from, payment.to), BTreeSet::new());
+    if client.gateway_for(&[(payer, payee)]).await?.is_some_and(|gateway| gateway.is_proxy(payee)) {
+        return Err(Failure::usage(format!(
+            "{payee} is at another bank, which a sealed note cannot reach; nothing was sent"
+        ))
+        .hint("leave out --seal: the gateway encrypts the payment for the two banks and their auditors"));
+    }
     for institution in [payer.institution, payee.institution] {
         let (key, auditor) = keys_of(client, institution).await?;
         readers.extend(auditor.into_iter().chain([key]));

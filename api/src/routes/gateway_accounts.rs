@@ -1,0 +1,269 @@
+//! Refuses a customer's instruction that would wait forever, or strand money, in an account of a private ledger's gateway.
+//!
+//! - Nobody acts for a proxy account or reads its events, so it can only be paid.
+//! - This protects customers from mistakes, and is no ledger rule: the gateway does not rely on it.
+//! - Instructions that continue or end an existing object always pass, and so do the lines of a payout.
+//! - A payment reads no state unless its payee has the number of the position or suspense account.
+
+use super::gateway::other_banks;
+use crate::query::Api;
+use crate::server::error::Failure;
+use std::collections::BTreeSet;
+use syndic_api_schema::gateway::{GatewayInfo, PROXY_RECORD};
+use syndic_types::account::AccountId;
+use syndic_types::families::{
+    agreement, approvals, contract, fx, hold, mandate, payment_order, payment_return, sealed, standing_order,
+};
+use syndic_types::instruction::{Actor, Instruction};
+use syndic_types::parties::NamesParties;
+use syndic_types::state::{StateKey, StateValue};
+use syndic_types::transaction::Transaction;
+
+/// The numbers of the position and suspense accounts.
+const INTERNAL_NUMBERS: [u64; 2] = [9_999_999_999_999_999_901, 9_999_999_999_999_999_902];
+/// The run label of a transfer that repays the position account after the books were restored.
+const RESTORE_RUN: &str = "restore";
+
+/// How an instruction uses accounts that may be the gateway's.
+enum Use {
+    /// It pays an account that has an internal number.
+    Payment(AccountId),
+    /// It creates this kind of object, whose parties must act or be told.
+    Object(&'static str, Vec<AccountId>),
+}
+
+fn has_internal_number(account: AccountId) -> bool {
+    INTERNAL_NUMBERS.into_iter().any(|number| account == AccountId { number: number.into(), ..account })
+}
+
+fn payment(payer: AccountId, payee: AccountId) -> Option<Use> {
+    // Only the gateway pays these accounts from a proxy account or from each other.
+    let is_by_customer = payer.institution == payee.institution && !has_internal_number(payer);
+    (has_internal_number(payee) && is_by_customer).then_some(Use::Payment(payee))
+}
+
+fn use_of(instruction: &Instruction) -> Option<Use> {
+    let object = |kind: &'static str| {
+        let mut accounts = Vec::new();
+        instruction.each_party(&mut |actor| {
+            if let Actor::Account(account) = actor {
+                accounts.push(account);
+            }
+        });
+        Some(Use::Object(kind, accounts))
+    };
+    match instruction {
+        Instruction::Transfer(own) => payment(own.from, own.to)
+            .filter(|_| own.order.as_ref().is_none_or(|order| order.run.as_str() != RESTORE_RUN)),
+        Instruction::Split { from, parts, .. } => parts.iter().find_map(|part| payment(*from, part.to)),
+        Instruction::Fx(own) => match &**own {
+            fx::Instruction::Pay { from, to, .. } => payment(*from, *to),
+            _ => None,
+        },
+        Instruction::StandingOrder(own) => match &own.action {
+            standing_order::Action::Create(terms) => payment(own.order.payer, terms.payee),
+            _ => None,
+        },
+        Instruction::PaymentOrder(own) => {
+            let payment_order::Instruction::CreateDated { order, terms, .. } = &**own;
+            payment(order.payer, terms.payee)
+        }
+        Instruction::Mandate(own) => match &**own {
+            // Its further payees are only paid.
+            mandate::Instruction::Mandate(id, mandate::Action::Grant(..)) => {
+                Some(Use::Object("a mandate", vec![id.payer, id.creditor]))
+            }
+            mandate::Instruction::Mandate(id, mandate::Action::Collect(collect)) => payment(id.payer, collect.payee),
+            _ => None,
+        },
+        Instruction::Hold(own) if matches!(own.action, hold::Action::Reserve { .. }) => {
+            Some(Use::Object("a hold", vec![own.hold.payer, own.hold.payee]))
+        }
+        Instruction::PaymentReturn(own) if matches!(own.action, payment_return::Action::Recall) => {
+            Some(Use::Object("a recall", vec![own.original.payer, own.original.payee]))
+        }
+        Instruction::RequestCreate(_) => object("a payment request"),
+        Instruction::OfferCreate(_) => object("an offer"),
+        Instruction::AuctionCreate(_) => object("an auction"),
+        Instruction::Agreement(own) if matches!(**own, agreement::Instruction::Sign { .. }) => {
+            object("an agreement or escrow")
+        }
+        Instruction::Contract(own) if matches!(**own, contract::Instruction::Sign { .. }) => object("a contract"),
+        Instruction::Sealed(own) if matches!(**own, sealed::Instruction::Attach { .. }) => object("a sealed note"),
+        _ => None,
+    }
+}
+
+/// A request for approval is checked when it is submitted, and not again when it is executed.
+fn uses_of(instructions: &[Instruction]) -> Vec<Use> {
+    let mut uses = Vec::new();
+    for instruction in instructions {
+        let Instruction::Approvals(own) = instruction else {
+            uses.extend(use_of(instruction));
+            continue;
+        };
+        match &**own {
+            approvals::Instruction::Submit { terms, .. } => {
+                uses.extend(terms.decoded().unwrap_or_default().iter().filter_map(use_of));
+            }
+            approvals::Instruction::Execute { .. } => break,
+            _ => {}
+        }
+    }
+    uses
+}
+
+impl Use {
+    fn refusal(&self, gateway: &GatewayInfo) -> Option<String> {
+        let is_internal = |account: AccountId| account.institution == gateway.bank.0 && has_internal_number(account);
+        let internal = |account: AccountId| {
+            format!("{account} is the bank's own position or suspense account, which customers cannot use")
+        };
+        match self {
+            Self::Payment(payee) => is_internal(*payee).then(|| internal(*payee)),
+            Self::Object(kind, parties) => parties.iter().find_map(|&party| {
+                if gateway.is_proxy(party) {
+                    Some(format!(
+                        "{party} is at another bank, which {kind} cannot reach: only transfers and returns go to other \
+                         banks"
+                    ))
+                } else {
+                    is_internal(party).then(|| internal(party))
+                }
+            }),
+        }
+    }
+}
+
+impl Api {
+    /// Fails if [`Self::gateway_refusal`] gives a reason.
+    pub(crate) fn check_gateway_accounts(&self, content: &Transaction) -> Result<(), Failure> {
+        self.gateway_refusal(content)?
+            .map_or(Ok(()), |reason| Err(Failure::malformed(reason).with_instance(content.id())))
+    }
+
+    /// Why a transaction must not be queued on this ledger, if it misuses an account of the gateway.
+    fn gateway_refusal(&self, content: &Transaction) -> Result<Option<String>, Failure> {
+        let uses = uses_of(&content.instructions);
+        if !self.may_name_gateway_account(&uses)? {
+            return Ok(None);
+        }
+        let Some(gateway) = other_banks(self)? else { return Ok(None) };
+        let Some(reason) = uses.iter().find_map(|each| each.refusal(&gateway)) else { return Ok(None) };
+        // The gateway's key is the other banks' operator key. The mempool verifies the signatures.
+        for bank in &gateway.other_banks {
+            if let Some(StateValue::Institution(state)) = self.shared.store.state(&StateKey::Institution(bank.0))?
+                && state.operator.is_met_by(&content.signers)
+            {
+                return Ok(None);
+            }
+        }
+        // A resubmission gets its original outcome.
+        Ok(self.shared.store.transaction_location(&content.id())?.is_none().then_some(reason))
+    }
+
+    /// Avoids listing the institutions: only an object between institutions reads state, one key for each.
+    fn may_name_gateway_account(&self, uses: &[Use]) -> Result<bool, Failure> {
+        let mut institutions = BTreeSet::new();
+        for each in uses {
+            match each {
+                Use::Object(_, parties) if !parties.iter().copied().any(has_internal_number) => {
+                    institutions.extend(parties.iter().map(|party| party.institution));
+                }
+                _ => return Ok(true),
+            }
+        }
+        if institutions.len() > 1 {
+            for code in institutions {
+                if self.shared.store.state(&StateKey::Record(Actor::Institution(code), PROXY_RECORD))?.is_some() {
+                    return Ok(true);
+                }
+            }
+        }
+        Ok(false)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use syndic_client::interbank::private_ledger::{position_account, suspense_account};
+    use syndic_types::instruction::{Order, Transfer, TransferAmount};
+    use syndic_types::numbers::{Amount, Timestamp};
+
+    fn account(code: &str) -> AccountId {
+        AccountId { institution: code.parse().unwrap(), number: 1.into() }
+    }
+
+    /// The refusal on AB's ledger, where CD is another bank; empty for none.
+    fn refusal(instruction: Instruction) -> String {
+        let gateway = GatewayInfo::new(account("AB").institution, [account("CD").institution]);
+        uses_of(&[instruction]).iter().find_map(|each| each.refusal(&gateway)).unwrap_or_default()
+    }
+
+    fn transfer(from: AccountId, to: AccountId, run: &str) -> Instruction {
+        Instruction::Transfer(Transfer {
+            from,
+            to,
+            asset: "EUR".parse().unwrap(),
+            amount: TransferAmount::Exact(Amount::new(1)),
+            order: Some(Order { run: run.parse().unwrap(), id: "1".parse().unwrap() }),
+            end_to_end_id: None,
+            remittance: None,
+            refundable_until: None,
+        })
+    }
+
+    #[test]
+    fn a_customer_pays_the_position_or_suspense_account_only_after_a_restore() {
+        let (customer, proxy) = (account("AB"), account("CD"));
+        let (position, suspense) = (position_account(customer.institution), suspense_account(customer.institution));
+        for internal in [position, suspense] {
+            assert!(refusal(transfer(customer, internal, "r")).contains("position or suspense"));
+        }
+        assert_eq!(refusal(transfer(customer, position, RESTORE_RUN)), "");
+        for (from, to) in [(customer, proxy), (proxy, position), (position, suspense), (suspense, customer)] {
+            assert!(uses_of(&[transfer(from, to, "r")]).is_empty(), "{from} to {to}");
+        }
+    }
+
+    #[test]
+    fn a_hold_for_another_bank_cannot_be_made_but_can_be_ended() {
+        let of = |payee: &str, action: hold::Action| {
+            let id = hold::HoldId { payer: account("AB"), payee: account(payee), reference: "h".parse().unwrap() };
+            refusal(hold::Instruction { hold: id, action }.into())
+        };
+        let reserve = || hold::Action::Reserve {
+            amount: Amount::new(1),
+            terms: hold::Terms {
+                asset: "EUR".parse().unwrap(),
+                expires: Timestamp::new(1),
+                multiple_captures: false,
+                allow_increase: false,
+                payer_may_release: false,
+                remittance: "x".parse().unwrap(),
+            },
+        };
+        assert!(of("CD", reserve()).contains("another bank, which a hold cannot reach"));
+        assert_eq!([of("AB", reserve()), of("EF", reserve()), of("CD", hold::Action::Expire)], ["", "", ""]);
+    }
+
+    #[test]
+    fn a_payment_to_or_from_another_bank_can_be_returned_but_not_recalled() {
+        let of = |payer: &str, payee: &str, action: payment_return::Action| {
+            let original = payment_return::Original {
+                id: format!("{}:0", "11".repeat(32)).parse().unwrap(),
+                payer: account(payer),
+                payee: account(payee),
+                asset: "EUR".parse().unwrap(),
+                amount: Amount::new(1),
+                time: Timestamp::new(1),
+                end_to_end_id: None,
+            };
+            let (code, reason) = ("DUPL".parse().unwrap(), "x".parse().unwrap());
+            refusal(payment_return::Instruction { original, action, code, reason }.into())
+        };
+        assert!(of("AB", "CD", payment_return::Action::Recall).contains("a recall"));
+        assert_eq!(of("CD", "AB", payment_return::Action::Return { amount: Amount::new(1), sequence: 1 }), "");
+    }
+}
