@@ -172,6 +172,7 @@ async fn pay(global: &GlobalArguments, command: &PayFile, purpose: Purpose) -> R
         orders.iter().enumerate().filter(|(place, _)| !outcomes.contains_key(place)).collect();
     accounts.keep_missing_of(to_send.iter().map(|(_, order)| *order));
     let to_pay: Vec<&Order> = to_send.iter().map(|(_, order)| *order).collect();
+    other_banks::check_internal_payees(&client, &to_pay).await?;
     let payees = check_payees(&command.payee_check, &client, accounts.gateway.as_ref(), &to_pay).await?;
     drop(to_pay);
     command.show(&input, payees.stops.iter().cloned());
@@ -196,7 +197,9 @@ async fn pay(global: &GlobalArguments, command: &PayFile, purpose: Purpose) -> R
         let Forecast { refused, shortfalls } = Forecast::of(&client, &book, &accounts, &due).await?;
         let predicted = command.predict(&input, &orders, &refused);
         outcomes.extend(refused.into_iter().map(|(place, detail)| (place, Outcome::not_sent(detail))));
-        command.follow((&payments, &accounts), &orders, &mut outcomes, &mut earlier).await;
+        command
+            .follow((&payments, &accounts), (orders.as_slice(), written.result.as_path()), &mut outcomes, &mut earlier)
+            .await;
         warnings.extend(command.track(&payments, &orders, &input, &mut earlier).await);
         note_opened(&opened, "would be opened first");
         let summary = Summary { is_dry_run: true, shortfalls, ..sum_up(&outcomes, &earlier, warnings) };
@@ -220,7 +223,9 @@ async fn pay(global: &GlobalArguments, command: &PayFile, purpose: Purpose) -> R
     progress.finish();
     payments.settle(&orders, &mut sent).await;
     outcomes.append(&mut sent);
-    command.follow((&payments, &accounts), &orders, &mut outcomes, &mut earlier).await;
+    command
+        .follow((&payments, &accounts), (orders.as_slice(), written.result.as_path()), &mut outcomes, &mut earlier)
+        .await;
     warnings.extend(command.track(&payments, &orders, &input, &mut earlier).await);
     let result = report::write_result(&written.result, &orders, &outcomes, &earlier.remarks, &decimals_of);
     let results =
@@ -273,9 +278,8 @@ fn verdict(summary: &Summary, result: &Path) -> Result<(), Failure> {
         .hint("run the same command again to wait for their outcomes; no order is paid twice")
         .code("payment_pending"));
     }
-    let returned = (summary.undelivered > 0).then(|| {
-        format!("{} orders to other banks were returned, and need new ids to be paid again", summary.undelivered)
-    });
+    let returned =
+        (summary.undelivered > 0).then(|| format!("{} orders to other banks were returned", summary.undelivered));
     let refused = (summary.refused > 0).then(|| format!("{} orders were refused", summary.refused));
     let otherwise = (summary.paid_otherwise > 0)
         .then(|| format!("{} orders were already paid with details that differ from the file", summary.paid_otherwise));
@@ -285,8 +289,13 @@ fn verdict(summary: &Summary, result: &Path) -> Result<(), Failure> {
     if wrong.is_empty() {
         return Ok(());
     }
+    let advice = if summary.undelivered > 0 {
+        "to pay a returned order again, correct the cause and give it a new order id; keep the ids of all other rows"
+    } else {
+        NEW_ID_HINT
+    };
     Err(Failure::new(Exit::Refused, wrong.join("; "))
-        .hint(format!("{} gives the reason for each order; {NEW_ID_HINT}", result.display())))
+        .hint(format!("{} gives the reason for each order; {advice}", result.display())))
 }
 
 impl PayFile {
@@ -464,6 +473,9 @@ mod tests {
             Some(Exit::Unknown)
         );
         assert_eq!(exit(Summary { undelivered: 1, ..Summary::default() }), Some(Exit::Refused));
+        let returned = verdict(&Summary { undelivered: 1, ..Summary::default() }, Path::new("r.csv")).unwrap_err();
+        let object = serde_json::to_string(&returned.object()).unwrap();
+        assert!(object.contains("give it a new order id") && !object.contains(NEW_ID_HINT), "{object}");
     }
 
     #[test]

@@ -18,6 +18,7 @@ use syndic_client::api::name::{
 };
 use syndic_client::api::text::AccountText;
 use syndic_client::client::Client;
+use syndic_client::interbank::Reason;
 use syndic_client::profile::Profile;
 use syndic_types::account::AccountId;
 use syndic_types::institution::InstitutionCode;
@@ -69,6 +70,8 @@ pub(crate) struct PayeeFindings {
     pub(crate) stops: Vec<String>,
     /// The names that were not checked, or were accepted in spite of their result. They have been printed.
     pub(crate) warnings: Vec<String>,
+    /// How many of the stops are for accounts that are closed or do not exist.
+    unpayable: usize,
 }
 
 impl PayeeFindings {
@@ -78,7 +81,14 @@ impl PayeeFindings {
         }
         let error =
             format!("the payee name of {} order(s) is not confirmed; no new payment was made", self.stops.len());
-        Err(Failure::usage(error).code("payee_name").hint(
+        let failure = Failure::usage(error).code("payee_name");
+        if self.unpayable > 0 {
+            return Err(failure.hint(
+                "a payment to a closed or unknown account would be returned; ask the payee for the right account, then \
+                 correct the row and keep its order id, or remove it",
+            ));
+        }
+        Err(failure.hint(
             "confirm each account with its holder, using contact details that you already had; then correct the row \
              and keep its order id, or add --accept-payee ACCOUNT. --accept-close-matches accepts all close matches",
         ))
@@ -87,6 +97,9 @@ impl PayeeFindings {
 
 /// An account and the name that a row gives it.
 type Payee<'a> = (AccountId, &'a str);
+
+/// Why other banks did not check the names of these accounts.
+type Reasons = BTreeMap<AccountId, Reason>;
 
 fn payee_of(order: &Order) -> Option<Payee<'_>> {
     order.payee_name.as_deref().filter(|name| !name.trim().is_empty()).map(|name| (order.payee, name))
@@ -108,7 +121,7 @@ pub(crate) async fn check_payees(
     let (asked, unasked): (Vec<&Order>, Vec<&Order>) = proxied
         .into_iter()
         .partition(|order| arguments.check_payees || arguments.node_of(order.payee.institution).is_some());
-    let mut results = ask_gateway(client, &asked).await.map_err(not_checked)?;
+    let (mut results, reasons) = ask_gateway(client, &asked).await.map_err(not_checked)?;
     let count = unasked.iter().filter(|order| payee_of(order).is_some()).count();
     let skipped = (count > 0)
         .then(|| format!("{count} payee name(s) at other banks were not checked; --check-payees asks those banks"));
@@ -129,7 +142,7 @@ pub(crate) async fn check_payees(
     }
     orders.extend(asked);
     orders.sort_by_key(|order| order.line);
-    let mut findings = arguments.judge(&orders, &results);
+    let mut findings = arguments.judge(&orders, &results, &reasons);
     findings.warnings.extend(skipped);
     findings.warnings.iter().for_each(|warning| output::note(format_args!("note:  {warning}")));
     Ok(findings)
@@ -141,9 +154,9 @@ impl PayeeCheckArguments {
     }
 
     /// `results` lacks the payees whose bank was not asked.
-    fn judge(&self, orders: &[&Order], results: &BTreeMap<Payee<'_>, NameMatch>) -> PayeeFindings {
+    fn judge(&self, orders: &[&Order], results: &BTreeMap<Payee<'_>, NameMatch>, reasons: &Reasons) -> PayeeFindings {
         let accepted: BTreeSet<AccountId> = self.accept_payee.iter().copied().collect();
-        let (mut stops, mut overridden, mut unrecorded) = (Vec::new(), 0_usize, 0_usize);
+        let (mut stops, mut overridden, mut unrecorded, mut unpayable) = (Vec::new(), 0_usize, 0_usize, 0_usize);
         let mut unasked: BTreeMap<InstitutionCode, usize> = BTreeMap::new();
         for order in orders {
             let (account, code, payee) = (order.payee, order.payee.institution, payee_of(order));
@@ -165,7 +178,10 @@ impl PayeeCheckArguments {
                     unrecorded += 1;
                     continue;
                 }
-                Some(Some(NameMatch::NotAvailable)) => format!("{code} has no record of the holder of {account}"),
+                Some(Some(NameMatch::NotAvailable)) => match reasons.get(&account) {
+                    Some(why) => format!("{code} did not check the name of {account}: {why} ({})", why.meaning()),
+                    None => format!("{code} has no record of the holder of {account}"),
+                },
                 Some(Some(NameMatch::CloseMatch)) if self.accept_close_matches => {
                     overridden += 1;
                     continue;
@@ -178,10 +194,12 @@ impl PayeeCheckArguments {
             if accepted.contains(&account) {
                 overridden += 1;
             } else {
+                let is_unpayable = reasons.get(&account).is_some_and(|why| matches!(why.as_str(), "AC01" | "AC04"));
+                unpayable += usize::from(is_unpayable);
                 stops.push(format!("line {}: {reason}", order.line));
             }
         }
-        PayeeFindings { stops, warnings: warnings(&unasked, unrecorded, overridden) }
+        PayeeFindings { stops, warnings: warnings(&unasked, unrecorded, overridden), unpayable }
     }
 }
 
@@ -205,7 +223,10 @@ fn warnings(unasked: &BTreeMap<InstitutionCode, usize>, unrecorded: usize, overr
 }
 
 /// Has the gateway ask the banks of the orders' payees, once for each account and name.
-async fn ask_gateway<'a>(client: &Client, orders: &[&'a Order]) -> Result<BTreeMap<Payee<'a>, NameMatch>, Failure> {
+async fn ask_gateway<'a>(
+    client: &Client,
+    orders: &[&'a Order],
+) -> Result<(BTreeMap<Payee<'a>, NameMatch>, Reasons), Failure> {
     let mut payers: BTreeMap<Payee<'a>, AccountId> = BTreeMap::new();
     for order in orders.iter().copied() {
         payers.extend(payee_of(order).map(|payee| (payee, order.payer)));
@@ -215,8 +236,12 @@ async fn ask_gateway<'a>(client: &Client, orders: &[&'a Order]) -> Result<BTreeM
     };
     let (mut answers, mut results) =
         (futures::stream::iter(payers).map(ask).buffered(ENQUIRIES_AT_ONCE), BTreeMap::new());
+    let mut reasons = Reasons::new();
     while let Some((payee, answer)) = answers.next().await {
-        let Some(result) = answer?.result else {
+        let answer = answer?;
+        let reason = answer.reason_code.as_deref().and_then(|code| code.parse::<Reason>().ok());
+        reasons.extend(reason.map(|reason| (payee.0, reason)));
+        let Some(result) = answer.result else {
             return Err(Failure::new(
                 Exit::Unreachable,
                 format!("{} did not answer about {}", payee.0.institution, payee.0),
@@ -224,7 +249,7 @@ async fn ask_gateway<'a>(client: &Client, orders: &[&'a Order]) -> Result<BTreeM
         };
         results.insert(payee, result);
     }
-    Ok(results)
+    Ok((results, reasons))
 }
 
 /// The institution whose records a node has, if it offers any.
@@ -289,9 +314,8 @@ mod tests {
 
     const PAYEE: &str = "CD11-6001";
 
-    /// What stops one order, and the notes, for its name and the answer of the payee's bank.
-    fn judged(arguments: &PayeeCheckArguments, name: Option<&str>, result: Option<NameMatch>) -> (String, String) {
-        let order = Order {
+    fn order(name: Option<&str>) -> Order {
+        Order {
             line: 7,
             id: "A1".parse().unwrap(),
             payer: "AB11-1001".parse().unwrap(),
@@ -303,8 +327,13 @@ mod tests {
             debit: None,
             execution: None,
             payee_name: name.map(Box::from),
-        };
-        let findings = arguments.judge(&[&order], &payee_of(&order).zip(result).into_iter().collect());
+        }
+    }
+
+    /// What stops one order, and the notes, for its name and the answer of the payee's bank.
+    fn judged(arguments: &PayeeCheckArguments, name: Option<&str>, result: Option<NameMatch>) -> (String, String) {
+        let order = order(name);
+        let findings = arguments.judge(&[&order], &payee_of(&order).zip(result).into_iter().collect(), &Reasons::new());
         assert_eq!(findings.verdict().is_ok(), findings.stops.is_empty());
         (findings.stops.concat(), findings.warnings.concat())
     }
@@ -328,6 +357,16 @@ mod tests {
         check(judged(&close, name, Some(NameMatch::NoMatch)), "line 7: no match: \"Anna\"", "");
         check(judged(&accepting("AB42-5002"), name, Some(NameMatch::NoMatch)), "no match", "");
         check(judged(&accepting(PAYEE), name, Some(NameMatch::NoMatch)), "", "accepted");
+    }
+
+    #[test]
+    fn a_closed_account_is_named_as_such_and_accepting_it_is_not_suggested() {
+        let (all, order) = (PayeeCheckArguments { check_payees: true, ..Default::default() }, order(Some("Anna")));
+        let results = BTreeMap::from([((order.payee, "Anna"), NameMatch::NotAvailable)]);
+        let findings = all.judge(&[&order], &results, &Reasons::from([(order.payee, Reason::AC04)]));
+        assert!(findings.stops.concat().contains("AC04 (the account is closed)"), "{findings:?}");
+        let object = serde_json::to_string(&findings.verdict().unwrap_err().object()).unwrap();
+        assert!(!object.contains("--accept-payee"), "{object}");
     }
 
     #[test]

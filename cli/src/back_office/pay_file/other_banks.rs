@@ -6,27 +6,63 @@ use super::accounts::Accounts;
 use super::orders::Order;
 use super::outcome::Outcome;
 use super::paid::Payments;
+use crate::back_office::tables::formulas::unguard;
 use crate::submission::outbound::not_opened;
 use crate::terminal::failure::Failure;
 use crate::terminal::output;
 use crate::terminal::progress::Progress;
 use std::collections::BTreeMap;
+use std::path::Path;
 use std::time::Duration;
 use syndic_client::api::families::mandate::COLLECTIONS_QUERY;
 use syndic_client::api::gateway::GatewayInfo;
 use syndic_client::api::order::{ORDERS_QUERY_MAX, OrderQuery, OrderState, OrdersAnswer, OrdersRequest};
 use syndic_client::api::routes::ORDERS_QUERY;
 use syndic_client::client::{Client, ClientError};
+use syndic_client::interbank::Reason;
+use syndic_client::interbank::private_ledger::{position_account, suspense_account};
 use syndic_client::outbound::Delivery;
 use syndic_types::account::AccountId;
 use syndic_types::instruction::PaymentId;
 
 /// How many payees are opened between two reports of progress.
 const PAYEES_PER_STEP: usize = 128;
+/// How many rows an error names.
+const ROWS_NAMED: usize = 5;
 
 /// The account that an order credits.
 pub(crate) fn credited(order: &Order) -> AccountId {
     order.debit.as_ref().map_or(order.payee, |debit| debit.to)
+}
+
+/// The first of some rows, each with the account that it credits.
+fn rows<'a>(orders: impl Iterator<Item = &'a Order>) -> String {
+    let mut orders = orders.map(|order| format!("line {} ({})", order.line, credited(order)));
+    let named = orders.by_ref().take(ROWS_NAMED).collect::<Vec<_>>().join(", ");
+    match orders.count() {
+        0 => named,
+        more => format!("{named} and {more} more"),
+    }
+}
+
+/// Refuses a customer's orders to the position or suspense account. The node does not check the lines of a payout.
+pub(crate) async fn check_internal_payees(client: &Client, orders: &[&Order]) -> Result<(), Failure> {
+    let is_internal = |account: AccountId| {
+        account == position_account(account.institution) || account == suspense_account(account.institution)
+    };
+    let mut found: Vec<&Order> =
+        orders.iter().copied().filter(|order| is_internal(credited(order)) && !is_internal(order.payer)).collect();
+    if found.is_empty() {
+        return Ok(());
+    }
+    let bank = client.gateway().await?.map(|gateway| gateway.bank.0);
+    found.retain(|order| Some(credited(order).institution) == bank);
+    if found.is_empty() {
+        return Ok(());
+    }
+    let rows = rows(found.into_iter());
+    Err(Failure::usage(format!("{rows}: customers cannot pay the bank's position or suspense account"))
+        .hint("correct or remove these rows; no new payment was made"))
 }
 
 /// Opens the proxy accounts that the orders credit, unless they are known to exist. Gives a warning if that fails for
@@ -46,7 +82,14 @@ pub(crate) async fn open_payees(
             hidden.insert(payee, order.payer);
         }
     }
-    open(client, missing, timeout).await.map_err(|error| not_opened(error.into()))?;
+    if let Err(error) = open(client, missing, timeout).await {
+        let new = orders.iter().map(|(_, order)| *order).filter(|order| accounts.new_payees.contains(&credited(order)));
+        return Err(not_opened(error.into()).hint(format!(
+            "new payees need the bank's gateway: {}. Run the command again when it answers, or remove these rows \
+             to pay the others now",
+            rows(new)
+        )));
+    }
     let failed = open(client, hidden, timeout).await.err();
     Ok(failed
         .map(|error| format!("orders to new payees at other banks will be refused until they can be added: {error}")))
@@ -103,6 +146,36 @@ pub(crate) async fn follow(
         if let Some(outcome) = outcomes.get_mut(place) {
             take(outcome, delivery);
         }
+    }
+}
+
+/// Gives pending orders the final outcome that an earlier result file has for the same order and transaction. A settled
+/// or returned payment never becomes pending again, even if no gateway can say so now.
+pub(crate) fn keep_final(result: &Path, orders: &[Order], outcomes: &mut BTreeMap<usize, Outcome>) {
+    let mut pending: BTreeMap<(String, String), (usize, Option<u64>)> = BTreeMap::new();
+    for (place, outcome) in &*outcomes {
+        if let (Outcome::InTransit { transaction, height, .. }, Some(order)) = (outcome, orders.get(*place)) {
+            pending.insert((order.id.to_string(), transaction.to_string()), (*place, *height));
+        }
+    }
+    // Reading a pipe would block.
+    if pending.is_empty() || !result.is_file() {
+        return;
+    }
+    let Ok(mut reader) = csv::Reader::from_path(result) else { return };
+    for row in reader.records().map_while(Result::ok) {
+        let [id, name, transaction, detail] = [0, 6, 7, 9].map(|column| unguard(row.get(column).unwrap_or_default()));
+        let Some(&(place, height)) = pending.get(&(id, transaction.clone())) else { continue };
+        let outcome = match name.as_str() {
+            "paid" | "paid before" => Outcome::PaidBefore { transaction: transaction.into(), height },
+            "returned" => {
+                let word = detail.split(' ').skip_while(|word| *word != "with").nth(1);
+                let reason = word.and_then(|word| word.parse::<Reason>().ok()).unwrap_or(Reason::MS03);
+                Outcome::Returned { transaction: transaction.into(), height, detail, code: reason.as_str().into() }
+            }
+            _ => continue,
+        };
+        outcomes.insert(place, outcome);
     }
 }
 
@@ -216,6 +289,33 @@ mod tests {
         let statuses: Vec<&str> = report.split("<TxSts>").skip(1).map(|rest| &rest[..4]).collect();
         assert_eq!(statuses, ["ACSC", "PDNG", "RJCT"]);
         assert!(report.contains("<Cd>AC04</Cd>") && report.contains("<GrpSts>PDNG</GrpSts>"), "{report}");
+    }
+
+    #[test]
+    fn a_final_outcome_of_the_same_transaction_is_kept_while_no_gateway_answers() {
+        let orders = [order(2), order(3), order(4), order(5)];
+        let states = [OutboundState::Settled, OutboundState::Returned, OutboundState::Sent, OutboundState::Settled];
+        let before: BTreeMap<usize, Outcome> =
+            orders.iter().zip(states).map(|(order, state)| outcome(order, state)).enumerate().collect();
+        let path = std::env::temp_dir().join(format!("syndic-keep-final-{}", std::process::id()));
+        write_result(&path, &orders, &before, &BTreeMap::new(), &|_| 2).unwrap();
+        let unknown = |byte: &str| Outcome::InTransit {
+            transaction: byte.repeat(32).into(),
+            height: Some(7),
+            detail: "pending".to_owned(),
+        };
+        let mut now: BTreeMap<usize, Outcome> = ["11", "11", "11", "22"].map(unknown).into_iter().enumerate().collect();
+        keep_final(&path, &orders, &mut now);
+        std::fs::remove_file(&path).unwrap();
+        assert_eq!((now[&0].paid(), &now[&1]), (paid().paid(), &before[&1]));
+        assert_eq!((&now[&2], &now[&3]), (&unknown("11"), &unknown("22")));
+    }
+
+    #[test]
+    fn an_error_names_the_first_rows_with_their_accounts() {
+        let orders: Vec<Order> = (2..9).map(order).collect();
+        assert_eq!(rows(orders.iter().take(1)), "line 2 (CD23-2002)");
+        assert!(rows(orders.iter()).ends_with("line 6 (CD23-2002) and 2 more"));
     }
 
     #[test]

@@ -13,6 +13,7 @@ use crate::clock::now;
 use crate::terminal::failure::{Exit, Failure, NEW_ID_HINT};
 use crate::terminal::output;
 use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
 use std::time::Duration;
 use syndic_client::api::coverage::MISSING_HISTORY_HINT;
 use syndic_client::api::payment_status::PaymentStatus;
@@ -212,13 +213,14 @@ impl PayFile {
     pub(super) async fn follow(
         &self,
         (payments, accounts): (&Payments<'_>, &Accounts),
-        orders: &[Order],
+        (orders, result): (&[Order], &Path),
         outcomes: &mut BTreeMap<usize, Outcome>,
         earlier: &mut EarlierRows,
     ) {
         let Some(gateway) = &accounts.gateway else { return };
         let timeout = if self.dry_run { Duration::ZERO } else { Duration::from_secs(self.timeout) };
         other_banks::follow((payments, gateway), (orders, earlier.payments.as_slice()), outcomes, timeout).await;
+        other_banks::keep_final(result, orders, outcomes);
         earlier.payments.retain(|(place, _)| {
             !matches!(outcomes.get(place), Some(Outcome::InTransit { .. } | Outcome::Returned { .. }))
         });
