@@ -147,13 +147,24 @@ pub(crate) fn check_text(found: &str, expected: &str) -> Result<(), ProofFileErr
         serde_json::to_string_pretty(&value)
     };
     let (left, right) = (canonical(found)?, canonical(expected)?);
-    let Some((left, right)) = left.lines().zip(right.lines()).find(|(left, right)| left != right) else {
+    let Some(at) = left.lines().zip(right.lines()).position(|(left, right)| left != right) else {
         return Ok(());
     };
+    // An element of a list says little by itself, so the field is shown with its whole list.
+    let field = left.lines().enumerate().take(at.saturating_add(1)).filter(|(_, line)| line.contains("\":")).last();
+    let list = field.filter(|(start, line)| *start < at && line.ends_with('['));
     let short = |line: &str| line.trim().trim_end_matches(',').chars().take(100).collect::<String>();
-    let (left, right) = (short(left), short(right));
-    let line = found.lines().position(|line| line.contains(&left)).unwrap_or_default().saturating_add(1);
-    Err(ProofFileError::Changed { line, found: left, expected: right })
+    let shown = |text: &str| match list {
+        Some((start, _)) => {
+            let lines = text.lines().skip(start).map(str::trim).take_while(|line| !line.starts_with(']'));
+            short(&format!("{}]", lines.collect::<String>()))
+        }
+        None => short(text.lines().nth(at).unwrap_or_default()),
+    };
+    let (written, proven) = (shown(&left), shown(&right));
+    let sought = list.map_or_else(|| written.clone(), |(_, line)| short(line));
+    let line = found.lines().position(|line| line.contains(&sought)).unwrap_or_default().saturating_add(1);
+    Err(ProofFileError::Changed { line, found: written, expected: proven })
 }
 
 #[cfg(test)]

@@ -69,6 +69,12 @@ fn any_changed_bit_anywhere_in_the_file_is_noticed() {
 }
 
 #[test]
+fn a_changed_list_is_shown_whole_at_the_line_of_its_field() {
+    let error = super::check_text("{\n\"a\": 0,\n\"by\": [0]\n}", r#"{"a": 0, "by": [0, 1]}"#).unwrap_err().to_string();
+    assert!(error.starts_with("line 3 ") && error.contains("[0]") && error.contains("[0,1]"), "{error}");
+}
+
+#[test]
 fn a_changed_text_is_named_by_its_line() {
     let chain = TestChain::new();
     let text = ProofDocument::of(&proofs(&chain)[0]).unwrap().to_text();

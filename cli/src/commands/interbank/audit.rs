@@ -65,12 +65,21 @@ impl Audit {
     }
 }
 
+/// A period without any payment would be sound whatever the books say.
+fn check_since(since: Timestamp, now: Timestamp) -> Result<(), Failure> {
+    if since <= now {
+        return Ok(());
+    }
+    Err(Failure::usage(format!("--since {} is in the future, so nothing would be checked", time_text::utc(since))))
+}
+
 pub(super) async fn run(global: &GlobalArguments, command: &Audit) -> Result<(), Failure> {
     let (client, private, keys) = (global.client()?, command.private_client()?, load_keys(&command.sealing_key)?);
     let (status, book) = (client.status().await?, AssetBook::load(&client).await?);
     let (grace, since) = (u64::from(command.grace) * 1_000, command.since.unwrap_or_default());
     // A payment that began just before the period is read whole, and then left out.
     let (start, head) = (since.saturating_sub(grace), Timestamp::new(status.block_time.0));
+    check_since(since, head.max(clock::now()))?;
     let (mut report, mut matching) = (Report::new(command.bank, status.height), Matching::default());
     let reader = shared::Reader::new(&client, &keys, command.bank, &mut report, &mut matching);
     let anchors = reader.read(&command.settlement_account, start).await?;

@@ -128,6 +128,13 @@ pub(crate) fn sentence(proof: &PaymentProof, book: &AssetBook) -> String {
         ),
         format!("  UETR {}", line.uetr),
     ];
+    if book.known_decimals(&line.asset).is_none() {
+        lines.push(format!(
+            "  the amount is in the smallest unit, such as cents: neither the proof nor a given genesis has the \
+             decimals of {}",
+            line.asset
+        ));
+    }
     lines.extend(line.returns.zip(line.return_reason).map(|(uetr, reason)| format!("  it returns {uetr} ({reason})")));
     lines.extend(line.end_to_end_id.as_ref().map(|id| format!("  end-to-end id {id:?}")));
     lines.extend(line.remittance.as_ref().map(|text| format!("  text {text:?}")));
@@ -161,6 +168,7 @@ mod tests {
             sentence(&serde_json::from_value(proof).unwrap(), &AssetBook::default())
         };
         assert!(said("settled").contains(r#"from AB1 "A\" to X" to CD2"#));
+        assert!(said("settled").contains("the amount is in the smallest unit"));
         assert!(["settled", "accepted-net"].into_iter().all(|outcome| said(outcome).starts_with("paid: ")));
         assert!(["rejected", "expired", "cancelled"].into_iter().all(|outcome| said(outcome).starts_with("NOT paid")));
     }

@@ -35,6 +35,9 @@ pub(super) async fn run(global: &GlobalArguments, command: &Status) -> Result<()
     }
     let query = InterbankQuery { institution: command.institution.map(InstitutionText), ..InterbankQuery::default() };
     let mut page = client.interbank_channels(&query).await?;
+    if page.channels.is_empty() {
+        check_subject(&client, command.institution).await?;
+    }
     let mut bundles = client.interbank_bundles(&query).await?.bundles;
     page.channels.sort_by_key(|status| status.channel.channel());
     bundles.sort_by_key(|bundle| (bundle.channel.channel(), bundle.sequence.0));
@@ -47,6 +50,22 @@ pub(super) async fn run(global: &GlobalArguments, command: &Status) -> Result<()
         }
     });
     Ok(())
+}
+
+/// An empty list must not hide that the wrong ledger, or an unknown bank, was asked about.
+async fn check_subject(client: &Client, institution: Option<InstitutionCode>) -> Result<(), Failure> {
+    if let Some(gateway) = client.gateway().await? {
+        return Err(Failure::usage(format!(
+            "this node serves the private ledger of {}, which has no channels",
+            gateway.bank.0
+        ))
+        .hint("give a node of the shared ledger with --node, or name a payment of this ledger"));
+    }
+    let Some(code) = institution else { return Ok(()) };
+    if client.institutions().await?.institutions.iter().any(|member| member.code == code.as_str()) {
+        return Ok(());
+    }
+    Err(Failure::usage(format!("there is no institution {code} on this ledger")))
 }
 
 fn channels_text(channels: &[ChannelStatus], bundles: &[OpenBundle], book: &AssetBook) -> String {

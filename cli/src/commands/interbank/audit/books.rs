@@ -171,6 +171,7 @@ impl Pass<'_> {
             None => (Uetr::of_payment(self.books.chain, id), payer),
         };
         self.first_parts.entry((id.instruction, proxy)).or_insert(id.part);
+        self.matching.name_order(key_of(payment, uetr), Timestamp::new(payment.time.0), id);
         self.matching.outgoing(key_of(payment, uetr), Timestamp::new(payment.time.0), Step::Ordered, payer, proxy);
     }
 

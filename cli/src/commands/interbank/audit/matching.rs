@@ -9,6 +9,7 @@ use syndic_client::interbank::Uetr;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::numbers::{Amount, Timestamp};
+use syndic_types::payment_record::PaymentRecordId;
 
 /// A payer and a payee.
 pub(super) type Parties = (AccountId, AccountId);
@@ -56,6 +57,8 @@ struct Span(Timestamp, Timestamp);
 
 #[derive(Default)]
 struct Outgoing {
+    /// Its first order on the private ledger.
+    order: Option<PaymentRecordId>,
     payer: Option<AccountId>,
     payee: Option<AccountId>,
     has_other_parties: bool,
@@ -106,6 +109,12 @@ impl Matching {
         *count = count.saturating_add(1);
     }
 
+    /// Notes the id of an outgoing payment's order, for the findings.
+    pub(super) fn name_order(&mut self, key: Key, time: Timestamp, id: PaymentRecordId) {
+        let own = entry(&mut self.outgoing, key, time);
+        own.order = own.order.or(Some(id));
+    }
+
     /// Adds an incoming line that the bank accepted.
     pub(super) fn accepted(&mut self, key: Key, time: Timestamp, parties: Parties) {
         entry(&mut self.incoming, key, time).accepted.push(parties);
@@ -128,7 +137,13 @@ impl Matching {
                 Some(Difference::Pending(_)) if period.recent.contains(&last) => in_transit += 1,
                 Some(Difference::Final(fault) | Difference::Pending(fault)) => {
                     let amount = book.text(key.amount.get(), key.asset.as_str());
-                    findings.push(format!("{direction} payment {} of {amount} {fault}", key.uetr));
+                    let details = if direction == "outgoing" {
+                        self.outgoing.get(key).map(|(_, own)| own.details())
+                    } else {
+                        self.incoming.get(key).map(|(_, own)| own.details())
+                    };
+                    let details = details.unwrap_or_default();
+                    findings.push(format!("{direction} payment {} of {amount} {fault}{details}", key.uetr));
                 }
             }
         }
@@ -143,6 +158,15 @@ fn entry<T: Default>(all: &mut BTreeMap<Key, (Span, T)>, key: Key, time: Timesta
 }
 
 impl Outgoing {
+    fn details(&self) -> String {
+        let parts = [
+            self.payer.map(|payer| format!("; payer {payer}")),
+            self.payee.map(|payee| format!("; payee {payee}")),
+            self.order.map(|order| format!("; payment id {order}")),
+        ];
+        parts.into_iter().flatten().collect()
+    }
+
     fn difference(&self) -> Option<Difference> {
         let [ordered, open, paid, unpaid, settled, returned] =
             [self.ordered, self.open, self.paid, self.unpaid, self.settled, self.returned].map(u64::from);
@@ -169,6 +193,11 @@ impl Outgoing {
 }
 
 impl Incoming {
+    fn details(&self) -> String {
+        let parties = self.accepted.iter().chain(self.credited.iter().flatten()).next();
+        parties.map(|(payer, payee)| format!("; payer {payer}; payee {payee}")).unwrap_or_default()
+    }
+
     fn difference(&self) -> Option<Difference> {
         let (mut waiting, mut is_misdirected) = (self.accepted.clone(), false);
         for parties in self.credited.iter().flatten() {

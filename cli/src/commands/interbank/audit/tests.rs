@@ -152,6 +152,19 @@ fn an_incoming_payment_must_reach_its_payee_exactly_once() {
 }
 
 #[test]
+fn a_finding_names_the_parties_and_the_order() {
+    let (alice, bob) = (account("alice"), account("bob"));
+    check("", "alice bob", &format!("; payer {alice}; payee {bob}; payment id {}.0", instruction(0, 0)));
+    check("accepted in bob alice", "", &format!("is not credited; payer {bob}; payee {alice}"));
+}
+
+#[test]
+fn a_period_in_the_future_is_refused() {
+    let is_accepted = |since: u64| super::check_since(Timestamp::new(since), Timestamp::new(1000)).is_ok();
+    assert_eq!([0, 1000, 1001].map(is_accepted), [true, true, false]);
+}
+
+#[test]
 fn only_a_line_explains_a_debit_of_the_gateways_accounts() {
     for theft in ["position carol", "bob carol", "bob position"] {
         check("", theft, "books no line");
