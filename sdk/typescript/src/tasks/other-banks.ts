@@ -91,7 +91,7 @@ async function statesOf(task: Task, payments: string[], deadline: number): Promi
   if (!signsReads) {
     return (await client.post('/v1/outbound/query', { payments, wait: waitUntil(deadline) }, signal)).payments;
   }
-  const found = [];
+  const found: Api['OutboundPayment'][] = [];
   for (const payment of payments) {
     const query = { wait: found.length === 0 ? waitUntil(deadline) : 0 };
     const state = await client.find('/v1/outbound/{payment}', { path: { payment }, query, signal });
