@@ -1,5 +1,7 @@
 //! `syndic payments`: search for payments.
 
+mod other_banks;
+
 use crate::back_office::bookings::{self, Entry, Period};
 use crate::back_office::statuses::{self, Statuses};
 use crate::context::{AssetBook, GlobalArguments, amount_text};
@@ -9,6 +11,7 @@ use crate::terminal::failure::Failure;
 use crate::terminal::output;
 use crate::terminal::showing::{table, text};
 use clap::Args;
+use other_banks::OtherBanks;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_client::api::booking::{BOOKINGS_LIMIT_MAX, Booking, BookingKind, BookingsQuery};
@@ -78,7 +81,7 @@ struct Listed {
     entry: Entry,
     /// The id that names this payment alone; empty if the node cannot tell it.
     record: String,
-    /// `paid`, `recalled` or `returned`; `unknown` if the node cannot tell.
+    /// `paid`, `recalled` or `returned`; `unknown` if the node cannot tell. [`other_banks`] adds those between banks.
     status: &'static str,
     /// The sum of its returns, or empty.
     returned: String,
@@ -333,8 +336,15 @@ pub(crate) async fn run(global: &GlobalArguments, search: &Payments) -> Result<(
         None => Vec::new(),
     };
     let (paired, related) = (records_of(&booked, &records), Related::of(&client, &booked).await?);
-    let listed =
-        booked.into_iter().zip(paired).map(|(booking, record)| related.listed(booking, record, &book, &search.period));
+    let banks = OtherBanks::of(&client, &booked, &paired, &related.undone.payments).await?;
+    let listed = booked.into_iter().zip(paired).map(|(booking, record)| {
+        let correction = banks.as_ref().and_then(|banks| banks.correction(&booking, record));
+        let mut listed = related.listed(booking, record, &book, &search.period);
+        if let Some(correction) = correction {
+            correction.apply(&mut listed, &book);
+        }
+        listed
+    });
     let unpaid = not_made.into_iter().map(|payment| Unpaid::of(payment, &book, &search.period)).collect();
     let found = Found {
         payments: listed.collect(),

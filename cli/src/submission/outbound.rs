@@ -2,6 +2,7 @@
 //!
 //! The receipt only shows that the payer was debited, so a command reports success only once the gateway says `settled`.
 
+use crate::back_office::outgoing;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::{output, quoting};
 use serde::Serialize;
@@ -22,6 +23,8 @@ use syndic_types::transaction::TransactionId;
 
 /// How long to try opening a proxy account that may exist already.
 const OPENING_PATIENCE: Duration = Duration::from_secs(10);
+/// How long to search the suspense account for returned payments.
+const SUSPENSE_PATIENCE: Duration = Duration::from_secs(10);
 
 /// A payer and a payee.
 type Parties = (AccountId, AccountId);
@@ -184,7 +187,12 @@ impl Proxies {
             Err(reason) => doubt = Some(reason),
         }
         client.await_deliveries(&mut deliveries, timeout).await;
-        Outbound { transaction, deliveries, doubt }
+        let mut held = BTreeSet::new();
+        if deliveries.iter().any(Delivery::is_returned) {
+            held = tokio::time::timeout(SUSPENSE_PATIENCE, in_suspense(client)).await.unwrap_or_default();
+        }
+        let returns = (0..=u8::MAX).zip(instructions).filter(|(_, own)| matches!(own, Instruction::PaymentReturn(_)));
+        Outbound { transaction, deliveries, doubt, held, returns: returns.map(|(index, _)| index).collect() }
     }
 
     fn deliveries(&self, transaction: TransactionId) -> Vec<Delivery> {
@@ -194,6 +202,24 @@ impl Proxies {
         };
         self.payments.iter().map(delivery).collect()
     }
+}
+
+/// The UETRs of the payments that are known to be in suspense.
+async fn in_suspense(client: &Client) -> BTreeSet<String> {
+    match client.gateway().await {
+        Ok(Some(gateway)) => outgoing::in_suspense(client, &gateway, None).await.into_keys().collect(),
+        _ => BTreeSet::new(),
+    }
+}
+
+/// Adds how to find the right id, if a failure says that an id names no payment to another bank.
+pub(crate) fn with_id_hint(failure: impl Into<Failure>, payment: OutboundId) -> Failure {
+    let failure: Failure = failure.into();
+    if failure.exit != Exit::Usage || !failure.error.contains("to another bank") {
+        return failure;
+    }
+    let transaction = payment.0.instruction.transaction;
+    failure.hint(format!("`syndic tx {transaction}` lists the ids of the transaction's payments to other banks"))
 }
 
 /// The failure of a command that could not open a proxy account, and so sent nothing.
@@ -211,6 +237,10 @@ pub(crate) struct Outbound {
     deliveries: Vec<Delivery>,
     /// Why it is not known whether the transaction made further ones.
     doubt: Option<String>,
+    /// The UETRs of the payments that are known to be in suspense.
+    held: BTreeSet<String>,
+    /// The instructions that return a payment.
+    returns: BTreeSet<u8>,
 }
 
 /// One of them, for programs.
@@ -226,6 +256,8 @@ pub(crate) struct Listed {
     uetr: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     shared_transaction: Option<String>,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    is_in_suspense: bool,
 }
 
 fn state_of(delivery: &Delivery) -> &'static str {
@@ -246,6 +278,7 @@ impl Listed {
             reason_code: delivery.reason().map(String::from),
             uetr: answer.and_then(|answer| answer.uetr.clone()),
             shared_transaction: answer.and_then(|answer| answer.shared_transaction.as_ref()).map(|id| id.0.to_string()),
+            is_in_suspense: false,
         }
     }
 }
@@ -275,7 +308,31 @@ impl Outbound {
     }
 
     pub(crate) fn listed(&self) -> Vec<Listed> {
-        self.deliveries.iter().map(Listed::of).collect()
+        self.deliveries.iter().map(|each| Listed { is_in_suspense: self.is_held(each), ..Listed::of(each) }).collect()
+    }
+
+    fn is_held(&self, delivery: &Delivery) -> bool {
+        let uetr = delivery.answer.as_ref().and_then(|answer| answer.uetr.as_ref());
+        delivery.is_returned() && uetr.is_some_and(|uetr| self.held.contains(uetr))
+    }
+
+    fn describe(&self, delivery: &Delivery) -> String {
+        format!("{delivery}{}", if self.is_held(delivery) { ", and is in suspense" } else { "" })
+    }
+
+    /// What to do about a returned payment. A customer's credential cannot see the suspense account.
+    fn advice(&self, returned: &Delivery) -> String {
+        let place = if self.is_held(returned) {
+            "its amount has not reached the payer: ask the bank to release it from its suspense account"
+        } else {
+            "its amount goes back to the payer, or to the bank's suspense account if the payer's account cannot take it"
+        };
+        let again = if self.returns.contains(&returned.payment.0.instruction.instruction) {
+            "the ledger accepts no second return of this amount, so send it with `syndic transfer` if it is still owed"
+        } else {
+            "to pay it again, use a new order id or idempotency key"
+        };
+        format!("{place}; {again}")
     }
 
     /// A line for each payment, each after a line break.
@@ -283,7 +340,7 @@ impl Outbound {
         let lines: Vec<String> = self
             .deliveries
             .iter()
-            .map(|each| format!("\npayment {} to {}: {each}", each.payment, each.payee))
+            .map(|each| format!("\npayment {} to {}: {}", each.payment, each.payee, self.describe(each)))
             .collect();
         lines.concat()
     }
@@ -301,10 +358,12 @@ impl Outbound {
             let error =
                 format!("the transaction is applied, but it may have a pending payment to another bank: {doubt}");
             Failure::new(Exit::Unknown, error).code("payment_pending").hint(wait())
-        } else if let Some(returned) = self.deliveries.iter().find(|each| each.is_returned()) {
-            Failure::new(Exit::Refused, format!("the payment to {} was {returned}", returned.payee))
+        } else if let Some(returned) =
+            self.deliveries.iter().filter(|each| each.is_returned()).min_by_key(|each| !self.is_held(each))
+        {
+            Failure::new(Exit::Refused, format!("the payment to {} was {}", returned.payee, self.describe(returned)))
                 .code("payment_returned")
-                .hint("its amount goes back to the payer; to pay it again, use a new order id or idempotency key")
+                .hint(self.advice(returned))
         } else {
             return Ok(());
         };
@@ -366,6 +425,35 @@ mod tests {
         assert_eq!(unforeseen(&[], &postings), BTreeSet::from([0, 1, 4]));
     }
 
+    fn outcome(deliveries: Vec<Delivery>) -> Outbound {
+        let transaction = "11".repeat(32).parse().unwrap();
+        Outbound { transaction, deliveries, doubt: None, held: BTreeSet::new(), returns: BTreeSet::new() }
+    }
+
+    #[test]
+    fn only_an_id_that_names_no_payment_gets_the_hint_to_list_them() {
+        let id = deliveries(&[split("AB", &["CD"])])[0].payment;
+        let hint = |error: &str| with_id_hint(Failure::usage(error), id).hint;
+        assert!(hint("there is no payment 11:0.0 to another bank").unwrap().starts_with("`syndic tx 1111"));
+        assert_eq!(hint("it is not a private ledger"), None);
+    }
+
+    #[test]
+    fn the_hint_says_where_a_returned_amount_is_and_how_to_send_it_again() {
+        let mut found = deliveries(&[split("AB", &["CD"])]);
+        let (asset, amount) = ("DEM".parse().unwrap(), Amount::new(1));
+        let mut answer = OutboundPayment::queued(found[0].payment, account("AB"), found[0].payee, asset, amount);
+        (answer.state, answer.uetr) = (OutboundState::Returned, Some("uetr".to_owned()));
+        found[0].answer = Some(answer);
+        let (mut outbound, hint) = (outcome(found), |own: &Outbound| own.verdict("node").unwrap_err().hint.unwrap());
+        assert!(hint(&outbound).contains("goes back to the payer") && hint(&outbound).contains("new order id"));
+        outbound.returns.insert(0);
+        assert!(hint(&outbound).contains("syndic transfer") && !hint(&outbound).contains("new order id"));
+        outbound.held.insert("uetr".to_owned());
+        assert!(hint(&outbound).contains("has not reached the payer") && outbound.text().ends_with("in suspense"));
+        assert!(outbound.listed()[0].is_in_suspense);
+    }
+
     #[test]
     fn a_command_succeeds_only_if_every_payment_is_settled() {
         use OutboundState::{Queued, Returned, Sent, Settled};
@@ -385,7 +473,7 @@ mod tests {
                 answer.state = state;
                 delivery.answer = Some(answer);
             }
-            let outbound = Outbound { transaction: "11".repeat(32).parse().unwrap(), deliveries: found, doubt: None };
+            let outbound = outcome(found);
             let exit = outbound.verdict("http://127.0.0.1:7100").err().map(|failure| failure.exit);
             assert_eq!((exit, outbound.unsettled()), expected.unzip(), "{states:?}");
         }

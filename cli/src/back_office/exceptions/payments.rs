@@ -1,6 +1,7 @@
-//! The payments of a period that were returned, recalled or refused.
+//! The payments of a period that were returned, recalled or refused, or have not reached another bank.
 
 use super::{Exception, Findings, Inquiry};
+use crate::back_office::outgoing::{self, Outcome};
 use crate::back_office::statuses::{self, Statuses};
 use crate::coverage;
 use crate::terminal::failure::Failure;
@@ -10,11 +11,13 @@ use syndic_client::api::booking::{BOOKINGS_LIMIT_MAX, BookingsQuery};
 use syndic_client::api::coverage::MISSING_HISTORY_HINT;
 use syndic_client::api::families::mandate::COLLECTIONS_QUERY;
 use syndic_client::api::order::{ORDERS_QUERY_MAX, OrderQuery, OrdersAnswer, OrdersRequest};
-use syndic_client::api::payment_record::PaymentRecordKind;
+use syndic_client::api::payment_record::{PaymentRecord, PaymentRecordKind};
 use syndic_client::api::payment_status::{PaymentStatus, REFUSED_PAYMENTS, RETURNED_PAYMENTS, TrackedPayment};
 use syndic_client::api::refusal::ORDER_REPEATED;
 use syndic_client::api::routes::ORDERS_QUERY;
 use syndic_client::api::text::AccountText;
+use syndic_client::interbank::private_ledger::suspense_account;
+use syndic_types::account::AccountId;
 use syndic_types::instruction::{Actor, PaymentId};
 
 const NEW_ORDER: &str =
@@ -44,6 +47,38 @@ fn last_attempts(mut refused: Vec<TrackedPayment>) -> Vec<TrackedPayment> {
     refused
 }
 
+/// The kind, the state in words and the action for a payment to another bank; none if it needs nobody.
+fn undelivered(
+    payment: &TrackedPayment,
+    outcome: &Outcome,
+    suspense: AccountId,
+) -> Option<(&'static str, String, String)> {
+    match outcome {
+        Outcome::Settled | Outcome::Unknown => None,
+        Outcome::Pending(state) => {
+            let action =
+                "do not pay it again; if it stays pending, ask the bank to check its gateway and its liquidity";
+            Some(("pending", state.clone(), action.to_owned()))
+        }
+        Outcome::InSuspense(reason) => Some((
+            "in-suspense",
+            format!("returned with {reason} ({}), and in suspense", reason.meaning()),
+            format!("the amount has not reached the payer: the bank must release it from {suspense} to its owner"),
+        )),
+        // The gateway has sent it again, or a person has released it.
+        Outcome::Returned(_) if payment.originator == Some(AccountText(suspense)) => None,
+        Outcome::Returned(reason) => {
+            let state = format!("returned with {reason} ({})", reason.meaning());
+            Some(if payment.kind == PaymentRecordKind::Return {
+                let action = "the ledger accepts no second return of this amount; if it is still owed, send it with `syndic transfer`";
+                ("return-failed", state, action.to_owned())
+            } else {
+                ("returned", state, NEW_ORDER.to_owned())
+            })
+        }
+    }
+}
+
 impl Inquiry<'_> {
     pub(super) async fn add_payments(&self, findings: &mut Findings) -> Result<(), Failure> {
         let (account, institution) = match self.owner {
@@ -52,7 +87,7 @@ impl Inquiry<'_> {
         };
         let query = BookingsQuery { account, institution, limit: Some(BOOKINGS_LIMIT_MAX), ..self.period.query()? };
         let returned = statuses::list(self.client, RETURNED_PAYMENTS, query.clone(), usize::MAX).await?;
-        let refused = statuses::list(self.client, REFUSED_PAYMENTS, query, usize::MAX).await?;
+        let refused = statuses::list(self.client, REFUSED_PAYMENTS, query.clone(), usize::MAX).await?;
         for Statuses { missing_through, is_unsupported, .. } in [&returned, &refused] {
             if *is_unsupported {
                 findings.add_gap(
@@ -64,10 +99,46 @@ impl Inquiry<'_> {
                 findings.add_gap(format!("the period needs older blocks: {missing}; {MISSING_HISTORY_HINT}"));
             }
         }
-        findings.exceptions.extend(returned.payments.iter().filter_map(|payment| self.of_returned(payment)));
+        let listed = self.add_undelivered(query, findings).await?;
+        let others =
+            returned.payments.iter().filter(|payment| payment.id.as_ref().is_none_or(|id| !listed.contains(id)));
+        findings.exceptions.extend(others.filter_map(|payment| self.of_returned(payment)));
         let unpaid = self.still_unpaid(last_attempts(refused.payments)).await?;
         findings.exceptions.extend(unpaid.iter().map(|payment| self.of_refused(payment)));
         Ok(())
+    }
+
+    /// Adds the owner's payments to other banks that are not settled, and gives their ids.
+    async fn add_undelivered(
+        &self,
+        query: BookingsQuery,
+        findings: &mut Findings,
+    ) -> Result<BTreeSet<String>, Failure> {
+        let mut ids = BTreeSet::new();
+        let Some(gateway) = self.client.gateway().await? else { return Ok(ids) };
+        let is_own =
+            |record: &PaymentRecord| self.owns(record.originator.as_ref()) && outgoing::is_outgoing(&gateway, record);
+        let records = outgoing::search(self.client, query, is_own).await?;
+        let outcomes = outgoing::outcomes(self.client, &gateway, &records).await?;
+        for record in records {
+            let Some(outcome) = outcomes.get(&record.id) else { continue };
+            if *outcome == Outcome::Unknown {
+                findings.add_gap("the gateway does not report some payments to other banks".to_owned());
+            }
+            let mut payment = TrackedPayment::paid(record);
+            let Some((kind, state, action)) = undelivered(&payment, outcome, suspense_account(gateway.bank.0)) else {
+                continue;
+            };
+            if let Outcome::Returned(reason) | Outcome::InSuspense(reason) = outcome {
+                payment.reason_code = Some(reason.to_string());
+            }
+            let base = self.of_payment(kind, &payment, true, action);
+            let amount = self.book.text(payment.amount.0, payment.asset.0.as_str());
+            let detail = format!("{amount} from {} to {}, {state}", base.account, base.counterparty);
+            findings.exceptions.push(Exception { detail, ..base });
+            ids.extend(payment.id);
+        }
+        Ok(ids)
     }
 
     fn owns(&self, account: Option<&AccountText>) -> bool {
@@ -188,5 +259,28 @@ impl Inquiry<'_> {
                 .to_owned(),
         };
         self.of_payment(kind, payment, payment.creditor.is_none(), action)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::back_office::outgoing::tests::{gateway, record};
+    use syndic_client::interbank::Reason;
+
+    #[test]
+    fn a_payment_to_another_bank_is_an_exception_until_it_is_settled() {
+        let (suspense, returned) = (suspense_account(gateway().bank.0), Outcome::Returned(Reason::AC04));
+        let kind =
+            |payment: &TrackedPayment, outcome: &Outcome| undelivered(payment, outcome, suspense).map(|own| own.0);
+        let mut payment = TrackedPayment::paid(record(1, "AB11-1001", "CD23-2002"));
+        assert_eq!(kind(&payment, &Outcome::Settled), None);
+        assert_eq!(kind(&payment, &Outcome::Pending(String::new())), Some("pending"));
+        assert_eq!(kind(&payment, &Outcome::InSuspense(Reason::AC04)), Some("in-suspense"));
+        assert_eq!(kind(&payment, &returned), Some("returned"));
+        payment.kind = PaymentRecordKind::Return;
+        assert_eq!(kind(&payment, &returned), Some("return-failed"));
+        payment.originator = Some(AccountText(suspense));
+        assert_eq!(kind(&payment, &returned), None);
     }
 }

@@ -1,5 +1,6 @@
 //! `syndic account close`, and abandoning what the account still holds.
 
+use crate::back_office::outgoing::{self, Outcome};
 use crate::context::{AssetBook, GlobalArguments, has_protocol_4, needs_protocol_4};
 use crate::submission::acting::{SigningArguments, act, parse};
 use crate::terminal::failure::Failure;
@@ -8,7 +9,10 @@ use crate::terms::signed_terms::confirm;
 use clap::Args;
 use std::io::IsTerminal;
 use syndic_client::api::asset::AssetKind;
+use syndic_client::api::booking::BookingsQuery;
 use syndic_client::api::families::entitlement::{CLAIMS, ClaimPage, ClaimsQuery};
+use syndic_client::api::gateway::GatewayInfo;
+use syndic_client::api::payment_record::PaymentRecord;
 use syndic_client::api::text::AccountText;
 use syndic_client::client::Client;
 use syndic_types::account::AccountId;
@@ -30,6 +34,39 @@ pub(crate) struct Remainder {
     yes: bool,
 }
 
+/// The account's payments to other banks that are pending.
+async fn pending(client: &Client, gateway: &GatewayInfo, account: AccountId) -> Result<Vec<PaymentRecord>, Failure> {
+    let query = BookingsQuery { account: Some(AccountText(account)), ..BookingsQuery::default() };
+    let is_own = |record: &PaymentRecord| {
+        record.originator == Some(AccountText(account)) && outgoing::is_outgoing(gateway, record)
+    };
+    let mut records = outgoing::search(client, query, is_own).await?;
+    let outcomes = outgoing::outcomes(client, gateway, &records).await?;
+    records.retain(|record| matches!(outcomes.get(&record.id), Some(Outcome::Pending(_))));
+    Ok(records)
+}
+
+/// A closed account cannot take back a payment that another bank returns.
+async fn warn_of_pending(client: &Client, account: AccountId) {
+    let Ok(Some(gateway)) = client.gateway().await else { return };
+    let risk = "a payment that is returned after the account is closed goes to the bank's suspense account";
+    match pending(client, &gateway, account).await {
+        Ok(records) => {
+            if let Some(first) = records.first() {
+                output::note(format_args!(
+                    "warning: {account} has {} pending payment(s) to other banks, such as {}; {risk}",
+                    records.len(),
+                    first.id
+                ));
+            }
+        }
+        Err(failure) => output::note(format_args!(
+            "warning: cannot tell whether {account} has pending payments to other banks ({}); {risk}",
+            failure.error
+        )),
+    }
+}
+
 impl Remainder {
     pub(super) async fn close(
         &self,
@@ -39,6 +76,7 @@ impl Remainder {
         signing: &SigningArguments,
     ) -> Result<(), Failure> {
         let (mut book, mut instructions) = (AssetBook::default(), Vec::new());
+        warn_of_pending(client, account).await;
         if self.abandon {
             if !has_protocol_4(client).await? {
                 return Err(needs_protocol_4("--abandon"));

@@ -6,6 +6,7 @@ use super::history::{Bundle, History, load_keys, settlement_account};
 use crate::commands::verify::read_checkpoint;
 use crate::context::{AssetBook, GlobalArguments};
 use crate::submission::acting::parse;
+use crate::submission::outbound::with_id_hint;
 use crate::terminal::failure::Failure;
 use crate::terminal::output;
 use clap::Args;
@@ -60,7 +61,7 @@ pub(super) async fn run(global: &GlobalArguments, command: &Proof) -> Result<(),
 }
 
 async fn from_gateway(client: &Client, payment: OutboundId) -> Result<PaymentProof, Failure> {
-    let answer = when_ready(|| client.outbound_proof(payment)).await?;
+    let answer = when_ready(|| client.outbound_proof(payment)).await.map_err(|error| with_id_hint(error, payment))?;
     parse_strictly(&answer.file).map_err(|error| Failure::usage(format!("the gateway sent no payment proof: {error}")))
 }
 

@@ -2,6 +2,7 @@
 
 use crate::context::{AssetBook, GlobalArguments};
 use crate::coverage::none_visible;
+use crate::submission::outbound::with_id_hint;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::showing::{table, text};
 use clap::Args;
@@ -96,11 +97,15 @@ async fn payments(global: &GlobalArguments, client: &Client, command: &Status) -
     let milliseconds = command.wait.map(|seconds| seconds.saturating_mul(1_000));
     let found = match *command.payments.as_slice() {
         // The public listener answers only about one payment at a time.
-        [one] => vec![client.outbound(one, std::time::Duration::from_millis(milliseconds.unwrap_or(0).into())).await?],
+        [one] => {
+            let wait = std::time::Duration::from_millis(milliseconds.unwrap_or(0).into());
+            vec![client.outbound(one, wait).await.map_err(|error| with_id_hint(error, one))?]
+        }
         _ => client.outbound_payments(&OutboundRequest::new(command.payments.clone(), milliseconds)).await?.payments,
     };
     if let Some(missing) = command.payments.iter().find(|id| found.iter().all(|payment| payment.payment.0 != **id)) {
-        return Err(Failure::usage(none_visible(client, &format!("{missing} is not a payment to another bank"))));
+        let error = none_visible(client, &format!("{missing} is not a payment to another bank"));
+        return Err(with_id_hint(Failure::usage(error), *missing));
     }
     // The text falls back to the smallest unit if the credential may not list assets.
     let book = AssetBook::load(client).await.unwrap_or_default();

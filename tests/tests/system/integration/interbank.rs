@@ -84,6 +84,16 @@ fn a_customer_sees_each_outcome_and_a_restored_private_ledger_stops_its_gateway_
     let pending = banks.transfer("2", BOB, 10);
     assert_eq!((pending.status, text(&pending.json(), "state").as_str()), (4, "pending"), "{pending:?}");
     banks.await_balances([98_000, 1_800]);
+    // Without a gateway, the reports still tell it from the payments that were settled.
+    for (amount, status) in [("2", "pending"), ("5", "paid")] {
+        let found =
+            banks.at(AB_API, &format!("payments --account {ALICE} --amount {amount} --asset DEM")).done().json();
+        assert_eq!(found["payments"][0]["status"], status, "{found}");
+    }
+    let found = banks.at(AB_API, &format!("exceptions {ALICE}")).done().json();
+    let waiting = found["exceptions"].as_array().unwrap().iter().filter(|each| each["kind"] == "pending");
+    let waiting: Vec<String> = waiting.map(|each| text(each, "payment")).collect();
+    assert_eq!(waiting, [text(&pending.json()["outbound"][0], "payment")], "{found}");
     banks.0.run(&format!("{STOP_AB} && mkdir backup && cp -a testnet/private-AB/node-* backup && {START_AB}")).done();
     let payment = text(&pending.json()["outbound"][0], "payment");
     banks.at(AB_API, &format!("tx {} --wait 120", payment.split(':').next().unwrap())).done();
