@@ -70,7 +70,8 @@ fn undelivered(
         Outcome::Returned(reason) => {
             let state = format!("returned with {reason} ({})", reason.meaning());
             Some(if payment.kind == PaymentRecordKind::Return {
-                let action = "the ledger accepts no second return of this amount; if it is still owed, send it with `syndic transfer`";
+                let action = "the ledger accepts no second return of this amount; if it is still owed, send it \
+                              with `syndic transfer`";
                 ("return-failed", state, action.to_owned())
             } else {
                 ("returned", state, NEW_ORDER.to_owned())
