@@ -96,6 +96,22 @@ pub trait Books: Send + Sync {
         )))
     }
 
+    /// Gives the lines that lost bundles rejected their outcome again, unless the books have them. Only books that can
+    /// receive a UETR a second time need this.
+    async fn restore_rejections(&self, _lines: &[(Closing, Line, Reason)]) -> Result<(), Fault> {
+        Ok(())
+    }
+
+    /// Stops using a restored copy of account records that are kept elsewhere, until each is reported again.
+    async fn expire_directory(&self) -> Result<(), Fault> {
+        Ok(())
+    }
+
+    /// Whether a core banking system keeps the balances. A restore of these books then undoes no debit.
+    fn has_core_system(&self) -> bool {
+        false
+    }
+
     /// The positions of the waiting payments that repeat a line given to [`Self::readmit`] under a new UETR. The engine
     /// returns them with `AM05`.
     async fn repeats(&self, _channel: Channel, _payments: &[Outgoing]) -> Result<BTreeSet<Position>, Fault> {
@@ -242,6 +258,12 @@ pub enum Outcome {
 /// Whether a line that failed for this reason may succeed later: after a timeout, or when there is liquidity.
 pub fn is_temporary(reason: Reason) -> bool {
     [Reason::AB05, Reason::AB06, Reason::AM04].contains(&reason)
+}
+
+/// Whether a text is in ISO 20022's list of transaction statuses.
+pub(crate) fn is_status_code(text: &str) -> bool {
+    let codes = "ACCC ACCP ACFC ACIS ACPD ACSC ACSP ACTC ACWC ACWP BLCK CANC CPUC PATC PDNG PRES RCVD RJCT";
+    codes.split(' ').any(|code| code == text)
 }
 
 /// An outgoing payment, and its outcome if the books have it.

@@ -219,6 +219,18 @@ impl Books for CoreBanking {
         self.0.readmit(channel, lines).await
     }
 
+    async fn restore_rejections(&self, lines: &[(Closing, Line, Reason)]) -> Result<(), Fault> {
+        self.0.restore_rejections(lines).await
+    }
+
+    async fn expire_directory(&self) -> Result<(), Fault> {
+        self.0.expire_directory().await
+    }
+
+    fn has_core_system(&self) -> bool {
+        true
+    }
+
     async fn check(&self, channel: Channel, lines: &[Line]) -> Result<Vec<Option<Reason>>, Fault> {
         self.0.check(channel, lines).await
     }

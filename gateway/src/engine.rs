@@ -182,9 +182,19 @@ impl Engine {
         self.with(|state| state.problem())
     }
 
-    /// One line for each channel whose payments wait because of a refusal.
+    /// One line for each channel whose payments wait because of a refusal, and for each screening hook that fails.
     pub(crate) fn delays(&self) -> String {
-        self.with(|state| state.lanes.iter().filter_map(|(channel, lane)| lane.delay(*channel)).collect())
+        self.with(|state| {
+            let hooks = state.failing_hooks.iter().map(|direction| {
+                format!("{direction} payments are rejected: the last request to their screening hook failed\n")
+            });
+            state.lanes.iter().filter_map(|(channel, lane)| lane.delay(*channel)).chain(hooks).collect()
+        })
+    }
+
+    /// Whether a core banking system keeps the bank's balances.
+    pub(crate) fn has_core_system(&self) -> bool {
+        self.parts.books.has_core_system()
     }
 
     /// The bank, its counterparties and its currencies.
@@ -294,11 +304,13 @@ impl Engine {
             Ok(results) if results.len() == lines.len() => {
                 let rejections = self.parts.metrics.screening_rejections.with_label_values(&[direction.label()]);
                 rejections.inc_by(results.iter().flatten().count() as u64);
+                self.with(|state| state.failing_hooks.remove(direction.label()));
                 return results;
             }
             Ok(results) => format!("{} results for {} payments", results.len(), lines.len()),
             Err(failure) => failure.to_string(),
         };
+        self.with(|state| state.failing_hooks.insert(direction.label()));
         self.parts.metrics.screening_failures.with_label_values(&[direction.label()]).inc();
         tracing::warn!("{} screening failed, so {} payments are rejected: {failure}", direction.label(), lines.len());
         vec![Some(Reason::AB06); lines.len()]

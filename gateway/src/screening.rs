@@ -2,6 +2,7 @@
 //!
 //! Only an explicit `accept` for exactly this payment lets it pass.
 
+use crate::books::is_status_code;
 use crate::connection::read_text;
 use crate::fault::Fault;
 use async_trait::async_trait;
@@ -180,10 +181,15 @@ impl Screening for Hooks {
         if !results.iter().map(|result| result.uetr).eq(lines.iter().map(|line| line.uetr)) {
             return Err(ScreeningError::Invalid);
         }
-        let reason =
-            |own: Screened| (own.decision == Decision::Reject).then(|| own.reason_code.unwrap_or(Reason::RR04));
+        let reason = |own: Screened| (own.decision == Decision::Reject).then(|| rejection_reason(own.reason_code));
         Ok(results.into_iter().map(reason).collect())
     }
+}
+
+/// A hook's code, unless the payer would take it for a status, or for the answer to a repeated payment.
+fn rejection_reason(code: Option<Reason>) -> Reason {
+    let is_misleading = |code: &str| matches!(code, "AM05" | "DUPL") || is_status_code(code);
+    code.filter(|code| !is_misleading(code.as_str())).unwrap_or(Reason::RR04)
 }
 
 fn failure(error: reqwest::Error) -> ScreeningError {
@@ -233,6 +239,9 @@ mod tests {
                 "omitted" => {}
                 "first" => results.insert(0, json!({"uetr": uetr, "decision": "accept"})),
                 "coded" => results.push(json!({"uetr": uetr, "decision": "reject", "reason_code": "AG01"})),
+                code @ ("AM05" | "ACSC") => {
+                    results.push(json!({"uetr": uetr, "decision": "reject", "reason_code": code}));
+                }
                 decision => results.push(json!({"uetr": uetr, "decision": decision})),
             }
         }
@@ -258,6 +267,7 @@ mod tests {
     async fn only_an_explicit_acceptance_of_each_payment_lets_it_pass() {
         let decided = screen(Direction::Outgoing, &["accept", "reject", "coded"]).await;
         assert_eq!(decided, Ok(vec![None, Some(Reason::RR04), Some(Reason::AG01)]));
+        assert_eq!(screen(Direction::Outgoing, &["AM05", "ACSC"]).await, Ok(vec![Some(Reason::RR04); 2]));
         for (name, expected) in [
             ("slow", ScreeningError::Timeout),
             ("broken", ScreeningError::Status(500)),

@@ -48,7 +48,7 @@ struct Simulation {
     gateways: Vec<Process>,
 }
 
-fn settings(bank: usize) -> Settings {
+pub(crate) fn settings(bank: usize) -> Settings {
     Settings {
         membership: Membership {
             bank: code(bank),

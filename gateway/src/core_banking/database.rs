@@ -12,7 +12,7 @@ use postgres_openssl::MakeTlsConnector;
 use std::collections::BTreeMap;
 use std::net::IpAddr;
 use std::path::Path;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex, Once, PoisonError};
 use std::time::Duration;
 use syndic_types::institution::InstitutionCode;
 use tokio::sync::{Semaphore, SemaphorePermit};
@@ -42,6 +42,7 @@ pub(super) struct Server {
     tls: MakeTlsConnector,
     schema: String,
     bank: InstitutionCode,
+    fsync_warning: Once,
 }
 
 struct Connection {
@@ -142,7 +143,7 @@ impl Server {
         if settings.get_connect_timeout().is_none() {
             settings.connect_timeout(Duration::from_secs(5));
         }
-        Ok(Self { settings, tls, schema, bank })
+        Ok(Self { settings, tls, schema, bank, fsync_warning: Once::new() })
     }
 
     async fn connect(&self) -> Result<Connection, Fault> {
@@ -150,7 +151,13 @@ impl Server {
         let connection = Connection { client, statements: BTreeMap::new(), _driver: JoinSet::from_iter([driver]) };
         let client = &connection.client;
         in_time(client.batch_execute(&format!("SET search_path = \"{}\"; {SETTINGS}", self.schema))).await?;
-        let row = in_time(client.query_one("SELECT current_setting('server_encoding')", &[])).await?;
+        let select = "SELECT current_setting('server_encoding'), current_setting('fsync') = 'off'";
+        let row = in_time(client.query_one(select, &[])).await?;
+        if column::<bool>(&row, 1)? {
+            self.fsync_warning.call_once(|| {
+                tracing::warn!("PostgreSQL runs with fsync = off, so a power failure can lose payments: turn it on");
+            });
+        }
         let encoding: String = column(&row, 0)?;
         if encoding != "UTF8" {
             return Err(Fault::Stopped(format!("the database has the encoding {encoding}, but names need UTF8")));

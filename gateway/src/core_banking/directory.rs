@@ -3,8 +3,8 @@
 use super::Backend;
 use super::database::column;
 use crate::fault::Fault;
-use serde::Deserialize;
-use std::collections::BTreeMap;
+use serde::{Deserialize, Deserializer};
+use std::collections::{BTreeMap, BTreeSet};
 use syndic_client::api::name::{NAME_CHARACTERS_MAX, NameMatch};
 use syndic_client::api::name_matching;
 use syndic_client::interbank::{Line, Reason};
@@ -28,13 +28,21 @@ struct Update {
 #[serde(deny_unknown_fields)]
 pub(super) struct Record {
     account: String,
-    /// `open`, `blocked` or `closed`.
+    /// `open`, `blocked` or `closed`; in the database also `stale`.
     status: String,
     #[serde(default)]
     names: Vec<String>,
     /// Empty if it takes every currency.
-    #[serde(default)]
+    #[serde(default, deserialize_with = "some_currencies")]
     currencies: Vec<String>,
+}
+
+fn some_currencies<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<String>, D::Error> {
+    let currencies = Vec::<String>::deserialize(deserializer)?;
+    if currencies.is_empty() {
+        return Err(serde::de::Error::custom("`currencies` is empty: omit it to allow every currency"));
+    }
+    Ok(currencies)
 }
 
 /// Some accounts, by their ids.
@@ -50,6 +58,7 @@ impl Directory {
             "open" if currencies.is_empty() || currencies.contains(&currency.to_string()) => None,
             "open" => Some(Reason::AM03),
             "closed" => Some(Reason::AC04),
+            "stale" => Some(Reason::AB06),
             _ => Some(Reason::AC06),
         }
     }
@@ -58,6 +67,7 @@ impl Directory {
         match self.0.get(&line.payee.account.to_string()) {
             None => (NameMatch::NotAvailable, Some(Reason::AC01)),
             Some(record) if record.status == "closed" => (NameMatch::NotAvailable, Some(Reason::AC04)),
+            Some(record) if record.status == "stale" => (NameMatch::NotAvailable, Some(Reason::AB06)),
             Some(record) if record.names.is_empty() => (NameMatch::NotAvailable, None),
             Some(record) => {
                 let names: Vec<Box<str>> = record.names.iter().map(|name| name.as_str().into()).collect();
@@ -78,9 +88,13 @@ impl Backend {
         let is_name = |name: &String| {
             (1..=NAME_CHARACTERS_MAX).contains(&name.chars().count()) && !name.contains(char::is_control)
         };
+        let mut seen = BTreeSet::new();
         for (index, record) in accounts.iter_mut().enumerate() {
             let account = self.translator.naming.account(&record.account).filter(|account| account.institution == bank);
             let account = account.ok_or_else(|| format!("accounts[{index}].account is no account of {bank}"))?;
+            if !seen.insert(account) {
+                return Err(format!("accounts[{index}].account is listed twice"));
+            }
             record.account = account.to_string();
             if !["open", "blocked", "closed"].contains(&record.status.as_str()) {
                 return Err(format!("accounts[{index}].status must be open, blocked or closed"));
@@ -108,6 +122,14 @@ impl Backend {
             write.query(upsert, &[account, status, names, currencies]).await?;
         }
         write.append("accounts", &[hasher.finalize().as_bytes().as_slice()]);
+        self.commit(write).await.map(drop)
+    }
+
+    /// Marks every record as stale. An account may have been blocked or closed since the backup.
+    pub(super) async fn expire_directory(&self) -> Result<(), Fault> {
+        let mut write = self.begin().await?;
+        write.query("UPDATE accounts SET status = 'stale' WHERE status <> 'stale'", &[]).await?;
+        write.append("stale accounts", &[]);
         self.commit(write).await.map(drop)
     }
 

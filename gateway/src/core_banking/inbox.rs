@@ -8,6 +8,7 @@ use super::database::column;
 use super::journal::Write;
 use super::messages::{now, return_of};
 use super::queue::{enqueue, line_in};
+use crate::books::is_status_code;
 use crate::fault::Fault;
 use syndic_client::interbank::{Line, Reason, Uetr};
 use syndic_iso20022::interbank::{
@@ -105,6 +106,17 @@ pub(super) async fn admit(
     fingerprint: &[u8],
     references: &References,
 ) -> Result<(), Fault> {
+    store(write, (currency, line), amount, fingerprint, references).await?;
+    enqueue(write, currency, line).await
+}
+
+async fn store(
+    write: &mut Write<'_>,
+    (currency, line): (AssetCode, &Line),
+    amount: &str,
+    fingerprint: &[u8],
+    references: &References,
+) -> Result<(), Fault> {
     let insert =
         "INSERT INTO inbox (uetr, fingerprint, message_name, message_id, instruction_id, transaction_id, currency,
         amount, line, status) VALUES ($1, $2, $3, $4, $5, $6, $7, $8::text::numeric, $9, 'ACTC')";
@@ -112,8 +124,8 @@ pub(super) async fn admit(
     let (uetr, code, bytes) = (line.uetr.to_string(), currency.to_string(), line.to_bytes());
     write
         .query(insert, &[&uetr, &fingerprint, name, id, instruction_id, transaction_id, &code, &amount, &bytes])
-        .await?;
-    enqueue(write, currency, line).await
+        .await
+        .map(drop)
 }
 
 /// Records a rejection, so that a copy of the request that is still on its way to another gateway is rejected too.
@@ -146,6 +158,9 @@ impl Backend {
                 }
                 (_, _, Some(rejection)) => rejected(rejection.clone()),
                 (_, Err(error), None) => rejected(Rejection::new("CH16", error.to_string())),
+                (Kind::Status, Ok(_), None) if !is_status_code(&transaction.status) => {
+                    rejected(Rejection::new("CH16", format!("TxSts {:?} is not a status code", transaction.status)))
+                }
                 (Kind::Status, Ok(_), None) if transaction.status != "RJCT" => ("RCVD", Vec::new()),
                 (_, Ok(original), None) => self.submit_return(&mut write, original, transaction, &references).await?,
             };
@@ -158,22 +173,30 @@ impl Backend {
     /// Puts lines that were paid and then lost in a restore back into the inbox, where the engine books them as settled. The
     /// core system then gets their final status, also if it submits them again.
     pub(super) async fn readmit(&self, channel: Channel, lines: &[Line]) -> Result<(), Fault> {
-        let currency = channel.currency;
-        let unknown = || Fault::Stopped(format!("{channel} has lost bundles: add {currency} to `currencies`"));
-        let decimals = *self.translator.membership.currencies.get(&currency).ok_or_else(unknown)?;
-        let message = Original { name: String::new(), id: NOT_PROVIDED.to_owned() };
-        let (references, mut write) = (References { message, ..References::default() }, self.begin().await?);
+        let mut write = self.begin().await?;
         for line in lines {
-            let uetr = line.uetr.to_string();
-            if !write.query(FIND, &[&uetr]).await?.is_empty() {
+            if !self.store_lost(&mut write, channel, line).await? {
+                let uetr = line.uetr;
                 return Err(Fault::Stopped(format!(
                     "{uetr} was paid on {channel}, but the inbox has another record of it"
                 )));
             }
-            let amount = line.amount.to_decimal(decimals);
-            admit(&mut write, (currency, line), &amount, &[], &references).await?;
+            enqueue(&mut write, channel.currency, line).await?;
         }
         self.commit(write).await.map(drop)
+    }
+
+    /// Adds a line of a lost bundle to the inbox, without queueing it. The result is false if the inbox has its UETR.
+    pub(super) async fn store_lost(&self, write: &mut Write<'_>, channel: Channel, line: &Line) -> Result<bool, Fault> {
+        let (currency, uetr) = (channel.currency, line.uetr.to_string());
+        let unknown = || Fault::Stopped(format!("{channel} has lost bundles: add {currency} to `currencies`"));
+        let decimals = *self.translator.membership.currencies.get(&currency).ok_or_else(unknown)?;
+        if !write.query(FIND, &[&uetr]).await?.is_empty() {
+            return Ok(false);
+        }
+        let message = Original { name: String::new(), id: NOT_PROVIDED.to_owned() };
+        let (references, amount) = (References { message, ..References::default() }, line.amount.to_decimal(decimals));
+        store(write, (currency, line), &amount, &[], &references).await.map(|()| true)
     }
 
     async fn submit_payment(

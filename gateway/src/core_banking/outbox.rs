@@ -1,6 +1,7 @@
 //! The outbox: the messages for the core system, in order.
 //!
-//! A message's id depends only on its type and its line, so the core system recognises it even after a database restore.
+//! A message's id depends only on its type, its line and the status that it reports, so the core system recognises it even
+//! after a database restore.
 
 use super::Backend;
 use super::database::column;
@@ -10,6 +11,7 @@ use super::messages::time_text;
 use crate::books::{Closing, Mark, Position};
 use crate::fault::Fault;
 use serde::Serialize;
+use std::fmt::Display;
 use std::io;
 use syndic_client::interbank::{Line, LineKind, Party, Reason, Uetr, clean_text};
 use syndic_iso20022::interbank::{self as iso, Fault as Rejection, Header, Kind, TransactionStatus};
@@ -35,10 +37,10 @@ pub(super) fn parse_cursor(text: &str) -> Option<Mark> {
     Some(Mark { position: Position(position.parse().ok()?), check: hex::decode(check).ok()?.try_into().ok()? })
 }
 
-fn message_id(kind: Kind, line: Uetr) -> String {
+fn message_id(kind: Kind, subject: impl Display) -> String {
     let without_version = kind.name().get(..8).unwrap_or_default();
     let hash =
-        blake3::derive_key("syndic 2026 core banking message id v1", format!("{without_version} {line}").as_bytes());
+        blake3::derive_key("syndic 2026 core banking message id v1", format!("{without_version} {subject}").as_bytes());
     hex::encode(hash).chars().take(32).collect()
 }
 
@@ -46,11 +48,11 @@ fn message_id(kind: Kind, line: Uetr) -> String {
 async fn post(
     write: &mut Write<'_>,
     closing: &Closing,
-    (kind, line): (Kind, Uetr),
+    (kind, subject): (Kind, impl Display + Send),
     uetr: &str,
     compose: impl FnOnce(&mut Vec<u8>, &Header<'_>) -> io::Result<()> + Send,
 ) -> Result<(), Fault> {
-    let (id, created, mut bytes) = (message_id(kind, line), time_text(closing.time), Vec::new());
+    let (id, created, mut bytes) = (message_id(kind, subject), time_text(closing.time), Vec::new());
     compose(&mut bytes, &Header { id: &id, created: &created }).map_err(Fault::stopped)?;
     let position = write.append("outbox", &[bytes.as_slice()]);
     let document = String::from_utf8(bytes).map_err(Fault::stopped)?;
@@ -76,7 +78,8 @@ pub(super) async fn report(
         ..iso::Transaction::default()
     };
     let statuses = [TransactionStatus { transaction: &transaction, status, reasons }];
-    post(write, closing, (Kind::Status, line.uetr), &transaction.uetr, |output, header| {
+    let subject = format!("{} {status}", line.uetr);
+    post(write, closing, (Kind::Status, subject), &transaction.uetr, |output, header| {
         iso::write_statuses(output, header, &references.message, &statuses)
     })
     .await

@@ -8,7 +8,7 @@ use super::outbox::report;
 use super::queue::enqueue;
 use crate::books::{Closing, Mark, Outcome, Outgoing, is_temporary};
 use crate::fault::Fault;
-use syndic_client::interbank::{Line, LineKind};
+use syndic_client::interbank::{Line, LineKind, Reason};
 use syndic_iso20022::interbank::Fault as Rejection;
 
 impl Backend {
@@ -26,6 +26,18 @@ impl Backend {
             }
         }
         self.commit(write).await
+    }
+
+    /// Puts rejected lines that a restore lost back into the inbox. The core system may have refunded them, so they must not
+    /// be paid when it asks for their status.
+    pub(super) async fn restore_rejections(&self, lines: &[(Closing, Line, Reason)]) -> Result<(), Fault> {
+        let mut write = self.begin().await?;
+        for (closing, line, reason) in lines {
+            if self.store_lost(&mut write, closing.channel, line).await? {
+                self.finish(&mut write, closing, line, Outcome::Returned(*reason)).await?;
+            }
+        }
+        self.commit(write).await.map(drop)
     }
 
     /// Gives a queue entry its outcome. The result is false if it had that outcome already.

@@ -74,10 +74,10 @@ CREATE TABLE outbox (
     document text NOT NULL
 );
 
--- The accounts that can be paid, as the core system last reported them.
+-- The accounts that can be paid, as the core system last reported them. After a restore, each is stale until its next report.
 CREATE TABLE accounts (
     account text PRIMARY KEY,
-    status text NOT NULL CHECK (status IN ('open', 'blocked', 'closed')),
+    status text NOT NULL CHECK (status IN ('open', 'blocked', 'closed', 'stale')),
     names text[] NOT NULL,
     currencies text[] NOT NULL
 );

@@ -121,6 +121,10 @@ async fn incoming_lines_are_checked_against_the_directory_and_delivered_once() {
     assert_eq!(gateway.request(Method::PUT, "accounts", accounts.to_string()).await.0, 204);
     let partly_wrong = accounts.to_string().replace("closed", "open").replace("blocked", "frozen");
     assert_eq!(gateway.request(Method::PUT, "accounts", partly_wrong).await.0, 400);
+    let open = json!({ "account": id(2), "status": "open" });
+    for doubtful in [json!([open, open]), json!([{ "account": id(2), "status": "open", "currencies": [] }])] {
+        assert_eq!(gateway.request(Method::PUT, "accounts", json!({ "accounts": doubtful }).to_string()).await.0, 400);
+    }
 
     let mut lines: Vec<Line> = (1..=5).map(|number: u8| incoming(number, number.into())).collect();
     let (absent, names) = (NameMatch::NotAvailable, gateway.books.confirm(&lines).await.unwrap());
@@ -167,6 +171,7 @@ async fn a_payment_is_returned_at_most_once_in_each_direction() {
         (pacs_004(2, "7"), "200 RJCT NOOR"),
         (pacs_004(1, "7.01"), "200 RJCT AM09"),
         (pacs_002(1, "ACCC"), "200 RCVD"),
+        (pacs_002(1, "rjct"), "200 RJCT CH16"),
         (pacs_004(1, "7"), "200 ACTC"),
         (pacs_004(1, "7"), "200 ACTC AM05"),
         (pacs_002(1, "RJCT"), "200 ACTC AM05"),
@@ -312,4 +317,38 @@ async fn a_paid_line_that_a_restore_lost_is_readmitted_and_never_queued_again() 
     let (before, after) = (lost.page("").await, restarted.page("").await);
     assert!(before["messages"][0]["message_id"].is_string(), "{before}");
     assert_eq!(after["messages"][0]["message_id"], before["messages"][0]["message_id"]);
+}
+
+#[tokio::test]
+async fn a_rejection_that_a_restore_lost_keeps_its_answer_and_shares_no_message_id_with_a_settlement() {
+    let database = Database::new();
+    let (lost, resumed) = (database.gateway("lost", "").await, database.gateway("ab", "").await);
+    assert_eq!(lost.submit(pacs_008(&order(1))).await, "200 ACTC");
+    let line = lost.conclude_last(Outcome::Returned(Reason::AC01)).await.line;
+    let rejections = [(closing("AB", "CD", 1), line, Reason::AC01)];
+    for _ in 0..2 {
+        resumed.books.restore_rejections(&rejections).await.unwrap();
+    }
+    assert_eq!(resumed.submit(pacs_008(&order(1))).await, "200 RJCT AC01 AM05");
+    assert_eq!((resumed.queued().await.len(), resumed.outbox().await.len()), (0, 1));
+
+    let paid = database.gateway("paid", "").await;
+    assert_eq!(paid.submit(pacs_008(&order(1))).await, "200 ACTC");
+    paid.conclude_last(Outcome::Settled).await;
+    let id = |page: serde_json::Value| page["messages"][0]["message_id"].as_str().unwrap().to_owned();
+    assert_eq!(id(resumed.page("").await), id(lost.page("").await));
+    assert_ne!(id(paid.page("").await), id(lost.page("").await));
+}
+
+#[tokio::test]
+async fn a_restored_account_is_paid_only_after_it_was_reported_again() {
+    let database = Database::new();
+    let gateway = database.gateway("ab", "").await;
+    let record = |number: u64| json!({ "account": account("AB", number).to_string(), "status": "open" });
+    let both = json!({ "accounts": [record(1), record(2)] });
+    assert_eq!(gateway.request(Method::PUT, "accounts", both.to_string()).await.0, 204);
+    gateway.books.expire_directory().await.unwrap();
+    assert_eq!(gateway.request(Method::PUT, "accounts", json!({ "accounts": [record(1)] }).to_string()).await.0, 204);
+    let reasons = gateway.books.check(channel("CD", "AB"), &[incoming(1, 1), incoming(2, 2)]).await.unwrap();
+    assert_eq!(reasons, [None, Some(Reason::AB06)]);
 }

@@ -9,7 +9,7 @@
 use super::state::State;
 use super::{Engine, VALIDITY_MILLISECONDS};
 use crate::bookmark::Bookmark;
-use crate::books::{Closing, Cursor, Mark, Outcome, Outgoing, Position, Progress, Queue};
+use crate::books::{Closing, Cursor, Mark, Outcome, Outgoing, Position, Progress, Queue, is_temporary};
 use crate::fault::Fault;
 use crate::shared::{Change, ClosedBundle, Ending, OpenBundle, Submitted};
 use std::collections::{BTreeMap, BTreeSet};
@@ -29,7 +29,7 @@ pub struct Loss {
     pub settled: usize,
     /// The other payments that waited on those channels. They go back to their payers.
     pub returned: usize,
-    /// The lines that were paid, and whose payers the books have not debited.
+    /// The lines that were paid, and that the books had lost. On a private ledger, their payers' debits are lost too.
     pub missing: Vec<Missing>,
     /// Every closing up to here is booked.
     cursor: Cursor,
@@ -67,6 +67,10 @@ struct Gap {
     first: Option<Closing>,
     /// The bundles' payments and returns.
     lines: Vec<(Closing, Line, Verdict)>,
+    /// The bookmarks of the bundles that have not closed yet, by sequence number.
+    open: BTreeMap<u64, Bookmark>,
+    /// The bundles that withheld payments.
+    withholding: Vec<(Closing, Bookmark)>,
 }
 
 /// The payments that the books have in a gap, each with the closing that decides it, and the paid lines that are left.
@@ -104,10 +108,10 @@ impl Engine {
             self.send_empty(gap.channel, sequence, fence).await?;
             fences.insert((gap.channel, sequence));
         }
-        let survey = self.survey().await?;
+        let (survey, mut readmitted) = (self.survey().await?, Vec::new());
         // An incoming return needs its original to be settled, and an incoming payment may queue a return that a gap paid.
         for gap in &survey.gaps {
-            self.readmit(gap, |line| line.kind == LineKind::Payment).await?;
+            readmitted.extend(self.readmit(gap, |line| line.kind == LineKind::Payment).await?);
             let mut outcomes = self.match_gap(gap, self.head_of_books().await?).await?.outcomes;
             outcomes.retain(|(_, (_, outcome))| *outcome == Outcome::Settled);
             self.book_outcomes(&outcomes).await?;
@@ -116,8 +120,12 @@ impl Engine {
             self.book_closing(bundle).await?;
         }
         for gap in &survey.gaps {
-            self.readmit(gap, |_| true).await?;
+            readmitted.extend(self.readmit(gap, |_| true).await?);
         }
+        for gap in survey.gaps.iter().filter(|gap| gap.until.is_none()) {
+            self.parts.books.restore_rejections(&gap.rejections()).await?;
+        }
+        self.parts.books.expire_directory().await?;
         let (mut loss, head) = (Loss::at(survey.cursor), self.head_of_books().await?);
         self.check_fences(&survey, &fences).await?;
         for gap in &survey.gaps {
@@ -129,6 +137,11 @@ impl Engine {
                     Bookmark { start: head.position, end: head, resumed_at: survey.cursor.height, ..gap.last.1 };
                 loss.resets.push((gap.channel, gap.last.0.saturating_add(1), reset));
             }
+        }
+        // These are in the books again, but are reported as `assess_loss` found them.
+        if self.has_core_system() {
+            loss.settled = loss.settled.saturating_sub(readmitted.len());
+            loss.missing.extend(readmitted);
         }
         Ok(loss)
     }
@@ -196,6 +209,7 @@ impl Engine {
                 return Ok(None);
             }
             gap.last = (sequence, bookmark);
+            gap.open.insert(sequence, bookmark);
             return Ok(Some(index));
         }
         if !self.is_lost(bookmark.end).await? {
@@ -213,7 +227,8 @@ impl Engine {
         self.verify(intact).await?;
         self.advance_witness(intact).await?;
         let (after, last) = (intact.position, (sequence, bookmark));
-        gaps.push(Gap { channel, after, until: None, last, first: None, lines: Vec::new() });
+        let (lines, open, withholding) = (Vec::new(), BTreeMap::from([last]), Vec::new());
+        gaps.push(Gap { channel, after, until: None, last, first: None, lines, open, withholding });
         Ok(Some(gaps.len() - 1))
     }
 
@@ -230,6 +245,8 @@ impl Engine {
                 let payments = lines.filter(|(line, _)| line.kind != LineKind::Enquiry);
                 gap.lines.extend(payments.map(|(line, verdict)| (bundle.closing, line, verdict)));
             }
+            let bookmark = gap.open.remove(&bundle.closing.sequence).filter(|own| own.withheld.is_some());
+            gap.withholding.extend(bookmark.map(|bookmark| (bundle.closing, bookmark)));
             gap.first.get_or_insert(bundle.closing);
         } else if from == self.bank() || matches!(bundle.ending, Ending::Accepted(_)) {
             survey.intact.push(bundle);
@@ -281,13 +298,14 @@ impl Engine {
         Ok(gap.decide(payments, first))
     }
 
-    async fn readmit(&self, gap: &Gap, is_wanted: fn(&Line) -> bool) -> Result<(), Fault> {
-        let missing = self.match_gap(gap, self.head_of_books().await?).await?.missing;
-        let lines: Vec<Line> = missing.into_iter().map(|own| own.line).filter(is_wanted).collect();
-        if lines.is_empty() || gap.until.is_some() {
-            return Ok(());
+    async fn readmit(&self, gap: &Gap, is_wanted: fn(&Line) -> bool) -> Result<Vec<Missing>, Fault> {
+        let mut missing = self.match_gap(gap, self.head_of_books().await?).await?.missing;
+        missing.retain(|own| gap.until.is_none() && is_wanted(&own.line));
+        let lines: Vec<Line> = missing.iter().map(|own| own.line.clone()).collect();
+        if !lines.is_empty() {
+            self.parts.books.readmit(gap.channel, &lines).await?;
         }
-        self.parts.books.readmit(gap.channel, &lines).await
+        Ok(missing)
     }
 
     async fn book_outcomes(&self, outcomes: &[(Closing, (Outgoing, Outcome))]) -> Result<(), Fault> {
@@ -327,7 +345,30 @@ const fn identity(line: &Line) -> Identity {
     (line.uetr, line.amount, line.payer.account, line.payee.account)
 }
 
+/// Whether a rejection ends a line. A return that failed for a temporary reason was queued again.
+fn is_final(line: &Line, reason: Reason) -> bool {
+    line.kind == LineKind::Payment || !is_temporary(reason)
+}
+
 impl Gap {
+    /// The lines that were rejected for good, or that expired.
+    fn rejections(&self) -> Vec<(Closing, Line, Reason)> {
+        let rejections = self.lines.iter().filter_map(|(closing, line, verdict)| match *verdict {
+            Verdict::Rejected(reason) if is_final(line, reason) => Some((*closing, line.clone(), reason)),
+            _ => None,
+        });
+        rejections.collect()
+    }
+
+    /// The bundle that withheld a payment, and why. A payment that is newer than a bundle only reuses a position in its range.
+    fn withheld(&self, payment: &Outgoing) -> Option<(Closing, Reason)> {
+        let position = payment.mark.position;
+        let (closing, bookmark) = self.withholding.iter().find(|(closing, bookmark)| {
+            bookmark.start < position && position <= bookmark.end.position && payment.time <= closing.time
+        })?;
+        bookmark.withheld.filter(|reason| is_final(&payment.line, *reason)).map(|reason| (*closing, reason))
+    }
+
     /// Each paid line settles one payment. A payment that is in no line is returned with the closing `otherwise`.
     fn decide(&self, payments: Vec<Outgoing>, otherwise: Closing) -> Matched {
         let mut paid: BTreeMap<Identity, Vec<Missing>> = BTreeMap::new();
@@ -338,7 +379,7 @@ impl Gap {
                     paid.entry(identity(line)).or_default().push(Missing { closing: *closing, line: line.clone() });
                 }
                 // A return is parked instead of queued again: the lost history may have dealt with it.
-                Verdict::Rejected(reason) if line.kind == LineKind::Payment => {
+                Verdict::Rejected(reason) if is_final(line, *reason) => {
                     unpaid.insert(identity(line), (*closing, *reason));
                 }
                 Verdict::Rejected(_) | Verdict::Answered(..) => {}
@@ -350,13 +391,14 @@ impl Gap {
             let (closing, outcome) = match (paid.get_mut(&key).and_then(Vec::pop), unpaid.get(&key)) {
                 (Some(line), _) => (line.closing, Outcome::Settled),
                 (None, Some((closing, reason))) => (*closing, Outcome::Returned(*reason)),
-                (None, None) => (otherwise, Outcome::Returned(Reason::MS03)),
+                (None, None) => {
+                    let (closing, reason) = self.withheld(&payment).unwrap_or((otherwise, Reason::MS03));
+                    (closing, Outcome::Returned(reason))
+                }
             };
             outcomes.push((closing, (payment, outcome)));
         }
-        let mut missing: Vec<Missing> = paid.into_values().flatten().collect();
-        missing.sort_by_key(|own| own.closing.sequence);
-        Matched { outcomes, missing }
+        Matched { outcomes, missing: paid.into_values().flatten().collect() }
     }
 }
 

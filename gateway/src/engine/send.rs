@@ -171,7 +171,7 @@ impl Engine {
             let Submitted::Refused { code, message } = self.submit_bundle(draft, &plan).await? else { return Ok(()) };
             match code.as_str() {
                 "interbank_wrong_sequence" => return self.resume_after(draft, &message).await,
-                "interbank_wrong_readers" => return Err(Fault::unavailable(message)),
+                "interbank_wrong_readers" | "unauthorised" | "key_expired" => return Err(Fault::unavailable(message)),
                 // A closing wakes the lane.
                 "interbank_channel_full" => {
                     self.postpone(channel, self.now().saturating_add(REST_MILLISECONDS));

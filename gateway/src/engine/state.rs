@@ -25,6 +25,8 @@ const PAUSE_MILLISECONDS_MAX: u64 = 2000;
 const RETURN_PAUSE_MILLISECONDS_MIN: u64 = 2000;
 /// A job that has failed so often in a row makes the gateway not ready.
 const FAILURES_TOLERATED: u32 = 3;
+/// Books that are silent for longer make the gateway not ready. No call is cancelled, so slow books still make progress.
+const SILENCE_MILLISECONDS_MAX: u64 = 5000;
 
 /// A channel on which this bank sends.
 #[derive(Debug)]
@@ -92,6 +94,11 @@ pub(super) struct State {
     pub(super) last_booked: Option<Cursor>,
     pub(super) anchor_at: Timestamp,
     pub(super) sweep_at: Timestamp,
+    /// The directions in which the last screening gave no result.
+    pub(super) failing_hooks: BTreeSet<&'static str>,
+    /// Since when the job that watches the books has been waiting for an answer.
+    watching_since: Option<Timestamp>,
+    are_books_silent: bool,
     running: BTreeSet<Job>,
     failing: BTreeMap<Job, Failing>,
     published_at: Timestamp,
@@ -126,6 +133,9 @@ impl State {
             last_booked: None,
             anchor_at: Timestamp::ZERO,
             sweep_at: Timestamp::ZERO,
+            failing_hooks: BTreeSet::new(),
+            watching_since: None,
+            are_books_silent: false,
             running: BTreeSet::new(),
             failing: BTreeMap::new(),
             published_at: Timestamp::ZERO,
@@ -141,6 +151,11 @@ impl State {
         let mut due = self.wanted(now);
         due.retain(|job| !self.running.contains(job) && self.failing.get(job).is_none_or(|own| own.retry_at <= now));
         self.running.extend(due.iter().copied());
+        if due.contains(&Job::Watch) {
+            self.watching_since.get_or_insert(now);
+        }
+        self.are_books_silent = self.stopped.is_none()
+            && self.watching_since.is_some_and(|since| since.saturating_add(SILENCE_MILLISECONDS_MAX) < now);
         due.into_iter().collect()
     }
 
@@ -178,6 +193,9 @@ impl State {
 
     pub(super) fn finish(&mut self, job: Job, result: Result<(), Fault>, now: Timestamp) {
         self.running.remove(&job);
+        if job == Job::Watch && result.is_ok() {
+            (self.watching_since, self.are_books_silent) = (None, false);
+        }
         let earlier = self.failing.remove(&job);
         match result {
             Ok(()) if earlier.as_ref().is_some_and(|own| own.count >= FAILURES_TOLERATED) => {
@@ -241,6 +259,8 @@ impl State {
         let mut failing = self.failing.iter().filter(|(job, _)| !matches!(job, Job::Anchor | Job::Sweep));
         let failing = failing.find(|(_, own)| own.count >= FAILURES_TOLERATED);
         let failing = failing.map(|(job, own)| format!("{job} fails: {}", own.report));
+        let silence = || format!("the books have not answered for over {} s", SILENCE_MILLISECONDS_MAX / 1000);
+        let failing = failing.or_else(|| self.are_books_silent.then(silence));
         failing.or_else(|| (!self.is_started).then(|| "starting".to_owned()))
     }
 
@@ -256,7 +276,8 @@ impl State {
         };
         metrics.stopped.set(i64::from(self.stopped.is_some()));
         metrics.up.with_label_values(&["shared"]).set(i64::from(is_up(|job| *job == Job::Follow)));
-        let are_books_up = is_up(|job| matches!(job, Job::Watch | Job::Book(_) | Job::Record));
+        let are_books_up =
+            !self.are_books_silent && is_up(|job| matches!(job, Job::Watch | Job::Book(_) | Job::Record));
         metrics.up.with_label_values(&["books"]).set(i64::from(are_books_up));
         metrics.shared_height.set(gauge(self.cursor.height));
         metrics.unbooked_bundles.set(gauge(self.unbooked.len() as u64));
@@ -321,6 +342,21 @@ fn printable(report: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn books_that_hang_make_the_gateway_not_ready_until_they_answer() {
+        let mut state = State::new(&crate::simulation::settings(0));
+        state.is_started = true;
+        for (now, is_silent) in [(1000, false), (6000, false), (6001, true)] {
+            state.take_due(Timestamp::new(now));
+            assert_eq!(state.problem().is_some(), is_silent, "{now}");
+        }
+        state.finish(Job::Watch, Err(Fault::unavailable("timeout")), Timestamp::new(31_000));
+        state.take_due(Timestamp::new(32_000));
+        assert!(state.problem().unwrap().contains("have not answered"));
+        state.finish(Job::Watch, Ok(()), Timestamp::new(33_000));
+        assert_eq!(state.problem(), None);
+    }
 
     #[test]
     fn a_shortage_is_reported_until_a_bundle_is_sent() {

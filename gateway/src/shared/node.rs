@@ -19,7 +19,7 @@ use syndic_client::client::{Client, ClientError};
 use syndic_client::interbank::{BundleId, Sealed, Uetr};
 use syndic_client::sealing::{Opener, published_keys};
 use syndic_client::signer::{Signer, sign};
-use syndic_client::submission::{SubmitError, build, fresh_reference};
+use syndic_client::submission::{SubmitError, build, fresh_reference, now};
 use syndic_types::account::AccountId;
 use syndic_types::families::interbank::{self, Channel};
 use syndic_types::families::sealed::SealingKey;
@@ -40,6 +40,8 @@ const READ_AHEAD_MAX: usize = 256;
 const SILENCE: Duration = Duration::from_secs(2);
 /// How long a submission is repeated before its outcome counts as unknown.
 const PATIENCE: Duration = Duration::from_secs(10);
+/// How long the transaction that tests the key is valid.
+const PROBE_VALIDITY_MILLISECONDS: u64 = 60 * 1000;
 
 /// The shared ledger, for one bank.
 pub struct SharedNodes {
@@ -110,7 +112,7 @@ impl SharedNodes {
         Ok(None)
     }
 
-    /// Checks the configured currencies and settlement account against the ledger.
+    /// Checks the configured currencies, settlement account and key against the ledger.
     async fn check_terms(&self) -> Result<(), Fault> {
         for (currency, decimals) in &self.settings.membership.currencies {
             let actual = self.client.asset(&currency.to_string()).await.map_err(unavailable)?.decimals;
@@ -134,8 +136,27 @@ impl SharedNodes {
                 )));
             };
             self.check_account(member.forecast.account.0)?;
+            if let Some(from) = self.settings.membership.other_banks.first().copied() {
+                self.check_key(Channel { currency: *currency, from, to: bank, lane: 0 }).await?;
+            }
         }
         Ok(())
+    }
+
+    /// Checks the key's authority by rejecting a bundle that cannot exist. The node's dry run always refuses that, but it
+    /// checks the signature first.
+    async fn check_key(&self, channel: Channel) -> Result<(), Fault> {
+        let code = "MS03".parse().map_err(|_| Fault::stopped("a reason code is not a valid text"))?;
+        let probe = interbank::Instruction::Reject { channel, sequence: u64::MAX, code };
+        let valid_until = now().saturating_add(PROBE_VALIDITY_MILLISECONDS);
+        match self.submit(probe.into(), valid_until).await? {
+            Submitted::Refused { code, message }
+                if matches!(code.as_str(), "unauthorised" | "key_not_permitted" | "key_expired") =>
+            {
+                Err(Fault::unavailable(format!("`shared.key_file` cannot sign for the settlement account: {message}")))
+            }
+            _ => Ok(()),
+        }
     }
 
     /// The events of another settlement account would not be in the stream.

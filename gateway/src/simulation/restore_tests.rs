@@ -1,6 +1,6 @@
 //! Books that were restored to an earlier state, and resuming with them.
 
-use super::world::{AB, CD, CLOSED, CLOSING, OPEN, World};
+use super::world::{AB, CD, CLOSED, CLOSING, LISTED_BY_SENDER, OPEN, World};
 use super::{STEP_MILLISECONDS, STEPS_MAX, Simulation, settings};
 use crate::engine::Loss;
 use crate::fault::Fault;
@@ -86,6 +86,23 @@ fn resuming_pays_nothing_twice_and_names_what_is_missing_wherever_it_is_interrup
         }
     }
     panic!("the command never ended");
+}
+
+#[test]
+fn a_payment_that_a_lost_bundle_withheld_keeps_its_reason() {
+    let mut simulation = started();
+    simulation.pay(AB, ALICE, OPEN, 1);
+    simulation.settle();
+    simulation.pay(AB, ALICE, LISTED_BY_SENDER, 2);
+    let backup = simulation.world().books[AB].clone();
+    simulation.pay(AB, ALICE, OPEN, 4);
+    simulation.settle();
+    assert_eq!(simulation.outcomes(AB), "settled RR04 settled");
+    simulation.world().books[AB] = backup;
+    simulation.restart(AB);
+    simulation.await_stop(AB);
+    resume(&simulation, true, STEPS_MAX).unwrap();
+    assert_eq!(simulation.outcomes(AB), "settled RR04");
 }
 
 #[test]
