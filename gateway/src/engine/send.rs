@@ -7,11 +7,13 @@ use crate::books::{Mark, Outgoing, Page, Position, Queue, lane_key};
 use crate::fault::Fault;
 use crate::screening::Direction;
 use crate::shared::{Submitted, reason_of_refusal};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use syndic_client::api::name::NameMatch;
 use syndic_client::interbank::{Line, LineKind, Reason, seal};
+use syndic_client::sealing::Opener;
 use syndic_types::codec::Bytes;
 use syndic_types::families::interbank::{Channel, Instruction, LINES_MAX};
+use syndic_types::families::sealed::SealingKey;
 use syndic_types::hash::Digest;
 use syndic_types::numbers::{Amount, Timestamp};
 
@@ -19,6 +21,9 @@ use syndic_types::numbers::{Amount, Timestamp};
 const REST_MILLISECONDS: u64 = 1000;
 /// How long the screening result of a waiting payment stays valid, in milliseconds.
 const SCREENING_VALIDITY_MILLISECONDS: u64 = 60 * 1000;
+
+/// The bank's published key and a bundle's readers. The ledger refuses the bundle if the readers have changed since.
+type Keys<'a> = (&'a Opener, BTreeSet<SealingKey>);
 
 /// The place of the next bundle, and the payments that it may cover.
 struct Draft {
@@ -61,11 +66,12 @@ impl Engine {
             return Ok(());
         }
         // After the reading, so that the page is known to continue the history of the last bookmark and of every booking.
-        let (continues, has_bookings, repeats, blocked) = futures::join!(
+        let (continues, has_bookings, repeats, blocked, keys) = futures::join!(
             self.verify(draft.after),
             self.verify_witness(),
             self.parts.books.repeats(channel, payments),
-            self.parts.books.blocked(channel, payments)
+            self.parts.books.blocked(channel, payments),
+            self.readers(channel.to)
         );
         let (repeats, blocked) = (continues.and(has_bookings).and(repeats)?, blocked?);
         let mut screened = self.screen_waiting(channel, payments).await;
@@ -77,7 +83,7 @@ impl Engine {
             }
         }
         let overdue = self.now().saturating_sub(self.settings.max_wait_milliseconds);
-        self.propose(&draft, Waiting { channel, payments, screened: &screened, overdue }, enquiries).await
+        self.propose(&draft, Waiting { channel, payments, screened: &screened, overdue }, enquiries, &keys?).await
     }
 
     /// Reads the payments after the last bookmark.
@@ -160,7 +166,13 @@ impl Engine {
 
     /// Submits ever smaller bundles until the ledger takes one, or the first payment has to wait. The refusals come from
     /// dry runs, and cover every limit that the ledger has: funds, credit lines, daily limits and freezes.
-    async fn propose(&self, draft: &Draft, waiting: Waiting<'_>, mut enquiries: Vec<Line>) -> Result<(), Fault> {
+    async fn propose(
+        &self,
+        draft: &Draft,
+        waiting: Waiting<'_>,
+        mut enquiries: Vec<Line>,
+        keys: &Keys<'_>,
+    ) -> Result<(), Fault> {
         let (channel, mut refused) = (draft.channel, None::<Refused>);
         loop {
             let plan = waiting.plan(&enquiries, refused);
@@ -168,7 +180,9 @@ impl Engine {
                 self.rest(channel);
                 return Ok(());
             }
-            let Submitted::Refused { code, message } = self.submit_bundle(draft, &plan).await? else { return Ok(()) };
+            let Submitted::Refused { code, message } = self.submit_bundle(draft, &plan, keys).await? else {
+                return Ok(());
+            };
             match code.as_str() {
                 "interbank_wrong_sequence" => return self.resume_after(draft, &message).await,
                 "interbank_wrong_readers" | "unauthorised" | "key_expired" => return Err(Fault::unavailable(message)),
@@ -195,14 +209,14 @@ impl Engine {
         }
     }
 
-    async fn submit_bundle(&self, draft: &Draft, plan: &Plan) -> Result<Submitted, Fault> {
+    async fn submit_bundle(&self, draft: &Draft, plan: &Plan, keys: &Keys<'_>) -> Result<Submitted, Fault> {
         let (channel, sequence) = (draft.channel, draft.sequence);
         let id = self.bundle_id(channel, sequence)?;
-        let (own, readers) = self.readers(channel.to).await?;
+        let (own, readers) = (keys.0, &keys.1);
         let (total, root, note, body) = if plan.lines.is_empty() {
             (Amount::ZERO, Digest::ZERO, None, Bytes::default())
         } else {
-            match seal(id, &plan.lines, &readers, own) {
+            match seal(id, &plan.lines, readers, own) {
                 Ok(sealed) => (sealed.total, sealed.root, Some(sealed.note), sealed.body),
                 // The other bank has published an unusable key. Its payments wait, and are then returned.
                 Err(error) => return Ok(Submitted::Refused { code: String::new(), message: error.to_string() }),

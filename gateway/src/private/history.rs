@@ -182,13 +182,18 @@ impl PrivateBooks {
             if known == end {
                 return Ok(end);
             }
-            self.check_mark(known).await?;
             if known.position >= end.position {
+                self.check_mark(known).await?;
                 return Ok(known);
             }
             self.ledger.require_height(tip.height);
-            let (records, through) =
-                self.read_blocks(height_of(known.position), tip.height, BookingsQuery::default()).await?;
+            // Both follow the reading of the tip. The payments are used only if the check passes.
+            let (continues, read) = futures::join!(
+                self.check_mark(known),
+                self.read_blocks(height_of(known.position), tip.height, BookingsQuery::default())
+            );
+            continues?;
+            let (records, through) = read?;
             if through == tip.height {
                 credits = Some(self.credits_of(records).await?);
             }

@@ -5,7 +5,7 @@ use crate::books::Cursor;
 use crate::fault::Fault;
 use crate::settings::Settings;
 use async_trait::async_trait;
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, VecDeque};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
@@ -36,6 +36,8 @@ use tokio::task::JoinHandle;
 const END_OF_BLOCK: u32 = u32::MAX - 1;
 /// The most events that are read ahead.
 const READ_AHEAD_MAX: usize = 256;
+/// The most instructions that are kept in memory, each up to 64 KiB.
+const INSTRUCTIONS_MAX: usize = 64;
 /// After this long without an event, the node is asked whether it is still in step with the network.
 const SILENCE: Duration = Duration::from_secs(2);
 /// How long a submission is repeated before its outcome counts as unknown.
@@ -53,6 +55,8 @@ pub struct SharedNodes {
     feed: Mutex<Option<Feed>>,
     /// The nodes that have refused the present cursor.
     without_history: Mutex<BTreeSet<String>>,
+    /// The applied instructions that were read last, which never change. A bundle is read to answer it and to book it.
+    instructions: Mutex<VecDeque<(PaymentId, interbank::Instruction)>>,
 }
 
 struct Feed {
@@ -78,6 +82,7 @@ impl SharedNodes {
             has_checked_terms: AtomicBool::new(false),
             feed: Mutex::default(),
             without_history: Mutex::default(),
+            instructions: Mutex::default(),
         }
     }
 
@@ -180,6 +185,17 @@ impl SharedNodes {
             own.map_or(Ok(()), |account| self.check_account(account))?;
         }
         Ok(())
+    }
+
+    fn cached_instruction(&self, id: PaymentId) -> Option<interbank::Instruction> {
+        let cached = self.instructions.lock().unwrap_or_else(PoisonError::into_inner);
+        cached.iter().find(|(own, _)| *own == id).map(|(_, instruction)| instruction.clone())
+    }
+
+    fn cache_instruction(&self, id: PaymentId, instruction: interbank::Instruction) {
+        let mut cached = self.instructions.lock().unwrap_or_else(PoisonError::into_inner);
+        cached.push_front((id, instruction));
+        cached.truncate(INSTRUCTIONS_MAX);
     }
 
     fn open_feed(&self, chain: ChainId, cursor: Cursor) -> Feed {
@@ -316,12 +332,17 @@ impl SharedLedger for SharedNodes {
     }
 
     async fn instruction(&self, id: PaymentId) -> Result<interbank::Instruction, Fault> {
-        self.client.interbank_instruction(id).await.map_err(unavailable)?.ok_or_else(|| {
+        if let Some(instruction) = self.cached_instruction(id) {
+            return Ok(instruction);
+        }
+        let instruction = self.client.interbank_instruction(id).await.map_err(unavailable)?.ok_or_else(|| {
             self.client.use_next_node();
             Fault::unavailable(format!(
                 "the node does not have instruction {id}; add a node with that history to `shared.nodes`"
             ))
-        })
+        })?;
+        self.cache_instruction(id, instruction.clone());
+        Ok(instruction)
     }
 
     async fn keys(&self, bank: InstitutionCode) -> Result<Option<(SealingKey, Option<SealingKey>)>, Fault> {
