@@ -117,7 +117,7 @@ mod tests {
     use super::*;
 
     const BANKS: &str =
-        "AB = { bic = 'COBADEFFXXX', iban = 'DEkk37040044nnnnnnnnnn' }\nCD = { iban = 'GBkkNWBK601613nnnnnnnn' }";
+        "AB = { bic = 'COBADEFF123', iban = 'DEkk37040044nnnnnnnnnn' }\nCD = { iban = 'GBkkNWBK601613nnnnnnnn' }";
 
     fn naming(banks: &str) -> Result<Naming, String> {
         Naming::new(&toml::from_str(banks).unwrap())

@@ -10,7 +10,7 @@ use syndic_testkit::data;
 
 /// The banks of the sample in `2025-CBPR2025.PACS008-MinMax-0023.xml`.
 const BANKS: &str = "banks.AB = { bic = 'BBBABEBB', iban = 'BEkk290nnnnnnnnn' }
-    banks.CD = { bic = 'NNNDSESSXXX', iban = 'SEkk500nnnnnnnnnnnnnnnnn' }";
+    banks.CD = { bic = 'NNNDSESS', iban = 'SEkk500nnnnnnnnnnnnnnnnn' }";
 
 #[tokio::test]
 #[ignore = "needs data"]

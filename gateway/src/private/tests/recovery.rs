@@ -13,7 +13,8 @@ fn transfer(payer: u64, payee: u64, amount: u64, reference: &str) -> Instruction
 async fn only_a_payment_that_matches_a_lost_line_is_a_repeat() {
     let bank = Bank::new().await;
     bank.books.open_payee(own(1), foreign(2)).await.unwrap().unwrap();
-    let (backup, channel) = (bank.ledger.history().clone(), bank.sent().channel);
+    let channel = bank.sent().channel;
+    let backup = bank.ledger.history().clone();
     bank.run(vec![transfer(1, 1, 5, "a"), transfer(1, 1, 7, "")]);
     let lost: Vec<Line> = queued(&bank.books, "EUR", 100).await.into_iter().map(|payment| payment.line).collect();
     *bank.ledger.history() = backup;
