@@ -26,7 +26,7 @@ use crate::fault::Fault;
 use crate::metrics::Metrics;
 use crate::screening::{Direction, Screening};
 use crate::settings::Settings;
-use crate::shared::SharedLedger;
+use crate::shared::{PublishedKeys, SharedLedger};
 use state::State;
 use std::collections::BTreeSet;
 use std::fmt;
@@ -271,8 +271,12 @@ impl Engine {
 
     /// The bank's published key, which every gateway of the bank must have, and that key with its auditor's.
     async fn own_key(&self) -> Result<(&Opener, BTreeSet<SealingKey>), Fault> {
+        self.check_own_key(self.parts.shared.keys(self.bank()).await?)
+    }
+
+    fn check_own_key(&self, published: PublishedKeys) -> Result<(&Opener, BTreeSet<SealingKey>), Fault> {
         let bank = self.bank();
-        let Some((key, auditor)) = self.parts.shared.keys(bank).await? else {
+        let Some((key, auditor)) = published else {
             return Err(Fault::unavailable(format!("{bank} has no sealing key; run `syndic sealing-key publish`")));
         };
         let Some(own) = self.parts.keys.iter().find(|own| own.public() == key) else {
@@ -286,10 +290,10 @@ impl Engine {
 
     /// The bank's published key, and the readers of a note between the bank and another.
     async fn readers(&self, other: InstitutionCode) -> Result<(&Opener, BTreeSet<SealingKey>), Fault> {
-        let (own, theirs) = futures::join!(self.own_key(), self.parts.shared.keys(other));
-        let (own, mut readers) = own?;
+        let [own, theirs] = self.parts.shared.keys_of_both([self.bank(), other]).await?;
+        let (own, mut readers) = self.check_own_key(own)?;
         // If the other bank has no key, the ledger refuses the bundle and says so.
-        if let Some((key, auditor)) = theirs? {
+        if let Some((key, auditor)) = theirs {
             readers.extend(std::iter::once(key).chain(auditor));
         }
         Ok((own, readers))

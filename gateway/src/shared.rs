@@ -13,6 +13,9 @@ use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::{Instruction, PaymentId};
 use syndic_types::numbers::{Amount, Timestamp};
 
+/// A bank's sealing key and that of its auditor; none if it has published no key.
+pub type PublishedKeys = Option<(SealingKey, Option<SealingKey>)>;
+
 /// One bank's access to the shared ledger.
 #[async_trait]
 pub trait SharedLedger: Send + Sync {
@@ -32,7 +35,14 @@ pub trait SharedLedger: Send + Sync {
     async fn instruction(&self, id: PaymentId) -> Result<interbank::Instruction, Fault>;
 
     /// A bank's published sealing key and that of its auditor.
-    async fn keys(&self, bank: InstitutionCode) -> Result<Option<(SealingKey, Option<SealingKey>)>, Fault>;
+    async fn keys(&self, bank: InstitutionCode) -> Result<PublishedKeys, Fault>;
+
+    /// The keys of two banks, in the same order.
+    async fn keys_of_both(&self, banks: [InstitutionCode; 2]) -> Result<[PublishedKeys; 2], Fault> {
+        let [first, second] = banks;
+        let (first, second) = futures::join!(self.keys(first), self.keys(second));
+        Ok([first?, second?])
+    }
 
     /// Signs an instruction for the settlement account, and submits it.
     ///

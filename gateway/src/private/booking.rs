@@ -5,7 +5,7 @@
 
 use super::PrivateBooks;
 use super::history::mark_after;
-use super::ledger::Verdict;
+use super::ledger::{Location, Verdict};
 use crate::books::{Closing, Mark};
 use crate::fault::Fault;
 use prometheus::IntCounter;
@@ -139,6 +139,7 @@ impl PrivateBooks {
     pub(super) async fn book(&self, entries: &[impl Entry]) -> Result<(Vec<Option<Booked>>, Mark), Fault> {
         let mut booked: Vec<Option<Booked>> = vec![None; entries.len()];
         let mut open: Vec<(usize, Reason)> = (0..entries.len()).map(|index| (index, Reason::MS03)).collect();
+        let mut reported: Vec<Location> = Vec::new();
         let mut way = 0;
         while !open.is_empty() {
             let mut transactions = Vec::new();
@@ -152,7 +153,10 @@ impl PrivateBooks {
             for ((index, refused), verdict) in std::mem::take(&mut open).into_iter().zip(verdicts) {
                 let (Some(entry), Some(result)) = (entries.get(index), booked.get_mut(index)) else { continue };
                 match verdict {
-                    Verdict::Applied(transaction) => *result = Some(Booked { transaction, way: Some(way) }),
+                    Verdict::Applied(transaction, location) => {
+                        *result = Some(Booked { transaction, way: Some(way) });
+                        reported.extend(location);
+                    }
                     Verdict::Claimed(transaction) => *result = Some(Booked { transaction, way: None }),
                     Verdict::Refused { code, message } => {
                         let refused = if way == 0 { reason_of(&code) } else { refused };
@@ -171,8 +175,12 @@ impl PrivateBooks {
             way += 1;
         }
         let transactions: Vec<TransactionId> = booked.iter().flatten().map(|each| each.transaction).collect();
-        let locations = self.ledger.locate(&transactions).await?;
-        let mark = match locations.into_values().max_by_key(|at| at.height) {
+        // One block's digest covers all its transactions. Several blocks are read again, to show that one history has them all.
+        let is_one_block = reported.len() == transactions.len()
+            && reported.iter().all(|at| Some(at.block) == reported.first().map(|first| first.block));
+        let locations =
+            if is_one_block { reported } else { self.ledger.locate(&transactions).await?.into_values().collect() };
+        let mark = match locations.into_iter().max_by_key(|at| at.height) {
             Some(last) => mark_after(last.height, last.block),
             None => self.refresh().await?,
         };

@@ -161,7 +161,7 @@ impl PrivateBooks {
         let verdicts = self.ledger.submit(changes).await?;
         let refusal = verdicts.into_iter().find_map(|verdict| match verdict {
             Verdict::Refused { message, .. } => Some(message),
-            Verdict::Applied(_) | Verdict::Claimed(_) => None,
+            Verdict::Applied(..) | Verdict::Claimed(_) => None,
         });
         let Some(message) = refusal else { return Ok(()) };
         if self.ledger.accounts(&asked, None).await?.len() == asked.len() {

@@ -95,14 +95,12 @@ pub(super) struct AccountFacts {
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum Verdict {
-    Applied(TransactionId),
+    /// It was applied, with its location if the answer gave one.
+    Applied(TransactionId, Option<Location>),
     /// This earlier transaction claimed its idempotency key.
     Claimed(TransactionId),
     /// It was refused, by the ledger or in a dry run.
-    Refused {
-        code: String,
-        message: String,
-    },
+    Refused { code: String, message: String },
 }
 
 impl Verdict {

@@ -61,6 +61,12 @@ fn unavailable(error: impl std::fmt::Display) -> Fault {
     Fault::unavailable(format!("private ledger: {error}"))
 }
 
+/// Where a transaction is, if it was applied.
+fn location(status: &TransactionStatus) -> Option<Location> {
+    let (height, position, block) = (status.height?.0, status.position?, status.block.as_ref()?.parse().ok()?);
+    (status.state == TransactionState::Applied).then_some(Location { height, position, block })
+}
+
 impl Nodes {
     pub(super) fn new(config: &PrivateConfig) -> Result<Self, Fault> {
         let (client, probe) = (config.access().client()?, Arc::new(config.access().client()?));
@@ -146,7 +152,9 @@ impl Nodes {
         let mut statuses = self.outcomes(&queued).await?;
         let verdict = |((id, _), early): (&Signed, Option<Verdict>)| match (early, statuses.remove(id)) {
             (Some(verdict), _) => Ok(verdict),
-            (None, Some(status)) if status.state == TransactionState::Applied => Ok(Verdict::Applied(*id)),
+            (None, Some(status)) if status.state == TransactionState::Applied => {
+                Ok(Verdict::Applied(*id, location(&status)))
+            }
             (None, Some(TransactionStatus { refusal: Some(refusal), .. })) => Ok(Verdict::of_refusal(refusal)),
             (None, _) => Err(unavailable(format!("transaction {id} expired"))),
         };
@@ -273,14 +281,10 @@ impl Ledger for Nodes {
     }
 
     async fn locate(&self, transactions: &[TransactionId]) -> Result<BTreeMap<TransactionId, Location>, Fault> {
-        let location = |status: TransactionStatus| {
-            let (height, position, block) = (status.height?.0, status.position?, status.block?.parse().ok()?);
-            (status.state == TransactionState::Applied).then_some(Location { height, position, block })
-        };
         let mut located = BTreeMap::new();
         for (id, status) in self.outcomes(transactions).await? {
             located
-                .insert(id, location(status).ok_or_else(|| unavailable(format!("transaction {id} is not applied")))?);
+                .insert(id, location(&status).ok_or_else(|| unavailable(format!("transaction {id} is not applied")))?);
         }
         Ok(located)
     }

@@ -79,7 +79,7 @@ impl Bank {
 
     fn run(&self, instructions: Vec<Instruction>) {
         let verdict = self.ledger.history().run(instructions);
-        assert!(matches!(verdict, Verdict::Applied(_)), "{verdict:?}");
+        assert!(matches!(verdict, Verdict::Applied(..)), "{verdict:?}");
     }
 
     fn pay(&self, payer: u64, amount: u64, currency: &str) {

@@ -1,6 +1,6 @@
 //! The shared ledger through the HTTP API of the bank's own nodes, which the gateway trusts.
 
-use super::{Change, Changes, ChannelHead, OpenBundle, SharedLedger, Snapshot, Submitted};
+use super::{Change, Changes, ChannelHead, OpenBundle, PublishedKeys, SharedLedger, Snapshot, Submitted};
 use crate::books::Cursor;
 use crate::fault::Fault;
 use crate::settings::Settings;
@@ -11,7 +11,9 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 use syndic_client::api::event::{Event, EventsQuery};
 use syndic_client::api::families::interbank::views::InterbankQuery;
+use syndic_client::api::families::sealed::{SEALING_KEYS, SealingKeyList};
 use syndic_client::api::families::settlement::views::{Clearing, SETTLEMENT, SettlementQuery};
+use syndic_client::api::mirror::Read;
 use syndic_client::api::problem::ProblemKind;
 use syndic_client::api::text::{AssetText, InstitutionText};
 use syndic_client::api::transaction::{TransactionState, TransactionStatus};
@@ -187,6 +189,15 @@ impl SharedNodes {
         Ok(())
     }
 
+    fn keys_in(&self, all: &SealingKeyList, bank: InstitutionCode) -> Result<PublishedKeys, Fault> {
+        let Some(own) = all.institutions.iter().find(|own| own.institution.0 == bank) else { return Ok(None) };
+        let keys: Result<(SealingKey, Option<SealingKey>), _> =
+            Read::read_as(&own.key, "key").and_then(|key| Ok((key, own.auditor.read_as("auditor")?)));
+        keys.map(Some).map_err(|error| {
+            unavailable(ClientError::Answer { url: self.client.node().to_owned(), reason: error.to_string() })
+        })
+    }
+
     fn cached_instruction(&self, id: PaymentId) -> Option<interbank::Instruction> {
         let cached = self.instructions.lock().unwrap_or_else(PoisonError::into_inner);
         cached.iter().find(|(own, _)| *own == id).map(|(_, instruction)| instruction.clone())
@@ -347,6 +358,12 @@ impl SharedLedger for SharedNodes {
 
     async fn keys(&self, bank: InstitutionCode) -> Result<Option<(SealingKey, Option<SealingKey>)>, Fault> {
         published_keys(&self.client, bank).await.map_err(unavailable)
+    }
+
+    async fn keys_of_both(&self, banks: [InstitutionCode; 2]) -> Result<[PublishedKeys; 2], Fault> {
+        let all: SealingKeyList = self.client.fetch(SEALING_KEYS, &()).await.map_err(unavailable)?;
+        let [first, second] = banks.map(|bank| self.keys_in(&all, bank));
+        Ok([first?, second?])
     }
 
     async fn submit(&self, instruction: Instruction, valid_until: Timestamp) -> Result<Submitted, Fault> {

@@ -70,8 +70,9 @@ impl History {
         };
         let payments = Payment::all_of(receipt.transaction, postings, &instructions, &mut |_| None);
         self.payments.extend(payments.into_iter().filter_map(|payment| PaymentRecord::of(&block, payment, |_| true)));
+        let location = Location { height: block.height.get(), position: 0, block: block.digest() };
         self.blocks.push((block, Some(receipt.transaction)));
-        Verdict::Applied(receipt.transaction)
+        Verdict::Applied(receipt.transaction, Some(location))
     }
 
     pub(super) fn balance(&self, account: AccountId, asset: AssetCode) -> u64 {
