@@ -168,7 +168,7 @@ impl State {
         }
         let mut jobs = BTreeSet::from([Job::Watch]);
         jobs.extend((self.unbooked.len() < UNBOOKED_MAX).then_some(Job::Follow));
-        jobs.extend(self.unbooked.iter().map(|own| Job::Book(own.bundle.closing.channel)));
+        jobs.extend(self.bookable().into_iter().map(Job::Book));
         // Lane 0 goes first: its first bookmark fixes the number of lanes for every gateway.
         let has_bookmark = |channel: Channel| self.lanes.get(&channel).is_some_and(|lane| lane.end.is_some());
         for (channel, lane) in &self.lanes {
@@ -189,6 +189,21 @@ impl State {
         jobs.extend((self.anchor_at <= now).then_some(Job::Anchor));
         jobs.extend((self.sweep_at <= now).then_some(Job::Sweep));
         jobs
+    }
+
+    /// The channels whose oldest closing can be booked now. An incoming bundle waits for the outgoing ones to its sender that
+    /// closed before it, because it may return one of their payments, which the books must then know as settled.
+    fn bookable(&self) -> BTreeSet<Channel> {
+        let (mut channels, mut outgoing) = (BTreeSet::new(), BTreeSet::new());
+        for channel in self.unbooked.iter().map(|own| own.bundle.closing.channel) {
+            if self.lanes.contains_key(&channel) {
+                outgoing.insert((channel.currency, channel.to));
+            } else if outgoing.contains(&(channel.currency, channel.from)) {
+                continue;
+            }
+            channels.insert(channel);
+        }
+        channels
     }
 
     pub(super) fn finish(&mut self, job: Job, result: Result<(), Fault>, now: Timestamp) {
@@ -342,6 +357,32 @@ fn printable(report: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::books::Closing;
+    use crate::shared::Ending;
+    use syndic_types::hash::Digest;
+    use syndic_types::instruction::PaymentId;
+    use syndic_types::numbers::Amount;
+    use syndic_types::transaction::TransactionId;
+
+    #[test]
+    fn an_incoming_bundle_is_booked_after_the_earlier_outgoing_ones_to_its_sender() {
+        let mut state = State::new(&crate::simulation::settings(0));
+        let sent = *state.lanes.keys().next().unwrap();
+        let received = Channel { from: sent.to, to: sent.from, ..sent };
+        let unrelated = Channel { from: "EF".parse().unwrap(), ..received };
+        let transaction = TransactionId(Digest::ZERO);
+        let id = PaymentId { transaction, instruction: 0 };
+        state.unbooked.extend([received, sent, received, unrelated].map(|channel| {
+            let closing = Closing { channel, sequence: FIRST_SEQUENCE, transaction, time: Timestamp::ZERO };
+            let (ending, settled) = (Ending::Expired, Amount::ZERO);
+            let bundle = ClosedBundle { closing, sent: id, closed: id, ending, settled, accepted: 0 };
+            Unbooked { resume: Cursor::default(), bundle }
+        }));
+        for expected in [vec![received, sent, unrelated], vec![sent, unrelated], vec![received, unrelated]] {
+            assert_eq!(state.bookable(), BTreeSet::from_iter(expected));
+            state.unbooked.pop_front();
+        }
+    }
 
     #[test]
     fn books_that_hang_make_the_gateway_not_ready_until_they_answer() {
