@@ -3,7 +3,6 @@
 use crate::name::NameMatch;
 use icu_normalizer::DecomposingNormalizerBorrowed;
 
-
 const TITLES: [&str; 8] = ["mr", "mrs", "ms", "miss", "dr", "prof", "herr", "frau"];
 const LEGAL_FORMS: &str =
     "ag bv co company corp corporation gmbh inc incorporated kg limited llc llp ltd nv oy plc sa sarl sas spa sro srl";
