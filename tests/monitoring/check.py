@@ -148,7 +148,7 @@ def scraping(network: Network, directory: Path, port: int) -> Iterator[Prometheu
     """Runs Prometheus with the example configuration, changed only in its targets and intervals."""
     example = (MONITORING / "prometheus.yml").read_text()
     lists = [network.targets, [network.gateway]]
-    first, *others = re.split(r"(?m)(?<=- targets: ).*", example)
+    first, *others = re.split(r"(?m)(?<=^ {6}- targets: ).*", example)
     if len(others) != len(lists):
         raise CheckError(f"prometheus.yml has {len(others)} lists of targets instead of {len(lists)}")
     config = first + "".join(json.dumps(targets) + rest for targets, rest in zip(lists, others, strict=True))
