@@ -11,6 +11,8 @@ mod commands;
 mod connection;
 mod context;
 mod coverage;
+mod outgoing;
+mod search_index;
 mod signing;
 mod submission;
 mod terminal;

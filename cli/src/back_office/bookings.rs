@@ -3,6 +3,7 @@
 use crate::back_office::tables::formulas::guard;
 use crate::back_office::tables::workbook::Cell;
 use crate::coverage;
+use crate::search_index::when_indexed;
 use crate::terminal::failure::Failure;
 use crate::terminal::output;
 use crate::terminal::progress::Progress;
@@ -13,39 +14,14 @@ use serde::{Deserialize, Serialize};
 use std::fs::File;
 use std::io::{self, BufWriter, IsTerminal, Write};
 use std::path::Path;
-use std::time::{Duration, Instant};
 use syndic_client::api::booking::{BOOKINGS, Booking, BookingKind, BookingPage, BookingsQuery};
 use syndic_client::api::coverage::MISSING_HISTORY_HINT;
 use syndic_client::api::number::Whole;
-use syndic_client::api::problem::ProblemKind;
 use syndic_client::api::transaction::Direction;
-use syndic_client::client::{Client, ClientError};
+use syndic_client::client::Client;
 use syndic_types::numbers::Amount;
 
 const PAGE_LIMIT: u32 = 5_000;
-/// For how long a node may say the same reason why it is not ready.
-const PATIENCE: Duration = Duration::from_secs(30);
-
-/// Repeats a request for as long as the node makes progress in building its search index.
-pub(crate) async fn when_indexed<T, F: Future<Output = Result<T, ClientError>>>(
-    ask: impl Fn() -> F,
-) -> Result<T, ClientError> {
-    let mut waiting = (String::new(), Instant::now());
-    loop {
-        match ask().await {
-            Err(ClientError::Problem(problem))
-                if problem.code == ProblemKind::NotReady && waiting.1.elapsed() < PATIENCE =>
-            {
-                if waiting.0 != problem.detail {
-                    output::note(format_args!("note:  {}", problem.detail));
-                    waiting = (problem.detail, Instant::now());
-                }
-            }
-            answer => return answer,
-        }
-        tokio::time::sleep(Duration::from_millis(50)).await;
-    }
-}
 
 /// Gives each booking of a query to `take`, for as long as that says so; gives the height up to which the node lacks history.
 pub(crate) async fn each(

@@ -1,7 +1,7 @@
 //! Reading the statuses of payments from a node.
 
-use crate::back_office::bookings;
 use crate::context::AssetBook;
+use crate::search_index::when_indexed;
 use crate::terminal::failure::{Exit, Failure};
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_client::api::booking::BookingsQuery;
@@ -63,7 +63,7 @@ pub(crate) async fn of(
     while !rest.is_empty() && !found.is_unsupported {
         let some = rest.iter().take(PAYMENT_STATUSES_MAX).copied().map(PaymentText).collect();
         let request = PaymentStatusRequest { payments: some, only_returned };
-        let answer = bookings::when_indexed(|| client.query::<TrackedPaymentPage>(PAYMENT_STATUSES, &request)).await;
+        let answer = when_indexed(|| client.query::<TrackedPaymentPage>(PAYMENT_STATUSES, &request)).await;
         let answered = match found.add(answer)? {
             None => Some(request.payments.len()),
             Some(next) => request.payments.iter().position(|id| id.0.to_string() == next).filter(|count| *count > 0),
@@ -93,7 +93,7 @@ pub(crate) async fn list(
 ) -> Result<Statuses, Failure> {
     let mut found = Statuses::default();
     loop {
-        let answer = bookings::when_indexed(|| client.fetch::<TrackedPaymentPage>(route, &query)).await;
+        let answer = when_indexed(|| client.fetch::<TrackedPaymentPage>(route, &query)).await;
         query.after = found.add(answer)?;
         if query.after.is_none() || found.payments.len() > most {
             return Ok(found);

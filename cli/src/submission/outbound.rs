@@ -2,7 +2,7 @@
 //!
 //! The receipt only shows that the payer was debited, so a command reports success only once the gateway says `settled`.
 
-use crate::back_office::outgoing;
+use crate::outgoing;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::{output, quoting};
 use serde::Serialize;

@@ -1,9 +1,9 @@
 //! The payments of a period that were returned, recalled or refused, or have not reached another bank.
 
 use super::{Exception, Findings, Inquiry};
-use crate::back_office::outgoing::{self, Outcome};
 use crate::back_office::statuses::{self, Statuses};
 use crate::coverage;
+use crate::outgoing::{self, Outcome};
 use crate::terminal::failure::Failure;
 use crate::terminal::quoting::word;
 use std::collections::{BTreeMap, BTreeSet};
@@ -266,7 +266,7 @@ impl Inquiry<'_> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::back_office::outgoing::tests::{gateway, record};
+    use crate::outgoing::tests::{gateway, record};
     use syndic_client::interbank::Reason;
 
     #[test]

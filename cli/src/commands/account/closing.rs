@@ -1,7 +1,7 @@
 //! `syndic account close`, and abandoning what the account still holds.
 
-use crate::back_office::outgoing::{self, Outcome};
 use crate::context::{AssetBook, GlobalArguments, has_protocol_4, needs_protocol_4};
+use crate::outgoing::{self, Outcome};
 use crate::submission::acting::{SigningArguments, act, parse};
 use crate::terminal::failure::Failure;
 use crate::terminal::output;

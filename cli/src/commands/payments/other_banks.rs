@@ -1,8 +1,8 @@
 //! The statuses of payments between banks, where the private ledger's own status is not the whole truth.
 
 use super::Listed;
-use crate::back_office::outgoing::{self, Outcome, Outcomes};
 use crate::context::AssetBook;
+use crate::outgoing::{self, Outcome, Outcomes};
 use crate::terminal::failure::Failure;
 use std::collections::BTreeMap;
 use syndic_client::api::booking::{Booking, BookingsQuery};
@@ -130,7 +130,7 @@ impl OtherBanks {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::back_office::outgoing::tests::{gateway, record};
+    use crate::outgoing::tests::{gateway, record};
 
     #[test]
     fn a_payment_and_a_return_count_only_once_the_other_bank_has_accepted_them() {

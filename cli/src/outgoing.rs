@@ -3,7 +3,7 @@
 //! The ledger lists such a payment as paid once the payer is debited. Its outcome comes from the gateway or, where the
 //! gateway does not report it, from the gateway's bookings on the proxy account.
 
-use crate::back_office::bookings::when_indexed;
+use crate::search_index::when_indexed;
 use crate::terminal::failure::Failure;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
