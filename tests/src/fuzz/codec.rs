@@ -14,6 +14,7 @@ use syndic_types::codec::List;
 use syndic_types::codec::{self, Decode, ENCODED_BYTES_MAX, Encode, encode};
 use syndic_types::epoch::{EpochStep, EpochTerms};
 use syndic_types::evidence::{Accusation, Evidence};
+use syndic_types::families::restricted_key;
 use syndic_types::genesis::{ChainId, Genesis};
 use syndic_types::hash::Digest;
 use syndic_types::instruction::Instruction;
@@ -159,7 +160,7 @@ fn instruction_fields(bytes: &[u8]) -> bool {
     let text = serde_json::to_string(&InstructionFields::from(&instruction)).unwrap_or_default();
     assert!(!meaning(&instruction, &|_| Some(2)).is_empty());
     match serde_json::from_str(&text).map(|fields: InstructionFields| Instruction::try_from(&fields)) {
-        Ok(Ok(read)) => assert_eq!(read, instruction, "it is shown as {text}"),
+        Ok(Ok(read)) => assert_eq!(read, with_sorted_terms(instruction), "it is shown as {text}"),
         Ok(Err(error)) => {
             let is_of_operator = error.field() == "changes" && error.to_string().contains("operator: ");
             assert!(error.field() == "keys" || is_of_operator, "{instruction:?} is shown as {text}: {error}");
@@ -167,6 +168,20 @@ fn instruction_fields(bytes: &[u8]) -> bool {
         Err(error) => panic!("{instruction:?} is shown as {text}: {error}"),
     }
     true
+}
+
+/// The ledger refuses a restricted key's permissions and limits unless they are sorted, so reading JSON sorts them.
+fn with_sorted_terms(mut instruction: Instruction) -> Instruction {
+    if let Instruction::RestrictedKey(inner) = &mut instruction
+        && let restricted_key::Instruction::Grant(_, terms) = inner.as_mut()
+    {
+        let (mut permissions, mut limits) = (terms.permissions.to_vec(), terms.daily_limits.to_vec());
+        permissions.sort();
+        limits.sort_by_key(|limit| limit.asset);
+        terms.permissions = List::try_from(permissions).unwrap_or_default();
+        terms.daily_limits = List::try_from(limits).unwrap_or_default();
+    }
+    instruction
 }
 
 /// Every refusal has a code, and a text in which nothing is missing.
