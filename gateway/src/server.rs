@@ -1,6 +1,6 @@
 //! The gateway's API, to which the nodes of a private ledger forward their customers' requests, and its health checks.
 //!
-//! The API trusts whoever has its token: the nodes check each caller's scope.
+//! The API trusts any caller with its token: the nodes check each caller's scope.
 
 use crate::books::{Customers, Outcome, Tracked};
 use crate::config::ApiConfig;

@@ -204,7 +204,7 @@ async fn paid_before<'a>(
     }
 }
 
-/// What was done, in words. Where the ledger chose the amount, it is the one that moved.
+/// Describes the executed instructions. If the ledger chose an amount, the text has the actual one.
 fn meanings(instructions: &[Instruction], status: &TransactionStatus, assets: &AssetBook) -> Vec<String> {
     let exact = |place: usize, instruction: &Instruction| match (instruction, u8::try_from(place)) {
         (Instruction::Transfer(transfer), Ok(place)) if !matches!(transfer.amount, TransferAmount::Exact(_)) => {

@@ -138,7 +138,7 @@ fn authorise_bank(signers: &mut Signers<'_, '_>, currency: AssetCode, bank: Inst
     }
 }
 
-/// What is left of a bundle's total without the rejected lines.
+/// A bundle's total minus its rejected lines.
 fn accepted_amount(bundle: &Bundle, rejected: &[RejectedLine]) -> Result<Amount, Stop> {
     let (mut left, mut previous) = (bundle.total, None);
     for line in rejected {
