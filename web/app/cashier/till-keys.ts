@@ -1,0 +1,58 @@
+// A till's restricted keys. The ledger applies a key's daily limits to all of its permissions, so one key that could
+// both refund euros and create gifts could give the shop's euros to anyone. Gift cards therefore have a second key.
+import { type Api, grantRestrictedKey, type Instruction, type Permission } from '@syndic/sdk';
+import { deriveSecret, publicKeyOf } from '../shared/secrets.ts';
+
+export interface DailyLimit {
+  asset: string;
+  amount: bigint;
+}
+
+export interface TillTerms {
+  owner: string;
+  /** The secret of the pairing link. */
+  seed: Uint8Array;
+  label: string;
+  until: bigint;
+  /** Whether the till may give vouchers back and void a finished sale. */
+  canReturn: boolean;
+  /** In currencies. Without any, the till cannot refund a wallet payment. */
+  refundLimits: readonly DailyLimit[];
+  /** In the assets of the shop's gift cards. Without any, the till cannot sell them. */
+  cardLimits: readonly DailyLimit[];
+}
+
+export const cardSeedOf = (seed: Uint8Array): Uint8Array => deriveSecret(seed, 'till card key');
+export const cardKeyOf = (seed: Uint8Array): string => publicKeyOf(cardSeedOf(seed));
+
+/** Grants the till's keys, or changes their terms. A card key that is no longer wanted must be revoked separately. */
+export function tillGrants(terms: TillTerms): Instruction[] {
+  const { owner, seed, label, until, canReturn, refundLimits, cardLimits } = terms;
+  const permissions: Permission[] = ['Read', 'Request', 'Redeem'];
+  if (canReturn) permissions.push('Reverse');
+  if (refundLimits.length > 0) permissions.push('Refund');
+  const shared = { owner, label, until };
+  const grants = [grantRestrictedKey({ ...shared, key: publicKeyOf(seed), permissions, dailyLimits: refundLimits })];
+  if (cardLimits.length > 0) {
+    grants.push(grantRestrictedKey({ ...shared, key: cardKeyOf(seed), permissions: ['Gift'], dailyLimits: cardLimits }));
+  }
+  return grants;
+}
+
+type Key = Api['RestrictedKey'];
+
+const TILL_PERMISSIONS: string[] = ['read', 'request', 'redeem', 'reverse', 'refund'];
+
+/** Whether the key can take payments, and can pay nobody except a customer who has paid the shop. */
+export const isTillKey = ({ terms: { permissions }, all_permissions }: Key): boolean =>
+  !all_permissions && permissions.includes('redeem') && permissions.every((each) => TILL_PERMISSIONS.includes(each));
+
+export const isCardKey = ({ terms, all_permissions }: Key): boolean =>
+  !all_permissions && terms.permissions.join() === 'gift';
+
+/** The card key that was granted together with a till's key. */
+export const cardKeyFor = (till: Key, keys: Key[]): Key | undefined =>
+  keys.find((key) => isCardKey(key) && key.terms.label === till.terms.label && key.terms.until === till.terms.until);
+
+/** Four characters of a till's public key. Its sale numbers contain them, so that any device can tell whose they are. */
+export const tagOf = (publicKey: string): string => publicKey.slice(-4).toUpperCase();
