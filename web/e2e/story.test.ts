@@ -24,7 +24,7 @@ const ENGLISH = {
   forward: 'Forward as a gift',
   greetingField: 'Greeting',
   greeting: 'Coffee is on me this week!',
-  nameField: 'Your name (optional)',
+  nameField: 'Nickname (optional)',
   name: 'Alice',
   review: 'Continue',
   makeGift: 'Create the gift link',

@@ -50,8 +50,8 @@ browserTest('the phrase alone, or the key that the earlier page saved, restores 
 
   await press(fresh, 'Me');
   await see(fresh, 'Done');
-  await follow(fresh, 'Your name');
-  await fill(fresh, 'Your name', 'Carol');
+  await follow(fresh, 'Nickname');
+  await fill(fresh, 'Nickname', 'Carol');
   await check(fresh, 'name');
   await press(fresh, 'Save');
   await fresh.getByRole('heading', { name: 'Carol' }).waitFor();

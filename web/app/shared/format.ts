@@ -20,7 +20,16 @@ export function decimalText(units: Whole, decimals: number): string {
 }
 
 const currencyNames = new Intl.DisplayNames('en', { type: 'currency' });
-const isCurrency = (asset: string): boolean => /^[A-Z]{3}$/.test(asset) && currencyNames.of(asset) !== asset;
+const chineseCurrencyNames = new Intl.DisplayNames('zh-CN', { type: 'currency' });
+
+/** Whether an asset's code is that of an ISO 4217 currency. */
+export const isCurrency = (asset: string): boolean => /^[A-Z]{3}$/.test(asset) && currencyNames.of(asset) !== asset;
+
+/** An asset's name. A currency that has its standard English name is translated. */
+export function unitName({ asset, name = asset }: Pick<Unit, 'asset' | 'name'>): string {
+  const isStandard = isCurrency(asset) && currencyNames.of(asset)?.toLowerCase() === name.toLowerCase();
+  return isStandard && language() === 'zh' ? (chineseCurrencyNames.of(asset) ?? name) : name;
+}
 
 const numberFormats = new Map<string, Intl.NumberFormat>();
 

@@ -8,7 +8,14 @@ import { UserError } from './user-error.ts';
 
 const t = defineMessages({ noKey: 'This browser does not have the key.' }, { noKey: '此浏览器中没有该密钥。' });
 
-export type Place = 'wallet' | 'merchant' | 'cashier';
+export type Place = 'wallet' | 'merchant' | 'cashier' | 'treasury' | 'console';
+
+/** A second copy of a seed, encrypted under a secret that only a passkey can produce. All fields are hexadecimal. */
+export interface PasskeyLock {
+  credential: string;
+  salt: string;
+  data: string;
+}
 
 export interface StoredKey {
   publicKey: string;
@@ -16,6 +23,7 @@ export interface StoredKey {
   /** `device`: encrypted under a key that scripts cannot export. `plain`: this browser cannot do that. */
   protection: 'device' | 'plain';
   hasPin: boolean;
+  passkey?: PasskeyLock;
 }
 
 export interface Identity extends StoredKey {
@@ -27,6 +35,7 @@ interface Entry {
   publicKey: string;
   accounts: string[];
   sealed: SealedSeed;
+  passkey?: PasskeyLock;
 }
 
 interface Keyring {
@@ -39,11 +48,12 @@ const ringName = (place: Place): string => `keys.${place}`;
 const unique = (accounts: string[]): string[] => [...new Set(accounts)];
 const currentOf = (ring: Keyring): Entry | undefined => ring.entries.find((entry) => entry.publicKey === ring.current);
 
-const describe = ({ publicKey, accounts, sealed }: Entry): StoredKey => ({
+const describe = ({ publicKey, accounts, sealed, passkey }: Entry): StoredKey => ({
   publicKey,
   accounts,
   protection: sealed.deviceKey ? 'device' : 'plain',
   hasPin: sealed.pinSalt !== undefined,
+  passkey,
 });
 
 const change = (place: Place, edit: (ring: Keyring) => Keyring): Promise<Keyring> =>
@@ -169,10 +179,21 @@ export async function addAccount(place: Place, account: string, key?: string): P
   });
 }
 
-/** Sets, changes or removes the PIN. */
+/** Sets, changes or removes the PIN. A passkey needs the PIN as its fallback, so it is removed with it. */
 export async function setPin(place: Place, identity: Identity, pin: string | undefined): Promise<void> {
   const entry = await newEntry(identity.seed, [], pin);
-  await change(place, (ring) => withEntry(ring, entry));
+  await change(place, (ring) => {
+    const known = ring.entries.find(({ publicKey }) => publicKey === entry.publicKey);
+    return withEntry(ring, { ...entry, passkey: pin === undefined ? undefined : known?.passkey });
+  });
+}
+
+/** Adds, replaces or removes the passkey of a key that has a PIN. */
+export async function setPasskey(place: Place, key: string, passkey: PasskeyLock | undefined): Promise<void> {
+  await change(place, (ring) => {
+    const entry = ring.entries.find(({ publicKey }) => publicKey === key);
+    return entry?.sealed.pinSalt === undefined ? ring : withEntry(ring, { ...entry, passkey });
+  });
 }
 
 export async function retiredKeys(place: Place): Promise<StoredKey[]> {

@@ -4,11 +4,11 @@ import type { Unit } from './format.ts';
 import { Observable } from './observable.ts';
 
 /** The listener may be under a path prefix. */
-const nodeUrl = new URL('.', location.href).href.replace(/\/$/, '');
+export const nodeUrl = new URL('.', location.href).href.replace(/\/$/, '');
 
 export const isConnected = new Observable(true);
 
-const watchedFetch: typeof fetch = async (input, init) => {
+export const watchedFetch: typeof fetch = async (input, init) => {
   try {
     const response = await fetch(input, init);
     // These come from a proxy that cannot reach the node.
@@ -69,8 +69,10 @@ export const unitOf = (asset: string, client: Client = ledger): Promise<Unit> =>
     return { asset, decimals, name };
   });
 
+type PageName = 'gift' | 'wallet' | 'cashier' | 'merchant' | 'explorer' | 'treasury' | 'console';
+
 /** A link for another device: it leads to the public listener, if the node has one. Use relative links otherwise. */
-export function pageUrl(page: 'gift' | 'wallet' | 'cashier' | 'merchant' | 'explorer', fragment?: string): string {
+export function pageUrl(page: PageName, fragment?: string): string {
   return `${publicUrl}/${page === 'explorer' ? '' : page}${fragment ? `#${fragment}` : ''}`;
 }
 

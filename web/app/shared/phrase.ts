@@ -1,7 +1,8 @@
-// The recovery phrase: the key's 32-byte seed as the entropy of 24 BIP-39 words.
+// The recovery phrase: the key's 32-byte seed as the entropy of 24 BIP-39 words, in English or Chinese.
 import { entropyToMnemonic, mnemonicToEntropy } from '@scure/bip39';
-import { wordlist } from '@scure/bip39/wordlists/english.js';
-import { defineMessages } from './i18n.ts';
+import { wordlist as english } from '@scure/bip39/wordlists/english.js';
+import { wordlist as chinese } from '@scure/bip39/wordlists/simplified-chinese.js';
+import { defineMessages, type Language } from './i18n.ts';
 import { UserError } from './user-error.ts';
 
 const t = defineMessages(
@@ -11,22 +12,24 @@ const t = defineMessages(
     checksum: 'A word is wrong or out of order. Check the phrase again.',
   },
   {
-    length: (found) => `助记词应为 24 个单词，当前为 ${found} 个。`,
-    unknown: (place, word) => `第 ${place} 个单词“${word}”不是有效的助记词。`,
+    length: (found) => `助记词应为 24 个，当前为 ${found} 个。`,
+    unknown: (place, word) => `第 ${place} 个“${word}”不是有效的助记词。`,
     checksum: '助记词有误或顺序不对，请重新核对。',
   },
 );
 
-export const phraseOf = (seed: Uint8Array): string => entropyToMnemonic(seed, wordlist);
+export const phraseOf = (seed: Uint8Array, language: Language = 'en'): string =>
+  entropyToMnemonic(seed, language === 'zh' ? chinese : english);
 
-/** Ignores case, numbering and punctuation. */
+/** Ignores case, numbering and punctuation. A Chinese word is one character, so it needs no spaces. */
 export function seedOfPhrase(text: string): Uint8Array {
   const words = [
     ...(text
       .normalize('NFKC')
       .toLowerCase()
-      .match(/\p{L}+/gu) ?? []),
+      .match(/\p{Script=Han}|\p{L}+/gu) ?? []),
   ];
+  const wordlist = /\p{Script=Han}/u.test(words[0] ?? '') ? chinese : english;
   const unknown = words.find((word) => !wordlist.includes(word));
   if (unknown) throw new UserError(t.unknown(words.indexOf(unknown) + 1, unknown));
   if (words.length !== 24) throw new UserError(t.length(words.length));

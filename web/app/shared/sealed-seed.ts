@@ -23,12 +23,12 @@ const PIN_ITERATIONS = 600_000;
 /** Pages that were loaded without TLS from another machine have no WebCrypto. */
 export const canEncrypt = (): boolean => crypto.subtle !== undefined;
 
-async function encrypt(key: CryptoKey, plain: Uint8Array): Promise<Uint8Array> {
+export async function encrypt(key: CryptoKey, plain: Uint8Array): Promise<Uint8Array> {
   const iv = randomBytes(NONCE_BYTES).slice();
   return Uint8Array.of(...iv, ...new Uint8Array(await crypto.subtle.encrypt({ ...AES, iv }, key, plain.slice())));
 }
 
-async function decrypt(key: CryptoKey, sealed: Uint8Array): Promise<Uint8Array> {
+export async function decrypt(key: CryptoKey, sealed: Uint8Array): Promise<Uint8Array> {
   const iv = sealed.slice(0, NONCE_BYTES);
   return new Uint8Array(await crypto.subtle.decrypt({ ...AES, iv }, key, sealed.slice(NONCE_BYTES)));
 }

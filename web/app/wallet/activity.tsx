@@ -51,7 +51,8 @@ const titles = defineMessages<Record<string, [credit: string, debit: string]>>(
     'standing-order': ['Standing order', 'Standing order'],
     return: ['Refund', 'Refund'],
     refund: ['Refund', 'Refund'],
-    issuance: ['Issued to you', 'Paid out by the issuer'],
+    issuance: ['Top-up', 'Paid out'],
+    issued: ['Received from the issuer', 'Returned to the issuer'],
     agreement: ['Agreement', 'Agreement'],
     entitlement: ['Coupon or principal', 'Coupon or principal'],
     fx: ['Currency exchange', 'Currency exchange'],
@@ -69,7 +70,8 @@ const titles = defineMessages<Record<string, [credit: string, debit: string]>>(
     'standing-order': ['定期转账', '定期转账'],
     return: ['退款', '退款'],
     refund: ['退款', '退款'],
-    issuance: ['发行入账', '发行方赎回'],
+    issuance: ['充值', '提现'],
+    issued: ['发行方发放', '发行方收回'],
     agreement: ['协议收款', '协议付款'],
     entitlement: ['补领本息', '补付本息'],
     fx: ['货币兑换', '货币兑换'],
@@ -113,7 +115,8 @@ async function loadPage(client: Client, account: string, after: string | undefin
   return { ...page, banks, entries: await Promise.all(page.bookings.map((booking) => describe(client, booking))) };
 }
 
-function titleOf({ kind, booking }: Entry): string {
+function titleOf({ kind: general, booking, sum }: Entry): string {
+  const kind = general === 'issuance' && sum.of.kind !== 'currency' ? 'issued' : general;
   const pair = titles[kind] ?? titles[kind.split('-')[0] ?? ''] ?? titles.transfer;
   return pair?.[booking.direction === 'credit' ? 0 : 1] ?? kind;
 }

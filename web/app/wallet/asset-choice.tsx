@@ -1,19 +1,20 @@
 // A choice among all assets of the ledger, for what the user wants to receive.
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
+import { isCurrency } from '../shared/format.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { ErrorNotice, Loading, Select } from '../shared/ui/index.ts';
-import { type Asset, listAssets, loadAsset } from './assets.ts';
+import { type Asset, listAssets, loadAsset, optionOf } from './assets.ts';
 import { useWallet } from './context.ts';
 
-/** The default is money that the wallet holds. `asset` is undefined while it loads. */
+/** The default is a currency, if possible one that the wallet holds. `asset` is undefined while it loads. */
 export function useAssetChoice(
   label: string,
   except?: string,
   initial?: string,
 ): { asset?: Asset; field: JSX.Element } {
   const { holdings } = useWallet();
-  const [money] = useState(() => holdings.filter((holding) => !holding.voucher).map((holding) => holding.asset));
+  const [money] = useState(() => holdings.filter(({ asset }) => isCurrency(asset)).map(({ asset }) => asset));
   const [chosen, setChosen] = useState(initial);
   const all = useLoad(listAssets, []);
   const choices = all.data?.filter(({ asset }) => asset !== except) ?? [];
@@ -22,7 +23,7 @@ export function useAssetChoice(
   const code = current?.asset;
   const loaded = useLoad(async () => (code ? loadAsset(code) : undefined), [code]);
   if (!code) return { field: all.error ? <ErrorNotice error={all.error} onRetry={all.reload} /> : <Loading /> };
-  const options = choices.map(({ asset, name }) => ({ value: asset, label: `${name} (${asset})` }));
+  const options = choices.map(optionOf);
   const field = <Select label={label} value={code} onValue={setChosen} options={options} />;
   return loaded.data?.asset === code ? { asset: loaded.data, field } : { field };
 }

@@ -1,6 +1,6 @@
 // What the wallet knows about assets and balances, and how it writes an amount of any kind of asset.
 import type { Api, Client } from '@syndic/sdk';
-import { count, money, type Unit } from '../shared/format.ts';
+import { count, isCurrency, money, type Unit, unitName } from '../shared/format.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { ledger } from '../shared/ledger.ts';
 import { loadVoucher, type VoucherInfo } from '../shared/voucher.ts';
@@ -9,6 +9,7 @@ const t = defineMessages({ pieces: (number: string) => number }, { pieces: (numb
 
 export interface Asset extends Unit {
   name: string;
+  kind: Api['AssetKind'];
   voucher: VoucherInfo | undefined;
 }
 
@@ -30,7 +31,7 @@ export async function loadAsset(asset: string): Promise<Asset> {
   const known = assets.get(asset);
   if (known) return known;
   const { name, decimals, kind } = await ledger.get('/v1/assets/{asset}', { path: { asset } });
-  const loaded = { asset, name, decimals, voucher: kind === 'voucher' ? await loadVoucher(asset) : undefined };
+  const loaded = { asset, name, decimals, kind, voucher: kind === 'voucher' ? await loadVoucher(asset) : undefined };
   assets.set(asset, loaded);
   return loaded;
 }
@@ -39,12 +40,29 @@ export async function loadSum({ asset, amount }: { asset: string; amount: string
   return { amount: BigInt(amount), of: await loadAsset(asset) };
 }
 
+type Ranked = Pick<Asset, 'asset' | 'kind'>;
+
+/** A bond can have the kind `currency` too, so ISO 4217 currencies come before the rest of that kind. */
+function rankOf({ asset, kind }: Ranked): number {
+  if (kind === 'currency') return isCurrency(asset) ? 0 : 1;
+  return kind === 'voucher' ? 3 : 2;
+}
+
+const currenciesFirst = (left: Ranked, right: Ranked): number => rankOf(left) - rankOf(right);
+
+/** How an asset appears in a choice. */
+export const optionOf = (of: Pick<Asset, 'asset' | 'name'>) => ({
+  value: of.asset,
+  label: `${unitName(of)} (${of.asset})`,
+});
+
+/** The account's holdings, currencies first. */
 export async function loadHoldings(client: Client, account: string): Promise<Holding[]> {
   const balances: Api['Balance'][] = [];
   for await (const balance of client.list('/v1/accounts/{account}/balances', 'balances', { path: { account } })) {
     if (balance.available !== '0' || balance.held !== '0') balances.push(balance);
   }
-  return Promise.all(
+  const holdings = await Promise.all(
     balances.map(async ({ asset, available, held, frozen }) => ({
       ...(await loadAsset(asset)),
       available: BigInt(available),
@@ -52,6 +70,7 @@ export async function loadHoldings(client: Client, account: string): Promise<Hol
       isFrozen: frozen !== undefined,
     })),
   );
+  return holdings.sort(currenciesFirst);
 }
 
 const LISTED_ASSETS_MAX = 500;
@@ -62,7 +81,7 @@ export async function listAssets(): Promise<Api['Asset'][]> {
   for await (const asset of ledger.list('/v1/assets', 'assets', {})) {
     if (all.push(asset) >= LISTED_ASSETS_MAX) break;
   }
-  return all.sort((left, right) => Number(right.kind === 'currency') - Number(left.kind === 'currency'));
+  return all.sort(currenciesFirst);
 }
 
 /** Whether the asset is counted in pieces, as vouchers without a stored balance are. */
@@ -74,7 +93,7 @@ export const cardSize = ({ amount, of }: Sum) => (isCounted(of) ? { quantity: am
 /** "€12.50", "Free coffee × 2" or "Gift card €20.00". */
 export function sumText({ amount, of }: Sum): string {
   if (!of.voucher) return money(amount, of);
-  return isCounted(of) ? `${of.name} × ${count(amount)}` : `${of.name} ${money(amount, of.voucher.currency)}`;
+  return isCounted(of) ? `${of.name} ×\u00a0${count(amount)}` : `${of.name} ${money(amount, of.voucher.currency)}`;
 }
 
 /** The same without the voucher's name, for places that show the name already. */

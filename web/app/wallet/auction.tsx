@@ -4,11 +4,12 @@ import type { JSX } from 'preact';
 import { dateTime } from '../shared/format.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { ledger, pageUrl } from '../shared/ledger.ts';
+import { ledger, ledgerNow, pageUrl } from '../shared/ledger.ts';
 import { Button, Facts, Form, Loaded, Notice, Text } from '../shared/ui/index.ts';
 import { ShareLink } from '../shared/ui/qr.tsx';
 import { availableOf, loadSum, type Sum, sumText } from './assets.ts';
 import { useWallet } from './context.ts';
+import { expiresBy, ExpiryNotice, expiryWords, requireUnexpired } from './expiry.tsx';
 import { AmountField, readAmount, useInput } from './fields.tsx';
 import { CardsOf } from './offer.tsx';
 import { Screen } from './screen.tsx';
@@ -96,6 +97,10 @@ export async function describeAuction(auction: Api['Auction']): Promise<Describe
   return { auction, lot: await loadSum(auction.lot), least: await loadSum(auction.least) };
 }
 
+/** The earliest time at which a bid that is placed now can win the lot. */
+export const deliveryOf = ({ kind, until, reveal_until: revealUntil }: Api['Auction']): number =>
+  kind === 'dutch' ? ledgerNow() : Number(revealUntil ?? until);
+
 export function AuctionScreen({ id }: { id: string }): JSX.Element {
   const load = async () => describeAuction(await ledger.get('/v1/auctions/{auction}', { path: { auction: id } }));
   const loaded = useLoad(load, [id], { every: 2000 });
@@ -112,6 +117,7 @@ function Auction(props: Described): JSX.Element {
   const { status, kind, best, deposit, reveal_until: revealUntil } = auction;
   const priced = (amount: string | undefined) => sumText({ amount: BigInt(amount ?? 0), of: least.of });
   const [isOwn, isBest, isOpen] = [auction.from === account, auction.best_by === account, status === 'open'];
+  const isLate = isOpen && expiresBy([lot], deliveryOf(auction));
   return (
     <>
       {status === 'sold' && (
@@ -138,8 +144,9 @@ function Auction(props: Described): JSX.Element {
         />
       </div>
       {isOwn && isOpen && <Selling {...props} />}
-      {!isOwn && revealUntil !== undefined && <SealedBidding {...props} />}
-      {!isOwn && isOpen && revealUntil === undefined && <OpenBidding {...props} />}
+      {isLate && <Notice tone="danger">{expiryWords.expiresFirst}</Notice>}
+      {!isOwn && revealUntil !== undefined && <SealedBidding {...props} canBid={!isLate} />}
+      {!isOwn && isOpen && !isLate && revealUntil === undefined && <OpenBidding {...props} />}
     </>
   );
 }
@@ -186,14 +193,21 @@ function OpenBidding({ auction, lot, least }: Described): JSX.Element {
       title: isDutch ? t.confirmBuy : t.confirmBid,
       confirm: isDutch ? t.buyNow : t.placeBid,
       facts: [[t.lot, <Text key="lot">{sumText(lot)}</Text>], isDutch && [words.youPay, price]],
-      details: <p class="muted small">{isDutch ? t.buyRule : t.bidRule}</p>,
+      details: (
+        <>
+          <ExpiryNotice sums={[lot]} />
+          <p class="muted small">{isDutch ? t.buyRule : t.bidRule}</p>
+        </>
+      ),
       spends: [{ amount: amount - released, of }],
       receipt: {
         result: isDutch ? 'bought' : 'bidLeads',
         amount: isDutch ? sumText(lot) : price,
         next: `auction/${auction.auction}`,
       },
-      instructions: [{ type: 'AuctionBid', auction: auction.auction, by: account, amount }],
+      instructions: requireUnexpired([lot], deliveryOf(auction), [
+        { type: 'AuctionBid', auction: auction.auction, by: account, amount },
+      ]),
     });
   };
   return (

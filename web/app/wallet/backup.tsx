@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { download } from '../shared/files.ts';
 import { useAction } from '../shared/hooks.ts';
-import { defineMessages } from '../shared/i18n.ts';
+import { defineMessages, language } from '../shared/i18n.ts';
 import { writeKeyFile } from '../shared/keyfile.ts';
 import { store } from '../shared/store.ts';
 import { Button, ErrorNotice, Field, Form, Notice } from '../shared/ui/index.ts';
@@ -39,13 +39,13 @@ const t = defineMessages(
     title: '备份卡包',
     warning: '任何人拿到助记词或备份文件，都能动用你的全部资产。请勿发给任何人，包括客服。',
     phrase: '助记词',
-    phraseHint: '把 24 个单词抄在纸上，可在任何设备上恢复卡包。',
+    phraseHint: '把 24 个助记词抄在纸上，可在任何设备上恢复卡包。',
     show: '查看助记词',
     alsoAccount: (account) => `请一并记下账号：${account}`,
     written: '我已抄好',
-    word: (number) => `第 ${number} 个单词`,
+    word: (number) => `第 ${number} 个助记词`,
     checkHint: '请按抄写的内容填写，以确认无误。',
-    wrongWord: '单词不对，请重新核对助记词。',
+    wrongWord: '填写有误，请重新核对助记词。',
     check: '验证',
     again: '再看一遍',
     checked: '验证通过，请妥善保管。',
@@ -88,7 +88,7 @@ function Phrase(): JSX.Element {
   const [places] = useState(() => [0, 12].map((start) => start + Math.floor(Math.random() * 12)));
   const inputs = [useInput(), useInput()];
   const show = useAction(async () => {
-    setPhrase((await import('../shared/phrase.ts')).phraseOf(identity.seed).split(' '));
+    setPhrase((await import('../shared/phrase.ts')).phraseOf(identity.seed, language()).split(' '));
     setStep('shown');
   });
   const check = useAction(async () => {
@@ -113,7 +113,7 @@ function Phrase(): JSX.Element {
     case 'shown':
       return (
         <>
-          <ol class="wallet-phrase" lang="en" translate={false}>
+          <ol class="wallet-phrase" lang={/^[a-z]/.test(phrase[0] ?? '') ? 'en' : 'zh'} translate={false}>
             {phrase.map((word, index) => (
               <li key={index}>{word}</li>
             ))}

@@ -1,14 +1,16 @@
 // One card, with what its holder can do with it.
 import type { JSX } from 'preact';
 import { dateTime } from '../shared/format.ts';
+import { useObservable } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { ledgerNow } from '../shared/ledger.ts';
+import { isConnected, ledgerNow } from '../shared/ledger.ts';
 import { Button, Empty, Notice, Row, VoucherCard } from '../shared/ui/index.ts';
 import { cardSize, type Holding, shortSumText } from './assets.ts';
 import { presentIntent } from './code.tsx';
 import { useWallet } from './context.ts';
 import { codeFor } from './reservations.ts';
 import { hrefOf, Screen } from './screen.tsx';
+import { words } from './words.ts';
 
 const t = defineMessages(
   {
@@ -78,6 +80,7 @@ export function CardScreen({ asset }: { asset: string }): JSX.Element {
 
 function CardActions({ holding }: { holding: Holding }): JSX.Element | null {
   const wallet = useWallet();
+  const isOnline = useObservable(isConnected);
   const { asset, available, held, voucher } = holding;
   const now = ledgerNow();
   if (!voucher || Number(voucher.terms.until) <= now) return null;
@@ -85,6 +88,7 @@ function CardActions({ holding }: { holding: Holding }): JSX.Element | null {
   const isEarly = now < Number(voucher.terms.from);
   const isTransferable = voucher.terms.passes !== 0 || voucher.terms.fund === wallet.account;
   const canPass = available > 0n && isTransferable;
+  const canUse = code !== undefined || (!isEarly && available > 0n && wallet.status === 'active');
   const use = () => {
     if (code) wallet.go(`code/${code.until}`);
     else wallet.perform(presentIntent(wallet, holding));
@@ -95,7 +99,8 @@ function CardActions({ holding }: { holding: Holding }): JSX.Element | null {
   return (
     <>
       {isEarly && <Notice>{t.notYet(dateTime(voucher.terms.from))}</Notice>}
-      <Button kind="primary" icon="qr" block disabled={!code && (isEarly || available === 0n)} onClick={use}>
+      {!isOnline && <Notice tone="warning">{words.codeNeedsConnection}</Notice>}
+      <Button kind="primary" icon="qr" block disabled={!isOnline || !canUse} onClick={use}>
         {code ? t.showAgain : t.use}
       </Button>
       {canPass && (

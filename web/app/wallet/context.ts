@@ -1,5 +1,5 @@
 // What every screen of an open wallet can use.
-import type { Client } from '@syndic/sdk';
+import type { Api, Client } from '@syndic/sdk';
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 import type { Identity } from '../shared/keystore.ts';
@@ -19,6 +19,7 @@ export interface Session {
 
 export interface Wallet extends Session {
   label: string;
+  status: Api['AccountStatus'];
   holdings: Holding[];
   reservations: Reservation[];
   reservationsError: unknown;

@@ -5,7 +5,8 @@ import { useState } from 'preact/hooks';
 import { parseAmount } from '../shared/format.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { Field, Select } from '../shared/ui/index.ts';
-import { type Asset, type Holding, isCounted, shortSumText } from './assets.ts';
+import { isExpired } from '../shared/voucher.ts';
+import { type Asset, type Holding, isCounted, optionOf, shortSumText } from './assets.ts';
 import { useWallet } from './context.ts';
 import { words } from './words.ts';
 
@@ -96,17 +97,17 @@ export function AmountField({ input, of, label, available, isFixed }: AmountProp
   );
 }
 
-/** A choice among what the wallet can spend, money first. `holding` is undefined if there is nothing. */
+/** A choice among what the wallet can spend, currencies first. `holding` is undefined if there is nothing. */
 export function useHoldingChoice(label: string, initial?: string): { holding?: Holding; field: JSX.Element | null } {
   const { holdings } = useWallet();
   const [asset, setAsset] = useState(initial);
-  const choices = holdings
-    .filter((holding) => holding.available > 0n || holding.asset === asset)
-    .sort((left, right) => Number(left.voucher !== undefined) - Number(right.voucher !== undefined));
+  const choices = holdings.filter(
+    (holding) => holding.asset === asset || (holding.available > 0n && !(holding.voucher && isExpired(holding.voucher))),
+  );
   const holding = choices.find((choice) => choice.asset === asset) ?? choices[0];
   if (!holding) return { field: null };
   // Keep the default once it is shown: an asset that arrives meanwhile must not change what the form sends.
   if (holding.asset !== asset) setAsset(holding.asset);
-  const options = choices.map((choice) => ({ value: choice.asset, label: `${choice.name} (${choice.asset})` }));
+  const options = choices.map(optionOf);
   return { holding, field: <Select label={label} value={holding.asset} onValue={setAsset} options={options} /> };
 }

@@ -4,8 +4,9 @@ import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { errorText } from '../shared/errors.ts';
 import { dateTime } from '../shared/format.ts';
+import { useLoad } from '../shared/hooks.ts';
 import { common, defineMessages } from '../shared/i18n.ts';
-import { ledgerNow } from '../shared/ledger.ts';
+import { chainId, ledgerNow } from '../shared/ledger.ts';
 import { acknowledge, type Outcome, submitOnce, unfinished } from '../shared/once.ts';
 import { checkSimilar, type Outgoing, SimilarPaymentError } from '../shared/similar.ts';
 import { ConfirmSheet, Notice, ResultScreen, Text, toast } from '../shared/ui/index.ts';
@@ -150,9 +151,11 @@ export function useFlow({ account, identity, client }: Session, route: string, g
     if (first) await follow(receiptOf(first.note), () => first.outcome);
   }
 
+  // A wallet that opens offline resumes once it has reached the node.
+  const chain = useLoad(chainId, []).data;
   useEffect(() => {
-    resume().catch(report);
-  }, []);
+    if (chain) resume().catch(report);
+  }, [chain]);
 
   function perform(intent: Intent, accepted?: string): void {
     const { id, receipt, instructions, pays } = intent;

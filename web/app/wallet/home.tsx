@@ -1,6 +1,6 @@
 // The first tab: balances, the main actions and the cards.
 import type { JSX } from 'preact';
-import { money } from '../shared/format.ts';
+import { money, unitName } from '../shared/format.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { ledgerNow } from '../shared/ledger.ts';
@@ -93,7 +93,7 @@ export function Home(): JSX.Element {
           <p key={holding.asset} class="wallet-balance">
             <strong>{money(holding.available, holding)}</strong>
             <span>
-              <Text>{holding.name}</Text>
+              <Text>{unitName(holding)}</Text>
               {holding.held > 0n && ` · ${t.reservedPart(money(holding.held, holding))}`}
               {holding.isFrozen && ` · ${t.frozen}`}
             </span>

@@ -2,11 +2,11 @@ import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { useLoad } from '../shared/hooks.ts';
 import { addAccount, type Identity, loadKey, unlockKey } from '../shared/keystore.ts';
-import { chainId } from '../shared/ledger.ts';
 import { onFragment } from '../shared/links.ts';
 import { mount } from '../shared/mount.tsx';
 import { ErrorNotice, Loading, Page } from '../shared/ui/index.ts';
 import { routeOfFragment } from './links.ts';
+import { keepForOffline } from './offline.tsx';
 import { Unlock } from './pin.tsx';
 import { accountsOfKey, Restore, StoredKeyAccount } from './restore.tsx';
 import { hrefOf } from './screen.tsx';
@@ -22,8 +22,7 @@ type Access =
   | { name: 'open'; identity: Identity; account: string };
 
 async function loadAccess(unlocked: Identity | undefined): Promise<Access> {
-  // The status also gives the node's clock and public address, which deadlines and links need.
-  const [key] = await Promise.all([loadKey('wallet'), chainId()]);
+  const key = await loadKey('wallet');
   if (!key) return { name: 'none' };
   const known = unlocked?.publicKey === key.publicKey ? { ...unlocked, ...key } : undefined;
   if (!known && key.hasPin) return { name: 'locked' };
@@ -70,3 +69,4 @@ function App(): JSX.Element {
 }
 
 mount(App, () => words.wallet);
+keepForOffline();

@@ -31,7 +31,7 @@ export const mandateWords = defineMessages(
     hours: (hours: number) => `${hours} hours`,
     refunds: 'Refunds',
     schemes: { Core: 'Within 8 weeks', Business: 'None', Once: 'One collection, refundable within 8 weeks' },
-    noEnd: 'You revoke it',
+    noEnd: 'No end date; you can revoke it at any time',
     usedUntil: (date: string) => `Collected in the period to ${date}`,
     statuses: {
       active: 'Active',

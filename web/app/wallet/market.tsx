@@ -8,8 +8,9 @@ import { common, defineMessages } from '../shared/i18n.ts';
 import { ledgerNow } from '../shared/ledger.ts';
 import { Button, Empty, Loaded, Row, Segmented, Text } from '../shared/ui/index.ts';
 import { sumsText, sumText } from './assets.ts';
-import { auctionKinds, describeAuction } from './auction.tsx';
+import { auctionKinds, deliveryOf, describeAuction } from './auction.tsx';
 import { useWallet } from './context.ts';
+import { endWithin, expiresBy } from './expiry.tsx';
 import { describeOffer } from './offer.tsx';
 import { hrefOf, Tab } from './screen.tsx';
 
@@ -48,20 +49,26 @@ const PAGE_SIZE = 20;
 
 /** Returns functions that write the rows, so that they follow a change of language. */
 async function loadListings(client: Client, account: string, section: 'offers' | 'auctions', limit: number) {
-  const ends = (until: string) => t.ends(relativeTime(until, ledgerNow()));
+  const ends = (until: string | number) => t.ends(relativeTime(until, ledgerNow()));
   if (section === 'offers') {
     const { offers } = await client.get('/v1/offers');
     const described = await Promise.all(offers.slice(0, limit).map(describeOffer));
-    const rows = described.map(({ offer, left, want }) => () => ({
+    const valid = described.filter(({ left, want }) => !expiresBy([...left, ...want], ledgerNow()));
+    const rows = valid.map(({ offer, left, want }) => () => ({
       route: `offer/${offer.offer}`,
       title: sumsText(left),
-      details: [offer.from === account && t.yours, t.price(sumsText(want)), ends(offer.until)],
+      details: [
+        offer.from === account && t.yours,
+        t.price(sumsText(want)),
+        ends(endWithin([...left, ...want], Number(offer.until))),
+      ],
     }));
     return { rows, total: offers.length };
   }
   const { auctions } = await client.get('/v1/auctions');
   const described = await Promise.all(auctions.slice(0, limit).map(describeAuction));
-  const rows = described.map(({ auction, lot, least }) => () => ({
+  const valid = described.filter(({ auction, lot }) => !expiresBy([lot], deliveryOf(auction)));
+  const rows = valid.map(({ auction, lot, least }) => () => ({
     route: `auction/${auction.auction}`,
     title: sumText(lot),
     details: [
@@ -89,7 +96,7 @@ export function Market({ section }: { section: 'offers' | 'auctions' }): JSX.Ele
       <Loaded of={listings}>
         {({ rows, total }) => (
           <>
-            {total === 0 && <Empty icon="swap" title={isOffers ? t.noOffers : t.noAuctions} />}
+            {rows.length === 0 && total <= limit && <Empty icon="swap" title={isOffers ? t.noOffers : t.noAuctions} />}
             <ul class="list">
               {rows.map((row) => {
                 const { route, title, details } = row();

@@ -11,6 +11,8 @@ import { useWallet } from './context.ts';
 import { bind, readText, useInput } from './fields.tsx';
 import { NAME_BYTES } from './give.tsx';
 import { mandateWords } from './mandate-words.ts';
+import { forgetSnapshots } from './offline.tsx';
+import { canUsePasskey, passkeyWords } from './passkey.ts';
 import { RestoreForm } from './restore.tsx';
 import { hrefOf, Screen, Tab } from './screen.tsx';
 import { words } from './words.ts';
@@ -19,8 +21,8 @@ const t = defineMessages(
   {
     title: 'Me',
     copy: 'Copy account number',
-    name: 'Your name',
-    nameHint: 'Shown on your requests, on gifts that you send or claim, and to the members of the network.',
+    name: 'Nickname',
+    nameHint: 'Shown on your gifts and requests. It is public and stays on the ledger, so do not use your real name.',
     backup: 'Backup',
     backedUp: 'Done',
     notBackedUp: 'Not yet',
@@ -40,7 +42,7 @@ const t = defineMessages(
     title: '我的',
     copy: '复制账号',
     name: '昵称',
-    nameHint: '会显示在你的红包、转赠、收款页面和领取记录中，联盟成员机构也能看到。',
+    nameHint: '会显示在你的红包、转赠和收款页面上。昵称是公开的，并会永久记录在账本上，请勿使用真实姓名。',
     backup: '备份卡包',
     backedUp: '已备份',
     notBackedUp: '未备份',
@@ -73,6 +75,10 @@ export function Me(): JSX.Element {
     await addAccount('wallet', other, identity.publicKey);
     await restoreKey('wallet', identity.publicKey);
   };
+  const remove = async () => {
+    await forgetKey('wallet', identity.publicKey);
+    await forgetSnapshots([account, ...identity.accounts]);
+  };
   const switchRow = (key: string, name: string, act: () => Promise<void>) => (
     <Row key={key} icon="users" title={words.switchTo(name)} onClick={() => change.run(act)} />
   );
@@ -96,6 +102,9 @@ export function Me(): JSX.Element {
       <ul class="list">
         <Row icon="key" title={t.backup} value={backedUp ? t.backedUp : t.notBackedUp} href={hrefOf('backup')} />
         <Row icon="lock" title={t.pin} value={identity.hasPin ? t.on : t.off} href={hrefOf('pin')} />
+        {canUsePasskey() && (
+          <Row icon="user" title={passkeyWords.title} value={identity.passkey ? t.on : t.off} href={hrefOf('passkey')} />
+        )}
         {identity.hasPin && <Row icon="lock" title={t.lock} onClick={() => reopen()} />}
       </ul>
       <ul class="list">
@@ -113,7 +122,7 @@ export function Me(): JSX.Element {
           confirm={t.removeNow}
           danger
           busy={change.busy}
-          onConfirm={() => change.run(() => forgetKey('wallet', identity.publicKey))}
+          onConfirm={() => change.run(remove)}
           onClose={() => setRemoving(false)}
         >
           <p>{t.removeRule}</p>

@@ -4,11 +4,12 @@ import type { JSX } from 'preact';
 import { dateTime } from '../shared/format.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { ledger, pageUrl } from '../shared/ledger.ts';
+import { ledger, ledgerNow, pageUrl } from '../shared/ledger.ts';
 import { Button, Facts, Form, Loaded, Notice, Text, VoucherCard } from '../shared/ui/index.ts';
 import { ShareLink } from '../shared/ui/qr.tsx';
 import { availableOf, cardSize, loadSum, type Sum, sumsText, sumText } from './assets.ts';
 import { useWallet } from './context.ts';
+import { endWithin, expiresBy, ExpiryNotice, expiryWords, requireUnexpired } from './expiry.tsx';
 import { AmountField, readAmount, useInput } from './fields.tsx';
 import { Screen } from './screen.tsx';
 import { words } from './words.ts';
@@ -109,7 +110,7 @@ function Offer(props: Described): JSX.Element {
             [t.price, <Text key="want">{price}</Text>],
             [t.maker, offer.from === account ? words.you : offer.from],
             offer.note !== undefined && [words.note, <Text key="note">{offer.note}</Text>],
-            [words.until, dateTime(offer.until)],
+            [words.until, dateTime(endWithin([...give, ...want], Number(offer.until)))],
           ]}
         />
       </div>
@@ -138,6 +139,7 @@ function Take({ offer, give, left, want }: Described): JSX.Element {
   const { account, holdings, review } = useWallet();
   const budget = useInput();
   if ((offer.to ?? account) !== account) return <Notice tone="warning">{t.forAnother}</Notice>;
+  if (expiresBy([...left, ...want], ledgerNow())) return <Notice tone="danger">{expiryWords.expired}</Notice>;
   const [[whole], [rest], [price]] = [give, left, want];
   const isShort = !offer.is_divisible && want.some(({ amount, of }) => amount > availableOf(holdings, of.asset));
   const confirm = (gets: Sum[], pays: Sum[], pay?: bigint) => {
@@ -149,10 +151,15 @@ function Take({ offer, give, left, want }: Described): JSX.Element {
         [words.youPay, <Text key="pay">{sumsText(pays)}</Text>],
         [words.youGet, <Text key="get">{sumsText(gets)}</Text>],
       ],
-      details: <p class="muted small">{t.rule}</p>,
+      details: (
+        <>
+          <ExpiryNotice sums={gets} />
+          <p class="muted small">{t.rule}</p>
+        </>
+      ),
       spends: pays,
       receipt: { result: 'swapped', amount: sumsText(gets), next: '' },
-      instructions: [{ type: 'OfferTake', offer: offer.offer, by: account, pay }],
+      instructions: requireUnexpired(gets, 0, [{ type: 'OfferTake', offer: offer.offer, by: account, pay }]),
     });
   };
   const submit = () => {

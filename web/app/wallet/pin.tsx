@@ -2,13 +2,14 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { errorText } from '../shared/errors.ts';
-import { useAction } from '../shared/hooks.ts';
+import { useAction, useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { type Identity, setPin, unlockKey } from '../shared/keystore.ts';
+import { type Identity, loadKey, setPin, unlockKey } from '../shared/keystore.ts';
 import { Button, Empty, ErrorNotice, Field, Form, Page, toast } from '../shared/ui/index.ts';
 import { MINUTE, type Session, useWallet } from './context.ts';
 import { EarlierWallets } from './earlier-wallets.tsx';
 import { bind, useInput } from './fields.tsx';
+import { canUsePasskey, passkeyWords, unlockWithPasskey } from './passkey.ts';
 import { RestoreForm } from './restore.tsx';
 import { Screen } from './screen.tsx';
 import { words } from './words.ts';
@@ -65,14 +66,25 @@ export function useAutoLock({ identity, reopen }: Session): void {
 export function Unlock({ onUnlocked }: { onUnlocked: (identity?: Identity) => void }): JSX.Element {
   const [pin, setText] = useState('');
   const unlock = useAction(async () => onUnlocked(await unlockKey('wallet', pin.normalize('NFKC'))));
+  const key = useLoad(() => loadKey('wallet'), []).data;
+  const passkey = useAction(async () => {
+    if (key) onUnlocked(await unlockWithPasskey(key));
+  });
+  const hasPasskey = key?.passkey !== undefined && canUsePasskey();
   const error = unlock.error === undefined ? undefined : errorText(unlock.error);
   return (
     <Page title={words.wallet}>
       <div class="stack">
         <Empty icon="lock" title={t.locked} />
+        {hasPasskey && (
+          <Button icon="user" block busy={passkey.busy} onClick={() => passkey.run()}>
+            {passkeyWords.unlock}
+          </Button>
+        )}
+        <ErrorNotice error={passkey.error} />
         <Form onSubmit={unlock.run}>
           <Field label={t.pin} {...PIN_FIELD} value={pin} onValue={setText} error={error} />
-          <Button type="submit" kind="primary" block busy={unlock.busy}>
+          <Button type="submit" kind={hasPasskey ? 'secondary' : 'primary'} block busy={unlock.busy}>
             {t.unlock}
           </Button>
         </Form>
@@ -88,13 +100,14 @@ export function Unlock({ onUnlocked }: { onUnlocked: (identity?: Identity) => vo
   );
 }
 
-export function PinScreen(): JSX.Element {
+/** `next` is the route to continue at. */
+export function PinScreen({ next }: { next: string }): JSX.Element {
   const { identity, reopen, go } = useWallet();
   const [pin, repeated] = [useInput(), useInput()];
   const change = useAction(async (chosen: string | undefined) => {
     await setPin('wallet', identity, chosen);
     toast(chosen ? t.isSet : t.isRemoved);
-    go('me', { replace: true });
+    go(next, { replace: true });
     reopen(identity);
   });
   const submit = () => {

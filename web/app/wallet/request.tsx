@@ -1,7 +1,7 @@
 // A payment request: the payer pays it, and the payee shares its link and sees the payment arrive.
 import type { Api } from '@syndic/sdk';
 import type { JSX } from 'preact';
-import { dateTime } from '../shared/format.ts';
+import { dateTime, unitName } from '../shared/format.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { ledger, pageUrl } from '../shared/ledger.ts';
@@ -60,7 +60,7 @@ async function loadRequest(id: string): Promise<Props> {
 }
 
 export function requestedText({ request, of }: Props): string {
-  return request.amount ? sumText({ amount: BigInt(request.amount), of }) : `${t.anyAmount} (${of.name})`;
+  return request.amount ? sumText({ amount: BigInt(request.amount), of }) : `${t.anyAmount} (${unitName(of)})`;
 }
 
 function factsOf(request: Api['PaymentRequest']): Fact[] {

@@ -37,7 +37,7 @@ const t = defineMessages(
     phrase: '助记词',
     file: '密钥文件',
     phraseLabel: '24 个助记词',
-    phraseHint: '按顺序输入，用空格分隔。',
+    phraseHint: '按顺序输入。英文单词之间用空格分隔。',
     fileLabel: '备份文件或密钥文件',
     open: '打开卡包',
     needsAccount: '仅凭此密钥未找到账户。如果账户是机构为你开立的，请输入账号。',

@@ -14,6 +14,7 @@ import { MandateLink, Mandates } from './mandates.tsx';
 import { Market } from './market.tsx';
 import { Me, NameScreen, OtherWallet } from './me.tsx';
 import { OfferScreen } from './offer.tsx';
+import { PasskeyScreen } from './passkey-screen.tsx';
 import { Pay, PayCode } from './pay.tsx';
 import { PinScreen } from './pin.tsx';
 import { NewRequest, Receive } from './receive.tsx';
@@ -46,7 +47,8 @@ const SCREENS = new Map<string, (argument: string) => JSX.Element>([
   ['me', () => <Me />],
   ['name', () => <NameScreen />],
   ['backup', () => <Backup />],
-  ['pin', () => <PinScreen />],
+  ['pin', (next) => <PinScreen next={next === 'passkey' ? next : 'me'} />],
+  ['passkey', () => <PasskeyScreen />],
   ['restore', () => <OtherWallet />],
   ['mandates', () => <Mandates />],
   ['mandate-link', (query) => <MandateLink query={textOfRoutePart(query)} />],

@@ -2,6 +2,7 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { defineMessages } from '../shared/i18n.ts';
 import { Page, TabBar } from '../shared/ui/index.ts';
+import { AccountNotice } from './account-notice.tsx';
 import { BidReminders } from './bid-reminders.tsx';
 import { useWallet } from './context.ts';
 
@@ -25,6 +26,7 @@ export function Tab({ id, title, children }: Props & { id: string }): JSX.Elemen
   ];
   return (
     <Page title={title} nav={<TabBar label={t.sections} items={tabs} current={id} onSelect={go} />}>
+      <AccountNotice />
       <BidReminders />
       {children}
     </Page>
@@ -39,6 +41,7 @@ export function Screen({ title, parent = '', children }: Props & { parent?: stri
   };
   return (
     <Page title={title} onBack={back}>
+      <AccountNotice />
       {children}
     </Page>
   );

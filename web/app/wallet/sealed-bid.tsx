@@ -13,10 +13,11 @@ import { revealWindowText, bidWords as t } from './bid-words.ts';
 import { calendarFile } from './calendar.ts';
 import { useWallet } from './context.ts';
 import { bidSalt } from './derived.ts';
+import { ExpiryNotice } from './expiry.tsx';
 import { AmountField, readAmount, useInput } from './fields.tsx';
 import { rememberBid } from './sealed-bids.ts';
 
-export function SealedBidding(props: Described): JSX.Element {
+export function SealedBidding({ canBid, ...props }: Described & { canBid: boolean }): JSX.Element {
   const { bids, reservations } = useWallet();
   const { auction: id, status } = props.auction;
   const bid = bids.find(({ auction }) => auction === id);
@@ -24,7 +25,7 @@ export function SealedBidding(props: Described): JSX.Element {
   const isUnknown = bid?.state !== 'sealed' && bid?.state !== 'revealed';
   return (
     <>
-      {status === 'open' && <SealForm {...props} hasDeposit={hasDeposit} />}
+      {status === 'open' && canBid && <SealForm {...props} hasDeposit={hasDeposit} />}
       {(status === 'open' || status === 'revealing') && isUnknown && (
         <details open={hasDeposit}>
           <summary>{t.enter}</summary>
@@ -93,7 +94,10 @@ function SealForm({ auction, lot, least, hasDeposit }: Described & { hasDeposit:
         [t.deposit, sumText(deposit)],
       ],
       details: (
-        <Notice tone="warning">{revealWindowText(auction) + t.space + t.forfeit(sumText(deposit), price)}</Notice>
+        <>
+          <ExpiryNotice sums={[lot]} />
+          <Notice tone="warning">{revealWindowText(auction) + t.space + t.forfeit(sumText(deposit), price)}</Notice>
+        </>
       ),
       spends: hasDeposit ? [] : [{ amount, of }],
       receipt: { result: 'bidSealed', amount: price, next: `auction/${id}`, bid: { auction: id, salt: toHex(salt) } },

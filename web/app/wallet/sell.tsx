@@ -5,11 +5,12 @@ import { useState } from 'preact/hooks';
 import { dateTime } from '../shared/format.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { ledgerNow } from '../shared/ledger.ts';
-import { Button, Empty, Form, Select, Text } from '../shared/ui/index.ts';
+import { Button, Empty, Form, Notice, Select, Text } from '../shared/ui/index.ts';
 import { useAssetChoice } from './asset-choice.tsx';
 import { type Holding, legOf, type Sum, sumText } from './assets.ts';
 import { auctionKinds } from './auction.tsx';
 import { DAY, HOUR, MINUTE, useWallet, WEEK } from './context.ts';
+import { endWithin, expiresBy, expiryWords } from './expiry.tsx';
 import { AmountField, readAmount, useHoldingChoice, useInput } from './fields.tsx';
 import { Screen } from './screen.tsx';
 import { words } from './words.ts';
@@ -73,10 +74,14 @@ function useSides(initial: string, askLabel: string, askAmountLabel: string) {
   const read = (from: Holding): [Sum, Sum] | undefined => {
     const [amount, wanted] = [readAmount(given, from, from.available), asked && readAmount(price, asked)];
     if (!amount || !asked || !wanted) return undefined;
-    return [
+    const sides: [Sum, Sum] = [
       { amount, of: from },
       { amount: wanted, of: asked },
     ];
+    const expired = sides.findIndex((side) => expiresBy([side], ledgerNow()));
+    if (expired < 0) return sides;
+    (expired === 0 ? given : price).fail(expiryWords.expired);
+    return undefined;
   };
   const fields = holding && (
     <>
@@ -95,7 +100,7 @@ export function NewOffer({ asset }: { asset: string }): JSX.Element {
   const submit = () => {
     const [give, want] = read() ?? [];
     if (!give || !want) return;
-    const until = BigInt(Math.round(ledgerNow()) + WEEK);
+    const until = BigInt(endWithin([give, want], Math.round(ledgerNow()) + WEEK));
     const sides = { give: [legOf(give)], want: [legOf(want)] };
     review({
       id: `offer:${give.of.asset}:${give.amount}:${want.of.asset}:${want.amount}`,
@@ -122,6 +127,8 @@ type Format = 'english' | 'dutch' | 'sealed';
 
 const EXTENSION = 2 * MINUTE;
 const REVEAL_PERIOD = DAY;
+/** Leaves room for extensions, and for the winner to use a voucher. */
+const TIME_TO_USE = HOUR;
 const PRICE_DROPS = 20n;
 
 /** `amount` is the minimum raise, the starting price or the deposit. */
@@ -139,6 +146,7 @@ export function NewAuction({ asset }: { asset: string }): JSX.Element {
   const { asked, fields, read } = useSides(asset, t.currency, t.least);
   const [format, setFormat] = useState<Format>('english');
   const [duration, setDuration] = useState(String(DAY));
+  const [tooLong, setTooLong] = useState<string>();
   const parameter = useInput();
   const parameterLabel = { english: t.step, dutch: t.start, sealed: t.deposit }[format];
   const submit = () => {
@@ -147,6 +155,9 @@ export function NewAuction({ asset }: { asset: string }): JSX.Element {
     if (!lot || !least || !amount) return;
     if (format === 'dutch' && amount <= least.amount) return parameter.fail(t.startTooLow);
     const until = BigInt(Math.round(ledgerNow())) + BigInt(duration);
+    const isLate = expiresBy([lot, least], Number(until) + (format === 'sealed' ? REVEAL_PERIOD : 0) + TIME_TO_USE);
+    setTooLong(isLate ? expiryWords.tooLong : undefined);
+    if (isLate) return;
     const kind = kindOf(format, amount, least.amount, BigInt(duration), until);
     const auction = { from: account, lot: legOf(lot), least: legOf(least), kind, until, note: '' };
     review({
@@ -177,6 +188,7 @@ export function NewAuction({ asset }: { asset: string }): JSX.Element {
       <Select label={t.kind} value={format} onValue={setFormat} options={formats} />
       {asked && <AmountField input={parameter} of={asked} label={parameterLabel} />}
       <Select label={t.duration} value={duration} onValue={setDuration} options={durations} />
+      {tooLong && <Notice tone="danger">{tooLong}</Notice>}
     </>
   );
   return (

@@ -1,14 +1,15 @@
 // An open wallet: keeps its balances current, and shows the screen of the route.
 import { ProblemError } from '@syndic/sdk';
 import type { JSX } from 'preact';
-import { useMemo, useRef } from 'preact/hooks';
-import { useLoad, useRoute } from '../shared/hooks.ts';
+import { useEffect, useMemo, useRef } from 'preact/hooks';
+import { useLoad, useObservable, useRoute } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { ledgerAs } from '../shared/ledger.ts';
+import { chainId, isConnected, ledgerAs } from '../shared/ledger.ts';
 import { ErrorNotice, Loading, Notice, Page } from '../shared/ui/index.ts';
 import { availableOf, loadHoldings, type Sum } from './assets.ts';
 import { type Session, WalletContext } from './context.ts';
 import { coversScreen, FlowView, useFlow } from './flow.tsx';
+import { OfflineWallet, saveSnapshot } from './offline.tsx';
 import { useAutoLock } from './pin.tsx';
 import { loadReservations } from './reservations.ts';
 import { Restore } from './restore.tsx';
@@ -22,6 +23,7 @@ const t = defineMessages(
 );
 
 const REFRESH_EVERY = 3000;
+const OWNER_EVERY = 15_000;
 
 export function Shell(props: Omit<Session, 'client'> & { bids: SealedBid[] }): JSX.Element {
   const { account, identity, reopen } = props;
@@ -32,18 +34,26 @@ export function Shell(props: Omit<Session, 'client'> & { bids: SealedBid[] }): J
   useAutoLock(session);
 
   const { round } = flow;
-  const owner = useLoad(() => client.get('/v1/accounts/{account}', { path: { account } }), [round]);
-  const balances = useLoad(() => loadHoldings(client, account), [round], { every: REFRESH_EVERY });
+  const isOnline = useObservable(isConnected);
+  const loadOwner = () => client.get('/v1/accounts/{account}', { path: { account } });
+  const owner = useLoad(loadOwner, [round], { every: OWNER_EVERY });
+  // The status gives the node's clock and public address, which deadlines and links need.
+  const loadBalances = async () => (await Promise.all([loadHoldings(client, account), chainId()]))[0];
+  const balances = useLoad(loadBalances, [round], { every: REFRESH_EVERY });
+  useEffect(() => {
+    if (balances.data) saveSnapshot(account, balances.data);
+  }, [balances.data]);
   const reserved = balances.data?.map(({ asset, held }) => `${asset}:${held}`).join();
   const reservations = useLoad(async () => balances.data && loadReservations(client, account), [reserved]);
   const holdings = useLatest(balances.data);
-  const label = useLatest(owner.data)?.label ?? '';
+  const { label = '', status = 'active' } = useLatest(owner.data) ?? {};
   const listed = useLatest(reservations.data) ?? [];
 
   if (!holdings) {
     if (balances.error instanceof ProblemError && balances.error.status === 401) {
       return <Restore onRestored={reopen} notice={<Notice tone="warning">{t.lostAccess(account)}</Notice>} />;
     }
+    if (!isOnline) return <OfflineWallet account={account} />;
     return (
       <Page title={words.wallet}>
         {balances.error ? <ErrorNotice error={balances.error} onRetry={balances.reload} /> : <Loading />}
@@ -58,7 +68,7 @@ export function Shell(props: Omit<Session, 'client'> & { bids: SealedBid[] }): J
       return needed > 0n && availableOf(holdings, of.asset) - amount < needed;
     });
   const { review, perform } = flow;
-  const state = { label, holdings, reservations: listed, reservationsError: reservations.error, bids };
+  const state = { label, status, holdings, reservations: listed, reservationsError: reservations.error, bids };
   return (
     <WalletContext.Provider value={{ ...session, ...state, go, review, perform }}>
       <div key={`${round} ${route}`} hidden={coversScreen(flow)}>

@@ -27,6 +27,8 @@ export const words = defineMessages(
     tooLong: 'This text is too long. Please shorten it.',
     switchTo: (account: string) => `Switch to ${account}`,
     earlierKey: 'an earlier key',
+    codeNeedsConnection: 'You are offline. A code for the till needs a connection.',
+    shop: 'Shop',
   },
   {
     wallet: '卡包',
@@ -53,5 +55,7 @@ export const words = defineMessages(
     tooLong: '内容太长，请删减一些。',
     switchTo: (account) => `切换到 ${account}`,
     earlierKey: '以前的密钥',
+    codeNeedsConnection: '当前没有网络，联网后才能出示券码或付款码。',
+    shop: '商户',
   },
 );
