@@ -8,14 +8,24 @@ import { defineMessages, locale } from '../shared/i18n.ts';
 import { BarChart } from '../shared/ui/charts.tsx';
 import { Button, ConfirmSheet, ErrorNotice, Loaded, Notice, Row, Stat, toast } from '../shared/ui/index.ts';
 import { loadActivity } from './activity.ts';
-import { type Campaign, hasEnded, quantityText, quantityUnit } from './campaigns.ts';
+import { type Campaign, hasEnded, isBudgetSpent, quantityText, quantityUnit } from './campaigns.ts';
 import { CustomerCard } from './customer-card.tsx';
 import type { Desk } from './desk.ts';
 import { exportActivity } from './export.ts';
-import { figures, FUNNEL, StatusBadges } from './figures.tsx';
+import { BudgetMeter, figures, FUNNEL, StatusBadges } from './figures.tsx';
 import { FundingNotice, fundingOf, hasPartners } from './funding.tsx';
 import { HandoutSheet, TopUpSheet } from './handout.tsx';
-import { allOpenKeys, type Issue, loadIssues, numberOf, serialText, type Series, shareOf, takeBack } from './links.ts';
+import {
+  allOpenKeys,
+  type Issue,
+  loadIssues,
+  numberOf,
+  recoverableOf,
+  serialText,
+  type Series,
+  shareOf,
+  takeBack,
+} from './links.ts';
 import { apply } from './session.ts';
 
 const t = defineMessages(
@@ -27,6 +37,9 @@ const t = defineMessages(
     resume: 'Resume',
     export: 'Export CSV',
     paused: 'Paused: nobody can claim the links and printed codes. What customers already hold stays valid.',
+    spent: 'The budget is used up, so tills refuse these vouchers. Take back the unclaimed ones.',
+    stacks: 'One sale can use any number of these vouchers. To limit that, take them back and create a new campaign.',
+    sell: 'To sell these cards, allow it for a till under “Tills and staff”. Links and printed codes give them away.',
     issues: 'Links and printed codes',
     noIssues: 'No open links or printed codes.',
     link: (number: number) => `Share link ${number}`,
@@ -52,6 +65,9 @@ const t = defineMessages(
     resume: '恢复发放',
     export: '导出 CSV',
     paused: '已暂停发放：链接和纸质券暂时无法领取，顾客已领到的不受影响。',
+    spent: '预算已用完，收银台无法再核销该券。建议收回未领取的部分。',
+    stacks: '该券在一单中可叠加任意张。如需限制，请收回未领取的券并新建活动。',
+    sell: '如需售卡，请在“收银台与员工”中为收银台开通售卡权限。链接和纸质券是免费赠送的。',
     issues: '领取链接与纸质券',
     noIssues: '暂无可领取的链接或纸质券。',
     link: (number) => `领取链接 ${number}`,
@@ -142,7 +158,7 @@ function IssueList({ shop, campaign, refresh, go, issues }: CampaignProps & { is
           </Row>
         ))}
       </ul>
-      {campaign.offered > 0n && (
+      {recoverableOf(campaign, issues) > 0n && (
         <Button kind="quiet" icon="undo" onClick={() => setTarget('all')}>
           {t.takeBackAll}
         </Button>
@@ -152,7 +168,7 @@ function IssueList({ shop, campaign, refresh, go, issues }: CampaignProps & { is
           title={t.takeBackTitle}
           facts={[
             target === 'all'
-              ? [figures.offered, quantityText(campaign, campaign.offered)]
+              ? [figures.offered, quantityText(campaign, recoverableOf(campaign, issues))]
               : [titleOf(target), detailOf(target)],
           ]}
           confirm={t.takeBack}
@@ -172,6 +188,18 @@ function IssueList({ shop, campaign, refresh, go, issues }: CampaignProps & { is
   );
 }
 
+function CampaignNotices({ campaign }: { campaign: Campaign }) {
+  if (hasEnded(campaign)) return null;
+  return (
+    <>
+      {campaign.isPaused && <Notice tone="warning">{t.paused}</Notice>}
+      {isBudgetSpent(campaign) && <Notice tone="warning">{t.spent}</Notice>}
+      {campaign.kind === 'coupon' && !campaign.voucher?.terms.group && <Notice tone="warning">{t.stacks}</Notice>}
+      {campaign.kind === 'card' && <Notice>{t.sell}</Notice>}
+    </>
+  );
+}
+
 export function CampaignScreen(props: CampaignProps) {
   const { shop, campaign, portfolio, refresh } = props;
   const { asset, voucher, isPaused } = campaign;
@@ -187,20 +215,23 @@ export function CampaignScreen(props: CampaignProps) {
   const save = useAction(async () => exportActivity(campaign, await loadActivity(shop, campaign)));
 
   const canChange = shop.isOwner && !hasEnded(campaign);
+  // A pause would also stop the buyer of a gift card from claiming it.
+  const canToggle = canChange && (isPaused || campaign.kind !== 'card');
   const canTopUp = canChange && shop.prefix !== undefined && asset.startsWith(shop.prefix);
   const usual = issues.data?.[0] && shareOf(issues.data[0].gift);
+  const linkKind = campaign.kind === 'card' ? 'secondary' : 'primary';
   const error = toggle.error ?? save.error;
   const close = (): void => setSheet(undefined);
   return (
     <div class="stack">
       <StatusBadges campaign={campaign} portfolio={portfolio} />
-      {isPaused && <Notice tone="warning">{t.paused}</Notice>}
+      <CampaignNotices campaign={campaign} />
       <div class="desk-columns">
         <div class="stack">
           <CustomerCard name={campaign.name} shop={shop.name} voucher={voucher} each={usual} />
           <div class="desk-actions">
             {canChange && (
-              <Button kind="primary" icon="link" onClick={() => setSheet('link')}>
+              <Button kind={linkKind} icon="link" onClick={() => setSheet('link')}>
                 {t.newLink}
               </Button>
             )}
@@ -214,7 +245,7 @@ export function CampaignScreen(props: CampaignProps) {
                 {t.topUp}
               </Button>
             )}
-            {canChange && (
+            {canToggle && (
               <Button
                 kind="secondary"
                 icon={isPaused ? 'play' : 'pause'}
@@ -236,6 +267,7 @@ export function CampaignScreen(props: CampaignProps) {
             ))}
             {voucher && <Stat label={figures.discounts} value={money(campaign.discounts, voucher.currency)} />}
           </div>
+          <BudgetMeter campaign={campaign} />
           <Button kind="quiet" icon="download" busy={save.busy} onClick={() => save.run()}>
             {t.export}
           </Button>

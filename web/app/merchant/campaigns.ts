@@ -118,6 +118,16 @@ export async function loadPortfolio(shop: Shop): Promise<Portfolio> {
 
 export const hasEnded = ({ voucher }: Campaign): boolean => !!voucher && Number(voucher.terms.until) <= ledgerNow();
 
+export const isScheduled = ({ voucher }: Campaign): boolean => !!voucher && Number(voucher.terms.from) > ledgerNow();
+
+/** Whether the rest of the budget is too small for another voucher. */
+export function isBudgetSpent({ voucher, discounts }: Campaign): boolean {
+  if (voucher?.terms.budget === undefined) return false;
+  const { worth, basis_points } = voucher.terms;
+  const smallest = worth !== undefined && basis_points === undefined ? BigInt(worth) : 1n;
+  return BigInt(voucher.terms.budget) - discounts < smallest;
+}
+
 /** The unit in which a campaign's quantities are entered and shown. */
 export const quantityUnit = (campaign: Campaign): Unit =>
   campaign.kind === 'card' && campaign.voucher ? campaign.voucher.currency : campaign;

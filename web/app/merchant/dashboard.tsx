@@ -3,39 +3,50 @@ import { date } from '../shared/format.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { BarChart } from '../shared/ui/charts.tsx';
 import { Button, Empty, Icon, Notice, Text } from '../shared/ui/index.ts';
+import { Balance } from './balance.tsx';
 import { GrantNeeded, SponsorNeeded } from './bank-notices.tsx';
-import { type Campaign, hasEnded, type Portfolio, quantityText } from './campaigns.ts';
+import { type Campaign, hasEnded, isScheduled, type Portfolio, quantityText } from './campaigns.ts';
 import type { Desk } from './desk.ts';
 import { exportCampaigns } from './export.ts';
-import { figures, FUNNEL, StatusBadges } from './figures.tsx';
+import { BudgetMeter, figures, FUNNEL, StatusBadges } from './figures.tsx';
 import { FundingNotice, fundingOf } from './funding.tsx';
 import { TEMPLATE_ICONS, templateExamples, templateNames, TEMPLATES } from './templates.ts';
 
 const t = defineMessages(
   {
     readOnly: 'This key can view and export, but cannot change anything.',
+    payments: 'See all payments',
     create: 'New campaign',
     campaigns: 'Your campaigns',
     none: 'No campaigns yet',
     noneHint: 'Choose a template to make your first voucher.',
     until: (day: string) => `until ${day}`,
+    period: (first: string, last: string) => `from ${first} to ${last}`,
     chart: 'Vouchers of running campaigns',
     export: 'Export CSV',
   },
   {
     readOnly: '当前密钥只能查看和导出，不能修改。',
+    payments: '查看收支',
     create: '新建活动',
     campaigns: '我的活动',
     none: '还没有活动',
     noneHint: '选择一个模板，发出第一张券。',
     until: (day) => `有效期至 ${day}`,
+    period: (first, last) => `${first} 至 ${last}`,
     chart: '进行中活动的发券情况',
     export: '导出 CSV',
   },
 );
 
+function periodText(campaign: Campaign): string | undefined {
+  if (!campaign.voucher) return undefined;
+  const { from, until } = campaign.voucher.terms;
+  return isScheduled(campaign) ? t.period(date(from), date(until)) : t.until(date(until));
+}
+
 function CampaignTile({ campaign, portfolio }: { campaign: Campaign; portfolio: Portfolio }) {
-  const { asset, name, voucher, issued } = campaign;
+  const { asset, name, issued } = campaign;
   const percent = (units: bigint): number => (issued === 0n ? 0 : Math.min(100, Number((units * 100n) / issued)));
   return (
     <a class="card stack campaign-tile" href={`#/campaign/${asset}`}>
@@ -45,7 +56,7 @@ function CampaignTile({ campaign, portfolio }: { campaign: Campaign; portfolio: 
         </h3>
         <StatusBadges campaign={campaign} portfolio={portfolio} />
       </div>
-      <p class="muted small">{voucher ? `${asset} · ${t.until(date(voucher.terms.until))}` : asset}</p>
+      <p class="muted small">{[asset, periodText(campaign)].filter(Boolean).join(' · ')}</p>
       <div class="funnel">
         {FUNNEL.map((figure) => (
           <div key={figure}>
@@ -57,17 +68,23 @@ function CampaignTile({ campaign, portfolio }: { campaign: Campaign; portfolio: 
           </div>
         ))}
       </div>
+      <BudgetMeter campaign={campaign} />
     </a>
   );
 }
 
-export function Dashboard({ shop, portfolio }: Desk) {
+export function Dashboard({ shop, portfolio, go }: Desk) {
   const { campaigns, currencies } = portfolio;
   const fundings = currencies.map((currency) => fundingOf(portfolio, currency)).filter(({ needed }) => needed > 0n);
   const charted = campaigns.filter((campaign) => campaign.kind === 'coupon' && !hasEnded(campaign)).slice(0, 8);
   return (
     <div class="stack">
       {!shop.isOwner && <Notice>{t.readOnly}</Notice>}
+      <Balance currencies={currencies} balances={portfolio.balances}>
+        <Button kind="secondary" small icon="list" onClick={() => go('sales')}>
+          {t.payments}
+        </Button>
+      </Balance>
       {shop.isOwner && !shop.prefix && <GrantNeeded shop={shop} portfolio={portfolio} />}
       {fundings.map((funding) => (
         <FundingNotice key={funding.currency.asset} funding={funding} />

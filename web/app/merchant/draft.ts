@@ -1,6 +1,6 @@
 // A campaign as typed into the form, what it means, and the instructions that create it.
 import { type Api, type Instruction, sortAccounts, type Worth } from '@syndic/sdk';
-import { DAY } from '../cashier/takings.ts';
+import { DAY, startOfDay } from '../cashier/takings.ts';
 import { UserError } from '../shared/errors.ts';
 import { money, percentOff, type Unit } from '../shared/format.ts';
 import { defineMessages, language } from '../shared/i18n.ts';
@@ -15,6 +15,7 @@ import {
   rateText,
   readAccount,
   readAmount,
+  readDay,
   readName,
   readRate,
   readWhole,
@@ -36,6 +37,8 @@ const t = defineMessages(
     code: (prefix: string) => `Enter 2 to 12 capital letters or digits, beginning with ${prefix}.`,
     codeTaken: 'Another asset has this code.',
     noCurrency: 'This ledger has no currency yet.',
+    start: 'Choose a day from today to a year from now.',
+    smallBudget: 'The budget must cover at least one voucher.',
   },
   {
     amount: (value) => `${value} 代金券`,
@@ -49,12 +52,19 @@ const t = defineMessages(
     code: (prefix) => `请输入以 ${prefix} 开头的 2 到 12 位大写字母或数字。`,
     codeTaken: '该编号已被占用。',
     noCurrency: '账本上还没有任何币种。',
+    start: '请选择从今天起一年内的日期。',
+    smallBudget: '预算不能低于一张券的优惠金额。',
   },
 );
 
 /** A sale accepts one voucher of a group, whichever shop issued it. */
 const EXCLUSIVE_GROUP = 'exclusive';
 const SHOPS_MAX = 64;
+const START_DAYS_MAX = 366;
+
+/** What a sale accepts: one voucher of all exclusive campaigns, one of this campaign, or any number. */
+export const STACKINGS = ['exclusive', 'campaign', 'unlimited'] as const;
+export type Stacking = (typeof STACKINGS)[number];
 
 export interface Draft {
   template: Template;
@@ -67,19 +77,23 @@ export interface Draft {
   count: string;
   /** Empty for the default. */
   firstLink: string;
+  /** The first day. Empty to start now. */
+  start: string;
   days: string;
   /** Empty for a name that follows the value. */
   name: string;
   currency: string;
   isOwnShop: boolean;
   partners: string;
+  /** Empty for no limit, like `budget`. */
   perHolder: string;
+  budget: string;
   returnDays: string;
-  isExclusive: boolean;
+  stacking: Stacking;
   code: string;
 }
 
-export type DraftField = Exclude<keyof Draft, 'template' | 'rateStyle' | 'isOwnShop' | 'isExclusive'>;
+export type DraftField = Exclude<keyof Draft, 'template' | 'rateStyle' | 'isOwnShop' | 'stacking'>;
 
 export interface Plan {
   asset: string;
@@ -110,13 +124,15 @@ export function newDraft(template: Template, prefix: string, { currencies, codes
     rateStyle: currentRateStyle(),
     count: '100',
     firstLink: '',
+    start: '',
     name: '',
     currency: currencies[0]?.asset ?? '',
     isOwnShop: true,
     partners: '',
-    perHolder: '',
+    perHolder: '1',
+    budget: '',
     returnDays: '14',
-    isExclusive: false,
+    stacking: 'exclusive',
     code: freeCode(prefix, codes),
   };
 }
@@ -147,6 +163,42 @@ function readCode(text: string, prefix: string, codes: string[]): string {
   return code;
 }
 
+function readPeriod(draft: Draft, errors: FieldErrors<DraftField>): { from: string; until: string } | undefined {
+  const days = errors.read('days', () => readWhole(draft.days, 1, 3650));
+  const first = errors.read('start', () => {
+    const day = draft.start.trim() ? readDay(draft.start) : new Date(startOfDay());
+    if (day.getTime() < startOfDay() || day.getTime() > startOfDay(-START_DAYS_MAX)) throw new UserError(t.start);
+    return day;
+  });
+  if (!days || !first) return undefined;
+  const isScheduled = first.getTime() > ledgerNow();
+  // The rest of today does not count as one of the days.
+  const lastDay = first.getDate() + days - (isScheduled ? 1 : 0);
+  return {
+    // A minute early, because a block's time can be slightly behind this clock.
+    from: String(isScheduled ? first.getTime() : ledgerNow() - 60_000),
+    until: String(new Date(first.getFullYear(), first.getMonth(), lastDay, 23, 59, 59, 999).getTime()),
+  };
+}
+
+type LimitTerms = Pick<Api['VoucherTerms'], 'per_holder' | 'group' | 'budget'>;
+
+/** A gift card has no limits: its holder has paid for the balance, and must be able to spend all of it. */
+function readLimits(draft: Draft, currency: Unit, value: bigint, errors: FieldErrors<DraftField>): LimitTerms {
+  if (draft.template === 'card') return {};
+  const per_holder = errors.read('perHolder', () =>
+    draft.perHolder.trim() ? readWhole(draft.perHolder, 1, 1000) : undefined,
+  );
+  const budget = errors.read('budget', () => {
+    if (!draft.budget.trim()) return undefined;
+    const amount = readAmount(draft.budget, currency.decimals);
+    if (amount < value) throw new UserError(t.smallBudget);
+    return amount.toString();
+  });
+  const groups = { exclusive: EXCLUSIVE_GROUP, campaign: draft.code.trim().toUpperCase(), unlimited: undefined };
+  return { per_holder, budget, group: groups[draft.stacking] };
+}
+
 /** The terms, or undefined if a field that they need is faulty. */
 function readTerms(draft: Draft, shop: Shop, currency: Unit, value: bigint, errors: FieldErrors<DraftField>) {
   const { template } = draft;
@@ -158,28 +210,22 @@ function readTerms(draft: Draft, shop: Shop, currency: Unit, value: bigint, erro
     if (template === 'minimum' && amount < value) throw new UserError(t.belowValue);
     return amount;
   });
-  const days = errors.read('days', () => readWhole(draft.days, 1, 3650));
+  const period = readPeriod(draft, errors);
   const redeemers = errors.read('partners', () => readShops(draft, shop));
   const returnDays = errors.read('returnDays', () => readWhole(draft.returnDays, 0, 365));
-  const per_holder = draft.perHolder.trim()
-    ? errors.read('perHolder', () => readWhole(draft.perHolder, 1, 1000))
-    : undefined;
-  if (minimum === undefined || !days || !redeemers || returnDays === undefined || errors.of.rate) return undefined;
+  const limits = readLimits(draft, currency, value, errors);
+  if (minimum === undefined || !period || !redeemers || returnDays === undefined || errors.of.rate) return undefined;
 
-  const now = new Date(ledgerNow());
   const terms: Api['VoucherTerms'] = {
     currency: currency.asset,
     worth: template === 'card' ? undefined : value.toString(),
     basis_points,
     spend_min: minimum.toString(),
-    // A minute early, because a block's time can be slightly behind this clock.
-    from: String(now.getTime() - 60_000),
-    until: String(new Date(now.getFullYear(), now.getMonth(), now.getDate() + days, 23, 59, 59, 999).getTime()),
+    ...period,
     redeemers,
     fund: shop.account,
     reversible: String(returnDays * DAY),
-    per_holder,
-    group: draft.isExclusive ? EXCLUSIVE_GROUP : undefined,
+    ...limits,
   };
   return terms;
 }
@@ -205,7 +251,9 @@ export function readDraft(draft: Draft, shop: Shop, portfolio: Portfolio) {
     return amount;
   });
   const linkMax = Math.min(count ?? SHARES_MAX, SHARES_MAX);
-  const defaultLink = Math.min(linkMax, 20);
+  // Gift cards are sold, and a link would give them away.
+  const isCard = draft.template === 'card';
+  const defaultLink = isCard ? 0 : Math.min(linkMax, 20);
   const firstLink = draft.firstLink.trim()
     ? errors.read('firstLink', () => readWhole(draft.firstLink, 0, linkMax))
     : defaultLink;
@@ -216,7 +264,6 @@ export function readDraft(draft: Draft, shop: Shop, portfolio: Portfolio) {
 
   let plan: Plan | undefined;
   if (errors.isEmpty && asset && name && count && value && firstLink !== undefined) {
-    const isCard = draft.template === 'card';
     const shops = terms?.redeemers.map((account) => ({
       account,
       label: account === shop.account ? shop.name : undefined,
@@ -274,6 +321,7 @@ export function planInstructions(
         reversible: BigInt(terms.reversible),
         perHolder: terms.per_holder,
         group: terms.group ?? '',
+        budget: terms.budget === undefined ? undefined : BigInt(terms.budget),
       },
     });
   }

@@ -1,7 +1,9 @@
 // A campaign's status and figures, as the dashboard and the campaign's own screen show them.
+import { money } from '../shared/format.ts';
 import { defineMessages } from '../shared/i18n.ts';
+import { Meter } from '../shared/ui/charts.tsx';
 import { Badge } from '../shared/ui/index.ts';
-import { type Campaign, hasEnded, type Portfolio } from './campaigns.ts';
+import { type Campaign, hasEnded, isBudgetSpent, isScheduled, type Portfolio } from './campaigns.ts';
 import { isUnderfunded } from './funding.tsx';
 
 export const figures = defineMessages(
@@ -17,21 +19,57 @@ export const figures = defineMessages(
 );
 
 const t = defineMessages(
-  { active: 'Active', paused: 'Paused', ended: 'Ended', underfunded: 'Underfunded' },
-  { active: '进行中', paused: '已暂停', ended: '已结束', underfunded: '备付金不足' },
+  {
+    active: 'Active',
+    scheduled: 'Scheduled',
+    paused: 'Paused',
+    spent: 'Budget used up',
+    ended: 'Ended',
+    underfunded: 'Underfunded',
+    budget: (used: string, budget: string) => `Budget: ${used} of ${budget} used`,
+  },
+  {
+    active: '进行中',
+    scheduled: '未开始',
+    paused: '已暂停',
+    spent: '预算已用完',
+    ended: '已结束',
+    underfunded: '备付金不足',
+    budget: (used, budget) => `预算 ${budget}，已用 ${used}`,
+  },
 );
 
 export const FUNNEL = ['issued', 'claimed', 'redeemed'] as const;
 
-const statusOf = (campaign: Campaign) => (hasEnded(campaign) ? 'ended' : campaign.isPaused ? 'paused' : 'active');
+const TONES = { active: 'success', scheduled: 'info', paused: 'warning', spent: 'warning', ended: undefined } as const;
+
+function statusOf(campaign: Campaign): keyof typeof TONES {
+  if (hasEnded(campaign)) return 'ended';
+  if (isBudgetSpent(campaign)) return 'spent';
+  if (campaign.isPaused) return 'paused';
+  return isScheduled(campaign) ? 'scheduled' : 'active';
+}
+
 export const statusText = (campaign: Campaign): string => t[statusOf(campaign)];
 
 export function StatusBadges({ campaign, portfolio }: { campaign: Campaign; portfolio: Portfolio }) {
-  const tone = ({ active: 'success', paused: 'warning', ended: undefined } as const)[statusOf(campaign)];
   return (
     <span class="row">
-      <Badge tone={tone}>{statusText(campaign)}</Badge>
+      <Badge tone={TONES[statusOf(campaign)]}>{statusText(campaign)}</Badge>
       {isUnderfunded(portfolio, campaign) && <Badge tone="danger">{t.underfunded}</Badge>}
     </span>
+  );
+}
+
+/** Shows nothing for a campaign without a budget. */
+export function BudgetMeter({ campaign: { voucher, discounts } }: { campaign: Campaign }) {
+  const budget = voucher?.terms.budget;
+  if (!voucher || budget === undefined) return null;
+  const text = t.budget(money(discounts, voucher.currency), money(budget, voucher.currency));
+  return (
+    <div class="stack">
+      <span class="muted small">{text}</span>
+      <Meter label={text} value={Number(discounts)} max={Number(budget)} />
+    </div>
   );
 }

@@ -4,7 +4,7 @@ import { UserError } from '../shared/errors.ts';
 import { decimalText } from '../shared/format.ts';
 import { useAction } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { Button, Checkbox, ErrorNotice, Field, Form, Sheet, toast } from '../shared/ui/index.ts';
+import { Button, Checkbox, ErrorNotice, Field, Form, Notice, Sheet, toast } from '../shared/ui/index.ts';
 import type { CampaignProps } from './campaign.tsx';
 import { quantityText, quantityUnit } from './campaigns.ts';
 import { exposureOf, FundingNotice, fundingOf, hasPartners, isShort } from './funding.tsx';
@@ -32,6 +32,7 @@ const t = defineMessages(
     card: 'Value of each card',
     points: 'Points for each customer',
     note: 'Greeting (optional)',
+    givesAway: (value: string) => `This gives away gift cards worth ${value}. Those who claim them pay nothing.`,
     makeLink: 'Create the link',
     makeSheet: 'Create the codes',
     topUp: 'Top up',
@@ -52,6 +53,7 @@ const t = defineMessages(
     card: '每张面值',
     points: '每人可领积分',
     note: '祝福语（选填）',
+    givesAway: (value) => `将免费送出总面值 ${value} 的礼品卡，领取人无需付款。`,
     makeLink: '生成链接',
     makeSheet: '生成纸质券',
     topUp: '追加库存',
@@ -78,7 +80,8 @@ export function HandoutSheet({ shop, campaign, refresh, go, series, usual, onClo
   const { asset, kind, voucher } = campaign;
   const unit = quantityUnit(campaign);
   const [{ since, stock }] = useState(() => ({ since: Date.now(), stock: campaign.stock }));
-  const [count, setCount] = useState(() => String(Math.max(1, Math.min(12, Number(stock / (usual ?? 1n))))));
+  const suggested = kind === 'card' ? 1 : Math.max(1, Math.min(12, Number(stock / (usual ?? 1n))));
+  const [count, setCount] = useState(String(suggested));
   const [typedEach, setEach] = useState<string>();
   const [note, setNote] = useState('');
   const each = typedEach ?? (usual === undefined ? '' : decimalText(usual, unit.decimals));
@@ -132,6 +135,9 @@ export function HandoutSheet({ shop, campaign, refresh, go, series, usual, onClo
           />
         )}
         <Field label={t.note} error={errors.of.note} value={note} onValue={setNote} />
+        {kind === 'card' && units !== undefined && total !== undefined && (
+          <Notice tone="warning">{t.givesAway(quantityText(campaign, units * BigInt(total)))}</Notice>
+        )}
         <ErrorNotice error={create.error} />
         <Button type="submit" kind="primary" block busy={create.busy}>
           {series === 'link' ? t.makeLink : t.makeSheet}

@@ -15,6 +15,7 @@ const t = defineMessages(
     long: (bytes: number) =>
       `This is too long. There is room for ${bytes} letters, or a third as many Chinese characters.`,
     empty: 'Enter a name.',
+    day: 'Enter a date, such as 2027-03-01.',
     account: (text: string) => `“${text}” is not an account number. Check it against the form AB11-1001.`,
   },
   {
@@ -26,6 +27,7 @@ const t = defineMessages(
     zheMeant: (meant) => `折数须小于 10。如果想打 ${meant} 折，请填 ${meant}。`,
     long: (bytes) => `内容过长，最多 ${Math.floor(bytes / 3)} 个汉字或 ${bytes} 个字母。`,
     empty: '请输入名称。',
+    day: '请输入日期，例如 2027-03-01。',
     account: (text) => `“${text}”不是有效的账号，请核对。账号格式如 AB11-1001。`,
   },
 );
@@ -58,6 +60,14 @@ export function readText(text: string, bytesMax: number): string {
 export function readName(text: string): string {
   if (text.trim() === '') throw new UserError(t.empty);
   return readText(text, 64);
+}
+
+/** The local midnight that begins a day, which is given as a date field writes it. */
+export function readDay(text: string): Date {
+  const [, year, month, day] = /^(\d{4})-(\d\d)-(\d\d)$/.exec(text.trim()) ?? [];
+  const midnight = new Date(Number(year), Number(month) - 1, Number(day));
+  if (midnight.getMonth() !== Number(month) - 1 || midnight.getDate() !== Number(day)) throw new UserError(t.day);
+  return midnight;
 }
 
 export function readAccount(text: string): string {

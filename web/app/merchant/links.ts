@@ -141,12 +141,17 @@ export async function takeBack(shop: Shop, asset: string, keys: string[]): Promi
   }
 }
 
-/** Every open gift of the campaign, including those made elsewhere, whose secrets the desk cannot derive. */
+const unclaimedOf = ({ gift, open, series }: Issue): bigint =>
+  shareOf(gift) * BigInt(open.length * (series === 'link' ? gift.shares_left : 1));
+
+/** What taking everything back returns to the stock. A gift card that a till has sold belongs to its buyer. */
+export const recoverableOf = (campaign: Campaign, issues: Issue[]): bigint =>
+  campaign.kind === 'card' ? sum(issues.map(unclaimedOf)) : campaign.offered;
+
+/** The gifts that `recoverableOf` counts, including those made elsewhere, whose secrets the desk cannot derive. */
 export async function allOpenKeys(shop: Shop, campaign: Campaign, issues: Issue[]): Promise<string[]> {
   const known = issues.flatMap(({ open }) => open.map(({ key }) => key));
-  const unclaimed = ({ gift, open, series }: Issue): bigint =>
-    shareOf(gift) * BigInt(open.length * (series === 'link' ? gift.shares_left : 1));
-  if (sum(issues.map(unclaimed)) === campaign.offered) return known;
+  if (sum(issues.map(unclaimedOf)) === recoverableOf(campaign, issues)) return known;
   const keys = [...known];
   for (const key of (await loadOpenGifts(shop)).keys()) {
     if (!known.includes(key) && (await findGift(key))?.asset === campaign.asset) keys.push(key);

@@ -19,6 +19,7 @@ import {
 } from './draft.ts';
 import { exposureOf, FundingNotice, fundingOf, hasPartners, isShort } from './funding.tsx';
 import { FULL_PRICE, rateText } from './inputs.ts';
+import { Limits } from './limits.tsx';
 import { serialText, withLatestSerial } from './links.ts';
 import { apply } from './session.ts';
 import type { Template } from './templates.ts';
@@ -44,6 +45,8 @@ const t = defineMessages(
     noMinimum: 'None',
     count: 'How many to issue',
     customers: 'For how many customers',
+    start: 'First day (optional)',
+    startHint: 'Empty starts now. Customers can claim before this day, and use the voucher from it.',
     days: 'Valid for',
     daysSuffix: 'days',
     name: 'Name on the card',
@@ -55,9 +58,8 @@ const t = defineMessages(
     more: 'More options',
     firstLink: 'Customers who can claim the first share link',
     firstLinkHint: 'The rest stays in stock for more links and printed codes. Enter 0 for no link.',
-    perHolder: 'Uses for each customer (optional)',
     returnDays: 'Returns accepted for',
-    exclusive: 'Cannot be combined with other vouchers that have this option',
+    forSale: 'The cards stay in your stock until a till sells them.',
     code: 'Campaign code',
     preview: 'What your customer sees',
     incomplete: 'Correct the marked fields to see the card.',
@@ -81,6 +83,8 @@ const t = defineMessages(
     noMinimum: '无门槛',
     count: '发行数量',
     customers: '可领取人数',
+    start: '开始日期（选填）',
+    startHint: '不填则立即开始。顾客可提前领取，到这一天才能使用。',
     days: '有效期',
     daysSuffix: '天',
     name: '卡券名称',
@@ -92,9 +96,8 @@ const t = defineMessages(
     more: '更多设置',
     firstLink: '首个领取链接的份数',
     firstLinkHint: '其余留作库存，可再生成链接或打印。填 0 则暂不生成链接。',
-    perHolder: '每人限用次数（选填）',
     returnDays: '退货期限',
-    exclusive: '不可与同样勾选此项的券叠加使用',
+    forSale: '礼品卡存入库存，由收银台售出。',
     code: '活动编号',
     preview: '顾客看到的样子',
     incomplete: '请先修改标红的内容，再查看预览。',
@@ -113,7 +116,7 @@ const t = defineMessages(
 
 /** A deeper discount is more often a slip than a plan, so it needs a confirmation. */
 const DEEP_DISCOUNT = 5000;
-const ADVANCED: DraftField[] = ['firstLink', 'perHolder', 'returnDays', 'code'];
+const ADVANCED: DraftField[] = ['firstLink', 'returnDays', 'code'];
 
 function ExampleBill({ voucher, each }: { voucher: VoucherInfo; each: bigint }) {
   const { currency, terms } = voucher;
@@ -194,6 +197,7 @@ export function NewCampaign({ shop, portfolio: latest, refresh, go, template }: 
     onValue: (text: string) => change({ [name]: text }),
   });
   const isPoints = template === 'points';
+  const isDiscount = !isPoints && template !== 'card';
   const amount = { inputMode: 'decimal', suffix: isPoints ? undefined : draft.currency } as const;
   const off = rateText(basisPoints, 'percent');
 
@@ -229,6 +233,7 @@ export function NewCampaign({ shop, portfolio: latest, refresh, go, template }: 
             <Field label={isPoints ? t.customers : t.count} inputMode="numeric" {...bind('count')} />
             {!isPoints && <Field label={t.days} inputMode="numeric" suffix={t.daysSuffix} {...bind('days')} />}
           </div>
+          {isDiscount && <Field label={t.start} hint={t.startHint} type="date" {...bind('start')} />}
           <Field label={t.name} placeholder={suggestedName} {...bind('name')} />
           {!isPoints && portfolio.currencies.length > 1 && (
             <Select
@@ -239,6 +244,7 @@ export function NewCampaign({ shop, portfolio: latest, refresh, go, template }: 
             />
           )}
           {errors.currency && <Notice tone="danger">{errors.currency}</Notice>}
+          {isDiscount && <Limits draft={draft} plan={plan} bind={bind} change={change} />}
           {!isPoints && (
             <>
               <h2>{t.shops}</h2>
@@ -253,23 +259,17 @@ export function NewCampaign({ shop, portfolio: latest, refresh, go, template }: 
           >
             <summary>{t.more}</summary>
             <div class="stack">
-              <Field
-                label={t.firstLink}
-                hint={t.firstLinkHint}
-                inputMode="numeric"
-                placeholder={String(defaultLink)}
-                {...bind('firstLink')}
-              />
+              {template !== 'card' && (
+                <Field
+                  label={t.firstLink}
+                  hint={t.firstLinkHint}
+                  inputMode="numeric"
+                  placeholder={String(defaultLink)}
+                  {...bind('firstLink')}
+                />
+              )}
               {!isPoints && (
-                <>
-                  <Field label={t.perHolder} inputMode="numeric" {...bind('perHolder')} />
-                  <Field label={t.returnDays} inputMode="numeric" suffix={t.daysSuffix} {...bind('returnDays')} />
-                  <Checkbox
-                    label={t.exclusive}
-                    checked={draft.isExclusive}
-                    onValue={(isExclusive) => change({ isExclusive })}
-                  />
-                </>
+                <Field label={t.returnDays} inputMode="numeric" suffix={t.daysSuffix} {...bind('returnDays')} />
               )}
               <Field label={t.code} autocapitalize="characters" spellcheck={false} {...bind('code')} />
             </div>
@@ -277,6 +277,7 @@ export function NewCampaign({ shop, portfolio: latest, refresh, go, template }: 
         </section>
         <section class="stack">
           {plan && voucher && <ExampleBill voucher={voucher} each={plan.each} />}
+          {template === 'card' && <Notice>{t.forSale}</Notice>}
           {voucher && <FundingNotice funding={funding} />}
           {isDeep && (
             <Checkbox label={t.confirmDeep(off)} checked={confirmed.deep} onValue={(deep) => confirm({ deep })} />

@@ -16,7 +16,7 @@ import { findGift, loadIssues, numberOf, readSerial, secretOf, serialText, share
 const t = defineMessages(
   {
     ready: 'Your voucher is ready to share',
-    claimed: (claimed: number, shares: number) => `${claimed} of ${shares} claimed, one for each customer.`,
+    claimed: (claimed: number, shares: number) => `${claimed} of ${shares} claimed, one for each wallet.`,
     paused: 'The campaign is paused, so nobody can claim this now.',
     closed: 'Nothing can be claimed here any more',
     closedHint: 'It was claimed, taken back or has expired, or another key made it.',
@@ -31,7 +31,7 @@ const t = defineMessages(
   },
   {
     ready: '领取链接已生成，可以分享了',
-    claimed: (claimed, shares) => `已领 ${claimed}/${shares} 份，每人限领一份。`,
+    claimed: (claimed, shares) => `已领 ${claimed}/${shares} 份，每个卡包限领一份。`,
     paused: '活动已暂停发放，暂时无法领取。',
     closed: '已经没有可领取的了',
     closedHint: '已领完、已收回或已过期，也可能是用其他密钥生成的。',

@@ -1,0 +1,114 @@
+// The dialog that refunds all or part of a payment that the shop received.
+import { useState } from 'preact/hooks';
+import { UserError } from '../shared/errors.ts';
+import { dateTime, decimalText, money } from '../shared/format.ts';
+import { useAction } from '../shared/hooks.ts';
+import { defineMessages } from '../shared/i18n.ts';
+import { ledgerNow } from '../shared/ledger.ts';
+import { isAt, otherBanks } from '../shared/other-banks.ts';
+import { checkSimilar, SimilarPaymentError } from '../shared/similar.ts';
+import { ConfirmSheet, Field, Text, toast } from '../shared/ui/index.ts';
+import { Party } from '../shared/ui/party.tsx';
+import { SimilarQuestion } from '../shared/ui/similar-question.tsx';
+import { FieldErrors, readAmount } from './inputs.ts';
+import type { Refundable } from './sale-lines.ts';
+import { apply, type Shop } from './session.ts';
+
+const t = defineMessages(
+  {
+    refundTitle: 'Refund this payment?',
+    refundAmount: 'Amount to refund',
+    confirm: 'Confirm the refund',
+    atMost: (amount: string) => `At most ${amount} is left to refund.`,
+    customer: 'To',
+    payment: 'Payment',
+    sale: 'Sale',
+    now: (amount: string) => `${amount} leaves your account now. This cannot be undone.`,
+    done: (amount: string) => `Refunded ${amount}`,
+    pending: (amount: string) => `Sent ${amount} to the customer’s bank. If it refuses, the amount comes back.`,
+  },
+  {
+    refundTitle: '退还这笔款项？',
+    refundAmount: '退款金额',
+    confirm: '确认退款',
+    atMost: (amount) => `最多还可退 ${amount}。`,
+    customer: '退至',
+    payment: '原收款',
+    sale: '单号',
+    now: (amount) => `${amount} 将立即从店铺账户转出，无法撤销。`,
+    done: (amount) => `已退款 ${amount}`,
+    pending: (amount) => `${amount} 已发往顾客的银行；如被拒收，款项将退回。`,
+  },
+);
+
+interface Props {
+  shop: Shop;
+  refundable: Refundable;
+  onClose: () => void;
+}
+
+export function RefundSheet({ shop, refundable, onClose }: Props) {
+  const { payment, left, sequence } = refundable;
+  const [since] = useState(Date.now);
+  const [text, setText] = useState(decimalText(left, payment.unit.decimals));
+  const [accepted, setAccepted] = useState<string>();
+  const errors = new FieldErrors<'amount'>();
+  const amount = errors.read('amount', () => {
+    const wanted = readAmount(text, payment.unit.decimals);
+    if (wanted > left) throw new UserError(t.atMost(money(left, payment.unit)));
+    return wanted;
+  });
+  const refund = useAction(async () => {
+    if (!amount) return;
+    const original = {
+      id: payment.payment,
+      payer: payment.counterparty ?? '',
+      payee: shop.account,
+      asset: payment.asset,
+      amount: BigInt(payment.amount),
+      time: BigInt(payment.time),
+      endToEndId: payment.end_to_end_id,
+    };
+    const { payer: to, asset, endToEndId } = original;
+    const pays = { from: shop.account, to, asset, amount, endToEndId };
+    const isOutbound = isAt(await otherBanks(shop.client, shop.account, [to]), to);
+    await apply(shop, {
+      id: `refund:${payment.payment}:${sequence}:${amount}`,
+      since,
+      route: 'sales',
+      check: () => checkSimilar(shop.client, pays, ledgerNow(), accepted),
+      instructions: [
+        { type: 'PaymentReturn', original, action: { type: 'Return', amount, sequence }, code: '', reason: '' },
+      ],
+    });
+    toast((isOutbound ? t.pending : t.done)(money(amount, payment.unit)));
+    onClose();
+  });
+  const stop = refund.error instanceof SimilarPaymentError ? refund.error : undefined;
+  return (
+    <ConfirmSheet
+      title={t.refundTitle}
+      facts={[
+        [t.customer, <Party key="payer" account={payment.counterparty ?? ''} />],
+        [t.payment, `${money(payment.amount, payment.unit)} · ${dateTime(payment.time)}`],
+        !!payment.end_to_end_id && [t.sale, <Text key="sale">{payment.end_to_end_id}</Text>],
+      ]}
+      confirm={t.confirm}
+      busy={refund.busy}
+      error={stop ? undefined : refund.error}
+      onConfirm={() => refund.run()}
+      onClose={onClose}
+    >
+      <Field
+        label={t.refundAmount}
+        inputMode="decimal"
+        suffix={payment.asset}
+        error={errors.of.amount}
+        value={text}
+        onValue={setText}
+      />
+      {amount !== undefined && <p>{t.now(money(amount, payment.unit))}</p>}
+      {stop && <SimilarQuestion stop={stop} accepted={accepted} onAccept={setAccepted} />}
+    </ConfirmSheet>
+  );
+}
