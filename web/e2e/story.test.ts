@@ -110,7 +110,7 @@ async function playStory(open: Open, words: typeof ENGLISH, options: OpenOptions
   await fill(desk, words.amount, '5');
   await press(desk, words.create);
   const campaignLink = await linkOn(desk);
-  assert.ok(campaignLink.startsWith(`${options.prefix ? network.prefixedUrl : network.publicUrl}/gift#`), campaignLink);
+  assert.ok(campaignLink.startsWith(`${options.prefix ? network.prefixedUrl : network.publicUrl}/gift?g=`), campaignLink);
   await check(desk, 'desk');
   await press(desk, words.staff);
   await press(desk, words.addTill);

@@ -160,9 +160,9 @@ browserTest('a refused gift shows its reason and no link, and hostile text stays
   await press(page, '确认转赠');
   await see(page, '转赠次数');
   await check(page, 'zh-refused');
-  assert.doesNotMatch(await page.content(), /gift#|qr-code/);
+  assert.doesNotMatch(await page.content(), /gift\?g=|qr-code/);
   await closeResult(page, '返回');
-  assert.doesNotMatch(await page.content(), /gift#|qr-code/);
+  assert.doesNotMatch(await page.content(), /gift\?g=|qr-code/);
   assert.equal(await balanceOf(holder.account, asset), 1n);
 });
 

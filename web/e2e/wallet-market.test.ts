@@ -122,7 +122,7 @@ browserTest('swaps are offered and taken, and bids placed, after a confirmation'
   await press(page, 'Auctions');
   await see(page, 'Rising bids · from €4.00');
   await press(page, 'Swaps');
-  await follow(page, /Cinema ticket × 2/);
+  await follow(page, /Cinema ticket ×\s2/);
   await see(page, '€5 off');
   await check(page, 'offer');
   await press(page, 'Swap');
@@ -153,7 +153,7 @@ browserTest('swaps are offered and taken, and bids placed, after a confirmation'
   await visit(page, `offer=${offer.id}:0`);
   await fill(page, 'Pay up to', '7');
   await press(page, 'Swap');
-  assert.match(await page.getByRole('dialog').innerText(), /You pay\s+€6\.00\s+You get\s+Cinema ticket × 2/);
+  assert.match(await page.getByRole('dialog').innerText(), /You pay\s+€6\.00\s+You get\s+Cinema ticket ×\s2/);
   await confirm(page, 'Swap now', 'Swapped');
   await visit(page, `auction=${dutch}`);
   await press(page, 'Buy at this price');

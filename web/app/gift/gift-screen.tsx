@@ -1,8 +1,9 @@
 import { normalizeAccount } from '@syndic/sdk';
-import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { dateTime, money, shortAccount } from '../shared/format.ts';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { isChatBrowser } from '../shared/chat-browser.ts';
+import { dateTime, money, shortAccount, unitName } from '../shared/format.ts';
 import { type Action, useAction } from '../shared/hooks.ts';
-import { giftUrl } from '../shared/ledger.ts';
+import { giftSuffix, giftUrl } from '../shared/ledger.ts';
 import {
   Button,
   ErrorNotice,
@@ -15,6 +16,7 @@ import {
   Text,
   VoucherCard,
 } from '../shared/ui/index.ts';
+import { HandOff } from '../shared/ui/hand-off.tsx';
 import { ShareButtons } from '../shared/ui/share.tsx';
 import { Claims } from './claims.tsx';
 import { claim, type GiftView, loadGift } from './gift.ts';
@@ -68,7 +70,7 @@ function Packet({ view, claiming }: { view: GiftView; claiming: Claiming }) {
       )}
       {amount !== undefined && <p class="amount">{money(amount, gift)}</p>}
       <p>
-        <Text>{gift.asset_name}</Text>
+        <Text>{unitName({ asset: gift.asset, name: gift.asset_name })}</Text>
         {gift.is_random && gift.shares > 1 && !share && ` · ${t.lucky}`}
       </p>
     </RedPacket>
@@ -97,7 +99,7 @@ function OtherAccount({ claiming, onClose }: { claiming: Claiming; onClose: () =
   );
 }
 
-function Offer({ view, claiming }: { view: GiftView; claiming: Claiming }) {
+function Offer({ secret, view, claiming }: { secret: Uint8Array; view: GiftView; claiming: Claiming }) {
   const {
     gift,
     voucher,
@@ -124,6 +126,8 @@ function Offer({ view, claiming }: { view: GiftView; claiming: Claiming }) {
         </p>
         {canUseWallet(view) && <p>{account ? t.intoWallet(account) : t.intoNew}</p>}
       </div>
+      {!account && <HandOff path={`gift${giftSuffix(secret)}`} />}
+      {!account && isChatBrowser() && <Notice>{t.chatWallet}</Notice>}
       <Button kind={canUseWallet(view) ? 'quiet' : 'primary'} onClick={toggle}>
         {t.otherAccount}
       </Button>
@@ -172,10 +176,16 @@ export function GiftScreen(props: { secret: Uint8Array; view: GiftView; reload: 
       reload();
     }
   });
+  // A chat app takes the document's title for the message that its menu forwards.
+  const title = view.voucher ? t.voucherTitle(view.voucher.name) : t.packetTitle;
+  useEffect(() => {
+    document.title = title;
+    return () => void (document.title = t.title);
+  }, [title]);
   return (
     <>
       {view.voucher ? <Voucher view={view} /> : <Packet view={view} claiming={claiming} />}
-      {state === 'open' && <Offer view={view} claiming={claiming} />}
+      {state === 'open' && <Offer secret={secret} view={view} claiming={claiming} />}
       {share && <Received view={view} account={share.by} />}
       {state === 'own' && <Notice>{t.own}</Notice>}
       {state === 'paused' && <Notice tone="warning">{t.paused}</Notice>}
@@ -184,7 +194,8 @@ export function GiftScreen(props: { secret: Uint8Array; view: GiftView; reload: 
       {(state === 'open' || state === 'own' || state === 'paused') && (
         <div class="gift-forward stack">
           {state === 'open' && <p class="muted small center">{t.forward}</p>}
-          <ShareButtons url={giftUrl(secret)} title={view.voucher?.name ?? t.title} text={gift.note} />
+          {isChatBrowser() && <p class="muted small center">{t.chatForward}</p>}
+          <ShareButtons url={giftUrl(secret)} title={title} text={gift.note} />
         </div>
       )}
       {gift.claimed.length > 0 && (gift.shares > 1 || !share) && <Claims view={view} />}

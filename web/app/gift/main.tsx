@@ -1,12 +1,13 @@
 import { useState } from 'preact/hooks';
 import { useLoad } from '../shared/hooks.ts';
+import { giftSuffix } from '../shared/ledger.ts';
 import { type LinkFault, readGiftLink } from '../shared/links.ts';
 import { mount } from '../shared/mount.tsx';
 import { toHex } from '../shared/secrets.ts';
 import { Button, Empty, Field, Form, Loaded, Page } from '../shared/ui/index.ts';
 import { GiftScreen } from './gift-screen.tsx';
 import { loadGift } from './gift.ts';
-import { useGiftLink } from './link.ts';
+import { useAddress, useGiftLink } from './link.ts';
 import { t } from './messages.ts';
 import './gift.css';
 
@@ -35,6 +36,7 @@ function BadLink({ title, reason, onLink }: { title: string; reason: string; onL
 }
 
 function Gift({ secret, onLink }: { secret: Uint8Array; onLink: (link: string) => void }) {
+  useAddress(giftSuffix(secret));
   const load = useLoad(() => loadGift(secret), [], { every: REFRESH_INTERVAL });
   return (
     <Loaded of={load}>

@@ -3,6 +3,10 @@ import { defineMessages } from '../shared/i18n.ts';
 export const t = defineMessages(
   {
     title: 'A gift for you',
+    voucherTitle: (name: string) => `A gift for you: ${name}`,
+    packetTitle: 'A red packet for you',
+    chatForward: 'You can also forward it from the ··· menu at the top.',
+    chatWallet: 'If your wallet is in another browser, open the ··· menu and choose “Open in browser” first.',
     fromBefore: 'From ',
     fromAfter: '',
     claim: 'Claim',
@@ -51,6 +55,10 @@ export const t = defineMessages(
   },
   {
     title: '送你一份心意',
+    voucherTitle: (name) => `送你一张卡券：${name}`,
+    packetTitle: '送你一个红包',
+    chatForward: '也可以点右上角“···”，直接发送给朋友。',
+    chatWallet: '如果你的卡包在其他浏览器中，请先点右上角“···”，选择“在浏览器打开”。',
     fromBefore: '',
     fromAfter: ' 送给你',
     claim: '立即领取',

@@ -1,7 +1,9 @@
 // The connection to the node that served the page.
 import { Client, type Signer, toHex } from '@syndic/sdk';
 import type { Unit } from './format.ts';
+import { language } from './i18n.ts';
 import { Observable } from './observable.ts';
+import { publicKeyOf } from './secrets.ts';
 
 /** The listener may be under a path prefix. */
 export const nodeUrl = new URL('.', location.href).href.replace(/\/$/, '');
@@ -76,4 +78,8 @@ export function pageUrl(page: PageName, fragment?: string): string {
   return `${publicUrl}/${page === 'explorer' ? '' : page}${fragment ? `#${fragment}` : ''}`;
 }
 
-export const giftUrl = (secret: Uint8Array): string => pageUrl('gift', toHex(secret));
+/** The end of a gift's link. The query has the gift's public key, from which the node makes a preview for chats. */
+export const giftSuffix = (secret: Uint8Array): string =>
+  `?g=${publicKeyOf(secret).replace('ed25519:', '')}&l=${language()}#${toHex(secret)}`;
+
+export const giftUrl = (secret: Uint8Array): string => pageUrl('gift') + giftSuffix(secret);

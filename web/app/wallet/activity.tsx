@@ -7,6 +7,7 @@ import { useLoad } from '../shared/hooks.ts';
 import { common, defineMessages } from '../shared/i18n.ts';
 import { cached } from '../shared/ledger.ts';
 import { isAt, otherBanks } from '../shared/other-banks.ts';
+import { shopNames } from '../shared/shops.ts';
 import { Button, Empty, Facts, Loaded, Row, Sheet, Text } from '../shared/ui/index.ts';
 import { loadSum, shortSumText, type Sum, sumText } from './assets.ts';
 import { DAY, useWallet } from './context.ts';
@@ -86,6 +87,8 @@ interface Entry {
   sum: Sum;
   kind: string;
   gift?: string | undefined;
+  /** The counterparty's public name, if it is a shop. */
+  shop?: string | undefined;
 }
 
 type Instruction = { kind?: string; gift?: string } | undefined;
@@ -112,7 +115,10 @@ const payeeOf = ({ direction, counterparty }: Api['Booking']): string[] =>
 async function loadPage(client: Client, account: string, after: string | undefined) {
   const page = await client.get('/v1/bookings', { query: { account, newest_first: true, limit: PAGE_SIZE, after } });
   const banks = await otherBanks(client, account, page.bookings.flatMap(payeeOf));
-  return { ...page, banks, entries: await Promise.all(page.bookings.map((booking) => describe(client, booking))) };
+  const shops = await shopNames(page.bookings.flatMap(({ counterparty }) => counterparty ?? []));
+  const described = await Promise.all(page.bookings.map((booking) => describe(client, booking)));
+  const entries = described.map((entry): Entry => ({ ...entry, shop: shops.get(entry.booking.counterparty ?? '') }));
+  return { ...page, banks, entries };
 }
 
 function titleOf({ kind: general, booking, sum }: Entry): string {
@@ -169,7 +175,8 @@ function Bookings({ after }: { after?: string }): JSX.Element {
 function BookingRow({ entry, banks, onClick }: { entry: Entry; banks: string[]; onClick: () => void }): JSX.Element {
   const { booking, sum } = entry;
   const payee = payeeOf(booking).find((account) => isAt(banks, account));
-  const about = sum.of.voucher ? sum.of.name : (booking.remittance ?? booking.counterparty);
+  const subject = sum.of.voucher ? sum.of.name : booking.remittance;
+  const about = [entry.shop, subject].filter(Boolean).join(' · ') || booking.counterparty;
   return (
     <Row
       title={titleOf(entry)}
@@ -208,6 +215,7 @@ function Details({ entry, onClose }: { entry: Entry; onClose: () => void }): JSX
         <Facts
           items={[
             [words.time, dateTime(booking.time)],
+            entry.shop !== undefined && [words.shop, <Text key="shop">{entry.shop}</Text>],
             counterparty !== undefined && [t.otherAccount, counterparty],
             remittance !== undefined && [words.note, <Text key="note">{remittance}</Text>],
             reference !== undefined && [words.reference, <Text key="reference">{reference}</Text>],

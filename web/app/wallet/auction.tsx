@@ -6,6 +6,7 @@ import { useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { ledger, ledgerNow, pageUrl } from '../shared/ledger.ts';
 import { Button, Facts, Form, Loaded, Notice, Text } from '../shared/ui/index.ts';
+import { Party } from '../shared/ui/party.tsx';
 import { ShareLink } from '../shared/ui/qr.tsx';
 import { availableOf, loadSum, type Sum, sumText } from './assets.ts';
 import { useWallet } from './context.ts';
@@ -132,7 +133,7 @@ function Auction(props: Described): JSX.Element {
           items={[
             [t.lot, <Text key="lot">{sumText(lot)}</Text>],
             [t.kind, auctionKinds[kind]],
-            [t.seller, isOwn ? words.you : auction.from],
+            [t.seller, isOwn ? words.you : <Party key="seller" account={auction.from} />],
             auction.note !== undefined && [words.note, <Text key="note">{auction.note}</Text>],
             best !== undefined && [t.best, priced(best)],
             isOpen && [kind === 'dutch' ? t.price : t.least, sumText(least)],
@@ -192,7 +193,11 @@ function OpenBidding({ auction, lot, least }: Described): JSX.Element {
       id: `bid:${auction.auction}:${amount}`,
       title: isDutch ? t.confirmBuy : t.confirmBid,
       confirm: isDutch ? t.buyNow : t.placeBid,
-      facts: [[t.lot, <Text key="lot">{sumText(lot)}</Text>], isDutch && [words.youPay, price]],
+      facts: [
+        [t.seller, <Party key="seller" account={auction.from} />],
+        [t.lot, <Text key="lot">{sumText(lot)}</Text>],
+        isDutch && [words.youPay, price],
+      ],
       details: (
         <>
           <ExpiryNotice sums={[lot]} />

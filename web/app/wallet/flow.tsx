@@ -46,8 +46,12 @@ const SCOPE = 'wallet';
 export type Fact = [string, ComponentChildren] | false | undefined;
 
 /** The account has its own row, so that a name can neither imitate it nor reorder its characters. */
-export function payeeFacts(account: string, name: string | undefined): Fact[] {
-  return [[words.to, account], name ? [words.unverifiedName, <Text key="name">{name}</Text>] : undefined];
+export function payeeFacts(account: string, name: string | undefined, shop?: string): Fact[] {
+  return [
+    shop ? [words.shop, <Text key="shop">{shop}</Text>] : undefined,
+    [words.to, account],
+    name && name !== shop ? [words.unverifiedName, <Text key="name">{name}</Text>] : undefined,
+  ];
 }
 
 /** What the result screen needs. It is stored, so that a reload shows the same result. */
@@ -57,6 +61,8 @@ export interface Receipt {
   to?: string;
   /** The name that the payee gave. Nobody has verified it. */
   toName?: string | undefined;
+  /** The payee's public name, if it is a shop. */
+  toShop?: string | undefined;
   /** `to` is at another bank, so the first instruction's payment is pending until it is settled or returned. */
   isOutbound?: boolean;
   /** The route to continue at. `{id}` stands for the id of what the first instruction created. */
@@ -266,7 +272,7 @@ function Ended({ outcome, onDone }: { outcome: Outcome; onDone: () => void }): J
   }
   const time = outcome.status?.time;
   const facts: Fact[] = [
-    ...(receipt?.to === undefined ? [] : payeeFacts(receipt.to, receipt.toName)),
+    ...(receipt?.to === undefined ? [] : payeeFacts(receipt.to, receipt.toName, receipt.toShop)),
     time !== undefined && [words.time, dateTime(time)],
     [words.transaction, outcome.transaction.slice(0, 16)],
   ];

@@ -5,6 +5,9 @@ import { fromHex, toHex } from '../shared/secrets.ts';
 
 const ROUTES: Record<string, string> = { pay: 'request', offer: 'offer', auction: 'auction', agreement: 'agreement' };
 
+/** What a link becomes in the address bar of a wallet, from where it may be copied to another bank's wallet. */
+const LINKED_ROUTE = /^\/((?:request|offer|auction|agreement|mandate-link)\/[0-9a-f:]+)$/;
+
 /** The route for the part of a link after `#`, or undefined if it is not one of the wallet's links. */
 export function routeOfFragment(fragment: string): string | undefined {
   const mandate = /^mandate(?:\?|%3f)(.*)$/is.exec(fragment)?.[1];
@@ -21,7 +24,7 @@ export function routeOfFragment(fragment: string): string | undefined {
 export function routeOfText(text: string): string | undefined {
   if (readPaymentCode(text)) return `pay-code/${routePart(text)}`;
   const fragment = /#(\S*)/.exec(text)?.[1];
-  if (fragment !== undefined) return routeOfFragment(fragment);
+  if (fragment !== undefined) return routeOfFragment(fragment) ?? LINKED_ROUTE.exec(fragment)?.[1];
   try {
     return `pay-to/${normalizeAccount(text)}`;
   } catch {

@@ -6,6 +6,7 @@ import { useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { ledger, ledgerNow, pageUrl } from '../shared/ledger.ts';
 import { Button, Facts, Form, Loaded, Notice, Text, VoucherCard } from '../shared/ui/index.ts';
+import { Party } from '../shared/ui/party.tsx';
 import { ShareLink } from '../shared/ui/qr.tsx';
 import { availableOf, cardSize, loadSum, type Sum, sumsText, sumText } from './assets.ts';
 import { useWallet } from './context.ts';
@@ -108,7 +109,7 @@ function Offer(props: Described): JSX.Element {
           items={[
             [t.offered, <Text key="give">{sumsText(offered)}</Text>],
             [t.price, <Text key="want">{price}</Text>],
-            [t.maker, offer.from === account ? words.you : offer.from],
+            [t.maker, offer.from === account ? words.you : <Party key="maker" account={offer.from} />],
             offer.note !== undefined && [words.note, <Text key="note">{offer.note}</Text>],
             [words.until, dateTime(endWithin([...give, ...want], Number(offer.until)))],
           ]}
@@ -148,6 +149,7 @@ function Take({ offer, give, left, want }: Described): JSX.Element {
       title: t.confirmTitle,
       confirm: t.confirm,
       facts: [
+        [t.maker, <Party key="maker" account={offer.from} />],
         [words.youPay, <Text key="pay">{sumsText(pays)}</Text>],
         [words.youGet, <Text key="get">{sumsText(gets)}</Text>],
       ],

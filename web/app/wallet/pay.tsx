@@ -8,7 +8,9 @@ import { parseAmount, time } from '../shared/format.ts';
 import { useAction, useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { ledgerNow } from '../shared/ledger.ts';
+import { currentShopName } from '../shared/shops.ts';
 import { Button, Empty, ErrorNotice, Facts, Field, Form, Loaded, Notice, Text } from '../shared/ui/index.ts';
+import { Party } from '../shared/ui/party.tsx';
 import { type Asset, availableOf, loadAsset, type Sum, sumText } from './assets.ts';
 import { MINUTE, useWallet } from './context.ts';
 import {
@@ -83,7 +85,8 @@ function SimilarPayment({ to, sum }: { to: string; sum: Sum }): JSX.Element | nu
   return similar.data ? <Notice tone="warning">{t.similar(time(similar.data.time))}</Notice> : null;
 }
 
-function paymentIntent(from: string, to: string, sum: Sum, note: string, code?: PaymentCode): Intent {
+async function paymentIntent(from: string, to: string, sum: Sum, note: string, code?: PaymentCode): Promise<Intent> {
+  const toShop = await currentShopName(to);
   const { amount, of } = sum;
   const references = { ...(note && { remittance: note }), ...(code?.reference && { endToEndId: code.reference }) };
   const toName = code?.name === to ? undefined : code?.name;
@@ -91,7 +94,7 @@ function paymentIntent(from: string, to: string, sum: Sum, note: string, code?: 
     id: `pay:${to}:${of.asset}:${amount}:${JSON.stringify([code?.reference ?? '', note])}`,
     title: t.confirmTitle,
     confirm: t.confirm,
-    facts: [...payeeFacts(to, toName), note !== '' && [words.note, <Text key="note">{note}</Text>]],
+    facts: [...payeeFacts(to, toName, toShop), note !== '' && [words.note, <Text key="note">{note}</Text>]],
     details: (
       <>
         <SimilarPayment to={to} sum={sum} />
@@ -100,7 +103,7 @@ function paymentIntent(from: string, to: string, sum: Sum, note: string, code?: 
     ),
     spends: [sum],
     pays: { from, to, asset: of.asset, amount, endToEndId: code?.reference },
-    receipt: { result: 'paid', amount: sumText(sum), to, toName, next: '' },
+    receipt: { result: 'paid', amount: sumText(sum), to, toName, toShop, next: '' },
     instructions: [transfer({ from, to, asset: of.asset, amount, ...references })],
   };
 }
@@ -126,7 +129,7 @@ export function Pay({ asset, to }: { asset?: string; to?: string }): JSX.Element
   const [payee, amount, note, holder] = [useInput(to), useInput(), useInput(), useInput()];
   const [asksName, setAsksName] = useState(false);
   const prepare = useAction(async (recipient: string, sum: Sum, text: string) => {
-    const intent = paymentIntent(account, recipient, sum, text);
+    const intent = await paymentIntent(account, recipient, sum, text);
     const isOutbound = await isAtOtherBank(client, account, recipient);
     setAsksName(isOutbound);
     if (!isOutbound) review(intent);
@@ -192,7 +195,7 @@ function CodeForm({ code, of }: { code: PaymentCode; of: Asset }): JSX.Element {
   const available = availableOf(holdings, of.asset);
   const name = code.name === code.account ? undefined : code.name;
   const prepare = useAction(async (sum: Sum, text: string) => {
-    const intent = paymentIntent(account, code.account, sum, text, code);
+    const intent = await paymentIntent(account, code.account, sum, text, code);
     const isOutbound = await isAtOtherBank(client, account, code.account);
     review(isOutbound ? await toOtherBank(client, intent, account, code.account, sum, name ?? '') : intent);
   });
@@ -207,7 +210,7 @@ function CodeForm({ code, of }: { code: PaymentCode; of: Asset }): JSX.Element {
         <Facts
           items={[
             name !== undefined && [t.name, <Text key="name">{name}</Text>],
-            [words.account, code.account],
+            [words.account, <Party key="account" account={code.account} />],
             code.reference !== undefined && [words.reference, <Text key="reference">{code.reference}</Text>],
           ]}
         />

@@ -5,6 +5,7 @@ import { dateTime, unitName } from '../shared/format.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { ledger, pageUrl } from '../shared/ledger.ts';
+import { currentShopName } from '../shared/shops.ts';
 import { Button, Facts, Form, Loaded, Notice, Text } from '../shared/ui/index.ts';
 import { ShareLink } from '../shared/ui/qr.tsx';
 import { type Asset, availableOf, loadAsset, sumText } from './assets.ts';
@@ -52,20 +53,22 @@ const t = defineMessages(
 interface Props {
   request: Api['PaymentRequest'];
   of: Asset;
+  /** The payee's public name, if it is a shop. */
+  shop?: string | undefined;
 }
 
 async function loadRequest(id: string): Promise<Props> {
   const request = await ledger.get('/v1/requests/{request}', { path: { request: id } });
-  return { request, of: await loadAsset(request.asset) };
+  return { request, of: await loadAsset(request.asset), shop: await currentShopName(request.to) };
 }
 
 export function requestedText({ request, of }: Props): string {
   return request.amount ? sumText({ amount: BigInt(request.amount), of }) : `${t.anyAmount} (${unitName(of)})`;
 }
 
-function factsOf(request: Api['PaymentRequest']): Fact[] {
+function factsOf({ request, shop }: Props): Fact[] {
   return [
-    ...payeeFacts(request.to, request.to_label),
+    ...payeeFacts(request.to, request.to_label, shop),
     request.reference !== undefined && [words.reference, <Text key="reference">{request.reference}</Text>],
     request.note !== undefined && [words.note, <Text key="note">{request.note}</Text>],
   ];
@@ -83,7 +86,7 @@ export function RequestScreen({ id }: { id: string }): JSX.Element {
               <p class="amount center">
                 <Text>{requestedText(data)}</Text>
               </p>
-              <Facts items={[...factsOf(data.request), [words.until, dateTime(data.request.until)]]} />
+              <Facts items={[...factsOf(data), [words.until, dateTime(data.request.until)]]} />
             </section>
             {data.request.to === account ? <Collect {...data} /> : <Answer {...data} />}
           </>
@@ -123,7 +126,7 @@ function Collect({ request, of }: Props): JSX.Element {
   );
 }
 
-function Answer({ request, of }: Props): JSX.Element {
+function Answer({ request, of, shop }: Props): JSX.Element {
   const { account, holdings, review } = useWallet();
   const typed = useInput();
   const available = availableOf(holdings, of.asset);
@@ -135,6 +138,7 @@ function Answer({ request, of }: Props): JSX.Element {
 
   const isShort = BigInt(request.amount ?? 0) > available;
   const warning = paidBefore && <Notice tone="warning">{paidBefore}</Notice>;
+  const payee = { to: request.to, toName: request.to_label, toShop: shop };
   const submit = () => {
     const amount = request.amount ? BigInt(request.amount) : readAmount(typed, of, available);
     if (!amount) return;
@@ -142,11 +146,11 @@ function Answer({ request, of }: Props): JSX.Element {
       id: `request-pay:${id}:${amount}`,
       title: t.confirmTitle,
       confirm: t.confirm,
-      facts: factsOf(request),
+      facts: factsOf({ request, of, shop }),
       details: warning,
       spends: [{ amount, of }],
       pays: { from: account, to: request.to, asset: of.asset, amount, endToEndId: request.reference },
-      receipt: { result: 'paid', amount: sumText({ amount, of }), to: request.to, toName: request.to_label, next: '' },
+      receipt: { result: 'paid', amount: sumText({ amount, of }), ...payee, next: '' },
       instructions: [{ type: 'RequestPay', request: id, by: account, amount }],
     });
   };

@@ -1,9 +1,10 @@
 // What the account has reserved or takes part in, with the details that the wallet shows.
 import type { Api, Client } from '@syndic/sdk';
+import { shopName } from '../shared/shops.ts';
 import { loadSum, type Sum } from './assets.ts';
 
 export interface Reservation {
-  kind: 'gift' | 'code' | 'offer' | 'auction' | 'agreement' | 'other';
+  kind: 'gift' | 'code' | 'offer' | 'auction' | 'agreement' | 'hold' | 'other';
   id: string;
   until: string;
   /** Whether this account made it. */
@@ -44,10 +45,24 @@ async function describe(client: Client, account: string, listed: Listed): Promis
   return { kind: 'other', id: name, until, isOwn: false, sums: [], note: name };
 }
 
+async function loadHolds(client: Client, payer: string): Promise<Reservation[]> {
+  const holds: Reservation[] = [];
+  for await (const hold of client.list('/v1/holds', 'holds', { query: { payer } })) {
+    const { status, asset, expires: until, payee, reference } = hold;
+    if (status !== 'open' || asset === undefined || until === undefined) continue;
+    const sums = [await loadSum({ asset, amount: hold.remaining })];
+    const note = [(await shopName(payee)) ?? payee, hold.remittance || reference].join(' · ');
+    holds.push({ kind: 'hold', id: `${payee} ${reference}`, until, isOwn: true, sums, note });
+  }
+  return holds;
+}
+
 export async function loadReservations(client: Client, account: string): Promise<Reservation[]> {
   const listed: Listed[] = [];
   for await (const entry of client.list('/v1/reservations', 'reservations', { query: { account } })) listed.push(entry);
-  const all = await Promise.all(listed.map((entry) => describe(client, account, entry)));
+  const others = listed.filter(({ release }) => !release.kind.startsWith('hold-'));
+  const all = await Promise.all(others.map((entry) => describe(client, account, entry)));
+  if (others.length < listed.length) all.push(...(await loadHolds(client, account)));
   // Gifts that the account has only claimed from reserve nothing of its own.
   return all.filter(({ kind, isOwn }) => isOwn || (kind !== 'gift' && kind !== 'code'));
 }

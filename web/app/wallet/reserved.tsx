@@ -19,7 +19,8 @@ const t = defineMessages(
     offer: 'Swap offer',
     auction: 'Auction',
     agreement: 'Agreement',
-    other: 'Reserved payment',
+    hold: 'Reserved payment',
+    other: 'Other reservation',
     until: (time: string) => `until ${time}`,
     codeEnds: 'The code stops working.',
   },
@@ -32,13 +33,22 @@ const t = defineMessages(
     offer: '交换',
     auction: '拍卖',
     agreement: '协议',
-    other: '预授权',
+    hold: '预授权',
+    other: '其他占用',
     until: (time) => `${time} 截止`,
     codeEnds: '撤回后券码立即失效。',
   },
 );
 
-const ICONS = { gift: 'gift', code: 'qr', offer: 'swap', auction: 'tag', agreement: 'list', other: 'lock' } as const;
+const ICONS = {
+  gift: 'gift',
+  code: 'qr',
+  offer: 'swap',
+  auction: 'tag',
+  agreement: 'list',
+  hold: 'lock',
+  other: 'lock',
+} as const;
 
 export function Reserved(): JSX.Element {
   const { reservations, reservationsError } = useWallet();
@@ -60,7 +70,7 @@ function ReservedRow({ kind, id, until, sums, note }: Reservation): JSX.Element 
   const { review } = useWallet();
   const title = sums.length > 0 ? sumsText(sums) : t[kind];
   const detail = [sums.length > 0 && t[kind], note, t.until(dateTime(until))].filter(Boolean).join(' · ');
-  const link = kind === 'other' ? {} : { href: hrefOf(`${kind}/${kind === 'code' ? until : id}`) };
+  const link = kind === 'other' || kind === 'hold' ? {} : { href: hrefOf(`${kind}/${kind === 'code' ? until : id}`) };
   // A code that another program made has no screen here, so the list itself can take it back.
   const withdraw = () => {
     review({

@@ -1,0 +1,92 @@
+// "Continue in my wallet". A browser keeps each bank's storage apart, so a link is taken to the bank that has the wallet.
+import { useState } from 'preact/hooks';
+import { useLoad } from '../hooks.ts';
+import { defineMessages } from '../i18n.ts';
+import { ledger } from '../ledger.ts';
+import { local } from '../store.ts';
+import { Button, CopyButton } from './button.tsx';
+import { Row, Text } from './content.tsx';
+import { Sheet } from './dialog.tsx';
+import { ErrorNotice, Loading } from './feedback.tsx';
+
+const t = defineMessages(
+  {
+    ask: 'I have a wallet at another bank',
+    title: 'Continue in my wallet',
+    at: (bank: string) => `Continue in my wallet at ${bank}`,
+    choose: 'Choose the bank where you opened your wallet.',
+    unlisted: 'If your bank is not listed, copy this link, open your wallet, choose Scan and paste it there.',
+    copy: 'Copy this link',
+  },
+  {
+    ask: '我在其他银行已有卡包',
+    title: '在我的卡包中继续',
+    at: (bank) => `在我的${bank}卡包中继续`,
+    choose: '请选择你开通卡包的银行。',
+    unlisted: '如果列表中没有你的银行，请复制此链接，再打开卡包，粘贴到“扫一扫”中。',
+    copy: '复制此链接',
+  },
+);
+
+const CHOICE = 'syndic.wallet-bank';
+
+/** A gift's secret goes to the chosen address, so addresses come only from the node, never from a link. */
+async function loadBanks() {
+  const { wallets } = await ledger.get('/v1/bank');
+  return wallets.filter(({ public_url: url }) => /^https?:\/\//.test(url));
+}
+
+function remember(institution: string): void {
+  try {
+    localStorage.setItem(CHOICE, institution);
+  } catch {
+    // The visitor then chooses again next time.
+  }
+}
+
+/** `path` is the link's part after the bank's address, such as `gift#SECRET`. */
+export function HandOff({ path }: { path: string }) {
+  const [isChoosing, setChoosing] = useState(false);
+  const chosen = local.get(CHOICE);
+  const isNeeded = isChoosing || chosen !== undefined;
+  const banks = useLoad(async () => (isNeeded ? loadBanks() : []), [isNeeded]);
+  const usual = banks.data?.find(({ institution }) => institution === chosen);
+  const linkAt = (url: string): string => `${url.replace(/\/$/, '')}/${path}`;
+  return (
+    <>
+      {usual && (
+        <a class="button button-primary" href={linkAt(usual.public_url)}>
+          <Text>{t.at(usual.name)}</Text>
+        </a>
+      )}
+      <Button kind="secondary" icon="bank" block onClick={() => setChoosing(true)}>
+        {t.ask}
+      </Button>
+      {isChoosing && (
+        <Sheet title={t.title} onClose={() => setChoosing(false)}>
+          {banks.loading && <Loading />}
+          <ErrorNotice error={banks.error} onRetry={banks.reload} />
+          {banks.data && banks.data.length > 0 && (
+            <>
+              <p>{t.choose}</p>
+              <ul class="list">
+                {banks.data.map(({ institution, name, public_url: url }) => (
+                  <Row
+                    key={institution}
+                    icon="bank"
+                    title={<Text>{name}</Text>}
+                    detail={url.replace(/^https?:\/\//, '')}
+                    href={linkAt(url)}
+                    onClick={() => remember(institution)}
+                  />
+                ))}
+              </ul>
+            </>
+          )}
+          <p class="muted small">{t.unlisted}</p>
+          <CopyButton text={new URL(path, location.href).href} label={t.copy} />
+        </Sheet>
+      )}
+    </>
+  );
+}
