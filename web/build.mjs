@@ -1,5 +1,6 @@
 // Builds the pages: `node build.mjs --out DIR [PAGE...]`. The same source always gives the same bytes.
 import { build } from 'esbuild';
+import { createHash } from 'node:crypto';
 import { copyFile, mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -8,10 +9,23 @@ import { parseArgs } from 'node:util';
 const root = dirname(fileURLToPath(import.meta.url));
 const TITLES = {
   cashier: 'Till',
+  console: 'Bank console',
   explorer: 'Explorer',
   gift: 'A gift for you',
   merchant: 'Merchant desk',
+  treasury: 'Treasury',
   wallet: 'Wallet',
+};
+
+/** What a chat shows for a link. Its crawler runs no script and does not know the reader's language. */
+const PREVIEWS = {
+  cashier: ['Till · 收银台', 'Take payments and redeem vouchers. 收款与核销卡券。'],
+  console: ['Bank console · 银行控制台', 'For the staff of the bank. 供银行员工使用。'],
+  explorer: ['Explorer · 账本浏览器', 'Look up transactions and verify proofs. 查询交易，验证凭证。'],
+  gift: ['A gift for you · 送你一份礼物', 'Open it to claim it; no sign-up needed. 打开即可领取，无需注册。'],
+  merchant: ['Merchant desk · 商家后台', 'Run campaigns and see your sales. 管理活动，查看销售。'],
+  treasury: ['Treasury · 企业财务', 'Review and approve payments. 查看并审批付款。'],
+  wallet: ['Wallet · 卡包', 'Open this link in your wallet. 在卡包中打开此链接。'],
 };
 
 const html = (page) => `<!doctype html>
@@ -23,6 +37,10 @@ const html = (page) => `<!doctype html>
 <meta name="referrer" content="no-referrer">
 <meta name="format-detection" content="telephone=no">
 <title>${TITLES[page]}</title>
+<meta property="og:title" content="${PREVIEWS[page][0]}">
+<meta property="og:type" content="website">
+<meta property="og:description" content="${PREVIEWS[page][1]}">
+<meta name="description" content="${PREVIEWS[page][1]}">
 <link rel="icon" href="pages/icon.svg" type="image/svg+xml">
 <link rel="stylesheet" href="pages/${page}.css">
 <script type="module" src="pages/${page}.js"></script>
@@ -78,6 +96,16 @@ async function buildPage(page, out) {
     .flatMap((input) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(input) ?? []);
 }
 
+/** The worker's text changes with the wallet's files, which makes browsers install it again. */
+async function writeServiceWorker(out) {
+  const names = (await readdir(join(out, 'pages'))).filter((name) => /^(wallet[.-]|icon\.svg$)/.test(name));
+  const files = names.sort().map((name) => `pages/${name}`);
+  const version = createHash('sha256').update(html('wallet'));
+  for (const file of files) version.update(await readFile(join(out, file)));
+  const head = `const FILES = ${JSON.stringify(['wallet', ...files])};\nconst VERSION = '${version.digest('hex')}';\n`;
+  await writeFile(join(out, 'service-worker.js'), head + (await readFile(join(root, 'service-worker.mjs'), 'utf8')));
+}
+
 async function licenceNotices(packages) {
   const notices = new Set();
   for (const directory of [...new Set(packages)].sort().map((path) => join(root, path))) {
@@ -107,4 +135,5 @@ for (const page of positionals.length > 0 ? positionals : Object.keys(TITLES)) {
   }
 }
 await copyFile(join(root, 'app/shared/icon.svg'), join(out, 'pages/icon.svg'));
+await writeServiceWorker(out);
 await writeFile(join(out, 'pages/licenses.txt'), await licenceNotices(packages));
