@@ -42,7 +42,7 @@ export class Client {
   protected transport: Transport;
 
   constructor(options: ClientOptions) {
-    if (options.readAs) parseAccount(options.readAs.account);
+    if (options.readAs && !/^[A-Z]{2,8}$/.test(options.readAs.account)) parseAccount(options.readAs.account);
     this.options = options;
     this.transport = new Transport(options);
   }

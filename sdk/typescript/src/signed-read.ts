@@ -4,6 +4,7 @@ import { type Signer, fullKeyOf } from './signer.js';
 
 /** An account and a key that may read it at the public listener. */
 export interface Reader {
+  /** For a bank's staff, the code of the institution. */
   account: string;
   signer: Signer;
 }
