@@ -1,7 +1,7 @@
 // The shop's campaigns and their figures, read from the ledger.
 import type { Api } from '@syndic/sdk';
-import { currenciesOf, loadAssets, loadBalances, loadVouchers, pointsOf } from '../cashier/currencies.ts';
-import { loadBookings, sum } from '../cashier/takings.ts';
+import { currenciesOf, loadAssets, loadBalances, pointsOf } from '../cashier/currencies.ts';
+import { collect, loadBookings, sum } from '../cashier/takings.ts';
 import { count, money, type Unit } from '../shared/format.ts';
 import { ledgerNow } from '../shared/ledger.ts';
 import type { VoucherInfo } from '../shared/voucher.ts';
@@ -48,7 +48,8 @@ export async function loadPortfolio(shop: Shop): Promise<Portfolio> {
   const { account, client } = shop;
   const [assets, vouchers, balances, { paused }] = await Promise.all([
     loadAssets(),
-    loadVouchers(),
+    // Only a read that the fund has signed gets the redemption figures.
+    collect(client.list('/v1/vouchers', 'vouchers', {})),
     loadBalances(shop),
     client.get('/v1/campaigns', { query: { account } }),
   ]);

@@ -212,7 +212,8 @@ function readTerms(draft: Draft, shop: Shop, currency: Unit, value: bigint, erro
   });
   const period = readPeriod(draft, errors);
   const redeemers = errors.read('partners', () => readShops(draft, shop));
-  const returnDays = errors.read('returnDays', () => readWhole(draft.returnDays, 0, 365));
+  // Without a return period, a till could neither remove the voucher from a sale nor void the sale.
+  const returnDays = errors.read('returnDays', () => readWhole(draft.returnDays, 1, 365));
   const limits = readLimits(draft, currency, value, errors);
   if (minimum === undefined || !period || !redeemers || returnDays === undefined || errors.of.rate) return undefined;
 

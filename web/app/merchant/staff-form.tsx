@@ -1,0 +1,197 @@
+// The dialog that adds a till or a member of staff, or changes what a till may do.
+import type { Api } from '@syndic/sdk';
+import { useState } from 'preact/hooks';
+import { DAY } from '../cashier/takings.ts';
+import type { DailyLimit } from '../cashier/till-keys.ts';
+import { UserError } from '../shared/errors.ts';
+import { decimalText, type Unit } from '../shared/format.ts';
+import { useAction } from '../shared/hooks.ts';
+import { common, defineMessages } from '../shared/i18n.ts';
+import { ledgerNow } from '../shared/ledger.ts';
+import { publicKeyOf } from '../shared/secrets.ts';
+import { Button, ErrorNotice, Field, Form, Select, Sheet, Text } from '../shared/ui/index.ts';
+import { hasEnded, type Portfolio, quantityUnit } from './campaigns.ts';
+import { FieldErrors, readAmount, readName } from './inputs.ts';
+import { apply, type Shop } from './session.ts';
+import { grantInstructions, loadMembers, type Member, type Role, roleNames, ROLES, seedOf } from './staff-keys.ts';
+
+const roleHints = defineMessages(
+  {
+    till: 'Redeems vouchers, receives payments, voids sales, takes returns and closes the day.',
+    cashier: 'Redeems vouchers, receives payments and closes the day. It cannot undo a redemption or a payment.',
+    bookkeeper: 'Opens this desk to view and export, without links or any changes.',
+  },
+  {
+    till: '可核销、收款、作废订单、退货和日结。',
+    cashier: '可核销、收款和日结，不能撤销核销或退款。',
+    bookkeeper: '可登录商家后台查看和导出数据，看不到领取链接，也不能修改。',
+  },
+);
+
+export const staffText = defineMessages(
+  {
+    add: 'Add a till or staff',
+    name: 'Name',
+    suggestedName: (number: number) => `Till ${number}`,
+    nameHint: 'The ledger records this name, so do not use a person’s name.',
+    role: 'Role',
+    validity: 'Valid for',
+    days: (days: number) => (days === 1 ? '1 day' : `${days} days`),
+    refunds: (currency: string) => `Refunds per day (${currency})`,
+    refundsHint: 'The till can send this much back to customers who paid from a wallet.',
+    cards: (card: string) => `Sales per day of ${card}`,
+    cardsHint: 'The till can issue gift cards of this total value from your stock.',
+    notAllowed: 'Not allowed',
+    tooMany: 'A till can have limits for at most 8 currencies and 8 gift cards.',
+    revoked: 'This till has been revoked.',
+    create: 'Add and show the pairing code',
+    resets: 'The till stays paired. Saving restarts today’s count towards its limits.',
+  },
+  {
+    add: '添加收银台或员工',
+    name: '名称',
+    suggestedName: (number) => `${number} 号收银台`,
+    nameHint: '名称会记入账本，请勿填写员工姓名。',
+    role: '角色',
+    validity: '有效期',
+    days: (days) => `${days} 天`,
+    refunds: (currency) => `每日退款限额（${currency}）`,
+    refundsHint: '收银台可在限额内，把卡包支付的款项退还给顾客。',
+    cards: (card) => `${card}每日售卡限额`,
+    cardsHint: '收银台可在限额内，从库存中售出礼品卡。',
+    notAllowed: '不允许',
+    tooMany: '每个收银台最多为 8 个币种和 8 种礼品卡设置限额。',
+    revoked: '该收银台已停用。',
+    create: '添加并显示绑定码',
+    resets: '无需重新绑定。保存后，今日已用额度重新计算。',
+  },
+);
+const t = staffText;
+
+const LIMITS_MAX = 8;
+const SUGGESTED_REFUNDS = '200';
+
+interface LimitField {
+  kind: 'refunds' | 'cards';
+  asset: string;
+  name: string;
+  unit: Unit;
+  initial: string;
+}
+
+/** The limits that a till can have, with its present ones or the suggested ones. */
+function limitFields({ currencies, campaigns }: Portfolio, member: Member | undefined): LimitField[] {
+  const present = (key: Api['RestrictedKey'] | undefined, { asset, decimals }: Unit): string => {
+    const limit = key?.terms.daily_limits?.find((each) => each.asset === asset);
+    return limit ? decimalText(limit.amount, decimals) : '';
+  };
+  const refunds = currencies.map((unit, index): LimitField => {
+    const initial = !member && index === 0 ? SUGGESTED_REFUNDS : present(member?.key, unit);
+    return { kind: 'refunds', asset: unit.asset, name: unit.asset, unit, initial };
+  });
+  const cards = campaigns
+    .filter((campaign) => campaign.kind === 'card' && !hasEnded(campaign))
+    .map((card): LimitField => {
+      const [name, initial] = [`${card.name} (${card.asset})`, present(member?.cardKey, card)];
+      return { kind: 'cards', asset: card.asset, name, unit: quantityUnit(card), initial };
+    });
+  return [...refunds, ...cards];
+}
+
+const appliesTo = (role: Role, { kind }: LimitField): boolean =>
+  role === 'till' || (role === 'cashier' && kind === 'cards');
+
+function readLimits(fields: LimitField[], textOf: (field: LimitField) => string, errors: FieldErrors<string>) {
+  const limits: Record<LimitField['kind'], DailyLimit[]> = { refunds: [], cards: [] };
+  for (const field of fields.filter((each) => !/^[0.]*$/.test(textOf(each).trim()))) {
+    errors.read(field.asset, () => {
+      if (limits[field.kind].length === LIMITS_MAX) throw new UserError(t.tooMany);
+      limits[field.kind].push({ asset: field.asset, amount: readAmount(textOf(field), field.unit.decimals) });
+    });
+  }
+  return { refundLimits: limits.refunds, cardLimits: limits.cards };
+}
+
+/** A grant from a stale screen must not bring back a till that another device has revoked. */
+async function checkNotRevoked(shop: Shop, key: string): Promise<void> {
+  if (!(await loadMembers(shop)).some((member) => member.key.key === key)) throw new UserError(t.revoked);
+}
+
+interface Props {
+  shop: Shop;
+  portfolio: Portfolio;
+  /** The till to change. Without it, the dialog adds the member with this `number`. */
+  member: Member | undefined;
+  number: number;
+  onSaved: (key: string) => void;
+  onClose: () => void;
+}
+
+export function MemberSheet({ shop, portfolio, member, number, onSaved, onClose }: Props) {
+  const [{ since, opened }] = useState(() => ({ since: Date.now(), opened: ledgerNow() }));
+  const [name, setName] = useState(() => t.suggestedName(number));
+  const [role, setRole] = useState<Role>(member?.role ?? 'till');
+  const [days, setDays] = useState('365');
+  const [typed, setTyped] = useState<Record<string, string>>({});
+  const fields = limitFields(portfolio, member).filter((field) => appliesTo(role, field));
+  const textOf = ({ asset, initial }: LimitField): string => typed[asset] ?? initial;
+  const errors = new FieldErrors<string>();
+  const label = member ? (member.key.terms.label ?? '') : errors.read('name', () => readName(name));
+  const limits = readLimits(fields, textOf, errors);
+
+  const save = useAction(async () => {
+    if (label === undefined || !errors.isEmpty) return;
+    const until = BigInt(member?.key.terms.until ?? opened + Number(days) * DAY);
+    const key = publicKeyOf(seedOf(shop, label, until));
+    await apply(shop, {
+      id: `grant:${key}:${role}:${fields.map(textOf).join()}`,
+      since,
+      route: 'staff',
+      check: member ? () => checkNotRevoked(shop, key) : undefined,
+      instructions: grantInstructions(shop, { role, label, until, ...limits }, member),
+    });
+    onSaved(key);
+  });
+  const roles: readonly Role[] = member ? ['till', 'cashier'] : ROLES;
+  return (
+    <Sheet title={member ? <Text>{label}</Text> : t.add} onClose={onClose}>
+      <Form onSubmit={() => save.run()}>
+        {!member && <Field label={t.name} hint={t.nameHint} error={errors.of.name} value={name} onValue={setName} />}
+        <Select
+          label={t.role}
+          hint={roleHints[role]}
+          value={role}
+          options={roles.map((value) => ({ value, label: roleNames[value] }))}
+          onValue={setRole}
+        />
+        {fields.map((field) => (
+          <Field
+            key={field.asset}
+            label={t[field.kind](field.name)}
+            hint={field.kind === 'refunds' ? t.refundsHint : t.cardsHint}
+            error={errors.of[field.asset]}
+            inputMode="decimal"
+            placeholder={t.notAllowed}
+            suffix={field.unit.asset}
+            value={textOf(field)}
+            onValue={(text) => setTyped((before) => ({ ...before, [field.asset]: text }))}
+          />
+        ))}
+        {member ? (
+          <p class="muted small">{t.resets}</p>
+        ) : (
+          <Select
+            label={t.validity}
+            value={days}
+            options={[1, 7, 30, 90, 365].map((value) => ({ value: String(value), label: t.days(value) }))}
+            onValue={setDays}
+          />
+        )}
+        <ErrorNotice error={save.error} />
+        <Button type="submit" kind="primary" block busy={save.busy}>
+          {member ? common.save : t.create}
+        </Button>
+      </Form>
+    </Sheet>
+  );
+}
