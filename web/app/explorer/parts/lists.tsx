@@ -4,7 +4,7 @@ import type { ComponentChildren, VNode } from 'preact';
 import { count, dateTime, money } from '../../shared/format.ts';
 import { defineMessages } from '../../shared/i18n.ts';
 import { Badge, Text } from '../../shared/ui/index.ts';
-import { kindName } from '../kinds.ts';
+import { kindName } from '../../shared/sentences/kinds.ts';
 import { w } from '../words.ts';
 import { Table } from './table.tsx';
 import {

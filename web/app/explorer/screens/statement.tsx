@@ -15,7 +15,7 @@ import {
   statementCsv,
   type StatementSection,
 } from '../data/statement.ts';
-import { kindName } from '../kinds.ts';
+import { kindName } from '../../shared/sentences/kinds.ts';
 import { Answer, Details, Panel, Screen } from '../parts/layout.tsx';
 import { referencesOf } from '../parts/lists.tsx';
 import { Table } from '../parts/table.tsx';

@@ -5,7 +5,7 @@ import { count, dateTime } from '../../shared/format.ts';
 import { useLoad } from '../../shared/hooks.ts';
 import { defineMessages } from '../../shared/i18n.ts';
 import { Badge, Notice } from '../../shared/ui/index.ts';
-import { kindName } from '../kinds.ts';
+import { kindName } from '../../shared/sentences/kinds.ts';
 import { useLive } from '../data/live.ts';
 import { Answer, Details, Panel, Screen } from '../parts/layout.tsx';
 import { kindsText, PaymentTable } from '../parts/lists.tsx';

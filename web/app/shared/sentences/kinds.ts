@@ -1,7 +1,7 @@
 // The names of the kinds of instructions and bookings.
-import { language } from '../shared/i18n.ts';
+import { language } from '../i18n.ts';
 
-const NAMES: Record<string, [english: string, chinese: string] | undefined> = {
+export const KIND_NAMES: Record<string, [english: string, chinese: string] | undefined> = {
   transfer: ['Transfer', '转账'],
   split: ['Split payment', '分账'],
   refund: ['Refund', '退款'],
@@ -82,6 +82,81 @@ const NAMES: Record<string, [english: string, chinese: string] | undefined> = {
   'interbank-accept': ['Accept interbank bundle', '接受跨行支付包'],
   'interbank-reject': ['Reject interbank bundle', '拒绝跨行支付包'],
   'interbank-expire': ['Interbank bundle expires', '跨行支付包到期'],
+  'agreement-sign': ['Sign agreement', '签署协议'],
+  'agreement-withdraw': ['Withdraw from agreement', '撤回协议签署'],
+  'agreement-approve': ['Approve clause', '确认协议条款'],
+  'agreement-reveal': ['Reveal secret', '公开协议口令'],
+  'agreement-divide': ['Arbitrate clause', '仲裁协议条款'],
+  'agreement-cancel': ['Agree to end agreement', '同意终止协议'],
+  'agreement-run': ['Decide due clauses', '执行到期条款'],
+  'alias-add': ['Add alias', '添加账户别名'],
+  'alias-remove': ['Remove alias', '删除账户别名'],
+  'approvals-submit': ['Request approval', '提交审批'],
+  'approvals-approve': ['Approve request', '审批通过'],
+  'approvals-reject': ['Reject request', '审批驳回'],
+  'approvals-execute': ['Execute approved request', '执行已批申请'],
+  'attestation-publish': ['Publish attestation', '发布机构证明'],
+  'contract-upload': ['Upload contract code', '上传合约代码'],
+  'contract-sign': ['Sign contract', '签署合约'],
+  'contract-withdraw': ['Withdraw from contract', '撤回合约签署'],
+  'contract-call': ['Call contract', '调用合约'],
+  'contract-cancel': ['Agree to end contract', '同意终止合约'],
+  'contract-stop': ['Stop contract', '停止合约'],
+  'contract-run': ['Run contract', '自动运行合约'],
+  'distribution-announce': ['Announce distribution', '公告分红派息'],
+  'distribution-cancel': ['Cancel distribution', '取消分红派息'],
+  'distribution-pay': ['Pay distribution', '派付'],
+  'fx-quote': ['Publish quote', '发布报价'],
+  'fx-withdraw': ['Withdraw quote', '撤回报价'],
+  'fx-pay': ['Pay with conversion', '换汇支付'],
+  'hold-increase': ['Increase hold', '预授权追加'],
+  'hold-expire': ['Hold expires', '预授权到期'],
+  'key-recovery-start': ['Start key recovery', '发起密钥找回'],
+  'key-recovery-object': ['Object to key recovery', '反对密钥找回'],
+  'key-recovery-withdraw': ['Withdraw key recovery', '撤回密钥找回'],
+  'key-recovery-complete': ['Complete key recovery', '完成密钥找回'],
+  'kyc-attest': ['Record customer check', '登记身份核验'],
+  'kyc-rely': ['Rely on customer check', '采信身份核验'],
+  'kyc-revoke': ['Revoke customer check', '撤销身份核验'],
+  'kyc-consent': ['Consent to share check', '授权共享核验结果'],
+  'kyc-withdraw': ['Withdraw consent', '撤回共享授权'],
+  'mandate-amend': ['Change mandate limits', '修改代扣限额'],
+  'mandate-announce': ['Announce direct debit', '代扣预通知'],
+  'mandate-refuse': ['Refuse direct debit', '拒绝代扣'],
+  'mandate-pause': ['Pause mandate', '暂停代扣'],
+  'mandate-resume': ['Resume mandate', '恢复代扣'],
+  'mandate-surrender': ['Surrender mandate', '收款方解约'],
+  'mandate-refund': ['Refund direct debit', '代扣退款'],
+  'mandate-ceiling': ['Set direct debit ceiling', '设置代扣总限额'],
+  'mandate-guarantee': ['Guarantee refunds', '代扣退款担保'],
+  'payment-order-create-dated': ['Schedule payments', '预约转账'],
+  'payout-open': ['Open payout', '发起批量代付'],
+  'payout-chunk': ['Process payout lines', '处理代付明细'],
+  'payout-line': ['Payout line', '代付明细'],
+  'payout-cancel': ['Cancel payout', '取消批量代付'],
+  'payout-prepare': ['Prepare payment file', '提交付款文件'],
+  'payout-store': ['Store payment file lines', '保存付款文件明细'],
+  'payout-release': ['Release payment file', '批准付款文件'],
+  'policy-declare': ['Set asset policy', '设置资产规则'],
+  'policy-allow': ['Change allow-list', '修改白名单'],
+  'policy-pause': ['Pause or resume asset', '暂停或恢复资产转账'],
+  'policy-claw-back': ['Claw back', '强制收回'],
+  'policy-renounce': ['Give up issuer power', '放弃发行机构权限'],
+  'policy-expire': ['Points expire', '积分到期'],
+  'sealed-attach': ['Attach encrypted details', '附加加密信息'],
+  'sealed-register': ['Publish sealing key', '发布加密公钥'],
+  'settlement-leave': ['Leave clearing', '退出清算'],
+  'settlement-limit': ['Set clearing limits', '设置清算额度'],
+  'settlement-reprioritise': ['Change priority', '调整清算优先级'],
+  'settlement-waive': ['Waive obligation', '豁免待清算款项'],
+  'settlement-voucher': ['Set voucher clearing', '设置卡券清算方式'],
+  'settlement-tariff': ['Set points tariff', '设置积分兑换比例'],
+  'settlement-end-tariff': ['End points tariff', '终止积分兑换'],
+  'settlement-convert': ['Convert points', '兑换积分'],
+  'standing-order-create': ['Create standing order', '设置定期转账'],
+  'standing-order-cancel': ['Cancel standing order', '取消定期转账'],
+  'standing-order-run': ['Pay standing order', '执行定期转账'],
+  'payment-run-order': ['Order of a payment run', '批次转账'],
   hold: ['Hold', '预授权'],
   alias: ['Alias', '账户别名'],
   'key-recovery': ['Key recovery', '密钥找回'],
@@ -90,6 +165,7 @@ const NAMES: Record<string, [english: string, chinese: string] | undefined> = {
   'standing-order': ['Standing order', '定期转账'],
   agreement: ['Agreement', '协议'],
   attestation: ['Attestation', '机构证明'],
+  approvals: ['Approval', '审批'],
   contract: ['Contract', '智能合约'],
   settlement: ['Settlement', '清算'],
   fx: ['Foreign exchange', '外汇兑换'],
@@ -105,11 +181,17 @@ const NAMES: Record<string, [english: string, chinese: string] | undefined> = {
   unknown: ['Unknown', '未知'],
 };
 
-/** A kind without a name of its own, such as `mandate-pause`, gets the name of its family. */
+/** A kind without a name of its own, such as one of a later release, gets the name of its family. */
 export function kindName(kind: string): string {
   for (const parts = kind.split('-'); parts.length > 0; parts.pop()) {
-    const names = NAMES[parts.join('-')];
+    const names = KIND_NAMES[parts.join('-')];
     if (names !== undefined) return names[language() === 'zh' ? 1 : 0];
   }
   return kind;
+}
+
+/** Like `kindName`, but tells an order of a payment file or another run from a single transfer. */
+export function instructionName(instruction: { kind: string; run?: unknown }): string {
+  const isOrder = instruction.kind === 'transfer' && instruction.run !== undefined && instruction.run !== '';
+  return kindName(isOrder ? 'payment-run-order' : instruction.kind);
 }
