@@ -1,69 +1,110 @@
-// What the shop must ask its bank for, with the command that the bank runs.
+// What the shop needs from its bank: the permission to issue vouchers, and accounts for new customers.
+import { useState } from 'preact/hooks';
+import { DAY } from '../cashier/takings.ts';
+import { date } from '../shared/format.ts';
+import { useAction, useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { shellWord } from '../shared/shell-word.ts';
-import { CopyButton } from '../shared/ui/index.ts';
-import type { Portfolio } from './campaigns.ts';
+import { ledgerNow } from '../shared/ledger.ts';
+import { Button, ErrorNotice, Field, Form, Loaded, Notice, Text } from '../shared/ui/index.ts';
+import type { Desk } from './desk.ts';
+import { FieldErrors, readContact } from './inputs.ts';
+import { endText, followRequest, forgetRequest, isOpen, startRequest } from './requests.ts';
 import type { Shop } from './session.ts';
+import { signUpText } from './sign-up.tsx';
 
 const t = defineMessages(
   {
     grantTitle: 'Your bank has not enabled campaigns for this key',
-    grant: (bank: string) =>
-      `Send this command to your bank, ${bank}, which runs it with its own operator key. It contains only your ` +
-      'public key. This page continues by itself afterwards.',
-    sponsorTitle: 'New customers cannot claim yet',
-    sponsor: (bank: string) =>
-      `Only customers who already have an account can claim your links, until your bank, ${bank}, allows claims to ` +
-      'open accounts. It does so with this command:',
-    copy: 'Copy the command',
+    renewTitle: (day: string) => `Your permission to create campaigns ends on ${day}`,
+    grant: 'You need it to create campaigns and add to their stock. Vouchers that you have issued stay valid.',
+    ask: 'Ask the bank',
+    waiting: 'Your bank has the request. This page continues by itself when the bank approves.',
+    sponsor:
+      'New customers cannot claim yet: your bank has no accounts left to open for them. Ask it to allow more. ' +
+      'Customers who already have a wallet can claim.',
+    frozen: 'Your bank has frozen the shop’s account, so it cannot pay, refund or hand out vouchers. Contact the bank.',
+    closed: 'The shop’s account is closed.',
   },
   {
     grantTitle: '开户银行尚未为该密钥开通发券权限',
-    grant: (bank) =>
-      `请把下面的命令发给开户银行（${bank}），由银行用自己的操作员密钥执行。命令中只有您的公钥。开通后本页会自动更新。`,
-    sponsorTitle: '新顾客暂时无法领券',
-    sponsor: (bank) => `目前只有已有账户的顾客可以领取。请开户银行（${bank}）执行下面的命令，开放“领券即开户”的名额：`,
-    copy: '复制命令',
+    renewTitle: (day) => `发券权限将于 ${day} 到期`,
+    grant: '新建活动和追加库存需要该权限，已发出的券不受影响。',
+    ask: '向银行申请',
+    waiting: '银行已收到申请，审核通过后本页会自动更新。',
+    sponsor: '新顾客暂时无法领券：开户银行的“领券即开户”名额已用完，请联系银行增加。已有卡包的顾客可以正常领取。',
+    frozen: '店铺账户已被银行冻结，暂时无法付款、退款或发券，请联系开户银行。',
+    closed: '店铺账户已注销。',
   },
 );
 
-function BankCommand({ title, text, words }: { title: string; text: string; words: string[] }) {
-  const command = words.map(shellWord).join(' ');
+const RENEW_WITHIN = 7 * DAY;
+
+export const needsGrant = ({ isOwner, status, prefix, grantUntil = 0 }: Shop): boolean =>
+  isOwner && status === 'active' && (!prefix || grantUntil < ledgerNow() + RENEW_WITHIN);
+
+export function GrantNeeded({ shop, refresh }: Pick<Desk, 'shop' | 'refresh'>) {
+  const name = `grant.${shop.account}`;
+  const [typed, setTyped] = useState('');
+  const [wasTried, setTried] = useState(false);
+  const errors = new FieldErrors<'contact'>();
+  const contact = errors.read('contact', () => readContact(typed));
+  const follow = async () => {
+    const followed = await followRequest(name);
+    if (followed?.request?.status !== 'approved') return { followed };
+    await forgetRequest(name, followed);
+    await refresh();
+    return { followed: undefined };
+  };
+  const loaded = useLoad(follow, [name], { every: 3000 });
+  const ask = useAction(async () => {
+    setTried(true);
+    if (!contact) return;
+    const ended = loaded.data?.followed;
+    if (ended && !isOpen(ended.request)) await forgetRequest(name, ended);
+    await startRequest(name, { kind: 'shop', account: shop.account, shop_name: shop.name, contact }, shop.signer);
+    loaded.reload();
+  });
   return (
     <section class="card stack no-print">
-      <h2>{title}</h2>
-      <p>{text}</p>
-      <code class="desk-command">{command}</code>
-      <div class="row">
-        <CopyButton text={command} label={t.copy} />
-      </div>
+      <h2>{shop.prefix && shop.grantUntil ? t.renewTitle(date(shop.grantUntil)) : t.grantTitle}</h2>
+      <p class="muted">{t.grant}</p>
+      <Loaded of={loaded}>
+        {({ followed }) =>
+          isOpen(followed?.request) ? (
+            <Notice>{t.waiting}</Notice>
+          ) : (
+            <Form onSubmit={() => ask.run()}>
+              {followed && <Notice tone="warning">{endText(followed.request)}</Notice>}
+              <Field
+                label={signUpText.contact}
+                hint={signUpText.contactHint}
+                error={wasTried && errors.of.contact}
+                value={typed}
+                onValue={setTyped}
+              />
+              <ErrorNotice error={ask.error} />
+              <Button type="submit" kind="primary" busy={ask.busy}>
+                {t.ask}
+              </Button>
+            </Form>
+          )
+        }
+      </Loaded>
     </section>
   );
 }
 
-/** From the shop's name if that is in Latin letters and no asset begins so; otherwise from its key. */
-function suggestPrefix(shop: Shop, codes: string[]): string {
-  const fromName = shop.name
-    .normalize('NFD')
-    .toUpperCase()
-    .replace(/[^A-Z]/g, '')
-    .slice(0, 6);
-  const isUsable = fromName.length >= 3 && !codes.some((code) => code.startsWith(fromName));
-  return shop.pointsPrefix ?? (isUsable ? fromName : `S${shop.signer.publicKey.slice(-5).toUpperCase()}`);
+export function SponsorNeeded({ shop }: { shop: Shop }) {
+  return shop.accountsSponsored > 0 ? null : <Notice tone="warning">{t.sponsor}</Notice>;
 }
 
-export function GrantNeeded({ shop, portfolio }: { shop: Shop; portfolio: Portfolio }) {
-  const { institution, signer, account } = shop;
-  const words = [
-    ...['syndic', 'restricted-key', 'grant', institution, signer.publicKey, '--allow', 'campaign'],
-    ...['--asset-prefix', suggestPrefix(shop, portfolio.codes), '--for', '365d'],
-    ...['--label', account, '--key', `${institution}.key`],
-  ];
-  return <BankCommand title={t.grantTitle} text={t.grant(institution)} words={words} />;
-}
-
-export function SponsorNeeded({ shop: { institution, accountsSponsored } }: { shop: Shop }) {
-  if (accountsSponsored > 0) return null;
-  const words = ['syndic', 'institution', 'sponsor', institution, '1000', '--key', `${institution}.key`];
-  return <BankCommand title={t.sponsorTitle} text={t.sponsor(institution)} words={words} />;
+export function AccountNotice({ shop: { status, freezeReason } }: { shop: Shop }) {
+  if (status === 'active') return null;
+  return (
+    <div class="no-print">
+      <Notice tone="danger">
+        {t[status]} {freezeReason && <Text>{freezeReason}</Text>}
+      </Notice>
+    </div>
+  );
 }

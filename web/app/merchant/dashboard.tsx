@@ -4,12 +4,13 @@ import { defineMessages } from '../shared/i18n.ts';
 import { BarChart } from '../shared/ui/charts.tsx';
 import { Button, Empty, Icon, Notice, Text } from '../shared/ui/index.ts';
 import { Balance } from './balance.tsx';
-import { GrantNeeded, SponsorNeeded } from './bank-notices.tsx';
+import { GrantNeeded, needsGrant, SponsorNeeded } from './bank-notices.tsx';
 import { type Campaign, hasEnded, isScheduled, type Portfolio, quantityText } from './campaigns.ts';
 import type { Desk } from './desk.ts';
 import { exportCampaigns } from './export.ts';
 import { BudgetMeter, figures, FUNNEL, StatusBadges } from './figures.tsx';
 import { FundingNotice, fundingOf } from './funding.tsx';
+import { KeyFileReminder } from './key-file.tsx';
 import { TEMPLATE_ICONS, templateExamples, templateNames, TEMPLATES } from './templates.ts';
 
 const t = defineMessages(
@@ -73,19 +74,20 @@ function CampaignTile({ campaign, portfolio }: { campaign: Campaign; portfolio: 
   );
 }
 
-export function Dashboard({ shop, portfolio, go }: Desk) {
+export function Dashboard({ shop, portfolio, refresh, go }: Desk) {
   const { campaigns, currencies } = portfolio;
   const fundings = currencies.map((currency) => fundingOf(portfolio, currency)).filter(({ needed }) => needed > 0n);
   const charted = campaigns.filter((campaign) => campaign.kind === 'coupon' && !hasEnded(campaign)).slice(0, 8);
   return (
     <div class="stack">
       {!shop.isOwner && <Notice>{t.readOnly}</Notice>}
+      <KeyFileReminder />
       <Balance currencies={currencies} balances={portfolio.balances}>
         <Button kind="secondary" small icon="list" onClick={() => go('sales')}>
           {t.payments}
         </Button>
       </Balance>
-      {shop.isOwner && !shop.prefix && <GrantNeeded shop={shop} portfolio={portfolio} />}
+      {needsGrant(shop) && <GrantNeeded shop={shop} refresh={refresh} />}
       {fundings.map((funding) => (
         <FundingNotice key={funding.currency.asset} funding={funding} />
       ))}

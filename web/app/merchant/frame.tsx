@@ -5,7 +5,8 @@ import type { Pairing } from '../cashier/pairing.ts';
 import { useLoad, useRoute } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { acknowledge, unfinished } from '../shared/once.ts';
-import { Button, ConfirmSheet, ErrorNotice, Loading, Notice, Page, TabBar, Text, toast } from '../shared/ui/index.ts';
+import { Button, ErrorNotice, Loading, Notice, Page, TabBar, Text, toast } from '../shared/ui/index.ts';
+import { AccountNotice } from './bank-notices.tsx';
 import { CampaignScreen } from './campaign.tsx';
 import { loadPortfolio } from './campaigns.ts';
 import { Dashboard } from './dashboard.tsx';
@@ -119,7 +120,6 @@ export function Frame(props: Props) {
 function LoadedFrame({ credentials, onSignOut, hasFailed }: Props & { hasFailed: boolean }) {
   const [route, go] = useRoute();
   const firstRoute = useRef(route);
-  const [isLeaving, setLeaving] = useState(false);
   const polled = useLoad(() => loadDesk(credentials), [credentials], { every: 15_000 });
   const [refreshed, setRefreshed] = useState<typeof polled.data>();
   const data = refreshed && refreshed.started > (polled.data?.started ?? 0) ? refreshed : polled.data;
@@ -157,7 +157,7 @@ function LoadedFrame({ credentials, onSignOut, hasFailed }: Props & { hasFailed:
       onBack={back === undefined ? undefined : () => go(back)}
       actions={
         back === undefined && (
-          <Button kind="quiet" small onClick={() => setLeaving(true)}>
+          <Button kind="quiet" small onClick={onSignOut}>
             {t.signOut}
           </Button>
         )
@@ -173,12 +173,8 @@ function LoadedFrame({ credentials, onSignOut, hasFailed }: Props & { hasFailed:
     >
       {hasFailed && route === firstRoute.current && <Notice tone="warning">{t.failed}</Notice>}
       <ErrorNotice error={polled.error} onRetry={polled.reload} />
+      <AccountNotice shop={shop} />
       {content}
-      {isLeaving && (
-        <ConfirmSheet title={t.signOut} confirm={t.signOut} onConfirm={onSignOut} onClose={() => setLeaving(false)}>
-          <p>{t.signOutText}</p>
-        </ConfirmSheet>
-      )}
     </Page>
   );
 }

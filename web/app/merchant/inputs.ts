@@ -15,6 +15,8 @@ const t = defineMessages(
     long: (bytes: number) =>
       `This is too long. There is room for ${bytes} letters, or a third as many Chinese characters.`,
     empty: 'Enter a name.',
+    hidden: 'This contains invisible characters. Type it again instead of pasting it.',
+    contact: 'Enter a phone number or email address at which the bank can reach you.',
     day: 'Enter a date, such as 2027-03-01.',
     account: (text: string) => `“${text}” is not an account number. Check it against the form AB11-1001.`,
   },
@@ -27,6 +29,8 @@ const t = defineMessages(
     zheMeant: (meant) => `折数须小于 10。如果想打 ${meant} 折，请填 ${meant}。`,
     long: (bytes) => `内容过长，最多 ${Math.floor(bytes / 3)} 个汉字或 ${bytes} 个字母。`,
     empty: '请输入名称。',
+    hidden: '内容含有不可见字符，请重新输入，不要粘贴。',
+    contact: '请输入手机号或邮箱，以便银行联系您。',
     day: '请输入日期，例如 2027-03-01。',
     account: (text) => `“${text}”不是有效的账号，请核对。账号格式如 AB11-1001。`,
   },
@@ -59,7 +63,18 @@ export function readText(text: string, bytesMax: number): string {
 
 export function readName(text: string): string {
   if (text.trim() === '') throw new UserError(t.empty);
-  return readText(text, 64);
+  return readText(readVisible(text), 64);
+}
+
+export function readContact(text: string): string {
+  if (text.trim() === '') throw new UserError(t.contact);
+  return readText(readVisible(text), 200);
+}
+
+/** Control characters and direction overrides can make one name look like another. */
+export function readVisible(text: string): string {
+  if (/[\p{Cc}\u202a-\u202e\u2066-\u2069]/u.test(text.trim())) throw new UserError(t.hidden);
+  return text;
 }
 
 /** The local midnight that begins a day, which is given as a date field writes it. */

@@ -1,14 +1,15 @@
 // The merchant desk, served at /merchant.
 import { useEffect, useState } from 'preact/hooks';
 import { mentionsPairing, type Pairing } from '../cashier/pairing.ts';
-import { errorText } from '../shared/errors.ts';
-import { useLoad } from '../shared/hooks.ts';
-import { forgetAllKeys, loadKey, unlockKey } from '../shared/keystore.ts';
+import { useAction, useLoad } from '../shared/hooks.ts';
+import { loadKey, unlockKey } from '../shared/keystore.ts';
 import { onFragment } from '../shared/links.ts';
 import { mount } from '../shared/mount.tsx';
-import { ErrorNotice, Loading, Page, toast } from '../shared/ui/index.ts';
+import { Button, ErrorNotice, Loading, Page, Sheet } from '../shared/ui/index.ts';
 import { Frame, frameText } from './frame.tsx';
-import { Invitation, SignIn } from './sign-in.tsx';
+import { AfterKeyFile, forgetShop } from './key-file.tsx';
+import { Invitation } from './sign-in.tsx';
+import { Welcome } from './sign-up.tsx';
 import './desk.css';
 
 async function storedCredentials(): Promise<Pairing | undefined> {
@@ -16,9 +17,29 @@ async function storedCredentials(): Promise<Pairing | undefined> {
   return account === undefined ? undefined : { account, seed: (await unlockKey('merchant')).seed };
 }
 
+function SignOutSheet({ onSignedOut, onClose }: { onSignedOut: () => void; onClose: () => void }) {
+  const signOut = useAction(async () => {
+    await forgetShop();
+    onSignedOut();
+  });
+  return (
+    <Sheet title={frameText.signOut} onClose={onClose}>
+      <AfterKeyFile>
+        <p>{frameText.signOutText}</p>
+        <ErrorNotice error={signOut.error} />
+        <Button kind="primary" block busy={signOut.busy} onClick={() => signOut.run()}>
+          {frameText.signOut}
+        </Button>
+      </AfterKeyFile>
+    </Sheet>
+  );
+}
+
 function App() {
   const [credentials, setCredentials] = useState<Pairing>();
   const [link, setLink] = useState<string>();
+  const [isLeaving, setLeaving] = useState(false);
+  const [visit, setVisit] = useState(0);
   const stored = useLoad(async () => setCredentials(await storedCredentials()), []);
   useEffect(
     () =>
@@ -32,23 +53,29 @@ function App() {
     setLink(undefined);
     setCredentials(signedIn);
   };
-  const signOut = (): void => {
-    forgetAllKeys('merchant').then(
-      () => setCredentials(undefined),
-      (error: unknown) => toast(errorText(error)),
-    );
+  const signedOut = (): void => {
+    setLeaving(false);
+    setCredentials(undefined);
+    setVisit(visit + 1);
   };
+  const leave = (): void => setLeaving(true);
 
-  if (credentials && link === undefined) return <Frame credentials={credentials} onSignOut={signOut} />;
   return (
-    <Page title={frameText.title}>
-      <ErrorNotice error={stored.error} />
-      {stored.loading && <Loading />}
-      {!stored.loading && link === undefined && <SignIn onSignedIn={signIn} />}
-      {!stored.loading && link !== undefined && (
-        <Invitation link={link} isSignedIn={!!credentials} onSignedIn={signIn} onCancel={() => setLink(undefined)} />
+    <>
+      {credentials && link === undefined ? (
+        <Frame credentials={credentials} onSignOut={leave} />
+      ) : (
+        <Page title={frameText.title}>
+          <ErrorNotice error={stored.error} />
+          {stored.loading && <Loading />}
+          {!stored.loading && link === undefined && <Welcome key={visit} onSignedIn={signIn} onSignOut={leave} />}
+          {!stored.loading && link !== undefined && (
+            <Invitation link={link} isSignedIn={!!credentials} onSignedIn={signIn} onCancel={() => setLink(undefined)} />
+          )}
+        </Page>
       )}
-    </Page>
+      {isLeaving && <SignOutSheet onSignedOut={signedOut} onClose={() => setLeaving(false)} />}
+    </>
   );
 }
 

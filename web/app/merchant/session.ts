@@ -1,5 +1,5 @@
 // The signed-in shop, and how the desk signs for it.
-import { type Instruction, parseAccount, type Signer } from '@syndic/sdk';
+import { type Api, type Instruction, parseAccount, type Signer } from '@syndic/sdk';
 import { isKeyRejected, type Reader } from '../cashier/takings.ts';
 import { UserError } from '../shared/errors.ts';
 import { defineMessages } from '../shared/i18n.ts';
@@ -22,11 +22,15 @@ const t = defineMessages(
 export interface Shop extends Reader {
   name: string;
   institution: string;
+  status: Api['AccountStatus'];
+  freezeReason?: string;
   signer: Signer;
   /** Whether the key can sign for the account alone. With any other key, the desk is read-only. */
   isOwner: boolean;
   /** The prefix of the asset codes that the bank allows this key to create, if it does. */
   prefix?: string;
+  /** When that permission ends. */
+  grantUntil?: number;
   /** The prefix granted to any of the account's keys, which identifies the shop's points. */
   pointsPrefix?: string;
   accountsSponsored: number;
@@ -37,7 +41,7 @@ export interface Shop extends Reader {
 export async function openShop(account: string, seed: Uint8Array): Promise<Shop> {
   const signer = await signerOf(seed);
   const client = ledgerAs(account, signer);
-  const [{ label, keys, threshold }, { grant, accounts_sponsored }, chain] = await Promise.all([
+  const [{ label, keys, threshold, status, freeze_reason }, { grant, accounts_sponsored }, chain] = await Promise.all([
     client.get('/v1/accounts/{account}', { path: { account } }),
     client.get('/v1/campaigns', { query: { account } }),
     chainId(),
@@ -51,8 +55,11 @@ export async function openShop(account: string, seed: Uint8Array): Promise<Shop>
     signer,
     name: label || account,
     institution: parseAccount(account).institution,
+    status,
+    freezeReason: freeze_reason,
     isOwner: keys.some(({ key, weight }) => key === signer.publicKey && weight >= threshold),
     prefix: isGranted ? grant.asset_prefix : undefined,
+    grantUntil: isGranted ? Number(grant.until) : undefined,
     pointsPrefix: grant?.asset_prefix,
     accountsSponsored: Number(accounts_sponsored),
     derive: (purpose, ...parts) => deriveSecret(seed, purpose, chain, account, ...parts),

@@ -4,16 +4,16 @@ import { type Pairing, readPairing } from '../cashier/pairing.ts';
 import { UserError } from '../shared/errors.ts';
 import { useAction, useLoad } from '../shared/hooks.ts';
 import { common, defineMessages } from '../shared/i18n.ts';
-import { forgetAllKeys, importKey } from '../shared/keystore.ts';
+import { importKey } from '../shared/keystore.ts';
 import { Button, Checkbox, ErrorNotice, Facts, Field, Form, Loading, Notice, Text } from '../shared/ui/index.ts';
 import { KeyFileField } from '../shared/ui/key-file-field.tsx';
 import { readAccount } from './inputs.ts';
+import { AfterKeyFile, forgetShop } from './key-file.tsx';
 import { openShop } from './session.ts';
 
 const t = defineMessages(
   {
     title: 'Sign in to your shop',
-    intro: 'Make vouchers, share them in a chat or on paper, and see how they do.',
     file: 'The shop’s key file',
     noFile: 'Choose the shop’s key file, and enter its passphrase if it has one.',
     account: 'The shop’s account number',
@@ -28,7 +28,6 @@ const t = defineMessages(
   },
   {
     title: '登录商家后台',
-    intro: '创建卡券，发到群里或打印出来，随时查看效果。',
     file: '店铺密钥文件',
     noFile: '请选择店铺密钥文件；如果设有文件密码，请一并输入。',
     account: '店铺账号',
@@ -62,7 +61,6 @@ export function SignIn({ onSignedIn }: Props) {
   return (
     <section class="card stack">
       <h2>{t.title}</h2>
-      <p class="muted">{t.intro}</p>
       <KeyFileField
         label={t.file}
         onKey={(key) => {
@@ -106,7 +104,7 @@ export function Invitation({
     return { credentials, shop: await openShop(credentials.account, credentials.seed) };
   }, [link]);
   const accept = useAction(async (credentials: Pairing) => {
-    await forgetAllKeys('merchant');
+    await forgetShop();
     await importKey('merchant', credentials.seed, [credentials.account]);
     onSignedIn(credentials);
   });
@@ -126,9 +124,11 @@ export function Invitation({
             ]}
           />
           {isSignedIn && <Notice tone="warning">{t.replaces}</Notice>}
-          <Button kind="primary" block busy={accept.busy} onClick={() => accept.run(data.credentials)}>
-            {t.open}
-          </Button>
+          <AfterKeyFile>
+            <Button kind="primary" block busy={accept.busy} onClick={() => accept.run(data.credentials)}>
+              {t.open}
+            </Button>
+          </AfterKeyFile>
         </>
       )}
       <Button kind="secondary" block onClick={onCancel}>
