@@ -12,11 +12,13 @@ pub(crate) mod expiry;
 pub(crate) mod holding;
 pub(crate) mod movements;
 pub(crate) mod orders;
+pub(crate) mod payment_code;
 pub(crate) mod policy;
 mod record;
 pub(crate) mod restricted;
 pub(crate) mod returns;
 pub(crate) mod signers;
+pub(crate) mod staff;
 mod supply;
 
 use crate::context::BlockContext;

@@ -61,7 +61,9 @@ pub use families::{reservation, reservation_prefixes};
 pub use genesis::{found, genesis_state};
 pub use preview::{is_void, preview};
 #[doc(hidden)]
-pub use queries::{administrator, distribution_need, foreign_bank_code, is_suspended, keys_digest, reserved_by};
+pub use queries::{
+    administrator, distribution_need, foreign_bank_code, is_suspended, keys_digest, officers_can_approve, reserved_by,
+};
 pub use quota::quota_used;
 pub use sandbox::Sandbox;
 pub use state::{StateRead, Unreadable};

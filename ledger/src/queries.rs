@@ -2,12 +2,13 @@
 //! could not be read.
 
 use crate::context::BlockContext;
-use crate::execution::{Execution, authority};
+use crate::execution::{Execution, authority, staff};
 use crate::families::{self, alias};
 use crate::state::{Overlay, StateRead, Unreadable};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::families::alias::Alias;
+use syndic_types::families::approvals;
 use syndic_types::hash::Digest;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::Actor;
@@ -19,6 +20,11 @@ use syndic_types::transaction::TransactionId;
 /// The digest to which an actor's restricted keys and payouts are bound; none if the actor does not exist.
 pub fn keys_digest(state: &impl StateRead, actor: Actor) -> Result<Option<Digest>, Unreadable> {
     authority::keys_digest(&mut Overlay::new(state), actor)
+}
+
+/// Whether two officers can approve a request in place of its owner's own keys.
+pub fn officers_can_approve(terms: &approvals::Terms) -> bool {
+    staff::officers_can_approve(terms)
 }
 
 /// Whether an account has suspended its mandate, standing order or quote with this key.

@@ -42,6 +42,8 @@ pub mod voucher;
 #[doc(hidden)]
 pub mod declared;
 pub mod refusal;
+#[doc(hidden)]
+pub mod staff;
 
 /// Calls a macro with the list of families: first those of release 0.1.0, then the added ones, each as its variant and its
 /// module. The order of the added ones gives their wire tags, so a new family goes last.

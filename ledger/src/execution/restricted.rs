@@ -5,6 +5,8 @@
 //!   total of a net interbank bundle;
 //! - no instruction is permitted that lets others debit the account uncounted, such as funding a campaign or sealing a bid.
 
+use super::authority::keys_digest;
+use super::expiry::is_over;
 use super::{Execution, Stop};
 use crate::state::{Overlay, Unreadable};
 use syndic_types::account::AccountId;
@@ -13,7 +15,7 @@ use syndic_types::codec::List;
 use syndic_types::families::policy;
 use syndic_types::families::restricted_key::{Key, Limit, Permission, Refusal, State, Terms};
 use syndic_types::instruction::{Actor, Instruction};
-use syndic_types::numbers::Amount;
+use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::receipt::RefusalReason;
 use syndic_types::state::{StateKey, StateValue};
 
@@ -67,6 +69,13 @@ pub(crate) fn stored(overlay: &mut Overlay<'_>, key: Key) -> Result<Option<State
         Some(StateValue::RestrictedKey(state)) => Ok(Some((**state).clone())),
         Some(_) => Err(Unreadable),
     }
+}
+
+/// A key that has not expired, and whose owner has kept its own keys.
+pub(crate) fn valid(overlay: &mut Overlay<'_>, key: Key, now: Timestamp) -> Result<Option<State>, Unreadable> {
+    let Some(state) = stored(overlay, key)? else { return Ok(None) };
+    let is_valid = !is_over(state.terms.until, now) && keys_digest(overlay, key.owner)? == Some(state.granted_by);
+    Ok(is_valid.then_some(state))
 }
 
 /// A holding that the transaction has written: its asset, and what was available at the start and is now.

@@ -7,6 +7,7 @@
 
 use super::authority::{administrator, keys_digest, own_keys};
 use super::expiry::{Expires, is_over};
+use super::payment_code::is_payment_code;
 use super::restricted::{self, Need};
 use crate::state::{Overlay, Unreadable};
 use syndic_types::account::{AccountId, KeySet};
@@ -244,16 +245,31 @@ impl<'c, 'a> Signers<'c, 'a> {
             if Some(state.granted_by) != keys_digest(self.overlay, owner)? {
                 continue;
             }
-            fault = RefusalReason::RestrictedKey(if is_over(state.terms.until, self.now) {
-                restricted_key::Refusal::Expired(state.terms.until)
-            } else if self.need.is_met_by(&state.terms, self.overlay, self.instructions)? {
-                self.restricted.push((self.place, key));
-                return Ok(());
+            let verdict = if is_payment_code(&state.terms) {
+                self.check_payment_code(key, &state)
+            } else if is_over(state.terms.until, self.now) {
+                Err(restricted_key::Refusal::Expired(state.terms.until))
+            } else if self.need.is_met_by(&state.terms, self.overlay, self.instructions)?
+                || self.staff_may_sign(key, &state.terms)?
+            {
+                Ok(())
             } else {
-                restricted_key::Refusal::NotPermitted
-            });
+                Err(restricted_key::Refusal::NotPermitted)
+            };
+            match verdict {
+                Ok(()) => {
+                    self.restricted.push((self.place, key));
+                    return Ok(());
+                }
+                Err(refusal) => fault = RefusalReason::RestrictedKey(refusal),
+            }
         }
         self.refuse(fault)
+    }
+
+    /// The instruction that is checked.
+    pub(super) fn present(&self) -> Option<&'c Instruction> {
+        self.instructions.get(usize::from(self.place))
     }
 
     /// The instructions before the present one.

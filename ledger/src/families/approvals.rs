@@ -1,6 +1,7 @@
 //! Approval requests: submit, approve, reject, execute.
 //!
 //! - an approval counts only for the terms that it repeats, and only while the owner keeps its keys;
+//! - the owner's own keys approve any request, and two officers those that `execution::staff` lists;
 //! - a request executes at most once, as a transaction that has nothing but its instructions;
 //! - in that transaction the owner counts as signed and no key does, so its sender adds no authority.
 
@@ -13,12 +14,13 @@ use crate::execution::authority::{keys_digest, own_keys};
 use crate::execution::expiry::{self, HOUR_MILLISECONDS, Reservation, is_over};
 use crate::execution::restricted::Need;
 use crate::execution::signers::Signers;
+use crate::execution::staff::{is_officer, officers_have_approved};
 use crate::execution::{Execution, Stop, listed};
 use crate::state::{Overlay, Unreadable};
-use syndic_types::account::{AccountId, AccountNumber};
+use syndic_types::account::{AccountId, AccountNumber, KEYS_MAX};
 use syndic_types::codec::{List, Version};
 use syndic_types::families::approvals::{Instruction, Key, Refusal, State, Status, Terms};
-use syndic_types::families::restricted_key::Permission;
+use syndic_types::families::restricted_key::{self, Permission};
 use syndic_types::instruction::{Actor, Instruction as AnyInstruction};
 use syndic_types::numbers::Timestamp;
 use syndic_types::receipt::{Invariant, RefusalReason};
@@ -181,12 +183,22 @@ fn executable(
 ) -> Result<State, Stop> {
     let state = remembered(overlay, key, now)?.ok_or(refused(Refusal::Unknown))?;
     check_live(overlay, &state, now)?;
-    if !own_keys(overlay, key.owner)?.is_some_and(|own| own.is_met_by(&state.approvals)) {
+    if !is_approved(overlay, &state.terms, &state.approvals, now)? {
         return Err(refused(Refusal::Incomplete));
     }
     let is_as_approved =
         state.terms.decoded().is_some_and(|approved| instructions.get(1..) == Some(approved.as_slice()));
     if place == 0 && is_as_approved { Ok(state) } else { Err(refused(Refusal::NotAsApproved)) }
+}
+
+fn is_approved(
+    overlay: &mut Overlay<'_>,
+    terms: &Terms,
+    approvals: &[PublicKey],
+    now: Timestamp,
+) -> Result<bool, Unreadable> {
+    Ok(own_keys(overlay, terms.owner)?.is_some_and(|own| own.is_met_by(approvals))
+        || officers_have_approved(overlay, terms, approvals, now)?)
 }
 
 fn check_may_act(execution: &mut Execution<'_, '_>, owner: Actor) -> Result<(), Stop> {
@@ -237,19 +249,26 @@ fn approve(execution: &mut Execution<'_, '_>, terms: &Terms, keys: &[PublicKey])
     check_live(execution.overlay, &state, now)?;
     check_may_act(execution, terms.owner)?;
     // The signers were checked against the keys at the start of the transaction, which may have replaced them since.
-    let own = own_keys(execution.overlay, terms.owner)?;
-    let own = own.filter(|own| keys.iter().all(|key| own.keys.iter().any(|each| each.key == *key)));
-    let own = own.ok_or(RefusalReason::Unauthorised(terms.owner))?;
+    let owner = terms.owner;
+    let own = own_keys(execution.overlay, owner)?.ok_or(RefusalReason::Unauthorised(owner))?;
     let mut approvals = state.approvals.to_vec();
     for key in keys {
+        let is_own = own.keys.iter().any(|each| each.key == *key);
+        if !is_own && !is_officer(execution.overlay, restricted_key::Key { owner, key: *key }, now)? {
+            return Err(RefusalReason::Unauthorised(owner).into());
+        }
         if !approvals.contains(key) {
             approvals.push(*key);
         }
     }
+    // Own keys and officers together can be more than a request stores.
+    if approvals.len() > KEYS_MAX {
+        return Err(RefusalReason::Unauthorised(owner).into());
+    }
     if approvals.len() == state.approvals.len() {
         return Err(refused(Refusal::AlreadyGiven));
     }
-    if state.status == Status::Pending && own.is_met_by(&approvals) {
+    if state.status == Status::Pending && is_approved(execution.overlay, terms, &approvals, now)? {
         state.status = Status::Approved(now);
         expiry::note(execution.overlay, terms.expires, EndingKey::Entry(StateKey::Approvals(key)))?;
     }

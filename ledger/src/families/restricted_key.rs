@@ -1,7 +1,8 @@
 //! Restricted keys: granting and revoking them. `execution::restricted` has what they may sign.
 //!
 //! - a key never spends more in a day than its limits;
-//! - a key can be revoked also while its account is frozen or the state is full.
+//! - a key can be revoked also while its account is frozen or the state is full;
+//! - a payment code that has paid stays as it is until it expires.
 
 mod history;
 
@@ -9,14 +10,16 @@ use super::{Class, Expiry, Family, HoldingKey, Nothing, Profile};
 use crate::checks::{Rule, TransactionChange};
 use crate::execution::authority::keys_digest;
 use crate::execution::expiry::{self, Reservation, is_over};
-use crate::execution::restricted::Need;
-use crate::execution::restricted::stored;
+use crate::execution::payment_code::{is_payment_code, is_used_code};
+use crate::execution::restricted::{Need, stored};
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop};
 use crate::state::{Overlay, Unreadable};
 use syndic_types::account::{AccountId, KeySet};
 use syndic_types::codec::{List, Version};
-use syndic_types::families::restricted_key::{Instruction, Key, Permission, Refusal, State, Terms};
+use syndic_types::families::restricted_key::{
+    Instruction, Key, PAYMENT_CODE_MILLISECONDS_MAX, Permission, Refusal, State, Terms,
+};
 use syndic_types::instruction::Actor;
 use syndic_types::numbers::Timestamp;
 use syndic_types::receipt::{Invariant, RefusalReason};
@@ -29,7 +32,8 @@ impl Family for Rules {
     type Expiry = Self;
     type Audit = Nothing;
     type History = history::Replay;
-    const INVARIANTS: &'static [(Invariant, Rule)] = &[(Invariant::FamilyRulesHold, limits_are_kept)];
+    const INVARIANTS: &'static [(Invariant, Rule)] =
+        &[(Invariant::FamilyRulesHold, limits_are_kept), (Invariant::FamilyRulesHold, codes_pay_once)];
     const USES_WORK_BUDGET: bool = false;
 
     fn profile(instruction: &Instruction) -> Profile {
@@ -50,6 +54,14 @@ impl Family for Rules {
     }
 
     fn apply(instruction: &Instruction, execution: &mut Execution<'_, '_>) -> Result<(), Stop> {
+        let (Instruction::Grant(key, _) | Instruction::Revoke(key)) = instruction;
+        // A second grant would let the code pay again, and its owner must not take a paid code for a cancelled one.
+        let now = execution.now;
+        if stored(execution.overlay, *key)?
+            .is_some_and(|state| is_used_code(&state) && !is_over(state.terms.until, now))
+        {
+            return Err(RefusalReason::RestrictedKey(Refusal::CodeUsed).into());
+        }
         match instruction {
             Instruction::Grant(key, terms) => grant(execution, *key, terms),
             Instruction::Revoke(key) => {
@@ -71,6 +83,10 @@ fn grant(execution: &mut Execution<'_, '_>, key: Key, terms: &Terms) -> Result<(
     for limit in &terms.daily_limits {
         execution.existing_asset(limit.asset)?;
     }
+    let latest = execution.now.saturating_add(PAYMENT_CODE_MILLISECONDS_MAX);
+    if is_payment_code(terms) && terms.until > latest {
+        return Err(RefusalReason::TimeTooFar { time: terms.until, latest }.into());
+    }
     execution.check_deadline(terms.until)?;
     // The signers were checked, so the owner exists.
     let granted_by = keys_digest(execution.overlay, key.owner)?.ok_or(RefusalReason::Unauthorised(key.owner))?;
@@ -83,13 +99,15 @@ fn grant(execution: &mut Execution<'_, '_>, key: Key, terms: &Terms) -> Result<(
 fn is_well_formed(owner: Actor, terms: &Terms) -> bool {
     let runs_campaigns = terms.permissions.contains(&Permission::Campaign);
     let suits_owner = match owner {
-        Actor::Account(_) => !runs_campaigns,
+        Actor::Account(_) => !runs_campaigns && !terms.permissions.contains(&Permission::Teller),
         Actor::Institution(_) => {
+            use Permission::{Campaign, Officer, Record, Teller};
             terms.daily_limits.is_empty()
-                && terms.permissions.iter().all(|each| matches!(each, Permission::Campaign | Permission::Record))
+                && terms.permissions.iter().all(|each| matches!(each, Campaign | Record | Teller | Officer))
         }
     };
     suits_owner
+        && (!is_payment_code(terms) || (terms.permissions.len() == 1 && terms.daily_limits.len() == 1))
         && !terms.permissions.is_empty()
         && terms.permissions.is_sorted_by(|one, next| one < next)
         && terms.daily_limits.is_sorted_by(|one, next| one.asset < next.asset)
@@ -127,5 +145,20 @@ fn limits_are_kept(change: &TransactionChange<'_>) -> bool {
     })
 }
 
+/// A payment code that has paid does not change before it expires.
+fn codes_pay_once(change: &TransactionChange<'_>) -> bool {
+    change.touched.iter().all(|touched| match touched.before {
+        Some(StateValue::RestrictedKey(before)) => {
+            let has_paid = before.terms.permissions.contains(&Permission::PayOnce) && !before.spent.is_empty();
+            !has_paid || before.terms.until <= change.now || touched.after == touched.before
+        }
+        _ => true,
+    })
+}
+
+#[cfg(test)]
+mod payment_code_tests;
+#[cfg(test)]
+mod staff_tests;
 #[cfg(test)]
 mod tests;

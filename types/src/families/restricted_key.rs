@@ -23,6 +23,8 @@ pub const LABEL_BYTES_MAX: usize = 64;
 pub const SIGNERS_MAX: usize = 4;
 /// The period of a daily limit, which begins at midnight UTC.
 pub const DAY_MILLISECONDS: u64 = 24 * 60 * 60 * 1000;
+/// How long a payment code can be valid, in milliseconds.
+pub const PAYMENT_CODE_MILLISECONDS_MAX: u64 = 15 * 60 * 1000;
 
 /// A kind of instructions that a key may sign.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
@@ -55,6 +57,20 @@ pub enum Permission {
     Campaign,
     /// For a settlement account: sending, accepting and rejecting interbank bundles. From protocol 4.
     Interbank,
+    /// A payment code: one transfer within the key's only limit. From protocol 4.
+    PayOnce,
+    /// For an institution's staff: opening and freezing accounts, and signing up shops. From protocol 4.
+    Teller,
+    /// For staff: approving requests together with a second officer. From protocol 4.
+    Officer,
+}
+
+impl Permission {
+    /// The first protocol version in which it can be granted. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub const fn since(self) -> u32 {
+        if matches!(self, Self::Interbank | Self::PayOnce | Self::Teller | Self::Officer) { 4 } else { 3 }
+    }
 }
 
 /// An amount of an asset.
@@ -93,8 +109,8 @@ pub enum Instruction {
 impl Described for Instruction {
     fn since(&self) -> u32 {
         match self {
-            Self::Grant(_, terms) if terms.permissions.contains(&Permission::Interbank) => 4,
-            Self::Grant(..) | Self::Revoke(_) => 3,
+            Self::Grant(_, terms) => terms.permissions.iter().map(|each| each.since()).max().unwrap_or(3),
+            Self::Revoke(_) => 3,
         }
     }
 
@@ -170,6 +186,15 @@ pub enum Refusal {
     Malformed,
     /// The owner has no such key.
     Unknown,
+    /// The payment code has paid.
+    CodeUsed,
+    /// The transfer exceeds the payment code's limit, or is in another asset.
+    CodeLimit {
+        /// The asset of the code.
+        asset: AssetCode,
+        /// The most that it pays.
+        limit: Amount,
+    },
 }
 
 refusals! { Refusal, money;
@@ -181,9 +206,14 @@ refusals! { Refusal, money;
         "daily limit exceeded: the restricted key can spend {left} more today (UTC), {wanted} required",
         left = money.of(*left, *asset), wanted = money.of(*wanted, *asset);
     Malformed => "key_terms_malformed", Permanent, Public,
-        "invalid terms: a restricted key needs sorted permissions and limits without repeats; `campaign` is for \
-         institutions and needs an asset prefix; an institution's key can otherwise have only `record`";
+        "invalid terms: a restricted key needs sorted permissions and limits without repeats; `campaign` and `teller` \
+         are for institutions, and `campaign` needs an asset prefix; an institution's key can otherwise have only \
+         `record` and `officer`; `payonce` stands alone, with one limit";
     Unknown => "no_restricted_key", Transient, Public, "the owner has no such restricted key";
+    CodeUsed => "payment_code_used", Permanent, Public, "the payment code has already paid";
+    CodeLimit { asset, limit } => "payment_code_limit", Permanent, Public,
+        "the payment code pays at most {limit}; the customer must confirm any other payment",
+        limit = money.of(*limit, *asset);
 }
 
 /// There are none.

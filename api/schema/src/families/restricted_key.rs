@@ -96,6 +96,12 @@ permissions! {
     Campaign "campaign",
     /// For a settlement account: send, accept and reject interbank bundles. Needs protocol 4.
     Interbank "interbank",
+    /// As a payment code: make one transfer within the key's only limit, for at most 15 minutes. Needs protocol 4.
+    PayOnce "payonce",
+    /// For an institution: open and freeze accounts, and sign up shops. Needs protocol 4.
+    Teller "teller",
+    /// Approve requests together with a second officer. Needs protocol 4.
+    Officer "officer",
 }
 
 /// An amount of an asset per day.
@@ -240,6 +246,9 @@ impl FamilyJson for InstructionJson {
         let limits = match (&limits[..], terms.asset_prefix.as_str()) {
             ([], "") => "no spending".to_owned(),
             ([], prefix) => format!("asset codes that begin with {prefix}"),
+            _ if terms.permissions.contains(&types::Permission::PayOnce) => {
+                format!("one payment of at most {}", limits.join(" and "))
+            }
             _ => format!("at most {} a day", limits.join(" and ")),
         };
         let key = crate::keys::key_text(*key);
@@ -284,11 +293,12 @@ extended! {
 impl Serialize for RestrictedKey {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let (view, all) = (RestrictedKeyView::of(self), &self.terms.permissions);
-        if !all.contains(&KeyPermission::Interbank) {
+        let is_released = |permission: &KeyPermission| types::Permission::from(*permission).since() <= 3;
+        if all.iter().all(is_released) {
             return view.serialize(serializer);
         }
         let mut terms = self.terms.clone();
-        terms.permissions.retain(|permission| *permission != KeyPermission::Interbank);
+        terms.permissions.retain(is_released);
         RestrictedKeyView { terms: &terms, all_permissions: Some(all), ..view }.serialize(serializer)
     }
 }
