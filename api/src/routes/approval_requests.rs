@@ -1,5 +1,7 @@
 //! Approval requests: one by its reference, those of an owner, and those that await a key.
 
+mod officers;
+
 use super::openapi::Problems;
 use crate::access::caller::{Caller, Scope};
 use crate::query::Api;
@@ -154,6 +156,9 @@ fn request_of(
             } else {
                 awaited.push(WeightedKey { key: each.key.to_string(), weight: each.weight });
             }
+        }
+        if let Some(of_officers) = officers::awaited(view, state, &own)? {
+            (awaited, weight_missing) = of_officers;
         }
     }
     let blocked = match status {

@@ -195,7 +195,7 @@ pub struct ApprovalRequest {
     pub transaction: DigestText,
     /// The keys that have approved.
     pub approved_by: Vec<PublicKeyText>,
-    /// While it is pending: the owner's keys that have not approved.
+    /// While it is pending: the owner's keys that have not approved, or the officers if staff submitted it.
     pub awaited: Vec<WeightedKey>,
     /// While it is pending: the weight of the approvals that are still needed. Otherwise 0.
     pub weight_missing: u32,
