@@ -1,4 +1,5 @@
 // A choice among all assets of the ledger, for what the user wants to receive.
+import type { Api } from '@syndic/sdk';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { isCurrency } from '../shared/format.ts';
@@ -12,12 +13,13 @@ export function useAssetChoice(
   label: string,
   except?: string,
   initial?: string,
+  isOffered: (asset: Api['Asset']) => boolean = () => true,
 ): { asset?: Asset; field: JSX.Element } {
   const { holdings } = useWallet();
   const [money] = useState(() => holdings.filter(({ asset }) => isCurrency(asset)).map(({ asset }) => asset));
   const [chosen, setChosen] = useState(initial);
   const all = useLoad(listAssets, []);
-  const choices = all.data?.filter(({ asset }) => asset !== except) ?? [];
+  const choices = all.data?.filter((each) => each.asset !== except && isOffered(each)) ?? [];
   const current =
     choices.find(({ asset }) => asset === chosen) ?? choices.find(({ asset }) => money.includes(asset)) ?? choices[0];
   const code = current?.asset;

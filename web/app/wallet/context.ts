@@ -20,6 +20,10 @@ export interface Session {
 export interface Wallet extends Session {
   label: string;
   status: Api['AccountStatus'];
+  /** A replacement of the account's keys that its bank has started. */
+  recovery: Api['KeyRecovery'] | undefined;
+  /** Whether a transaction's progress or result covers the screen. */
+  isFlowShown: boolean;
   holdings: Holding[];
   reservations: Reservation[];
   reservationsError: unknown;
@@ -27,7 +31,7 @@ export interface Wallet extends Session {
   go: (route: string, options?: { replace?: boolean }) => void;
   /** Asks for confirmation, then submits and shows the result. */
   review: (intent: Intent) => void;
-  /** Submits without asking: only for what moves nothing to anybody else. */
+  /** Submits without asking: only for what moves nothing to anybody else by itself. */
   perform: (intent: Intent) => void;
 }
 

@@ -98,8 +98,12 @@ export function AmountField({ input, of, label, available, isFixed }: AmountProp
 }
 
 /** A choice among what the wallet can spend, currencies first. `holding` is undefined if there is nothing. */
-export function useHoldingChoice(label: string, initial?: string): { holding?: Holding; field: JSX.Element | null } {
-  const { holdings } = useWallet();
+export function useHoldingChoice(
+  label: string,
+  initial?: string,
+  isOffered: (holding: Holding) => boolean = () => true,
+): { holding?: Holding; field: JSX.Element | null } {
+  const holdings = useWallet().holdings.filter(isOffered);
   const [asset, setAsset] = useState(initial);
   const choices = holdings.filter(
     (holding) => holding.asset === asset || (holding.available > 0n && !(holding.voucher && isExpired(holding.voucher))),

@@ -5,6 +5,8 @@ import { useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { ledgerNow } from '../shared/ledger.ts';
 import { Empty, Icon, Row, Text } from '../shared/ui/index.ts';
+import { storedApplication } from './application.ts';
+import { ApplicationStatus } from './apply.tsx';
 import type { Holding } from './assets.ts';
 import { isBackedUp } from './backup.tsx';
 import { HeldCard } from './card.tsx';
@@ -54,7 +56,9 @@ const t = defineMessages(
 const expiryOf = (holding: Holding) => Number(holding.voucher?.terms.until);
 
 export function Home(): JSX.Element {
-  const { account, identity, label, holdings, reservations, go } = useWallet();
+  const { account, identity, label, holdings, reservations, go, reopen } = useWallet();
+  // A gift can open another account for the key while its recovery waits.
+  const application = useLoad(() => storedApplication(identity.publicKey), []).data;
   const backedUp = useLoad(() => isBackedUp(identity.publicKey), []);
   const balances = holdings.filter((holding) => !holding.voucher);
   const cards = holdings.filter((holding) => holding.voucher).sort((left, right) => expiryOf(left) - expiryOf(right));
@@ -63,8 +67,11 @@ export function Home(): JSX.Element {
   const actions = [
     ['scan', 'scan', t.scan],
     ['pay', 'send', t.pay],
-    ['receive', 'qr', t.receive],
+    ['payment-code', 'qr', words.paymentCode],
+    ['receive', 'receive', t.receive],
     ['packet', 'packet', t.packet],
+    ['top-up', 'plus', words.topUp],
+    ['pay-out', 'bank', words.payOut],
   ] as const;
   const cardOf = (holding: Holding) => (
     <HeldCard
@@ -108,6 +115,9 @@ export function Home(): JSX.Element {
           ))}
         </div>
       </section>
+      {application?.kind === 'recovery' && (
+        <ApplicationStatus identity={identity} application={application} onEnded={reopen} />
+      )}
       {(reservations.length > 0 || backedUp.data === false) && (
         <ul class="list">
           {reservations.length > 0 && (

@@ -5,6 +5,8 @@ import { addAccount, type Identity, loadKey, unlockKey } from '../shared/keystor
 import { onFragment } from '../shared/links.ts';
 import { mount } from '../shared/mount.tsx';
 import { ErrorNotice, Loading, Page } from '../shared/ui/index.ts';
+import { type Application, storedApplication } from './application.ts';
+import { ApplicationStatus } from './apply.tsx';
 import { routeOfFragment } from './links.ts';
 import { keepForOffline } from './offline.tsx';
 import { Unlock } from './pin.tsx';
@@ -19,6 +21,7 @@ type Access =
   | { name: 'none' }
   | { name: 'locked' }
   | { name: 'withoutAccount'; identity: Identity }
+  | { name: 'applied'; identity: Identity; application: Application }
   | { name: 'open'; identity: Identity; account: string };
 
 async function loadAccess(unlocked: Identity | undefined): Promise<Access> {
@@ -27,6 +30,8 @@ async function loadAccess(unlocked: Identity | undefined): Promise<Access> {
   const known = unlocked?.publicKey === key.publicKey ? { ...unlocked, ...key } : undefined;
   if (!known && key.hasPin) return { name: 'locked' };
   const identity = known ?? (await unlockKey('wallet'));
+  const application = identity.accounts.length === 0 ? await storedApplication(identity.publicKey) : undefined;
+  if (application) return { name: 'applied', identity, application };
   // A key has no account if the answer to its first claim was lost, or if release 0.1 retired it.
   const account = identity.accounts[0] ?? (await accountsOfKey(identity.publicKey))[0];
   if (!account) return { name: 'withoutAccount', identity };
@@ -63,6 +68,11 @@ function App(): JSX.Element {
   if (access.data.name === 'withoutAccount') {
     const notice = <StoredKeyAccount identity={access.data.identity} onAdded={reopen} />;
     return <Restore onRestored={reopen} notice={notice} />;
+  }
+  if (access.data.name === 'applied') {
+    const { identity, application } = access.data;
+    const notice = <ApplicationStatus identity={identity} application={application} onEnded={reopen} />;
+    return <Restore onRestored={reopen} notice={notice} hasApplied />;
   }
   const { identity, account } = access.data;
   return <Shell key={identity.publicKey + account} account={account} identity={identity} reopen={reopen} bids={bids} />;

@@ -6,6 +6,7 @@ import { useAction, useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { type Identity, loadKey, setPin, unlockKey } from '../shared/keystore.ts';
 import { Button, Empty, ErrorNotice, Field, Form, Page, toast } from '../shared/ui/index.ts';
+import { ApplyButton } from './apply.tsx';
 import { MINUTE, type Session, useWallet } from './context.ts';
 import { EarlierWallets } from './earlier-wallets.tsx';
 import { bind, useInput } from './fields.tsx';
@@ -93,6 +94,7 @@ export function Unlock({ onUnlocked }: { onUnlocked: (identity?: Identity) => vo
           <summary>{t.forgot}</summary>
           <div class="stack">
             <RestoreForm onRestored={onUnlocked} />
+            <ApplyButton kind="recovery" onApplied={onUnlocked} />
           </div>
         </details>
       </div>

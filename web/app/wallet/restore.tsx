@@ -1,16 +1,18 @@
 // Opening a wallet on this device, from its recovery phrase or a key file.
-import { ProblemError } from '@syndic/sdk';
 import type { ComponentChildren, JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { errorText, UserError } from '../shared/errors.ts';
-import { useAction } from '../shared/hooks.ts';
+import { useAction, useRoute } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { addAccount, type Identity, importKey } from '../shared/keystore.ts';
-import { ledger, ledgerAs } from '../shared/ledger.ts';
-import { publicKeyOf, signerOf } from '../shared/secrets.ts';
+import { ledger } from '../shared/ledger.ts';
+import { publicKeyOf } from '../shared/secrets.ts';
 import { Button, Empty, ErrorNotice, Field, Form, Notice, Page, Segmented } from '../shared/ui/index.ts';
+import { HandOff } from '../shared/ui/hand-off.tsx';
 import { KeyFileField } from '../shared/ui/key-file-field.tsx';
+import { ApplyButton } from './apply.tsx';
 import { markBackedUp } from './backup.tsx';
+import { controls } from './controls.ts';
 import { EarlierWallets } from './earlier-wallets.tsx';
 import { AccountField, readAccount, useInput } from './fields.tsx';
 import { words } from './words.ts';
@@ -18,7 +20,7 @@ import { words } from './words.ts';
 const t = defineMessages(
   {
     none: 'No wallet on this device yet',
-    noneHint: 'Claim a gift or voucher that somebody sent you, and a wallet is made for you.',
+    noneHint: 'Ask the bank for one, or claim a gift that somebody sent you.',
     restore: 'Already have one?',
     phrase: 'Recovery phrase',
     file: 'Key file',
@@ -32,7 +34,7 @@ const t = defineMessages(
   },
   {
     none: '本机还没有卡包',
-    noneHint: '打开好友或商家发来的链接，领取红包或卡券，即可自动开通。',
+    noneHint: '可以向银行申请开通，也可以领取好友或商家发来的红包、卡券，自动开通。',
     restore: '已有卡包？',
     phrase: '助记词',
     file: '密钥文件',
@@ -49,17 +51,6 @@ const t = defineMessages(
 /** The accounts that gift claims have opened for a key. */
 export async function accountsOfKey(key: string): Promise<string[]> {
   return (await ledger.get('/v1/wallets/{key}', { path: { key } })).accounts;
-}
-
-async function controls(seed: Uint8Array, account: string): Promise<boolean> {
-  const signer = await signerOf(seed);
-  try {
-    const { keys } = await ledgerAs(account, signer).get('/v1/accounts/{account}', { path: { account } });
-    return keys.some(({ key }) => key === signer.publicKey);
-  } catch (error) {
-    if (error instanceof ProblemError && [401, 403, 404].includes(error.status)) return false;
-    throw error;
-  }
 }
 
 interface AccountFormProps {
@@ -162,9 +153,13 @@ interface Props {
   /** Has no identity after a switch to an earlier wallet, which may be locked. */
   onRestored: (identity?: Identity) => void;
   notice?: ComponentChildren;
+  /** A request to the bank is open already. */
+  hasApplied?: boolean;
 }
 
-export function Restore({ onRestored, notice }: Props): JSX.Element {
+export function Restore({ onRestored, notice, hasApplied }: Props): JSX.Element {
+  // The hand-off follows the address.
+  useRoute();
   return (
     <Page title={words.wallet}>
       <div class="stack">
@@ -173,9 +168,12 @@ export function Restore({ onRestored, notice }: Props): JSX.Element {
             {t.noneHint}
           </Empty>
         )}
+        {!hasApplied && <ApplyButton kind="account" onApplied={onRestored} />}
+        <HandOff path={`wallet${location.hash}`} />
         <EarlierWallets onSwitched={onRestored} />
         <h2>{t.restore}</h2>
         <RestoreForm onRestored={onRestored} />
+        {!hasApplied && <ApplyButton kind="recovery" onApplied={onRestored} />}
       </div>
     </Page>
   );

@@ -5,6 +5,7 @@ import { AgreementScreen, Agreements } from './agreements.tsx';
 import { AuctionScreen } from './auction.tsx';
 import { Backup } from './backup.tsx';
 import { CardScreen } from './card.tsx';
+import { Cash } from './cash.tsx';
 import { CodeScreen } from './code.tsx';
 import { SentGift } from './gift.tsx';
 import { Give } from './give.tsx';
@@ -16,6 +17,7 @@ import { Me, NameScreen, OtherWallet } from './me.tsx';
 import { OfferScreen } from './offer.tsx';
 import { PasskeyScreen } from './passkey-screen.tsx';
 import { Pay, PayCode } from './pay.tsx';
+import { NewPaymentCode, PaymentCodeScreen } from './payment-code.tsx';
 import { PinScreen } from './pin.tsx';
 import { NewRequest, Receive } from './receive.tsx';
 import { RequestScreen } from './request.tsx';
@@ -34,6 +36,9 @@ const SCREENS = new Map<string, (argument: string) => JSX.Element>([
   ['pay', (asset) => <Pay asset={asset} />],
   ['pay-to', (account) => <Pay to={account} />],
   ['pay-code', (code) => <PayCode text={textOfRoutePart(code)} />],
+  ['payment-code', (until) => (until ? <PaymentCodeScreen until={until} /> : <NewPaymentCode />)],
+  ['top-up', () => <Cash kind="top-up" />],
+  ['pay-out', () => <Cash kind="pay-out" />],
   ['receive', () => <Receive />],
   ['new-request', (asset) => <NewRequest asset={asset} />],
   ['request', (id) => <RequestScreen id={id} />],

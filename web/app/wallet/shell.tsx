@@ -7,6 +7,7 @@ import { defineMessages } from '../shared/i18n.ts';
 import { chainId, isConnected, ledgerAs } from '../shared/ledger.ts';
 import { ErrorNotice, Loading, Notice, Page } from '../shared/ui/index.ts';
 import { availableOf, loadHoldings, type Sum } from './assets.ts';
+import { sendUnsent } from './cash-requests.ts';
 import { type Session, WalletContext } from './context.ts';
 import { coversScreen, FlowView, useFlow } from './flow.tsx';
 import { OfflineWallet, saveSnapshot } from './offline.tsx';
@@ -25,6 +26,14 @@ const t = defineMessages(
 const REFRESH_EVERY = 3000;
 const OWNER_EVERY = 15_000;
 
+async function loadOwner({ client, account }: Session) {
+  const [{ label, status }, recovery] = await Promise.all([
+    client.get('/v1/accounts/{account}', { path: { account } }),
+    client.find('/v1/accounts/{account}/key-recovery', { path: { account } }),
+  ]);
+  return { label, status, recovery };
+}
+
 export function Shell(props: Omit<Session, 'client'> & { bids: SealedBid[] }): JSX.Element {
   const { account, identity, reopen } = props;
   const client = useMemo(() => ledgerAs(account, identity.signer), [account, identity.signer]);
@@ -35,8 +44,9 @@ export function Shell(props: Omit<Session, 'client'> & { bids: SealedBid[] }): J
 
   const { round } = flow;
   const isOnline = useObservable(isConnected);
-  const loadOwner = () => client.get('/v1/accounts/{account}', { path: { account } });
-  const owner = useLoad(loadOwner, [round], { every: OWNER_EVERY });
+  const owner = useLoad(() => loadOwner(session), [round], { every: OWNER_EVERY });
+  // The pay-out screen reports a request that cannot be sent.
+  useLoad(() => sendUnsent(session), []);
   // The status gives the node's clock and public address, which deadlines and links need.
   const loadBalances = async () => (await Promise.all([loadHoldings(client, account), chainId()]))[0];
   const balances = useLoad(loadBalances, [round], { every: REFRESH_EVERY });
@@ -46,7 +56,7 @@ export function Shell(props: Omit<Session, 'client'> & { bids: SealedBid[] }): J
   const reserved = balances.data?.map(({ asset, held }) => `${asset}:${held}`).join();
   const reservations = useLoad(async () => balances.data && loadReservations(client, account), [reserved]);
   const holdings = useLatest(balances.data);
-  const { label = '', status = 'active' } = useLatest(owner.data) ?? {};
+  const { label = '', status = 'active', recovery } = useLatest(owner.data) ?? {};
   const listed = useLatest(reservations.data) ?? [];
 
   if (!holdings) {
@@ -68,9 +78,10 @@ export function Shell(props: Omit<Session, 'client'> & { bids: SealedBid[] }): J
       return needed > 0n && availableOf(holdings, of.asset) - amount < needed;
     });
   const { review, perform } = flow;
-  const state = { label, status, holdings, reservations: listed, reservationsError: reservations.error, bids };
+  const state = { label, status, recovery, holdings, bids, isFlowShown: coversScreen(flow) };
+  const reserves = { reservations: listed, reservationsError: reservations.error };
   return (
-    <WalletContext.Provider value={{ ...session, ...state, go, review, perform }}>
+    <WalletContext.Provider value={{ ...session, ...state, ...reserves, go, review, perform }}>
       <div key={`${round} ${route}`} hidden={coversScreen(flow)}>
         {screenOf(route)}
       </div>

@@ -29,6 +29,10 @@ export const words = defineMessages(
     earlierKey: 'an earlier key',
     codeNeedsConnection: 'You are offline. A code for the till needs a connection.',
     shop: 'Shop',
+    paymentCode: 'Payment code',
+    topUp: 'Top up',
+    payOut: 'Pay out',
+    noMoney: 'You have no money available',
   },
   {
     wallet: '卡包',
@@ -57,5 +61,9 @@ export const words = defineMessages(
     earlierKey: '以前的密钥',
     codeNeedsConnection: '当前没有网络，联网后才能出示券码或付款码。',
     shop: '商户',
+    paymentCode: '付款码',
+    topUp: '充值',
+    payOut: '提现',
+    noMoney: '暂无可用余额',
   },
 );

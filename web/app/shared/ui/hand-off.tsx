@@ -1,8 +1,8 @@
 // "Continue in my wallet". A browser keeps each bank's storage apart, so a link is taken to the bank that has the wallet.
 import { useState } from 'preact/hooks';
+import { loadBank } from '../bank.ts';
 import { useLoad } from '../hooks.ts';
 import { defineMessages } from '../i18n.ts';
-import { ledger } from '../ledger.ts';
 import { local } from '../store.ts';
 import { Button, CopyButton } from './button.tsx';
 import { Row, Text } from './content.tsx';
@@ -32,7 +32,7 @@ const CHOICE = 'syndic.wallet-bank';
 
 /** A gift's secret goes to the chosen address, so addresses come only from the node, never from a link. */
 async function loadBanks() {
-  const { wallets } = await ledger.get('/v1/bank');
+  const { wallets } = await loadBank();
   return wallets.filter(({ public_url: url }) => /^https?:\/\//.test(url));
 }
 

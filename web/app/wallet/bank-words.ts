@@ -1,0 +1,33 @@
+// What the wallet says about requests to its bank.
+import { defineMessages } from '../shared/i18n.ts';
+
+export const requestStatuses = defineMessages<Record<string, string>>(
+  {
+    pending: 'Waiting for the bank',
+    'awaiting-approval': 'Being approved',
+    approved: 'Done',
+    declined: 'Declined',
+    expired: 'Expired without an answer',
+  },
+  { pending: '等待银行处理', 'awaiting-approval': '银行复核中', approved: '已完成', declined: '未通过', expired: '已超时未处理' },
+);
+
+export const declineReasons = defineMessages<Record<string, string>>(
+  {
+    details: 'The details were incomplete or wrong.',
+    identity: 'The bank could not confirm your identity.',
+    duplicate: 'It repeats another request.',
+    funds: 'The money was not there.',
+    other: 'Ask your bank for the reason.',
+  },
+  {
+    details: '资料不完整或有误。',
+    identity: '银行未能核实你的身份。',
+    duplicate: '与另一笔申请重复。',
+    funds: '款项未到位。',
+    other: '具体原因请咨询银行。',
+  },
+);
+
+export const isOpenRequest = ({ status }: { status: string }): boolean =>
+  status === 'pending' || status === 'awaiting-approval';
