@@ -8,7 +8,7 @@ use syndic_api_schema::payment_check::{KEY_CHECKS, RECENT_PAYMENTS_QUERY, Recent
 use syndic_api_schema::payment_record::PaymentRecordKind;
 use syndic_api_schema::payment_status::{PENDING_PAYMENTS, REFUSED_PAYMENTS, TrackedPaymentPage};
 use syndic_types::calendar::Period;
-use syndic_types::families::{approvals, mandate, payout, standing_order};
+use syndic_types::families::{approvals, mandate, payout, restricted_key, standing_order};
 use syndic_types::instruction::{Actor, Order, PaymentId};
 use syndic_types::receipt_tree::{ReceiptPath, receipts_root};
 use syndic_types::state::StateKey;
@@ -86,6 +86,38 @@ async fn a_request_awaits_its_key_says_why_it_is_blocked_and_is_hidden_from_its_
     assert_eq!(doors.world.get::<ApprovalRequest>(&one).await.executed_in.unwrap().0, executed.0);
     assert!(doors.world.get::<ApprovalPage>("/v1/approvals?open=true").await.requests.is_empty());
     assert_eq!(open_items(&doors.world).await, json!([]));
+}
+
+#[tokio::test]
+async fn a_request_of_an_officer_awaits_the_other_officers() {
+    let (mut world, terms) = (World::new().await, terms(transfer(1, 2, 5)));
+    let officer = restricted_key::Terms {
+        permissions: List::try_from(vec![restricted_key::Permission::Officer]).unwrap(),
+        daily_limits: List::new(),
+        asset_prefix: "".parse().unwrap(),
+        until: in_an_hour(),
+        label: "".parse().unwrap(),
+    };
+    let (by, other) = (key(20).public(), key(21).public());
+    let grant = |key| -> Instruction {
+        restricted_key::Instruction::Grant(restricted_key::Key { owner: terms.owner, key }, officer.clone()).into()
+    };
+    apply(&mut world, vec![grant(by), grant(other)]).await;
+    let keys: Value = world.get(&format!("/v1/restricted-keys?owner={}", account(1))).await;
+    assert_eq!(keys["keys"][0]["terms"]["permissions"], json!([]), "clients of release 0.2.0 can read it");
+    assert_eq!(keys["keys"][0]["all_permissions"], json!(["officer"]));
+
+    let steps: Vec<Instruction> = vec![
+        approvals::Instruction::Submit { terms: terms.clone(), by }.into(),
+        approvals::Instruction::Approve { terms, keys: List::try_from(vec![by]).unwrap() }.into(),
+    ];
+    let (instructions, signers) = (List::try_from(steps).unwrap(), List::try_from(vec![by]).unwrap());
+    let content = Transaction { instructions, signers, ..world.pay(1, None).content };
+    world.submit_directly(content.sign(&[key(20)])).await;
+    world.step();
+    let listed = world.get::<ApprovalPage>(&format!("/v1/approvals?key={other}")).await.requests;
+    assert_eq!((listed.len(), listed[0].awaited.len(), listed[0].weight_missing), (1, 1, 1));
+    assert!(world.get::<ApprovalPage>(&format!("/v1/approvals?key={by}")).await.requests.is_empty());
 }
 
 #[tokio::test]
