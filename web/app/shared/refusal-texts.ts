@@ -132,6 +132,8 @@ export const REFUSAL_TEXTS: Record<string, readonly [en: string, zh: string]> = 
     'This voucher cannot be passed on again. It can still be used.',
     '该券已达转赠次数上限，只能自己使用。',
   ],
+  payment_code_limit: ['This payment code cannot pay that amount.', '该金额超出付款码的免密额度。'],
+  payment_code_used: ['This payment code has already been used.', '该付款码已使用。'],
   points_expired: ['Some of these points have expired.', '部分积分已过期。'],
   price_higher: ['The bid is below the current price.', '出价低于当前价格。'],
   principal_due: [
