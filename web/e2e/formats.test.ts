@@ -162,6 +162,11 @@ test('a recovery phrase is BIP-39, and its faults are named', () => {
   assert.throws(() => seedOfPhrase(phrase.replace('art', 'arts')), /Word 24/);
   assert.throws(() => seedOfPhrase(phrase.replace('art', '')), /has 23/);
   assert.throws(() => seedOfPhrase(phrase.replace('art', 'zoo')), /wrong or out of order/);
+  // BIP-39 gives the same indexes in every language: 0, and 102 for the last word.
+  const chinese = phraseOf(new Uint8Array(32), 'zh');
+  assert.equal(chinese, `${'的 '.repeat(23)}性`);
+  assert.deepEqual(seedOfPhrase(chinese.replace(/ /g, '')), new Uint8Array(32));
+  assert.throws(() => seedOfPhrase(chinese.replace('性', 'art')), /Word 24/);
 });
 
 test('derived secrets never change, because links in circulation depend on them', () => {

@@ -46,7 +46,10 @@ browserTest('a voucher shows its terms, is claimed with one tap, and survives a 
   ];
   for (const text of expected) assert.ok((await card.innerText()).includes(text), text);
   assert.match(await card.innerText(), /Valid until 15 Jan \d{4}, 12:00/);
-  assert.equal(page.url(), `${network.publicUrl}/gift`);
+  // A chat's menu forwards the address and the title.
+  const address = `${network.publicUrl}/gift?g=${gift.key.replace('ed25519:', '')}&l=en#${gift.secret}`;
+  assert.equal(page.url(), address);
+  await eventually(async () => assert.equal(await page.title(), 'A gift for you: Winter coffee'));
   await checkScreen(page, 'gift-voucher');
 
   const sent: string[] = [];
@@ -54,7 +57,7 @@ browserTest('a voucher shows its terms, is claimed with one tap, and survives a 
   await page.reload();
   await button(page, 'Copy link').click();
   await button(page, 'Copied').waitFor();
-  assert.equal(await page.evaluate(() => navigator.clipboard.readText()), gift.url);
+  assert.equal(await page.evaluate(() => navigator.clipboard.readText()), address);
   assert.deepEqual(await claimsOf(gift.key), []);
   await button(page, 'Claim').dblclick();
   await see(page, 'It is in your wallet');
@@ -66,7 +69,7 @@ browserTest('a voucher shows its terms, is claimed with one tap, and survives a 
   await page.reload();
   await see(page, 'It is in your wallet');
 
-  const late = await open(gift.url, { dark: true });
+  const late = await open(page.url(), { dark: true });
   await see(late.page, 'This gift was already claimed.');
   assert.equal(await button(late.page, 'Claim').count(), 0);
   await checkScreen(late.page, 'gift-voucher-taken-dark');
@@ -132,6 +135,32 @@ browserTest('a second link in the same tab shows and claims the second gift', as
   assert.equal(await balanceOf((await claimsOf(second.key))[0]?.by ?? ''), 300n);
 });
 
+browserTest('a link of another bank continues in the wallet that the phone already has', async ({ open }) => {
+  const [giver, holder] = await Promise.all([
+    newAccount({ funds: 800n, institution: network.otherInstitution }),
+    newAccount(),
+  ]);
+  const gift = await newGift(giver, { amount: 800n });
+  const initScript = (): void => void Object.defineProperty(navigator, 'userAgent', { value: 'MicroMessenger/8.0' });
+  const { page } = await open('gift', { identity: holder, initScript });
+  await page.goto(`${network.prefixedUrl}/gift#${gift.secret}`);
+  await see(page, 'choose “Open in browser”');
+  await button(page, 'I have a wallet at another bank').click();
+  const bank = page.getByRole('link', { name: /Bank AB/ });
+  await bank.waitFor();
+  await checkScreen(page, 'gift-hand-off');
+  await bank.click();
+  await see(page, `It goes into your wallet, ${holder.account}`);
+  await button(page, 'Open').click();
+  await see(page, 'It is in your wallet');
+  assert.equal(await balanceOf(holder.account), 800n);
+
+  // The other bank's pages remember the choice.
+  await page.goto(`${network.prefixedUrl}/wallet#/activity`);
+  await page.getByRole('link', { name: 'Continue in my wallet at Bank AB' }).click();
+  await see(page, 'Gift received');
+});
+
 browserTest('links that a chat damaged work, or say what is wrong', async ({ open }) => {
   const { secret, url } = await newGift(await newAccount({ funds: 700n }), { amount: 700n });
   const { page } = await open('gift');
@@ -140,10 +169,12 @@ browserTest('links that a chat damaged work, or say what is wrong', async ({ ope
     await page.goto('about:blank');
     await page.goto(`${network.publicUrl}/${path}`);
     await see(page, expected);
-    assert.ok(!page.url().includes('#'), path);
+    if (expected === '€7.00') assert.equal(new URL(page.url()).hash, `#${secret}`, path);
   };
   const working = [`gift#${secret}).`, `gift#${secret}。快来领`, `gift?from=chat#${secret}?utm_source=chat`];
-  for (const path of [...working, `gift/#${secret}`, `GIFT#${secret.toUpperCase()}`]) await visit(path, '€7.00');
+  for (const path of [...working, `gift/#${secret}`, `GIFT#${secret.toUpperCase()}`, `gift%23${secret}`]) {
+    await visit(path, '€7.00');
+  }
   await visit(`gift#${secret.slice(0, 20)}z${secret.slice(21)}`, 'only digits and the letters a to f');
   await visit(`gift#${secret.startsWith('0') ? '1' : '0'}${secret.slice(1)}`, 'There is no such gift');
   await visit(`gift#${secret.slice(0, 40)}…`, 'has 40 of its 64 characters');
@@ -253,7 +284,7 @@ browserTest(
     const { page } = await open(`gift#${gift.secret}`, { identity: holder, localStorage, prefix: true });
     await button(page, 'Open').click();
     await see(page, 'It is in your wallet');
-    assert.equal(page.url(), `${network.prefixedUrl}/gift`);
+    assert.ok(page.url().startsWith(`${network.prefixedUrl}/gift?g=`), page.url());
     await eventually(async () => assert.equal(await balanceOf(holder.account), 250n));
     const stored = await page.evaluate(async () => {
       const result = <T>(request: IDBRequest<T>) =>

@@ -161,3 +161,31 @@ browserTest('swaps are offered and taken, and bids placed, after a confirmation'
   await see(page, 'You won this auction for €9.00');
   assert.deepEqual([await balanceOf(buyer.account, asset), await balanceOf(buyer.account)], [5n, 2400n]);
 });
+
+browserTest('an offer ends with its voucher, and an expired voucher cannot be bought', async ({ open }) => {
+  const until = inMilliseconds(1_800_000);
+  const [{ customer, asset }, buyer] = await Promise.all([
+    customerWithVouchers(1n, { name: 'Dinner for two', until }),
+    newAccount({ funds: 5000n }),
+  ]);
+  const { page } = await open(`wallet#/new-auction/${asset}`, { identity: customer });
+  for (const label of ['How much you give', 'Lowest price', 'Minimum raise']) await fill(page, label, '1');
+  await press(page, 'Continue');
+  await see(page, 'The voucher would expire before the winner could use it');
+  await visit(page, `/new-offer/${asset}`);
+  await fill(page, 'How much you want', '40');
+  await fill(page, 'How much you give', '1');
+  await press(page, 'Continue');
+  await confirm(page, 'Publish the offer', 'Your offer is published');
+  const offer = (await api.get('/v1/offers')).offers.find(({ from }) => from === customer.account);
+  assert.equal(offer?.until, String(until));
+
+  const { page: other } = await open(`wallet#offer=${offer?.offer}`, { identity: buyer });
+  await press(other, 'Swap');
+  await see(other, 'The voucher that you get expires in');
+  // The confirmation stays open until the voucher has expired by the page's clock.
+  await other.evaluate((now) => void (Date.now = () => now), Number(until) + 60_000);
+  await press(other, 'Swap now');
+  await other.getByRole('dialog').getByText('This voucher has expired').waitFor();
+  assert.equal(await balanceOf(buyer.account), 5000n);
+});

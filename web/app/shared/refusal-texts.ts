@@ -109,6 +109,11 @@ export const REFUSAL_TEXTS: Record<string, readonly [en: string, zh: string]> = 
   no_payment: ['This payment cannot be refunded.', '这笔付款无法退款。'],
   no_redeemer: ['This shop does not accept this voucher.', '本店不在该券的适用门店内。'],
   no_request: ['This payment request does not exist.', '收款单不存在。'],
+  key_recovery_too_early: ['The waiting period is not over yet. Try again after it.', '等待期尚未结束，请到期后再试。'],
+  no_key_recovery: [
+    'No recovery of this account is pending: it was stopped, completed or has expired.',
+    '该账户没有进行中的找回，可能已被终止、已完成或已过期。',
+  ],
   no_restricted_key: ['This key was already removed.', '该密钥已被移除。'],
   no_sealed_bid: ['There is no such sealed bid to reveal.', '没有可揭标的出价。'],
   no_standing_order: ['This standing order does not exist or has ended.', '定期转账不存在或已结束。'],

@@ -30,6 +30,8 @@ export interface OpenOptions {
   /** Stores a key as the pages of release 0.1 did. */
   identity?: { account: string; seed: Uint8Array };
   localStorage?: Record<string, string>;
+  /** Lets the wallet install its service worker. Chromium refuses one from the test network's TLS listeners. */
+  serviceWorker?: boolean;
   /** Runs in every tab before the page's own scripts. */
   initScript?: () => void;
 }
@@ -93,7 +95,7 @@ function watch(context: BrowserContext, faults: string[]): void {
     if (isFault) faults.push(`console error: ${message.text()}`);
   });
   context.on('request', (request) => {
-    if (request.isNavigationRequest()) return;
+    if (request.serviceWorker() || request.isNavigationRequest()) return;
     const isForeign = new URL(request.url()).origin !== new URL(request.frame().url()).origin;
     if (isForeign) faults.push(`request to another origin: ${request.url()}`);
   });
@@ -112,6 +114,7 @@ async function newContext(url: URL, options: OpenOptions): Promise<BrowserContex
     reducedMotion: 'reduce',
     // The test network has its own certificate authority.
     ignoreHTTPSErrors: true,
+    serviceWorkers: options.serviceWorker ? 'allow' : 'block',
     permissions: ['clipboard-read', 'clipboard-write', ...(process.env.SYNDIC_PAGES ? ['local-network-access'] : [])],
     storageState: { cookies: [], origins: [{ origin: url.origin, localStorage: storedItems(url, options) }] },
   });

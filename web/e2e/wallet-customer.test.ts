@@ -1,0 +1,186 @@
+// A customer without a command line: the payment code, requests to the bank, the passkey and the offline wallet.
+import assert from 'node:assert/strict';
+import * as sdk from '@syndic/sdk';
+import { payWithCode, readPaymentCode } from '../app/shared/payment-code.ts';
+import { operatorKeyFile } from './harness/fixtures.ts';
+import { api, balanceOf, browserTest, cli, eventually, network, operator, readQr, send } from './harness/index.ts';
+import { newAccount, newMerchant } from './harness/index.ts';
+import { button, check, closeResult, confirm, customerWithVouchers, fill, follow } from './wallet-steps.ts';
+import { inMilliseconds, press, see, visit } from './wallet-steps.ts';
+
+const { currency: asset } = network;
+
+browserTest('a payment code pays once within its limit, and asks above it', async ({ open }) => {
+  const [customer, shop] = await Promise.all([newAccount({ funds: 9000n }), newMerchant({ label: 'Lotus Café' })]);
+  const { page } = await open('wallet', { identity: customer });
+  const showCode = async () => {
+    await press(page, 'Show the code');
+    const code = readPaymentCode(await readQr(page.getByRole('img', { name: 'Payment code' })), network.chain);
+    const signer = await sdk.signerFromSeed(code.seed);
+    const take = async (amount: bigint) =>
+      (await api.send([payWithCode(code, { to: shop.account, asset, amount })], [signer])).state;
+    return { reference: code.reference, take };
+  };
+  await follow(page, 'Payment code');
+  await fill(page, 'Pay without asking, up to', '20');
+  await check(page, 'payment-code-limit');
+  const first = await showCode();
+  await check(page, 'payment-code');
+  assert.equal(await first.take(2001n), 'refused');
+  assert.equal(await first.take(1250n), 'applied');
+  assert.equal(await first.take(100n), 'refused');
+  await page.getByRole('dialog', { name: 'Paid' }).filter({ hasText: 'Lotus Café' }).getByText('€12.50').waitFor();
+  await closeResult(page);
+
+  await follow(page, 'Payment code');
+  assert.equal(await page.getByLabel('Pay without asking, up to').inputValue(), '20.00');
+  const second = await showCode();
+  const charge = { to: shop.account, from: customer.account, asset, amount: 3000n, times: 1, note: '' };
+  const until = inMilliseconds(600_000);
+  await send([{ type: 'RequestCreate', ...charge, reference: second.reference, until }], [shop.signer]);
+  await see(page, 'Nothing has been paid yet');
+  await check(page, 'payment-code-charge');
+  await press(page, 'Continue');
+  assert.match(await page.getByRole('dialog').innerText(), /€30\.00\s+Shop\s+Lotus Café/);
+  await confirm(page, 'Pay now', 'Paid');
+  assert.equal(await second.take(100n), 'refused');
+  assert.equal(await balanceOf(shop.account), 4250n);
+  await press(page, 'Activity');
+  await see(page, 'Lotus Café');
+});
+
+browserTest('currencies come first, and a hold and a freeze are shown', async ({ open }) => {
+  const [customer, shop, bank] = await Promise.all([
+    newAccount({ funds: 5000n }),
+    newMerchant({ label: 'Lotus Café' }),
+    operator(),
+  ]);
+  const { account } = customer;
+  const bond = { asset: `BOND${shop.prefix}`, issuer: network.institution, decimals: 0, name: 'Bond 2030' };
+  const flags = { multipleCaptures: false, allowIncrease: false, payerMayRelease: false };
+  const terms = { asset, expires: inMilliseconds(3_600_000), remittance: '', ...flags };
+  const hold = { payer: account, payee: shop.account, reference: 'order-1' };
+  await send(
+    [
+      { type: 'AssetCreate', ...bond, kind: 'Currency', powers: { freeze: 'Never' } },
+      { type: 'AssetMint', asset: bond.asset, to: account, amount: 10n },
+      { type: 'Hold', hold, action: { type: 'Reserve', amount: 2000n, terms } },
+      { type: 'AccountFreeze', account, grade: 'HoldNew', reason: 'review' },
+    ],
+    [bank, customer.signer],
+  );
+  const { page } = await open('wallet', { identity: customer, language: 'zh' });
+  await see(page, '账户已被开户银行冻结');
+  assert.match(await page.locator('.wallet-balance').first().innerText(), /€30\.00\s+欧元/);
+  await check(page, 'frozen');
+  await visit(page, '/pay');
+  assert.equal(await page.getByLabel('付款方式').inputValue(), asset);
+  await visit(page, '/reserved');
+  await page.getByRole('listitem').filter({ hasText: 'Lotus Café · order-1' }).getByText('€20.00').waitFor();
+});
+
+browserTest('a wallet is opened, topped up and paid out through the bank', async ({ open }) => {
+  const [bank, officer] = await Promise.all([operator(), sdk.generateSigner()]);
+  const enrolment = ['--role', 'officer', '--label', 'Officer 9', '--key', operatorKeyFile()];
+  await cli('staff', 'add', network.institution, officer.publicKey, ...enrolment);
+  const openRequests = async (matches: (request: sdk.Api['BankRequest']) => boolean) =>
+    (await api.get('/v1/bank-requests', { query: { open: true } })).requests.filter(matches);
+  const approve = async (
+    matches: (request: sdk.Api['BankRequest']) => boolean,
+    carryOut: (request: sdk.Api['BankRequest']) => sdk.Instruction,
+  ) => {
+    const request = await eventually(async () => (await openRequests(matches))[0] ?? assert.fail('no request'));
+    await send([sdk.idempotencyKey({ by: request.decided_by, key: request.reference }), carryOut(request)], [bank]);
+    return request;
+  };
+
+  const { page, loseAnswers } = await open('wallet');
+  await press(page, 'Create a wallet');
+  await fill(page, 'Full name', 'Dana Murphy');
+  await fill(page, 'Phone or email', 'dana@example.org');
+  await check(page, 'apply');
+  await press(page, 'Ask the bank');
+  await see(page, 'Waiting for the bank');
+  await check(page, 'applied');
+  const { account } = await approve(
+    ({ name }) => name === 'Dana Murphy',
+    ({ account, key }) => ({ type: 'AccountOpen', account, keys: sdk.singleKey(key), label: '' }),
+  );
+  const isOwn = (request: sdk.Api['BankRequest']) => request.account === account;
+  await page.reload();
+
+  await follow(page, 'Top up');
+  await fill(page, 'Amount', '40');
+  await button(page, 'Ask the bank').dblclick();
+  await see(page, 'Waiting for the bank');
+  await check(page, 'top-up');
+  assert.equal((await openRequests(isOwn)).length, 1);
+  await approve(isOwn, () => ({ type: 'AssetMint', asset, to: account, amount: 4000n }));
+
+  await visit(page, '/pay-out');
+  await fill(page, 'Amount', '15');
+  await fill(page, 'Where to pay it', 'Cash at Station Road');
+  await press(page, 'Continue');
+  await check(page, 'pay-out-confirm');
+  // The page is closed after the money is reserved and before the bank has the request.
+  const restore = await loseAnswers(/\/v1\/transactions/);
+  await press(page, 'Reserve and ask the bank');
+  await eventually(async () => assert.equal(await balanceOf(account), 2500n));
+  await page.goto('about:blank');
+  await restore();
+  await page.goto(`${network.publicUrl}/wallet`);
+  await see(page, 'Waiting for the bank');
+  await check(page, 'pay-out');
+  const paid = await approve(isOwn, ({ decided_by: payee, reference }) => ({
+    type: 'Hold',
+    hold: { payer: account, payee, reference },
+    action: { type: 'Capture', sequence: 1, amount: 1500n, isFinal: true },
+  }));
+  assert.equal(paid.note, 'Cash at Station Road');
+  assert.deepEqual(await api.balance(account, asset), { available: 2500n, held: 0n });
+});
+
+browserTest('a passkey unlocks the wallet, also offline, and the PIN is its fallback', async ({ open }) => {
+  const { customer } = await customerWithVouchers(1n, { name: 'Free coffee' });
+  // A passkey needs a domain name, and a service worker a secure origin.
+  const url = `${network.loopbackUrl.replace('127.0.0.1', 'localhost')}/wallet`;
+  const { page, context, setOffline } = await open(`${url}#/passkey`, { identity: customer, serviceWorker: true });
+  const browser = await context.newCDPSession(page);
+  await browser.send('WebAuthn.enable');
+  const device = { hasResidentKey: true, hasUserVerification: true, isUserVerified: true };
+  const addAuthenticator = (hasPrf: boolean) =>
+    browser.send('WebAuthn.addVirtualAuthenticator', {
+      options: { protocol: 'ctap2', ctap2Version: 'ctap2_1', transport: 'internal', hasPrf, ...device },
+    });
+  await press(page, 'Set a PIN');
+  await fill(page, 'New PIN', '246813');
+  await fill(page, 'Repeat the PIN', '246813');
+  await press(page, 'Set the PIN');
+
+  const withoutPrf = await addAuthenticator(false);
+  await press(page, 'Add a passkey');
+  await see(page, 'No passkey was added');
+  await check(page, 'passkey');
+  await browser.send('WebAuthn.removeVirtualAuthenticator', withoutPrf);
+  const authenticator = await addAuthenticator(true);
+  await press(page, 'Add a passkey');
+  await see(page, 'The passkey is added');
+
+  await page.evaluate(async () => void (await navigator.serviceWorker.ready));
+  await setOffline(true);
+  await page.reload();
+  await button(page, 'Unlock with a passkey').waitFor();
+  await check(page, 'locked-passkey');
+  await press(page, 'Unlock with a passkey');
+  for (const text of ['You are offline', '€50.00', 'Free coffee']) await see(page, text);
+  await check(page, 'offline');
+  await setOffline(false);
+
+  await press(page, 'Lock now');
+  await browser.send('WebAuthn.clearCredentials', authenticator);
+  await press(page, 'Unlock with a passkey');
+  await see(page, 'The passkey did not unlock the wallet');
+  await fill(page, 'PIN', '246813');
+  await press(page, 'Unlock');
+  await see(page, 'Lock now');
+});
