@@ -12,6 +12,7 @@ import { money, parseAmount, percentOff } from '../app/shared/format.ts';
 import { setLanguage } from '../app/shared/i18n.ts';
 import { readKeyFile, writeKeyFile } from '../app/shared/keyfile.ts';
 import { readGiftLink } from '../app/shared/links.ts';
+import * as paymentCode from '../app/shared/payment-code.ts';
 import { phraseOf, seedOfPhrase } from '../app/shared/phrase.ts';
 import { newShortCode, readRedemptionCode } from '../app/shared/redemption-code.ts';
 import { REFUSAL_DETAILS, REFUSAL_TEXTS } from '../app/shared/refusal-texts.ts';
@@ -215,4 +216,17 @@ test('a shell reads each word of a command back as it was', () => {
   const printed = execFileSync('sh', ['-c', `printf '%s|' ${words.map(shellWord).join(' ')}`], { encoding: 'utf8' });
   assert.equal(printed, `${words.join('|')}|`);
   assert.equal(shellWord('AB11-1001'), 'AB11-1001');
+});
+
+test("a customer's payment code survives typing, and its key is bound to the account and the chain", () => {
+  setLanguage('en');
+  const code = paymentCode.derivePaymentCode(new Uint8Array(32), 'AB28-501', 5, 'c');
+  assert.equal(code.text, 'PAY:AB28-501:ZB0W-S598-Z6FS');
+  assert.deepEqual(paymentCode.readPaymentCode(` ${code.text.toLowerCase()}\n`, 'c'), code);
+  assert.notEqual(paymentCode.readPaymentCode(code.text, 'd').key, code.key);
+  assert.notEqual(paymentCode.readPaymentCode(code.text.replace('AB28-501', 'AB60-701'), 'c').key, code.key);
+  assert.equal(paymentCode.isPaymentCode(newShortCode()), false);
+  for (const damaged of [code.text.slice(0, -1), code.text.replace('501', '502'), `${code.text}:1`, 'PAY:']) {
+    assert.throws(() => paymentCode.readPaymentCode(damaged, 'c'), /incomplete or mistyped/);
+  }
 });
