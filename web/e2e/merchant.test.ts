@@ -3,11 +3,11 @@ import { readFile } from 'node:fs/promises';
 import * as sdk from '@syndic/sdk';
 import { Encrypter } from 'age-encryption';
 import type { Page } from 'playwright-core';
+import { approveShop, openRequests } from './desk-steps.ts';
 import {
   api,
   balanceOf,
   browserTest,
-  cli,
   eventually,
   type Holder,
   network,
@@ -35,6 +35,24 @@ async function claim(link: string, { account }: Holder): Promise<string> {
     [gift],
   );
   return outcome.state === 'refused' ? outcome.refusal.code : outcome.state;
+}
+
+/** Gives a customer a voucher and redeems it on a bill of 100. Returns `applied` or the code of the refusal. */
+async function redeem(shop: Holder, customer: Holder, asset: string, sale: string): Promise<string> {
+  await transfer(shop, customer.account, asset, 1n);
+  const code = await sdk.signerFromSeed(sdk.fromHex((await present(customer, asset)).hex));
+  const outcome = await api.send(
+    [{ type: 'VoucherAccept', code: code.publicKey, by: shop.account, spend: 10_000n, sale }],
+    [shop.signer, code],
+  );
+  return outcome.state === 'refused' ? outcome.refusal.code : outcome.state;
+}
+
+async function restrictedKeys(owner: string): Promise<[string, string][]> {
+  const { keys } = await api.get('/v1/restricted-keys', { query: { owner } });
+  const limitsOf = ({ daily_limits = [] }: sdk.Api['KeyTerms']): string =>
+    daily_limits.map(({ amount, asset }) => `${amount} ${asset}`).join();
+  return keys.map(({ terms }): [string, string] => [terms.permissions.join(), limitsOf(terms)]).sort();
 }
 
 const PASSPHRASE = 'correct horse 电池';
@@ -143,18 +161,29 @@ browserTest('reads a Chinese discount as 折, previews it, and checks the fundin
   await press(page, '创建活动');
   await shows(page, '备付金不足，还差 €4,800.00', '请勾选上方的确认项');
   await review(page, 'desk-new-campaign');
-  await fill(page, '发行数量', '4');
-  await shows(page, '备付金充足');
+  await fill(page, '活动预算（选填）', '49');
+  await shows(page, '预算不能低于');
+  await fill(page, '活动预算（选填）', '200');
+  await shows(page, '备付金充足', '本活动最多优惠 €200.00');
+  await page.getByLabel('叠加规则').selectOption('unlimited');
+  await shows(page, '整单都会免单');
+  await page.getByLabel('叠加规则').selectOption('campaign');
+  await fill(page, '开始日期（选填）', '2020-01-01');
+  await shows(page, '请选择从今天起一年内的日期');
+  const start = new Date(Date.now() + 3 * 86_400_000).toISOString().slice(0, 10);
+  await fill(page, '开始日期（选填）', start);
   await press(page, '创建活动');
   await shows(page, '可以分享了', '隔壁书店');
   const { terms, supply } = await voucherOf(`${shop.prefix}1`);
-  assert.deepEqual([terms.basis_points, terms.worth, supply], [2000, '5000', '4']);
+  assert.deepEqual([terms.basis_points, terms.worth, supply], [2000, '5000', '100']);
+  assert.deepEqual([terms.budget, terms.group], ['20000', `${shop.prefix}1`]);
+  assert.equal(Number(terms.from), await page.evaluate((day) => new Date(`${day}T00:00`).getTime(), start));
   assert.deepEqual(terms.redeemers, sdk.sortAccounts([shop.account, partner.account]));
 
   await transfer(shop, partner.account, network.currency, 5000n);
   await press(page, '营销活动');
   await page.reload();
-  await shows(page, '备付金不足，还差 €50.00');
+  await shows(page, '备付金不足，还差 €50.00', '未开始', '预算 €200.00，已用 €0.00', '可用余额 €150.00');
 });
 
 browserTest('prints codes again on another device, and pauses, tops up and takes back', async ({ open }) => {
@@ -224,10 +253,11 @@ browserTest('prints codes again on another device, and pauses, tops up and takes
 });
 
 browserTest(
-  "refuses the operator's key, and gives a shop without a grant the command for its bank",
+  "refuses the operator's key, asks the bank for a grant, and has safe defaults in every template",
   async ({ open }) => {
-    const [shop, customer, { page }] = await Promise.all([
+    const [shop, customer, friend, { page }] = await Promise.all([
       newAccount({ label: 'Bakery' }),
+      newAccount(),
       newAccount(),
       open('merchant'),
     ]);
@@ -244,14 +274,15 @@ browserTest(
     await press(page, 'Sign in');
     await shows(page, 'has not enabled campaigns');
     await review(page, 'desk-no-grant');
-    const [program, ...parameters] = (await page.locator('code').innerText()).split(' ');
-    assert.equal(program, 'syndic');
-    await cli(...parameters.slice(0, -1), operatorKeyFile());
-    await page.reload();
+    await fill(page, 'Phone or email', '+49 30 5550100');
+    await press(page, 'Ask the bank');
+    await shows(page, 'Your bank has the request');
+    const [request] = await openRequests(({ account }) => account === shop.account);
+    assert.ok(request);
+    await approveShop(request, 'BAKERY');
 
     const made: [string, string, bigint][] = [
       ['Minimum spend', 'Spend €100 or more', 1n],
-      ['Gift card', '€50', 5000n],
       ['Points', '100 points', 100n],
     ];
     for (const [index, [name, value, units]] of made.entries()) {
@@ -262,12 +293,53 @@ browserTest(
       assert.equal(await balanceOf(customer.account, `BAKERY${index + 1}`), units);
       await press(page, 'Campaigns');
     }
+    // A sale takes one voucher, whoever holds the others, and a customer uses one in all.
+    assert.equal(await redeem(shop, customer, 'BAKERY1', 'S1'), 'applied');
+    const refusals = [redeem(shop, friend, 'BAKERY1', 'S1'), redeem(shop, customer, 'BAKERY1', 'S2')];
+    assert.deepEqual(await Promise.all(refusals), ['one_per_sale', 'redeemed_enough']);
+
+    // Gift cards are not given away, have no limits, and stay with their buyers when the shop takes its links back.
+    await template(page, 'Gift card');
+    await press(page, 'Create campaign');
+    await shows(page, 'In stock €5,000.00 Waiting to be claimed €0.00');
+    const card = (await voucherOf('BAKERY3')).terms;
+    assert.deepEqual([card.per_holder, card.group || undefined], [undefined, undefined]);
+    const sold = await newGift(shop, { asset: 'BAKERY3', amount: 3000n });
+    await press(page, 'New link');
+    await fill(page, 'Value of each card', '50');
+    await shows(page, 'gives away gift cards worth €50.00');
+    await press(page, 'Create the link');
+    await press(page, 'Go to the campaign');
+    await press(page, 'Take back all unclaimed');
+    await shows(page, 'Waiting to be claimed €50.00');
+    await press(page, 'Take back');
+    await shows(page, 'In stock €4,970.00 Waiting to be claimed €30.00');
+    assert.equal(await claim(sold.url, customer), 'applied');
+
+    await press(page, 'Tills and staff');
+    await press(page, 'Add a till or staff');
+    await press(page, 'Add and show the pairing code');
+    await shows(page, 'Scan this with');
+    await press(page, 'Close');
+    const tillKey = ['read,refund,request,redeem,reverse', '20000 EUR'];
+    assert.deepEqual(await restrictedKeys(shop.account), [tillKey]);
+    await press(page, 'Change');
+    await fill(page, 'Sales per day of Gift card (BAKERY3)', '300');
+    await review(page, 'desk-change-till');
+    await press(page, 'Save');
+    await shows(page, 'refunds up to €200.00 a day · gift cards up to €300.00 a day');
+    assert.deepEqual(await restrictedKeys(shop.account), [['gift', '30000 BAKERY3'], tillKey]);
+    await press(page, 'Revoke');
+    await press(page, 'Revoke');
+    await shows(page, 'No tills yet');
+
+    await press(page, 'Campaigns');
     await page.reload();
-    await shows(page, 'Issued €5,000.00 Claimed €50.00', 'Issued 10,000 Claimed 100 Redeemed 0');
+    await shows(page, 'Issued €5,000.00 Claimed €30.00', 'Issued 10,000 Claimed 100 Redeemed 0');
     await review(page, 'desk-dashboard-full');
     assert.ok((await storedKeys(page)).includes(shop.signer.publicKey));
     await press(page, 'Sign out');
-    await press(page, 'Sign out');
+    await page.getByRole('dialog').getByRole('button', { name: 'Sign out' }).click();
     await shows(page, 'Sign in to your shop');
     assert.ok(!(await storedKeys(page)).includes(shop.signer.publicKey));
   },
@@ -293,7 +365,7 @@ browserTest('refunds a payment, and lets a bookkeeper export CSV without formula
     [shop.signer, code, customer.signer],
   );
   const { page } = await open('merchant#/sales', { identity: shop });
-  await shows(page, 'Own vouchers €5.00', 'Paid by QR code €7.00', '=1+1,"咖啡券"<i>');
+  await shows(page, 'Own vouchers €5.00', 'Money in €7.00', 'Available balance €7.00', '=1+1,"咖啡券"<i>');
   await review(page, 'desk-sales');
   await press(page, 'Refund');
   await fill(page, 'Amount to refund', '7.01');
@@ -312,6 +384,16 @@ browserTest('refunds a payment, and lets a bookkeeper export CSV without formula
   await page.getByLabel('Pay anyway').check();
   await press(page, 'Confirm the refund');
   await shows(page, 'Refunded €2.00');
+  assert.equal(await balanceOf(customer.account), 700n);
+
+  // A plain transfer has no sale number. It counts, and can be refunded like any other payment.
+  await transfer(customer, shop.account, network.currency, 125n);
+  await page.reload();
+  await shows(page, 'Available balance €4.25', 'Money in €8.25 Money out €4.00', /Payment received .* \+€1\.25/);
+  await button(page, 'Refund').first().click();
+  await shows(page, customer.account, '€1.25 leaves your account now');
+  await press(page, 'Confirm the refund');
+  await shows(page, 'Refunded €1.25', 'Available balance €3.00');
   assert.equal(await balanceOf(customer.account), 700n);
 
   await press(page, 'Tills and staff');

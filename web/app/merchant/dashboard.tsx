@@ -6,6 +6,7 @@ import { Button, Empty, Icon, Notice, Text } from '../shared/ui/index.ts';
 import { Balance } from './balance.tsx';
 import { GrantNeeded, needsGrant, SponsorNeeded } from './bank-notices.tsx';
 import { type Campaign, hasEnded, isScheduled, type Portfolio, quantityText } from './campaigns.ts';
+import { cashNames } from './cash.tsx';
 import type { Desk } from './desk.ts';
 import { exportCampaigns } from './export.ts';
 import { BudgetMeter, figures, FUNNEL, StatusBadges } from './figures.tsx';
@@ -86,6 +87,12 @@ export function Dashboard({ shop, portfolio, refresh, go }: Desk) {
         <Button kind="secondary" small icon="list" onClick={() => go('sales')}>
           {t.payments}
         </Button>
+        {shop.isOwner &&
+          (['top-up', 'pay-out'] as const).map((kind) => (
+            <Button key={kind} kind="quiet" small onClick={() => go(kind)}>
+              {cashNames[kind]}
+            </Button>
+          ))}
       </Balance>
       {needsGrant(shop) && <GrantNeeded shop={shop} refresh={refresh} />}
       {fundings.map((funding) => (

@@ -9,6 +9,7 @@ import { Button, ErrorNotice, Loading, Notice, Page, TabBar, Text, toast } from 
 import { AccountNotice } from './bank-notices.tsx';
 import { CampaignScreen } from './campaign.tsx';
 import { loadPortfolio } from './campaigns.ts';
+import { Cash, cashNames } from './cash.tsx';
 import { Dashboard } from './dashboard.tsx';
 import type { Desk } from './desk.ts';
 import { NewCampaign } from './new-campaign.tsx';
@@ -57,6 +58,9 @@ function screenOf(route: string, desk: Desk): Screen {
   const [section, name, series, serials = ''] = route.split('/');
   if (section === 'sales') return { content: <Sales {...desk} /> };
   if (section === 'staff') return { content: <Staff {...desk} /> };
+  if ((section === 'top-up' || section === 'pay-out') && desk.shop.isOwner) {
+    return { title: cashNames[section], back: '', content: <Cash key={section} {...desk} kind={section} /> };
+  }
 
   const template = TEMPLATES.find((each) => each === name);
   if (section === 'new' && template && desk.shop.isOwner && desk.shop.prefix) {

@@ -66,11 +66,15 @@ function App() {
         <Frame credentials={credentials} onSignOut={leave} />
       ) : (
         <Page title={frameText.title}>
-          <ErrorNotice error={stored.error} />
           {stored.loading && <Loading />}
           {!stored.loading && link === undefined && <Welcome key={visit} onSignedIn={signIn} onSignOut={leave} />}
           {!stored.loading && link !== undefined && (
-            <Invitation link={link} isSignedIn={!!credentials} onSignedIn={signIn} onCancel={() => setLink(undefined)} />
+            <Invitation
+              link={link}
+              isSignedIn={!!credentials}
+              onSignedIn={signIn}
+              onCancel={() => setLink(undefined)}
+            />
           )}
         </Page>
       )}

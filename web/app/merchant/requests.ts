@@ -13,21 +13,7 @@ import { isTransient } from '../shared/errors.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { chainId } from '../shared/ledger.ts';
 import { store } from '../shared/store.ts';
-
-const reasons = defineMessages<Record<string, string>>(
-  {
-    details: 'The details are incomplete or wrong.',
-    identity: 'The bank could not confirm your identity.',
-    duplicate: 'The bank already has the same request.',
-    funds: 'The money was not there.',
-  },
-  {
-    details: '资料不完整或有误。',
-    identity: '银行未能核实您的身份。',
-    duplicate: '银行已收到相同的申请。',
-    funds: '款项未到账或余额不足。',
-  },
-);
+import { declineReasons, isOpenRequest } from '../wallet/bank-words.ts';
 
 const t = defineMessages(
   { declined: 'The bank declined the request.', expired: 'The request expired before the bank decided.' },
@@ -90,10 +76,10 @@ export async function followRequest(name: string): Promise<Followed | undefined>
   return { ...stored, request };
 }
 
-export const isOpen = (request: BankRequest | undefined): boolean =>
-  request?.status === 'pending' || request?.status === 'awaiting-approval';
+export const isOpen = (request: BankRequest | undefined): boolean => request !== undefined && isOpenRequest(request);
 
 /** Why a request ended without approval. */
 export function endText(request: BankRequest | undefined): string {
-  return request?.status === 'declined' ? `${t.declined} ${reasons[request.reason ?? ''] ?? ''}`.trim() : t.expired;
+  if (request?.status !== 'declined') return t.expired;
+  return `${t.declined} ${declineReasons[request.reason ?? 'other'] ?? ''}`;
 }

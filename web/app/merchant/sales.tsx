@@ -5,6 +5,7 @@ import { totalsText } from '../cashier/takings.ts';
 import { dateTime, money, shortAccount } from '../shared/format.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { common, defineMessages } from '../shared/i18n.ts';
+import { shopNames } from '../shared/shops.ts';
 import { Button, Empty, Field, Loaded, Row, Segmented, Stat, Text } from '../shared/ui/index.ts';
 import { Balance } from './balance.tsx';
 import type { Desk } from './desk.ts';
@@ -61,12 +62,13 @@ const t = defineMessages(
 );
 
 const PAGE_SIZE = 50;
+const VOUCHER_KINDS = ['own', 'atPartner', 'forPartner'] as const;
 const SIGNS = { credit: '+', debit: '−' } as const;
 
 function Totals({ lines }: { lines: Line[] }) {
   const total = (isCounted: (line: Line) => boolean): string =>
     totalsText(lines.filter(isCounted), ({ amount }) => amount);
-  const kinds = (['own', 'atPartner', 'forPartner'] as const).filter((kind) => lines.some((line) => line.kind === kind));
+  const kinds = VOUCHER_KINDS.filter((kind) => lines.some((line) => line.kind === kind));
   return (
     <div class="card desk-stats desk-stats-wide">
       {(['credit', 'debit'] as const).map((direction) => (
@@ -79,13 +81,15 @@ function Totals({ lines }: { lines: Line[] }) {
   );
 }
 
+const partyOf = ({ kind, shop, customer = '' }: Line): string => (kind === 'atPartner' ? shop : customer);
+
 type OnRefund = ((refundable: Refundable) => void) | undefined;
 
-function LineRow({ line, onRefund }: { line: Line; onRefund: OnRefund }) {
+function LineRow({ line, shopName, onRefund }: { line: Line; shopName: string | undefined; onRefund: OnRefund }) {
   const { kind, name, direction, customer, refundable } = line;
   const amount = (direction ? SIGNS[direction] : '') + money(line.amount, line.unit);
   const known = [name ? kindNames[kind] : customer && shortAccount(customer), dateTime(line.time)].filter(Boolean);
-  const typed = [line.sale, line.message].filter(Boolean);
+  const typed = [shopName, line.sale, line.message].filter(Boolean);
   return (
     <Row
       title={<Text>{name ?? kindNames[kind]}</Text>}
@@ -118,13 +122,16 @@ function LineList({ lines, onRefund }: { lines: Line[]; onRefund: OnRefund }) {
   const found = lines.filter(({ sale = '', customer = '', message = '' }) =>
     [sale, customer, message].some((text) => text.toUpperCase().includes(wanted)),
   );
+  const shown = found.slice(0, limit);
+  const parties = [...new Set(shown.map(partyOf))].filter(Boolean);
+  const names = useLoad(() => shopNames(parties), [parties.join()]).data;
   const save = (): void => exportSales(found.map((line) => ({ ...line, event: kindNames[line.kind] })));
   return (
     <section class="card stack">
       <Field label={t.search} value={search} onValue={setSearch} />
       <ul class="list desk-list">
-        {found.slice(0, limit).map((line) => (
-          <LineRow key={line.key} line={line} onRefund={onRefund} />
+        {shown.map((line) => (
+          <LineRow key={line.key} line={line} shopName={names?.get(partyOf(line))} onRefund={onRefund} />
         ))}
       </ul>
       {found.length > limit && (

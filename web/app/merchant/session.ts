@@ -73,7 +73,8 @@ export interface Change {
   since: number;
   /** The screen that shows the result, if a reload interrupts the change. */
   route: string;
-  instructions: Instruction[];
+  /** A function is called only if a new transaction is signed. */
+  instructions: Instruction[] | (() => Promise<Instruction[]>);
   /** Runs before a new transaction is signed, and stops it by throwing. */
   check?: () => Promise<void>;
 }
@@ -87,7 +88,8 @@ export async function apply(shop: Shop, { id, since, route, instructions, check 
     note: { route },
     build: async () => {
       await check?.();
-      return { instructions, signers: [shop.signer] };
+      const built = typeof instructions === 'function' ? await instructions() : instructions;
+      return { instructions: built, signers: [shop.signer] };
     },
   });
 }

@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { Pairing } from '../cashier/pairing.ts';
 import { loadBank } from '../shared/bank.ts';
-import { UserError } from '../shared/errors.ts';
+import { isTransient, UserError } from '../shared/errors.ts';
 import { dateTime } from '../shared/format.ts';
 import { useAction, useLoad, useRoute } from '../shared/hooks.ts';
 import { common, defineMessages } from '../shared/i18n.ts';
@@ -220,6 +220,10 @@ export function Welcome({ onSignedIn, onSignOut }: Props) {
   return (
     <>
       <Loaded of={progress}>{screen}</Loaded>
+      {/* A stored key that cannot be opened must not keep the owner from signing in with the file. */}
+      {!progress.data && progress.error !== undefined && !isTransient(progress.error) && (
+        <SignIn onSignedIn={onSignedIn} />
+      )}
       {(progress.data?.followed !== undefined || progress.error !== undefined) && (
         <Button kind="quiet" block onClick={onSignOut}>
           {t.signOut}

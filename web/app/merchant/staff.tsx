@@ -62,7 +62,8 @@ const roleText = ({ role, key }: Member): string => (role ? roleNames[role] : t.
 function limitsText(key: Api['RestrictedKey'] | undefined, { currencies, campaigns }: Portfolio): string {
   const unitOf = (asset: string): Unit => {
     const campaign = campaigns.find((each) => each.asset === asset);
-    return campaign ? quantityUnit(campaign) : (currencies.find((each) => each.asset === asset) ?? { asset, decimals: 0 });
+    if (campaign) return quantityUnit(campaign);
+    return currencies.find((each) => each.asset === asset) ?? { asset, decimals: 0 };
   };
   return (key?.terms.daily_limits ?? []).map(({ asset, amount }) => money(amount, unitOf(asset))).join(' + ');
 }

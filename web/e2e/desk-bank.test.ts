@@ -1,0 +1,97 @@
+import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import type { Api } from '@syndic/sdk';
+import { approveShop, decline, ensureCashAccount, openRequests } from './desk-steps.ts';
+import { api, balanceOf, browserTest, eventually, newMerchant } from './harness/index.ts';
+import { button, fill, press, review, shows, storedKeys } from './shop-steps.ts';
+
+const NAME = '<b>莲花</b> مقهى';
+const CONTACT = 'lotus@example.com';
+
+browserTest('signs up despite a lost answer and a decline, and keeps the only copy of the key', async ({ open }) => {
+  const desk = await open('merchant');
+  const { page } = desk;
+  const isOurs = ({ contact }: Api['BankRequest']): boolean => contact === CONTACT;
+  await press(page, 'Sign up your shop');
+  await fill(page, 'Shop name', 'Lotus\u202eCafé');
+  await press(page, 'Send to the bank');
+  await shows(page, 'invisible characters', 'Enter a phone number or email');
+  await review(page, 'desk-sign-up');
+
+  await fill(page, 'Shop name', 'Lotus');
+  await fill(page, 'Phone or email', CONTACT);
+  const restore = await desk.loseAnswers(/\/v1\/bank-requests$/);
+  await button(page, 'Send to the bank').dblclick();
+  await eventually(async () => assert.equal((await openRequests(isOurs)).length, 1));
+  await page.reload();
+  await restore();
+  await shows(page, 'Waiting for your bank', CONTACT);
+  await review(page, 'desk-sign-up-waiting');
+  const [first, ...repeats] = await openRequests(isOurs);
+  assert.ok(first);
+  assert.deepEqual(repeats, []);
+
+  await decline(first, 'details');
+  await shows(page, 'The bank declined the request.', 'incomplete or wrong');
+  await review(page, 'desk-sign-up-declined');
+  await press(page, 'Change and send again');
+  await fill(page, 'Shop name', NAME);
+  await page.keyboard.press('Enter');
+  await shows(page, 'Waiting for your bank', NAME);
+  const [second] = await openRequests(isOurs);
+  assert.ok(second);
+  await approveShop(second);
+  await shows(page, NAME, second.account, 'Available balance', 'New campaign', 'only in this browser');
+  await review(page, 'desk-new-shop');
+  const account = await api.get('/v1/accounts/{account}', { path: { account: second.account } });
+  assert.equal(account.label, NAME);
+
+  await press(page, 'Sign out');
+  await shows(page, 'Save the key file first');
+  const dialog = page.getByRole('dialog');
+  assert.equal(await dialog.getByRole('button', { name: 'Sign out' }).count(), 0);
+  const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Download the key file')]);
+  const keyFile = await download.path();
+  assert.ok((await readFile(keyFile, 'utf8')).includes(`public: ${second.key}`));
+  await review(page, 'desk-key-file');
+  await press(page, 'I have the file');
+  await dialog.getByRole('button', { name: 'Sign out' }).click();
+  await shows(page, 'Sign in to your shop');
+  assert.ok(!(await storedKeys(page)).includes(second.key));
+
+  await page.getByLabel('The shop’s key file').setInputFiles(keyFile);
+  await eventually(async () =>
+    assert.equal(await page.getByLabel('The shop’s account number').inputValue(), second.account),
+  );
+  await press(page, 'Sign in');
+  await shows(page, NAME, 'New campaign');
+});
+
+browserTest('asks the bank to pay in, and reserves a pay-out once', async ({ open }) => {
+  const [shop] = await Promise.all([newMerchant({ funds: 5000n }), ensureCashAccount()]);
+  const { page } = await open('merchant', { identity: shop, language: 'zh' });
+  const asked = async (): Promise<string[]> => {
+    const requests = await openRequests(({ account }) => account === shop.account);
+    return requests.map(({ kind, amount = '', note = '' }) => `${kind} ${amount} ${note}`.trim()).sort();
+  };
+  await press(page, '充值');
+  await fill(page, '金额', '80');
+  await press(page, '提交申请');
+  await shows(page, '等待银行处理', '€80.00', '可用余额 €50.00');
+  await review(page, 'desk-pay-in');
+
+  await press(page, '返回');
+  await press(page, '提现');
+  await fill(page, '金额', '50.01');
+  await press(page, '下一步');
+  await shows(page, '可用余额只有 €50.00', '请填写收款账号');
+  await fill(page, '金额', '20');
+  await fill(page, '提现到', '中山路支行');
+  await press(page, '下一步');
+  await shows(page, '€20.00', '中山路支行', '现在即被冻结');
+  await review(page, 'desk-pay-out');
+  await button(page, '冻结并提交申请').dblclick();
+  await shows(page, '等待银行处理', '可用余额 €30.00', '另有 €20.00 已预留');
+  assert.deepEqual(await asked(), ['pay-out 2000 中山路支行', 'top-up 8000']);
+  assert.equal(await balanceOf(shop.account), 3000n);
+});

@@ -1,0 +1,37 @@
+// The bank's side of the desk's tests. The operator key decides, so these tests do not depend on the console.
+import * as sdk from '@syndic/sdk';
+import { api, cli, network, operator, operatorKeyFile, send } from './harness/index.ts';
+
+type Request = sdk.Api['BankRequest'];
+
+export async function openRequests(isWanted: (request: Request) => boolean): Promise<Request[]> {
+  const found: Request[] = [];
+  for await (const request of api.list('/v1/bank-requests', 'requests', { query: { open: true } })) {
+    if (isWanted(request)) found.push(request);
+  }
+  return found;
+}
+
+const claim = ({ decided_by, reference }: Request, suffix = ''): sdk.Instruction =>
+  sdk.idempotencyKey({ by: decided_by, key: reference + suffix });
+
+export async function decline(request: Request, reason: sdk.Api['DeclineReason']): Promise<void> {
+  await send([claim(request), claim(request, `:${reason}`)], [await operator()]);
+}
+
+/** Opens the account if the shop is new, and lets its key create assets with the prefix. */
+export async function approveShop(request: Request, assetPrefix = 'LOTUS'): Promise<void> {
+  const { account, key, shop_name: label = '', is_new_account } = request;
+  const until = BigInt(Date.now() + 30 * 86_400_000);
+  const opening: sdk.Instruction = { type: 'AccountOpen', account, keys: sdk.singleKey(key), label };
+  const owner = network.institution;
+  const grant = sdk.grantRestrictedKey({ owner, key, permissions: ['Campaign'], assetPrefix, until });
+  await send([claim(request), ...(is_new_account ? [opening] : []), grant], [await operator()]);
+}
+
+/** A bank offers pay-ins and pay-outs once it has enrolled staff, which opens its cash account. */
+export async function ensureCashAccount(): Promise<void> {
+  if ((await api.get('/v1/bank')).cash_account) return;
+  const { publicKey } = await sdk.generateSigner();
+  await cli('staff', 'add', network.institution, publicKey, '--label', 'Teller', '--key', operatorKeyFile());
+}
