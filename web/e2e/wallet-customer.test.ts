@@ -118,8 +118,8 @@ browserTest('a wallet is opened, topped up and paid out through the bank', async
   await approve(isOwn, () => ({ type: 'AssetMint', asset, to: account, amount: 4000n }));
 
   await visit(page, '/pay-out');
-  await fill(page, 'Amount', '15');
   await fill(page, 'Where to pay it', 'Cash at Station Road');
+  await fill(page, 'Amount', '15');
   await press(page, 'Continue');
   await check(page, 'pay-out-confirm');
   // The page is closed after the money is reserved and before the bank has the request.

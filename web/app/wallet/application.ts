@@ -68,6 +68,9 @@ export async function completeRecovery({ signer }: Identity, account: string): P
   await submitNow({
     scope: 'wallet-recovery',
     id: `complete:${account}:${signer.publicKey}`,
-    build: () => ({ instructions: [{ type: 'KeyRecovery', account, action: { type: 'Complete' } }], signers: [signer] }),
+    build: () => ({
+      instructions: [{ type: 'KeyRecovery', account, action: { type: 'Complete' } }],
+      signers: [signer],
+    }),
   });
 }

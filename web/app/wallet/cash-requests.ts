@@ -1,5 +1,5 @@
 // Top-ups and pay-outs. A signed request is stored until the bank has it, so sending it again never makes a second one.
-import { type Api, type Instruction, ProblemError } from '@syndic/sdk';
+import { type Api, type Client, type Instruction, ProblemError, type Signer } from '@syndic/sdk';
 import { sendRequest, type SignedRequest, signRequest } from '../shared/bank.ts';
 import { isTransient, UserError } from '../shared/errors.ts';
 import { defineMessages } from '../shared/i18n.ts';
@@ -7,7 +7,7 @@ import { ledgerNow } from '../shared/ledger.ts';
 import { store } from '../shared/store.ts';
 import { loadSum, type Sum } from './assets.ts';
 import { isOpenRequest } from './bank-words.ts';
-import { MINUTE, type Session, WEEK } from './context.ts';
+import { MINUTE, WEEK } from './context.ts';
 
 const t = defineMessages(
   {
@@ -18,6 +18,13 @@ const t = defineMessages(
 );
 
 export type CashKind = 'top-up' | 'pay-out';
+
+/** The merchant desk uses these requests too. */
+interface Session {
+  account: string;
+  client: Client;
+  identity: { signer: Signer };
+}
 
 interface Unsent {
   kind: CashKind;

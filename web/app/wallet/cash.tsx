@@ -180,7 +180,11 @@ function Requests({ requests, unclaimed, sendError }: CashRequests): JSX.Element
           <Row
             key={id}
             title={requestStatuses[status]}
-            detail={<Text>{[reason && declineReasons[reason], dateTime(received), reference].filter(Boolean).join(' · ')}</Text>}
+            detail={
+              <Text>
+                {[reason && declineReasons[reason], dateTime(received), reference].filter(Boolean).join(' · ')}
+              </Text>
+            }
             value={sumText(sum)}
           />
         ))}

@@ -106,7 +106,7 @@ export function useHoldingChoice(
   const holdings = useWallet().holdings.filter(isOffered);
   const [asset, setAsset] = useState(initial);
   const choices = holdings.filter(
-    (holding) => holding.asset === asset || (holding.available > 0n && !(holding.voucher && isExpired(holding.voucher))),
+    ({ asset: code, available, voucher }) => code === asset || (available > 0n && !(voucher && isExpired(voucher))),
   );
   const holding = choices.find((choice) => choice.asset === asset) ?? choices[0];
   if (!holding) return { field: null };

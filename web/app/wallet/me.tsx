@@ -103,7 +103,12 @@ export function Me(): JSX.Element {
         <Row icon="key" title={t.backup} value={backedUp ? t.backedUp : t.notBackedUp} href={hrefOf('backup')} />
         <Row icon="lock" title={t.pin} value={identity.hasPin ? t.on : t.off} href={hrefOf('pin')} />
         {canUsePasskey() && (
-          <Row icon="user" title={passkeyWords.title} value={identity.passkey ? t.on : t.off} href={hrefOf('passkey')} />
+          <Row
+            icon="user"
+            title={passkeyWords.title}
+            value={identity.passkey ? t.on : t.off}
+            href={hrefOf('passkey')}
+          />
         )}
         {identity.hasPin && <Row icon="lock" title={t.lock} onClick={() => reopen()} />}
       </ul>

@@ -1,4 +1,4 @@
-// "Continue in my wallet". A browser keeps each bank's storage apart, so a link is taken to the bank that has the wallet.
+// "Continue in my wallet". Each bank's pages have their own storage, so a link goes to the bank with the wallet.
 import { useState } from 'preact/hooks';
 import { loadBank } from '../bank.ts';
 import { useLoad } from '../hooks.ts';
