@@ -6,6 +6,7 @@
 
 pub mod credentials;
 
+pub(crate) mod allowances;
 pub(crate) mod caller;
 pub(crate) mod enforce;
 pub(crate) mod gateways;
@@ -19,6 +20,7 @@ mod oidc;
 mod rate_limit;
 mod redact;
 mod signed_read;
+mod staff;
 mod tls;
 
 pub use caller::{Role, Scope};
@@ -31,6 +33,7 @@ use std::sync::{Mutex, PoisonError};
 use std::time::SystemTime;
 use syndic_node_core::config::{AccessConfig, Config};
 use syndic_node_core::process::run_error::{RunError, said};
+use syndic_types::institution::InstitutionCode;
 use syndic_types::numbers::Timestamp;
 use tls::{Loaded, Tls};
 
@@ -68,6 +71,9 @@ pub struct Access {
     /// Set on a private ledger.
     pub(crate) gateways: Option<gateways::Gateways>,
     pub(crate) public_transactions: rate_limit::Accepted,
+    pub(crate) allowances: allowances::Allowances,
+    /// The other members' public URLs.
+    pub(crate) member_urls: Vec<(InstitutionCode, String)>,
     signed_reads: signed_read::SignedReads,
     log: Option<log::AccessLog>,
     pub(crate) requests: observe::RequestMetrics,
@@ -87,6 +93,8 @@ impl Default for Access {
             names: names::CustomerNames::default(),
             gateways: None,
             public_transactions: rate_limit::Accepted::default(),
+            allowances: allowances::Allowances::default(),
+            member_urls: Vec::new(),
             signed_reads: signed_read::SignedReads::since(real_time()),
             log: None,
             requests: observe::RequestMetrics::default(),
@@ -111,7 +119,8 @@ impl Access {
     #[doc(hidden)]
     pub fn load_for(config: &Config) -> Result<Self, RunError> {
         let access = Self::load_with(&config.access, oidc::Options::of(config).map_err(said)?)?;
-        Ok(Self { gateways: gateways::Gateways::of(config).map_err(said)?, ..access })
+        let member_urls = config.member_urls().map_err(|error| said(error.to_string()))?;
+        Ok(Self { gateways: gateways::Gateways::of(config).map_err(said)?, member_urls, ..access })
     }
 
     fn load_with(config: &AccessConfig, options: oidc::Options) -> Result<Self, RunError> {

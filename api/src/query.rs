@@ -16,6 +16,7 @@ pub(crate) mod outcome;
 pub(crate) mod pagination;
 pub(crate) mod readiness;
 pub(crate) mod recent_payments;
+pub(crate) mod request_queue;
 mod requested_payments;
 pub(crate) mod search;
 pub(crate) mod stored_files;
@@ -68,6 +69,8 @@ pub(crate) struct Api {
     pub(crate) accounts: account_index::AccountIndex,
     /// Shared by all listeners, because the index can be opened only once.
     pub(crate) search: Arc<search::Search>,
+    /// Shared by all listeners.
+    pub(crate) bank_requests: Arc<request_queue::RequestQueue>,
     pub(crate) last_way: LastWay,
     pub(crate) disk: DiskCache,
     pub(crate) readiness: readiness::Readiness,
@@ -101,6 +104,7 @@ impl Api {
             leaders: leaders::Leaders::default(),
             accounts: account_index::AccountIndex::default(),
             search: Arc::default(),
+            bank_requests: Arc::new(request_queue::RequestQueue::in_data(&shared.data)),
             last_way: LastWay::default(),
             disk: DiskCache::default(),
             readiness: readiness::Readiness::new(shared.ready),
@@ -111,7 +115,8 @@ impl Api {
 
     /// The same node for the public listener, with queues and caches of its own.
     pub(crate) fn for_visitors(&self) -> Self {
-        Self { search: self.search.clone(), ..Self::new(self.shared.clone(), self.access.clone()) }
+        let (search, bank_requests) = (self.search.clone(), self.bank_requests.clone());
+        Self { search, bank_requests, ..Self::new(self.shared.clone(), self.access.clone()) }
     }
 
     /// Runs a read that goes through all objects of a kind, in its turn.

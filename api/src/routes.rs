@@ -12,6 +12,8 @@ pub(crate) mod auctions;
 pub(crate) mod audit;
 pub(crate) mod audit_history;
 pub(crate) mod authority;
+pub(crate) mod bank;
+pub(crate) mod bank_requests;
 pub(crate) mod blocks;
 pub(crate) mod bookings;
 pub(crate) mod campaigns;
@@ -42,12 +44,14 @@ pub(crate) mod payment_checks;
 pub(crate) mod payment_requests;
 pub(crate) mod payment_statuses;
 pub(crate) mod payouts;
+mod previews;
 pub(crate) mod proofs;
 pub(crate) mod proposals;
 pub(crate) mod quotes;
 pub(crate) mod records;
 pub(crate) mod returns;
 pub(crate) mod settlement;
+pub(crate) mod shops;
 pub(crate) mod standbys;
 pub(crate) mod status;
 pub(crate) mod stored_files;
@@ -68,8 +72,9 @@ use crate::server::body_budget;
 use crate::server::guard::{self, Hosts};
 use axum::Router;
 use axum::http::Method;
-use axum::middleware::from_fn_with_state;
+use axum::middleware::{from_fn, from_fn_with_state};
 use std::sync::Arc;
+use syndic_api_schema::bank::{ALERTS, BANK, BANK_REQUEST, BANK_REQUESTS, SHOPS};
 use syndic_api_schema::families::authority::{CONSENTS, SUCCESSORS};
 use syndic_api_schema::families::interbank::views::{BUNDLES, CHANNELS};
 use syndic_api_schema::families::kyc::KYC;
@@ -149,6 +154,7 @@ routed! {
     post payment_check::KEY_CHECKS => payment_checks::check_keys (Read, Scoped, Private);
     get payment_check::ORDER_CHECK => payment_checks::check_order (Read, OfQuery(&["payer"]), Signed);
     post payment_check::RUN_ORDERS => payment_checks::query_run_orders (Read, Scoped, Private);
+    get payment_check::RUN_ORDERS => payment_checks::list_run_orders (Read, OfQuery(&["account"]), Signed);
     post payment_check::RECENT_PAYMENTS_QUERY => payment_checks::query_recent_payments (Read, Scoped, Private);
     get payment_check::RECENT_PAYMENTS => payment_checks::list_recent_payments (Read, OfQuery(&["account"]), Signed);
     post payment_check::PAYERS => payment_checks::query_payers (Read, Scoped, Private);
@@ -164,15 +170,21 @@ routed! {
     get campaign::CAMPAIGNS => campaigns::get_campaigns (Read, OfQuery(&["account"]), Signed);
     get wallet::WALLET => wallets::get_wallet (Read, Open, Public);
     get wallet::RESERVATIONS => wallets::list_reservations (Read, OfQuery(&["account"]), Signed);
+    get BANK => bank::get_bank (Read, Open, Public);
+    get ALERTS => bank::list_alerts (Read, Open, Private);
+    post BANK_REQUESTS => bank_requests::send_bank_request (Submit, Open, Public);
+    get BANK_REQUESTS => bank_requests::list_bank_requests (Read, Scoped, Signed);
+    get BANK_REQUEST => bank_requests::get_bank_request (Read, Open, Public);
+    get SHOPS => shops::list_shops (Read, Open, Public);
     get routes::AUCTIONS => auctions::list_auctions (Read, Open, Public);
     get routes::AUCTION => auctions::get_auction (Read, Open, Public);
-    get hold::HOLDS => holds::list_holds (Read, OfQuery(&["payer", "payee"]), Private);
+    get hold::HOLDS => holds::list_holds (Read, OfQuery(&["payer", "payee"]), Signed);
     get hold::HOLD => holds::get_hold (Read, OfQuery(&["payer", "payee"]), Signed);
     get restricted_key::RESTRICTED_KEYS => account_keys::list_restricted_keys (Read, OfQuery(&["owner"]), Signed);
     get key_recovery::KEY_RECOVERY => account_keys::get_key_recovery (Read, OfPath, Signed);
     get booking::BOOKINGS => bookings::list_bookings (Read, Scoped, Signed);
     get payment_record::PAYMENTS => bookings::list_payments (Read, Scoped, Signed);
-    get payment_status::RETURNED_PAYMENTS => payment_statuses::list_returned_payments (Read, Scoped, Private);
+    get payment_status::RETURNED_PAYMENTS => payment_statuses::list_returned_payments (Read, Scoped, Signed);
     get payment_status::REFUSED_PAYMENTS => payment_statuses::list_refused_payments (Read, Scoped, Private);
     get payment_status::PENDING_PAYMENTS => payment_statuses::list_pending_payments (Read, Scoped, Private);
     post payment_status::PAYMENT_STATUSES => payment_statuses::query_payment_statuses (Read, Scoped, Private);
@@ -180,6 +192,7 @@ routed! {
     post booking::PROOF_TRANSACTIONS => proofs::prove_transactions (Read, Scoped, Private);
     get alias::ALIASES => aliases::list_aliases (Read, OfQuery(&["owner"]), Signed);
     post alias::ALIASES_QUERY => aliases::query_aliases (Read, Open, Private);
+    get alias::ALIASES_QUERY => aliases::resolve_aliases (Read, Open, Signed);
     post name::NAMES_CHECK => names::check_names (Read, Scoped, Private);
     post name::NAMES_QUERY => names::query_names (Read, Scoped, Private);
     get payout::PAYOUTS => payouts::list_payouts (Read, OfQuery(&["payer"]), Signed);
@@ -206,7 +219,7 @@ routed! {
     get fx::QUOTES => quotes::list_quotes (Read, Scoped, Private);
     get firm_quote::QUOTE_STATUS => quotes::get_quote_status (Read, Open, Private);
     get policy::HOLDERS => assets::get_holder (Read, OfQuery(&["account"]), Signed);
-    get distribution::DISTRIBUTIONS => assets::get_distribution (Read, Open, Private);
+    get distribution::DISTRIBUTIONS => assets::get_distribution (Read, Open, Public);
     get policy::ATTESTERS => assets::get_attesters (Read, Open, Private);
     get policy::RESERVATIONS => assets::list_reserved_units (Read, Scoped, Signed);
     get entitlement::DISTRIBUTION_FUNDING => entitlements::get_funding (Read, Open, Private);
@@ -252,10 +265,13 @@ pub(crate) fn router_for(api: Arc<Api>, listener: Listener, hosts: Hosts) -> Rou
     // A browser cannot send a token with its request for a page: the page asks for one once it is loaded.
     let (admitted, open) = match listener {
         Listener::Protected => (routed(), pages::routes()),
-        _ => (routed().merge(pages::routes()), Router::new()),
+        _ => {
+            let previews = from_fn_with_state(api.clone(), previews::describe_gift);
+            (routed().merge(pages::routes::<Arc<Api>>().route_layer(previews)), Router::new())
+        }
     };
     let routes = with_fallbacks(admitted.with_state(api)).layer(coverage).layer(age);
-    let routes = routes.layer(from_fn_with_state(gate, enforce)).merge(open);
+    let routes = routes.layer(from_fn_with_state(gate, enforce)).merge(open).layer(from_fn(pages::repair_link));
     guarded(routes, hosts).layer(from_fn_with_state((access, listener), observe))
 }
 

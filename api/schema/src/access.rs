@@ -4,6 +4,7 @@ use std::fmt;
 use std::str::FromStr;
 use syndic_types::account::AccountId;
 use syndic_types::hash::{Context, Digest, parse_hex};
+use syndic_types::institution::InstitutionCode;
 use syndic_types::numbers::Timestamp;
 use syndic_types::scheme::{FullKey, FullSignature, Scheme};
 use syndic_types::signature::{PublicKey, Signature};
@@ -32,8 +33,48 @@ impl ReadClaim {
 
     /// The same for a key of any scheme.
     pub fn message(&self, scheme: Scheme, url: &str) -> Digest {
-        let text = format!("GET\n{url}\n{}\n{}\n{}", self.account, self.time.get(), hex::encode(self.nonce));
-        scheme.message(Context::SignedRead, text.as_bytes())
+        read_message(scheme, url, &self.account, self.time, self.nonce)
+    }
+}
+
+fn read_message(scheme: Scheme, url: &str, reader: &dyn fmt::Display, time: Timestamp, nonce: [u8; 16]) -> Digest {
+    let text = format!("GET\n{url}\n{reader}\n{}\n{}", time.get(), hex::encode(nonce));
+    scheme.message(Context::SignedRead, text.as_bytes())
+}
+
+/// A signed read by a bank's staff: its `account` parameter is an institution code. Internal to Syndic's crates.
+#[doc(hidden)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct StaffRead {
+    /// The bank.
+    pub institution: InstitutionCode,
+    /// When the request was signed.
+    pub time: Timestamp,
+    /// Random, and used once.
+    pub nonce: [u8; 16],
+    /// The signature of [`Self::message`] by an operator key or a staff key.
+    pub signature: FullSignature,
+}
+
+impl StaffRead {
+    /// What the key has signed, if the request is for this URL.
+    pub fn message(&self, url: &str) -> Digest {
+        read_message(self.signature.key().scheme(), url, &self.institution, self.time, self.nonce)
+    }
+}
+
+impl FromStr for StaffRead {
+    type Err = NotASignedRead;
+
+    fn from_str(text: &str) -> Result<Self, NotASignedRead> {
+        let institution: InstitutionCode = read(text, "account", |value| value.parse().ok())?;
+        let key: FullKey = read(text, "key", |value| value.parse().ok())?;
+        Ok(Self {
+            institution,
+            time: read(text, "time", |value| value.parse().ok().map(Timestamp::new))?,
+            nonce: read(text, "nonce", parse_hex)?,
+            signature: read(text, "signature", |value| FullSignature::from_text(key, value).ok())?,
+        })
     }
 }
 

@@ -12,6 +12,7 @@ pub mod asset;
 mod asset_kind;
 pub mod auction;
 pub mod audit;
+pub mod bank;
 pub mod block;
 pub mod booking;
 pub mod coverage;

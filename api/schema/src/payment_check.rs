@@ -329,6 +329,17 @@ pub struct RunOrdersRequest {
     pub after: Option<String>,
 }
 
+/// An account whose paid orders of a run are wanted.
+#[json(query)]
+pub struct RunOrdersQuery {
+    /// The payer.
+    pub account: AccountText,
+    /// The run label.
+    pub run: RunText,
+    /// The `next` of the page before.
+    pub after: Option<String>,
+}
+
 /// A page of the paid orders of a run. It can be empty even if more pages follow.
 #[json]
 #[derive(Default)]

@@ -1,5 +1,6 @@
 //! Vouchers.
 
+use crate::extended::extended;
 use crate::number::Whole;
 use syndic_api_schema_derive::json;
 use syndic_types::codec::{List, Text};
@@ -96,28 +97,47 @@ impl TryFrom<&VoucherTerms> for voucher::VoucherTerms {
     }
 }
 
-/// A voucher asset, with its terms and redemption totals.
-#[json]
-pub struct Voucher {
-    /// The asset whose units are the vouchers.
-    pub asset: String,
-    /// The display name.
-    pub name: String,
-    /// The issuing institution.
-    pub issuer: String,
-    /// Number of decimal places: 0, except for a stored-balance voucher.
-    pub decimals: u8,
-    /// The voucher's terms.
-    pub terms: VoucherTerms,
-    /// The current supply, in minor units.
-    pub supply: Whole,
-    /// The number of redemptions, excluding reversed ones.
-    pub redeemed: Whole,
-    /// The total paid to merchants, in minor units of the currency.
-    pub paid: Whole,
-    /// The merchants that redeem it, with their names.
-    #[serde(default)]
-    pub shops: Vec<Shop>,
+extended! {
+    /// A voucher asset, with its terms and redemption totals.
+    pub struct Voucher {
+        /// The asset whose units are the vouchers.
+        pub asset: String,
+        /// The display name.
+        pub name: String,
+        /// The issuing institution.
+        pub issuer: String,
+        /// Number of decimal places: 0, except for a stored-balance voucher.
+        pub decimals: u8,
+        /// The voucher's terms.
+        pub terms: VoucherTerms,
+        /// The current supply, in minor units.
+        pub supply: Whole,
+        /// The number of redemptions, excluding reversed ones.
+        pub redeemed: Whole,
+        /// The total paid to merchants, in minor units of the currency.
+        pub paid: Whole,
+        /// The merchants that redeem it, with their names.
+        #[serde(default)]
+        pub shops: Vec<Shop>,
+    }
+    struct VoucherJson = "VoucherJson" {
+        /// True if `redeemed` and `paid` are given as 0, because a visitor of the public listener has not signed the read
+        /// for the funding account.
+        are_totals_hidden: Option<bool>,
+    }
+    struct VoucherView;
+}
+
+impl serde::Serialize for Voucher {
+    fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serde::Serialize::serialize(&VoucherView::of(self), serializer)
+    }
+}
+
+impl From<VoucherJson> for Voucher {
+    fn from(json: VoucherJson) -> Self {
+        json.released()
+    }
 }
 
 /// A merchant that redeems a voucher.

@@ -152,7 +152,7 @@ impl From<Scope> for String {
 /// Who sent a request. Handlers take it as an argument.
 #[derive(Debug, Clone)]
 pub(crate) struct Caller {
-    /// None for a visitor of the public listener.
+    /// None for a visitor of the public listener, except for the bank's staff.
     pub(crate) role: Option<Role>,
     pub(crate) scope: Scope,
 }

@@ -2,6 +2,7 @@
 //!
 //! An event stream ends within [`RECHECK`] once its credential is revoked or has expired.
 
+use super::allowances::Visitor;
 use super::caller::{Caller, Role, Scope, forbidden, unauthenticated};
 use super::credentials::{Proof, TOKEN_PREFIX};
 use super::observe::{Identified, client_of};
@@ -22,7 +23,7 @@ use futures::{FutureExt, StreamExt};
 use std::net::{IpAddr, Ipv6Addr};
 use std::sync::Arc;
 use std::time::Duration;
-use syndic_api_schema::access::{FullSignedRead, MIN_HEIGHT_HEADER, SIGNED_READ_SCHEME};
+use syndic_api_schema::access::{FullSignedRead, MIN_HEIGHT_HEADER, SIGNED_READ_SCHEME, StaffRead};
 use syndic_api_schema::instruction::{actor_text, parse_actor};
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::problem::ProblemKind;
@@ -61,6 +62,7 @@ enum Presented {
     Bearer(String),
     Certificate(Vec<Vec<u8>>),
     Signed(Box<FullSignedRead>),
+    Staff(Box<StaffRead>),
 }
 
 /// What an admitted request presented, and its place among its caller's long requests.
@@ -168,7 +170,7 @@ impl Gate {
                 let found = names.into_iter().find_map(|name| access.credentials.find(&Proof::CertificateName(name)));
                 found.ok_or_else(|| invalid("its name has no role on this node, or was revoked".to_owned()))?
             }
-            (Presented::Nothing | Presented::Signed(_), _) => return Err(no_credential()),
+            (Presented::Nothing | Presented::Signed(_) | Presented::Staff(_), _) => return Err(no_credential()),
         };
         if real_time().get() >= credential.expires.0 {
             return Err(
@@ -180,7 +182,7 @@ impl Gate {
     }
 
     /// Counts a visitor's request, and returns the name by which the visitor is limited.
-    fn limit_visitor(&self, request: &Request) -> Result<String, Failure> {
+    fn limit_visitor(&self, request: &mut Request) -> Result<String, Failure> {
         // One subscriber has a whole /64.
         let network = client_of(&self.access, self.listener, request).map(|client| match client {
             IpAddr::V6(address) => IpAddr::V6(Ipv6Addr::from_bits(address.to_bits() >> 64 << 64)),
@@ -188,6 +190,9 @@ impl Gate {
         });
         let rate = self.access.config.public.as_ref().map_or(0, |public| public.rate_limit);
         let name = format!("visitor {network:?}");
+        if rate > 0 {
+            request.extensions_mut().insert(Visitor(name.clone()));
+        }
         self.access.limits.check(name.clone(), rate).map(|()| name)
     }
 
@@ -196,8 +201,14 @@ impl Gate {
         let (Some(signed), Some(public)) = (signed, &self.access.config.public) else {
             return Ok((Presented::Nothing, Caller { role: None, scope: Scope::of_accounts([]) }));
         };
-        let read: FullSignedRead = signed.parse().map_err(|error| unauthenticated(format!("{error}")))?;
         let url = format!("{}{}", public.url, request.uri().path_and_query().map_or("", |rest| rest.as_str()));
+        if let Ok(read) = signed.parse::<StaffRead>() {
+            self.access.verify_staff(&self.shared, &read, &url, real_time())?;
+            identified.credential = Some(format!("staff:{}", read.signature.key().public()));
+            let caller = Caller { role: Some(Role::Reader), scope: Scope::Institution(read.institution) };
+            return Ok((Presented::Staff(Box::new(read)), caller));
+        }
+        let read: FullSignedRead = signed.parse().map_err(|error| unauthenticated(format!("{error}")))?;
         self.access.signed_reads.verify(&self.shared, &read, &url, real_time())?;
         identified.credential = Some(format!("account:{}", read.claim.account));
         Ok((Presented::Signed(Box::new(read)), Caller { role: None, scope: Scope::of_accounts([read.claim.account]) }))
@@ -247,6 +258,7 @@ impl Gate {
             let granted = match &presented {
                 Presented::Nothing => std::future::pending().await,
                 Presented::Signed(read) => signed_read::check_key(&self.shared, read).map(|()| None),
+                Presented::Staff(read) => self.access.check_staff(&self.shared, read).map(|()| None),
                 other => self.verify(other).await.map(|verified| Some(verified.scope)),
             };
             match granted {

@@ -4,17 +4,20 @@
 //! seconds of its time, and its nonce is accepted once. Nonces are kept in memory, so a node accepts nothing that its last
 //! process could have accepted.
 
+use super::Access;
 use super::caller::unauthenticated;
 use crate::server::error::{Failure, unreadable};
 use std::collections::BTreeSet;
 use std::sync::{Mutex, PoisonError};
-use syndic_api_schema::access::FullSignedRead;
+use syndic_api_schema::access::{FullSignedRead, StaffRead};
 use syndic_api_schema::problem::ProblemKind;
 use syndic_node_core::context::NodeContext;
 use syndic_node_core::process::clock;
 use syndic_types::families::restricted_key::{Key, Permission};
+use syndic_types::hash::Digest;
 use syndic_types::instruction::Actor;
 use syndic_types::numbers::Timestamp;
+use syndic_types::scheme::FullSignature;
 use syndic_types::state::{StateKey, StateValue};
 use syndic_types::time_text::utc;
 
@@ -45,18 +48,10 @@ impl SignedReads {
         url: &str,
         now: Timestamp,
     ) -> Result<(), Failure> {
-        let time = read.claim.time;
-        if now.since(time) > AGE_MAX || time.since(now) > AHEAD_MAX {
-            let detail = format!("the signed read is too old or dated ahead: the node's time is {}", utc(now));
-            return Err(unauthenticated(detail).with_hint("correct the clock, and sign the request again"));
-        }
         let message = read.claim.message(read.signature.key().scheme(), url);
-        read.signature.verify(message.as_bytes()).map_err(|_| {
-            unauthenticated("the signature does not match this request")
-                .with_hint("sign the node's public URL (`public_url` in /v1/status) with the path and query")
-        })?;
+        check_signature(&read.signature, &message, read.claim.time, now)?;
         check_key(shared, read)?;
-        self.use_once(time, read.claim.nonce, now)
+        self.use_once(read.claim.time, read.claim.nonce, now)
     }
 
     fn use_once(&self, time: Timestamp, nonce: [u8; 16], now: Timestamp) -> Result<(), Failure> {
@@ -80,6 +75,36 @@ impl SignedReads {
     }
 }
 
+impl Access {
+    pub(super) fn verify_staff(
+        &self,
+        shared: &NodeContext,
+        read: &StaffRead,
+        url: &str,
+        now: Timestamp,
+    ) -> Result<(), Failure> {
+        check_signature(&read.signature, &read.message(url), read.time, now)?;
+        self.check_staff(shared, read)?;
+        self.signed_reads.use_once(read.time, read.nonce, now)
+    }
+}
+
+fn check_signature(
+    signature: &FullSignature,
+    message: &Digest,
+    time: Timestamp,
+    now: Timestamp,
+) -> Result<(), Failure> {
+    if now.since(time) > AGE_MAX || time.since(now) > AHEAD_MAX {
+        let detail = format!("the signed read is too old or dated ahead: the node's time is {}", utc(now));
+        return Err(unauthenticated(detail).with_hint("correct the clock, and sign the request again"));
+    }
+    signature.verify(message.as_bytes()).map_err(|_| {
+        unauthenticated("the signature does not match this request")
+            .with_hint("sign the node's public URL (`public_url` in /v1/status) with the path and query")
+    })
+}
+
 /// Refuses a key that is neither one of the account's own nor a restricted one that may read. An unknown account gets the same answer.
 pub(super) fn check_key(shared: &NodeContext, read: &FullSignedRead) -> Result<(), Failure> {
     let (account, key) = (read.claim.account, read.signature.key().public());
@@ -99,7 +124,7 @@ pub(super) fn check_key(shared: &NodeContext, read: &FullSignedRead) -> Result<(
     Err(unauthenticated(format!("the key may not read account {account}")))
 }
 
-fn keys_digest(shared: &NodeContext, actor: Actor) -> Result<Option<syndic_types::hash::Digest>, Failure> {
+fn keys_digest(shared: &NodeContext, actor: Actor) -> Result<Option<Digest>, Failure> {
     shared.store.with_state(|state| syndic_ledger::keys_digest(state, actor)).map_err(unreadable)
 }
 

@@ -9,7 +9,7 @@ use axum::Json;
 use axum::extract::State;
 use std::sync::Arc;
 use syndic_api_schema::families::alias::{
-    ALIASES, ALIASES_QUERY, ALIASES_QUERY_MAX, AliasOwners, Aliases, AliasesQuery,
+    ALIASES, ALIASES_QUERY, ALIASES_QUERY_MAX, AliasOwners, AliasOwnersQuery, Aliases, AliasesQuery,
 };
 use syndic_api_schema::families::idempotency::ActorText;
 use syndic_api_schema::instruction::parse_actor;
@@ -21,6 +21,8 @@ use syndic_types::state::{KeyPrefix, StateKey, StateValue};
 
 /// The tag of `Key::Alias`.
 const ALIAS_TAG: u8 = 0;
+/// The most aliases in a URL.
+const ALIASES_IN_URL_MAX: usize = 100;
 
 /// Lists the aliases of an account or institution, oldest first.
 #[utoipa::path(
@@ -67,6 +69,26 @@ pub(crate) async fn query_aliases(
         Ok(AliasOwners { owners: owners.collect::<Result<_, _>>()? })
     };
     api.long_read(read).await.map(Json)
+}
+
+/// Does the same as `POST /v1/aliases/query`, as a read that a payer can sign at the public listener.
+#[utoipa::path(
+    get,
+    path = ALIASES_QUERY,
+    tag = "accounts",
+    params(AliasOwnersQuery),
+    responses((status = 200, description = "The owners of each alias.", body = AliasOwners), Problems)
+)]
+pub(crate) async fn resolve_aliases(
+    api: State<Arc<Api>>,
+    Arguments(query): Arguments<AliasOwnersQuery>,
+) -> Result<Json<AliasOwners>, Failure> {
+    let aliases: Vec<String> = query.aliases.split(',').map(str::to_owned).collect();
+    if aliases.len() > ALIASES_IN_URL_MAX {
+        let detail = format!("aliases: at most {ALIASES_IN_URL_MAX} are allowed per request");
+        return Err(Failure::malformed(detail).with_field("aliases"));
+    }
+    query_aliases(api, JsonBody(Aliases { aliases })).await
 }
 
 /// A registration under another institution's bank code names nobody. Beside a rightful one it keeps the alias ambiguous,

@@ -1,6 +1,7 @@
 //! Holds: one by its name, and lists by payer or payee.
 
 use super::openapi::Problems;
+use crate::access::caller::{Caller, forbidden};
 use crate::query::Api;
 use crate::query::pagination::{PageLimit, dotted_cursor, scan_page};
 use crate::server::error::Failure;
@@ -18,7 +19,8 @@ const HOLDS_TAG: u8 = 0;
 
 /// Lists holds.
 ///
-/// With `payer` only that account's holds are read; any other filter reads through all holds, page by page.
+/// With `payer` only that account's holds are read; any other filter reads through all holds, page by page. At the public
+/// listener, `payer` must be the account that signs the read.
 #[utoipa::path(
     get,
     path = HOLDS,
@@ -28,8 +30,13 @@ const HOLDS_TAG: u8 = 0;
 )]
 pub(crate) async fn list_holds(
     State(api): State<Arc<Api>>,
+    caller: Caller,
     Arguments(query): Arguments<HoldsQuery>,
 ) -> Result<Json<HoldPage>, Failure> {
+    // Any other filter has a cursor that names other payers.
+    if caller.role.is_none() && query.payer.as_ref().is_none_or(|payer| !caller.scope.has(payer.0)) {
+        return Err(forbidden("at the public listener, `payer` must be the account that signs the read"));
+    }
     let after = dotted_cursor(query.after.as_deref(), |[payer, digest]| {
         Some(StateKey::Hold(Key::Hold(payer.parse().ok()?, digest.parse().ok()?)))
     })?;

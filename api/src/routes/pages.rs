@@ -2,7 +2,9 @@
 
 use axum::Router;
 use axum::body::Bytes;
-use axum::http::{HeaderMap, HeaderName, StatusCode, header};
+use axum::extract::Request;
+use axum::http::{HeaderMap, HeaderName, StatusCode, Uri, header};
+use axum::middleware::Next;
 use axum::response::{IntoResponse, Redirect, Response};
 use axum::routing::get;
 use flate2::Compression;
@@ -31,6 +33,45 @@ pub(crate) fn is_page(route: &str) -> bool {
     ASSETS.iter().any(|asset| asset.path.eq_ignore_ascii_case(path))
 }
 
+pub(super) fn asset_at(path: &str) -> Option<&'static Asset> {
+    ASSETS.iter().find(|asset| asset.path.eq_ignore_ascii_case(path))
+}
+
+/// Redirects a page's link in which a chat has percent-encoded the `#`.
+pub(super) async fn repair_link(request: Request, next: Next) -> Response {
+    let target = repaired(request.uri()).filter(|_| request.method().is_safe());
+    match target {
+        Some(target) => Redirect::temporary(&target).into_response(),
+        None => next.run(request).await,
+    }
+}
+
+fn repaired(uri: &Uri) -> Option<String> {
+    let link = uri.path_and_query().map(|link| link.as_str()).filter(|link| link.is_ascii())?;
+    let (before, fragment) = link.split_once("%23")?;
+    let (path, query) = before.split_at_checked(before.find('?').unwrap_or(before.len()))?;
+    let page = asset_at(path.trim_end_matches('/')).filter(|asset| asset.content_type.starts_with("text/html"))?;
+    // A chat may also add an encoded `#` of its own to the query. A gift's secret is the only fragment that follows a query.
+    let is_secret = fragment.get(..64).is_some_and(|digits| digits.bytes().all(|digit| digit.is_ascii_hexdigit()));
+    if !query.is_empty() && !is_secret {
+        return None;
+    }
+    let fragment =
+        if fragment.contains('=') { fragment.to_owned() } else { fragment.replace("%3D", "=").replace("%3A", ":") };
+    let up = "../".repeat(uri.path().matches('/').count().saturating_sub(1));
+    Some(format!("{up}{}{query}#{fragment}", page.path.trim_start_matches('/')))
+}
+
+pub(super) fn page_headers(asset: &Asset) -> [(HeaderName, &'static str); 5] {
+    [
+        (header::CONTENT_TYPE, asset.content_type),
+        (header::CONTENT_SECURITY_POLICY, CONTENT_SECURITY_POLICY),
+        (header::REFERRER_POLICY, "no-referrer"),
+        (HeaderName::from_static("cross-origin-opener-policy"), "same-origin"),
+        (header::CACHE_CONTROL, "no-cache"),
+    ]
+}
+
 /// The targets are relative, because the pages may be under a path prefix. Browsers keep the fragment.
 fn redirects() -> impl Iterator<Item = (String, String)> {
     let pages = ASSETS.iter().filter(|asset| asset.content_type.starts_with("text/html"));
@@ -57,21 +98,14 @@ impl Served {
             let values = request.get_all(name).into_iter().filter_map(|value| value.to_str().ok());
             values.flat_map(|value| value.split(',')).any(|item| item.trim() == wanted)
         };
-        let headers = [
-            (header::CONTENT_TYPE, asset.content_type),
-            (header::CONTENT_SECURITY_POLICY, CONTENT_SECURITY_POLICY),
-            (header::REFERRER_POLICY, "no-referrer"),
-            (HeaderName::from_static("cross-origin-opener-policy"), "same-origin"),
-            (header::CACHE_CONTROL, "no-cache"),
-            (header::VARY, "accept-encoding"),
-            (header::ETAG, tag),
-        ];
+        let (headers, caching) =
+            (page_headers(asset), [(header::VARY, "accept-encoding"), (header::ETAG, tag.as_str())]);
         match compressed {
-            _ if lists(header::IF_NONE_MATCH, tag) => (StatusCode::NOT_MODIFIED, headers).into_response(),
+            _ if lists(header::IF_NONE_MATCH, tag) => (StatusCode::NOT_MODIFIED, headers, caching, ()).into_response(),
             Some(bytes) if lists(header::ACCEPT_ENCODING, "gzip") => {
-                (headers, [(header::CONTENT_ENCODING, "gzip")], bytes.clone()).into_response()
+                (headers, caching, [(header::CONTENT_ENCODING, "gzip")], bytes.clone()).into_response()
             }
-            _ => (headers, asset.text).into_response(),
+            _ => (headers, caching, asset.text).into_response(),
         }
     }
 }

@@ -18,7 +18,7 @@ use syndic_api_schema::payment_check::{
     CHECK_ACCOUNTS_MAX, CheckedKeyKind, KEY_CHECKS, KEY_CHECKS_MAX, KeyCheck, KeyChecksAnswer, KeyChecksRequest,
     KeyFields, ORDER_CHECK, OrderCheckQuery, OrderDetails, PAYERS, PayerQuery, PayerState, PayersAnswer, PayersRequest,
     RECENT_PAYMENTS, RECENT_PAYMENTS_QUERY, RUN_ORDERS, RecentPaymentPage, RecentPaymentsQuery, RecentPaymentsRequest,
-    RunOrderPage, RunOrdersRequest,
+    RunOrderPage, RunOrdersQuery, RunOrdersRequest,
 };
 use syndic_api_schema::problem::ProblemKind;
 use syndic_api_schema::text::AccountText;
@@ -102,6 +102,23 @@ pub(crate) async fn query_run_orders(
     let kind = if request.collections { OrderKind::Collection } else { OrderKind::Payment };
     let run_prefix = kind.run_prefix(request.run.0.as_str());
     api.scan(move |api| api.run_orders(&accounts, run_prefix, cursor)).await.map(Json)
+}
+
+/// Lists the paid orders of a run, for one account.
+#[utoipa::path(
+    get,
+    path = RUN_ORDERS,
+    tag = "orders",
+    params(RunOrdersQuery),
+    responses((status = 200, description = "A page of orders.", body = RunOrderPage), Problems)
+)]
+pub(crate) async fn list_run_orders(
+    api: State<Arc<Api>>,
+    caller: Caller,
+    Arguments(RunOrdersQuery { account, run, after }): Arguments<RunOrdersQuery>,
+) -> Result<Json<RunOrderPage>, Failure> {
+    let request = RunOrdersRequest { accounts: vec![account], run, collections: false, after };
+    query_run_orders(api, caller, JsonBody(request)).await
 }
 
 /// Lists the pending payments and those of the last five days, for many accounts.

@@ -2,12 +2,14 @@
 #![expect(clippy::result_large_err, reason = "the fields of `SubmitError` are public, so its refusal cannot be boxed")]
 
 pub(crate) mod answer;
+mod payment_codes;
 
 use self::answer::StatusAnswer;
 use super::openapi::{EncodedTransaction, EncodedTransactions, Problems};
 use super::paid_orders::authority::lacks_authority;
 use super::paid_orders::{OrderReader, Orders};
 use super::returns::returns_of;
+use crate::access::allowances::Visitor;
 use crate::access::caller::{Caller, Scope};
 use crate::query::Api;
 use crate::query::content::BatchReader;
@@ -82,6 +84,8 @@ pub(crate) async fn submit_transaction(
     drop(body);
     api.check_scope(&caller, [&signed.content])?;
     api.check_gateway_accounts(&signed.content)?;
+    let visitor = parts.extensions.get::<Visitor>().cloned();
+    visitor.as_ref().map_or(Ok(()), |visitor| api.limit_payment_codes(visitor, &signed.content))?;
     if returns_of(&signed).next().is_some() {
         let (caller, signed) = (caller.clone(), signed.clone());
         api.long_read(move |api| api.check_returns(&caller, &signed)).await?;
@@ -95,6 +99,7 @@ pub(crate) async fn submit_transaction(
     let verdict = api.shared.submitter.submit_all(vec![Ok(signed)], place).await.pop();
     if visitors.is_some() && matches!(verdict, Some(Ok(_))) {
         api.access.public_transactions.count();
+        api.count_payment_codes(&content);
     }
     let answer = match verdict {
         Some(Ok(_)) => api.await_outcome(&caller.scope, asked, wait_of(query.wait)).await,

@@ -8,6 +8,7 @@ use crate::server::error::{Failure, parsed};
 use crate::server::extract::Arguments;
 use axum::Json;
 use axum::extract::{Path, State};
+use serde::Serialize;
 use std::sync::Arc;
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::page::AfterQuery;
@@ -25,6 +26,23 @@ use syndic_types::voucher::{Shown, ShownCode, VoucherTermsState};
 /// How many of an account's restricted keys are searched for a till's.
 const RESTRICTED_KEYS_READ_MAX: usize = 16;
 
+/// A [`Voucher`] with the field that only its JSON has.
+#[derive(Serialize)]
+pub(crate) struct VoucherAnswer {
+    #[serde(flatten)]
+    voucher: Voucher,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    are_totals_hidden: Option<bool>,
+}
+
+/// A [`VoucherList`] of those.
+#[derive(Serialize)]
+pub(crate) struct VoucherAnswers {
+    vouchers: Vec<VoucherAnswer>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    next: Option<String>,
+}
+
 /// Lists the voucher assets.
 #[utoipa::path(
     get,
@@ -37,17 +55,17 @@ pub(crate) async fn list_vouchers(
     State(api): State<Arc<Api>>,
     caller: Caller,
     Arguments(query): Arguments<AfterQuery>,
-) -> Result<Json<VoucherList>, Failure> {
+) -> Result<Json<VoucherAnswers>, Failure> {
     let read = move |api: &Api| {
         let snapshot = api.shared.store.snapshot()?;
         let (found, next) = pagination::by_asset(&snapshot, StatePrefix::Vouchers, StateKey::VoucherTerms, &query)?;
         let mut vouchers = Vec::new();
         for entry in found {
             if let (asset, StateValue::VoucherTerms(state)) = entry {
-                vouchers.push(describe(api, &caller.scope, asset, &state)?);
+                vouchers.push(describe(api, &caller, asset, &state)?);
             }
         }
-        Ok(VoucherList { vouchers, next })
+        Ok(VoucherAnswers { vouchers, next })
     };
     api.scan(read).await.map(Json)
 }
@@ -64,9 +82,9 @@ pub(crate) async fn get_voucher(
     State(api): State<Arc<Api>>,
     caller: Caller,
     Path(asset): Path<String>,
-) -> Result<Json<Voucher>, Failure> {
+) -> Result<Json<VoucherAnswer>, Failure> {
     let asset: AssetCode = parsed("asset", &asset)?;
-    api.long_read(move |api| describe(api, &caller.scope, asset, &kind_of(api, asset)?)).await.map(Json)
+    api.long_read(move |api| describe(api, &caller, asset, &kind_of(api, asset)?)).await.map(Json)
 }
 
 /// Looks up a voucher by its redemption code.
@@ -136,19 +154,22 @@ fn is_merchant(snapshot: &StateSnapshot<'_>, account: AccountId) -> Result<bool,
     Ok(false)
 }
 
-fn describe(api: &Api, scope: &Scope, code: AssetCode, state: &VoucherTermsState) -> Result<Voucher, Failure> {
+fn describe(api: &Api, caller: &Caller, code: AssetCode, state: &VoucherTermsState) -> Result<VoucherAnswer, Failure> {
     let asset = asset_of(api, code)?;
-    Ok(Voucher {
+    let is_hidden = caller.role.is_none() && !caller.scope.has(state.terms.fund);
+    let (redeemed, paid) = if is_hidden { (0, 0) } else { (state.redeemed, state.paid.get()) };
+    let voucher = Voucher {
         asset: code.to_string(),
         name: asset.name.to_string(),
         issuer: asset.issuer.to_string(),
         decimals: asset.decimals,
         terms: VoucherTerms::from(&state.terms),
         supply: Whole(asset.supply.get()),
-        redeemed: Whole(state.redeemed),
-        paid: Whole(state.paid.get()),
-        shops: shops(api, scope, state)?,
-    })
+        redeemed: Whole(redeemed),
+        paid: Whole(paid),
+        shops: shops(api, &caller.scope, state)?,
+    };
+    Ok(VoucherAnswer { voucher, are_totals_hidden: is_hidden.then_some(true) })
 }
 
 fn shown(api: &Api, scope: &Scope, code: ShownCode) -> Result<ShownVoucher, Failure> {

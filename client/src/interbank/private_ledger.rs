@@ -15,7 +15,6 @@ use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::{Actor, DocumentHash, Instruction};
 
 const POSITION_NUMBER: u64 = 9_999_999_999_999_999_901;
-const SUSPENSE_NUMBER: u64 = 9_999_999_999_999_999_902;
 const ANCHOR_TOPIC: &str = "private ledger block ";
 
 /// The account that mirrors a bank's interbank position on its private ledger.
@@ -25,7 +24,7 @@ pub fn position_account(bank: InstitutionCode) -> AccountId {
 
 /// The account that holds money which could not be delivered.
 pub fn suspense_account(bank: InstitutionCode) -> AccountId {
-    AccountId { institution: bank, number: SUSPENSE_NUMBER.into() }
+    syndic_api_schema::bank::suspense_account(bank)
 }
 
 /// What a payment means for a bank's position account.

@@ -100,6 +100,13 @@ pub struct AliasesQuery {
     pub owner: String,
 }
 
+/// The aliases to resolve.
+#[json(query)]
+pub struct AliasOwnersQuery {
+    /// Up to 100 aliases in any spelling, separated by commas.
+    pub aliases: String,
+}
+
 /// Some aliases.
 #[json]
 #[serde(deny_unknown_fields)]

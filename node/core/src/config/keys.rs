@@ -57,6 +57,12 @@ pub const KEYS: &[Key] = &[
                   with it",
     },
     Key {
+        name: "member_urls",
+        default: Some(""),
+        meaning: "comma-separated public URLs of other members, as CODE=https://HOST; the pages offer their customers to \
+                  continue in the wallet there",
+    },
+    Key {
         name: "public_proxies",
         default: Some("127.0.0.1,::1"),
         meaning: "comma-separated IP addresses of the reverse proxies whose X-Forwarded-For header names the visitor",

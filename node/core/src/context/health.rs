@@ -121,6 +121,7 @@ impl Monitor {
         };
         let warnings = found.iter().filter(|(key, _)| has_lasted(key)).map(|(_, text)| text.clone()).collect();
         found.extend(problem.clone().map(|(key, text)| (key.to_owned(), text)));
+        shared.board.post_findings(found.clone().into_iter().filter(|(key, _)| has_lasted(key)).collect());
         self.log(&found);
         let problem = problem.map(|(_, text)| text);
         shared.board.post_health(Health { problem, is_dead: false, is_far_behind, warnings, reveal_links_left });

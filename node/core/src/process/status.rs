@@ -144,6 +144,7 @@ pub struct StatusBoard {
     machines: Mutex<Machines>,
     journal_directory: Mutex<Option<PathBuf>>,
     access_warnings: Mutex<Vec<(String, String)>>,
+    findings: Mutex<Vec<(String, String)>>,
     is_resting: AtomicBool,
     /// The newest attested height.
     pub attested: AtomicU64,
@@ -328,6 +329,16 @@ impl StatusBoard {
     #[doc(hidden)]
     pub fn post_access_warnings(&self, warnings: Vec<(String, String)>) {
         write(&self.access_warnings, |place| *place = warnings);
+    }
+
+    pub(crate) fn post_findings(&self, findings: Vec<(String, String)>) {
+        write(&self.findings, |place| *place = findings);
+    }
+
+    /// The health monitor's warnings and problem, each a constant key and a text. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub fn findings(&self) -> Vec<(String, String)> {
+        read(&self.findings).unwrap_or_default()
     }
 
     pub(crate) fn access_warnings(&self) -> Vec<(String, String)> {

@@ -1,0 +1,106 @@
+//! The bank that runs the node: who it is, and the alerts for its staff.
+
+use super::openapi::Problems;
+use crate::access::caller::Caller;
+use crate::query::Api;
+use crate::server::error::Failure;
+use axum::Json;
+use axum::extract::State;
+use std::sync::Arc;
+use syndic_api_schema::bank::{ALERTS, Alert, Alerts, BANK, Bank, MemberWallet, cash_account, suspense_account};
+use syndic_api_schema::text::{AccountText, InstitutionText};
+use syndic_node_core::context::NodeContext;
+use syndic_node_core::process::status::Health;
+use syndic_types::account::AccountId;
+use syndic_types::institution::InstitutionCode;
+use syndic_types::instruction::Actor;
+use syndic_types::state::{AccountStatus, InstitutionState, InstitutionStatus, StateKey, StateValue};
+
+/// The codes of the faults that keep a node from following the chain.
+const CRITICAL: [&str; 6] = ["stalled", "no-upstream", "no-peers", "chain-time", "halted", "no-quorum"];
+
+/// Returns the bank that runs this node, and the addresses of the other members' wallets.
+#[utoipa::path(
+    get,
+    path = BANK,
+    tag = "bank",
+    responses((status = 200, description = "The bank.", body = Bank), Problems)
+)]
+pub(crate) async fn get_bank(State(api): State<Arc<Api>>) -> Result<Json<Bank>, Failure> {
+    let (shared, bank) = (&*api.shared, api.access.bank(&api.shared)?);
+    let mut wallets = Vec::new();
+    for (code, url) in api.access.member_urls.iter().filter(|(code, _)| *code != bank) {
+        // A wallet sends a gift's secret to this address, so a former member must not be offered.
+        if let Some(member) = institution(shared, *code)?.filter(|member| member.status == InstitutionStatus::Active) {
+            let (name, public_url) = (member.name.to_string(), url.clone());
+            wallets.push(MemberWallet { institution: InstitutionText(*code), name, public_url });
+        }
+    }
+    Ok(Json(Bank {
+        institution: InstitutionText(bank),
+        name: institution(shared, bank)?.map_or_else(|| bank.to_string(), |own| own.name.to_string()),
+        wallets,
+        cash_account: open_cash_account(shared, bank)?.map(AccountText),
+        suspense_account: api.access.gateways.is_some().then(|| AccountText(suspense_account(bank))),
+    }))
+}
+
+fn institution(shared: &NodeContext, code: InstitutionCode) -> Result<Option<InstitutionState>, Failure> {
+    Ok(match shared.store.state(&StateKey::Institution(code))? {
+        Some(StateValue::Institution(state)) => Some(*state),
+        _ => None,
+    })
+}
+
+/// The cash account, if it has the operator's keys. A teller could open an account of that number for any key.
+pub(super) fn open_cash_account(shared: &NodeContext, bank: InstitutionCode) -> Result<Option<AccountId>, Failure> {
+    let account = cash_account(bank);
+    let Some(StateValue::Account(state)) = shared.store.state(&StateKey::Account(account))? else { return Ok(None) };
+    let is_own = institution(shared, bank)?.is_some_and(|own| own.operator == state.keys);
+    Ok((is_own && state.status != AccountStatus::Closed).then_some(account))
+}
+
+/// Lists the faults of the node, and of the bank's cash and suspense accounts.
+#[utoipa::path(
+    get,
+    path = ALERTS,
+    tag = "bank",
+    responses((status = 200, description = "The alerts.", body = Alerts), Problems)
+)]
+pub(crate) async fn list_alerts(State(api): State<Arc<Api>>, caller: Caller) -> Result<Json<Alerts>, Failure> {
+    let (shared, bank) = (&*api.shared, api.access.bank(&api.shared)?);
+    let mut alerts: Vec<Alert> = shared.board.findings().into_iter().map(|(key, text)| alert(&key, text)).collect();
+    // The monitor cannot report that it has stalled itself.
+    if !alerts.iter().any(|each| each.is_critical) {
+        alerts.extend(Health::of(shared).problem.map(|text| alert("stalled", text)));
+    }
+    if caller.scope.covers(Actor::Institution(bank)) {
+        if open_cash_account(shared, bank)?.is_none() {
+            let text = format!(
+                "the cash account {} is missing or does not have the operator's keys, so customers cannot ask for \
+                 pay-outs: run `syndic staff add`, or `syndic account set-keys` after a change of the operator's keys",
+                cash_account(bank)
+            );
+            alerts.push(alert("cash account", text));
+        }
+        let suspense = suspense_account(bank);
+        if api.access.gateways.is_some()
+            && let Some(StateValue::Account(state)) = shared.store.state(&StateKey::Account(suspense))?
+            && state.holdings > 0
+        {
+            let text = format!("the suspense account {suspense} holds money that the gateway could not deliver");
+            alerts.push(alert("suspense", text));
+        }
+    }
+    alerts.sort_by_key(|each| !each.is_critical);
+    Ok(Json(Alerts { alerts }))
+}
+
+/// `key` is the health monitor's, such as `reveal chain of AB`.
+fn alert(key: &str, message: String) -> Alert {
+    let code = match key.split_once(" of ").map_or(key, |(kind, _)| kind) {
+        "halt" => "halted".to_owned(),
+        kind => kind.replace(' ', "-"),
+    };
+    Alert { is_critical: CRITICAL.contains(&code.as_str()), code, message }
+}

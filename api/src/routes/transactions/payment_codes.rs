@@ -1,0 +1,61 @@
+//! The public listener's rate limits on payment codes: an account's grants, and a visitor's attempts to pay with one.
+
+use crate::access::allowances::Visitor;
+use crate::query::Api;
+use crate::server::error::Failure;
+use std::time::Instant;
+use syndic_types::account::AccountId;
+use syndic_types::families::restricted_key::{self, Key, Permission};
+use syndic_types::instruction::{Actor, Instruction};
+use syndic_types::state::{StateKey, StateValue};
+use syndic_types::transaction::Transaction;
+
+impl Api {
+    /// Refuses a visitor's transaction that exceeds a limit.
+    pub(super) fn limit_payment_codes(&self, Visitor(name): &Visitor, content: &Transaction) -> Result<(), Failure> {
+        let (limits, now) = (&self.access.allowances, Instant::now());
+        grantors(content).try_for_each(|account| limits.code_grants.check(&account.to_string(), now))?;
+        let payer = content.instructions.iter().find_map(|instruction| match instruction {
+            Instruction::Transfer(transfer) => Some(transfer.from),
+            _ => None,
+        });
+        match payer {
+            Some(payer) if !self.has_lasting_key(payer, content)? => limits.code_payments.take(name, now),
+            _ => Ok(()),
+        }
+    }
+
+    /// Counts the grants of an accepted transaction. Refused ones do not count, or anyone could use up an account's limit.
+    pub(super) fn count_payment_codes(&self, content: &Transaction) {
+        let grants = &self.access.allowances.code_grants;
+        grantors(content).for_each(|account| grants.count(&account.to_string(), Instant::now()));
+    }
+
+    /// Whether a signer is a key of the account other than a payment code. A guessed code is no key of it at all.
+    fn has_lasting_key(&self, account: AccountId, content: &Transaction) -> Result<bool, Failure> {
+        let store = &self.shared.store;
+        if let Some(StateValue::Account(state)) = store.state(&StateKey::Account(account))?
+            && state.keys.keys.iter().any(|own| content.signers.contains(&own.key))
+        {
+            return Ok(true);
+        }
+        for key in content.signers.iter().take(restricted_key::SIGNERS_MAX) {
+            let granted = store.state(&StateKey::RestrictedKey(Key { owner: Actor::Account(account), key: *key }))?;
+            if let Some(StateValue::RestrictedKey(granted)) = granted
+                && !granted.terms.permissions.contains(&Permission::PayOnce)
+            {
+                return Ok(true);
+            }
+        }
+        Ok(false)
+    }
+}
+
+/// The owner of each payment code that a transaction grants.
+fn grantors(content: &Transaction) -> impl Iterator<Item = Actor> {
+    content.instructions.iter().filter_map(|instruction| {
+        let Instruction::RestrictedKey(own) = instruction else { return None };
+        let restricted_key::Instruction::Grant(key, terms) = &**own else { return None };
+        terms.permissions.contains(&Permission::PayOnce).then_some(key.owner)
+    })
+}
