@@ -1,35 +1,53 @@
-// The till's home screen: the bill total, the vouchers applied so far, and the ways to finish the sale.
+// The till's home screen: the bill total, its lines so far, and the ways to finish the sale.
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { UserError } from '../shared/errors.ts';
 import { decimalText, money } from '../shared/format.ts';
-import { useAction } from '../shared/hooks.ts';
+import { useAction, useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { chainId, ledgerNow } from '../shared/ledger.ts';
+import { isPaymentCode, readPaymentCode } from '../shared/payment-code.ts';
 import { readRedemptionCode } from '../shared/redemption-code.ts';
 import { toHex } from '../shared/secrets.ts';
-import { Button, ErrorNotice, Field, Form, Select, Sheet, Text } from '../shared/ui/index.ts';
+import { Button, ErrorNotice, Field, Form, Notice, Select, Sheet, Text } from '../shared/ui/index.ts';
 import { Scanner } from '../shared/ui/scanner.tsx';
 import { splitScan, useKeyboardScanner } from './keyboard-scanner.ts';
-import { dueOf, newSale, type Sale, SALE_NUMBER_BYTES_MAX, totalOf } from './sale.ts';
+import { Lines, type Removal, RemoveSheet } from './lines.tsx';
+import {
+  atStep,
+  byteLength,
+  dueOf,
+  isStarted,
+  isTotalFixed,
+  isTotalMalformed,
+  newSale,
+  type Sale,
+  SALE_NUMBER_BYTES_MAX,
+  type SoldCard,
+  type Step,
+  totalOf,
+} from './sale.ts';
+import { SellCardSheet } from './sell-card.tsx';
 import type { SaleUnit, Till } from './session.ts';
+import { currentSale, ifUnchanged } from './standing.ts';
 import { DAY, loadRedemptions } from './takings.ts';
+import { type SaleProps, Tenders } from './tenders.tsx';
+import { VoidSale } from './void.tsx';
+import { words } from './words.ts';
 
 const t = defineMessages(
   {
-    total: 'Bill total',
     totalMissing: (example: string) => `Enter the bill total before discounts, such as ${example}.`,
-    code: 'Voucher code',
-    codeHint: 'Use a scanner, or type the 12 characters under the customer’s QR code.',
-    codeMissing: 'Scan or type the customer’s voucher code.',
+    code: 'Voucher code or payment code',
+    codeHint: 'Use a scanner, or type the code under the customer’s QR code. A payment code is charged at once.',
+    codeMissing: 'Scan or type the customer’s code.',
     redeem: 'Redeem',
+    take: (amount: string) => `Take ${amount} with this code`,
+    nothingDue: 'Nothing is due, so the code was not used.',
+    partlyPaid: 'Part of this sale is paid, so it cannot take another voucher.',
     camera: 'Scan with camera',
-    scanTitle: 'Scan the voucher',
-    due: 'Still due',
-    charge: (amount: string) => `Charge ${amount} by QR code`,
-    chargePlain: 'Charge by QR code',
-    finish: 'Finish: paid by cash or card',
-    next: 'Next sale',
-    sale: 'Sale',
+    scanTitle: 'Scan a voucher or payment code',
+    sell: 'Sell a gift card',
+    changed: 'The bill has changed, because part of it was returned or refunded. Check the amount that is still due.',
     change: 'Change',
     number: 'Sale number',
     numberHint: 'Returns are found by this number. You can use the number on your own receipt.',
@@ -38,20 +56,18 @@ const t = defineMessages(
     unit: 'Currency or points',
   },
   {
-    total: '消费金额',
     totalMissing: (example) => `请输入优惠前的消费金额，例如 ${example}。`,
-    code: '券码',
-    codeHint: '用扫码枪扫描，或输入顾客二维码下方的 12 位券码。',
-    codeMissing: '请扫描或输入顾客的券码。',
+    code: '券码或付款码',
+    codeHint: '用扫码枪扫描，或输入顾客二维码下方的编码。扫描付款码将立即扣款。',
+    codeMissing: '请扫描或输入顾客的券码或付款码。',
     redeem: '核销',
-    camera: '扫码核销',
-    scanTitle: '扫描顾客的券码',
-    due: '还需支付',
-    charge: (amount) => `二维码收款 ${amount}`,
-    chargePlain: '二维码收款',
-    finish: '已收现金或刷卡，结单',
-    next: '下一单',
-    sale: '单号',
+    take: (amount) => `付款码收款 ${amount}`,
+    nothingDue: '本单无需再付款，该码未使用。',
+    partlyPaid: '本单已部分付款，不能再核销卡券。',
+    camera: '扫一扫',
+    scanTitle: '扫描券码或付款码',
+    sell: '出售礼品卡',
+    changed: '本单有项目已退券或退款，账单已更新，请核对应付金额。',
     change: '修改',
     number: '销售单号',
     numberHint: '退货时凭此单号查找，也可以填写小票上的单号。',
@@ -61,73 +77,28 @@ const t = defineMessages(
   },
 );
 
-export interface SaleProps {
-  till: Till;
-  sale: Sale;
-  /** Stores the sale, and then shows it. */
-  advance: (sale: Sale) => Promise<void>;
-}
-
-/** The bill with its discounts, ending in the amount still due. */
-export function Receipt({ sale }: { sale: Sale }) {
-  return (
-    <dl class="receipt">
-      <div>
-        <dt>{t.total}</dt>
-        <dd>{money(totalOf(sale), sale.unit)}</dd>
-      </div>
-      {sale.vouchers.map(({ code, name, paid }) => (
-        <div key={code}>
-          <dt>
-            <Text>{name}</Text>
-          </dt>
-          <dd>−{money(paid, sale.unit)}</dd>
-        </div>
-      ))}
-      <div class="receipt-due">
-        <dt>{t.due}</dt>
-        <dd>{money(dueOf(sale), sale.unit)}</dd>
-      </div>
-    </dl>
-  );
-}
-
-export const requestingStep = (sale: Sale): Sale => ({ ...sale, step: { name: 'requesting', attempt: Date.now() } });
-
-/** The ways to settle what is still due on a sale that has vouchers. */
-export function FinishButtons({ till, sale, advance }: SaleProps) {
-  const due = dueOf(sale);
-  const finish = () => void advance(newSale(sale.currency));
-  if (due === 0n) {
-    return (
-      <Button kind="primary" block onClick={finish}>
-        {t.next}
-      </Button>
-    );
-  }
-  return (
-    <>
-      {till.canCharge && (
-        <Button kind="primary" icon="qr" block onClick={() => void advance(requestingStep(sale))}>
-          {t.charge(money(due, sale.unit))}
-        </Button>
-      )}
-      <Button kind="secondary" block onClick={finish}>
-        {t.finish}
-      </Button>
-    </>
-  );
-}
+/** A void takes all of a sale's cards back in one transaction. */
+const CARDS_MAX = 10;
 
 /** The ledger would add this sale's vouchers to an earlier sale with the same number. */
 async function checkNumber(till: Till, sale: Sale): Promise<void> {
-  const bytes = new TextEncoder().encode(sale.number).length;
+  const bytes = byteLength(sale.number);
   if (bytes === 0 || bytes > SALE_NUMBER_BYTES_MAX) throw new UserError(t.numberInvalid);
   if (!sale.isNumberTyped || sale.vouchers.length > 0) return;
   const earlier = await loadRedemptions(till, { sale: sale.number, from: ledgerNow() - DAY });
   if (earlier.some(({ merchant, status }) => merchant === till.account && status === 'redeemed')) {
     throw new UserError(t.numberUsed);
   }
+}
+
+/** The step that a scanned or typed code begins. */
+async function stepOfCode(sale: Sale, text: string): Promise<Step> {
+  if (text.trim() === '') throw new UserError(t.codeMissing);
+  if (dueOf(sale) <= 0n) throw new UserError(t.nothingDue);
+  const chain = await chainId();
+  if (isPaymentCode(text)) return { name: 'collecting', code: readPaymentCode(text, chain).text, attempt: Date.now() };
+  if (sale.payments.length > 0) throw new UserError(t.partlyPaid);
+  return { name: 'redeeming', secret: toHex(readRedemptionCode(text, chain)) };
 }
 
 interface BillProps extends SaleProps {
@@ -138,125 +109,248 @@ interface BillProps extends SaleProps {
   setCode: (code: string) => void;
 }
 
-export function Bill({ till, sale, units, advance, edit, code, setCode }: BillProps) {
-  const root = useRef<HTMLDivElement>(null);
-  const [isScanning, setScanning] = useState(false);
+/** Takes the cashier's next step, after checking the total, the sale number and the lines on the ledger. */
+function useSteps({ till, sale, advance, setCode }: BillProps, focusTotal: () => void) {
   const [isTotalMissing, setTotalMissing] = useState(false);
-  const isStarted = sale.vouchers.length > 0;
+  const lacksTotal = (each: Sale, isNeeded: boolean): boolean => {
+    const isMissing = isTotalMalformed(each) || (isNeeded && totalOf(each) === 0n);
+    setTotalMissing(isMissing);
+    if (isMissing) focusTotal();
+    return isMissing;
+  };
+  const action = useAction((work: () => Promise<void>) => work());
+  const take = async (typed: Sale, step: (sale: Sale) => Sale): Promise<void> => {
+    const next = { ...typed, number: typed.number.trim() };
+    await checkNumber(till, next);
+    await advance(await ifUnchanged(till, next, step));
+  };
+  return {
+    busy: action.busy,
+    error: action.error,
+    isTotalMissing,
+    clear: (): void => {
+      action.clear();
+      setTotalMissing(false);
+    },
+    begin: (step: Step): void => action.run(() => take(sale, (each) => atStep(each, step))),
+    settle: (step: (sale: Sale) => Sale): void => {
+      if (!lacksTotal(sale, sale.cards.length === 0)) action.run(() => take(sale, step));
+    },
+    submitCode: (typed: Sale, text: string): void => {
+      if (lacksTotal(typed, !isPaymentCode(text) || typed.cards.length === 0)) return;
+      action.run(async () => {
+        const step = await stepOfCode(typed, text);
+        await take(typed, (each) => atStep(each, step));
+        setCode('');
+      });
+    },
+  };
+}
+
+type OpenSheet = 'camera' | 'card' | 'void' | Removal;
+
+export function Bill(props: BillProps) {
+  const { till, sale, units, advance, edit, code, setCode } = props;
+  const root = useRef<HTMLDivElement>(null);
+  const [sheet, setSheet] = useState<OpenSheet>();
+  const isFixed = isTotalFixed(sale);
   const focus = (name: string): void => root.current?.querySelector<HTMLElement>(`[name=${name}]`)?.focus();
   // Before the first paint: a later change of focus would split what a scanner is typing.
-  useLayoutEffect(() => focus(isStarted ? 'code' : 'total'), [isStarted]);
+  useLayoutEffect(() => focus(isFixed ? 'code' : 'total'), [isFixed]);
+  const steps = useSteps(props, () => focus('total'));
+  useLedgerChanges(props, sheet !== undefined);
 
-  const submit = useAction(async (typed: Sale, text: string | undefined) => {
-    const next = { ...typed, number: typed.number.trim() };
-    if (totalOf(next) === 0n) {
-      setTotalMissing(true);
-      focus('total');
-      return;
-    }
-    if (text?.trim() === '') throw new UserError(t.codeMissing);
-    const secret = text === undefined ? undefined : toHex(readRedemptionCode(text, await chainId()));
-    await checkNumber(till, next);
-    await advance(secret ? { ...next, step: { name: 'redeeming', secret } } : requestingStep(next));
-    setCode('');
-  });
   const scanned = (text: string, next = sale): void => {
-    setScanning(false);
+    setSheet(undefined);
     setCode(text);
-    submit.run(next, text);
+    steps.submitCode(next, text);
   };
-  useKeyboardScanner(scanned);
-
-  const enterTotal = (event: KeyboardEvent): void => {
-    if (event.key !== 'Enter') return;
-    event.preventDefault();
-    const total = (event.currentTarget as HTMLInputElement).value;
+  useKeyboardScanner((text) => {
+    if (sheet === undefined || sheet === 'camera') scanned(text);
+  });
+  const enterTotal = (total: string): void => {
     const scan = splitScan(total);
     const next = { ...sale, total: scan?.before ?? total };
     edit(next);
-    if (scan ?? code) scanned(scan?.code ?? code, next);
+    // A payment code that was scanned earlier could be another customer's, so it needs its own Enter.
+    if (scan || (code && !isPaymentCode(code))) scanned(scan?.code ?? code, next);
     else focus('code');
   };
+  const type = (change: () => void): void => {
+    steps.clear();
+    change();
+  };
 
-  const due = dueOf(sale);
-  const example = decimalText(125n * 10n ** BigInt(sale.unit.decimals), sale.unit.decimals);
   return (
     <div class="till-bill" ref={root}>
       <section class="card stack">
-        {isStarted ? (
-          <Receipt sale={sale} />
-        ) : (
-          <div class="till-total">
-            <Field
-              label={t.total}
-              name="total"
-              inputMode="decimal"
-              placeholder={decimalText(0n, sale.unit.decimals)}
-              suffix={sale.unit.asset}
-              value={sale.total}
-              error={isTotalMissing ? t.totalMissing(example) : undefined}
-              onKeyDown={enterTotal}
-              onValue={(total) => {
-                setTotalMissing(false);
-                edit({ ...sale, total });
-              }}
-            />
-          </div>
+        {sale.isChanged && <Notice tone="warning">{t.changed}</Notice>}
+        {!isFixed && (
+          <TotalField
+            sale={sale}
+            isMissing={steps.isTotalMissing}
+            onValue={(total) => type(() => edit({ ...sale, total }))}
+            onEnter={enterTotal}
+          />
         )}
+        {isStarted(sale) && <Lines sale={sale} isTotalEditable={!isFixed} onRemove={setSheet} />}
         <SaleDetails sale={sale} units={units} edit={edit} />
       </section>
       <div class="stack">
-        {(!isStarted || due > 0n) && (
-          <section class="card stack">
-            <Button kind={isStarted ? 'secondary' : 'primary'} icon="scan" block onClick={() => setScanning(true)}>
-              {t.camera}
-            </Button>
-            <Form onSubmit={() => scanned(splitScan(code)?.code ?? code)}>
-              <Field
-                label={t.code}
-                name="code"
-                hint={t.codeHint}
-                autocapitalize="characters"
-                spellcheck={false}
-                placeholder="XXXX-XXXX-XXXX"
-                value={code}
-                onValue={(text) => {
-                  submit.clear();
-                  setCode(text);
-                }}
-              />
-              <Button type="submit" kind="secondary" block busy={submit.busy}>
-                {t.redeem}
-              </Button>
-            </Form>
-          </section>
+        {(!isFixed || dueOf(sale) > 0n) && (
+          <CodeEntry
+            sale={sale}
+            code={code}
+            busy={steps.busy}
+            onValue={(text) => type(() => setCode(text))}
+            onCamera={() => setSheet('camera')}
+            onSubmit={() => scanned(splitScan(code)?.code ?? code)}
+          />
         )}
-        <ErrorNotice error={submit.error} />
-        {isStarted && <FinishButtons till={till} sale={sale} advance={advance} />}
-        {!isStarted && till.canCharge && (
-          <Button kind="secondary" icon="qr" block onClick={() => submit.run(sale, undefined)}>
-            {due > 0n ? t.charge(money(due, sale.unit)) : t.chargePlain}
-          </Button>
-        )}
+        <ErrorNotice error={steps.error} />
+        <Tenders till={till} sale={sale} busy={steps.busy} onChoose={steps.settle} />
+        <SaleActions till={till} sale={sale} onOpen={setSheet} />
       </div>
-      {isScanning && (
-        <Sheet title={t.scanTitle} onClose={() => setScanning(false)}>
-          <Scanner onScan={(text) => scanned(text)} />
-        </Sheet>
+      {sheet && (
+        <BillSheet {...{ till, sale, advance, sheet, setSheet }} onScan={(text) => scanned(text)} begin={steps.begin} />
       )}
     </div>
   );
 }
 
-/** The sale number and currency, which can change until the first voucher is redeemed. */
+/** Follows returns that another till, the desk or the Returns tab makes while the sale is open. */
+function useLedgerChanges({ till, sale, advance }: SaleProps, isPaused: boolean): void {
+  const latest = useRef({ sale, isPaused });
+  latest.current = { sale, isPaused };
+  const check = async (): Promise<void> => {
+    const current = await currentSale(till, sale);
+    if (current !== sale && latest.current.sale === sale && !latest.current.isPaused) await advance(current);
+  };
+  useLoad(check, [sale.revision], { every: 3000 });
+}
+
+interface TotalProps {
+  sale: Sale;
+  isMissing: boolean;
+  onValue: (total: string) => void;
+  onEnter: (total: string) => void;
+}
+
+function TotalField({ sale: { unit, total }, isMissing, onValue, onEnter }: TotalProps) {
+  const enter = (event: KeyboardEvent): void => {
+    if (event.key !== 'Enter') return;
+    event.preventDefault();
+    onEnter((event.currentTarget as HTMLInputElement).value);
+  };
+  const example = decimalText(125n * 10n ** BigInt(unit.decimals), unit.decimals);
+  return (
+    <div class="till-total">
+      <Field
+        label={words.total}
+        name="total"
+        inputMode="decimal"
+        placeholder={decimalText(0n, unit.decimals)}
+        suffix={unit.asset}
+        value={total}
+        error={isMissing && t.totalMissing(example)}
+        onKeyDown={enter}
+        onValue={onValue}
+      />
+    </div>
+  );
+}
+
+interface CodeProps {
+  sale: Sale;
+  code: string;
+  busy: boolean;
+  onValue: (code: string) => void;
+  onCamera: () => void;
+  onSubmit: () => void;
+}
+
+function CodeEntry({ sale, code, busy, onValue, onCamera, onSubmit }: CodeProps) {
+  return (
+    <section class="card stack">
+      <Button kind={isStarted(sale) ? 'secondary' : 'primary'} icon="scan" block onClick={onCamera}>
+        {t.camera}
+      </Button>
+      <Form onSubmit={onSubmit}>
+        <Field
+          label={t.code}
+          name="code"
+          hint={t.codeHint}
+          autocapitalize="characters"
+          spellcheck={false}
+          placeholder="XXXX-XXXX-XXXX"
+          value={code}
+          onValue={onValue}
+        />
+        <Button type="submit" kind="secondary" block busy={busy}>
+          {isPaymentCode(code) ? t.take(money(dueOf(sale), sale.unit)) : t.redeem}
+        </Button>
+      </Form>
+    </section>
+  );
+}
+
+function SaleActions({ till, sale, onOpen }: { till: Till; sale: Sale; onOpen: (sheet: OpenSheet) => void }) {
+  const canSell = till.cardSigner !== undefined && sale.payments.length === 0 && sale.cards.length < CARDS_MAX;
+  return (
+    <div class="till-pair">
+      {canSell && (
+        <Button kind="quiet" icon="gift" onClick={() => onOpen('card')}>
+          {t.sell}
+        </Button>
+      )}
+      {isStarted(sale) && (
+        <Button kind="quiet" icon="trash" onClick={() => onOpen('void')}>
+          {words.voidSale}
+        </Button>
+      )}
+    </div>
+  );
+}
+
+interface BillSheetProps extends SaleProps {
+  sheet: OpenSheet;
+  setSheet: (sheet: undefined) => void;
+  onScan: (text: string) => void;
+  begin: (step: Step) => void;
+}
+
+function BillSheet({ till, sale, advance, sheet, setSheet, onScan, begin }: BillSheetProps) {
+  const close = (): void => setSheet(undefined);
+  if (sheet === 'camera') {
+    return (
+      <Sheet title={t.scanTitle} onClose={close}>
+        <Scanner onScan={onScan} />
+      </Sheet>
+    );
+  }
+  if (sheet === 'card') {
+    const add = (card: SoldCard): void => {
+      close();
+      begin({ name: 'issuing', card });
+    };
+    return <SellCardSheet till={till} sale={sale} onAdd={add} onClose={close} />;
+  }
+  if (sheet === 'void') {
+    const next = (): void => void advance(newSale(till, sale.currency)).then(close);
+    return <VoidSale till={till} sale={sale} onClose={close} onVoided={next} />;
+  }
+  return <RemoveSheet till={till} sale={sale} advance={advance} removal={sheet} onClose={close} />;
+}
+
+/** The sale number and currency, which can change until the sale has a line on the ledger. */
 function SaleDetails({ sale, units, edit }: Pick<BillProps, 'sale' | 'units' | 'edit'>) {
   const [isOpen, setOpen] = useState(false);
-  const canChange = sale.vouchers.length === 0;
+  const canChange = !isStarted(sale);
   if (!isOpen || !canChange) {
     return (
       <div class="spread">
         <span class="muted">
-          {t.sale}{' '}
+          {words.sale}{' '}
           <span class="mono sale-number">
             <Text>{sale.number}</Text>
           </span>

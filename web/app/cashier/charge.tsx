@@ -1,16 +1,20 @@
 // Payment at the counter: a payment request, shown as an EMVCo merchant-presented QR code until it is paid.
-import { type Api, paymentId } from '@syndic/sdk';
+// Above the limit of a customer's payment code, the request goes to that customer's wallet instead.
+import { type Api, type Instruction, paymentId } from '@syndic/sdk';
 import { writePaymentCode } from '../shared/emv.ts';
 import { isOffline } from '../shared/errors.ts';
-import { dateTime, decimalText, money, time } from '../shared/format.ts';
+import { decimalText, money, time } from '../shared/format.ts';
 import { useAction, useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { ledger, ledgerNow } from '../shared/ledger.ts';
 import { acknowledge, submitOnce } from '../shared/once.ts';
-import { Button, ErrorNotice, Facts, Notice, ResultScreen, Text } from '../shared/ui/index.ts';
+import { Button, ErrorNotice, Icon, Notice, ResultScreen } from '../shared/ui/index.ts';
 import { QrCode } from '../shared/ui/qr.tsx';
-import { requestingStep, type SaleProps } from './bill.tsx';
-import { atBill, discountOf, dueOf, newSale, type Sale } from './sale.ts';
+import { atBill, type CodeHolder, dueOf, type Sale } from './sale.ts';
+import type { Till } from './session.ts';
+import { ifUnchanged, withWalletPayment } from './standing.ts';
+import { requestingStep, type SaleProps } from './tenders.tsx';
+import { words } from './words.ts';
 
 const t = defineMessages(
   {
@@ -21,13 +25,10 @@ const t = defineMessages(
     cancel: 'Cancel the payment code',
     expired: 'This payment code has expired, and nothing was paid.',
     again: 'Show a new code',
-    back: 'Back to the sale',
-    paid: 'Paid',
-    discount: 'Vouchers',
-    payer: 'Paid by',
-    when: 'When',
-    sale: 'Sale',
-    next: 'Next sale',
+    confirm: 'Ask the customer to confirm on their phone',
+    aboveLimit: (until: string) => `The amount is above the limit of the payment code. Waiting until ${until}.`,
+    stop: 'Stop waiting',
+    unconfirmed: 'The customer did not confirm in time, and nothing was paid.',
   },
   {
     preparing: '正在生成收款码…',
@@ -37,37 +38,41 @@ const t = defineMessages(
     cancel: '取消收款',
     expired: '收款码已过期，顾客未付款。',
     again: '重新生成收款码',
-    back: '返回本单',
-    paid: '收款成功',
-    discount: '卡券优惠',
-    payer: '付款账户',
-    when: '付款时间',
-    sale: '单号',
-    next: '下一单',
+    confirm: '请顾客在手机上确认付款',
+    aboveLimit: (until) => `金额超过付款码的免确认限额，请顾客在 ${until} 前确认。`,
+    stop: '取消收款',
+    unconfirmed: '顾客未及时确认，没有付款。',
   },
 );
 
 const VALID_FOR = 10 * 60 * 1000;
+const CONFIRM_WITHIN = 3 * 60 * 1000;
 const loadRequest = (request: string) => ledger.get('/v1/requests/{request}', { path: { request } });
 
-function paidStep(sale: Sale, request: Api['PaymentRequest']): Sale {
-  return { ...sale, step: { name: 'paid', payer: request.paid_by ?? '', at: request.paid_at ?? '' } };
+function requestFor(till: Till, sale: Sale, holder: CodeHolder | undefined): Instruction {
+  const terms = { type: 'RequestCreate', to: till.account, asset: sale.unit.asset, amount: dueOf(sale), times: 1 } as const;
+  if (!holder) return { ...terms, reference: sale.number, note: '', until: BigInt(ledgerNow() + VALID_FOR) };
+  const until = BigInt(ledgerNow() + CONFIRM_WITHIN);
+  return { ...terms, from: holder.account, reference: holder.reference, note: sale.number, until };
 }
 
-export function Requesting({ till, sale, advance, attempt }: SaleProps & { attempt: number }) {
+const afterPayment = (till: Till, sale: Sale, request: Api['PaymentRequest']): Promise<Sale> =>
+  withWalletPayment(till, sale, {
+    amount: request.amount ?? '0',
+    at: Number(request.paid_at),
+    payer: request.paid_by,
+    reference: request.reference,
+  });
+
+type ChargeProps = SaleProps & { holder?: CodeHolder };
+
+export function Requesting({ till, sale, advance, attempt, holder }: ChargeProps & { attempt: number }) {
   const work = useLoad(async () => {
     const id = `charge:${sale.number}:${attempt}`;
-    const terms = { to: till.account, asset: sale.unit.asset, amount: dueOf(sale), reference: sale.number };
-    const outcome = await submitOnce({
-      scope: 'cashier',
-      id,
-      build: () => ({
-        instructions: [{ type: 'RequestCreate', ...terms, times: 1, until: BigInt(ledgerNow() + VALID_FOR), note: '' }],
-        signers: [till.signer],
-      }),
-    });
+    const build = () => ({ instructions: [requestFor(till, sale, holder)], signers: [till.signer] });
+    const outcome = await submitOnce({ scope: 'cashier', id, since: attempt, build });
     if (outcome.state === 'applied') {
-      await advance({ ...sale, step: { name: 'waiting', request: paymentId(outcome.transaction, 0) } });
+      await advance({ ...sale, step: { name: 'waiting', request: paymentId(outcome.transaction, 0), holder } });
     }
     await acknowledge('cashier', id);
     if (outcome.state !== 'applied') throw outcome.error;
@@ -77,18 +82,18 @@ export function Requesting({ till, sale, advance, attempt }: SaleProps & { attem
       <ErrorNotice error={work.error} onRetry={work.reload} />
       {work.error !== undefined && !isOffline(work.error) && (
         <Button block onClick={() => void advance(atBill(sale))}>
-          {t.back}
+          {words.backToSale}
         </Button>
       )}
     </ResultScreen>
   );
 }
 
-export function Waiting({ till, sale, advance, request }: SaleProps & { request: string }) {
+export function Waiting({ till, sale, advance, request, holder }: ChargeProps & { request: string }) {
   const watched = useLoad(
     async () => {
       const state = await loadRequest(request);
-      if (state.status === 'paid') await advance(paidStep(sale, state));
+      if (state.status === 'paid') await advance(await afterPayment(till, sale, state));
       return state;
     },
     [request],
@@ -105,23 +110,31 @@ export function Waiting({ till, sale, advance, request }: SaleProps & { request:
     // The customer may have paid just before the cancellation.
     const state = await loadRequest(request);
     if (state.status === 'open') throw error;
-    await advance(state.status === 'paid' ? paidStep(sale, state) : atBill(sale));
+    await advance(state.status === 'paid' ? await afterPayment(till, sale, state) : atBill(sale));
   });
 
   if (watched.data?.status === 'over' && !cancel.busy) {
-    return (
-      <section class="card stack till-narrow">
-        <Notice tone="warning">{t.expired}</Notice>
-        <Button kind="primary" block onClick={() => void advance(requestingStep(sale))}>
-          {t.again}
-        </Button>
-        <Button kind="secondary" block onClick={() => void advance(atBill(sale))}>
-          {t.back}
-        </Button>
-      </section>
-    );
+    return <Expired till={till} sale={sale} advance={advance} holder={holder} />;
   }
-  const code = writePaymentCode({
+  const until = watched.data && time(watched.data.until);
+  return (
+    <section class="card stack center till-narrow">
+      <h2>{holder ? t.confirm : t.scan}</h2>
+      <p class="amount">{money(dueOf(sale), sale.unit)}</p>
+      {holder ? <Icon name="clock" /> : <QrCode text={codeOf(till, sale, request)} label={t.code} />}
+      <p class="muted" role="status">
+        {until && (holder ? t.aboveLimit : t.waiting)(until)}
+      </p>
+      <ErrorNotice error={cancel.error ?? watched.error} />
+      <Button kind="secondary" block busy={cancel.busy} onClick={() => cancel.run()}>
+        {holder ? t.stop : t.cancel}
+      </Button>
+    </section>
+  );
+}
+
+const codeOf = (till: Till, sale: Sale, request: string): string =>
+  writePaymentCode({
     account: till.account,
     asset: sale.unit.asset,
     request,
@@ -129,37 +142,21 @@ export function Waiting({ till, sale, advance, request }: SaleProps & { request:
     name: till.shop,
     reference: sale.number,
   });
-  const error = cancel.error ?? watched.error;
+
+function Expired({ till, sale, advance, holder }: ChargeProps) {
+  const again = useAction(async () => advance(await ifUnchanged(till, sale, requestingStep)));
   return (
-    <section class="card stack center till-narrow">
-      <h2>{t.scan}</h2>
-      <p class="amount">{money(dueOf(sale), sale.unit)}</p>
-      <QrCode text={code} label={t.code} />
-      <p class="muted" role="status">
-        {watched.data && t.waiting(time(watched.data.until))}
-      </p>
-      <ErrorNotice error={error} />
-      <Button kind="secondary" block busy={cancel.busy} onClick={() => cancel.run()}>
-        {t.cancel}
+    <section class="card stack till-narrow">
+      <Notice tone="warning">{holder ? t.unconfirmed : t.expired}</Notice>
+      <ErrorNotice error={again.error} />
+      {!holder && (
+        <Button kind="primary" block busy={again.busy} onClick={() => again.run()}>
+          {t.again}
+        </Button>
+      )}
+      <Button kind="secondary" block onClick={() => void advance(atBill(sale))}>
+        {words.backToSale}
       </Button>
     </section>
-  );
-}
-
-export function Paid({ sale, advance, payer, at }: SaleProps & { payer: string; at: string }) {
-  return (
-    <ResultScreen tone="success" solid title={t.paid} amount={money(dueOf(sale), sale.unit)}>
-      <Facts
-        items={[
-          sale.vouchers.length > 0 && [t.discount, `−${money(discountOf(sale), sale.unit)}`],
-          [t.payer, payer],
-          [t.when, dateTime(at)],
-          [t.sale, <Text key="sale">{sale.number}</Text>],
-        ]}
-      />
-      <Button kind="primary" block onClick={() => void advance(newSale(sale.currency))}>
-        {t.next}
-      </Button>
-    </ResultScreen>
   );
 }

@@ -5,13 +5,19 @@ import { useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { Empty, Loaded, toast } from '../shared/ui/index.ts';
 import { Bill } from './bill.tsx';
-import { Paid, Requesting, Waiting } from './charge.tsx';
+import { Requesting, Waiting } from './charge.tsx';
+import { Collecting, Declined } from './collect.tsx';
+import { recordIfPaid } from './journal.ts';
 import { useKeyboardScanner } from './keyboard-scanner.ts';
-import { atBill, dueOf, loadSale, newSale, type Sale, saveSale } from './sale.ts';
+import { Paid } from './paid.tsx';
+import { atBill, loadSale, newSale, type Sale, saveSale, type Step } from './sale.ts';
+import { Issuing } from './sell-card.tsx';
 import { loadUnits, type SaleUnit, type Till } from './session.ts';
 import { Accepted, Redeeming, Refused } from './verdict.tsx';
 
 const t = defineMessages({ noCurrency: 'This ledger has no currency yet' }, { noCurrency: '账本上还没有任何币种' });
+
+const RESULT_STEPS: Step['name'][] = ['accepted', 'refused', 'declined', 'paid'];
 
 interface CheckoutProps {
   till: Till;
@@ -25,7 +31,7 @@ export function Checkout(props: CheckoutProps) {
   return (
     <Loaded of={start}>
       {([units, stored]) => {
-        const first = stored ?? (units[0] && newSale(units[0]));
+        const first = stored ?? (units[0] && newSale(till, units[0]));
         return first ? <Steps {...props} units={units} first={first} /> : <Empty icon="bank" title={t.noCurrency} />;
       }}
     </Loaded>
@@ -38,11 +44,14 @@ function Steps({ till, onRefused, units, first }: CheckoutProps & { units: SaleU
   const { step } = sale;
   const edit = (next: Sale): void => {
     setSale(next);
-    saveSale(till.account, next).catch((error: unknown) => toast(errorText(error)));
+    saveSale(till.account, sale.revision, next).catch((error: unknown) => toast(errorText(error)));
   };
   const advance = async (next: Sale): Promise<void> => {
-    await saveSale(till.account, next);
-    setSale(next);
+    // The page may have closed between storing the paid sale and recording it.
+    await recordIfPaid(till.account, sale);
+    const stored = await saveSale(till.account, sale.revision, { ...next, revision: sale.revision + 1 });
+    await recordIfPaid(till.account, stored);
+    setSale((shown) => (shown.revision > stored.revision ? shown : stored));
     if (next.step.name === 'refused' && next.step.refusal.reason === 'ledger') onRefused();
   };
   // Another tab may have moved the sale on.
@@ -54,16 +63,17 @@ function Steps({ till, onRefused, units, first }: CheckoutProps & { units: SaleU
 
   // A scan on a result screen could belong to the next customer, so it only fills in the code.
   useKeyboardScanner((scanned) => {
-    if (step.name !== 'accepted' && step.name !== 'refused' && step.name !== 'paid') return;
-    const isSettled = step.name === 'paid' || dueOf(sale) === 0n;
+    if (!RESULT_STEPS.includes(step.name)) return;
     setCode(scanned);
-    edit(isSettled ? newSale(sale.currency) : atBill(sale));
+    // The customer still needs the code of a sold card, which the next sale would hide.
+    if (step.name !== 'paid') void advance(atBill(sale));
+    else if (sale.cards.length === 0) void advance(newSale(till, sale.currency));
   });
 
   const shared = { till, sale, advance };
   switch (step.name) {
     case 'bill':
-      return <Bill key={sale.vouchers.length} {...shared} units={units} edit={edit} code={code} setCode={setCode} />;
+      return <Bill key={sale.id} {...shared} units={units} edit={edit} code={code} setCode={setCode} />;
     case 'redeeming':
       return <Redeeming {...shared} step={step} />;
     case 'accepted':
@@ -71,10 +81,16 @@ function Steps({ till, onRefused, units, first }: CheckoutProps & { units: SaleU
     case 'refused':
       return <Refused {...shared} refusal={step.refusal} voucher={step.voucher} />;
     case 'requesting':
-      return <Requesting {...shared} attempt={step.attempt} />;
+      return <Requesting {...shared} attempt={step.attempt} holder={step.holder} />;
     case 'waiting':
-      return <Waiting {...shared} request={step.request} />;
+      return <Waiting {...shared} request={step.request} holder={step.holder} />;
+    case 'collecting':
+      return <Collecting {...shared} step={step} />;
+    case 'declined':
+      return <Declined {...shared} decline={step.decline} />;
+    case 'issuing':
+      return <Issuing {...shared} card={step.card} />;
     case 'paid':
-      return <Paid {...shared} payer={step.payer} at={step.at} />;
+      return <Paid {...shared} />;
   }
 }

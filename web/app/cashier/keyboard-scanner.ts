@@ -1,9 +1,12 @@
-// A keyboard scanner types the 64 hexadecimal digits of a code, and Enter, wherever the focus happens to be.
+// A keyboard scanner types a voucher code or a payment code, and Enter, wherever the focus happens to be.
 import { useEffect, useRef } from 'preact/hooks';
+
+/** Longer than either kind of code. */
+const TYPED_MAX = 80;
 
 /** Separates a scanned code from what the cashier had typed before it. */
 export function splitScan(text: string): { before: string; code: string } | undefined {
-  const [, before, code] = /^(.*)([0-9a-f]{64})$/i.exec(text.trim()) ?? [];
+  const [, before, code] = /^(.*)([0-9a-f]{64}|PAY:[0-9a-z-]+:[0-9a-z-]{14})$/i.exec(text.trim()) ?? [];
   return code ? { before: before ?? '', code } : undefined;
 }
 
@@ -15,7 +18,7 @@ export function useKeyboardScanner(onScan: (code: string) => void): void {
     let typed = '';
     const listen = (event: KeyboardEvent): void => {
       if (event.target instanceof HTMLInputElement) return;
-      if (event.key.length === 1) typed = (typed + event.key).slice(-64);
+      if (event.key.length === 1) typed = (typed + event.key).slice(-TYPED_MAX);
       if (event.key !== 'Enter') return;
       const scan = splitScan(typed);
       typed = '';

@@ -49,7 +49,7 @@ const t = defineMessages(
   },
 );
 
-/** Completes what a reload interrupted. The sale in progress collects the outcome of its own payment request. */
+/** Completes what a reload interrupted. The sale in progress collects the outcome of its own payment or request. */
 async function finishSubmissions(): Promise<void> {
   for (const { id, outcome } of await unfinished('cashier')) {
     await outcome;

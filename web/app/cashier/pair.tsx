@@ -13,7 +13,7 @@ const t = defineMessages(
   {
     title: 'Pair this till',
     how: 'In the merchant desk, open “Tills and staff” and add a till. Then scan its QR code, or open its link here.',
-    safe: 'A till can redeem vouchers and receive payments. It cannot spend the shop’s money.',
+    safe: 'A till cannot spend the shop’s money. It refunds and sells gift cards only within the limits that you set.',
     scan: 'Scan the pairing code',
     link: 'Pairing link',
     pair: 'Pair',
@@ -35,7 +35,7 @@ const t = defineMessages(
   {
     title: '绑定收银台',
     how: '在商家后台打开“收银台与员工”，添加收银台，然后用本设备扫描绑定码或打开绑定链接。',
-    safe: '收银台只能核销卡券和收款，不能动用店铺资金。',
+    safe: '收银台不能动用店铺资金；退款和出售礼品卡均以店主设定的每日限额为限。',
     scan: '扫描绑定码',
     link: '绑定链接',
     pair: '绑定',

@@ -80,23 +80,3 @@ export async function redeem(till: Till, sale: Sale, { secret, wasOpen }: Redeem
   const failed: Sale = { ...sale, step: { name: 'refused', refusal, voucher: shown?.name } };
   return accept(till, sale, shown) ?? refuse(till, sale, shown) ?? failed;
 }
-
-/** Reverses redemptions in one transaction. Returns those that this call reversed, and no other till or tab. */
-export async function reverse(till: Till, codes: string[]): Promise<string[]> {
-  const stillRedeemed = async (): Promise<string[]> => {
-    const all = await Promise.all(codes.map((code) => ledger.get('/v1/shown/{code}', { path: { code } })));
-    return all.filter(({ status }) => status === 'redeemed').map(({ code }) => code);
-  };
-  const open = await stillRedeemed();
-  if (open.length === 0) return [];
-  const id = `reverse:${open.join()}`;
-  const { state, error, isRepeat } = await submitOnce({
-    scope: 'cashier',
-    id,
-    build: () => ({ instructions: open.map((code) => ({ type: 'VoucherReverse', code })), signers: [till.signer] }),
-  });
-  await acknowledge('cashier', id);
-  if (state === 'applied') return isRepeat ? [] : open;
-  if ((await stillRedeemed()).length > 0) throw error;
-  return [];
-}

@@ -1,5 +1,5 @@
 // The sale in progress. It is stored before each step, and each step can be repeated, so a reload continues it.
-import { randomBytes } from '@syndic/sdk';
+import { randomBytes, toHex } from '@syndic/sdk';
 import { parseAmount, type Unit } from '../shared/format.ts';
 import { ledgerNow } from '../shared/ledger.ts';
 import { store } from '../shared/store.ts';
@@ -14,6 +14,32 @@ export interface AppliedVoucher {
   paid: string;
   /** The shop that reimburses the discount, unless the voucher is this shop's own. */
   fund?: string;
+}
+
+/** A gift card on the bill. The ledger reserves it as a gift, whose link the customer gets after paying. */
+export interface SoldCard {
+  asset: string;
+  name: string;
+  amount: string;
+  /** With the till's key, this derives the link's secret. */
+  nonce: string;
+  /** The gift's public key. */
+  gift: string;
+}
+
+/** Only wallet payments are on the ledger. `terminal` is the shop's own card terminal. */
+export type Tender = 'wallet' | 'cash' | 'terminal';
+
+export interface SalePayment {
+  tender: Tender;
+  amount: string;
+  /** For a wallet payment, the time of its block. */
+  at: number;
+  payer?: string;
+  /** The end-to-end id of a wallet payment, unless that is the sale number. */
+  reference?: string;
+  /** How much of a wallet payment was refunded while the sale was open. */
+  refunded?: string;
 }
 
 /** Why a voucher was refused. It holds values, not text, so that it can be shown in either language. */
@@ -31,16 +57,41 @@ export interface RedeemingStep {
   wasOpen?: boolean;
 }
 
+/** The customer who showed a payment code, and must confirm an amount above its limit. */
+export interface CodeHolder {
+  account: string;
+  reference: string;
+}
+
+export interface CollectingStep {
+  name: 'collecting';
+  code: string;
+  attempt: number;
+}
+
+/** Why a payment code did not pay. `earlier` is its payment to this shop, if it made one. */
+export type Decline =
+  | { reason: 'used'; earlier?: { amount: string; unit: Unit; at: string; sale?: string } }
+  | { reason: 'expired' | 'short' | 'limit' | 'not-sent' }
+  | { reason: 'ledger'; code: string };
+
 export type Step =
   | { name: 'bill' }
   | RedeemingStep
   | { name: 'accepted'; voucher: AppliedVoucher }
   | { name: 'refused'; refusal: Refusal; voucher?: string }
-  | { name: 'requesting'; attempt: number }
-  | { name: 'waiting'; request: string }
-  | { name: 'paid'; payer: string; at: string };
+  | { name: 'requesting'; attempt: number; holder?: CodeHolder }
+  | { name: 'waiting'; request: string; holder?: CodeHolder }
+  | CollectingStep
+  | { name: 'declined'; decline: Decline }
+  | { name: 'issuing'; card: SoldCard }
+  | { name: 'paid' };
 
 export interface Sale {
+  /** Unique, which a typed number need not be. */
+  id: string;
+  /** Counts the steps taken on this device, so that a tab with an outdated sale cannot overwrite a newer one. */
+  revision: number;
   number: string;
   /** Whether the cashier typed the number, in which case it may already be in use. */
   isNumberTyped: boolean;
@@ -48,38 +99,92 @@ export interface Sale {
   unit: Unit;
   /** The currency with which the next sale starts. */
   currency: Unit;
-  /** The bill total as typed. */
+  /** The bill total as typed, without gift cards. Vouchers apply only to this. */
   total: string;
+  cards: SoldCard[];
   vouchers: AppliedVoucher[];
+  payments: SalePayment[];
+  /** Whether the ledger changed the bill since the cashier's last step, for example by a return at another till. */
+  isChanged?: boolean;
   step: Step;
 }
 
-/** The date and 30 random bits, so that tills need no coordination: 1227-K7M2QX. */
-function newSaleNumber(): string {
+/** The date, the till's tag and 30 random bits, so that tills need no coordination: 1227-9F3A-K7M2QX. */
+function newSaleNumber(tag: string): string {
   const now = new Date(ledgerNow());
   const day = [now.getMonth() + 1, now.getDate()].map((part) => String(part).padStart(2, '0')).join('');
-  return `${day}-${Array.from(randomBytes(6), (byte) => ALPHABET.charAt(byte % ALPHABET.length)).join('')}`;
+  return `${day}-${tag}-${Array.from(randomBytes(6), (byte) => ALPHABET.charAt(byte % ALPHABET.length)).join('')}`;
 }
 
-export function newSale(currency: Unit): Sale {
+export const tagIn = (number: string): string | undefined => /^\d{4}-([0-9A-F]{4})-[0-9A-Z]{6}$/.exec(number)?.[1];
+
+export const byteLength = (text: string): number => new TextEncoder().encode(text).length;
+
+export const newNonce = (): string => toHex(randomBytes(16));
+
+export function newSale({ tag }: { tag: string }, currency: Unit): Sale {
   return {
-    number: newSaleNumber(),
+    id: newNonce(),
+    revision: 0,
+    number: newSaleNumber(tag),
     isNumberTyped: false,
     unit: currency,
     currency,
     total: '',
+    cards: [],
     vouchers: [],
+    payments: [],
     step: { name: 'bill' },
   };
 }
 
-const saleKey = (account: string): string => `cashier:sale:${account}`;
-export const loadSale = (account: string): Promise<Sale | undefined> => store.get<Sale>(saleKey(account));
-export const saveSale = (account: string, sale: Sale): Promise<void> => store.set(saleKey(account), sale);
+/** Release 0.2.0 stored sales without these fields, and a wallet payment in the step. */
+type LaterField = 'id' | 'revision' | 'cards' | 'payments';
+type StoredSale = Omit<Sale, LaterField> & Partial<Pick<Sale, LaterField>>;
 
+function upgraded(stored: StoredSale): Sale {
+  const sale: Sale = { id: stored.number, revision: 0, cards: [], payments: [], ...stored };
+  if (stored.payments || stored.step.name !== 'paid') return sale;
+  const { payer, at } = stored.step as { payer?: string; at?: string };
+  return { ...sale, payments: [{ tender: 'wallet', amount: String(dueOf(sale)), at: Number(at), payer }] };
+}
+
+const saleKey = (account: string): string => `cashier:sale:${account}`;
+
+export async function loadSale(account: string): Promise<Sale | undefined> {
+  const stored = await store.get<StoredSale>(saleKey(account));
+  return stored && upgraded(stored);
+}
+
+/** Stores a sale unless another tab or call has gone beyond `revision`. Returns the sale that is stored afterwards. */
+export async function saveSale(account: string, revision: number, sale: Sale): Promise<Sale> {
+  const isNewer = (old: StoredSale): boolean => (old.revision ?? 0) > revision;
+  return upgraded(await store.update<StoredSale>(saleKey(account), (old) => (old && isNewer(old) ? old : sale)));
+}
+
+export const atStep = (sale: Sale, step: Step): Sale => ({ ...sale, step, isChanged: false });
 export const atBill = (sale: Sale): Sale => ({ ...sale, step: { name: 'bill' } });
+
+/** Whether anything of the sale is on the ledger, or has been paid. */
+export const isStarted = ({ cards, vouchers, payments }: Sale): boolean =>
+  cards.length + vouchers.length + payments.length > 0;
+
+/** The ledger has computed discounts from the total, or the customer has paid towards it. */
+export const isTotalFixed = ({ vouchers, payments }: Sale): boolean => vouchers.length + payments.length > 0;
+
+export const isTotalMalformed = ({ total, unit }: Sale): boolean =>
+  total.trim() !== '' && parseAmount(total, unit.decimals) === undefined;
 
 /** Zero while the typed total is not an amount. */
 export const totalOf = (sale: Sale): bigint => parseAmount(sale.total, sale.unit.decimals) ?? 0n;
 export const discountOf = (sale: Sale): bigint => sum(sale.vouchers.map(({ paid }) => paid));
-export const dueOf = (sale: Sale): bigint => totalOf(sale) - discountOf(sale);
+export const keptOf = ({ amount, refunded = '0' }: SalePayment): bigint => BigInt(amount) - BigInt(refunded);
+export const paidOf = (sale: Sale): bigint => sum(sale.payments.map(keptOf));
+export const dueOf = (sale: Sale): bigint =>
+  totalOf(sale) + sum(sale.cards.map(({ amount }) => amount)) - discountOf(sale) - paidOf(sale);
+
+/** The sale is finished only if the payment leaves nothing due. */
+export function withPayment(sale: Sale, payment: SalePayment): Sale {
+  const next = { ...sale, payments: [...sale.payments, payment] };
+  return dueOf(next) === 0n ? atStep(next, { name: 'paid' }) : atBill(next);
+}

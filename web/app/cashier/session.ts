@@ -1,16 +1,17 @@
 // Which shop this till belongs to, and what its key may do.
-import { type Api, grantRestrictedKey, parseAccount, type Signer } from '@syndic/sdk';
+import { type Api, parseAccount, type Signer } from '@syndic/sdk';
 import { UserError } from '../shared/errors.ts';
 import type { Unit } from '../shared/format.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { forgetAllKeys, importKey, loadKey, unlockKey } from '../shared/keystore.ts';
 import { ledgerAs, ledgerNow } from '../shared/ledger.ts';
 import { submitNow } from '../shared/once.ts';
-import { publicKeyOf, randomSeed, signerOf } from '../shared/secrets.ts';
+import { deriveSecret, publicKeyOf, randomSeed, signerOf } from '../shared/secrets.ts';
 import { store } from '../shared/store.ts';
 import { currenciesOf, loadAssets, loadBalances, loadVouchers, pointsOf } from './currencies.ts';
 import type { Pairing } from './pairing.ts';
 import { collect, DAY, isKeyRejected, type Reader } from './takings.ts';
+import { cardSeedOf, isCardKey, isTillKey, tagOf, tillGrants } from './till-keys.ts';
 
 const t = defineMessages(
   {
@@ -25,7 +26,6 @@ const t = defineMessages(
   },
 );
 
-const TILL_PERMISSIONS: string[] = ['read', 'request', 'redeem', 'reverse'];
 const expiryKey = (publicKey: string): string => `cashier:until:${publicKey}`;
 
 export interface Till extends Reader {
@@ -35,6 +35,14 @@ export interface Till extends Reader {
   until: number;
   canReverse: boolean;
   canCharge: boolean;
+  /** The assets in which the till may refund a wallet payment. */
+  refundAssets: string[];
+  /** Signs the gifts as which gift cards are sold. Absent if the till may not sell them. */
+  cardSigner?: Signer;
+  /** Marks this till's sale numbers. */
+  tag: string;
+  /** The secret of a sold card's link, which therefore need not be stored. */
+  cardSecret: (nonce: string) => Uint8Array;
 }
 
 export type Session =
@@ -43,18 +51,20 @@ export type Session =
   | { state: 'expired'; account: string; until: number }
   | { state: 'ready'; till: Till };
 
-const isTillKey = ({ permissions }: Api['KeyTerms']): boolean =>
-  permissions.includes('redeem') && permissions.every((permission) => TILL_PERMISSIONS.includes(permission));
+export const loadKeys = ({ account, client }: Reader): Promise<Api['RestrictedKey'][]> =>
+  collect(client.list('/v1/restricted-keys', 'keys', { query: { owner: account } }));
 
 /** Returns undefined for a key that can read the account but is not a till key, such as the shop's own. */
-async function openTill(account: string, signer: Signer): Promise<Till | undefined> {
+async function openTill(account: string, seed: Uint8Array): Promise<Till | undefined> {
+  const [signer, cardSigner] = await Promise.all([signerOf(seed), signerOf(cardSeedOf(seed))]);
   const client = ledgerAs(account, signer);
   const [{ label }, keys] = await Promise.all([
     client.get('/v1/accounts/{account}', { path: { account } }),
-    collect(client.list('/v1/restricted-keys', 'keys', { query: { owner: account } })),
+    loadKeys({ account, client }),
   ]);
-  const { terms, all_permissions } = keys.find(({ key }) => key === signer.publicKey) ?? {};
-  if (!terms || all_permissions || !isTillKey(terms)) return undefined;
+  const own = keys.find(({ key }) => key === signer.publicKey);
+  if (!own || !isTillKey(own)) return undefined;
+  const { terms } = own;
   // The node rejects a revoked and an expired key alike, so the till remembers the expiry to tell them apart.
   await store.set(expiryKey(signer.publicKey), Number(terms.until));
   return {
@@ -66,15 +76,19 @@ async function openTill(account: string, signer: Signer): Promise<Till | undefin
     until: Number(terms.until),
     canReverse: terms.permissions.includes('reverse'),
     canCharge: terms.permissions.includes('request'),
+    refundAssets: terms.permissions.includes('refund') ? (terms.daily_limits ?? []).map(({ asset }) => asset) : [],
+    cardSigner: keys.some((each) => each.key === cardSigner.publicKey && isCardKey(each)) ? cardSigner : undefined,
+    tag: tagOf(signer.publicKey),
+    cardSecret: (nonce) => deriveSecret(seed, 'sold gift card', nonce),
   };
 }
 
 export async function loadSession(): Promise<Session> {
   const account = (await loadKey('cashier'))?.accounts[0];
   if (!account) return { state: 'unpaired' };
-  const { signer } = await unlockKey('cashier');
+  const { seed, signer } = await unlockKey('cashier');
   try {
-    const till = await openTill(account, signer);
+    const till = await openTill(account, seed);
     return till ? { state: 'ready', till } : { state: 'unsafe', account };
   } catch (error) {
     if (!isKeyRejected(error)) throw error;
@@ -87,7 +101,7 @@ export async function loadSession(): Promise<Session> {
 
 /** The till that a pairing link stands for. Nothing is stored yet. */
 export async function inspectPairing({ account, seed }: Pairing): Promise<Till> {
-  const till = await openTill(account, await signerOf(seed)).catch((error: unknown) => {
+  const till = await openTill(account, seed).catch((error: unknown) => {
     throw isKeyRejected(error) ? new UserError(t.ended) : error;
   });
   if (!till) throw new UserError(t.canSpend);
@@ -105,14 +119,16 @@ export async function replaceShopKey(): Promise<void> {
   const { accounts, signer } = await unlockKey('cashier');
   const [account = ''] = accounts;
   const seed = randomSeed();
-  const grant = grantRestrictedKey({
+  const instructions = tillGrants({
     owner: account,
-    key: publicKeyOf(seed),
-    permissions: ['Read', 'Request', 'Redeem', 'Reverse'],
+    seed,
+    canReturn: true,
+    refundLimits: [],
+    cardLimits: [],
     until: BigInt(ledgerNow() + 365 * DAY),
     label: t.label,
   });
-  const build = () => ({ instructions: [grant], signers: [signer] });
+  const build = () => ({ instructions, signers: [signer] });
   await submitNow({ scope: 'cashier', id: `grant:${publicKeyOf(seed)}`, build });
   await pair({ account, seed });
 }

@@ -45,7 +45,7 @@ export async function loadRedemptions(
 /** The shop's bookings, newest first. */
 export async function loadBookings(
   { account, client }: Reader,
-  filter: { end_to_end_id?: string; asset?: string; from?: number },
+  filter: { end_to_end_id?: string; transaction?: string; counterparty?: string; asset?: string; from?: number },
 ): Promise<Payment[]> {
   const query = { ...filter, account, from: filter.from?.toString(), newest_first: true, limit: 1000 };
   const found = await collect(client.list('/v1/bookings', 'bookings', { query }));
@@ -55,6 +55,16 @@ export async function loadBookings(
 /** A customer's payment at the counter: it carries the sale number as its end-to-end id. */
 export const isSalePayment = (booking: Api['Booking']): boolean =>
   booking.direction === 'credit' && booking.kind === 'transfer' && booking.end_to_end_id !== undefined;
+
+const PAYMENT_KINDS: string[] = ['transfer', 'payout', 'standing-order', 'direct-debit'];
+
+/** Any payment to the shop, with or without a sale number. */
+export const isReceived = ({ direction, kind, counterparty }: Api['Booking']): boolean =>
+  direction === 'credit' && counterparty !== undefined && PAYMENT_KINDS.includes(kind);
+
+/** A payment by code has the code's reference as its end-to-end id, and the sale number as its remittance text. */
+export const saleNumberOf = ({ end_to_end_id: id, remittance }: Api['Booking']): string | undefined =>
+  id !== undefined && /^[0-9a-f]{32}$/.test(id) && remittance ? remittance : id;
 
 export const isRefund = (booking: Api['Booking']): boolean =>
   booking.direction === 'debit' && booking.kind === 'return';

@@ -1,107 +1,143 @@
-// The day's totals for all of the shop's tills, read from the ledger.
-import { date, money, time } from '../shared/format.ts';
+// Today's takings of all of the shop's tills, the way to close the day, and the earlier reports.
+import { useState } from 'preact/hooks';
+import { date, dateTime, money, time } from '../shared/format.ts';
 import { useLoad } from '../shared/hooks.ts';
-import { defineMessages } from '../shared/i18n.ts';
-import { Empty, Loaded, Row, Stat, Text } from '../shared/ui/index.ts';
+import { common, defineMessages } from '../shared/i18n.ts';
+import { Button, Empty, Loaded, Row, Stat, Text } from '../shared/ui/index.ts';
+import { CloseDaySheet, DayReportSheet } from './close-day.tsx';
+import { kindNames, signedMoney } from './day-report.ts';
+import { type Close, type Entry, type Kind, loadCloses, loadToday, signOf } from './day.ts';
+import { byteLength, SALE_NUMBER_BYTES_MAX } from './sale.ts';
 import type { Till } from './session.ts';
-import { isRefund, isSalePayment, loadBookings, loadRedemptions, startOfDay, totalsText } from './takings.ts';
+import { totalsText } from './takings.ts';
+import { words } from './words.ts';
 
 const t = defineMessages(
   {
-    scope: (day: string) => `All tills of this shop, ${day}`,
-    discounts: 'Voucher discounts',
+    scope: (day: string) => `${day}: all tills of this shop. Cash and card terminal are this till’s only.`,
     vouchers: (count: number) => (count === 1 ? '1 voucher' : `${count} vouchers`),
-    payments: 'Paid by QR code',
-    paymentCount: (count: number) => (count === 1 ? '1 payment' : `${count} payments`),
-    returned: 'Redeemed today and returned',
+    payments: (count: number) => (count === 1 ? '1 payment' : `${count} payments`),
     refunded: 'Refunds paid',
     wasReturned: 'returned',
     none: 'No sales yet today',
+    close: 'Close the day',
+    reports: 'Day reports',
   },
   {
-    scope: (day) => `${day}，本店全部收银台`,
-    discounts: '卡券优惠',
+    scope: (day) => `${day}，本店全部收银台；现金和刷卡仅含本机。`,
     vouchers: (count) => `${count} 张`,
-    payments: '二维码收款',
-    paymentCount: (count) => `${count} 笔`,
-    returned: '今日核销后退券',
+    payments: (count) => `${count} 笔`,
     refunded: '退款',
     wasReturned: '已退券',
     none: '今天还没有交易',
+    close: '日结',
+    reports: '历史日结单',
   },
 );
 
-async function loadToday(till: Till) {
-  const from = startOfDay();
-  const [all, bookings] = await Promise.all([loadRedemptions(till, { from }), loadBookings(till, { from })]);
-  const redemptions = all.filter(({ merchant }) => merchant === till.account);
-  return { from, redemptions, payments: bookings.filter(isSalePayment), refunds: bookings.filter(isRefund) };
+const PAGE_SIZE = 50;
+const REPORTS_AT_FIRST = 3;
+
+function Totals({ entries }: { entries: Entry[] }) {
+  const stat = (label: string, kinds: Kind[], count: (count: number) => string) => {
+    const chosen = entries.filter(({ kind }) => kinds.includes(kind));
+    return <Stat label={label} value={totalsText(chosen, ({ amount }) => amount)} detail={count(chosen.length)} />;
+  };
+  return (
+    <div class="card till-totals">
+      {stat(kindNames.wallet, ['wallet'], t.payments)}
+      {stat(kindNames.cash, ['cash'], t.payments)}
+      {stat(kindNames.terminal, ['terminal'], t.payments)}
+      {stat(t.refunded, ['walletRefund', 'cashRefund', 'terminalRefund'], t.payments)}
+      {stat(kindNames.voucher, ['voucher'], t.vouchers)}
+      {stat(kindNames.voucherReturned, ['voucherReturned'], t.vouchers)}
+    </div>
+  );
+}
+
+function EntryRow({ entry, onOpen }: { entry: Entry; onOpen: (sale: string) => void }) {
+  const { kind, name, at, number, id = '', amount, unit } = entry;
+  const isReturned = kind === 'voucherReturned';
+  const value = signOf(kind) > 0n ? money(amount, unit) : signedMoney(-BigInt(amount), unit);
+  // A payer's own remittance text can be longer than any sale number.
+  const target = number && byteLength(number) <= SALE_NUMBER_BYTES_MAX ? number : id;
+  return (
+    <Row
+      title={<Text>{kind === 'void' ? words.voided : (name ?? kindNames[kind])}</Text>}
+      detail={<Text>{[time(at), number, isReturned && t.wasReturned].filter(Boolean).join(' · ')}</Text>}
+      value={kind === 'void' ? undefined : isReturned ? <s>{value}</s> : value}
+      onClick={() => onOpen(target)}
+    />
+  );
+}
+
+function Entries({ entries, onOpen }: { entries: Entry[]; onOpen: (sale: string) => void }) {
+  const [limit, setLimit] = useState(PAGE_SIZE);
+  const listed = entries.filter(({ kind }) => kind !== 'card');
+  if (listed.length === 0) return <Empty icon="list" title={t.none} />;
+  return (
+    <>
+      <ul class="list">
+        {listed.slice(0, limit).map((entry) => (
+          <EntryRow key={[entry.kind, entry.id, entry.number, entry.at].join()} entry={entry} onOpen={onOpen} />
+        ))}
+      </ul>
+      {listed.length > limit && (
+        <Button kind="quiet" onClick={() => setLimit(limit + PAGE_SIZE)}>
+          {common.more}
+        </Button>
+      )}
+    </>
+  );
+}
+
+function Reports({ closes, onOpen }: { closes: Close[]; onOpen: (close: Close) => void }) {
+  const [isAll, setAll] = useState(false);
+  if (closes.length === 0) return null;
+  return (
+    <section class="stack">
+      <h2>{t.reports}</h2>
+      <ul class="list">
+        {closes.slice(0, isAll ? undefined : REPORTS_AT_FIRST).map((close) => (
+          <Row key={close.until.journal} title={dateTime(close.until.journal)} onClick={() => onOpen(close)} />
+        ))}
+      </ul>
+      {!isAll && closes.length > REPORTS_AT_FIRST && (
+        <Button kind="quiet" onClick={() => setAll(true)}>
+          {common.more}
+        </Button>
+      )}
+    </section>
+  );
 }
 
 export function Today({ till, onOpen }: { till: Till; onOpen: (sale: string) => void }) {
+  const [sheet, setSheet] = useState<'closing' | Close>();
   const today = useLoad(() => loadToday(till), [till.account], { every: 15_000 });
+  const closes = useLoad(() => loadCloses(till.account), [till.account]);
+  const dismiss = (): void => {
+    setSheet(undefined);
+    closes.reload();
+  };
   return (
-    <Loaded of={today}>
-      {({ from, redemptions, payments, refunds }) => {
-        const kept = redemptions.filter(({ status }) => status === 'redeemed');
-        const returned = redemptions.filter(({ status }) => status === 'reversed');
-        const lines = [
-          ...redemptions.map(({ code, name, at, sale, paid, unit, status }) => ({
-            key: code,
-            title: name,
-            at,
-            sale,
-            value: `−${money(paid, unit)}`,
-            isReturned: status === 'reversed',
-          })),
-          ...payments.map(({ payment, time: at, end_to_end_id: sale, amount, unit }) => ({
-            key: payment,
-            title: t.payments,
-            at,
-            sale,
-            value: money(amount, unit),
-            isReturned: false,
-          })),
-        ].sort((left, right) => Number(right.at) - Number(left.at));
-        return (
-          <div class="stack">
-            <p class="muted">{t.scope(date(from))}</p>
-            <div class="card till-totals">
-              <Stat label={t.discounts} value={totalsText(kept, ({ paid }) => paid)} detail={t.vouchers(kept.length)} />
-              <Stat
-                label={t.payments}
-                value={totalsText(payments, ({ amount }) => amount)}
-                detail={t.paymentCount(payments.length)}
-              />
-              <Stat
-                label={t.returned}
-                value={totalsText(returned, ({ paid }) => paid)}
-                detail={t.vouchers(returned.length)}
-              />
-              <Stat
-                label={t.refunded}
-                value={totalsText(refunds, ({ amount }) => amount)}
-                detail={t.paymentCount(refunds.length)}
-              />
+    <div class="stack">
+      <Loaded of={today}>
+        {({ from, entries }) => (
+          <>
+            <div class="spread">
+              <p class="muted">{t.scope(date(from.journal))}</p>
+              <Button kind="primary" icon="lock" onClick={() => setSheet('closing')}>
+                {t.close}
+              </Button>
             </div>
-            {lines.length === 0 ? (
-              <Empty icon="list" title={t.none} />
-            ) : (
-              <ul class="list">
-                {lines.map(({ key, title, at, sale, value, isReturned }) => (
-                  <Row
-                    key={key}
-                    title={<Text>{title}</Text>}
-                    detail={<Text>{[time(at), sale, isReturned && t.wasReturned].filter(Boolean).join(' · ')}</Text>}
-                    value={isReturned ? <s>{value}</s> : value}
-                    onClick={() => onOpen(sale ?? key)}
-                  />
-                ))}
-              </ul>
-            )}
-          </div>
-        );
-      }}
-    </Loaded>
+            <Totals entries={entries} />
+            <Entries entries={entries} onOpen={onOpen} />
+          </>
+        )}
+      </Loaded>
+      <Reports closes={closes.data ?? []} onOpen={setSheet} />
+      {sheet === 'closing' && <CloseDaySheet till={till} onClosed={setSheet} onClose={dismiss} />}
+      {typeof sheet === 'object' && <DayReportSheet till={till} close={sheet} onClose={dismiss} />}
+    </div>
   );
 }

@@ -1,22 +1,25 @@
 // The screens between scanning a voucher and returning to the bill: checking, accepted and refused.
 import { refusalText } from '../shared/errors.ts';
 import { dateTime, money, relativeTime } from '../shared/format.ts';
-import { useLoad } from '../shared/hooks.ts';
+import { useAction, useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { ledgerNow } from '../shared/ledger.ts';
 import { Button, ErrorNotice, Facts, ResultScreen, Text } from '../shared/ui/index.ts';
-import { FinishButtons, Receipt, type SaleProps } from './bill.tsx';
+import { Lines } from './lines.tsx';
 import { redeem } from './redeem.ts';
 import {
   type AppliedVoucher,
   atBill,
   dueOf,
+  isStarted,
   newSale,
   type RedeemingStep,
   type Refusal,
   type Sale,
   totalOf,
 } from './sale.ts';
+import { ifUnchanged } from './standing.ts';
+import { type SaleProps, Tenders } from './tenders.tsx';
 
 const t = defineMessages(
   {
@@ -26,6 +29,8 @@ const t = defineMessages(
     fund: (shop: string) => `${shop} reimburses this discount.`,
     sale: 'Sale',
     another: 'Add another voucher',
+    takeCode: 'Take a payment code',
+    edit: 'Edit the sale',
     refused: 'Refused',
     noDiscount: 'Do not give this discount.',
     back: 'Back to the sale',
@@ -53,6 +58,8 @@ const t = defineMessages(
     fund: (shop) => `本次优惠由${shop}补贴。`,
     sale: '单号',
     another: '再核销一张',
+    takeCode: '扫付款码收款',
+    edit: '修改本单',
     refused: '核销失败',
     noDiscount: '请勿给予本次优惠。',
     back: '返回本单',
@@ -89,11 +96,12 @@ export function Redeeming({ till, sale, advance, step }: SaleProps & { step: Red
   );
 }
 
-export function Accepted({ voucher, ...props }: SaleProps & { voucher: AppliedVoucher }) {
-  const { sale, advance } = props;
+export function Accepted({ till, sale, advance, voucher }: SaleProps & { voucher: AppliedVoucher }) {
+  const settle = useAction(async (step: (sale: Sale) => Sale) => advance(await ifUnchanged(till, sale, step)));
+  const back = (): void => void advance(atBill(sale));
   return (
     <ResultScreen tone="success" solid title={t.accepted} amount={`−${money(voucher.paid, sale.unit)}`}>
-      <Receipt sale={sale} />
+      <Lines sale={sale} />
       <p class="muted small">
         {t.sale}{' '}
         <span class="mono sale-number">
@@ -105,12 +113,16 @@ export function Accepted({ voucher, ...props }: SaleProps & { voucher: AppliedVo
           <Text>{t.fund(voucher.fund)}</Text>
         </p>
       )}
-      <FinishButtons {...props} />
+      <ErrorNotice error={settle.error} />
       {dueOf(sale) > 0n && (
-        <Button kind="quiet" icon="plus" block onClick={() => void advance(atBill(sale))}>
-          {t.another}
+        <Button kind="secondary" icon="scan" block onClick={back}>
+          {t.takeCode}
         </Button>
       )}
+      <Tenders till={till} sale={sale} busy={settle.busy} onChoose={settle.run} />
+      <Button kind="quiet" icon={dueOf(sale) > 0n ? 'plus' : 'edit'} block onClick={back}>
+        {dueOf(sale) > 0n ? t.another : t.edit}
+      </Button>
     </ResultScreen>
   );
 }
@@ -128,7 +140,7 @@ function reasonText(refusal: Refusal, sale: Sale): string {
   }
 }
 
-export function Refused({ sale, advance, refusal, voucher }: SaleProps & { refusal: Refusal; voucher?: string }) {
+export function Refused({ till, sale, advance, refusal, voucher }: SaleProps & { refusal: Refusal; voucher?: string }) {
   const reuse = refusal.reason === 'reused' && refusal;
   return (
     <ResultScreen tone="danger" solid title={t.refused}>
@@ -150,12 +162,12 @@ export function Refused({ sale, advance, refusal, voucher }: SaleProps & { refus
           refusal.reason === 'other-shop' && [t.validAt, <Text key="shops">{refusal.shops.join(', ')}</Text>],
         ]}
       />
-      <Receipt sale={sale} />
+      <Lines sale={sale} />
       <Button kind="danger" block onClick={() => void advance(atBill(sale))}>
         {t.back}
       </Button>
-      {sale.vouchers.length === 0 && (
-        <Button kind="secondary" block onClick={() => void advance(newSale(sale.currency))}>
+      {!isStarted(sale) && (
+        <Button kind="secondary" block onClick={() => void advance(newSale(till, sale.currency))}>
           {t.next}
         </Button>
       )}

@@ -1,0 +1,151 @@
+// The wording of a period's takings, for the screen, the printer and a spreadsheet.
+import { csv, download } from '../shared/files.ts';
+import { dateTime, decimalText, money, type Unit } from '../shared/format.ts';
+import { defineMessages } from '../shared/i18n.ts';
+import { type Close, expectedCash, type Kind, KINDS, netOf, signOf, type Total } from './day.ts';
+import type { Slip } from './paper.tsx';
+
+export const kindNames = defineMessages<Record<Kind, string>>(
+  {
+    cash: 'Cash',
+    cashRefund: 'Cash refunds',
+    terminal: 'Card terminal',
+    terminalRefund: 'Card terminal refunds',
+    wallet: 'Wallet payments',
+    walletRefund: 'Wallet refunds',
+    voucher: 'Voucher discounts',
+    voucherReturned: 'Vouchers redeemed and returned',
+    card: 'Gift cards sold',
+    void: 'Voided sales',
+  },
+  {
+    cash: '现金',
+    cashRefund: '现金退款',
+    terminal: '刷卡',
+    terminalRefund: '刷卡退款',
+    wallet: '卡包收款',
+    walletRefund: '卡包退款',
+    voucher: '卡券优惠',
+    voucherReturned: '核销后退券',
+    card: '售出礼品卡',
+    void: '作废订单',
+  },
+);
+
+const t = defineMessages(
+  {
+    title: (shop: string) => `${shop}: day report`,
+    from: 'From',
+    until: 'Until',
+    thisTill: (name: string) => `${name} (this till)`,
+    otherTill: (name: string) => `${name} (without cash and card terminal)`,
+    noTill: 'Not at a till',
+    counted: (name: string, count: number) => `${name} (${count})`,
+    net: 'Net takings',
+    drawer: 'Cash drawer',
+    float: 'Opening float',
+    expected: 'Cash expected',
+    cashCounted: 'Cash counted',
+    difference: 'Difference',
+    columns: ['from', 'until', 'till', 'item', 'count', 'amount', 'asset'],
+  },
+  {
+    title: (shop) => `${shop} 日结单`,
+    from: '开始时间',
+    until: '截止时间',
+    thisTill: (name) => `${name}（本机）`,
+    otherTill: (name) => `${name}（不含现金和刷卡）`,
+    noTill: '非收银台收款',
+    counted: (name, count) => `${name}（${count}）`,
+    net: '净收款',
+    drawer: '钱箱',
+    float: '备用金',
+    expected: '应有现金',
+    cashCounted: '实点现金',
+    difference: '差额',
+    columns: ['开始时间', '截止时间', '收银台', '项目', '笔数', '金额', '币种'],
+  },
+);
+
+type Section = Slip['sections'][number];
+
+export const unitsOf = (totals: { unit: Unit }[]): Unit[] => [
+  ...new Map(totals.map(({ unit }) => [unit.asset, unit])).values(),
+];
+
+const signed = ({ kind, amount }: Total): bigint => (signOf(kind) < 0n ? -BigInt(amount) : BigInt(amount));
+
+/** A refund has the same minus sign as a discount on the bill. */
+export const signedMoney = (amount: bigint, unit: Unit): string =>
+  amount < 0n ? `−${money(-amount, unit)}` : money(amount, unit);
+
+function tillRows(totals: Total[]): Section['rows'] {
+  const row = (total: Total) =>
+    total.kind === 'void'
+      ? ([kindNames.void, String(total.count)] as const)
+      : ([t.counted(kindNames[total.kind], total.count), signedMoney(signed(total), total.unit)] as const);
+  const sorted = KINDS.flatMap((kind) => totals.filter((total) => total.kind === kind));
+  return [
+    ...sorted.filter(({ kind }) => signOf(kind) !== 0n).map(row),
+    ...unitsOf(totals).map((unit) => [t.net, signedMoney(netOf(totals, unit.asset), unit)] as const),
+    ...sorted.filter(({ kind }) => signOf(kind) === 0n).map(row),
+  ];
+}
+
+type Figures = Pick<Close, 'tag' | 'totals' | 'names'>;
+
+const nameOf = ({ names }: Figures, tag: string): string => (tag === '' ? t.noTill : names[tag] || tag);
+
+/** This till first, then the others, then money that names no till. */
+export function tillSections(figures: Figures): Section[] {
+  const others = new Set(figures.totals.map(({ tag }) => tag).filter((tag) => tag !== figures.tag && tag !== ''));
+  const heading = (tag: string): string =>
+    tag === '' ? t.noTill : (tag === figures.tag ? t.thisTill : t.otherTill)(nameOf(figures, tag));
+  return [figures.tag, ...[...others].sort(), '']
+    .map((tag) => ({ heading: heading(tag), rows: tillRows(figures.totals.filter((total) => total.tag === tag)) }))
+    .filter(({ rows }) => rows.length > 0);
+}
+
+export const periodSection = ({ from, until }: Pick<Close, 'from' | 'until'>): Section => ({
+  rows: [
+    [t.from, dateTime(from.journal)],
+    [t.until, dateTime(until.journal)],
+  ],
+});
+
+function drawerLines(close: Close): { label: string; amount: bigint; unit: Unit }[] {
+  return close.cash.flatMap((count) => {
+    const { unit } = count;
+    const [expected, counted] = [expectedCash(close.totals, count), BigInt(count.counted)];
+    return [
+      { label: t.float, amount: BigInt(count.float), unit },
+      { label: t.expected, amount: expected, unit },
+      { label: t.cashCounted, amount: counted, unit },
+      { label: t.difference, amount: counted - expected, unit },
+    ];
+  });
+}
+
+export function closeSlip(shop: string, close: Close): Slip {
+  const rows = drawerLines(close).map(({ label, amount, unit }) => [label, signedMoney(amount, unit)] as const);
+  const drawer = rows.length > 0 ? [{ heading: t.drawer, rows }] : [];
+  return { title: t.title(shop), sections: [periodSection(close), ...tillSections(close), ...drawer] };
+}
+
+export function exportClose(close: Close): void {
+  const [from = '', until = ''] = [close.from, close.until].map(({ journal }) => new Date(journal).toISOString());
+  const row = (tag: string, item: string, count: string, amount: bigint, { decimals, asset }: Unit): string[] => [
+    from,
+    until,
+    nameOf(close, tag),
+    item,
+    count,
+    decimalText(amount, decimals),
+    asset,
+  ];
+  const rows = [
+    ...close.totals.map((total) => row(total.tag, kindNames[total.kind], String(total.count), signed(total), total.unit)),
+    ...drawerLines(close).map(({ label, amount, unit }) => row(close.tag, label, '', amount, unit)),
+  ];
+  download(`day-${until.slice(0, 10)}-${close.tag}.csv`, csv([t.columns, ...rows]), 'text/csv');
+}

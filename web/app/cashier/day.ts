@@ -1,0 +1,207 @@
+// The takings of a period by till and tender, and the closes that end the periods.
+// Each period begins where the previous one ended, so every payment is in exactly one.
+import { UserError } from '../shared/errors.ts';
+import type { Unit } from '../shared/format.ts';
+import { defineMessages } from '../shared/i18n.ts';
+import { ledger, ledgerNow } from '../shared/ledger.ts';
+import { store } from '../shared/store.ts';
+import { JOURNAL_DAYS, loadRecords, type SaleRecord } from './journal.ts';
+import { tagIn } from './sale.ts';
+import { loadKeys, type Till } from './session.ts';
+import {
+  isReceived,
+  isRefund,
+  loadBookings,
+  loadRedemptions,
+  type Payment,
+  saleNumberOf,
+  startOfDay,
+  sum,
+} from './takings.ts';
+import { isTillKey, tagOf } from './till-keys.ts';
+
+const t = defineMessages(
+  { closed: 'The day was just closed in another tab.' },
+  { closed: '刚刚已在其他标签页完成日结。' },
+);
+
+export const KINDS = [
+  'cash',
+  'cashRefund',
+  'terminal',
+  'terminalRefund',
+  'wallet',
+  'walletRefund',
+  'voucher',
+  'voucherReturned',
+  'card',
+  'void',
+] as const;
+export type Kind = (typeof KINDS)[number];
+
+export interface Entry {
+  /** The till's tag; empty for money that names no till. */
+  tag: string;
+  kind: Kind;
+  unit: Unit;
+  amount: string;
+  at: number;
+  number?: string;
+  /** The voucher's name. */
+  name?: string;
+  /** Finds the entry under Returns if its sale number does not. */
+  id?: string;
+}
+
+/** The journal has the device's times. The ledger has those of its blocks, which become readable a moment later. */
+export interface Boundary {
+  journal: number;
+  ledger: number;
+}
+
+export interface Period {
+  from: Boundary;
+  /** Exclusive. */
+  until: Boundary;
+  /** Newest first. */
+  entries: Entry[];
+  /** The names of the shop's tills, by their tags. */
+  names: Record<string, string>;
+}
+
+export type Total = Pick<Entry, 'tag' | 'kind' | 'unit' | 'amount'> & { count: number };
+
+export interface CashCount {
+  unit: Unit;
+  /** What the drawer held at the start. */
+  float: string;
+  counted: string;
+}
+
+export interface Close extends Omit<Period, 'entries'> {
+  /** The till that closed. */
+  tag: string;
+  totals: Total[];
+  cash: CashCount[];
+}
+
+function journalEntries(tag: string, { sale, at, refunds, voidedAt }: SaleRecord): Entry[] {
+  const common = { tag, unit: sale.unit, number: sale.number };
+  // The cards of a sale that was voided while open were never sold.
+  const cards = sale.step.name === 'paid' ? sale.cards : [];
+  return [
+    ...sale.payments.flatMap(({ tender, amount }): Entry[] =>
+      tender === 'wallet' ? [] : [{ ...common, kind: tender, amount, at }],
+    ),
+    ...refunds.map(
+      (each): Entry => ({ ...common, kind: `${each.tender}Refund` as const, amount: each.amount, at: each.at }),
+    ),
+    ...cards.map(({ amount }): Entry => ({ ...common, kind: 'card', amount, at })),
+    ...(voidedAt === undefined
+      ? []
+      : [
+          { ...common, kind: 'void', amount: '0', at: voidedAt } satisfies Entry,
+          ...cards.map(({ amount }): Entry => ({ ...common, kind: 'card', amount: `-${amount}`, at: voidedAt })),
+        ]),
+  ];
+}
+
+async function ledgerEntries(till: Till, records: SaleRecord[], from: number): Promise<Entry[]> {
+  const [redemptions, bookings] = await Promise.all([loadRedemptions(till, { from }), loadBookings(till, { from })]);
+  const numbers = new Map<string, string>();
+  for (const { sale } of records) {
+    numbers.set(sale.number, sale.number);
+    for (const { reference } of sale.payments) if (reference) numbers.set(reference, sale.number);
+  }
+  const tagFor = (number = ''): string => (numbers.has(number) ? till.tag : (tagIn(number) ?? ''));
+  const ofBooking = (kind: Kind, booking: Payment): Entry => {
+    const { unit, amount, time, payment, returns, end_to_end_id = '' } = booking;
+    const number = numbers.get(end_to_end_id) ?? saleNumberOf(booking);
+    return { tag: tagFor(number), kind, unit, amount, at: Number(time), number, id: returns ?? payment };
+  };
+  return [
+    ...redemptions
+      .filter(({ merchant }) => merchant === till.account)
+      .map(({ sale: number, status, unit, paid: amount, at, name, code: id }): Entry => {
+        const kind = status === 'redeemed' ? 'voucher' : 'voucherReturned';
+        return { tag: tagFor(number), kind, unit, amount, at: Number(at), number, name, id };
+      }),
+    ...bookings.filter(isReceived).map((each) => ofBooking('wallet', each)),
+    ...bookings.filter(isRefund).map((each) => ofBooking('walletRefund', each)),
+  ];
+}
+
+async function loadPeriod(till: Till, startOf: (records: SaleRecord[]) => Boundary): Promise<Period> {
+  // The ends are fixed before anything is read, so that whatever happens during the reading is in the next period.
+  const { block_time } = await ledger.status();
+  const end = { journal: ledgerNow() + 1, ledger: Number(block_time) + 1 };
+  const [records, keys] = await Promise.all([loadRecords(till.account), loadKeys(till)]);
+  const from = startOf(records);
+  const until = { journal: Math.max(end.journal, from.journal), ledger: Math.max(end.ledger, from.ledger) };
+  const within = (clock: keyof Boundary) => (entry: Entry) => entry.at >= from[clock] && entry.at < until[clock];
+  const entries = [
+    ...records.flatMap((record) => journalEntries(till.tag, record)).filter(within('journal')),
+    ...(await ledgerEntries(till, records, from.ledger)).filter(within('ledger')),
+  ];
+  const names = Object.fromEntries(keys.filter(isTillKey).map(({ key, terms }) => [tagOf(key), terms.label ?? '']));
+  return { from, until, entries: entries.sort((left, right) => right.at - left.at), names };
+}
+
+const both = (time: number): Boundary => ({ journal: time, ledger: time });
+
+export const loadToday = (till: Till): Promise<Period> => loadPeriod(till, () => both(startOfDay()));
+
+const closesKey = (account: string): string => `cashier:closes:${account}`;
+
+/** Newest first. */
+export const loadCloses = async (account: string): Promise<Close[]> =>
+  (await store.get<Close[]>(closesKey(account))) ?? [];
+
+/** Everything since the last close. The first period begins with the day of the device's first sale. */
+export function loadUnclosed(till: Till, last: Close | undefined): Promise<Period> {
+  return loadPeriod(till, (records) => {
+    const first = records[records.length - 1]?.at ?? ledgerNow();
+    return last?.until ?? both(new Date(first).setHours(0, 0, 0, 0));
+  });
+}
+
+export function totalsOf(entries: Entry[]): Total[] {
+  const totals = new Map<string, Total>();
+  for (const { tag, kind, unit, amount } of entries) {
+    const key = `${tag}:${kind}:${unit.asset}`;
+    const before = totals.get(key) ?? { tag, kind, unit, amount: '0', count: 0 };
+    const count = before.count + (amount.startsWith('-') ? -1 : 1);
+    totals.set(key, { ...before, amount: String(sum([before.amount, amount])), count });
+  }
+  return [...totals.values()];
+}
+
+const SIGNS: Partial<Record<Kind, bigint>> = {
+  cash: 1n,
+  cashRefund: -1n,
+  terminal: 1n,
+  terminalRefund: -1n,
+  wallet: 1n,
+  walletRefund: -1n,
+};
+
+/** 1 for money received, -1 for a refund, and 0 for what is only noted, such as a discount. */
+export const signOf = (kind: Kind): bigint => SIGNS[kind] ?? 0n;
+
+export const netOf = (totals: Total[], asset: string): bigint =>
+  sum(totals.filter(({ unit }) => unit.asset === asset).map(({ kind, amount }) => signOf(kind) * BigInt(amount)));
+
+export const isCash = ({ kind }: Total): boolean => kind === 'cash' || kind === 'cashRefund';
+
+export const expectedCash = (totals: Total[], { unit, float }: Omit<CashCount, 'counted'>): bigint =>
+  BigInt(float) + netOf(totals.filter(isCash), unit.asset);
+
+/** Stores a close that follows `last`. Throws if another one has followed it meanwhile. */
+export async function saveClose(account: string, last: Close | undefined, close: Close): Promise<void> {
+  let isSaved = false;
+  await store.update<Close[]>(closesKey(account), (old = []) => {
+    isSaved = old[0]?.until.journal === last?.until.journal;
+    return isSaved ? [close, ...old].slice(0, JOURNAL_DAYS) : old;
+  });
+  if (!isSaved) throw new UserError(t.closed);
+}

@@ -1,0 +1,84 @@
+// Finds everything that belongs to a sale number, on the ledger and in this till's journal.
+import { ledgerNow } from '../shared/ledger.ts';
+import { loadRecords, type SaleRecord } from './journal.ts';
+import { byteLength, SALE_NUMBER_BYTES_MAX, tagIn } from './sale.ts';
+import type { Till } from './session.ts';
+import { type Refundable, refundableOf } from './standing.ts';
+import {
+  DAY,
+  isReceived,
+  loadBookings,
+  loadRedemptions,
+  type Payment,
+  type Redemption,
+  saleNumberOf,
+} from './takings.ts';
+
+/** How far back another till's payments by code are found under a number that has no date. */
+const SEARCH_DAYS = 31;
+
+export interface FoundSale {
+  number?: string;
+  redemptions: Redemption[];
+  payments: Refundable[];
+  records: SaleRecord[];
+}
+
+/** A redemption without a sale number is addressed by its code, and such a payment by its id. */
+const isCode = (text: string): boolean => /^ed25519:[0-9a-f]{64}$/.test(text);
+const isPaymentId = (text: string): boolean => /^[0-9a-f]{64}:\d+$/.test(text);
+export const isSaleNumber = (text: string): boolean => !isCode(text) && !isPaymentId(text);
+
+const withRefunds = (till: Till, payments: Payment[]): Promise<Refundable[]> =>
+  Promise.all(
+    payments.map(async (payment) => {
+      const { counterparty, asset, time } = payment;
+      return refundableOf(payment, await loadBookings(till, { counterparty, asset, from: Number(time) }));
+    }),
+  );
+
+/** A day before the date in a generated number, which allows for a till in another time zone. */
+function searchStart(number: string): number {
+  const now = ledgerNow();
+  if (!tagIn(number)) return now - SEARCH_DAYS * DAY;
+  const inYear = (year: number): number =>
+    new Date(year, Number(number.slice(0, 2)) - 1, Number(number.slice(2, 4)) - 1).getTime();
+  const year = new Date(now).getFullYear();
+  return inYear(year) <= now ? inYear(year) : inYear(year - 1);
+}
+
+async function findNumber(till: Till, number: string, journal: SaleRecord[]): Promise<FoundSale> {
+  const records = journal.filter(({ sale }) => sale.number === number);
+  const references = records.flatMap(({ sale }) => sale.payments.flatMap(({ reference }) => reference ?? []));
+  const ids = [...new Set([number, ...references])];
+  const [redeemed, byId, recent] = await Promise.all([
+    loadRedemptions(till, { sale: number }),
+    Promise.all(ids.map((id) => loadBookings(till, { end_to_end_id: id }))),
+    // The node cannot search remittance texts, which is where a payment by code names its sale.
+    records.length > 0 ? [] : loadBookings(till, { from: searchStart(number) }),
+  ]);
+  const received = [...byId.flat(), ...recent.filter((each) => saleNumberOf(each) === number)].filter(isReceived);
+  const payments = await withRefunds(till, [...new Map(received.map((each) => [each.payment, each])).values()]);
+  return { number, redemptions: redeemed.filter(({ merchant }) => merchant === till.account), payments, records };
+}
+
+export async function findSale(till: Till, typed: string): Promise<FoundSale> {
+  const nothing: FoundSale = { redemptions: [], payments: [], records: [] };
+  if (isCode(typed)) {
+    const { redeemed_at } = await till.client.get('/v1/shown/{code}', { path: { code: typed } });
+    const since = await loadRedemptions(till, { from: Number(redeemed_at ?? ledgerNow()) });
+    return { ...nothing, redemptions: since.filter(({ code }) => code === typed) };
+  }
+  if (isPaymentId(typed)) {
+    const bookings = await loadBookings(till, { transaction: typed.slice(0, 64) });
+    const received = bookings.filter((each) => each.payment === typed && isReceived(each));
+    return { ...nothing, payments: await withRefunds(till, received) };
+  }
+  const journal = await loadRecords(till.account);
+  for (const number of new Set([typed, typed.normalize('NFKC').toUpperCase()])) {
+    if (byteLength(number) > SALE_NUMBER_BYTES_MAX) continue;
+    const found = await findNumber(till, number, journal);
+    if (found.redemptions.length + found.payments.length + found.records.length > 0) return found;
+  }
+  return nothing;
+}

@@ -1,0 +1,76 @@
+// Sells the shop's gift cards. A card is reserved before the customer pays, so a paid card can always be handed over.
+import type { Instruction } from '@syndic/sdk';
+import { errorCode } from '../shared/errors.ts';
+import { ledger, ledgerNow } from '../shared/ledger.ts';
+import { acknowledge, submitOnce } from '../shared/once.ts';
+import { publicKeyOf } from '../shared/secrets.ts';
+import { loadBalances, loadVouchers } from './currencies.ts';
+import { newNonce, type SoldCard } from './sale.ts';
+import { loadKeys, type Till } from './session.ts';
+import { loadCard } from './standing.ts';
+import { DAY } from './takings.ts';
+
+/** A consortium limits how far ahead a gift's deadline can be, and does not publish the limit to shops. */
+const LIFETIMES = [365 * DAY, 90 * DAY, 30 * DAY, 7 * DAY, DAY];
+
+export interface CardOffer {
+  asset: string;
+  name: string;
+  /** The smaller of the shop's stock and the rest of the till's daily limit. */
+  most: bigint;
+  from: string;
+  until: string;
+}
+
+/** The shop's own cards in a currency that this till may sell and that a customer could claim now. */
+export async function loadCardOffers(till: Till, currency: string): Promise<CardOffer[]> {
+  const [keys, vouchers, balances, { paused }] = await Promise.all([
+    loadKeys(till),
+    loadVouchers(),
+    loadBalances(till),
+    till.client.get('/v1/campaigns', { query: { account: till.account } }),
+  ]);
+  const key = keys.find((each) => each.key === till.cardSigner?.publicKey);
+  return vouchers.flatMap(({ asset, name, terms }) => {
+    const limit = key?.terms.daily_limits?.find((each) => each.asset === asset);
+    const isCard = terms.worth === undefined && terms.fund === till.account && terms.currency === currency;
+    if (!limit || !isCard || paused.includes(asset) || Number(terms.until) <= ledgerNow()) return [];
+    const left = BigInt(limit.amount) - BigInt(key?.spent_today.find((each) => each.asset === asset)?.amount ?? 0);
+    const stock = BigInt(balances.find((each) => each.asset === asset)?.available ?? 0);
+    const most = left < stock ? left : stock;
+    return most > 0n ? [{ asset, name, most, from: terms.from, until: terms.until }] : [];
+  });
+}
+
+export function newCard(till: Till, { asset, name }: CardOffer, amount: bigint): SoldCard {
+  const nonce = newNonce();
+  return { asset, name, amount: String(amount), nonce, gift: publicKeyOf(till.cardSecret(nonce)) };
+}
+
+/** Reserves the card for as long as the ledger allows. The ledger accepts a gift's key once, so this can be repeated. */
+export async function issueCard(till: Till, card: SoldCard): Promise<void> {
+  const { asset, gift: key } = card;
+  const { terms } = await ledger.get('/v1/vouchers/{asset}', { path: { asset } });
+  const id = `card:${key}`;
+  let refusal: unknown;
+  for (const lifetime of LIFETIMES) {
+    const create: Instruction = {
+      type: 'GiftCreate',
+      from: till.account,
+      asset,
+      amount: BigInt(card.amount),
+      shares: 1,
+      division: 'Equal',
+      key,
+      until: BigInt(Math.min(Number(terms.until), ledgerNow() + lifetime - 60_000)),
+      note: '',
+    };
+    const build = () => ({ instructions: [create], signers: [till.cardSigner ?? till.signer] });
+    const { state, error } = await submitOnce({ scope: 'cashier', id, build });
+    await acknowledge('cashier', id);
+    if (state === 'applied' || (await loadCard(card)).status !== 'unknown') return;
+    refusal = error;
+    if (errorCode(error) !== 'time_too_far') break;
+  }
+  throw refusal;
+}

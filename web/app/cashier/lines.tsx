@@ -1,0 +1,155 @@
+// The lines of the open sale, ending in the amount still due, and the confirmation before lines are removed.
+import { money } from '../shared/format.ts';
+import { useAction } from '../shared/hooks.ts';
+import { defineMessages } from '../shared/i18n.ts';
+import { ConfirmSheet, IconButton, Notice, Sheet, Text } from '../shared/ui/index.ts';
+import { type AppliedVoucher, dueOf, keptOf, type Sale, type SoldCard, totalOf } from './sale.ts';
+import { currentSale } from './standing.ts';
+import type { SaleProps } from './tenders.tsx';
+import { reverse, undo } from './undo.ts';
+import { tenderNames, words } from './words.ts';
+
+const t = defineMessages(
+  {
+    due: 'Still due',
+    remove: (name: string) => `Remove ${name}`,
+    editTotal: 'Edit the total',
+    removeTitle: 'Remove this line?',
+    editTitle: 'Edit the total?',
+    voucher: 'The voucher goes back to the customer’s wallet now, and its discount leaves the bill.',
+    card: 'The gift card goes back to the shop’s stock.',
+    edit: 'Discounts depend on the total. These vouchers go back to the customer now, who can show them again.',
+    confirm: 'Remove',
+    confirmEdit: 'Give back and edit',
+    notAllowed: 'This till may not give vouchers back. Return the voucher at a till with returns; this bill then follows.',
+  },
+  {
+    due: '还需支付',
+    remove: (name) => `移除${name}`,
+    editTotal: '修改金额',
+    removeTitle: '移除这一项？',
+    editTitle: '修改消费金额？',
+    voucher: '该券将立即退回顾客卡包，本单不再享受这项优惠。',
+    card: '礼品卡将退回本店库存。',
+    edit: '优惠按消费金额计算。以下卡券将立即退回顾客卡包，修改后请顾客重新出示。',
+    confirm: '确认移除',
+    confirmEdit: '退券并修改',
+    notAllowed: '本收银台没有退券权限。请在可退货的收银台退券，本单会自动更新。',
+  },
+);
+
+export interface Removal {
+  reason: 'voucher' | 'card' | 'edit';
+  vouchers: AppliedVoucher[];
+  cards: SoldCard[];
+}
+
+function Line(props: { name: string; value: string; action?: string; icon?: 'edit'; onAction?: () => void }) {
+  const { name, value, action = t.remove(name), icon = 'trash', onAction } = props;
+  return (
+    <div>
+      <dt>
+        <Text>{name}</Text>
+      </dt>
+      <dd>
+        {value}
+        {onAction && <IconButton icon={icon} label={action} onClick={onAction} />}
+      </dd>
+    </div>
+  );
+}
+
+interface LinesProps {
+  sale: Sale;
+  /** Whether the total is shown in a field instead. */
+  isTotalEditable?: boolean;
+  onRemove?: (removal: Removal) => void;
+}
+
+export function Lines({ sale, isTotalEditable, onRemove }: LinesProps) {
+  const { unit, vouchers, cards, payments } = sale;
+  // Once something is paid, removing a line could leave the customer with less than was paid for.
+  const remove = (removal: Removal) => (onRemove && payments.length === 0 ? () => onRemove(removal) : undefined);
+  return (
+    <dl class="receipt">
+      {!isTotalEditable && (
+        <Line
+          name={words.total}
+          value={money(totalOf(sale), unit)}
+          action={t.editTotal}
+          icon="edit"
+          onAction={remove({ reason: 'edit', vouchers, cards: [] })}
+        />
+      )}
+      {vouchers.map((voucher) => (
+        <Line
+          key={voucher.code}
+          name={voucher.name}
+          value={`−${money(voucher.paid, unit)}`}
+          onAction={remove({ reason: 'voucher', vouchers: [voucher], cards: [] })}
+        />
+      ))}
+      {cards.map((card) => (
+        <Line
+          key={card.gift}
+          name={words.card(card.name)}
+          value={money(card.amount, unit)}
+          onAction={remove({ reason: 'card', vouchers: [], cards: [card] })}
+        />
+      ))}
+      {payments.map((payment, index) => (
+        <Line key={index} name={tenderNames[payment.tender]} value={`−${money(keptOf(payment), unit)}`} />
+      ))}
+      <div class="receipt-due">
+        <dt>{t.due}</dt>
+        <dd>{money(dueOf(sale), unit)}</dd>
+      </div>
+    </dl>
+  );
+}
+
+export function RemoveSheet({ till, sale, advance, removal, onClose }: SaleProps & RemoveProps) {
+  const { reason, vouchers, cards } = removal;
+  const confirm = useAction(async () => {
+    const codes = vouchers.map(({ code }) => code);
+    await reverse(till, codes);
+    await undo(till, { vouchers: [], cards, refunds: [] });
+    const rest = {
+      ...sale,
+      vouchers: sale.vouchers.filter(({ code }) => !codes.includes(code)),
+      cards: sale.cards.filter(({ gift }) => !cards.some((card) => card.gift === gift)),
+      isChanged: false,
+    };
+    await advance(await currentSale(till, rest));
+    onClose();
+  });
+  const title = reason === 'edit' ? t.editTitle : t.removeTitle;
+  if (vouchers.length > 0 && !till.canReverse) {
+    return (
+      <Sheet title={title} onClose={onClose}>
+        <Notice tone="warning">{t.notAllowed}</Notice>
+      </Sheet>
+    );
+  }
+  return (
+    <ConfirmSheet
+      title={title}
+      facts={[
+        ...vouchers.map(({ code, name, paid }) => [<Text key={code}>{name}</Text>, `−${money(paid, sale.unit)}`]),
+        ...cards.map(({ gift, name, amount }) => [<Text key={gift}>{name}</Text>, money(amount, sale.unit)]),
+      ]}
+      confirm={reason === 'edit' ? t.confirmEdit : t.confirm}
+      busy={confirm.busy}
+      error={confirm.error}
+      onConfirm={() => confirm.run()}
+      onClose={onClose}
+    >
+      <p>{t[reason]}</p>
+    </ConfirmSheet>
+  );
+}
+
+interface RemoveProps {
+  removal: Removal;
+  onClose: () => void;
+}

@@ -1,0 +1,67 @@
+// The end of a sale: what was paid, the gift cards to hand over, and the ways to a receipt, a void or the next sale.
+import { useState } from 'preact/hooks';
+import { dateTime, money } from '../shared/format.ts';
+import { useLoad } from '../shared/hooks.ts';
+import { defineMessages } from '../shared/i18n.ts';
+import { Button, ErrorNotice, Facts, ResultScreen, Text } from '../shared/ui/index.ts';
+import { CardCodes, cardLinks, laterRows, loadFinished, ReceiptSheet } from './receipt.tsx';
+import { discountOf, keptOf, newSale, paidOf } from './sale.ts';
+import type { SaleProps } from './tenders.tsx';
+import { VoidSale } from './void.tsx';
+import { tenderNames, words } from './words.ts';
+
+const t = defineMessages(
+  { paid: 'Paid', undone: 'Paid, and since changed', discount: 'Vouchers', payer: 'Paid by', when: 'When' },
+  { paid: '收款成功', undone: '收款后有退货或退款', discount: '卡券优惠', payer: '付款账户', when: '付款时间' },
+);
+
+export function Paid({ till, sale, advance }: SaleProps) {
+  const [sheet, setSheet] = useState<'receipt' | 'void'>();
+  const finished = useLoad(() => loadFinished(till, sale), [sale.id, sheet], { every: 5000 });
+  const next = (): void => void advance(newSale(till, sale.currency));
+  const close = (): void => setSheet(undefined);
+  if (sheet === 'receipt') return <ReceiptSheet till={till} sale={sale} onClose={close} />;
+  if (sheet === 'void') return <VoidSale till={till} sale={sale} onClose={close} onVoided={next} />;
+
+  const later = finished.data ? laterRows(finished.data) : [];
+  const isUndone = later.length > 0;
+  return (
+    <ResultScreen
+      tone={isUndone ? 'warning' : 'success'}
+      solid
+      title={isUndone ? t.undone : t.paid}
+      amount={money(paidOf(sale), sale.unit)}
+    >
+      <Facts
+        items={[
+          sale.vouchers.length > 0 && [t.discount, `−${money(discountOf(sale), sale.unit)}`],
+          ...sale.payments.flatMap((payment) => [
+            [tenderNames[payment.tender], money(keptOf(payment), sale.unit)],
+            payment.payer && [t.payer, payment.payer],
+          ]),
+          finished.data && [t.when, dateTime(finished.data.record.at)],
+          [
+            words.sale,
+            <span key="sale" class="sale-number">
+              <Text>{sale.number}</Text>
+            </span>,
+          ],
+          ...later.map(([label, value]) => [<Text key={label}>{label}</Text>, value]),
+        ]}
+      />
+      {finished.data && <CardCodes links={cardLinks(till, sale, finished.data.standing.cards)} />}
+      <ErrorNotice error={finished.error} onRetry={finished.reload} />
+      <Button kind="primary" block onClick={next}>
+        {words.nextSale}
+      </Button>
+      <Button kind="secondary" icon="print" block onClick={() => setSheet('receipt')}>
+        {words.receipt}
+      </Button>
+      {till.canReverse && (
+        <Button kind="quiet" icon="undo" block onClick={() => setSheet('void')}>
+          {words.voidSale}
+        </Button>
+      )}
+    </ResultScreen>
+  );
+}

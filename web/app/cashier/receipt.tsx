@@ -1,0 +1,146 @@
+// The receipt of a finished sale, with everything that was returned or refunded since, and the links of its gift cards.
+import { dateTime, money } from '../shared/format.ts';
+import { useLoad } from '../shared/hooks.ts';
+import { defineMessages } from '../shared/i18n.ts';
+import { giftUrl } from '../shared/ledger.ts';
+import { publicKeyOf } from '../shared/secrets.ts';
+import { Loaded, Sheet, Text } from '../shared/ui/index.ts';
+import { QrCode } from '../shared/ui/qr.tsx';
+import { loadRecord, newRecord, type SaleRecord } from './journal.ts';
+import { PrintablePaper, type Slip } from './paper.tsx';
+import { type Sale, totalOf } from './sale.ts';
+import type { Till } from './session.ts';
+import { type CardStanding, loadStanding, type Standing } from './standing.ts';
+import { tenderNames, words } from './words.ts';
+
+const t = defineMessages(
+  {
+    when: 'When',
+    till: 'Till',
+    payments: 'Paid',
+    later: 'Returned or refunded',
+    voucherBack: 'returned',
+    cardBack: 'not claimed, and no longer valid',
+    refund: (tender: string) => `Refund: ${tender}`,
+    code: 'Gift card QR code',
+    claim: (amount: string, until: string) =>
+      `Gift card of ${amount}. Add it to a wallet by ${until}. Anyone with this code or link can take it.`,
+  },
+  {
+    when: '时间',
+    till: '收银台',
+    payments: '实收',
+    later: '退货与退款',
+    voucherBack: '已退券',
+    cardBack: '未领取，已失效',
+    refund: (tender) => `退款：${tender}`,
+    code: '礼品卡二维码',
+    claim: (amount, until) => `${amount} 礼品卡，请在 ${until} 前领取到卡包。任何人凭此二维码或链接均可领取，请妥善保管。`,
+  },
+);
+
+export interface FinishedSale {
+  record: SaleRecord;
+  standing: Standing;
+}
+
+export async function loadFinished(till: Till, sale: Sale): Promise<FinishedSale> {
+  const [record, standing] = await Promise.all([loadRecord(till.account, sale), loadStanding(till, sale)]);
+  return { record: record ?? newRecord(sale), standing };
+}
+
+type Rows = Slip['sections'][number]['rows'];
+
+/** What was undone after the sale. */
+export function laterRows({ record, standing }: FinishedSale): Rows {
+  const { unit } = record.sale;
+  const refunds = [
+    ...standing.payments.flatMap((each) =>
+      each ? [{ tender: 'wallet' as const, amount: BigInt(each.payment.amount) - each.left }] : [],
+    ),
+    ...record.refunds.map(({ tender, amount }) => ({ tender, amount: BigInt(amount) })),
+  ];
+  const isReturned = ({ status }: { status: string }): boolean => status === 'returned';
+  return [
+    ...standing.vouchers.filter(isReturned).map(({ name }) => [name, t.voucherBack] as const),
+    ...standing.cards.filter(isReturned).map(({ name }) => [words.card(name), t.cardBack] as const),
+    ...refunds
+      .filter(({ amount }) => amount > 0n)
+      .map(({ tender, amount }) => [t.refund(tenderNames[tender]), `−${money(amount, unit)}`] as const),
+    ...(record.voidedAt === undefined ? [] : [[words.voided, dateTime(record.voidedAt)] as const]),
+  ];
+}
+
+interface CardLink {
+  url: string;
+  text: string;
+}
+
+/** The cards that can still be claimed. A till that was paired again cannot derive the links of its earlier key. */
+export function cardLinks(till: Till, sale: Sale, cards: CardStanding[]): CardLink[] {
+  return cards.flatMap(({ status, nonce, gift, amount, until = '0' }) => {
+    const secret = till.cardSecret(nonce);
+    if (status !== 'open' || publicKeyOf(secret) !== gift) return [];
+    return [{ url: giftUrl(secret), text: t.claim(money(amount, sale.unit), dateTime(until)) }];
+  });
+}
+
+export function CardCodes({ links }: { links: CardLink[] }) {
+  return (
+    <>
+      {links.map(({ url, text }) => (
+        <div key={url} class="stack center till-card-code">
+          <QrCode text={url} label={t.code} />
+          <p class="small">
+            <Text>{text}</Text>
+          </p>
+        </div>
+      ))}
+    </>
+  );
+}
+
+function slipOf(till: Till, finished: FinishedSale, links: CardLink[]): Slip {
+  const { sale, at } = finished.record;
+  const { unit } = sale;
+  const sections: Slip['sections'] = [
+    {
+      rows: [
+        [words.sale, sale.number],
+        [t.when, dateTime(at)],
+        [t.till, till.label || till.tag],
+      ],
+    },
+    {
+      rows: [
+        ...(totalOf(sale) > 0n ? [[words.total, money(totalOf(sale), unit)] as const] : []),
+        ...sale.cards.map(({ name, amount }) => [words.card(name), money(amount, unit)] as const),
+        ...sale.vouchers.map(({ name, paid }) => [name, `−${money(paid, unit)}`] as const),
+      ],
+    },
+    {
+      heading: t.payments,
+      rows: sale.payments.map(({ tender, amount }) => [tenderNames[tender], money(amount, unit)] as const),
+    },
+    { heading: t.later, rows: laterRows(finished) },
+  ];
+  return {
+    title: till.shop,
+    sections: sections.filter(({ rows }) => rows.length > 0),
+    footer: links.map(({ text, url }) => `${text}\n${url}`),
+  };
+}
+
+export function ReceiptSheet({ till, sale, onClose }: { till: Till; sale: Sale; onClose: () => void }) {
+  const loaded = useLoad(() => loadFinished(till, sale), [sale.id]);
+  return (
+    <Sheet title={words.receipt} onClose={onClose}>
+      <Loaded of={loaded}>
+        {(finished) => {
+          const links = cardLinks(till, sale, finished.standing.cards);
+          return <PrintablePaper slip={slipOf(till, finished, links)} extra={() => <CardCodes links={links} />} />;
+        }}
+      </Loaded>
+    </Sheet>
+  );
+}

@@ -1,0 +1,103 @@
+// What has become of a sale's vouchers, gift cards and wallet payments. Other tills and the desk can change them.
+import { UserError } from '../shared/errors.ts';
+import { defineMessages } from '../shared/i18n.ts';
+import { ledger, ledgerNow } from '../shared/ledger.ts';
+import { unfinished } from '../shared/once.ts';
+import { type AppliedVoucher, atBill, type Sale, type SalePayment, type SoldCard, withPayment } from './sale.ts';
+import { isRefund, loadBookings, type Payment, type Reader, sum } from './takings.ts';
+
+const t = defineMessages(
+  { missing: 'This service no longer has the sale’s payment, so the till cannot tell whether it was refunded.' },
+  { missing: '该服务已没有这笔收款的记录，无法核对是否已退款。' },
+);
+
+/** A payment to the shop, with what its refunds have left of it. */
+export interface Refundable {
+  payment: Payment;
+  left: bigint;
+  /** The number of the next refund. The ledger accepts each number once, so two tills cannot both make it. */
+  sequence: number;
+}
+
+export type VoucherStanding = AppliedVoucher & { status: 'returnable' | 'final' | 'returned' };
+
+/** `unknown` means that the ledger has forgotten the gift, some time after its deadline. */
+export type CardStanding = SoldCard & { status: 'open' | 'claimed' | 'returned' | 'unknown'; until?: string };
+
+export interface Standing {
+  vouchers: VoucherStanding[];
+  cards: CardStanding[];
+  /** In the order of the sale's payments, with nothing for those that are not on the ledger. */
+  payments: (Refundable | undefined)[];
+}
+
+export function refundableOf(payment: Payment, bookings: Payment[]): Refundable {
+  const earlier = bookings.filter((each) => isRefund(each) && each.returns === payment.payment);
+  const left = BigInt(payment.amount) - sum(earlier.map(({ amount }) => amount));
+  return { payment, left, sequence: earlier.length + 1 };
+}
+
+async function loadPayment(till: Reader, sale: Sale, paid: SalePayment): Promise<Refundable | undefined> {
+  if (paid.tender !== 'wallet') return undefined;
+  const bookings = await loadBookings(till, { counterparty: paid.payer, asset: sale.unit.asset, from: paid.at });
+  const reference = paid.reference ?? sale.number;
+  const payment = bookings.find(
+    ({ direction, time, amount, end_to_end_id }) =>
+      direction === 'credit' && Number(time) === paid.at && amount === paid.amount && end_to_end_id === reference,
+  );
+  if (!payment) throw new UserError(t.missing);
+  return refundableOf(payment, bookings);
+}
+
+async function loadVoucher(voucher: AppliedVoucher): Promise<VoucherStanding> {
+  const shown = await ledger.find('/v1/shown/{code}', { path: { code: voucher.code } });
+  if (!shown) return { ...voucher, status: 'final' };
+  if (shown.status !== 'redeemed') return { ...voucher, status: 'returned' };
+  const until = Number(shown.redeemed_at) + Number(shown.terms.reversible);
+  return { ...voucher, status: until > ledgerNow() ? 'returnable' : 'final' };
+}
+
+export async function loadCard(card: SoldCard): Promise<CardStanding> {
+  const gift = await ledger.find('/v1/gifts/{gift}', { path: { gift: card.gift } });
+  if (!gift) return { ...card, status: 'unknown' };
+  const status = gift.claimed.length > 0 ? 'claimed' : gift.status === 'open' ? 'open' : 'returned';
+  return { ...card, status, until: gift.until };
+}
+
+export async function loadStanding(till: Reader, sale: Sale): Promise<Standing> {
+  const [vouchers, cards, payments] = await Promise.all([
+    Promise.all(sale.vouchers.map(loadVoucher)),
+    Promise.all(sale.cards.map(loadCard)),
+    Promise.all(sale.payments.map((paid) => loadPayment(till, sale, paid))),
+  ]);
+  return { vouchers, cards, payments };
+}
+
+/** Returns the open sale itself if the ledger still agrees with it, and otherwise the corrected bill. */
+export async function currentSale(till: Reader, sale: Sale): Promise<Sale> {
+  if (sale.vouchers.length + sale.cards.length + sale.payments.length === 0) return sale;
+  // A return that a reload or another tab left on its way could otherwise arrive after the check.
+  for (const { outcome } of await unfinished('cashier')) await outcome;
+  const standing = await loadStanding(till, sale);
+  const vouchers = sale.vouchers.filter((_, index) => standing.vouchers[index]?.status !== 'returned');
+  const cards = sale.cards.filter((_, index) => standing.cards[index]?.status !== 'returned');
+  const payments = sale.payments.map((paid, index) => {
+    const refunded = String(BigInt(paid.amount) - (standing.payments[index]?.left ?? BigInt(paid.amount)));
+    return refunded === (paid.refunded ?? '0') ? paid : { ...paid, refunded };
+  });
+  const isSame =
+    vouchers.length === sale.vouchers.length &&
+    cards.length === sale.cards.length &&
+    payments.every((paid, index) => paid === sale.payments[index]);
+  return isSame ? sale : { ...atBill(sale), vouchers, cards, payments, isChanged: true };
+}
+
+/** Adds a payment that the ledger has made. A line may have been returned while the customer was paying. */
+export const withWalletPayment = async (till: Reader, sale: Sale, paid: Omit<SalePayment, 'tender'>): Promise<Sale> =>
+  withPayment(await currentSale(till, sale), { ...paid, tender: 'wallet' });
+
+/** Takes a step only if the bill is still as the cashier sees it. Otherwise the cashier gets the corrected bill. */
+export async function ifUnchanged(till: Reader, sale: Sale, step: (sale: Sale) => Sale): Promise<Sale> {
+  const current = await currentSale(till, sale);
+  return current === sale ? step(sale) : current;
+}

@@ -1,0 +1,81 @@
+// The ways to settle what is still due. Each reads the sale from the ledger first.
+import { money } from '../shared/format.ts';
+import { defineMessages } from '../shared/i18n.ts';
+import { ledgerNow } from '../shared/ledger.ts';
+import { Button } from '../shared/ui/index.ts';
+import type { CounterTender } from './journal.ts';
+import { atStep, dueOf, isStarted, type Sale, withPayment } from './sale.ts';
+import type { Till } from './session.ts';
+
+const t = defineMessages(
+  {
+    charge: (amount: string) => `Charge ${amount} by QR code`,
+    chargePlain: 'Charge by QR code',
+    cash: 'Paid in cash',
+    terminal: 'Paid by card terminal',
+    finish: 'Finish the sale',
+  },
+  {
+    charge: (amount) => `二维码收款 ${amount}`,
+    chargePlain: '二维码收款',
+    cash: '现金收款',
+    terminal: '刷卡收款',
+    finish: '结单',
+  },
+);
+
+export interface SaleProps {
+  till: Till;
+  sale: Sale;
+  /** Stores the sale, and then shows it. If another tab has taken a step meanwhile, it shows that tab's sale instead. */
+  advance: (sale: Sale) => Promise<void>;
+}
+
+export const requestingStep = (sale: Sale): Sale => atStep(sale, { name: 'requesting', attempt: Date.now() });
+
+const paidWith = (sale: Sale, tender: CounterTender): Sale =>
+  withPayment(sale, { tender, amount: String(dueOf(sale)), at: ledgerNow() });
+
+interface TendersProps {
+  till: Till;
+  sale: Sale;
+  busy: boolean;
+  onChoose: (step: (sale: Sale) => Sale) => void;
+}
+
+export function Tenders({ till, sale, busy, onChoose }: TendersProps) {
+  const due = dueOf(sale);
+  // The customer has paid for something that is no longer on the bill, so the sale must be voided or refunded.
+  if (due < 0n) return null;
+  if (due === 0n && isStarted(sale)) {
+    return (
+      <Button kind="primary" block busy={busy} onClick={() => onChoose((each) => atStep(each, { name: 'paid' }))}>
+        {t.finish}
+      </Button>
+    );
+  }
+  return (
+    <>
+      {till.canCharge && (
+        <Button
+          kind={isStarted(sale) ? 'primary' : 'secondary'}
+          icon="qr"
+          block
+          busy={busy}
+          onClick={() => onChoose(requestingStep)}
+        >
+          {due > 0n ? t.charge(money(due, sale.unit)) : t.chargePlain}
+        </Button>
+      )}
+      {sale.unit.asset === sale.currency.asset && (
+        <div class="till-pair">
+          {(['cash', 'terminal'] as const).map((tender) => (
+            <Button key={tender} kind="secondary" busy={busy} onClick={() => onChoose((each) => paidWith(each, tender))}>
+              {t[tender]}
+            </Button>
+          ))}
+        </div>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,145 @@
+// Gives vouchers back, takes sold gift cards back and refunds wallet payments, alone or together as a void.
+import type { Instruction } from '@syndic/sdk';
+import { errorCode, UserError } from '../shared/errors.ts';
+import { defineMessages } from '../shared/i18n.ts';
+import { ledger, ledgerNow } from '../shared/ledger.ts';
+import { acknowledge, submitNow, submitOnce } from '../shared/once.ts';
+import { checkSimilar } from '../shared/similar.ts';
+import { amend, counterRest, type CounterTender, type SaleRecord } from './journal.ts';
+import { type AppliedVoucher, byteLength, SALE_NUMBER_BYTES_MAX, type SoldCard } from './sale.ts';
+import type { Till } from './session.ts';
+import { loadStanding, type Refundable } from './standing.ts';
+import { saleNumberOf } from './takings.ts';
+
+const t = defineMessages(
+  {
+    short: 'Nothing was changed: the shop’s account has too little money for this.',
+    refunded: 'Nothing was changed: this payment was just refunded elsewhere. Close this and open the sale again.',
+    limit: 'Nothing was changed: this is more than the till may refund today. Refund it in the merchant desk.',
+  },
+  {
+    short: '本店账户余额不足，本次操作未执行。',
+    refunded: '这笔款项刚刚已在别处退款，本次操作未执行。请关闭后重新打开订单。',
+    limit: '已超出本收银台今日的退款限额，本次操作未执行。请在商家后台退款。',
+  },
+);
+
+function explained(error: unknown): unknown {
+  const code = errorCode(error);
+  if (code === 'short') return new UserError(t.short);
+  if (code === 'key_daily_limit') return new UserError(t.limit);
+  const isRefunded = code === 'return_repeated' || code === 'already_returned' || code === 'return_exceeds_payment';
+  return isRefunded ? new UserError(t.refunded) : error;
+}
+
+/** Reverses redemptions in one transaction. Returns those that this call reversed, and no other till or tab. */
+export async function reverse(till: Till, codes: string[]): Promise<string[]> {
+  const stillRedeemed = async (): Promise<string[]> => {
+    const all = await Promise.all(codes.map((code) => ledger.get('/v1/shown/{code}', { path: { code } })));
+    return all.filter(({ status }) => status === 'redeemed').map(({ code }) => code);
+  };
+  const open = await stillRedeemed();
+  if (open.length === 0) return [];
+  const id = `reverse:${open.join()}`;
+  const { state, error, isRepeat } = await submitOnce({
+    scope: 'cashier',
+    id,
+    build: () => ({ instructions: open.map((code) => ({ type: 'VoucherReverse', code })), signers: [till.signer] }),
+  });
+  await acknowledge('cashier', id);
+  if (state === 'applied') return isRepeat ? [] : open;
+  if ((await stillRedeemed()).length > 0) throw explained(error);
+  return [];
+}
+
+export interface Undo {
+  vouchers: AppliedVoucher[];
+  cards: SoldCard[];
+  refunds: (Refundable & { amount: bigint })[];
+}
+
+function refundInstruction(payee: string, { payment, sequence, amount }: Undo['refunds'][number]): Instruction {
+  const original = {
+    id: payment.payment,
+    payer: payment.counterparty ?? '',
+    payee,
+    asset: payment.asset,
+    amount: BigInt(payment.amount),
+    time: BigInt(payment.time),
+    endToEndId: payment.end_to_end_id,
+  };
+  // The end-to-end id of a payment by code does not name the sale.
+  const number = saleNumberOf(payment) ?? '';
+  const reason = number !== payment.end_to_end_id && byteLength(number) <= SALE_NUMBER_BYTES_MAX ? number : '';
+  return { type: 'PaymentReturn', original, action: { type: 'Return', amount, sequence }, code: '', reason };
+}
+
+/**
+ * Applies all of it in one transaction, or none. The ledger refuses any part that was already done elsewhere.
+ * `accepted` is the similar payment despite which the cashier chose to refund.
+ */
+export async function undo(till: Till, { vouchers, cards, refunds }: Undo, accepted?: string): Promise<void> {
+  const parts = [
+    ...vouchers.map(({ code }) => code),
+    ...cards.map(({ gift }) => gift),
+    ...refunds.map(({ payment, sequence, amount }) => `${payment.payment}:${sequence}:${amount}`),
+  ];
+  if (parts.length === 0) return;
+  const build = async () => {
+    for (const { payment, amount } of refunds) {
+      const { counterparty: to = '', asset, end_to_end_id: endToEndId } = payment;
+      await checkSimilar(till.client, { from: till.account, to, asset, amount, endToEndId }, ledgerNow(), accepted);
+    }
+    const instructions = [
+      ...vouchers.map(({ code }): Instruction => ({ type: 'VoucherReverse', code })),
+      ...cards.map(({ gift }): Instruction => ({ type: 'GiftReturn', gift })),
+      ...refunds.map((refund) => refundInstruction(till.account, refund)),
+    ];
+    const signers = [
+      ...(vouchers.length + refunds.length > 0 || !till.cardSigner ? [till.signer] : []),
+      ...(cards.length > 0 && till.cardSigner ? [till.cardSigner] : []),
+    ];
+    return { instructions, signers };
+  };
+  await submitNow({ scope: 'cashier', id: `undo:${parts.join()}`, build }).catch((error: unknown) => {
+    throw explained(error);
+  });
+}
+
+export type Obstacle = 'voided' | 'no-returns' | 'no-refunds' | 'no-cards' | 'card-claimed';
+
+export interface VoidPlan extends Undo {
+  record: SaleRecord;
+  /** Vouchers that stay redeemed, because this till may not give them back or their time for returns has ended. */
+  keptVouchers: AppliedVoucher[];
+  /** What the cashier hands back. */
+  counter: { tender: CounterTender; amount: bigint }[];
+  obstacle?: Obstacle;
+}
+
+/** What voiding a sale would do now. */
+export async function planVoid(till: Till, record: SaleRecord): Promise<VoidPlan> {
+  const standing = await loadStanding(till, record.sale);
+  const redeemed = standing.vouchers.filter(({ status }) => status !== 'returned');
+  const vouchers = redeemed.filter(({ status }) => till.canReverse && status === 'returnable');
+  const cards = standing.cards.filter(({ status }) => status === 'open');
+  const refunds = standing.payments.flatMap((each) => (each && each.left > 0n ? [{ ...each, amount: each.left }] : []));
+  const counter = (['cash', 'terminal'] as const)
+    .map((tender) => ({ tender, amount: counterRest(record, tender) }))
+    .filter(({ amount }) => amount > 0n);
+  const obstacles: [Obstacle, boolean][] = [
+    ['voided', record.voidedAt !== undefined],
+    ['no-returns', record.sale.step.name === 'paid' && !till.canReverse],
+    ['card-claimed', standing.cards.some(({ status }) => status === 'claimed' || status === 'unknown')],
+    ['no-refunds', refunds.some(({ payment }) => !till.refundAssets.includes(payment.asset))],
+    ['no-cards', cards.length > 0 && !till.cardSigner],
+  ];
+  const keptVouchers = redeemed.filter((voucher) => !vouchers.includes(voucher));
+  return { record, vouchers, keptVouchers, cards, refunds, counter, obstacle: obstacles.find(([, is]) => is)?.[0] };
+}
+
+/** The ledger comes first. If the page closes in between, the next plan has only the cash left. */
+export async function voidSale(till: Till, plan: VoidPlan, accepted?: string): Promise<void> {
+  await undo(till, plan, accepted);
+  await amend(till.account, plan.record, plan.counter, { isVoid: true });
+}

@@ -1,0 +1,135 @@
+// Voids a sale, open or finished: shows what goes back to whom, does exactly that, and says what to hand back.
+import { useState } from 'preact/hooks';
+import { money } from '../shared/format.ts';
+import { useAction, useLoad } from '../shared/hooks.ts';
+import { defineMessages } from '../shared/i18n.ts';
+import { isAt, otherBanks } from '../shared/other-banks.ts';
+import { SimilarPaymentError } from '../shared/similar.ts';
+import { Button, ErrorNotice, type Fact, Facts, Loaded, Notice, ResultScreen, Sheet, Text } from '../shared/ui/index.ts';
+import { SimilarQuestion } from '../shared/ui/similar-question.tsx';
+import { loadRecord, newRecord } from './journal.ts';
+import type { Sale } from './sale.ts';
+import type { Till } from './session.ts';
+import { planVoid, type VoidPlan, voidSale } from './undo.ts';
+import { words } from './words.ts';
+
+const t = defineMessages(
+  {
+    title: 'Void this sale?',
+    confirm: 'Void the sale',
+    done: 'Sale voided',
+    voucher: 'Back to the customer',
+    card: 'Cancelled gift card',
+    refund: (account: string) => `Refund to ${account}`,
+    cash: 'Hand back in cash',
+    terminal: 'Refund on the card terminal',
+    now: 'The refund leaves the shop’s account at once.',
+    nothing: 'No money moves.',
+    kept: (names: string) =>
+      `This stays redeemed: ${names}. A till with returns can give it back under this sale number, ` +
+      'unless its time for returns has ended.',
+    voided: 'This sale is already voided. Hand nothing back again.',
+    'no-returns': 'This till may not void a finished sale. It needs the role “Till with returns”.',
+    'no-refunds':
+      'This till may not refund wallet payments. Refund the payment in the merchant desk, then void the sale.',
+    'no-cards': 'This till may no longer handle gift cards. Allow it again in the merchant desk, then void the sale.',
+    'card-claimed': 'A gift card of this sale may already be in a customer’s wallet, so the sale cannot be voided.',
+  },
+  {
+    title: '作废这笔订单？',
+    confirm: '确认作废',
+    done: '订单已作废',
+    voucher: '退回顾客卡包',
+    card: '作废礼品卡',
+    refund: (account) => `退款至 ${account}`,
+    cash: '应退现金',
+    terminal: '请在刷卡机上退款',
+    now: '退款将立即从本店账户转出。',
+    nothing: '不涉及退款。',
+    kept: (names) => `${names} 不会退回。退货期内，可凭本单单号在有退货权限的收银台退券。`,
+    voided: '该订单已作废，请勿重复退款。',
+    'no-returns': '本收银台没有退货权限，不能作废已完成的订单。',
+    'no-refunds': '本收银台没有退款权限。请先在商家后台退款，再作废订单。',
+    'no-cards': '本收银台已无礼品卡权限。请先在商家后台重新开通，再作废订单。',
+    'card-claimed': '本单的礼品卡可能已被顾客领取，订单无法作废。',
+  },
+);
+
+function Effects({ plan }: { plan: VoidPlan }) {
+  const { number, unit } = plan.record.sale;
+  const items: Fact[] = [
+    [words.sale, <Text key="sale">{number}</Text>],
+    ...plan.vouchers.map(({ code, name }) => [t.voucher, <Text key={code}>{name}</Text>]),
+    ...plan.cards.map(({ gift, amount }) => [t.card, <Text key={gift}>{money(amount, unit)}</Text>]),
+    ...plan.refunds.map(({ payment, amount }) => [t.refund(payment.counterparty ?? ''), money(amount, unit)]),
+    ...plan.counter.map(({ tender, amount }) => [t[tender], <strong key={tender}>{money(amount, unit)}</strong>]),
+  ];
+  return (
+    <>
+      <Facts items={items} />
+      {plan.refunds.length + plan.counter.length === 0 && <p>{t.nothing}</p>}
+      {plan.keptVouchers.length > 0 && (
+        <Notice tone="warning">
+          <Text>{t.kept(plan.keptVouchers.map(({ name }) => name).join(', '))}</Text>
+        </Notice>
+      )}
+    </>
+  );
+}
+
+async function loadPlan(till: Till, sale: Sale): Promise<VoidPlan & { isOutbound: boolean }> {
+  // An open sale goes on if the page closes before it is cleared, so its void must not take the place of its record.
+  const own = sale.step.name === 'paid' ? sale : { ...sale, id: `${sale.id}:void:${sale.revision}` };
+  const plan = await planVoid(till, (await loadRecord(till.account, own)) ?? newRecord(own));
+  const payers = plan.refunds.map(({ payment }) => payment.counterparty ?? till.account);
+  const banks = await otherBanks(till.client, till.account, payers);
+  return { ...plan, isOutbound: payers.some((payer) => isAt(banks, payer)) };
+}
+
+interface VoidProps {
+  till: Till;
+  sale: Sale;
+  onClose: () => void;
+  /** Called when the cashier has seen that the sale is voided. */
+  onVoided: () => void;
+}
+
+export function VoidSale({ till, sale, onClose, onVoided }: VoidProps) {
+  const planned = useLoad(() => loadPlan(till, sale), []);
+  const [isDone, setDone] = useState(false);
+  const [accepted, setAccepted] = useState<string>();
+  const confirm = useAction(async (plan: VoidPlan) => {
+    await voidSale(till, plan, accepted);
+    setDone(true);
+  });
+  const stop = confirm.error instanceof SimilarPaymentError ? confirm.error : undefined;
+  if (isDone && planned.data) {
+    return (
+      <ResultScreen tone="success" title={t.done} onDone={onVoided}>
+        <Effects plan={planned.data} />
+        {planned.data.isOutbound && <Notice>{words.otherBank}</Notice>}
+      </ResultScreen>
+    );
+  }
+  return (
+    <Sheet title={t.title} onClose={confirm.busy ? undefined : onClose}>
+      <Loaded of={planned}>
+        {(plan) =>
+          plan.obstacle ? (
+            <Notice tone="warning">{t[plan.obstacle]}</Notice>
+          ) : (
+            <>
+              <Effects plan={plan} />
+              {plan.refunds.length > 0 && <p>{t.now}</p>}
+              {stop && <SimilarQuestion stop={stop} accepted={accepted} onAccept={setAccepted} />}
+              <ErrorNotice error={stop ? undefined : confirm.error} />
+              <Button kind="danger" block busy={confirm.busy} onClick={() => confirm.run(plan)}>
+                {t.confirm}
+              </Button>
+            </>
+          )
+        }
+      </Loaded>
+    </Sheet>
+  );
+}

@@ -1,0 +1,32 @@
+// Words that several screens of the till use.
+import { defineMessages } from '../shared/i18n.ts';
+
+export const tenderNames = defineMessages(
+  { wallet: 'Wallet', cash: 'Cash', terminal: 'Card terminal' },
+  { wallet: '卡包支付', cash: '现金', terminal: '刷卡' },
+);
+
+export const words = defineMessages(
+  {
+    sale: 'Sale',
+    total: 'Bill total',
+    receipt: 'Receipt',
+    voidSale: 'Void sale',
+    voided: 'Voided',
+    nextSale: 'Next sale',
+    backToSale: 'Back to the sale',
+    card: (name: string) => `Gift card: ${name}`,
+    otherBank: 'The customer is at another bank. If that bank refuses the refund, the amount comes back to the shop.',
+  },
+  {
+    sale: '单号',
+    total: '消费金额',
+    receipt: '小票',
+    voidSale: '作废本单',
+    voided: '已作废',
+    nextSale: '下一单',
+    backToSale: '返回本单',
+    card: (name) => `礼品卡：${name}`,
+    otherBank: '顾客在其他银行开户；如该行拒收，款项将退回本店。',
+  },
+);
