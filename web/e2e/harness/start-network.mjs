@@ -82,6 +82,8 @@ export async function startNetwork(programs, directory, children) {
     );
     // All browsers come from one address, and would share one visitor's limit.
     if (listener) await appendFile(configOf(code), '\npublic_rate_limit = 0\n');
+    const other = `${INSTITUTIONS[1 - index]}=${publicUrls[1 - index]}`;
+    if (listener) await appendFile(configOf(code), `member_urls = "${other}"\n`);
   }
   await writeFile(join(directory, 'genesis.toml'), GENESIS);
   const founders = INSTITUTIONS.flatMap((code) => ['--founder', `${code}/institution.json`]);
