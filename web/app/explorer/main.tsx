@@ -1,4 +1,4 @@
-// The explorer and operator console. It shows what the visitor's credential allows.
+// The explorer. It shows what the visitor's credential allows.
 import type { VNode } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { useLoad } from '../shared/hooks.ts';

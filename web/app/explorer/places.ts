@@ -2,10 +2,19 @@
 import type { FunctionComponent } from 'preact';
 import type { IconName } from '../shared/ui/index.ts';
 import { Account, Accounts } from './screens/accounts.tsx';
+import { Agreement } from './screens/agreement.tsx';
+import { Approval } from './screens/approval.tsx';
 import { Asset, Assets, Vouchers } from './screens/assets.tsx';
 import { Block, Blocks } from './screens/blocks.tsx';
+import { Bundle } from './screens/bundle.tsx';
+import { Contract } from './screens/contract.tsx';
+import { Distribution } from './screens/distribution.tsx';
+import { Hold } from './screens/hold.tsx';
+import { Mandate } from './screens/mandate.tsx';
 import { Market } from './screens/market.tsx';
 import { Node } from './screens/node.tsx';
+import { Objects } from './screens/objects.tsx';
+import { Payout, Run } from './screens/payout.tsx';
 import { Proposal, Proposals } from './screens/proposals.tsx';
 import { Search } from './screens/search.tsx';
 import { Report, Settlement } from './screens/settlement.tsx';
@@ -20,6 +29,7 @@ export const MENU = [
   { id: 'transactions', icon: 'swap', isPublic: false },
   { id: 'payments', icon: 'send', isPublic: false },
   { id: 'accounts', icon: 'users', isPublic: false },
+  { id: 'objects', icon: 'lock', isPublic: false },
   { id: 'assets', icon: 'card', isPublic: true },
   { id: 'vouchers', icon: 'tag', isPublic: true },
   { id: 'market', icon: 'shop', isPublic: true },
@@ -47,6 +57,16 @@ export const PLACES = new Map<string, Place>([
   ['accounts', { Screen: Accounts, menu: 'accounts' }],
   ['account', { Screen: Account, menu: 'accounts' }],
   ['statement', { Screen: StatementScreen, menu: 'accounts' }],
+  ['objects', { Screen: Objects, menu: 'objects' }],
+  ['hold', { Screen: Hold, menu: 'objects' }],
+  ['mandate', { Screen: Mandate, menu: 'objects' }],
+  ['agreement', { Screen: Agreement, menu: 'objects' }],
+  ['contract', { Screen: Contract, menu: 'objects' }],
+  ['payout', { Screen: Payout, menu: 'objects' }],
+  ['run', { Screen: Run, menu: 'objects' }],
+  ['approval', { Screen: Approval, menu: 'objects' }],
+  ['bundle', { Screen: Bundle, menu: 'objects' }],
+  ['distribution', { Screen: Distribution, menu: 'assets', isPublic: true }],
   ['assets', { Screen: Assets, menu: 'assets', isPublic: true }],
   ['asset', { Screen: Asset, menu: 'assets', isPublic: true }],
   ['vouchers', { Screen: Vouchers, menu: 'vouchers', isPublic: true }],

@@ -20,9 +20,21 @@ function decoded(text: string): string {
   }
 }
 
+/** These end with a user's reference, which can itself contain `?` or end with punctuation. */
+const WITH_REFERENCE = ['hold', 'mandate', 'approval', 'run'];
+
+/** Escapes a reference, including the punctuation that would otherwise count as debris. */
+export function escaped(reference: string): string {
+  return encodeURIComponent(reference).replace(/[.!'()]/g, (mark) => `%${mark.charCodeAt(0).toString(16)}`);
+}
+
 export function parseRoute(fragment: string): Route {
-  const [first = '', ...rest] = decoded(fragment.replace(/^#\/?/, '')).split('/');
+  const encoded = fragment.replace(/^#\/?/, '');
+  const [first = '', ...rest] = decoded(encoded).split('/');
   const place = withoutDebris(first).toLowerCase() || 'overview';
+  if (WITH_REFERENCE.includes(place)) {
+    return { place, argument: decoded(withoutDebris(encoded)).split('/').slice(1).join('/') };
+  }
   const argument = rest.join('/');
   return { place, argument: place === 'search' ? argument : withoutDebris(argument) };
 }

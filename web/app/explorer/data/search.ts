@@ -1,12 +1,15 @@
-// One search over heights, transaction ids, accounts, assets, names and payment references.
+// One search over heights, transaction ids, accounts, assets, names and references.
 import { type Api, InputError, normalizeAccount } from '@syndic/sdk';
+import { unitName } from '../../shared/format.ts';
+import { isDenied } from '../../shared/sentences/assets.ts';
 import { withoutDebris } from '../route.ts';
-import type { Session } from '../session.ts';
+import { seesEverything, type Session } from '../session.ts';
 import { collect } from './cache.ts';
+import { type Found, firstItems, type LoadPage } from './pages.ts';
 
 const RESULTS_MAX = 50;
-/** The node answers a search in pages, which can be empty. */
-const PAGES_MAX = 20;
+/** The most pages of holds, agreements or contracts that a search reads. The node has no index of their references. */
+const SCANNED_PAGES_MAX = 5;
 
 export interface Results {
   /** The route of the only thing that the text can mean. */
@@ -18,32 +21,71 @@ export interface Results {
   assets: Api['Asset'][];
   institutions: Api['Institution'][];
   bookings: Api['Booking'][];
+  holds: Api['Hold'][];
+  mandates: Api['Mandate'][];
+  agreements: Api['Agreement'][];
+  contracts: Api['Contract'][];
   /** There may be more matches than these. */
   isPartial: boolean;
 }
 
-interface Found<Item> {
-  items: Item[];
-  isPartial: boolean;
-}
-
-async function firstMatches<Item>(
-  load: (after: string | undefined) => Promise<[items: Item[], next: string | undefined]>,
-): Promise<Found<Item>> {
-  const items: Item[] = [];
-  let after: string | undefined;
-  for (let pages = 0; pages < PAGES_MAX && items.length < RESULTS_MAX; pages += 1) {
-    const [found, next] = await load(after);
-    items.push(...found);
-    after = next;
-    if (after === undefined) break;
-  }
-  return { items: items.slice(0, RESULTS_MAX), isPartial: after !== undefined || items.length > RESULTS_MAX };
-}
-
-type Matches = Omit<Results, 'assets'>;
+type Matches = Pick<Results, 'accounts' | 'institutions' | 'bookings' | 'isPartial'>;
+type Objects = Pick<Results, 'holds' | 'mandates' | 'agreements' | 'contracts' | 'isPartial'>;
 
 const NOTHING: Matches = { accounts: [], institutions: [], bookings: [], isPartial: false };
+const NO_OBJECTS: Objects = { holds: [], mandates: [], agreements: [], contracts: [], isPartial: false };
+
+async function firstMatches<Item>(load: LoadPage<Item>, pagesMax?: number): Promise<Found<Item>> {
+  const { items, next } = await firstItems(load, { wanted: RESULTS_MAX, pagesMax });
+  return { items: items.slice(0, RESULTS_MAX), isPartial: next !== undefined || items.length > RESULTS_MAX };
+}
+
+/** Holds and mandates by their exact reference; agreements and contracts also by part of their title. */
+async function searchObjects(session: Session, text: string): Promise<Objects> {
+  const { client } = session;
+  const isNamed = ({ terms }: { terms: { reference: string; title: string } }): boolean =>
+    terms.reference === text || contains(terms.title, text);
+  // Only a credential for all accounts can list holds and mandates without naming an account.
+  const unscoped = <Item>(load: LoadPage<Item>): Promise<Found<Item>> =>
+    seesEverything(session) ? firstMatches(load, SCANNED_PAGES_MAX) : Promise.resolve({ items: [], isPartial: false });
+  // One at a time, because the node runs few scans at once.
+  const holds = await unscoped<Api['Hold']>(async (after) => {
+    const page = await client.get('/v1/holds', { query: { closed: true, after, limit: 1000 } });
+    return [page.holds.filter(({ reference }) => reference === text), page.next];
+  });
+  const mandates = await unscoped<Api['Mandate']>(async (after) => {
+    const page = await client.get('/v1/mandates', { query: { after } });
+    return [page.mandates.filter(({ reference }) => reference === text), page.next];
+  });
+  const agreements = await firstMatches<Api['Agreement']>(async (after) => {
+    const page = await client.get('/v1/agreements', { query: { after } });
+    return [page.agreements.filter(isNamed), page.next];
+  }, SCANNED_PAGES_MAX);
+  const contracts = await firstMatches<Api['Contract']>(async (after) => {
+    const page = await client.get('/v1/contracts', { query: { after } });
+    return [page.contracts.filter(isNamed), page.next];
+  }, SCANNED_PAGES_MAX);
+  return {
+    holds: holds.items,
+    mandates: mandates.items,
+    agreements: agreements.items,
+    contracts: contracts.items,
+    isPartial: holds.isPartial || mandates.isPartial || agreements.isPartial || contracts.isPartial,
+  };
+}
+
+/** Agreements, contracts and transactions all have ids of 64 digits. */
+async function routeOfDigest({ client, credential }: Session, id: string): Promise<string> {
+  if (credential === undefined) return `transaction/${id}`;
+  const hidden = (error: unknown): undefined => {
+    if (isDenied(error)) return undefined;
+    throw error;
+  };
+  const agreements = await client.get('/v1/agreements', { query: { id } }).catch(hidden);
+  if (agreements?.agreements.length === 1) return `agreement/${id}`;
+  const contracts = await client.get('/v1/contracts', { query: { id } }).catch(hidden);
+  return contracts?.contracts.length === 1 ? `contract/${id}` : `transaction/${id}`;
+}
 
 /** What only a credential can find. */
 async function searchLedger({ client }: Session, text: string): Promise<Matches> {
@@ -83,29 +125,42 @@ function readAccount(text: string): { account?: string; hasWrongCheckDigits: boo
   }
 }
 
+/** How many things other than a block were found. */
+export function matchCount(results: Results): number {
+  const { accounts, assets, institutions, bookings, holds, mandates, agreements, contracts } = results;
+  const lists = [accounts, assets, institutions, bookings, holds, mandates, agreements, contracts];
+  return lists.reduce((sum, { length }) => sum + length, 0);
+}
+
 export async function search(session: Session, text: string): Promise<Results> {
   // Names and references are matched as typed; numbers and codes may be full-width or followed by punctuation.
   const code = withoutDebris(text.normalize('NFKC')).toUpperCase();
-  const transaction = /(?:^|#TRANSACTION\/)(?:0X)?([0-9A-F]{64})(?::\d+)?$/.exec(code)?.[1];
-  if (transaction !== undefined) return { ...NOTHING, assets: [], direct: `transaction/${transaction.toLowerCase()}` };
+  const digest = /(?:^|#TRANSACTION\/)(?:0X)?([0-9A-F]{64})(?::\d+)?$/.exec(code)?.[1];
+  if (digest !== undefined) {
+    return { ...NOTHING, ...NO_OBJECTS, assets: [], direct: await routeOfDigest(session, digest.toLowerCase()) };
+  }
 
   const isPublic = session.credential === undefined;
   const [allAssets, matches] = await Promise.all([
     collect(session.client.list('/v1/assets', 'assets')),
     isPublic ? NOTHING : searchLedger(session, text),
   ]);
-  const assets = allAssets.filter(({ asset, name }) => asset.includes(code || text) || contains(name, text));
+  const assets = allAssets.filter(
+    (each) => each.asset.includes(code || text) || contains(each.name, text) || contains(unitName(each), text),
+  );
   const { account, hasWrongCheckDigits } = readAccount(code);
+  const objects = isPublic || account !== undefined ? NO_OBJECTS : await searchObjects(session, text);
   const digits = /^#?(\d{1,20})$/.exec(code.replace(/,/g, ''))?.[1];
   const isBlock = !isPublic && digits !== undefined && BigInt(digits) <= BigInt(session.status.height);
   const results: Results = {
     ...matches,
+    ...objects,
     assets: assets.slice(0, RESULTS_MAX),
-    isPartial: matches.isPartial || assets.length > RESULTS_MAX,
+    isPartial: matches.isPartial || objects.isPartial || assets.length > RESULTS_MAX,
     hasWrongCheckDigits,
     ...(isBlock && { block: String(BigInt(digits)) }),
   };
-  const others = matches.accounts.length + matches.institutions.length + matches.bookings.length + assets.length;
+  const others = matchCount(results);
   if (account !== undefined) results.direct = `account/${account}`;
   else if (results.block !== undefined && others === 0) results.direct = `block/${results.block}`;
   else if (others === 1 && assets[0]?.asset === code) results.direct = `asset/${code}`;

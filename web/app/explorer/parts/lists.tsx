@@ -1,10 +1,11 @@
 // The tables that several screens show.
 import type { Api } from '@syndic/sdk';
 import type { ComponentChildren, VNode } from 'preact';
-import { count, dateTime, money } from '../../shared/format.ts';
+import { count, dateTime, money, unitName } from '../../shared/format.ts';
 import { defineMessages } from '../../shared/i18n.ts';
 import { Badge, Text } from '../../shared/ui/index.ts';
-import { kindName } from '../../shared/sentences/kinds.ts';
+import { instructionName } from '../../shared/sentences/kinds.ts';
+import { runRoute } from '../data/objects.ts';
 import { w } from '../words.ts';
 import { Table } from './table.tsx';
 import {
@@ -55,7 +56,7 @@ const t = defineMessages(
     sealed: '附言已加密',
     currency: '货币',
     points: '积分',
-    voucher: '优惠券',
+    voucher: '卡券',
     security: '证券',
     postings: (number) => `${number} 条分录`,
   },
@@ -65,11 +66,15 @@ export function assetKind({ kind, policy }: Api['Asset']): string {
   return policy?.terms.is_security === true ? t.security : t[kind];
 }
 
-/** The kinds of a transaction's instructions, without those that only guard the others. */
+/** A transaction's instructions, without those that only guard the others. */
+export function mainInstructions(content: Api['TransactionContent'] | undefined): Api['InstructionFields'][] {
+  const all = content?.all_instructions ?? content?.instructions ?? [];
+  const main = all.filter(({ kind }) => kind !== 'idempotency-key' && kind !== 'require');
+  return main.length > 0 ? main : all;
+}
+
 export function kindsText({ content }: Api['TransactionStatus']): string | undefined {
-  const all = (content?.all_instructions ?? content?.instructions ?? []).map(({ kind }): string => kind);
-  const main = all.filter((kind) => kind !== 'idempotency-key' && kind !== 'require');
-  const names = [...new Set((main.length > 0 ? main : all).map(kindName))];
+  const names = [...new Set(mainInstructions(content).map(instructionName))];
   if (names.length === 0) return undefined;
   return names.slice(0, 2).join(' · ') + (names.length > 2 ? ` +${names.length - 2}` : '');
 }
@@ -129,8 +134,8 @@ type Referenced = Partial<
   >
 >;
 
-/** A payment's remittance text and references; nothing if it has none. */
-export function referencesOf(payment: Referenced): ComponentChildren {
+/** A payment's remittance text and references; nothing if it has none. With `payer`, its run is a link. */
+export function referencesOf(payment: Referenced, payer?: string): ComponentChildren {
   const labelled: [string, string | undefined][] = [
     [t.endToEndId, payment.end_to_end_id],
     [t.order, payment.order],
@@ -154,7 +159,14 @@ export function referencesOf(payment: Referenced): ComponentChildren {
         value !== undefined &&
         value !== '' && (
           <div key={label} class="small">
-            <span class="muted">{label}</span> <Text>{value}</Text>
+            <span class="muted">{label}</span>{' '}
+            {label === t.run && payer !== undefined ? (
+              <a class="object-link" href={`#${runRoute(payer, value)}`}>
+                <Text>{value}</Text>
+              </a>
+            ) : (
+              <Text>{value}</Text>
+            )}
           </div>
         ),
     ),
@@ -171,6 +183,11 @@ function side(booking: Api['Booking'], direction: Api['Direction']): ComponentCh
   const account = booking.direction === direction ? booking.account : booking.counterparty;
   if (account !== undefined) return <AccountLink account={account} />;
   return booking.kind === 'issuance' && w.issuance;
+}
+
+/** The run of a direct debit is the creditor's, so only these kinds have a run of the payer. */
+function runPayer({ kind, direction, account }: Api['Booking']): string | undefined {
+  return direction === 'debit' && (kind === 'transfer' || kind === 'payout') ? account : undefined;
 }
 
 /** Bookings as payments from one account to another. */
@@ -190,10 +207,10 @@ export function PaymentTable({ items, isOneTransaction }: { items: Api['Booking'
             </>
           ),
         },
-        { head: w.kind, cell: ({ kind }) => kindName(kind) },
+        { head: w.kind, cell: instructionName },
         { head: w.from, cell: (booking) => side(booking, 'debit') },
         { head: w.to, cell: (booking) => side(booking, 'credit') },
-        { head: w.reference, cell: referencesOf },
+        { head: w.reference, cell: (booking) => referencesOf(booking, runPayer(booking)) },
         { head: w.amount, isNumber: true, cell: ({ amount, asset }) => <Amount units={amount} asset={asset} /> },
       ]}
     />
@@ -225,7 +242,7 @@ export function AssetTable({ items }: { items: Api['Asset'][] }): VNode {
       empty={t.noAssets}
       columns={[
         { head: w.asset, cell: ({ asset }) => <AssetLink asset={asset} /> },
-        { head: w.name, cell: ({ name }) => <Text>{name}</Text> },
+        { head: w.name, cell: (asset) => <Text>{unitName(asset)}</Text> },
         { head: w.kind, cell: assetKind },
         { head: w.issuer, cell: ({ issuer }) => <InstitutionLink code={issuer} /> },
         { head: w.supply, isNumber: true, cell: (asset) => <span class="money">{money(asset.supply, asset)}</span> },

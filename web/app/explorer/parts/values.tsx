@@ -203,16 +203,3 @@ export function Share({ part, whole }: { part: string; whole: string }): VNode {
     </span>
   );
 }
-
-/** A duration in the largest unit that divides it. */
-export function durationText(milliseconds: string | number): string {
-  const units = [
-    ['day', 86_400_000],
-    ['hour', 3_600_000],
-    ['minute', 60_000],
-    ['second', 1000],
-  ] as const;
-  const value = Number(milliseconds);
-  const [unit, size] = units.find(([, each]) => value >= each && value % each === 0) ?? ['millisecond', 1];
-  return new Intl.NumberFormat(locale(), { style: 'unit', unit, unitDisplay: 'long' }).format(value / size);
-}

@@ -2,24 +2,19 @@ import type { Api } from '@syndic/sdk';
 import type { ComponentChildren, VNode } from 'preact';
 import { count, dateTime, money } from '../../shared/format.ts';
 import { useLoad } from '../../shared/hooks.ts';
-import { defineMessages, language } from '../../shared/i18n.ts';
+import { defineMessages } from '../../shared/i18n.ts';
 import { Badge, Notice, Text } from '../../shared/ui/index.ts';
 import { collect } from '../data/cache.ts';
 import { executedTransaction } from '../data/chain.ts';
 import { useLive } from '../data/live.ts';
 import { Answer, Details, Pager, Panel, Screen } from '../parts/layout.tsx';
-import { AccountTable, kindsText, referencesOf } from '../parts/lists.tsx';
+import { AccountTable, kindsText, mainInstructions, referencesOf } from '../parts/lists.tsx';
+import { ObjectTabs } from '../parts/objects.tsx';
+import { Reserved } from '../parts/reserved.tsx';
 import { SaveButton } from '../parts/save-button.tsx';
+import { EventLine, InstructionLine } from '../parts/sentences.tsx';
 import { Table } from '../parts/table.tsx';
-import {
-  AccountLink,
-  Amount,
-  AssetLink,
-  InstitutionLink,
-  NodeText,
-  StateBadge,
-  TransactionLink,
-} from '../parts/values.tsx';
+import { AccountLink, Amount, AssetLink, InstitutionLink, StateBadge, TransactionLink } from '../parts/values.tsx';
 import { subjectAndCursor } from '../route.ts';
 import { seesEverything, useSession } from '../session.ts';
 import { w } from '../words.ts';
@@ -158,10 +153,21 @@ function firstLines<Item>(items: Item[], line: (item: Item) => ComponentChildren
   );
 }
 
-function Description({ entry }: { entry: Api['HistoryEntry'] }): VNode {
+/** What an entry without a payment did. A transaction can have instructions for many accounts. */
+function sentencesOf(entry: Api['HistoryEntry'], outcome: Api['TransactionStatus'], account: string): VNode[] {
+  const all = mainInstructions(outcome.content);
+  const own = all.filter((instruction) => JSON.stringify(instruction).includes(`"${account}"`));
+  const events = entry.all_events ?? entry.events ?? [];
+  if (own.length === 0 && events.length > 0) {
+    return events.map(({ detail }) => <EventLine event={detail} transaction={entry.transaction} />);
+  }
+  return (own.length > 0 ? own : all).map((instruction) => <InstructionLine instruction={instruction} />);
+}
+
+function Description({ entry, account }: { entry: Api['HistoryEntry']; account: string }): VNode {
   const { client } = useSession();
   const outcome = useLoad(() => executedTransaction(client, entry.transaction), [client, entry.transaction]).data;
-  const { payments = [], meaning, state } = entry;
+  const { payments = [], state } = entry;
   return (
     <>
       {outcome !== undefined && kindsText(outcome)} {state !== 'applied' && <StateBadge state={state} />}
@@ -176,12 +182,8 @@ function Description({ entry }: { entry: Api['HistoryEntry'] }): VNode {
           {referencesOf(payment)}
         </>
       ))}
-      {payments.length === 0 && language() === 'en' && (
-        <div class="muted small">
-          {firstLines(meaning, (line) => (
-            <NodeText>{line}</NodeText>
-          ))}
-        </div>
+      {payments.length === 0 && outcome !== undefined && (
+        <div class="small">{firstLines(sentencesOf(entry, outcome, account), (line) => line)}</div>
       )}
     </>
   );
@@ -210,7 +212,10 @@ function History({ page, before }: { page: Api['HistoryPage']; before: string | 
               </>
             ),
           },
-          { head: t.description, cell: (entry) => <Description key={entry.transaction} entry={entry} /> },
+          {
+            head: t.description,
+            cell: (entry) => <Description key={entry.transaction} entry={entry} account={account} />,
+          },
           {
             head: w.amount,
             isNumber: true,
@@ -287,6 +292,8 @@ export function Account({ argument }: { argument: string }): VNode {
               />
             </Panel>
             <Balances account={account} balances={balances} />
+            <Reserved account={account} balances={balances} />
+            <ObjectTabs account={account} />
             <History page={history} before={before} />
           </>
         )}

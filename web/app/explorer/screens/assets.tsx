@@ -1,6 +1,6 @@
 import type { Api } from '@syndic/sdk';
 import type { VNode } from 'preact';
-import { count, date, dateTime, money } from '../../shared/format.ts';
+import { count, date, dateTime, money, unitName } from '../../shared/format.ts';
 import { useLoad } from '../../shared/hooks.ts';
 import { defineMessages } from '../../shared/i18n.ts';
 import { unitOf } from '../../shared/ledger.ts';
@@ -13,6 +13,7 @@ import { Table } from '../parts/table.tsx';
 import { AccountLink, AssetLink, InstitutionLink, Share } from '../parts/values.tsx';
 import { type Session, seesEverything, useSession } from '../session.ts';
 import { w } from '../words.ts';
+import { DistributionPanel } from './distribution.tsx';
 
 const t = defineMessages(
   {
@@ -71,7 +72,7 @@ const t = defineMessages(
     budget: '活动预算',
     redeemed: '核销次数',
     paid: '核销金额',
-    noVouchers: '尚未发行优惠券。',
+    noVouchers: '尚未发行卡券。',
   },
 );
 
@@ -82,6 +83,9 @@ type Voucher = Api['Voucher'] & VoucherInfo;
 async function withCurrency({ client }: Session, voucher: Api['Voucher']): Promise<Voucher> {
   return { ...voucher, shops: voucher.shops ?? [], currency: await unitOf(voucher.terms.currency, client) };
 }
+
+/** The node sends zeros in place of a campaign's totals to a visitor who may not see them. */
+const showsTotals = (voucher: Voucher): boolean => voucher.are_totals_hidden !== true;
 
 export function Assets(): VNode {
   const { client } = useSession();
@@ -105,6 +109,7 @@ export function Vouchers(): VNode {
     const all = await collect(session.client.list('/v1/vouchers', 'vouchers'));
     return Promise.all(all.map((voucher) => withCurrency(session, voucher)));
   }, [session.client]);
+  const hasTotals = vouchers.data?.some(showsTotals) === true;
   return (
     <Screen title={w.vouchers}>
       <Answer of={vouchers}>
@@ -120,8 +125,16 @@ export function Vouchers(): VNode {
                 { head: t.value, cell: (voucher) => voucherValue(voucher) },
                 { head: t.validUntil, cell: ({ terms }) => date(terms.until) },
                 { head: w.supply, isNumber: true, cell: (voucher) => money(voucher.supply, voucher) },
-                { head: t.redeemed, isNumber: true, cell: ({ redeemed }) => count(redeemed) },
-                { head: t.paid, isNumber: true, cell: ({ paid, currency }) => money(paid, currency) },
+                hasTotals && {
+                  head: t.redeemed,
+                  isNumber: true,
+                  cell: (voucher) => showsTotals(voucher) && count(voucher.redeemed),
+                },
+                hasTotals && {
+                  head: t.paid,
+                  isNumber: true,
+                  cell: (voucher) => showsTotals(voucher) && money(voucher.paid, voucher.currency),
+                },
               ]}
             />
           </Panel>
@@ -152,8 +165,8 @@ function VoucherTerms({ voucher }: { voucher: Voucher }): VNode {
           ],
           [t.fund, <AccountLink account={terms.fund} />],
           [t.budget, terms.budget !== undefined && money(terms.budget, currency)],
-          [t.redeemed, count(voucher.redeemed)],
-          [t.paid, money(voucher.paid, currency)],
+          showsTotals(voucher) && [t.redeemed, count(voucher.redeemed)],
+          showsTotals(voucher) && [t.paid, money(voucher.paid, currency)],
         ]}
       />
     </Panel>
@@ -203,7 +216,7 @@ export function Asset({ argument }: { argument: string }): VNode {
     return { asset, voucher: voucher && (await withCurrency(session, voucher)) };
   }, [session.client, code]);
   return (
-    <Screen title={t.title(code)} subtitle={found.data && <Text>{found.data.asset.name}</Text>}>
+    <Screen title={t.title(code)} subtitle={found.data && <Text>{unitName(found.data.asset)}</Text>}>
       <Answer of={found} missing={t.missing}>
         {({ asset, voucher }) => (
           <>
@@ -228,6 +241,7 @@ export function Asset({ argument }: { argument: string }): VNode {
               />
             </Panel>
             {voucher !== undefined && <VoucherTerms voucher={voucher} />}
+            {asset.policy?.terms.is_security === true && <DistributionPanel asset={asset.asset} />}
             {session.credential !== undefined && <Holders asset={asset} />}
           </>
         )}

@@ -23,9 +23,9 @@ const t = defineMessages(
     servedBy: 'Served by',
   },
   {
-    welcome: '由成员机构共同维护的账本，支持支付、优惠券和红包。',
+    welcome: '由成员机构共同维护的账本，支持支付、卡券和红包。',
     wallet: '查看余额和卡券，付款、转赠、发红包。',
-    till: '门店核销优惠券、扫码收款。',
+    till: '门店核销卡券、扫码收款。',
     desk: '创建营销活动，查看活动效果。',
     verify: '核验付款或余额凭证，离线也能用。',
     network: '网络状态',

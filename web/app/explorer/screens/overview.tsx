@@ -2,6 +2,7 @@ import type { Api } from '@syndic/sdk';
 import type { VNode } from 'preact';
 import { count, dateTime, time } from '../../shared/format.ts';
 import { defineMessages } from '../../shared/i18n.ts';
+import { durationText } from '../../shared/sentences/parts.ts';
 import { BarChart, LineChart } from '../../shared/ui/charts.tsx';
 import { Stat } from '../../shared/ui/index.ts';
 import { activityOf, intervalsOf } from '../data/activity.ts';
@@ -10,7 +11,7 @@ import { useLive } from '../data/live.ts';
 import { HealthNotices } from '../parts/health.tsx';
 import { Answer, Panel, Screen } from '../parts/layout.tsx';
 import { kindsText, movementOf } from '../parts/lists.tsx';
-import { Age, BlockLink, durationText, InstitutionLink, StateBadge, TransactionLink } from '../parts/values.tsx';
+import { Age, BlockLink, InstitutionLink, StateBadge, TransactionLink } from '../parts/values.tsx';
 import { useSession } from '../session.ts';
 import { w } from '../words.ts';
 

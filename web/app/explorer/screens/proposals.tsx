@@ -1,10 +1,12 @@
 import type { Api } from '@syndic/sdk';
 import type { VNode } from 'preact';
 import { count, dateTime } from '../../shared/format.ts';
-import { defineMessages } from '../../shared/i18n.ts';
+import { defineMessages, language } from '../../shared/i18n.ts';
+import { changeText } from '../../shared/sentences/changes.ts';
 import { Meter } from '../../shared/ui/charts.tsx';
 import { Badge, Notice, Text } from '../../shared/ui/index.ts';
 import { useLive } from '../data/live.ts';
+import { ChangeDetails, parameterItems } from '../parts/changes.tsx';
 import { Answer, Details, Pager, Panel, Screen } from '../parts/layout.tsx';
 import { Table } from '../parts/table.tsx';
 import { InstitutionLink, Moment, NodeText, TransactionLink } from '../parts/values.tsx';
@@ -27,6 +29,7 @@ const t = defineMessages(
     votes: 'Votes',
     vote: 'Vote',
     current: 'Now:',
+    warning: 'Warning:',
     inFavour: 'In favour',
     against: 'Against',
     notVoted: 'Not voted',
@@ -38,18 +41,6 @@ const t = defineMessages(
     rejected: 'Rejected',
     expired: 'Expired',
     void: 'Void',
-    admit: (code: string) => `Admit ${code}`,
-    suspend: (code: string) => `Suspend ${code}`,
-    reinstate: (code: string) => `Reinstate ${code}`,
-    remove: (code: string) => `Remove ${code}`,
-    'set-node-key': (code: string) => `Replace the node key of ${code}`,
-    'set-operator-keys': (code: string) => `Replace the operator keys of ${code}`,
-    stake: (code: string, stake: string) => `Set the stake of ${code} to ${stake}`,
-    setParameters: 'Change parameters',
-    reserve: (asset: string, code: string) => `Reserve the asset code ${asset} for ${code}`,
-    release: (asset: string) => `Release the asset code ${asset}`,
-    succeed: (code: string, successor: string) => `Name ${successor} as the successor of ${code}`,
-    assign: (bankCode: string, code: string) => `Assign the bank code ${bankCode} to ${code}`,
   },
   {
     proposal: '提案',
@@ -66,6 +57,7 @@ const t = defineMessages(
     votes: '投票情况',
     vote: '表决',
     current: '当前：',
+    warning: '节点提示（原文）：',
     inFavour: '赞成',
     against: '反对',
     notVoted: '未投票',
@@ -76,36 +68,11 @@ const t = defineMessages(
     rejected: '已否决',
     expired: '已过期',
     void: '已作废',
-    admit: (code) => `接纳 ${code} 加入`,
-    suspend: (code) => `暂停 ${code} 的成员资格`,
-    reinstate: (code) => `恢复 ${code} 的成员资格`,
-    remove: (code) => `将 ${code} 除名`,
-    'set-node-key': (code) => `更换 ${code} 的节点公钥`,
-    'set-operator-keys': (code) => `更换 ${code} 的管理公钥`,
-    stake: (code, stake) => `将 ${code} 的权益调整为 ${stake}`,
-    setParameters: '修改链参数',
-    reserve: (asset, code) => `为 ${code} 保留资产代码 ${asset}`,
-    release: (asset) => `取消保留资产代码 ${asset}`,
-    succeed: (code, successor) => `指定 ${successor} 承接 ${code} 的业务`,
-    assign: (bankCode, code) => `将银行代码 ${bankCode} 分配给 ${code}`,
   },
 );
 
 const PAGE = 25;
-/** The changes of which the node's description says more than their name. */
-const DETAILED: Api['ChangeKind'][] = ['admit', 'set-node-key', 'set-operator-keys', 'set-parameters'];
 const TONES = { open: 'info', enacted: 'success', rejected: 'danger', expired: 'warning', void: 'warning' } as const;
-
-function changeText(change: Api['Change']): string {
-  const { kind, institution, asset = '' } = change;
-  const code = institution ?? change.admission?.code ?? '';
-  if (kind === 'set-parameters') return t.setParameters;
-  if (kind === 'set-stake') return t.stake(code, count(change.stake ?? 0));
-  if (kind === 'reserve-asset-code') return institution === undefined ? t.release(asset) : t.reserve(asset, code);
-  if (kind === 'succeed') return t.succeed(code, change.successor ?? '');
-  if (kind === 'assign-bank-code') return t.assign(change.bank_code ?? '', code);
-  return t[kind](code);
-}
 
 function changesOf(proposal: Api['Proposal']): Api['Change'][] {
   return proposal.all_changes ?? proposal.changes;
@@ -159,7 +126,7 @@ export function Proposals({ argument }: { argument: string }): VNode {
             </Panel>
             <details class="panel parameters">
               <summary>{t.parameters}</summary>
-              <Details items={Object.entries(parameters).map(([name, value]) => [name, String(value)])} />
+              <Details items={parameterItems(parameters)} />
             </details>
           </>
         )}
@@ -221,7 +188,7 @@ export function Proposal({ argument }: { argument: string }): VNode {
           <>
             {proposal.warnings.map((warning) => (
               <Notice key={warning} tone="warning">
-                <NodeText>{warning}</NodeText>
+                <strong>{t.warning}</strong> <NodeText>{warning}</NodeText>
               </Notice>
             ))}
             <Panel>
@@ -242,16 +209,12 @@ export function Proposal({ argument }: { argument: string }): VNode {
             <Panel title={t.changes}>
               <ol class="steps">
                 {changesOf(proposal).map((change, index) => {
-                  const { meaning, now } = proposal.differences[index] ?? {};
+                  const { now } = proposal.differences[index] ?? {};
                   return (
                     <li key={index}>
                       <strong>{changeText(change)}</strong>
-                      {meaning !== undefined && DETAILED.includes(change.kind) && (
-                        <div class="muted">
-                          <NodeText>{meaning}</NodeText>
-                        </div>
-                      )}
-                      {now !== undefined && (
+                      <ChangeDetails change={change} />
+                      {now !== undefined && language() === 'en' && (
                         <div class="muted">
                           {t.current} <NodeText>{now}</NodeText>
                         </div>

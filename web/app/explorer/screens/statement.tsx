@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { download } from '../../shared/files.ts';
-import { count, date, dateTime, money } from '../../shared/format.ts';
+import { count, date, dateTime, money, unitName } from '../../shared/format.ts';
 import { useLoad } from '../../shared/hooks.ts';
 import { common, defineMessages } from '../../shared/i18n.ts';
 import { Button, Field, Form, Notice, Stat, Text } from '../../shared/ui/index.ts';
@@ -142,7 +142,7 @@ function Section({ section, isComplete, onComplete }: SectionProps): VNode {
         <>
           {unit.asset}{' '}
           <span class="muted">
-            <Text>{unit.name}</Text>
+            <Text>{unitName(unit)}</Text>
           </span>
         </>
       }

@@ -3,13 +3,14 @@ import type { VNode } from 'preact';
 import { refusalText } from '../../shared/errors.ts';
 import { count, dateTime } from '../../shared/format.ts';
 import { useLoad } from '../../shared/hooks.ts';
-import { defineMessages } from '../../shared/i18n.ts';
+import { defineMessages, language } from '../../shared/i18n.ts';
 import { Badge, Notice } from '../../shared/ui/index.ts';
-import { kindName } from '../../shared/sentences/kinds.ts';
+import { instructionName } from '../../shared/sentences/kinds.ts';
 import { useLive } from '../data/live.ts';
 import { Answer, Details, Panel, Screen } from '../parts/layout.tsx';
 import { kindsText, PaymentTable } from '../parts/lists.tsx';
 import { SaveButton } from '../parts/save-button.tsx';
+import { EventList, InstructionLine } from '../parts/sentences.tsx';
 import { Table } from '../parts/table.tsx';
 import {
   AccountLink,
@@ -45,7 +46,7 @@ const t = defineMessages(
       'Otherwise it may have expired, or be older than this node’s history.',
     public: 'Only the outcome is public. Account holders can see the details in their wallet.',
     scoped: 'Details of accounts outside your scope are not shown.',
-    more: (shown: string, all: string) => `Showing ${shown} of ${all}. The JSON below has all postings.`,
+    more: (shown: string, all: string) => `Showing ${shown} of ${all}. The JSON below has all of them.`,
   },
   {
     id: '交易哈希',
@@ -65,7 +66,7 @@ const t = defineMessages(
     unknown: '本节点尚未执行这笔交易。如果刚刚提交，结果会自动显示；否则交易可能已过期，或早于本节点保存的历史。',
     public: '此处仅公开交易结果，账户持有人可在卡包中查看明细。',
     scoped: '授权范围以外的账户明细不予显示。',
-    more: (shown, all) => `共 ${all} 条，仅显示前 ${shown} 条。完整分录见下方 JSON。`,
+    more: (shown, all) => `共 ${all} 条，仅显示前 ${shown} 条。完整内容见下方 JSON。`,
   },
 );
 
@@ -135,12 +136,12 @@ function Instructions({
   return (
     <Panel title={t.instructions}>
       <ol class="steps">
-        {(content.all_instructions ?? content.instructions).map(({ kind }, index) => (
+        {(content.all_instructions ?? content.instructions).map((instruction, index) => (
           <li key={index}>
-            <strong>{kindName(kind)}</strong>{' '}
+            <strong>{instructionName(instruction)}</strong>{' '}
             {outcome.refusal?.instruction === index && <Badge tone="danger">{w.refused}</Badge>}
-            <div class="muted">
-              <NodeText>{content.meaning[index] ?? ''}</NodeText>
+            <div>
+              <InstructionLine instruction={instruction} />
             </div>
           </li>
         ))}
@@ -155,7 +156,7 @@ function Refusal({ refusal }: { refusal: Api['Refusal'] }): VNode {
       <Details
         items={[
           [t.code, <span class="mono">{refusal.code}</span>],
-          [t.message, <NodeText>{refusal.message}</NodeText>],
+          language() === 'en' && [t.message, <NodeText>{refusal.message}</NodeText>],
           [t.refusedAt, count(refusal.instruction + 1)],
           [t.first, refusal.payment_transaction !== undefined && <TransactionLink id={refusal.payment_transaction} />],
         ]}
@@ -167,7 +168,7 @@ function Refusal({ refusal }: { refusal: Api['Refusal'] }): VNode {
 function Outcome({ outcome }: { outcome: Api['TransactionStatus'] }): VNode {
   const session = useSession();
   const { id, state, height, time, refusal, content, postings = [], events = [] } = outcome;
-  const eventKinds = [...new Set((outcome.all_events ?? events).map(({ detail }): string => detail.kind))];
+  const allEvents = outcome.all_events ?? events;
   return (
     <>
       {state === 'unknown' && <Notice tone="warning">{t.unknown}</Notice>}
@@ -193,7 +194,6 @@ function Outcome({ outcome }: { outcome: Api['TransactionStatus'] }): VNode {
                 </div>
               )),
             ],
-            [t.events, eventKinds.length > 0 && <span class="mono">{eventKinds.join(', ')}</span>],
           ]}
         />
       </Panel>
@@ -205,6 +205,12 @@ function Outcome({ outcome }: { outcome: Api['TransactionStatus'] }): VNode {
         </>
       )}
       {content !== undefined && <Instructions outcome={outcome} content={content} />}
+      {allEvents.length > 0 && (
+        <Panel title={t.events}>
+          <EventList events={allEvents.slice(0, ROWS_MAX)} transaction={id} />
+          <Shortened length={allEvents.length} />
+        </Panel>
+      )}
       {height !== undefined && !seesEverything(session) && (
         <Notice>{session.credential === undefined ? t.public : t.scoped}</Notice>
       )}

@@ -20,6 +20,10 @@ export const ADMINISTRATION: Templates = {
   'account-label': ['Rename {@account} to {text label}', '将 {@account} 的户名改为{text label}'],
   'alias-add': ['Register the alias {text alias} for {@owner}', '为 {@owner} 登记别名{text alias}'],
   'alias-remove': ['Remove the alias {text alias} of {@owner}', '删除 {@owner} 的别名{text alias}'],
+  'restricted-key-grant terms.permissions.0=payonce': [
+    '{@owner} shows a payment code for one payment of at most {legs terms.daily_limits}, until {time terms.until}',
+    '{@owner} 出示付款码，限用一次，至多 {legs terms.daily_limits}，{time terms.until} 前有效',
+  ],
   'restricted-key-grant': [
     '{@owner} permits key {id key}[ ({text terms.label})] until {time terms.until}: ' +
       '{permissions terms.permissions}[; daily limit {legs terms.daily_limits}][; asset codes that begin with ' +

@@ -3,7 +3,7 @@ import { type Client, ProblemError } from '@syndic/sdk';
 import { scalar, valueAt } from './parts.ts';
 import type { Described } from './template.ts';
 
-type Lookup = (client: Client, field: (path: string) => string, json: Described) => Promise<string | undefined>;
+type Lookup = (client: Client, field: (path: string) => string) => Promise<string | undefined>;
 
 const ofHold: Lookup = async (client, field) => {
   const query = { payer: field('payer'), payee: field('payee'), reference: field('reference') };
@@ -42,10 +42,7 @@ export const LOOKUPS: Record<string, Lookup | undefined> = {
     (await client.get('/v1/shown/{code}', { path: { code: field('code') } })).terms.currency,
   'distribution-limit': async (client, field) =>
     (await client.get('/v1/distributions', { query: { asset: field('asset') } })).terms.currency,
-  'fx-pay': (_client, field, json) => {
-    const last = Number(field('route.length')) - 1;
-    return Promise.resolve(scalar(valueAt(json, `route.${last}.asset`)));
-  },
+  'fx-pay': (_client, field) => Promise.resolve(field(`route.${Number(field('route.length')) - 1}.asset`)),
 };
 
 /** Whether the node has answered that it will not, or cannot, show something. Asking again would not help. */
@@ -57,7 +54,7 @@ export async function withAsset(json: Described, client: Client): Promise<Descri
   const lookUp = LOOKUPS[json.kind];
   if (lookUp === undefined) return json;
   try {
-    return { ...json, unit: await lookUp(client, (path) => scalar(valueAt(json, path)), json) };
+    return { ...json, unit: await lookUp(client, (path) => scalar(valueAt(json, path))) };
   } catch (error) {
     if (isDenied(error)) return json;
     throw error;

@@ -120,5 +120,6 @@ export const FORMATS: Record<string, ((value: unknown, asset: string) => Part[])
   logs: (value) => listed(value, (item) => [{ text: field(item, 'name') }, ` = ${field(item, 'value')}`]),
   changes: (value) => listed(value, (item) => [changeText(item as Api['Change'])], t.semicolon),
   shares: (value, asset) => listed(value, (item) => [share(item, asset), t.to, { account: field(item, 'to') }]),
-  debts: (value, asset) => listed(value, (item) => [sum(valueAt(item, 'amount'), asset), t.to, field(item, 'creditor')]),
+  debts: (value, asset) =>
+    listed(value, (item) => [sum(valueAt(item, 'amount'), asset), t.to, field(item, 'creditor')]),
 };

@@ -57,7 +57,7 @@ function section(template: string, json: Described, isOptional: boolean): Part[]
   return pieces.flatMap((parts): Part[] => (parts.length === 0 ? [MISSING] : parts));
 }
 
-function sentence(templates: Templates, json: Described): Part[] {
+export function sentence(templates: Templates, json: Described): Part[] {
   const found = Object.entries(templates).find(([key]) => matches(key, json));
   if (found === undefined) return [kindName(json.kind)];
   return found[1][language() === 'zh' ? 1 : 0]

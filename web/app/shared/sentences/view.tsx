@@ -13,7 +13,12 @@ interface Props {
   account?: ((account: string) => ComponentChildren) | undefined;
 }
 
-function Sentence({ json, partsOf, client, account }: Props & { json: Described; partsOf: PartsOf }): VNode {
+interface SentenceProps extends Props {
+  json: Described;
+  partsOf: PartsOf;
+}
+
+export function Sentence({ json, partsOf, client, account }: SentenceProps): VNode {
   // A screen that refreshes passes an equal object each time.
   const { data, loading } = useLoad(() => loadSentence(json, partsOf, client), [JSON.stringify(json), client]);
   const show = (part: Part): ComponentChildren => {

@@ -42,6 +42,9 @@ export const PERMISSIONS: Vocabulary = {
   record: ['notarize', '存证'],
   campaign: ['campaigns', '发券活动'],
   interbank: ['interbank bundles', '跨行支付'],
+  payonce: ['pay once', '单次付款'],
+  teller: ['teller', '柜员'],
+  officer: ['officer', '复核主管'],
 };
 
 /** The states of holds, mandates, agreements, contracts, payouts, approval requests and bundles. */

@@ -1,0 +1,224 @@
+// A payout or stored payment file (`#payout/PAYER/ID`), and all orders of a run (`#run/PAYER/RUN`).
+import type { Api, Client } from '@syndic/sdk';
+import type { VNode } from 'preact';
+import { count, dateTime } from '../../shared/format.ts';
+import { useLoad } from '../../shared/hooks.ts';
+import { defineMessages } from '../../shared/i18n.ts';
+import { refusalText } from '../../shared/refusals.ts';
+import { isLimit } from '../../shared/sentences/parts.ts';
+import { Text } from '../../shared/ui/index.ts';
+import { useLive } from '../data/live.ts';
+import { partiesAndReference, runRoute } from '../data/objects.ts';
+import { firstItems } from '../data/pages.ts';
+import { o } from '../object-words.ts';
+import { Answer, Details, Panel, Screen } from '../parts/layout.tsx';
+import { PaymentTable, referencesOf } from '../parts/lists.tsx';
+import { FileTable, PayoutTable } from '../parts/object-tables.tsx';
+import { Deadline, Legs, Missing, ObjectLink, PagedList, StatusBadge } from '../parts/objects.tsx';
+import { Table } from '../parts/table.tsx';
+import { AccountLink, Amount, TransactionLink } from '../parts/values.tsx';
+import { useSession } from '../session.ts';
+import { w } from '../words.ts';
+
+const t = defineMessages(
+  {
+    allOrNothing: 'All or nothing',
+    from: 'Paid from',
+    refusedLines: 'Refused lines',
+    opened: 'Opened in',
+    blocked: 'Why it cannot continue',
+    lines: 'Lines',
+    paid: 'Paid orders of the run',
+    refused: 'Refused attempts in the run',
+  },
+  {
+    allOrNothing: '全部成功才付款',
+    from: '最早支付时间',
+    refusedLines: '被拒笔数',
+    opened: '发起交易',
+    blocked: '受阻原因',
+    lines: '付款明细',
+    paid: '本批次已支付的款项',
+    refused: '本批次被拒的付款',
+  },
+);
+
+interface RunProps {
+  payer: string;
+  run: string;
+}
+
+function RunOrders({ payer, run }: RunProps): VNode {
+  const { client } = useSession();
+  const query = { account: payer, run, limit: 50 };
+  return (
+    <>
+      <PagedList<Api['Booking']>
+        title={t.paid}
+        load={async (after) => {
+          const { bookings, next } = await client.get('/v1/bookings', { query: { ...query, after } });
+          // Another account's run can have the same name.
+          return [bookings.filter(({ direction, kind }) => direction === 'debit' && kind !== 'direct-debit'), next];
+        }}
+      >
+        {(items) => <PaymentTable items={items} />}
+      </PagedList>
+      <PagedList<Api['TrackedPayment']>
+        title={t.refused}
+        load={async (after) => {
+          const { payments, next } = await client.get('/v1/refused-payments', { query: { ...query, after } });
+          return [payments.filter(({ originator }) => originator === payer), next];
+        }}
+      >
+        {(items) => (
+          <Table
+            label={t.refused}
+            items={items}
+            empty={o.none}
+            columns={[
+              { head: w.time, cell: ({ time }) => dateTime(time) },
+              { head: o.payee, cell: ({ beneficiary: to }) => to !== undefined && <AccountLink account={to} /> },
+              { head: w.reference, cell: (payment) => referencesOf(payment) },
+              { head: w.amount, isNumber: true, cell: ({ amount, asset }) => <Amount units={amount} asset={asset} /> },
+            ]}
+          />
+        )}
+      </PagedList>
+    </>
+  );
+}
+
+function lineStatus({ status, failure, payment }: Api['StoredLine']): VNode {
+  return (
+    <>
+      <StatusBadge status={status} /> {payment !== undefined && <TransactionLink id={payment} />}
+      {failure !== undefined && <div class="small">{refusalText({ code: failure.code, message: '' })}</div>}
+    </>
+  );
+}
+
+function StoredLines({ payer, payout }: { payer: string; payout: string }): VNode {
+  const { client } = useSession();
+  return (
+    <PagedList<Api['StoredLine']>
+      title={t.lines}
+      load={async (after) => {
+        const { lines, next } = await client.get('/v1/stored-files/lines', { query: { payer, payout, after } });
+        return [lines, next];
+      }}
+    >
+      {(items) => (
+        <Table
+          label={t.lines}
+          items={items}
+          empty={o.none}
+          columns={[
+            { head: o.payee, cell: ({ line }) => <AccountLink account={line.payee} isBare /> },
+            { head: w.reference, cell: ({ line }) => referencesOf({ ...line, run: undefined }) },
+            { head: w.status, cell: lineStatus },
+            { head: w.amount, isNumber: true, cell: ({ line }) => <Amount units={line.amount} asset={line.asset} /> },
+          ]}
+        />
+      )}
+    </PagedList>
+  );
+}
+
+interface Found {
+  file: Api['StoredFile'] | undefined;
+  payout: Api['Payout'] | undefined;
+}
+
+async function loadPayout(client: Client, payer: string, id: string): Promise<Found> {
+  const file = (await client.find('/v1/stored-files', { query: { payer, payout: id } }))?.files[0];
+  if (file !== undefined) return { file, payout: undefined };
+  const { items } = await firstItems<Api['Payout']>(
+    async (after) => {
+      const { payouts, next } = await client.get('/v1/payouts', { query: { payer, after } });
+      return [payouts.filter(({ payout }) => payout === id), next];
+    },
+    { wanted: 1 },
+  );
+  return { file, payout: items[0] };
+}
+
+function PayoutDetails({ payer, found: { file, payout } }: { payer: string; found: Found }): VNode {
+  const [terms, state] = [file?.header ?? payout, file ?? payout];
+  if (terms === undefined || state === undefined) return <Missing />;
+  const progress = `${state.status} ${state.paid} ${file?.refused ?? 0} ${file?.chunks_stored ?? 0}`;
+  return (
+    <>
+      <Panel>
+        <Details
+          items={[
+            [w.status, <StatusBadge status={state.status} />],
+            [t.blocked, file?.blocked !== undefined && refusalText(file.blocked)],
+            [o.payer, <AccountLink account={payer} />],
+            [o.run, <ObjectLink route={runRoute(payer, terms.run)} name={terms.run} />],
+            [o.total, <Legs items={terms.totals} />],
+            [o.lines, o.paidLines(count(state.paid), count(terms.count))],
+            [t.refusedLines, file !== undefined && file.refused > 0 && count(file.refused)],
+            [t.allOrNothing, terms.all_or_nothing ? w.yes : w.no],
+            [t.from, file !== undefined && isLimit(file.header.from) && dateTime(file.header.from)],
+            [o.expires, <Deadline time={terms.until} />],
+            [t.opened, <TransactionLink id={state.payout} />],
+          ]}
+        />
+      </Panel>
+      {file === undefined ? (
+        <RunOrders key={progress} payer={payer} run={terms.run} />
+      ) : (
+        <StoredLines key={progress} payer={payer} payout={file.payout} />
+      )}
+    </>
+  );
+}
+
+export function Payout({ argument }: { argument: string }): VNode {
+  const { client, status } = useSession();
+  const [[payer = ''], id] = partiesAndReference(argument, 1);
+  const found = useLive(() => loadPayout(client, payer, id.toLowerCase()), [client, argument], status.height);
+  return (
+    <Screen title={o.payout}>
+      <Answer of={found} missing={o.missing}>
+        {(data) => <PayoutDetails payer={payer} found={data} />}
+      </Answer>
+    </Screen>
+  );
+}
+
+export function Run({ argument }: { argument: string }): VNode {
+  const { client } = useSession();
+  const [[payer = ''], run] = partiesAndReference(argument, 1);
+  const query = { payer, run };
+  const found = useLoad(
+    async () => [await client.get('/v1/payouts', { query }), await client.get('/v1/stored-files', { query })] as const,
+    [client, argument],
+  );
+  const subtitle = (
+    <>
+      <Text>{run}</Text> · <AccountLink account={payer} />
+    </>
+  );
+  return (
+    <Screen title={o.run} subtitle={subtitle}>
+      <Answer of={found}>
+        {([{ payouts }, { files }]) => (
+          <>
+            {files.length > 0 && (
+              <Panel title={o.files}>
+                <FileTable items={files} />
+              </Panel>
+            )}
+            {payouts.length > 0 && (
+              <Panel title={o.payouts}>
+                <PayoutTable payer={payer} items={payouts} />
+              </Panel>
+            )}
+            <RunOrders payer={payer} run={run} />
+          </>
+        )}
+      </Answer>
+    </Screen>
+  );
+}
