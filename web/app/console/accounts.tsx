@@ -1,0 +1,175 @@
+// Finding the bank's accounts, and opening one for keys that a customer brings.
+import { accountId, type Api, derivedAccount, normalizeAccount, parseAccount, randomBytes, toHex } from '@syndic/sdk';
+import { useState } from 'preact/hooks';
+import { UserError } from '../shared/errors.ts';
+import { useLoad } from '../shared/hooks.ts';
+import { defineMessages } from '../shared/i18n.ts';
+import { Badge, Button, Empty, ErrorNotice, Field, Form, Loaded, Row, Select, Text } from '../shared/ui/index.ts';
+import { usePlanner } from './confirm.tsx';
+import { Section } from './parts.tsx';
+import type { Plan } from './plans.ts';
+import { collect, type Staff, useStaff } from './session.ts';
+import { w } from './words.ts';
+
+const t = defineMessages(
+  {
+    query: 'Account number or public name',
+    search: 'Search',
+    none: 'No account of this bank matches',
+    more: (shown: number) => `These are the first ${shown}. Search to find the others.`,
+    active: 'Active',
+    frozen: 'Frozen',
+    closed: 'Closed',
+    intro:
+      'A customer with a wallet, or a shop, sends a request instead. Use this form for keys that are made elsewhere.',
+    keys: 'The holders’ public keys',
+    keysHint: 'One key on each line, such as ed25519:1f0c…',
+    badKey: 'This is not a public key. It begins with ed25519:, p256: or sm2:.',
+    repeated: 'A key is in the list twice.',
+    needed: 'Signatures needed for a payment',
+    name: 'Public name (optional)',
+    nameHint: 'Every member of the ledger can read it. Leave it empty for a person.',
+    exists: (account: string) => `This key already has the account ${account}.`,
+    next: 'Continue',
+  },
+  {
+    query: '账号或公开名称',
+    search: '搜索',
+    none: '本行没有匹配的账户',
+    more: (shown) => `仅显示前 ${shown} 个，其余账户请通过搜索查找。`,
+    active: '正常',
+    frozen: '已冻结',
+    closed: '已销户',
+    intro: '卡包用户和商家可自行提交申请。此处用于为客户在别处生成的密钥开户。',
+    keys: '持有人公钥',
+    keysHint: '每行一个，例如 ed25519:1f0c…',
+    badKey: '公钥格式不正确，应以 ed25519:、p256: 或 sm2: 开头。',
+    repeated: '公钥有重复。',
+    needed: '付款所需签名数',
+    name: '公开名称（选填）',
+    nameHint: '账本的所有成员机构都能看到。个人账户请留空。',
+    exists: (account) => `该公钥已开立账户 ${account}。`,
+    next: '继续',
+  },
+);
+
+const SHOWN_MAX = 50;
+const TONES = { active: 'success', frozen: 'danger', closed: undefined } as const;
+
+export const AccountStatus = ({ status }: { status: Api['AccountStatus'] }) => (
+  <Badge tone={TONES[status]}>{t[status]}</Badge>
+);
+
+export function readPublicKey(text: string): string {
+  const key = text.trim().toLowerCase();
+  if (!/^(ed25519:[0-9a-f]{64}|(p256|sm2):[0-9a-f]{66})$/.test(key)) throw new UserError(t.badKey);
+  return key;
+}
+
+async function search({ client, bank: { institution } }: Staff, query: string): Promise<Api['Account'][]> {
+  if (!/^[A-Z]{2,8}\d\d\s*\p{Pd}\s*\d+$/iu.test(query.normalize('NFKC'))) {
+    const options = { query: { institution, label: query || undefined } };
+    return collect(client.list('/v1/accounts', 'accounts', options), SHOWN_MAX + 1);
+  }
+  const account = normalizeAccount(query);
+  if (parseAccount(account).institution !== institution) return [];
+  const found = await client.find('/v1/accounts/{account}', { path: { account } });
+  return found ? [found] : [];
+}
+
+export function Accounts() {
+  const staff = useStaff();
+  const [typed, setTyped] = useState('');
+  const [query, setQuery] = useState('');
+  const found = useLoad(() => search(staff, query), [query]);
+  const open = (
+    <a class="button button-secondary button-small" href="#/accounts/new">
+      {w.openAccount}
+    </a>
+  );
+  return (
+    <Section title={w.accounts} action={open}>
+      <Form onSubmit={() => setQuery(typed.trim())}>
+        <Field label={t.query} type="search" maxLength={70} value={typed} onValue={setTyped} />
+        <Button type="submit" kind="secondary" icon="search">
+          {t.search}
+        </Button>
+      </Form>
+      <Loaded of={found}>
+        {(accounts) => (
+          <>
+            {accounts.length === 0 && <Empty icon="search" title={t.none} />}
+            <ul class="list">
+              {accounts.slice(0, SHOWN_MAX).map(({ account, label, status }) => (
+                <Row
+                  key={account}
+                  href={`#/accounts/${account}`}
+                  title={account}
+                  detail={label && <Text>{label}</Text>}
+                  value={<AccountStatus status={status} />}
+                />
+              ))}
+            </ul>
+            {accounts.length > SHOWN_MAX && <p class="muted small">{t.more(SHOWN_MAX)}</p>}
+          </>
+        )}
+      </Loaded>
+    </Section>
+  );
+}
+
+async function openingPlan({ client, bank }: Staff, lines: string[], threshold: number, label: string): Promise<Plan> {
+  const [first, ...others] = lines.map(readPublicKey).sort();
+  if (first === undefined) throw new UserError(t.badKey);
+  const keys = [first, ...others];
+  if (new Set(keys).size < keys.length) throw new UserError(t.repeated);
+  // A wallet finds the account that is derived from its key.
+  const account =
+    others.length === 0
+      ? derivedAccount(bank.institution, first)
+      : accountId(bank.institution, 10n ** 9n + BigInt(`0x${toHex(randomBytes(4))}`));
+  if (others.length === 0 && (await client.find('/v1/accounts/{account}', { path: { account } }))) {
+    throw new UserError(t.exists(account));
+  }
+  const keySet = { threshold, keys: keys.map((key) => ({ key, weight: 1 })) };
+  return {
+    id: `open:${keys.join()}:${threshold}`,
+    instructions: [{ type: 'AccountOpen', account, keys: keySet, label }],
+    route: `accounts/${account}`,
+  };
+}
+
+export function NewAccount() {
+  const staff = useStaff();
+  const planner = usePlanner(() => undefined);
+  const [text, setText] = useState('');
+  const [label, setLabel] = useState('');
+  const [chosen, setChosen] = useState(Infinity);
+  const lines = text.split(/\s+/).filter(Boolean);
+  const threshold = Math.min(chosen, lines.length);
+  const options = lines.map((_, index) => ({ value: String(index + 1), label: String(index + 1) }));
+  const submit = (): void =>
+    planner.start({ verb: w.openAccount }, () => openingPlan(staff, lines, threshold, label.trim()));
+  return (
+    <Section title={w.openAccount}>
+      <p class="muted">{t.intro}</p>
+      <Form onSubmit={submit}>
+        <Field label={t.keys} hint={t.keysHint} multiline spellcheck={false} value={text} onValue={setText} />
+        {lines.length > 1 && (
+          <Select
+            label={t.needed}
+            value={String(threshold)}
+            onValue={(value) => setChosen(Number(value))}
+            options={options}
+          />
+        )}
+        <Field label={t.name} hint={t.nameHint} value={label} onValue={setLabel} />
+        <ErrorNotice error={planner.error} />
+        <Button type="submit" busy={planner.busy}>
+          {t.next}
+        </Button>
+      </Form>
+      {planner.sheet}
+    </Section>
+  );
+}

@@ -1,0 +1,190 @@
+// Explains instructions to the person who signs them. Every confirmation is made here, from what will be executed.
+import { type Instruction, type KeySet, parseAccount } from '@syndic/sdk';
+import { count, dateTime, money } from '../shared/format.ts';
+import { defineMessages } from '../shared/i18n.ts';
+import { unitOf } from '../shared/ledger.ts';
+import { changeText } from '../shared/sentences/changes.ts';
+import { DAY, nameOfKey, shortKey, type Staff } from './session.ts';
+import { freezeReasonText, w } from './words.ts';
+
+const t = defineMessages(
+  {
+    source: 'Paid from',
+    minted: 'Newly issued money',
+    payee: 'Paid to',
+    burn: 'Take the money out of circulation',
+    release: 'Return the reserved money',
+    received: (amount: string) => `I have checked that the bank received ${amount} for this account.`,
+    identified: 'I have checked the holder’s identity, and that the new key is the holder’s.',
+    newKey: 'New key',
+    needed: 'Signatures needed',
+    delay: 'Time to object',
+    days: (days: string) => `${days} days`,
+    grant: 'Let the shop issue vouchers',
+    prefix: 'Their codes begin with',
+    sponsor: 'Let gifts open accounts for new customers',
+    accounts: 'Number of accounts',
+    of: 'Key of',
+    name: 'Name',
+    change: 'Change',
+  },
+  {
+    source: '资金来源',
+    minted: '新发行',
+    payee: '收款账户',
+    burn: '注销等额货币',
+    release: '退回预留资金',
+    received: (amount) => `我已核实本行收到了该账户的 ${amount}。`,
+    identified: '我已核实客户本人身份，且新公钥属于该客户。',
+    newKey: '新公钥',
+    needed: '所需签名数',
+    delay: '异议期',
+    days: (days) => `${days} 天`,
+    grant: '允许店铺发行卡券',
+    prefix: '卡券代码前缀',
+    sponsor: '开放“领券即开户”名额',
+    accounts: '名额',
+    of: '所属',
+    name: '名称',
+    change: '变更内容',
+  },
+);
+
+type Pair = [label: string, value: string];
+
+export interface Effect {
+  title: string;
+  facts: Pair[];
+  amount?: string;
+  account?: string;
+  /** What the signer must confirm, because the ledger cannot check it. */
+  check?: string;
+  /** The bank owes the customer the amount outside the ledger once this is executed. */
+  isCashOut?: boolean;
+}
+
+const amountText = async (amount: bigint, asset: string): Promise<string> => money(amount, await unitOf(asset));
+
+async function accountFacts({ client, bank }: Staff, account: string): Promise<Pair[]> {
+  const isOwn = parseAccount(account).institution === bank.institution;
+  const found = isOwn ? await client.find('/v1/accounts/{account}', { path: { account } }) : undefined;
+  const number: Pair = [w.account, account];
+  return found?.label ? [number, [w.publicName, found.label]] : [number];
+}
+
+async function about(staff: Staff, title: string, account: string, ...more: Pair[]): Promise<Effect> {
+  return { title, account, facts: [...(await accountFacts(staff, account)), ...more] };
+}
+
+function keyFacts(label: string, { keys, threshold }: KeySet): Pair[] {
+  const facts = keys.map(({ key }): Pair => [label, shortKey(key)]);
+  return keys.length > 1 ? [...facts, [t.needed, count(threshold)]] : facts;
+}
+
+async function credit(staff: Staff, to: string, amount: string, source: string): Promise<Effect> {
+  return { ...(await about(staff, w.cashIn, to, [t.source, source])), amount, check: t.received(amount) };
+}
+
+type Of<Type extends Instruction['type']> = Extract<Instruction, { type: Type }>;
+
+async function holdEffect(staff: Staff, { hold, action }: Of<'Hold'>): Promise<Effect | undefined> {
+  const found = await staff.client.find('/v1/holds/lookup', { query: hold });
+  if (found?.asset === undefined) return undefined;
+  if (action.type === 'Release') {
+    const amount = await amountText(BigInt(found.remaining), found.asset);
+    return { ...(await about(staff, t.release, hold.payer)), amount };
+  }
+  if (action.type !== 'Capture') return undefined;
+  const amount = await amountText(action.amount, found.asset);
+  return { ...(await about(staff, w.cashOut, hold.payer, [t.payee, hold.payee])), amount, isCashOut: true };
+}
+
+async function recoveryEffect(staff: Staff, { account, action }: Of<'KeyRecovery'>): Promise<Effect | undefined> {
+  if (action.type === 'Withdraw') return about(staff, w.stopRecovery, account);
+  if (action.type !== 'Start') return undefined;
+  const delay: Pair = [t.delay, t.days(count(Math.floor(Number(action.delay) / DAY)))];
+  return {
+    ...(await about(staff, w.recover, account, ...keyFacts(t.newKey, action.keys), delay)),
+    check: t.identified,
+  };
+}
+
+function keyEffect(staff: Staff, { value }: Of<'RestrictedKey'>): Effect | undefined {
+  if (value.type === 'Revoke') {
+    const facts: Pair[] = [
+      [t.name, nameOfKey(staff, value.key)],
+      [w.key, shortKey(value.key)],
+      [t.of, value.owner],
+    ];
+    return { title: w.revoke, facts };
+  }
+  const { permissions, assetPrefix, until } = value.terms;
+  if (permissions.join() !== 'Campaign') return undefined;
+  const facts: Pair[] = [
+    [w.key, shortKey(value.key.key)],
+    [t.prefix, assetPrefix],
+    [w.expires, dateTime(until)],
+  ];
+  return { title: t.grant, facts };
+}
+
+async function voteEffect({ client }: Staff, { proposal, approves }: Of<'Vote'>): Promise<Effect | undefined> {
+  const found = await client.find('/v1/proposals/{proposal}', { path: { proposal: String(proposal) } });
+  if (!found) return undefined;
+  const changes = (found.all_changes ?? found.changes).map((change): Pair => [t.change, changeText(change)]);
+  return { title: `${approves ? w.voteFor : w.voteAgainst} · ${w.proposal(found.number)}`, facts: changes };
+}
+
+async function effectOf(staff: Staff, instruction: Instruction): Promise<Effect | undefined> {
+  switch (instruction.type) {
+    case 'AccountOpen': {
+      const { account, label, keys } = instruction;
+      const name: Pair[] = label ? [[w.publicName, label]] : [];
+      return { title: w.openAccount, account, facts: [[w.account, account], ...name, ...keyFacts(w.key, keys)] };
+    }
+    case 'AccountFreeze': {
+      const { account, grade, reason } = instruction;
+      const stops: Pair = [w.stops, grade === 'HoldAll' ? w.holdAll : w.holdNew];
+      return about(staff, w.freeze, account, stops, [w.reason, freezeReasonText(reason)]);
+    }
+    case 'AccountUnfreeze':
+      return about(staff, w.unfreeze, instruction.account);
+    case 'AccountClose':
+      return about(staff, w.closeAccount, instruction.account);
+    case 'AssetMint':
+      return credit(staff, instruction.to, await amountText(instruction.amount, instruction.asset), t.minted);
+    case 'Transfer': {
+      const { from, to, asset, amount } = instruction;
+      return amount.type === 'Exact' ? credit(staff, to, await amountText(amount.value, asset), from) : undefined;
+    }
+    case 'AssetBurn': {
+      const amount = await amountText(instruction.amount, instruction.asset);
+      return { title: t.burn, amount, facts: [[t.source, instruction.from]] };
+    }
+    case 'Sponsor':
+      return { title: t.sponsor, facts: [[t.accounts, count(instruction.accounts)]] };
+    case 'Hold':
+      return holdEffect(staff, instruction);
+    case 'KeyRecovery':
+      return recoveryEffect(staff, instruction);
+    case 'RestrictedKey':
+      return keyEffect(staff, instruction);
+    case 'Vote':
+      return voteEffect(staff, instruction);
+    default:
+      return undefined;
+  }
+}
+
+export interface Effects {
+  effects: Effect[];
+  /** False if an instruction is left out. The console does not sign what it cannot explain. */
+  isComplete: boolean;
+}
+
+export async function effectsOf(staff: Staff, instructions: readonly Instruction[]): Promise<Effects> {
+  const acting = instructions.filter(({ type }) => type !== 'Idempotency');
+  const found = await Promise.all(acting.map((instruction) => effectOf(staff, instruction)));
+  const effects = found.flatMap((effect) => effect ?? []);
+  return { effects, isComplete: effects.length === acting.length };
+}

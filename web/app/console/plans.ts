@@ -1,0 +1,136 @@
+// What staff sign. A plan is checked against the ledger before its confirmation opens, and is signed at most once.
+import * as sdk from '@syndic/sdk';
+import { UserError } from '../shared/errors.ts';
+import { money } from '../shared/format.ts';
+import { defineMessages } from '../shared/i18n.ts';
+import { unitOf } from '../shared/ledger.ts';
+import { acknowledge, submitOnce } from '../shared/once.ts';
+import { approvalRoute, openApprovals } from './queues.ts';
+import { DAY, deadline, type Staff } from './session.ts';
+
+const t = defineMessages(
+  {
+    waiting: 'The same action already waits for a second officer. Open it under Approvals.',
+    noCash: 'The bank has no cash account. Enrolling a member of staff opens it.',
+    short: (available: string) => `The cash account has only ${available} available. Pay more into it first.`,
+  },
+  {
+    waiting: '相同的操作已在等待复核，请到“复核”中查看。',
+    noCash: '本行尚无现金账户。登记员工时会自动开立。',
+    short: (available) => `现金账户可用余额仅有 ${available}，请先补足。`,
+  },
+);
+
+export const SCOPE = 'console';
+const APPROVAL_LIFETIME = 3 * DAY;
+/** The shortest time that the ledger gives a holder to object. */
+const RECOVERY_DELAY = BigInt(3 * DAY);
+
+export interface Plan {
+  /** Names the action by its content, so that a second tap or tab does not repeat it. */
+  id: string;
+  /** What the confirmation shows. Without `approvals`, the transaction consists of these. */
+  instructions: readonly sdk.Instruction[];
+  /** The approval requests that hold the instructions until a second officer agrees. */
+  approvals?: sdk.ApprovalDraft[];
+  warning?: string;
+  /** The screen to show afterwards, if it is neither the present one nor the approval request. */
+  route?: string;
+}
+
+export const newApproval = (staff: Staff, owner: string, instructions: sdk.Instruction[]): sdk.ApprovalDraft => ({
+  owner,
+  instructions,
+  reference: `console-${sdk.toHex(sdk.randomBytes(16))}`,
+  expires: deadline(staff, APPROVAL_LIFETIME),
+});
+
+export function byTwo(id: string, approvals: sdk.ApprovalDraft[]): Plan {
+  return { id, approvals, instructions: approvals.flatMap(({ instructions }) => instructions) };
+}
+
+/** An action of the bank itself that needs two officers. */
+export const bankByTwo = (staff: Staff, id: string, instruction: sdk.Instruction): Plan =>
+  byTwo(id, [newApproval(staff, staff.bank.institution, [instruction])]);
+
+export const startRecovery = (account: string, key: string): sdk.Instruction => ({
+  type: 'KeyRecovery',
+  account,
+  action: { type: 'Start', keys: sdk.singleKey(key), delay: RECOVERY_DELAY },
+});
+
+export function cashAccount({ bank }: Staff): string {
+  if (!bank.cash_account) throw new UserError(t.noCash);
+  return bank.cash_account;
+}
+
+export async function isIssuer({ client, bank }: Staff, asset: string): Promise<boolean> {
+  return (await client.get('/v1/assets/{asset}', { path: { asset } })).issuer === bank.institution;
+}
+
+export interface Cash {
+  account: string;
+  asset: string;
+  amount: bigint;
+}
+
+/** The issuer of a currency mints it. Another bank pays from its cash account. */
+export async function cashIn(staff: Staff, cash: Cash): Promise<{ owner: string; instruction: sdk.Instruction }> {
+  const { account: to, asset, amount } = cash;
+  if (await isIssuer(staff, asset)) {
+    return { owner: staff.bank.institution, instruction: { type: 'AssetMint', asset, to, amount } };
+  }
+  const from = cashAccount(staff);
+  return { owner: from, instruction: sdk.transfer({ from, to, asset, amount }) };
+}
+
+/** Nodes retry an approved transfer until it is funded, so an unfunded one would pay at an unexpected time. */
+export async function requireCash(staff: Staff, { asset, amount }: Cash): Promise<void> {
+  if (await isIssuer(staff, asset)) return;
+  const { available } = await staff.client.balance(cashAccount(staff), asset);
+  if (available < amount) throw new UserError(t.short(money(available, await unitOf(asset))));
+}
+
+/** Two officers who each start the same action would otherwise each approve the other's, and it would happen twice. */
+export async function requireNew(staff: Staff, approvals: sdk.ApprovalDraft[] = []): Promise<void> {
+  if (approvals.length === 0) return;
+  const wanted = approvals.map((draft) => sdk.toHex(sdk.approvalTerms(draft).instructions));
+  const open = await openApprovals(staff);
+  if (open.some(({ terms }) => wanted.includes(terms.instructions))) throw new UserError(t.waiting);
+}
+
+export interface Note {
+  /** The screen that shows the result. */
+  route?: string;
+}
+
+/** Signs the instructions unless this browser already has, and throws unless the ledger applies them. */
+export async function signOnce(
+  { signer }: Staff,
+  submission: { id: string; since: number; note: Note },
+  build: () => Promise<sdk.Instruction[]>,
+): Promise<Note> {
+  const id = `${signer.publicKey}:${submission.id}`;
+  const { state, error, note } = await submitOnce<Note>({
+    ...submission,
+    id,
+    scope: SCOPE,
+    build: async () => ({ instructions: await build(), signers: [signer] }),
+  });
+  await acknowledge(SCOPE, id);
+  if (state !== 'applied') throw error;
+  return note;
+}
+
+export function carryOut(staff: Staff, plan: Plan, since: number): Promise<Note> {
+  const { id, approvals, instructions } = plan;
+  const first = approvals?.[0];
+  const key = staff.signer.publicKey;
+  return signOnce(staff, { id, since, note: { route: first ? approvalRoute(first) : plan.route } }, async () => {
+    if (!approvals) return [...instructions];
+    await requireNew(staff, approvals);
+    return approvals
+      .map(sdk.approvalTerms)
+      .flatMap((terms) => [sdk.submitForApproval(terms, key), sdk.approve(terms, key)]);
+  });
+}

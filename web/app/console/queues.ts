@@ -1,0 +1,61 @@
+// The two queues that staff work through: customers' requests at the node, and approval requests on the ledger.
+import { type Api, type ApprovalsTerms, fromHex } from '@syndic/sdk';
+import type { BankRequest } from '../shared/bank.ts';
+import { collect, type Staff } from './session.ts';
+
+export type Approval = Api['ApprovalRequest'];
+
+/** The node looks for a request's approval under this many references. */
+const ATTEMPTS_MAX = 9;
+
+export const openRequests = ({ client }: Staff): Promise<BankRequest[]> =>
+  collect(client.list('/v1/bank-requests', 'requests', { query: { open: true } }));
+
+export async function findRequest({ client }: Staff, reference: string): Promise<BankRequest | undefined> {
+  for await (const request of client.list('/v1/bank-requests', 'requests')) {
+    if (request.reference === reference) return request;
+  }
+  return undefined;
+}
+
+/** Those of the bank and of its cash account, oldest first. */
+export async function openApprovals({ client, bank }: Staff): Promise<Approval[]> {
+  const owners = [bank.institution, ...(bank.cash_account ? [bank.cash_account] : [])];
+  const lists = await Promise.all(
+    owners.map((owner) => collect(client.list('/v1/approvals', 'requests', { query: { owner, open: true } }))),
+  );
+  return lists.flat().sort((left, right) => Number(left.submitted) - Number(right.submitted));
+}
+
+export const isOpen = ({ status }: Approval): boolean => status === 'pending' || status === 'approved';
+
+export const awaits = (approval: Approval, { signer }: Staff): boolean =>
+  approval.status === 'pending' && approval.awaited.some(({ key }) => key === signer.publicKey);
+
+export const termsOf = ({ terms }: Approval): ApprovalsTerms => ({
+  ...terms,
+  instructions: fromHex(terms.instructions),
+  expires: BigInt(terms.expires),
+});
+
+/** A reference serves once, so each attempt after a rejection gets a number. `free` is absent if all are used. */
+export async function attemptsOf(
+  { client }: Staff,
+  request: BankRequest,
+): Promise<{ latest?: Approval; free?: string }> {
+  let latest: Approval | undefined;
+  for (let attempt = 1; attempt <= ATTEMPTS_MAX; attempt++) {
+    const reference = attempt === 1 ? request.reference : `${request.reference}:${attempt}`;
+    const found = await client.find('/v1/approval', { query: { owner: request.decided_by, reference } });
+    if (!found) return { latest, free: reference };
+    latest = found;
+  }
+  return { latest };
+}
+
+/** The reference of the customer's request that an approval request decides, if it does. */
+export const requestReference = ({ terms }: Approval): string | undefined =>
+  /^request-[0-9a-f]{32}/.exec(terms.reference)?.[0];
+
+export const approvalRoute = ({ owner, reference }: { owner: string; reference: string }): string =>
+  `approvals/${owner}/${encodeURIComponent(reference)}`;
