@@ -8,6 +8,7 @@
 
 pub mod access;
 pub mod account;
+pub mod approval_request;
 pub mod asset;
 mod asset_kind;
 pub mod auction;

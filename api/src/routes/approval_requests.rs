@@ -15,11 +15,10 @@ use axum::Json;
 use axum::extract::State;
 use std::sync::Arc;
 use syndic_api_schema::account::WeightedKey;
-use syndic_api_schema::families::approvals::{
-    APPROVAL, APPROVALS, ApprovalPage, ApprovalQuery, ApprovalRequest, ApprovalStatus, ApprovalsQuery,
-};
+use syndic_api_schema::approval_request::{ApprovalPage, ApprovalRequest};
+use syndic_api_schema::families::approvals::{APPROVAL, APPROVALS, ApprovalQuery, ApprovalStatus, ApprovalsQuery};
 use syndic_api_schema::families::idempotency::ActorText;
-use syndic_api_schema::instruction::summary;
+use syndic_api_schema::instruction::{InstructionFields, summary};
 use syndic_api_schema::lookup::Lookup;
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::text::{DigestText, PublicKeyText};
@@ -166,10 +165,12 @@ fn request_of(
         _ => None,
     };
     let get = |key: &StateKey| view.snapshot.get(key).ok().flatten();
+    let instructions = terms.decoded().unwrap_or_default();
     Ok(ApprovalRequest {
         terms: terms.into(),
         status,
-        meaning: terms.decoded().unwrap_or_default().iter().map(|each| summary(each, Lookup(&get))).collect(),
+        instructions: instructions.iter().map(InstructionFields::from).collect(),
+        meaning: instructions.iter().map(|each| summary(each, Lookup(&get))).collect(),
         submitted_by: PublicKeyText(state.submitted_by),
         submitted: Whole(state.submitted.get()),
         transaction: DigestText(state.transaction.0),

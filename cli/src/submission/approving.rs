@@ -12,7 +12,8 @@ use serde::Serialize;
 use std::collections::BTreeMap;
 use std::time::Duration;
 use syndic_client::api::account::WeightedKey;
-use syndic_client::api::families::approvals::{ApprovalRequest, ApprovalStatus};
+use syndic_client::api::approval_request::ApprovalRequest;
+use syndic_client::api::families::approvals::ApprovalStatus;
 use syndic_client::api::families::idempotency::ActorText;
 use syndic_client::api::families::restricted_key::{RESTRICTED_KEYS, RestrictedKeyPage, RestrictedKeysQuery};
 use syndic_client::api::instruction::parse_actor;
@@ -267,7 +268,7 @@ pub(crate) fn command_for(verb: &str, owner: Actor, reference: &str) -> String {
 pub(crate) struct Shown {
     owner: String,
     reference: String,
-    /// Its `meaning` is decoded on this machine, from the terms that an approval signs.
+    /// Its `instructions` and `meaning` are decoded on this machine, from the terms that an approval signs.
     #[serde(flatten)]
     pub(crate) request: ApprovalRequest,
     #[serde(skip)]
@@ -281,6 +282,7 @@ impl Shown {
         let malformed = || Failure::new(Exit::Unreachable, "the node's answer has a malformed approval request");
         let terms = request.terms.read().map_err(|_| malformed())?;
         let instructions = terms.decoded().ok_or_else(malformed)?;
+        request.instructions = instructions.iter().map(Into::into).collect();
         request.meaning = instructions.iter().map(|instruction| assets.describe(instruction)).collect();
         Ok(Self {
             owner: terms.owner.to_string(),

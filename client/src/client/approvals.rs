@@ -1,8 +1,9 @@
 //! Approval requests, and the payment files that are stored in the ledger.
 
 use super::{Client, ClientError};
+use syndic_api_schema::approval_request::{ApprovalPage, ApprovalRequest};
 use syndic_api_schema::families::approvals::{
-    APPROVAL, APPROVALS, ApprovalPage, ApprovalQuery, ApprovalReferenceText, ApprovalRequest, ApprovalsQuery,
+    APPROVAL, APPROVALS, ApprovalQuery, ApprovalReferenceText, ApprovalsQuery,
 };
 use syndic_api_schema::families::payout::stored::{
     STORED_FILES, STORED_LINES, StoredFile, StoredFilePage, StoredFilesQuery, StoredLine, StoredLinePage,

@@ -6,10 +6,10 @@ use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
 use std::marker::PhantomData;
 use syndic_api_schema::families::{
-    agreement, approvals, authority, contract, entitlement, fx, hold, interbank, mandate, payout, policy,
-    restricted_key, settlement, standing_order,
+    agreement, authority, contract, entitlement, fx, hold, interbank, mandate, payout, policy, restricted_key,
+    settlement, standing_order,
 };
-use syndic_api_schema::{account, asset, booking, governance, order, payment_record, voucher};
+use syndic_api_schema::{account, approval_request, asset, booking, governance, order, payment_record, voucher};
 
 /// More than any state fills. A node that never ends a list is an error, not an endless loop.
 const PAGES_MAX: usize = 100_000;
@@ -47,7 +47,7 @@ pages! {
     account::AccountPage: accounts "after",
     account::Balances: balances "after",
     agreement::AgreementPage: agreements "after",
-    approvals::ApprovalPage: requests "after",
+    approval_request::ApprovalPage: requests "after",
     asset::AssetList: assets "after",
     authority::ConsentPage: consents "after",
     booking::BookingPage: bookings "after",

@@ -1,13 +1,12 @@
-//! Approval requests as JSON: their instructions, and the answers of their routes.
+//! Approval requests as JSON: their instructions, and the queries of their routes.
 
 use super::FamilyJson;
 use super::idempotency::ActorText;
 use crate::field_error::FieldError;
-use crate::keys::WeightedKey;
 use crate::lookup::{Details, Lookup};
 use crate::mirror::{Read, Written, mirror, mirrored_family};
 use crate::number::Whole;
-use crate::text::{DigestText, Format, HexText, PublicKeyText, ReasonText, texts};
+use crate::text::{Format, HexText, PublicKeyText, ReasonText, texts};
 use syndic_api_schema_derive::json;
 use syndic_types::codec::Text;
 use syndic_types::families::approvals::{Event, Instruction, REFERENCE_BYTES_MAX, Refusal, Terms};
@@ -15,9 +14,9 @@ use syndic_types::families::refusal::Money;
 use syndic_types::time_text::utc;
 use syndic_types::transaction::TransactionId;
 
-/// Lists approval requests ([`ApprovalsQuery`], [`ApprovalPage`]).
+/// Lists approval requests ([`ApprovalsQuery`], [`crate::approval_request::ApprovalPage`]).
 pub const APPROVALS: &str = "/v1/approvals";
-/// Returns one approval request ([`ApprovalQuery`], [`ApprovalRequest`]).
+/// Returns one approval request ([`ApprovalQuery`], [`crate::approval_request::ApprovalRequest`]).
 pub const APPROVAL: &str = "/v1/approval";
 
 texts! {
@@ -178,35 +177,6 @@ pub struct Obstacle {
     pub message: String,
 }
 
-/// An approval request.
-#[json]
-pub struct ApprovalRequest {
-    /// The terms to approve. An approval repeats it.
-    pub terms: ApprovalTerms,
-    /// Its status.
-    pub status: ApprovalStatus,
-    /// Each of its instructions in words.
-    pub meaning: Vec<String>,
-    /// The key that submitted it.
-    pub submitted_by: PublicKeyText,
-    /// When, in milliseconds since 1970.
-    pub submitted: Whole,
-    /// The transaction that submitted it.
-    pub transaction: DigestText,
-    /// The keys that have approved.
-    pub approved_by: Vec<PublicKeyText>,
-    /// While it is pending: the owner's keys that have not approved, or the officers if staff submitted it.
-    pub awaited: Vec<WeightedKey>,
-    /// While it is pending: the weight of the approvals that are still needed. Otherwise 0.
-    pub weight_missing: u32,
-    /// The transaction that executed it.
-    pub executed_in: Option<DigestText>,
-    /// The key that rejected it.
-    pub rejected_by: Option<PublicKeyText>,
-    /// Why an approved request cannot execute now.
-    pub blocked: Option<Obstacle>,
-}
-
 /// The request to return.
 #[json(query)]
 pub struct ApprovalQuery {
@@ -228,13 +198,4 @@ pub struct ApprovalsQuery {
     pub open: Option<bool>,
     /// The `next` of the page before.
     pub after: Option<String>,
-}
-
-/// A page of approval requests, in no particular order. An empty page can have a successor.
-#[json]
-pub struct ApprovalPage {
-    /// The requests.
-    pub requests: Vec<ApprovalRequest>,
-    /// Pass it as `after` for the next page. Absent on the last page.
-    pub next: Option<String>,
 }

@@ -5,7 +5,8 @@ use crate::back_office::statuses::is_unknown_route;
 use crate::submission::approving::command_for;
 use crate::terminal::failure::Failure;
 use std::collections::BTreeSet;
-use syndic_client::api::families::approvals::{ApprovalRequest, ApprovalStatus, ApprovalsQuery};
+use syndic_client::api::approval_request::ApprovalRequest;
+use syndic_client::api::families::approvals::{ApprovalStatus, ApprovalsQuery};
 use syndic_client::api::families::entitlement::{CLAIMS, ClaimPage, ClaimsQuery, UnpaidClaim};
 use syndic_client::api::families::payout::stored::{StoredFile, StoredFileStatus};
 use syndic_client::api::families::standing_order::{

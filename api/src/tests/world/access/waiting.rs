@@ -2,7 +2,8 @@
 
 use super::*;
 use crate::query::stored_files::pending_lines;
-use syndic_api_schema::families::approvals::{ApprovalPage, ApprovalRequest, ApprovalStatus};
+use syndic_api_schema::approval_request::{ApprovalPage, ApprovalRequest};
+use syndic_api_schema::families::approvals::ApprovalStatus;
 use syndic_api_schema::families::payout::stored::{StoredFilePage, StoredFileStatus, StoredLinePage, StoredLineStatus};
 use syndic_api_schema::payment_check::{KEY_CHECKS, RECENT_PAYMENTS_QUERY, RecentPaymentPage};
 use syndic_api_schema::payment_record::PaymentRecordKind;
