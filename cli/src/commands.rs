@@ -54,6 +54,7 @@ pub(crate) mod sealing_key;
 pub(crate) mod settlement;
 pub(crate) mod sign;
 pub(crate) mod split;
+pub(crate) mod staff;
 pub(crate) mod standby;
 pub(crate) mod standing_order;
 pub(crate) mod statement;
@@ -117,6 +118,9 @@ pub(crate) enum Command {
     /// Grant and revoke keys that may sign only some instructions, such as a till's
     #[command(subcommand)]
     RestrictedKey(restricted_key::RestrictedKeyCommand),
+    /// Enrol and remove the staff who use a bank's console
+    #[command(subcommand)]
+    Staff(staff::StaffCommand),
     /// Replace an account's lost keys, after a delay in which its holder can object
     #[command(subcommand)]
     KeyRecovery(key_recovery::KeyRecoveryCommand),
@@ -277,6 +281,7 @@ async fn run_command(global: &GlobalArguments, command: Command) -> Result<(), F
         Command::Keys(keys) => keys::run(global, &keys),
         Command::Profile(command) => profile::run(global, &command),
         Command::Found(command) => found::run(global, &command).await,
+        Command::Staff(command) => staff::run(global, &command).await,
         Command::RestrictedKey(command) => restricted_key::run(global, &command).await,
         Command::KeyRecovery(command) => key_recovery::run(global, &command).await,
         Command::Sign(command) => sign::run(global, &command),

@@ -15,7 +15,7 @@ const GROUPS: [(&str, &str); 8] = [
     ("Commerce", "request gift voucher offer auction"),
     ("Agreements and settlement", "escrow agreement contract attestation settlement interbank distribution"),
     ("Verify", "proof verify checkpoint audit notarise block watch"),
-    ("Govern", "institution proposal validators candidates delegate evidence"),
+    ("Govern", "institution staff proposal validators candidates delegate evidence"),
     ("Run a network", "status testnet found genesis recovery bench completions"),
 ];
 

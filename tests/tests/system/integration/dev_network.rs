@@ -85,6 +85,7 @@ async fn a_test_network_pays_proves_injects_faults_runs_due_work_and_continues_a
     let foreign = "curl -s -X POST -H 'Origin: https://example.com' $SYNDIC_NODE/dev/blocks/pause";
     assert_eq!(scene.run(foreign).done().json()["status"], 403);
 
+    staff_are_enrolled_demoted_and_removed(&scene);
     faults_lose_and_refuse_requests(&scene).await;
     streams_are_cut(&scene).await;
     the_clock_makes_work_due(&scene).await;
@@ -99,6 +100,24 @@ async fn a_test_network_pays_proves_injects_faults_runs_due_work_and_continues_a
     scene.network.client().submit(&scene.payment(&alice).await, PATIENCE).await.unwrap();
     assert_eq!(scene.available(&alice), FUNDS - 1251);
     scene.run(&format!("{prove} && syndic audit")).done();
+}
+
+fn staff_are_enrolled_demoted_and_removed(scene: &Scene) {
+    let operator = text(&scene.network.description()["institutions"]["AB"], "key_file");
+    let staff = |arguments: &str| {
+        scene.run(&format!("syndic staff {arguments} --key {operator}")).done();
+        let cash = text(&scene.get("/v1/bank"), "cash_account");
+        let of_bank = scene.run("syndic staff list AB --json").done().json();
+        [of_bank, scene.get(&format!("/v1/restricted-keys?owner={cash}"))]
+            .map(|page| page["keys"][0]["all_permissions"].clone())
+    };
+    scene.run("syndic keys new --out staff.key").done();
+    let (add, officer) =
+        ("add AB staff.key --role officer", [json!(["teller", "officer"]), json!(["read", "officer"])]);
+    assert_eq!(staff(add), officer);
+    assert_eq!(staff("add AB staff.key"), [json!(["teller"]), Value::Null]);
+    assert_eq!(staff(add), officer);
+    assert_eq!(staff("remove AB staff.key"), [Value::Null, Value::Null]);
 }
 
 async fn faults_lose_and_refuse_requests(scene: &Scene) {

@@ -1,0 +1,225 @@
+//! `syndic staff`: the keys with which a bank's tellers and officers use its console.
+//!
+//! A staff key is a restricted key of the institution. An officer's is also one of the bank's cash account.
+
+use crate::context::{AssetBook, GlobalArguments};
+use crate::signing::key_file;
+use crate::submission::acting::{SigningArguments, act, parse, with_reference};
+use crate::terminal::display_names::normalised;
+use crate::terminal::failure::Failure;
+use crate::terminal::showing::{key_text, table, text};
+use clap::{Args, Subcommand, ValueEnum};
+use std::path::PathBuf;
+use syndic_client::api::account::{Account, WeightedKey};
+use syndic_client::api::bank::cash_account;
+use syndic_client::api::families::restricted_key::{
+    KeyLabelText, KeyPermission, KeyTerms, RESTRICTED_KEYS, RestrictedKey, RestrictedKeyPage, RestrictedKeysQuery,
+};
+use syndic_client::api::number::Whole;
+use syndic_client::client::Client;
+use syndic_client::time_text::{duration, utc};
+use syndic_types::account::{self, KeySet};
+use syndic_types::codec::List;
+use syndic_types::families::restricted_key::{self, Key};
+use syndic_types::institution::InstitutionCode;
+use syndic_types::instruction::{Actor, Instruction};
+use syndic_types::numbers::Timestamp;
+use syndic_types::signature::PublicKey;
+
+/// Enrol and remove the staff who use a bank's console
+#[derive(Debug, Subcommand)]
+pub(crate) enum StaffCommand {
+    /// Enrol a key, or change its role or expiry; the operator signs. Opens the bank's cash account if it is missing
+    Add(Add),
+    /// Revoke a staff key at once; the operator signs
+    Remove {
+        #[command(flatten)]
+        member: Member,
+        #[command(flatten)]
+        signing: SigningArguments,
+    },
+    /// List a bank's staff keys
+    List {
+        /// Institution code
+        institution: InstitutionCode,
+    },
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct Member {
+    /// Institution code
+    institution: InstitutionCode,
+    /// The public key that the console shows, or a key file
+    #[arg(value_name = "STAFF_KEY")]
+    staff_key: PathBuf,
+}
+
+/// Enrol a key, or change its role or expiry; the operator signs. Opens the bank's cash account if it is missing
+#[derive(Debug, Args)]
+pub(crate) struct Add {
+    #[command(flatten)]
+    member: Member,
+    /// What the key may do. Give each person only one key: two officers' keys together can move the bank's money
+    #[arg(long, value_enum, default_value_t = Role::Teller)]
+    role: Role,
+    /// A name for the key, such as 'Officer 1'. Every member can read it, so do not use a personal name
+    #[arg(long, alias = "name")]
+    label: Option<String>,
+    /// How long the key is valid, such as 12h or 90d
+    #[arg(long = "for", default_value = "90d", value_name = "TIME", value_parser = duration)]
+    lasts: u64,
+    #[command(flatten)]
+    signing: SigningArguments,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
+enum Role {
+    /// Open and freeze accounts, and approve shops
+    Teller,
+    /// Also, with a second officer: unfreeze and recover accounts, take in and pay out cash, and vote
+    Officer,
+}
+
+pub(crate) async fn run(global: &GlobalArguments, command: &StaffCommand) -> Result<(), Failure> {
+    let client = global.client()?;
+    let book = AssetBook::load(&client).await?;
+    match command {
+        StaffCommand::Add(add) => {
+            let signing = with_reference(&client, &add.signing).await?;
+            let instructions = enrolment(&client, add, signing.begun().saturating_add(add.lasts)).await?;
+            act(global, &client, &signing, &book, instructions).await
+        }
+        StaffCommand::Remove { member, signing } => {
+            let instructions = removal(&client, member).await?;
+            act(global, &client, signing, &book, instructions).await
+        }
+        StaffCommand::List { institution } => list(global, &client, *institution).await,
+    }
+}
+
+async fn enrolment(client: &Client, add: &Add, until: Timestamp) -> Result<Vec<Instruction>, Failure> {
+    let (code, key) = (add.member.institution, key_file::public_key(&add.member.staff_key)?);
+    let (bank, cash) = (Key { owner: Actor::Institution(code), key }, cash_key(code, key));
+    if granted(client, bank).await?.is_some_and(|known| role_of(&known).is_none()) {
+        return Err(Failure::usage(format!(
+            "{key} is a restricted key of {code} for another purpose; nothing was sent"
+        ))
+        .hint("enrol the key that the console shows"));
+    }
+    let label = match &add.label {
+        Some(label) => Some(KeyLabelText(parse("--label", &normalised("--label", label)?)?)),
+        None => None,
+    };
+    let grant = |key: Key, permissions: Vec<KeyPermission>| -> Result<Instruction, Failure> {
+        let (until, label) = (Whole(until.get()), label.clone());
+        let terms = KeyTerms { permissions, daily_limits: Vec::new(), asset_prefix: None, until, label };
+        Ok(restricted_key::Instruction::Grant(key, terms.read().map_err(Failure::usage)?).into())
+    };
+    let opening = cash_account_opening(client, code).await?;
+    let has_cash_key = opening.is_none() && granted(client, cash).await?.is_some();
+    let mut instructions = Vec::from_iter(opening);
+    match add.role {
+        Role::Teller => {
+            instructions.push(grant(bank, vec![KeyPermission::Teller])?);
+            if has_cash_key {
+                instructions.push(restricted_key::Instruction::Revoke(cash).into());
+            }
+        }
+        Role::Officer => {
+            instructions.push(grant(bank, vec![KeyPermission::Teller, KeyPermission::Officer])?);
+            instructions.push(grant(cash, vec![KeyPermission::Read, KeyPermission::Officer])?);
+        }
+    }
+    Ok(instructions)
+}
+
+/// None if the cash account is open. Customers pay into it, so it must have exactly the operator's keys.
+async fn cash_account_opening(client: &Client, code: InstitutionCode) -> Result<Option<Instruction>, Failure> {
+    let all = client.institutions().await?.institutions;
+    let bank = all.iter().find(|each| each.code == code.as_str());
+    let bank = bank.ok_or_else(|| Failure::usage(format!("there is no institution {code}")))?;
+    let account = cash_account(code);
+    match find_cash_account(client, code).await? {
+        None => {
+            let keys = key_set(&bank.operator_keys, bank.threshold)?;
+            Ok(Some(Instruction::AccountOpen { account, keys, label: parse("label", "Cash")? }))
+        }
+        Some(found) if found.keys == bank.operator_keys && found.threshold == bank.threshold => Ok(None),
+        Some(_) => {
+            let message =
+                format!("the cash account {account} does not have the operator keys of {code}; nothing was sent");
+            Err(Failure::usage(message)
+                .hint("give it those keys with `syndic account set-keys`, or else with `syndic key-recovery start`"))
+        }
+    }
+}
+
+async fn removal(client: &Client, member: &Member) -> Result<Vec<Instruction>, Failure> {
+    let (code, key) = (member.institution, key_file::public_key(&member.staff_key)?);
+    let mut keys = vec![Key { owner: Actor::Institution(code), key }];
+    if find_cash_account(client, code).await?.is_some() {
+        keys.push(cash_key(code, key));
+    }
+    let mut instructions: Vec<Instruction> = Vec::new();
+    for each in keys {
+        if granted(client, each).await?.is_some_and(|known| role_of(&known).is_some()) {
+            instructions.push(restricted_key::Instruction::Revoke(each).into());
+        }
+    }
+    if instructions.is_empty() {
+        return Err(Failure::usage(format!("{key} is not a valid staff key of {code}; nothing was sent")));
+    }
+    Ok(instructions)
+}
+
+async fn list(global: &GlobalArguments, client: &Client, code: InstitutionCode) -> Result<(), Failure> {
+    let mut keys = keys_of(client, Actor::Institution(code)).await?;
+    keys.retain(|key| role_of(key).is_some());
+    let mut rows = table(["key", "label", "role", "expires"]);
+    for key in &keys {
+        rows.add_row([
+            key_text(&key.key.0.to_string()),
+            key.terms.label.as_ref().map(|label| label.0.to_string()).unwrap_or_default(),
+            if role_of(key) == Some(Role::Officer) { "officer" } else { "teller" }.to_owned(),
+            utc(Timestamp::new(key.terms.until.0)),
+        ]);
+    }
+    let shown = if keys.is_empty() { format!("{code} has no staff keys") } else { text(&rows) };
+    global.answer(&RestrictedKeyPage { keys, next: None }, || shown);
+    Ok(())
+}
+
+fn cash_key(code: InstitutionCode, key: PublicKey) -> Key {
+    Key { owner: Actor::Account(cash_account(code)), key }
+}
+
+fn role_of(key: &RestrictedKey) -> Option<Role> {
+    let has = |permission: KeyPermission| key.terms.permissions.contains(&permission);
+    if has(KeyPermission::Officer) { Some(Role::Officer) } else { has(KeyPermission::Teller).then_some(Role::Teller) }
+}
+
+async fn find_cash_account(client: &Client, code: InstitutionCode) -> Result<Option<Account>, Failure> {
+    match client.account(&cash_account(code).to_string()).await {
+        Err(error) if error.problem().is_some_and(|problem| problem.status == 404) => Ok(None),
+        other => Ok(Some(other?)),
+    }
+}
+
+async fn keys_of(client: &Client, owner: Actor) -> Result<Vec<RestrictedKey>, Failure> {
+    let query = RestrictedKeysQuery { owner: owner.into(), after: None };
+    let page: RestrictedKeyPage = client.pages(RESTRICTED_KEYS, &query).all().await?;
+    Ok(page.keys)
+}
+
+async fn granted(client: &Client, Key { owner, key }: Key) -> Result<Option<RestrictedKey>, Failure> {
+    Ok(keys_of(client, owner).await?.into_iter().find(|each| each.key.0 == key))
+}
+
+fn key_set(keys: &[WeightedKey], threshold: u32) -> Result<KeySet, Failure> {
+    let mut read = Vec::new();
+    for each in keys {
+        read.push(account::WeightedKey { key: parse("operator key", &each.key)?, weight: each.weight });
+    }
+    let keys = List::try_from(read).map_err(|reason| Failure::usage(format!("operator keys: {reason}")))?;
+    Ok(KeySet { threshold, keys })
+}
