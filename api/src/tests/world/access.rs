@@ -1,6 +1,7 @@
 //! The protected API and the public listener, without their TLS: the system tests have that.
 
 mod back_office;
+mod bank;
 mod coverage;
 mod gateway;
 mod grpc;
@@ -169,7 +170,8 @@ fn all_routes() -> BTreeSet<String> {
 }
 
 // Written out here, and not taken from the route table: a new route fails these tests until somebody decides where it belongs.
-const SUBMITTING: &str = "/v1/transactions /v1/transactions/batch /v1/transactions/prepare /v1/payees";
+const SUBMITTING: &str =
+    "/v1/transactions /v1/transactions/batch /v1/transactions/prepare /v1/payees /v1/bank-requests";
 const MONITORING: &str = "/metrics /health/live /health/ready /health/serving";
 const OUTBOUND: &str = "/v1/outbound/{payment} /v1/outbound/{payment}/proof";
 const OF_AN_ACCOUNT: &str = "/v1/accounts/{account} /v1/accounts/{account}/balances /v1/accounts/{account}/history \
@@ -177,18 +179,19 @@ const OF_AN_ACCOUNT: &str = "/v1/accounts/{account} /v1/accounts/{account}/balan
     /v1/requests /v1/holds/lookup /v1/events /v1/bookings /v1/aliases /v1/payouts /v1/standing-orders \
     /v1/agreements /v1/contracts /v1/contracts/records /v1/holders /v1/kyc /v1/mandates /v1/redemptions \
     /v1/campaigns /v1/reservations /v1/payments /v1/claims /v1/consents /v1/reserved-units \
-    /v1/payment-checks/order /v1/payment-checks/recent /v1/approvals /v1/approval /v1/stored-files /v1/stored-files/lines";
+    /v1/payment-checks/order /v1/payment-checks/recent /v1/approvals /v1/approval /v1/stored-files /v1/stored-files/lines \
+    /v1/bank-requests /v1/holds /v1/payment-checks/run /v1/returned-payments";
 const PUBLIC: &str = "/v1/status /v1/transactions /v1/transactions/prepare /v1/transactions/{transaction} /v1/assets \
     /v1/assets/{asset} /v1/proofs/steps /v1/gifts/{gift} /v1/offers /v1/offers/{offer} /v1/vouchers /v1/vouchers/{asset} \
     /v1/requests/{request} /v1/shown/{code} /v1/auctions /v1/auctions/{auction} /v1/sealing-keys /v1/wallets/{key} \
-    /openapi.json /v1/gateway";
+    /openapi.json /v1/gateway /v1/bank /v1/bank-requests/{request} /v1/shops /v1/distributions";
 const FOR_ANY_CREDENTIAL: &str = "/v1/accounts /v1/blocks /v1/blocks/{height} /v1/election /v1/institutions /v1/orders/query \
     /v1/parameters /v1/proofs/receipt /v1/proposals /v1/proposals/trial /v1/proposals/{proposal} /v1/records \
     /v1/transactions/batch /v1/transactions/query /v1/validators /v1/accounts/query /v1/aliases/query \
     /v1/collections/query /v1/proofs/transactions /v1/proofs/line /v1/attestations /v1/contracts/modules /v1/settlement \
-    /v1/settlement/obligations /v1/settlement/reports /v1/settlement/tariffs /v1/quotes /v1/distributions \
+    /v1/settlement/obligations /v1/settlement/reports /v1/settlement/tariffs /v1/quotes /v1/bank/alerts \
     /v1/assets/{asset}/holders /v1/distributions/funding /v1/attesters /v1/successors /v1/standbys /v1/quote-status \
-    /v1/payment-checks/keys /v1/payment-checks/run /v1/payment-checks/recent/query /v1/payment-checks/payers \
+    /v1/payment-checks/keys /v1/payment-checks/recent/query /v1/payment-checks/payers \
     /v1/history /v1/names/check /v1/names/query /v1/payment-statuses /v1/open-items /v1/agreements/awards /v1/node \
     /v1/interbank/channels /v1/interbank/bundles";
 
@@ -257,7 +260,7 @@ async fn a_visitor_gets_only_the_public_routes_whatever_token_it_has() {
         );
         assert_eq!(
             routes_with(&doors.public, &authorization, account(2), &[401]).await,
-            set(&[OF_AN_ACCOUNT, OUTBOUND, "/v1/proofs/receipt /v1/payees"])
+            set(&[OF_AN_ACCOUNT, OUTBOUND, "/v1/proofs/receipt /v1/payees /v1/aliases/query"])
         );
     }
     let status: Status = serde_json::from_str(&ask(&doors.public, "", routes::STATUS, None).await.1).unwrap();

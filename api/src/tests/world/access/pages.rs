@@ -26,15 +26,31 @@ async fn a_page_needs_no_credential_is_compressed_and_is_found_as_a_chat_spells_
     }
 }
 
+#[tokio::test]
+async fn a_link_with_an_encoded_hash_sign_is_repaired() {
+    let (doors, secret) = (Doors::new("").await, "5e".repeat(32));
+    for (path, target) in [
+        (format!("/gift%23{secret}"), Some(format!("gift#{secret}"))),
+        (format!("/Gift/%23{secret}"), Some(format!("../gift#{secret}"))),
+        (format!("/gift?l=zh%23{secret}"), Some(format!("gift?l=zh#{secret}"))),
+        ("/wallet%23pay%3Dab%3A0".to_owned(), Some("wallet#pay=ab:0".to_owned())),
+        ("/gift?from=%23chat".to_owned(), None),
+        ("/v1/status%23x".to_owned(), None),
+    ] {
+        let answer = open(&doors.public, &path, &[], None).await;
+        assert_eq!(answer.headers().get("location").map(|found| found.to_str().unwrap()), target.as_deref(), "{path}");
+    }
+}
+
 /// Applies instructions that the keys with these seeds sign.
-async fn apply(world: &mut World, seeds: &[u8], instructions: Vec<Instruction>) {
+pub(super) async fn apply(world: &mut World, seeds: &[u8], instructions: Vec<Instruction>) {
     let keys: Vec<_> = seeds.iter().copied().map(key).collect();
     let (signers, instructions) = (signers_of(&keys), List::try_from(instructions).unwrap());
     world.submit_directly(Transaction { signers, instructions, ..world.pay(1, None).content }.sign(&keys)).await;
     world.step();
 }
 
-const OPERATOR: u8 = 100 + b'A';
+pub(super) const OPERATOR: u8 = 100 + b'A';
 
 #[tokio::test]
 async fn a_wallet_is_found_by_its_key_and_an_open_gift_by_its_sender() {
@@ -63,6 +79,15 @@ async fn a_wallet_is_found_by_its_key_and_an_open_gift_by_its_sender() {
     let resume = campaign::Instruction::Resume { by: account(1), asset }.into();
     let last = Instruction::GiftClaim { gift: link, to: Receiver::Account(account(2)) };
     apply(&mut world, &[9, 20, 21], vec![label, resume, last]).await;
+    let digits = link.to_string().replace("ed25519:", "");
+    for (query, title) in [
+        (format!("g={digits}"), "A red packet for you"),
+        (format!("g={digits}&l=zh&from=chat"), "送你一个红包"),
+        (format!("g={}", &digits[2..]), "A gift for you"),
+    ] {
+        let (_, page) = world.get_text(&format!("/gift?{query}")).await;
+        assert!(page.contains(&format!("<title>{title}</title>")) && !page.contains("holder 1"), "{page}");
+    }
     let claimed = world.get::<Value>(&format!("/v1/gifts/{link}")).await["claimed"].take();
     assert_eq!(
         [&claimed[0]["label"], &claimed[1]["label"]],
@@ -74,7 +99,7 @@ async fn a_wallet_is_found_by_its_key_and_an_open_gift_by_its_sender() {
 
 #[tokio::test]
 async fn redemptions_are_listed_for_the_shop_and_the_fund_but_not_for_the_customer() {
-    let Doors { mut world, .. } = Doors::new("").await;
+    let Doors { mut world, public, .. } = Doors::new("").await;
     let (asset, until, [fund, partner, customer]) =
         ("TEA".parse().unwrap(), clock::now().saturating_add(600_000), [1, 2, 3].map(account));
     let terms = VoucherTerms {
@@ -128,6 +153,15 @@ async fn redemptions_are_listed_for_the_shop_and_the_fund_but_not_for_the_custom
     assert_eq!(sales(fund, &format!("&from={until}")).await, "");
     assert_eq!([sales(partner, "").await, sales(customer, "").await], ["b redeemed", ""]);
     assert_eq!(world.get::<Value>("/v1/vouchers/TEA").await["shops"][1]["label"], "holder 2");
+
+    assert_eq!(world.get::<Value>("/v1/vouchers/TEA").await["redeemed"], "2");
+    for path in ["/v1/vouchers/TEA", "/v1/vouchers"] {
+        let (_, text) = ask(&public, "", path, None).await;
+        assert!(
+            text.contains(r#""redeemed":"0","paid":"0""#) && text.contains(r#""are_totals_hidden":true"#),
+            "{text}"
+        );
+    }
 }
 
 #[tokio::test]
