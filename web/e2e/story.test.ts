@@ -35,7 +35,8 @@ const ENGLISH = {
   scan: 'Scan with camera',
   accepted: 'Accepted',
   saved: 'You saved €5.00',
-  closeSale: 'Finish: paid by cash or card',
+  closeSale: 'Paid in cash',
+  nextSale: 'Next sale',
   refused: 'Refused',
   reused: 'Already used',
   newSale: 'Start a new sale',
@@ -75,10 +76,11 @@ const CHINESE: typeof ENGLISH = {
   present: '立即使用',
   code: '券码',
   total: '消费金额',
-  scan: '扫码核销',
+  scan: '扫一扫',
   accepted: '核销成功',
   saved: '已优惠 €5.00',
-  closeSale: '已收现金或刷卡，结单',
+  closeSale: '现金收款',
+  nextSale: '下一单',
   refused: '核销失败',
   reused: '该券已核销',
   newSale: '开始下一单',
@@ -156,6 +158,7 @@ async function playStory(open: Open, words: typeof ENGLISH, options: OpenOptions
   const { holder, asset, paid, spend } = redemptions[0] ?? assert.fail('the ledger has no redemption');
   assert.deepEqual([paid, spend, await balanceOf(holder, asset)], ['500', '1280', 0n]);
   await press(till.page, words.closeSale);
+  await press(till.page, words.nextSale);
   await enterCode(till.page, shortCode, '9');
   await shows(till.page, words.refused, words.reused, sale);
   await check(till.page, 'reused');

@@ -117,7 +117,7 @@ browserTest(
     await shows(other.page, 'No sale has this number');
     await fill(other.page, 'Sale number', ` ${sale.toLowerCase()} `);
     await press(other.page, 'Find the sale');
-    await shows(other.page, 'Birthday card', 'Paid by QR code');
+    await shows(other.page, 'Birthday card', 'Wallet', 'may not refund wallet payments');
     await review(other.page, 'till-return');
     await other.page.getByRole('listitem').filter({ hasText: 'Coffee voucher' }).getByRole('button').click();
     await review(other.page, 'till-return-confirmation');
@@ -139,7 +139,7 @@ browserTest(
     assert.equal(await balanceOf(customer.account, asset), 5n);
 
     await press(page, 'Today');
-    await shows(page, 'Voucher discounts €3.00 1 voucher', 'Paid by QR code €12.00 1 payment', 'returned €5.00');
+    await shows(page, 'Voucher discounts €3.00 1 voucher', 'Wallet payments €12.00 1 payment', 'returned €5.00');
     await review(page, 'till-today');
   },
 );
@@ -168,13 +168,13 @@ browserTest('a lost answer and a reload lose nothing and redeem nothing twice', 
   assert.equal(await balanceOf(shop.account), 500n);
 
   // The Enter of a scan does not press a button of the result, and the scan is not added to this sale unasked.
-  await button(page, 'Finish: paid by cash or card').focus();
+  await button(page, 'Paid in cash').focus();
   await page.keyboard.type(code.hex);
   await page.keyboard.press('Enter');
   await eventually(async () => assert.equal(await page.locator('[name=code]').inputValue(), code.hex));
   await press(page, 'Charge €3.00 by QR code');
   await press(page, 'Cancel the payment code');
-  await shows(page, 'Finish: paid by cash or card');
+  await shows(page, 'Paid in cash');
   assert.deepEqual((await api.get('/v1/requests', { query: { account: shop.account } })).requests, []);
 });
 
@@ -220,7 +220,13 @@ browserTest('explains each refusal in Chinese, and keeps marked-up names as text
   await review(page, 'till-sale-number');
   await enterCode(page, own.shortCode, '30');
   await shows(page, '核销成功', name, '还需支付 €25.00');
-  await press(page, '已收现金或刷卡，结单');
+  await press(page, '现金收款');
+  await shows(page, '收款成功 €25.00');
+  await press(page, '小票');
+  await shows(page, name, '现金 €25.00');
+  await review(page, 'till-receipt-long-name');
+  await press(page, '关闭');
+  await press(page, '下一单');
   await press(page, '修改');
   await fill(page, '销售单号', '小票/17');
   await enterCode(page, unfunded.shortCode, '30');

@@ -50,7 +50,8 @@ const CONFIRM_WITHIN = 3 * 60 * 1000;
 const loadRequest = (request: string) => ledger.get('/v1/requests/{request}', { path: { request } });
 
 function requestFor(till: Till, sale: Sale, holder: CodeHolder | undefined): Instruction {
-  const terms = { type: 'RequestCreate', to: till.account, asset: sale.unit.asset, amount: dueOf(sale), times: 1 } as const;
+  const { asset } = sale.unit;
+  const terms = { type: 'RequestCreate', to: till.account, asset, amount: dueOf(sale), times: 1 } as const;
   if (!holder) return { ...terms, reference: sale.number, note: '', until: BigInt(ledgerNow() + VALID_FOR) };
   const until = BigInt(ledgerNow() + CONFIRM_WITHIN);
   return { ...terms, from: holder.account, reference: holder.reference, note: sale.number, until };

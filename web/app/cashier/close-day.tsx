@@ -5,7 +5,16 @@ import { useAction, useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { Button, ErrorNotice, Facts, Field, Form, Loaded, Notice, Sheet } from '../shared/ui/index.ts';
 import { closeSlip, exportClose, periodSection, signedMoney, tillSections, unitsOf } from './day-report.ts';
-import { type CashCount, type Close, expectedCash, isCash, loadCloses, loadUnclosed, saveClose, totalsOf } from './day.ts';
+import {
+  type CashCount,
+  type Close,
+  expectedCash,
+  isCash,
+  loadCloses,
+  loadUnclosed,
+  saveClose,
+  totalsOf,
+} from './day.ts';
 import { recordIfPaid } from './journal.ts';
 import { Paper, PrintablePaper } from './paper.tsx';
 import { isStarted, loadSale } from './sale.ts';
@@ -79,7 +88,8 @@ function CountForm({ till, draft: { last, close, units }, onClosed }: CountFormP
   const amountOf = (name: 'float' | 'counted', unit: Unit) => parseAmount(textOf(name, unit), unit.decimals);
   const cash = units.flatMap((unit): CashCount[] => {
     const [float, counted] = [amountOf('float', unit), amountOf('counted', unit)];
-    return float === undefined || counted === undefined ? [] : [{ unit, float: String(float), counted: String(counted) }];
+    if (float === undefined || counted === undefined) return [];
+    return [{ unit, float: String(float), counted: String(counted) }];
   });
   const confirm = useAction(async () => {
     setTried(true);
@@ -132,7 +142,11 @@ export function CloseDaySheet({ till, onClosed, onClose }: Omit<CountFormProps, 
     <Sheet title={t.title} onClose={onClose}>
       <Loaded of={loaded}>
         {(draft) =>
-          draft ? <CountForm till={till} draft={draft} onClosed={onClosed} /> : <Notice tone="warning">{t.openSale}</Notice>
+          draft ? (
+            <CountForm till={till} draft={draft} onClosed={onClosed} />
+          ) : (
+            <Notice tone="warning">{t.openSale}</Notice>
+          )
         }
       </Loaded>
     </Sheet>

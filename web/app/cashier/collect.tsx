@@ -9,7 +9,7 @@ import { type PaymentCode, payWithCode, readPaymentCode } from '../shared/paymen
 import { signerOf } from '../shared/secrets.ts';
 import { Button, ErrorNotice, Facts, ResultScreen, Text } from '../shared/ui/index.ts';
 import { Lines } from './lines.tsx';
-import { atBill, atStep, type CollectingStep, type Decline, dueOf, type Sale } from './sale.ts';
+import { atBill, atStep, type CollectingStep, type Decline, dueOf, loadSale, type Sale } from './sale.ts';
 import type { Till } from './session.ts';
 import { withWalletPayment } from './standing.ts';
 import { isReceived, loadBookings, saleNumberOf } from './takings.ts';
@@ -90,6 +90,8 @@ async function afterOutcome(till: Till, sale: Sale, code: PaymentCode, outcome: 
 
 export function Collecting({ till, sale, advance, step }: SaleProps & { step: CollectingStep }) {
   const work = useLoad(async () => {
+    // Another tab may have seen this code declined, and the customer may since have paid in another way.
+    if ((await loadSale(till.account))?.revision !== sale.revision) return advance(sale);
     const code = readPaymentCode(step.code, await chainId());
     const id = `charge:${code.reference}:${step.attempt}`;
     const payment = { to: till.account, asset: sale.unit.asset, amount: dueOf(sale), remittance: sale.number };

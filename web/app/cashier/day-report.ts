@@ -75,7 +75,6 @@ export const unitsOf = (totals: { unit: Unit }[]): Unit[] => [
 
 const signed = ({ kind, amount }: Total): bigint => (signOf(kind) < 0n ? -BigInt(amount) : BigInt(amount));
 
-/** A refund has the same minus sign as a discount on the bill. */
 export const signedMoney = (amount: bigint, unit: Unit): string =>
   amount < 0n ? `−${money(-amount, unit)}` : money(amount, unit);
 
@@ -144,7 +143,7 @@ export function exportClose(close: Close): void {
     asset,
   ];
   const rows = [
-    ...close.totals.map((total) => row(total.tag, kindNames[total.kind], String(total.count), signed(total), total.unit)),
+    ...close.totals.map((each) => row(each.tag, kindNames[each.kind], String(each.count), signed(each), each.unit)),
     ...drawerLines(close).map(({ label, amount, unit }) => row(close.tag, label, '', amount, unit)),
   ];
   download(`day-${until.slice(0, 10)}-${close.tag}.csv`, csv([t.columns, ...rows]), 'text/csv');

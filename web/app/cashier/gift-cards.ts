@@ -47,7 +47,7 @@ export function newCard(till: Till, { asset, name }: CardOffer, amount: bigint):
   return { asset, name, amount: String(amount), nonce, gift: publicKeyOf(till.cardSecret(nonce)) };
 }
 
-/** Reserves the card for as long as the ledger allows. The ledger accepts a gift's key once, so this can be repeated. */
+/** Reserves the card for as long as the ledger allows. A gift's key serves once, so this can be repeated. */
 export async function issueCard(till: Till, card: SoldCard): Promise<void> {
   const { asset, gift: key } = card;
   const { terms } = await ledger.get('/v1/vouchers/{asset}', { path: { asset } });

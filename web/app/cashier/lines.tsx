@@ -21,7 +21,8 @@ const t = defineMessages(
     edit: 'Discounts depend on the total. These vouchers go back to the customer now, who can show them again.',
     confirm: 'Remove',
     confirmEdit: 'Give back and edit',
-    notAllowed: 'This till may not give vouchers back. Return the voucher at a till with returns; this bill then follows.',
+    notAllowed:
+      'This till may not give vouchers back. Return the voucher at a till with returns; this bill then follows.',
   },
   {
     due: '还需支付',
@@ -44,8 +45,15 @@ export interface Removal {
   cards: SoldCard[];
 }
 
-function Line(props: { name: string; value: string; action?: string; icon?: 'edit'; onAction?: () => void }) {
-  const { name, value, action = t.remove(name), icon = 'trash', onAction } = props;
+interface LineProps {
+  name: string;
+  value: string;
+  action?: string;
+  icon?: 'edit' | 'trash';
+  onAction?: () => void;
+}
+
+function Line({ name, value, action = t.remove(name), icon = 'trash', onAction }: LineProps) {
   return (
     <div>
       <dt>
@@ -108,7 +116,12 @@ export function Lines({ sale, isTotalEditable, onRemove }: LinesProps) {
   );
 }
 
-export function RemoveSheet({ till, sale, advance, removal, onClose }: SaleProps & RemoveProps) {
+interface RemoveProps extends SaleProps {
+  removal: Removal;
+  onClose: () => void;
+}
+
+export function RemoveSheet({ till, sale, advance, removal, onClose }: RemoveProps) {
   const { reason, vouchers, cards } = removal;
   const confirm = useAction(async () => {
     const codes = vouchers.map(({ code }) => code);
@@ -147,9 +160,4 @@ export function RemoveSheet({ till, sale, advance, removal, onClose }: SaleProps
       <p>{t[reason]}</p>
     </ConfirmSheet>
   );
-}
-
-interface RemoveProps {
-  removal: Removal;
-  onClose: () => void;
 }

@@ -13,7 +13,7 @@ const t = defineMessages(
   {
     title: 'Pair this till',
     how: 'In the merchant desk, open “Tills and staff” and add a till. Then scan its QR code, or open its link here.',
-    safe: 'A till cannot spend the shop’s money. It refunds and sells gift cards only within the limits that you set.',
+    safe: 'A till cannot spend the shop’s money. It refunds and sells gift cards only within daily limits.',
     scan: 'Scan the pairing code',
     link: 'Pairing link',
     pair: 'Pair',

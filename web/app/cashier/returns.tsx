@@ -181,12 +181,13 @@ function SaleParts({ till, sale, onTask }: PartProps & { sale: FoundSale }) {
 
 function VoucherRow({ till, redemption, onTask }: PartProps & { redemption: Redemption }) {
   const { name, at, paid, unit, status, reversible_until: until } = redemption;
+  const choose = (): void => onTask({ kind: 'return', redemptions: [redemption] });
   return (
     <Row title={<Text>{name}</Text>} detail={dateTime(at)} value={`−${money(paid, unit)}`}>
       {status === 'reversed' && <Badge>{t.returned}</Badge>}
       {status === 'redeemed' && !isReturnable(redemption) && <Badge tone="warning">{t.tooLate(date(until))}</Badge>}
       {till.canReverse && isReturnable(redemption) && (
-        <Button kind="secondary" small icon="undo" onClick={() => onTask({ kind: 'return', redemptions: [redemption] })}>
+        <Button kind="secondary" small icon="undo" onClick={choose}>
           {t.returnOne}
         </Button>
       )}
@@ -275,7 +276,13 @@ function RecordActions({ till, record: { sale, voidedAt }, onTask }: PartProps &
   );
 }
 
-function ReturnVouchers({ till, redemptions, onClose }: { till: Till; redemptions: Redemption[]; onClose: () => void }) {
+interface ReturnProps {
+  till: Till;
+  redemptions: Redemption[];
+  onClose: () => void;
+}
+
+function ReturnVouchers({ till, redemptions, onClose }: ReturnProps) {
   const [reversed, setReversed] = useState<string[]>();
   const codes = redemptions.map(({ code }) => code);
   const confirm = useAction(async () => setReversed(await reverse(till, codes)));

@@ -145,7 +145,7 @@ type StoredSale = Omit<Sale, LaterField> & Partial<Pick<Sale, LaterField>>;
 function upgraded(stored: StoredSale): Sale {
   const sale: Sale = { id: stored.number, revision: 0, cards: [], payments: [], ...stored };
   if (stored.payments || stored.step.name !== 'paid') return sale;
-  const { payer, at } = stored.step as { payer?: string; at?: string };
+  const { payer, at }: { name: string; payer?: string; at?: string } = stored.step;
   return { ...sale, payments: [{ tender: 'wallet', amount: String(dueOf(sale)), at: Number(at), payer }] };
 }
 

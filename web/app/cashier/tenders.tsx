@@ -27,7 +27,7 @@ const t = defineMessages(
 export interface SaleProps {
   till: Till;
   sale: Sale;
-  /** Stores the sale, and then shows it. If another tab has taken a step meanwhile, it shows that tab's sale instead. */
+  /** Stores the sale, and then shows it. If another tab has taken a step meanwhile, that tab's sale is shown. */
   advance: (sale: Sale) => Promise<void>;
 }
 
@@ -54,6 +54,10 @@ export function Tenders({ till, sale, busy, onChoose }: TendersProps) {
       </Button>
     );
   }
+  // The second tap of a double tap on the previous screen must not mark the sale as paid.
+  const record = (tender: CounterTender, { detail }: MouseEvent): void => {
+    if (detail < 2) onChoose((each) => paidWith(each, tender));
+  };
   return (
     <>
       {till.canCharge && (
@@ -70,7 +74,7 @@ export function Tenders({ till, sale, busy, onChoose }: TendersProps) {
       {sale.unit.asset === sale.currency.asset && (
         <div class="till-pair">
           {(['cash', 'terminal'] as const).map((tender) => (
-            <Button key={tender} kind="secondary" busy={busy} onClick={() => onChoose((each) => paidWith(each, tender))}>
+            <Button key={tender} kind="secondary" busy={busy} onClick={(event) => record(tender, event)}>
               {t[tender]}
             </Button>
           ))}

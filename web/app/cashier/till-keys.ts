@@ -34,7 +34,8 @@ export function tillGrants(terms: TillTerms): Instruction[] {
   const shared = { owner, label, until };
   const grants = [grantRestrictedKey({ ...shared, key: publicKeyOf(seed), permissions, dailyLimits: refundLimits })];
   if (cardLimits.length > 0) {
-    grants.push(grantRestrictedKey({ ...shared, key: cardKeyOf(seed), permissions: ['Gift'], dailyLimits: cardLimits }));
+    const key = cardKeyOf(seed);
+    grants.push(grantRestrictedKey({ ...shared, key, permissions: ['Gift'], dailyLimits: cardLimits }));
   }
   return grants;
 }
@@ -54,5 +55,5 @@ export const isCardKey = ({ terms, all_permissions }: Key): boolean =>
 export const cardKeyFor = (till: Key, keys: Key[]): Key | undefined =>
   keys.find((key) => isCardKey(key) && key.terms.label === till.terms.label && key.terms.until === till.terms.until);
 
-/** Four characters of a till's public key. Its sale numbers contain them, so that any device can tell whose they are. */
+/** Four characters of a till's public key. Its sale numbers contain them, so any device can attribute a sale. */
 export const tagOf = (publicKey: string): string => publicKey.slice(-4).toUpperCase();

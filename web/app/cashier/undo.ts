@@ -24,12 +24,13 @@ const t = defineMessages(
   },
 );
 
+const REFUNDED_ELSEWHERE = ['return_repeated', 'return_sequence', 'return_exceeds_payment', 'already_returned'];
+
 function explained(error: unknown): unknown {
   const code = errorCode(error);
   if (code === 'short') return new UserError(t.short);
   if (code === 'key_daily_limit') return new UserError(t.limit);
-  const isRefunded = code === 'return_repeated' || code === 'already_returned' || code === 'return_exceeds_payment';
-  return isRefunded ? new UserError(t.refunded) : error;
+  return REFUNDED_ELSEWHERE.includes(code ?? '') ? new UserError(t.refunded) : error;
 }
 
 /** Reverses redemptions in one transaction. Returns those that this call reversed, and no other till or tab. */

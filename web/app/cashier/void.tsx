@@ -5,10 +5,10 @@ import { useAction, useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { isAt, otherBanks } from '../shared/other-banks.ts';
 import { SimilarPaymentError } from '../shared/similar.ts';
-import { Button, ErrorNotice, type Fact, Facts, Loaded, Notice, ResultScreen, Sheet, Text } from '../shared/ui/index.ts';
+import { Button, ErrorNotice, Facts, Loaded, Notice, ResultScreen, Sheet, Text } from '../shared/ui/index.ts';
 import { SimilarQuestion } from '../shared/ui/similar-question.tsx';
 import { loadRecord, newRecord } from './journal.ts';
-import type { Sale } from './sale.ts';
+import { newNonce, type Sale } from './sale.ts';
 import type { Till } from './session.ts';
 import { planVoid, type VoidPlan, voidSale } from './undo.ts';
 import { words } from './words.ts';
@@ -57,7 +57,7 @@ const t = defineMessages(
 
 function Effects({ plan }: { plan: VoidPlan }) {
   const { number, unit } = plan.record.sale;
-  const items: Fact[] = [
+  const items = [
     [words.sale, <Text key="sale">{number}</Text>],
     ...plan.vouchers.map(({ code, name }) => [t.voucher, <Text key={code}>{name}</Text>]),
     ...plan.cards.map(({ gift, amount }) => [t.card, <Text key={gift}>{money(amount, unit)}</Text>]),
@@ -79,7 +79,7 @@ function Effects({ plan }: { plan: VoidPlan }) {
 
 async function loadPlan(till: Till, sale: Sale): Promise<VoidPlan & { isOutbound: boolean }> {
   // An open sale goes on if the page closes before it is cleared, so its void must not take the place of its record.
-  const own = sale.step.name === 'paid' ? sale : { ...sale, id: `${sale.id}:void:${sale.revision}` };
+  const own = sale.step.name === 'paid' ? sale : { ...sale, id: `${sale.id}:void:${newNonce()}` };
   const plan = await planVoid(till, (await loadRecord(till.account, own)) ?? newRecord(own));
   const payers = plan.refunds.map(({ payment }) => payment.counterparty ?? till.account);
   const banks = await otherBanks(till.client, till.account, payers);

@@ -1,0 +1,250 @@
+// Payment codes, corrections, gift cards and the day's close at the till.
+import assert from 'node:assert/strict';
+import { generateSigner, type Instruction, toHex } from '@syndic/sdk';
+import type { Page } from 'playwright-core';
+import { cardSeedOf, tillGrants } from '../app/cashier/till-keys.ts';
+import { readGiftLink } from '../app/shared/links.ts';
+import { derivePaymentCode, grantPaymentCode, revokePaymentCode } from '../app/shared/payment-code.ts';
+import { signerOf } from '../app/shared/secrets.ts';
+import {
+  api,
+  balanceOf,
+  browserTest,
+  eventually,
+  type Holder,
+  network,
+  newAccount,
+  newMerchant,
+  newVoucher,
+  present,
+  readQr,
+  send,
+  transfer,
+} from './harness/index.ts';
+import { button, enterCode, fill, press, review, shows, SUBMISSIONS } from './shop-steps.ts';
+
+const REFUND_LIMIT = 5000n;
+
+/** A shop with a gift card, a till that may refund and sell that card, and a customer with 100.00 EUR. */
+async function setUp() {
+  const [shop, customer, key] = await Promise.all([newMerchant(), newAccount({ funds: 10_000n }), generateSigner()]);
+  const card = await newVoucher(shop, { name: 'Birthday card', storedBalance: true });
+  const grants = tillGrants({
+    owner: shop.account,
+    seed: key.seed,
+    label: 'Front counter',
+    until: BigInt(Date.now() + 30 * 86_400_000),
+    canReturn: true,
+    refundLimits: [{ asset: network.currency, amount: REFUND_LIMIT }],
+    cardLimits: [{ asset: card, amount: 10_000n }],
+  });
+  await send(grants, [shop.signer]);
+  return { shop, customer, card, key, link: `cashier#pair=${shop.account}.${toHex(key.seed)}` };
+}
+
+/** Payment codes with a limit of 30.00 EUR, as a wallet makes them. */
+async function paymentCodes({ seed, account, signer }: Holder) {
+  const until = Date.now() + 600_000;
+  const code = (index: number) => derivePaymentCode(seed, account, until + index, network.chain);
+  const codes = [code(0), code(1)] as const;
+  const terms = { asset: network.currency, limit: 3000n, until };
+  await send(
+    codes.map((each) => grantPaymentCode(each, terms)),
+    [signer],
+  );
+  return codes;
+}
+
+const saleNumber = (page: Page): Promise<string> => page.locator('.sale-number').innerText();
+
+async function findSale(page: Page, number: string): Promise<void> {
+  await press(page, 'Returns');
+  await fill(page, 'Sale number', number);
+  await press(page, 'Find the sale');
+}
+
+browserTest('a payment code pays once, needs a confirmation above its limit, and is refunded', async ({ open }) => {
+  const { shop, customer, link } = await setUp();
+  const [[small, large], till] = await Promise.all([paymentCodes(customer), open(link)]);
+  const { page } = till;
+
+  // The answer is lost and the page reloaded, and the code still pays once.
+  const restore = await till.loseAnswers(SUBMISSIONS);
+  await page.locator('[name=total]').focus();
+  await page.keyboard.insertText(`12.50${small.text}`);
+  await page.keyboard.press('Enter');
+  await eventually(async () => assert.equal(await balanceOf(shop.account), 1250n));
+  await page.reload();
+  await restore();
+  await shows(page, 'Paid €12.50', customer.account);
+  const first = await saleNumber(page);
+  await press(page, 'Next sale');
+
+  await enterCode(page, small.text, '60');
+  await shows(page, 'Not paid', 'already used', first, 'Still due €60.00');
+  await review(page, 'till-code-declined');
+  await press(page, 'Back to the sale');
+
+  await enterCode(page, large.text);
+  await shows(page, 'confirm on their phone', '€60.00', 'above the limit');
+  await review(page, 'till-code-confirmation');
+  assert.equal(await balanceOf(shop.account), 1250n);
+  const { requests } = await api.get('/v1/requests', { query: { account: shop.account } });
+  const { request, from } = requests.find((each) => each.reference === large.reference) ?? assert.fail('no request');
+  assert.equal(from, customer.account);
+  const pay: Instruction = { type: 'RequestPay', request, by: customer.account, amount: 6000n };
+  await send([revokePaymentCode(large), pay], [customer.signer]);
+  await shows(page, 'Paid €60.00');
+
+  // The ledger refuses a void above the till's daily limit.
+  await press(page, 'Void sale');
+  await press(page, 'Void the sale');
+  await shows(page, 'more than the till may refund today');
+  await press(page, 'Close');
+  await press(page, 'Next sale');
+
+  // Another device has no journal of the sale, and finds its payment by the number alone.
+  const { page: other } = await open(link);
+  await findSale(other, first);
+  await press(other, 'Refund');
+  await fill(other, 'Amount to refund', '13');
+  await shows(other, 'at most €12.50');
+  await fill(other, 'Amount to refund', '2.50');
+  await review(other, 'till-refund');
+  await findSale(page, first);
+  await press(page, 'Refund');
+  await button(other, 'Confirm the refund').dblclick();
+  await shows(other, 'Refunded €2.50', customer.account);
+  await press(page, 'Confirm the refund');
+  await shows(page, 'just refunded elsewhere');
+  await press(page, 'Close');
+
+  await press(page, 'Void sale');
+  await shows(page, `Refund to ${customer.account} €10.00`);
+  await review(page, 'till-void');
+  await press(page, 'Void the sale');
+  await shows(page, 'Sale voided');
+  await review(page, 'till-voided');
+  assert.deepEqual([await balanceOf(shop.account), await balanceOf(customer.account)], [6000n, 4000n]);
+});
+
+browserTest('a voucher that is returned or removed during its sale leaves the bill', async ({ open }) => {
+  const { shop, customer, card, link } = await setUp();
+  await transfer(shop, customer.account, card, 5000n);
+  const [{ page }, ...codes] = await Promise.all([
+    open(link),
+    present(customer, card, 3000n),
+    present(customer, card, 1500n),
+    present(customer, card, 500n),
+  ]);
+  await enterCode(page, codes[0].shortCode, '80');
+  await shows(page, 'Accepted', 'Still due €50.00');
+
+  // The return is made elsewhere, while the till still shows the discount.
+  await send([{ type: 'VoucherReverse', code: codes[0].key }], [shop.signer]);
+  await press(page, 'Paid in cash');
+  await shows(page, 'The bill has changed', 'Charge €80.00');
+  await review(page, 'till-bill-changed');
+
+  await enterCode(page, codes[1].shortCode);
+  await press(page, 'Add another voucher');
+  await press(page, 'Remove Birthday card');
+  await review(page, 'till-remove');
+  await press(page, 'Remove');
+  await shows(page, 'Charge €80.00');
+
+  await enterCode(page, codes[2].shortCode, '70');
+  await press(page, 'Add another voucher');
+  await shows(page, 'Still due €65.00');
+  await press(page, 'Today');
+  await press(page, 'Close the day');
+  await shows(page, 'A sale is still open');
+  await press(page, 'Close');
+  await press(page, 'Sale');
+  await press(page, 'Void sale');
+  await shows(page, 'Back to the customer Birthday card', 'No money moves');
+  await press(page, 'Void the sale');
+  await press(page, 'Done');
+  await eventually(async () => assert.equal(await page.locator('[name=total]').inputValue(), ''));
+  assert.equal(await balanceOf(customer.account, card), 5000n);
+});
+
+browserTest('sells a gift card, prints its receipt, and closes the day by till and tender', async ({ open }) => {
+  const { shop, customer, card, key, link } = await setUp();
+  const [{ page }] = await Promise.all([open(link), transfer(customer, shop.account, network.currency, 1250n)]);
+  await fill(page, 'Bill total', '4');
+  await press(page, 'Sell a gift card');
+  await fill(page, 'Value', '100.01');
+  await press(page, 'Add to the bill');
+  await shows(page, 'at most €100.00');
+  await review(page, 'till-sell-card');
+  await fill(page, 'Value', '25');
+  await button(page, 'Add to the bill').dblclick();
+  await shows(page, 'Gift card: Birthday card €25.00', 'Still due €29.00');
+  await press(page, 'Paid in cash');
+  await shows(page, 'Paid €29.00', 'Add it to a wallet');
+  await review(page, 'till-card-sold');
+  assert.equal(await balanceOf(shop.account, card), 97_500n);
+
+  await press(page, 'Receipt');
+  await shows(page, 'Corner Café', 'Bill total €4.00', 'Cash €29.00');
+  await review(page, 'till-receipt');
+  const gift = readGiftLink(await readQr(page.getByRole('img', { name: 'Gift card QR code' })));
+  await page.emulateMedia({ media: 'print' });
+  const printed = await page.locator('body').innerText();
+  await page.emulateMedia({ media: 'screen' });
+  assert.ok(printed.includes('€29.00') && !printed.includes('Copy as text'), printed);
+  await press(page, 'Close');
+
+  const giftKey = await signerOf('secret' in gift ? gift.secret : assert.fail('the receipt has no gift link'));
+  const to = { type: 'Account', value: customer.account } as const;
+  await send([{ type: 'GiftClaim', gift: giftKey.publicKey, to }], [giftKey]);
+  assert.equal(await balanceOf(customer.account, card), 2500n);
+  await press(page, 'Void sale');
+  await shows(page, 'cannot be voided');
+  await press(page, 'Close');
+  await press(page, 'Next sale');
+
+  await fill(page, 'Bill total', '7');
+  await press(page, 'Paid by card terminal');
+  await press(page, 'Void sale');
+  await shows(page, 'Refund on the card terminal €7.00');
+  await press(page, 'Void the sale');
+  await press(page, 'Done');
+
+  await press(page, 'Today');
+  await shows(page, 'Wallet payments €12.50 1 payment');
+  await press(page, 'Close the day');
+  await fill(page, 'Opening float', '50');
+  await fill(page, 'Cash counted', '78');
+  await review(page, 'till-close-day');
+  await page.keyboard.press('Enter');
+  await shows(
+    page,
+    'Day closed',
+    'Front counter (this till) Cash (1) €29.00 Card terminal (1) €7.00 Card terminal refunds (1) −€7.00',
+    'Net takings €29.00 Gift cards sold (1) €25.00 Voided sales 1',
+    'Not at a till Wallet payments (1) €12.50',
+    'Cash expected €79.00 Cash counted €78.00 Difference −€1.00',
+  );
+  await review(page, 'till-day-closed');
+  await press(page, 'Close');
+
+  // Nothing is reported twice, and the float is remembered.
+  await press(page, 'Close the day');
+  await shows(page, 'Cash expected €50.00', /^(?!.*Wallet payments)/);
+
+  // Neither of the till's keys can give the shop's money away.
+  const money: Instruction = {
+    type: 'GiftCreate',
+    from: shop.account,
+    asset: network.currency,
+    amount: 1n,
+    shares: 1,
+    division: 'Equal',
+    key: (await generateSigner()).publicKey,
+    until: BigInt(Date.now() + 600_000),
+    note: '',
+  };
+  await assert.rejects(send([money], [key, await signerOf(cardSeedOf(key.seed))]), /daily limit/);
+});
