@@ -68,7 +68,7 @@ after(async () => (await launching)?.close());
 /** Serves the pages from a directory, with the Content Security Policy that the node sends. */
 async function servePages(context: BrowserContext, directory: string): Promise<void> {
   const policy = (await fetch(`${network.loopbackUrl}/gift`)).headers.get('content-security-policy') ?? '';
-  const pattern = /^https?:\/\/[^/]+(?:\/ledger)?\/(|gift|wallet|cashier|merchant|pages\/[\w.-]+)(?:[?#].*)?$/;
+  const pattern = /^https?:\/\/[^/]+(?:\/ledger)?\/(|gift|wallet|cashier|merchant|console|treasury|pages\/[\w.-]+)(?:[?#].*)?$/;
   await context.route(pattern, async (route) => {
     const name = pattern.exec(route.request().url())?.[1] || 'explorer';
     const path = join(directory, name.startsWith('pages/') ? name : `${name}.html`);

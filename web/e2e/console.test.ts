@@ -1,0 +1,223 @@
+// The bank's console, with real staff keys at the public listener.
+import assert from 'node:assert/strict';
+import * as sdk from '@syndic/sdk';
+import type { Page } from 'playwright-core';
+import { addStaff, approveSignUp, ask, enrol, PIN, sign } from './console-steps.ts';
+import {
+  api,
+  balanceOf,
+  browserTest,
+  checkScreen,
+  cli,
+  eventually,
+  network,
+  newAccount,
+  operator,
+  operatorKeyFile,
+  send,
+} from './harness/index.ts';
+import { button, fill, press, see, visit } from './wallet-steps.ts';
+
+const asset = network.currency;
+
+const statusOf = async ({ id }: { id: string }): Promise<string> =>
+  (await api.get('/v1/bank-requests/{request}', { path: { request: id } })).status;
+
+const accountOf = (account: string) => api.get('/v1/accounts/{account}', { path: { account } });
+
+const cashAccountOf = (bank: string): string => sdk.accountId(bank, 9_999_999_999_999_999_903n);
+
+/** Gives the second approval of the request that the page shows, without a second browser. */
+async function second(page: Page, officer: sdk.Signer): Promise<void> {
+  await page.waitForURL(/#\/approvals\/.+/);
+  const [, , owner = '', reference = ''] = new URL(page.url()).hash.split('/').map(decodeURIComponent);
+  const { terms } = await eventually(() => api.get('/v1/approval', { query: { owner, reference } }));
+  const wire = { ...terms, instructions: sdk.fromHex(terms.instructions), expires: BigInt(terms.expires) };
+  await send([sdk.approve(wire, officer.publicKey)], [officer]);
+}
+
+browserTest('a teller approves a shop, declines a request and freezes, but moves no money', async ({ open }) => {
+  const [shopKey, personKey] = await Promise.all([sdk.generateSigner(), sdk.generateSigner()]);
+  const name = '<b>Tulip</b> مقهى';
+  const [{ page }, alice, shop, person] = await Promise.all([
+    enrol(open, { role: 'teller', label: 'Teller 1', isChecked: true }),
+    newAccount({ funds: 100n }),
+    ask(shopKey, { kind: 'shop', shop_name: name, contact: 'x'.repeat(190) }),
+    ask(personKey, { kind: 'account', name: 'Nobody Known' }),
+  ]);
+
+  await approveSignUp(page, name);
+  await eventually(async () => assert.equal(await statusOf(shop), 'approved'));
+  await checkScreen(page, 'console-request');
+  assert.equal((await accountOf(shop.account)).label, name);
+  const { grant, accounts_sponsored } = await api.get('/v1/campaigns', { query: { account: shop.account } });
+  assert.equal(grant?.key, shopKey.publicKey);
+  assert.ok(accounts_sponsored > 0);
+
+  await visit(page, `#/requests/${person.reference}`);
+  await press(page, 'Decline');
+  await sign(page, 'Decline');
+  await eventually(async () => assert.equal(await statusOf(person), 'declined'));
+
+  await press(page, 'Accounts');
+  await fill(page, 'Account number or public name', alice.account.toLowerCase());
+  await page.keyboard.press('Enter');
+  await page.getByRole('link', { name: alice.account }).waitFor();
+  await checkScreen(page, 'console-accounts');
+  await page.getByRole('link', { name: alice.account }).press('Enter');
+  await press(page, 'Freeze');
+  await press(page, 'Continue');
+  await sign(page, 'Freeze');
+  await see(page, 'Frozen');
+  assert.equal((await accountOf(alice.account)).freeze_grade, 'hold-new');
+  for (const action of ['Unfreeze', 'Cash in']) assert.equal(await button(page, action).count(), 0);
+  await checkScreen(page, 'console-account');
+
+  await visit(page, '#/accounts/new');
+  await fill(page, 'The holders’ public keys', 'ed25519:12');
+  await press(page, 'Continue');
+  await see(page, 'This is not a public key');
+  await checkScreen(page, 'console-open-account');
+
+  await press(page, 'Lock');
+  await fill(page, 'PIN', '000000');
+  await press(page, 'Unlock');
+  await see(page, 'Wrong PIN');
+  await checkScreen(page, 'console-locked');
+});
+
+browserTest('cash, recovery and votes happen once, and only with a second officer', async ({ open }) => {
+  const [first, alice, newKey, third] = await Promise.all([
+    enrol(open, { role: 'officer', label: 'Officer 1', desktop: true }),
+    newAccount({ funds: 1000n }),
+    sdk.generateSigner(),
+    sdk.generateSigner(),
+  ]);
+  const { account } = alice;
+  const [other, topUp, payOut, recovery] = await Promise.all([
+    enrol(open, { role: 'officer', label: '主管 2', language: 'zh', dark: true }),
+    ask(alice.signer, { kind: 'top-up', account, asset, amount: '2500' }),
+    ask(alice.signer, { kind: 'pay-out', account, asset, amount: '700' }),
+    ask(newKey, { kind: 'recovery', account, name: 'Alice', contact: '555 0100' }),
+    addStaff(network.institution, third.publicKey, 'officer', 'Officer 3'),
+    cli('proposal', 'new', '--by', 'EF', '--stake', 'GH=3', '--reason', 'Console', '--key', operatorKeyFile('EF')),
+  ]);
+  const { page } = first;
+
+  await visit(page, `#/requests/${topUp.reference}`);
+  await press(page, 'Approve');
+  await press(page, 'Send for approval');
+  await see(page, 'Confirm the check above first');
+  await page.getByRole('checkbox', { name: 'received €25.00' }).check();
+  const restore = await first.loseAnswers(/\/v1\/transactions/);
+  await button(page, 'Send for approval').dblclick();
+  await eventually(async () => assert.equal(await statusOf(topUp), 'awaiting-approval'));
+  await restore();
+  await page.reload();
+  await fill(page, 'PIN', PIN);
+  await press(page, 'Unlock');
+  await see(page, 'Awaits another officer');
+  assert.equal(await button(page, 'Approve').count(), 0);
+  assert.equal(await balanceOf(account), 1000n);
+
+  await press(other.page, '复核');
+  await other.page.getByRole('link', { name: account }).waitFor();
+  await checkScreen(other.page, 'console-approvals');
+  await other.page.getByRole('link', { name: account }).click();
+  await press(other.page, '批准');
+  await see(other.page, '确认后资金立即划转');
+  await checkScreen(other.page, 'console-confirm');
+  await sign(other.page, '批准');
+  await see(other.page, '已执行');
+  await checkScreen(other.page, 'console-approval');
+  await eventually(async () => assert.equal(await balanceOf(account), 3500n));
+
+  await visit(page, `#/requests/${payOut.reference}`);
+  await press(page, 'Approve');
+  await see(page, 'money is not reserved');
+  const hold = { payer: account, payee: cashAccountOf(network.institution), reference: payOut.reference };
+  const flags = { multipleCaptures: false, allowIncrease: false, payerMayRelease: true };
+  const terms = { asset, expires: BigInt(Date.now() + 3_600_000), remittance: '', ...flags };
+  await send([{ type: 'Hold', hold, action: { type: 'Reserve', amount: 700n, terms } }], [alice.signer]);
+  await press(page, 'Approve');
+  await sign(page, 'Send for approval');
+  await second(page, third);
+  await see(page, 'Pay out €7.00 once');
+  assert.deepEqual(await api.balance(account, asset), { available: 2800n, held: 0n });
+
+  // A rejected attempt leaves the request open for another one.
+  for (const isRejected of [true, false]) {
+    await visit(page, `#/requests/${recovery.reference}`);
+    await press(page, 'Approve');
+    await sign(page, 'Send for approval');
+    if (isRejected) await press(page, 'Reject').then(() => sign(page, 'Reject'));
+  }
+  await second(page, third);
+  const pending = await eventually(() => api.get('/v1/accounts/{account}/key-recovery', { path: { account } }));
+  assert.equal(pending.keys[0]?.key, newKey.publicKey);
+
+  await press(page, 'Votes');
+  const proposal = page.locator('section', { hasText: 'Set the stake of GH to 3' });
+  await proposal.waitFor();
+  await checkScreen(page, 'console-votes');
+  await proposal.getByRole('button', { name: 'Vote against' }).click();
+  await sign(page, 'Send for approval');
+  await second(page, third);
+  await eventually(async () => {
+    const { votes } = (await api.get('/v1/proposals')).proposals.find(({ reason }) => reason === 'Console') ?? {};
+    assert.equal(votes?.find(({ institution }) => institution === network.institution)?.approves, false);
+  });
+
+  const screens = {
+    overview: '待审批的申请',
+    requests: '待处理',
+    liquidity: '本行发行量',
+    exceptions: '挂账账户',
+    staff: '本人',
+  };
+  for (const [name, text] of Object.entries(screens)) {
+    await visit(other.page, `#/${name}`);
+    await see(other.page, text);
+    await eventually(async () => assert.equal(await other.page.locator('.loading').count(), 0));
+    assert.equal(await other.page.getByText(/出错了|没有访问权限/).count(), 0, name);
+    await checkScreen(other.page, `console-${name}`);
+  }
+});
+
+browserTest('a bank that does not issue the currency pays a deposit from its cash account, once', async ({ open }) => {
+  const bank = network.otherInstitution;
+  const [{ page }, { account }, colleague] = await Promise.all([
+    enrol(open, { role: 'officer', label: 'Officer 1', prefix: true }),
+    newAccount({ institution: bank }),
+    sdk.generateSigner(),
+  ]);
+  const cash = cashAccountOf(bank);
+  const deposit = async (): Promise<void> => {
+    await visit(page, `#/accounts/${account}`);
+    await press(page, 'Cash in');
+    await fill(page, 'Amount', '40');
+    await press(page, 'Continue');
+  };
+
+  await deposit();
+  await see(page, 'The cash account has only €0.00');
+  await Promise.all([
+    addStaff(bank, colleague.publicKey, 'officer', 'Officer 2'),
+    send([{ type: 'AssetMint', asset, to: cash, amount: 10_000n }], [await operator()]),
+  ]);
+  // The second bank's node may execute the block a moment later.
+  await eventually(async () => {
+    if (!(await page.getByRole('dialog').isVisible())) await button(page, 'Continue').click({ timeout: 1000 });
+    await page.getByRole('dialog').waitFor({ timeout: 1000 });
+  });
+  await sign(page, 'Send for approval');
+  await see(page, 'Awaits another officer');
+  const waiting = new URL(page.url()).hash;
+
+  await deposit();
+  await see(page, 'The same action already waits');
+  await visit(page, waiting);
+  await second(page, colleague);
+  await eventually(async () => assert.equal(await balanceOf(account), 4000n));
+  assert.equal(await balanceOf(cash), 6000n);
+});
