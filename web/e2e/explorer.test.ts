@@ -1,6 +1,7 @@
 // The explorer on the loopback API, which shows everything.
 import assert from 'node:assert/strict';
 import type { Api } from '@syndic/sdk';
+import { objects } from './explorer-objects.ts';
 import {
   FORMULA,
   LONG,
@@ -43,7 +44,7 @@ async function screens(): Promise<[string, string, (string | RegExp)[], (string 
       ['交易记录', '转账'],
     ],
     ['statement', `statement/${alice.account}`, ['Closing balance €1,207.50'], ['期末余额 €1,207.50']],
-    ['assets', 'assets', ['EUR Euro Currency'], ['货币']],
+    ['assets', 'assets', ['EUR Euro Currency'], ['欧元 货币']],
     [
       'asset',
       `asset/${voucher}`,
@@ -90,6 +91,52 @@ browserTest('shows every screen in Chinese on a phone', async ({ open }) => {
   }
   await page.getByRole('button', { name: 'English' }).click();
   await shows(page, 'Search results');
+});
+
+browserTest('has a screen for every kind of object, entirely in Chinese', async ({ open }) => {
+  const { payer, payee, reference, hold, agreement, contract, payout, bond, bundle } = await objects();
+  const { page } = await open('', { ...LOOPBACK, language: 'zh' });
+  const parties = `${payer.account}/${payee.account}`;
+  for (const [name, fragment, ...texts] of [
+    ['reserved', `account/${payer.account}`, `预授权 ${reference}`, '€25.00', '€18.00', '签署合约'],
+    ['holds', `objects/holds/${payer.account}`, '作为付款方', reference],
+    ['hold', hold, '仍预留 €25.00', '已扣款 €5.00'],
+    ['mandate', `mandate/${parties}/1001`, '单笔限额 €20.00', '每月', '€7.00'],
+    ['agreement', `agreement/${agreement}`, '二手自行车', '至少 1 方确认', '支付 €18.00'],
+    ['contract', `contract/${contract}`, '待签署', '未签署', '€500.00', '€6.00'],
+    ['payout', `payout/${payer.account}/${payout}`, '已付 2 笔，共 2 笔', '€3.00'],
+    ['approval', `approval/${payer.account}/1002`, '待处理', '支付 €9.00'],
+    ['distribution', `distribution/${bond}`, '每期每单位派付 €2.50', '每半年', '所需资金 €25.00'],
+    ['bundle', bundle, '第 1 号支付包', '空包'],
+  ] as const) {
+    const shown = await visit(page, fragment, ...texts);
+    // Hexadecimal ids and the test network's names are the only lower-case words that may remain.
+    assert.doesNotMatch(shown.replace(/Bank|stamps|reward|[0-9a-f]{4,}/g, ''), /[a-z]{3}/, name);
+    await checkScreen(page, `explorer-zh-${name}`);
+  }
+});
+
+browserTest('explains what is reserved, and leads from a reference or a sentence to its object', async ({ open }) => {
+  const { payer, payee, reference, captured, agreement, contract, bond } = await objects();
+  const { page } = await open('', { ...LOOPBACK, desktop: true });
+  const account = await visit(page, `account/${payer.account}`, '€43.00', `Hold ${reference}`, 'Sign contract');
+  assert.doesNotMatch(account, /[0-9a-f]{64}|\d{4}-\d\d-\d\dT|Other reservation|not listed/);
+  const reserved = page.getByRole('table', { name: 'What is reserved' });
+  await reserved.getByRole('link', { name: agreement.slice(0, 8) }).click();
+  await shows(page, 'Clause 1', `€18.00 from ${payer.account} to ${payee.account}`);
+
+  await search(page, reference, 'Search results', 'Holds', '€30.00');
+  await page.getByRole('table', { name: 'Holds' }).getByRole('link', { name: reference }).press('Enter');
+  await shows(page, 'Still reserved €25.00');
+  await search(page, contract, 'The most that the code can pay');
+
+  // The instruction of a capture has no asset, so the sentence needs the hold.
+  await visit(page, `transaction/${captured}`, `${payee.account} captures €5.00 of hold`, 'captured €5.00');
+  await visit(page, `asset/${bond}`, 'Paid per unit on each date €2.50', '1 of 6');
+  await visit(page, `run/${payer.account}/1003`, 'Order of a payment run', '€4.00');
+  await checkScreen(page, 'explorer-en-run');
+  await visit(page, `hold/${payer.account}/${payee.account}/other`, 'The ledger does not have this');
+  await visit(page, 'bundle/EUR/AB', 'This address is not valid');
 });
 
 browserTest('keeps markup, right-to-left and long names as text, in the dark', async ({ open }) => {

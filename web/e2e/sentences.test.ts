@@ -29,9 +29,8 @@ interface Schema {
   properties?: Record<string, Schema>;
 }
 
-const { schemas } = (
-  JSON.parse(readFileSync('../docs/reference/openapi.json', 'utf8')) as { components: { schemas: Record<string, Schema> } }
-).components;
+const description = readFileSync('../docs/reference/openapi.json', 'utf8');
+const { schemas } = (JSON.parse(description) as { components: { schemas: Record<string, Schema> } }).components;
 
 const named = (name: string): Schema => schemas[name] ?? assert.fail(`no schema ${name}`);
 const resolved = (schema: Schema): Schema => (schema.$ref ? resolved(named(schema.$ref.replace(/.*\//, ''))) : schema);
@@ -39,7 +38,9 @@ const valuesOf = (schema: Schema): string[] => (schema.const === undefined ? (sc
 const kindsOf = (schema: Schema): string[] => valuesOf(resolved(schema.properties?.kind ?? {}));
 
 const instructions = new Map(
-  (named('Instruction').oneOf ?? []).map(resolved).flatMap((each) => kindsOf(each).map((kind) => [kind, each] as const)),
+  (named('Instruction').oneOf ?? [])
+    .map(resolved)
+    .flatMap((each) => kindsOf(each).map((kind) => [kind, each] as const)),
 );
 const events = new Map(kindsOf(named('EventDetail')).map((kind) => [kind, named('EventDetail')] as const));
 
@@ -71,7 +72,8 @@ function say<Json>(partsOf: (json: Json) => Part[], json: Json, language: Langua
     if (typeof part === 'string') return part;
     if ('text' in part) return part.text;
     if ('account' in part) return part.account;
-    return amountText(part.amount, part.asset, part.asset === undefined ? undefined : { asset: part.asset, decimals: 2 });
+    const { amount, asset } = part;
+    return amountText(amount, asset, asset === undefined ? undefined : { asset, decimals: 2 });
   };
   return partsOf(json).map(text).join('');
 }
@@ -86,8 +88,9 @@ for (const [name, templates, kinds, partsOf] of [
   test(`every ${name} has a complete sentence in both languages`, () => {
     assert.ok(kinds.size > 30);
     for (const [kind, schema] of kinds) {
-      const json = { ...(sample(schema, true) as object), kind };
-      assert.match(say(partsOf, json, 'en'), / .* /, kind);
+      // All events share one schema, which describes `change` only for agreements.
+      const json = { ...(sample(schema, true) as object), kind, ...(kind === 'hold' && { change: 'reserved' }) };
+      assert.match(say(partsOf, json, 'en'), /1250|evidence/, kind);
       const chinese = say(partsOf, json, 'zh');
       assert.match(chinese, /1250|证据/, kind);
       assert.doesNotMatch(chinese.replace(/错误码 \w+/, ''), /[a-z]{3}|[{}[\]—]/, kind);

@@ -1,6 +1,8 @@
 import type { Api } from '@syndic/sdk';
 import type { VNode } from 'preact';
-import { defineMessages } from '../../shared/i18n.ts';
+import { alertTexts } from '../../shared/alert-texts.ts';
+import { useLoad } from '../../shared/hooks.ts';
+import { defineMessages, language } from '../../shared/i18n.ts';
 import { Badge, Notice } from '../../shared/ui/index.ts';
 import { useSession } from '../session.ts';
 import { NodeText } from './values.tsx';
@@ -37,11 +39,24 @@ export function SyncBadge({ status }: { status: Api['Status'] }): VNode {
   return status.is_synced ? <Badge tone="success">{t.synced}</Badge> : <Badge tone="warning">{t.behind}</Badge>;
 }
 
+/** These alerts concern the bank's accounts, not the node. */
+const BANK_ALERTS = ['cash-account', 'suspense'];
+
+/** The node's own messages are in English and have no codes. Its alerts say the same with codes. */
+function TranslatedAlerts(): VNode {
+  const { client } = useSession();
+  const { data } = useLoad(() => client.get('/v1/bank/alerts'), [client], { every: 5000 });
+  const codes = (data?.alerts ?? []).map(({ code }) => code).filter((code) => !BANK_ALERTS.includes(code));
+  const texts = [...new Set(codes)].map((code) => alertTexts[code] ?? '').join('');
+  return <>{texts !== '' && <Notice tone="warning">{texts}</Notice>}</>;
+}
+
 /** What needs the operator's attention. The brief form counts the warnings. */
 export function HealthNotices({ isBrief = false }: { isBrief?: boolean }): VNode {
   const { problem, lacks, voting, warnings = [], invalid_batches_of: invalid = [] } = useSession().status;
   return (
     <>
+      {language() === 'zh' && (problem !== undefined || warnings.length > 0) && <TranslatedAlerts />}
       {problem !== undefined && (
         <Notice tone="danger">
           <strong>{t.problem}</strong> <NodeText>{problem}</NodeText>

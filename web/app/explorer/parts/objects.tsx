@@ -15,7 +15,15 @@ import { AccountLink, Amount, InstitutionLink } from './values.tsx';
 import { useSession } from '../session.ts';
 import { w } from '../words.ts';
 
-export const TABS = ['holds', 'mandates', 'agreements', 'contracts', 'payouts', 'standing-orders', 'approvals'] as const;
+export const TABS = [
+  'holds',
+  'mandates',
+  'agreements',
+  'contracts',
+  'payouts',
+  'standing-orders',
+  'approvals',
+] as const;
 
 export type Tab = (typeof TABS)[number] | 'bundles';
 
@@ -78,7 +86,9 @@ export function Accounts({ items }: { items: string[] }): VNode {
   return (
     <>
       {items.map((actor) => (
-        <div key={actor}>{actor.includes('-') ? <AccountLink account={actor} /> : <InstitutionLink code={actor} />}</div>
+        <div key={actor}>
+          {actor.includes('-') ? <AccountLink account={actor} /> : <InstitutionLink code={actor} />}
+        </div>
       ))}
     </>
   );

@@ -82,7 +82,8 @@ async function loadBundle(client: Client, { channel, sequence, transaction }: Na
   const path = { transaction: transaction ?? '' };
   const outcome = transaction === undefined ? undefined : await client.get('/v1/transactions/{transaction}', { path });
   const route = bundleRoute(channel, sequence);
-  const events = (outcome?.all_events ?? outcome?.events ?? []).filter(({ detail }) => objectOf(detail)?.route === route);
+  const all = outcome?.all_events ?? outcome?.events ?? [];
+  const events = all.filter(({ detail }) => objectOf(detail)?.route === route);
   return { state: channels[0], bundle: items[0], events };
 }
 

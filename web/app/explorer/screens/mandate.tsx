@@ -141,7 +141,8 @@ function Collections({ mandate: { payer, creditor, reference, terms } }: { manda
       load={async (after) => {
         const query = { account, counterparty, after, newest_first: true, limit: 50 };
         const { bookings, next } = await session.client.get('/v1/bookings', { query });
-        return [bookings.filter((each) => each.mandate === reference && others.includes(each.counterparty ?? '')), next];
+        const own = bookings.filter((each) => each.mandate === reference && others.includes(each.counterparty ?? ''));
+        return [own, next];
       }}
     >
       {(items) => <PaymentTable items={items} />}
