@@ -112,8 +112,8 @@ browserTest('cash, recovery and votes happen once, and only with a second office
   const restore = await first.loseAnswers(/\/v1\/transactions/);
   await button(page, 'Send for approval').dblclick();
   await eventually(async () => assert.equal(await statusOf(topUp), 'awaiting-approval'));
-  await restore();
   await page.reload();
+  await restore();
   await fill(page, 'PIN', PIN);
   await press(page, 'Unlock');
   await see(page, 'Awaits another officer');

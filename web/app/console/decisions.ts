@@ -139,11 +139,12 @@ async function approveShop(staff: Staff, request: BankRequest): Promise<Plan> {
   const [open, grants, campaigns, warning] = await Promise.all([
     opening(staff, request),
     keysOf(client, owner),
-    client.get('/v1/campaigns', { query: { account: request.is_new_account ? cashAccount(staff) : account } }),
+    client.get('/v1/campaigns', { query: { account: cashAccount(staff) } }),
     nameWarning(staff, request),
   ]);
   const held = grants.find((grant) => grant.key === key);
-  const kept = held?.terms.asset_prefix || (request.is_new_account ? undefined : campaigns.grant?.asset_prefix);
+  // Only the sender's own key keeps its prefix. Any account can list another shop's key among its keys.
+  const kept = held?.terms.asset_prefix || undefined;
   const number = String(sdk.parseAccount(account).number);
   const standard = number.length === 7 ? owner.slice(0, 2) + number : undefined;
   const assetPrefix = kept ?? standard ?? (await unusedPrefix(staff, grants));
