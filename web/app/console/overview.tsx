@@ -1,5 +1,6 @@
 // The first screen: the node's alerts, and how much work waits.
 import type { Api } from '@syndic/sdk';
+import { alertTexts } from '../shared/alert-texts.ts';
 import { count, date } from '../shared/format.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
@@ -38,59 +39,6 @@ const t = defineMessages(
     blocked: '已通过但尚未执行',
     votes: '本行尚未表决的提案',
     bank: '本行',
-  },
-);
-
-const alertTexts = defineMessages<Record<string, string>>(
-  {
-    stalled: 'The node has stopped following the ledger. Figures may be out of date.',
-    'no-upstream': 'The node cannot reach its upstream node. Figures may be out of date.',
-    'no-peers': 'The node cannot reach any other member. Figures may be out of date.',
-    'chain-time': 'The ledger’s time has fallen behind. Payments may be delayed.',
-    halted: 'The ledger has halted. No payment can be made.',
-    'no-quorum': 'Too few validators are online. No payment can be made.',
-    clock: 'The node’s clock is wrong.',
-    'clock-jump': 'The node’s clock has jumped.',
-    'chain-time-ahead': 'The ledger’s time is ahead of the node’s clock.',
-    links: 'Some connections to other members are down.',
-    'standby-links': 'The standby node has a connection problem.',
-    failover: 'The failover to the standby node needs attention.',
-    'node-key': 'The node’s key needs attention.',
-    duplicate: 'Another node seems to run with this node’s key.',
-    'reveal-chain': 'The validator’s election secret needs attention.',
-    reload: 'The node could not reload its configuration.',
-    restart: 'The node needs a restart.',
-    credentials: 'The node’s API credentials need attention.',
-    certificate: 'A TLS certificate needs attention.',
-    gateway: 'The gateway to other banks has a problem.',
-    oidc: 'The identity provider has a problem.',
-    'cash-account': 'The cash account is missing, or does not have the operator’s keys.',
-    suspense: 'The suspense account holds money. See Exceptions.',
-  },
-  {
-    stalled: '节点已停止同步账本，数据可能不是最新的。',
-    'no-upstream': '节点无法连接上游节点，数据可能不是最新的。',
-    'no-peers': '节点无法连接其他成员，数据可能不是最新的。',
-    'chain-time': '账本时间滞后，付款可能延迟。',
-    halted: '账本已停止运行，无法办理付款。',
-    'no-quorum': '在线的验证节点不足，无法办理付款。',
-    clock: '节点时钟不准。',
-    'clock-jump': '节点时钟发生跳变。',
-    'chain-time-ahead': '账本时间超前于节点时钟。',
-    links: '与部分成员的连接已中断。',
-    'standby-links': '备用节点连接异常。',
-    failover: '主备切换需要处理。',
-    'node-key': '节点密钥需要处理。',
-    duplicate: '疑似有另一个节点在使用本节点的密钥。',
-    'reveal-chain': '验证节点的选举密钥需要处理。',
-    reload: '节点未能重新加载配置。',
-    restart: '节点需要重启。',
-    credentials: '节点的 API 凭证需要处理。',
-    certificate: 'TLS 证书需要处理。',
-    gateway: '跨行网关异常。',
-    oidc: '身份认证服务异常。',
-    'cash-account': '现金账户不存在，或其密钥与本行管理密钥不一致。',
-    suspense: '挂账账户有余额，请查看“异常交易”。',
   },
 );
 
