@@ -5,8 +5,10 @@ import {
   type AgreementPayment,
   type AgreementTerms,
   type Api,
+  type Client,
 } from '@syndic/sdk';
 import { UserError } from '../shared/errors.ts';
+import { shopNames } from '../shared/shops.ts';
 import { agreementWords as t } from './agreement-words.ts';
 import { type Asset, loadAsset } from './assets.ts';
 
@@ -14,6 +16,12 @@ export interface AgreementView {
   agreement: Api['Agreement'];
   terms: AgreementTerms;
   assets: Map<string, Asset>;
+  /** The public names of the shops that it names. */
+  shops: Map<string, string>;
+  /** The reader's account. */
+  own: Api['Account'];
+  /** Reads it again. */
+  reload: () => Promise<AgreementView>;
 }
 
 function present<T>(value: T | undefined): T {
@@ -44,7 +52,9 @@ function conditionOf(json: Api['AgreementCondition']): AgreementCondition {
   }
 }
 
-export async function describeAgreement(agreement: Api['Agreement'], id: string): Promise<AgreementView> {
+export async function loadAgreement(client: Client, account: string, id: string): Promise<AgreementView> {
+  const [agreement] = (await client.get('/v1/agreements', { query: { id, account } })).agreements;
+  if (!agreement) throw new UserError(t.notFound);
   const { title, reference, parties, sign_by: signBy } = agreement.terms;
   const clauses = agreement.terms.clauses.map((clause) => ({
     when: clause.when.map((conditions) => conditions.map(conditionOf)),
@@ -60,18 +70,27 @@ export async function describeAgreement(agreement: Api['Agreement'], id: string)
     .flatMap((each) => (each.type === 'Paid' ? each.payment : []));
   const payments = [...awaited, ...clauses.flatMap((clause) => [...clause.then, ...clause.otherwise])];
   const assets = await Promise.all([...new Set(payments.map(({ asset }) => asset))].map(loadAsset));
-  return { agreement, terms, assets: new Map(assets.map((asset) => [asset.asset, asset])) };
+  const [shops, own] = await Promise.all([
+    shopNames([...parties, ...payments.map(({ to }) => to)]),
+    client.get('/v1/accounts/{account}', { path: { account } }),
+  ]);
+  const reload = () => loadAgreement(client, account, id);
+  return { agreement, terms, assets: new Map(assets.map((asset) => [asset.asset, asset])), shops, own, reload };
 }
 
-/** What the agreement reserves of an account: for each clause and asset, the larger of its two branches. */
-export function reservedBy({ terms, assets }: AgreementView, account: string): { amount: bigint; of: Asset }[] {
+/**
+ * What the agreement reserves of the account: for each clause that is not `performed`, the larger of its two branches.
+ */
+export function reservedBy(view: AgreementView, performed: readonly number[] = []): { amount: bigint; of: Asset }[] {
+  const [{ assets }, { account }] = [view, view.own];
+  const clauses = view.terms.clauses.filter((_, index) => !performed.includes(index));
   const sums = [...assets.values()].map((of) => {
     const total = (payments: readonly AgreementPayment[]) =>
       payments.reduce(
         (sum, { from, asset, amount }) => (from === account && asset === of.asset ? sum + amount : sum),
         0n,
       );
-    const largest = terms.clauses.map(({ then, otherwise }) => (total(then) > total(otherwise) ? then : otherwise));
+    const largest = clauses.map(({ then, otherwise }) => (total(then) > total(otherwise) ? then : otherwise));
     return { amount: total(largest.flat()), of };
   });
   return sums.filter(({ amount }) => amount > 0n);

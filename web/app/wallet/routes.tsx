@@ -10,6 +10,7 @@ import { CodeScreen } from './code.tsx';
 import { SentGift } from './gift.tsx';
 import { Give } from './give.tsx';
 import { Home } from './home.tsx';
+import { JointAccount } from './joint-account.tsx';
 import { textOfRoutePart } from './links.ts';
 import { MandateLink, Mandates } from './mandates.tsx';
 import { Market } from './market.tsx';
@@ -61,7 +62,11 @@ const SCREENS = new Map<string, (argument: string) => JSX.Element>([
   ['agreement', (id) => <AgreementScreen id={id} />],
 ]);
 
+/** The screens whose purpose needs the account's full threshold of signatures. */
+const SPENDING = 'pay pay-to pay-code payment-code pay-out give packet new-offer new-auction'.split(' ');
+
 export function screenOf(route: string): JSX.Element {
   const [name = '', argument = ''] = route.split('/');
-  return SCREENS.get(name)?.(argument) ?? <Home />;
+  const screen = SCREENS.get(name)?.(argument) ?? <Home />;
+  return SPENDING.includes(name) ? <JointAccount>{screen}</JointAccount> : screen;
 }
