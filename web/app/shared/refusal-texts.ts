@@ -162,6 +162,11 @@ export const REFUSAL_TEXTS: Record<string, readonly [en: string, zh: string]> = 
   ],
   payment_code_limit: ['This payment code cannot pay that amount.', '该金额超出付款码的免密额度。'],
   payment_code_used: ['This payment code has already been used.', '该付款码已使用。'],
+  payout_cancelled: ['The payment file was cancelled.', '该批次已撤销。'],
+  payout_expired: ['The payment file has expired.', '该批次已过期。'],
+  payout_final: ['The payment file can no longer be cancelled.', '该批次已无法撤销。'],
+  payout_keys_changed: ['The signers have changed. Upload the file again.', '签署人已变更，请重新上传文件。'],
+  payout_too_many_lines: ['The file has too many payments. Split it.', '文件的笔数过多，请拆分。'],
   points_expired: ['Some of these points have expired.', '部分积分已过期。'],
   price_higher: ['The bid is below the current price.', '出价低于当前价格。'],
   principal_due: [

@@ -1,0 +1,141 @@
+// An approval request in words. They come from the instructions that are signed, not from the node's description.
+import { type Api, approvalInstructions, type Instruction, type KeySet, type PayoutHeader } from '@syndic/sdk';
+import { dateTime } from '../shared/format.ts';
+import { ledgerNow } from '../shared/ledger.ts';
+import type { Compared } from './file/matching.ts';
+import { type Labels, loadLabels } from './labels.ts';
+import { requestWords as t } from './request-words.ts';
+import { termsOf } from './wire.ts';
+import { words } from './words.ts';
+
+export interface Payment extends Compared {
+  run?: string | undefined;
+  remittance?: string | undefined;
+}
+
+export type Step =
+  | { kind: 'payment'; payment: Payment }
+  | { kind: 'file'; payout: string; header: PayoutHeader }
+  | { kind: 'cancel-file'; payout: string }
+  | { kind: 'signers'; keys: KeySet }
+  | { kind: 'agreement'; agreement: string; clause?: number }
+  | { kind: 'other' };
+
+function stepOf(each: Instruction, owner: string): Step {
+  if (each.type === 'Transfer' && each.from === owner && each.amount.type === 'Exact') {
+    const { to: payee, asset, endToEndId, remittance, order } = each;
+    return { kind: 'payment', payment: { payee, asset, amount: each.amount.value, endToEndId, remittance, ...order } };
+  }
+  if (each.type === 'AccountSetKeys' && each.account === owner) return { kind: 'signers', keys: each.keys };
+  if (each.type === 'Payout') {
+    const { value } = each;
+    if (value.type === 'Release') return { kind: 'file', payout: value.payout.opened, header: value.header };
+    if (value.type === 'Cancel') return { kind: 'cancel-file', payout: value.opened };
+  }
+  if (each.type === 'Agreement') {
+    const { value } = each;
+    if (value.type === 'Approve') return { kind: 'agreement', agreement: value.agreement, clause: value.clause };
+    if (value.type === 'Cancel') return { kind: 'agreement', agreement: value.agreement };
+  }
+  return { kind: 'other' };
+}
+
+export interface Described {
+  request: Api['ApprovalRequest'];
+  steps: Step[];
+}
+
+export function describe(request: Api['ApprovalRequest']): Described {
+  try {
+    const instructions = approvalInstructions(termsOf(request)).filter(({ type }) => type !== 'Idempotency');
+    if (instructions.length > 0)
+      return { request, steps: instructions.map((each) => stepOf(each, request.terms.owner)) };
+  } catch {
+    // An instruction of a newer protocol must not hide the other requests.
+  }
+  return { request, steps: [{ kind: 'other' }] };
+}
+
+/** What the steps take from the account, for each payment and each total of a file. */
+export const spentBy = (steps: readonly Step[]): { asset: string; amount: bigint }[] =>
+  steps.flatMap((step) => {
+    if (step.kind === 'file') return step.header.totals.map(([asset, amount]) => ({ asset, amount }));
+    return step.kind === 'payment' ? [step.payment] : [];
+  });
+
+export const labelsFor = (steps: readonly Step[], moreAssets: readonly string[] = []): Promise<Labels> =>
+  loadLabels(
+    [...spentBy(steps).map(({ asset }) => asset), ...moreAssets],
+    steps.flatMap((step) => (step.kind === 'payment' ? step.payment.payee : [])),
+  );
+
+export function kindOf(steps: readonly Step[]): 'payment' | 'file' | 'proposal' {
+  if (steps.every(({ kind }) => kind === 'payment')) return 'payment';
+  return steps.every(({ kind }) => kind === 'file') ? 'file' : 'proposal';
+}
+
+export function titleOf(step: Step, labels: Labels): string {
+  switch (step.kind) {
+    case 'payment':
+      return t.paymentTitle(labels.money(step.payment.amount, step.payment.asset), labels.party(step.payment.payee));
+    case 'file': {
+      const { run, count, totals } = step.header;
+      return t.fileTitle(`\u2068${run}\u2069`, words.payments(count), labels.totals(totals));
+    }
+    case 'cancel-file':
+      return t.cancelFileTitle;
+    case 'signers':
+      return t.signersTitle;
+    case 'agreement':
+      return step.clause === undefined ? t.endTitle : t.clauseTitle(step.clause);
+    case 'other':
+      return t.otherTitle;
+  }
+}
+
+export const paysAtOnce = (step: Step): boolean =>
+  step.kind === 'payment' || (step.kind === 'file' && Number(step.header.from) <= ledgerNow());
+
+function effectOf(step: Step, labels: Labels, isLast: boolean): string {
+  const now = isLast ? t.now : '';
+  switch (step.kind) {
+    case 'payment':
+      return t.pays(labels.money(step.payment.amount, step.payment.asset), labels.party(step.payment.payee), now);
+    case 'file': {
+      const { count, totals, from, mode } = step.header;
+      const sum = labels.totals(totals);
+      if (paysAtOnce(step)) return t.paysFile(sum, words.payments(count), now);
+      const later = t.paysFile(sum, words.payments(count), t.on(dateTime(from)));
+      return mode === 'AllOrNothing' ? t.reservesFile(sum) + t.and + later : later;
+    }
+    case 'cancel-file':
+      return t.cancelsFile;
+    case 'signers':
+      return t.setsSigners(
+        step.keys.threshold,
+        step.keys.keys.reduce((sum, { weight }) => sum + weight, 0),
+      );
+    case 'agreement':
+      return step.clause === undefined ? t.endsAgreement : t.approvesClause;
+    case 'other':
+      return t.executes;
+  }
+}
+
+export const progressOf = (request: Api['ApprovalRequest'], threshold: number): string =>
+  t.progress(threshold - request.weight_missing, threshold);
+
+export const awaits = (request: Api['ApprovalRequest'], key: string): boolean =>
+  request.status === 'pending' && request.awaited.some((each) => each.key === key);
+
+/** Who has signed, and what this officer's signature does. */
+export function consequenceOf(
+  { request, steps }: Described,
+  labels: Labels,
+  threshold: number,
+  isLast: boolean,
+): string {
+  const effects = steps.map((step) => effectOf(step, labels, isLast));
+  const effect = effects.filter((text, place) => text !== t.executes || effects.indexOf(text) === place).join(t.and);
+  return (isLast ? t.last : t.notLast)(progressOf(request, threshold), effect);
+}

@@ -1,0 +1,229 @@
+// The account's payment files, and what became of each of their payments.
+import type { Api, Instruction } from '@syndic/sdk';
+import type { JSX } from 'preact';
+import { useRef } from 'preact/hooks';
+import { refusalText } from '../shared/errors.ts';
+import { csv, download } from '../shared/files.ts';
+import { dateTime, decimalText } from '../shared/format.ts';
+import { useLoad } from '../shared/hooks.ts';
+import { Badge, Button, Empty, Facts, Loaded, Notice, Row, Text } from '../shared/ui/index.ts';
+import { titleOf } from './describe.ts';
+import { fileWords as t } from './file-words.ts';
+import { type Deliveries, follow, isException, type Outcome } from './file/outcomes.ts';
+import { checkedLines, listFiles, loadFile, referenceOfFile, submitFile } from './file/storing.ts';
+import { type Labels, loadLabels } from './labels.ts';
+import { PagedTable } from './paged-table.tsx';
+import { apply, findRequest, isOpen, propose, requestRoute, useTreasury } from './session.ts';
+import { CHUNK_LINES, headerOf } from './wire.ts';
+import { words } from './words.ts';
+
+type File = Api['StoredFile'];
+
+export const fileAssets = (files: readonly File[]): string[] =>
+  files.flatMap(({ header }) => header.totals.map(({ asset }) => asset));
+
+export const hasExceptions = ({ refused, blocked, status }: File): boolean =>
+  refused > 0 || blocked !== undefined || status === 'expired' || status === 'void';
+
+const fileTitle = ({ payout, header }: File, labels: Labels): string =>
+  titleOf({ kind: 'file', payout, header: headerOf(header) }, labels);
+
+export function FileRow({ file, labels }: { file: File; labels: Labels }): JSX.Element {
+  const details = [
+    dateTime(file.prepared),
+    words.fileStatuses[file.status],
+    file.refused > 0 && t.refused(file.refused),
+  ];
+  return (
+    <Row
+      icon={hasExceptions(file) ? 'alert' : 'list'}
+      title={<Text>{fileTitle(file, labels)}</Text>}
+      detail={details.filter(Boolean).join(' · ')}
+      href={`#/file/${file.payout}`}
+    />
+  );
+}
+
+export function Files(): JSX.Element {
+  const treasury = useTreasury();
+  const load = async () => {
+    const files = (await listFiles(treasury)).sort((left, right) => Number(right.prepared) - Number(left.prepared));
+    return { files, labels: await loadLabels(fileAssets(files)) };
+  };
+  const loaded = useLoad(load, [], { every: 5000 });
+  return (
+    <>
+      <div class="spread">
+        <h2>{words.files}</h2>
+        <Button icon="plus" onClick={() => treasury.go('upload')}>
+          {t.upload}
+        </Button>
+      </div>
+      <Loaded of={loaded}>
+        {({ files, labels }) =>
+          files.length === 0 ? (
+            <Empty icon="list" title={t.none}>
+              {t.formats}
+            </Empty>
+          ) : (
+            <ul class="list">
+              {files.map((file) => (
+                <FileRow key={file.payout} file={file} labels={labels} />
+              ))}
+            </ul>
+          )
+        }
+      </Loaded>
+    </>
+  );
+}
+
+export function FileScreen({ id }: { id: string }): JSX.Element {
+  const treasury = useTreasury();
+  const load = async () => {
+    const file = await loadFile(treasury, id);
+    const request = await findRequest(treasury, referenceOfFile(file));
+    return { file, request, labels: await loadLabels(fileAssets([file])) };
+  };
+  const loaded = useLoad(load, [id, treasury.round], { every: 2000 });
+  return <Loaded of={loaded}>{(data) => <FileDetails {...data} />}</Loaded>;
+}
+
+interface DetailsProps {
+  file: File;
+  request: Api['ApprovalRequest'] | undefined;
+  labels: Labels;
+}
+
+function FileDetails({ file, request, labels }: DetailsProps): JSX.Element {
+  const treasury = useTreasury();
+  const { ask, go, account } = treasury;
+  const { header, status } = file;
+  const facts = [[words.files, <Text key="title">{fileTitle(file, labels)}</Text>]];
+  const isReleased = status === 'scheduled' || status === 'running';
+  const isUnsubmitted = status === 'awaiting-approval' && !request;
+  // While its request is open, a file is cancelled by rejecting that.
+  const isAbandoned = status === 'preparing' || (status === 'awaiting-approval' && !(request && isOpen(request)));
+  const submit = () => {
+    const run = async (since: number) => go(requestRoute(await submitFile(treasury, file, since)));
+    ask({ title: words.submit, confirm: words.submit, facts, details: <p class="muted">{words.submitRule}</p>, run });
+  };
+  const cancel = () => {
+    const instructions: Instruction[] = [
+      { type: 'Payout', value: { type: 'Cancel', payer: account, opened: file.payout } },
+    ];
+    const run = async (since: number): Promise<void> => {
+      if (isReleased) go(requestRoute(await propose(treasury, 'cancel', { since, instructions })));
+      else await apply(treasury, { id: `cancel:${file.payout}`, since, instructions });
+    };
+    const details = <p class="muted">{isReleased ? t.cancelReleasedRule : t.cancelRule}</p>;
+    ask({ title: t.cancel, confirm: isReleased ? words.submit : t.cancel, danger: true, facts, details, run });
+  };
+  return (
+    <>
+      <h2>
+        <Text>{fileTitle(file, labels)}</Text>
+      </h2>
+      <section class="card stack">
+        <Facts
+          items={[
+            [words.status, words.fileStatuses[status]],
+            [words.payOn, header.from === '0' ? words.onApproval : dateTime(header.from)],
+            [t.progress, t.counts(file.paid, file.refused, header.count)],
+          ]}
+        />
+        {request && <a href={`#/${requestRoute(referenceOfFile(file))}`}>{t.openRequest}</a>}
+      </section>
+      {file.blocked && <Notice tone="warning">{refusalText(file.blocked)}</Notice>}
+      {status === 'preparing' && <Notice tone="warning">{t.interrupted}</Notice>}
+      {file.chunks_stored * CHUNK_LINES >= header.count && <Outcomes file={file} labels={labels} />}
+      {isUnsubmitted && (
+        <Button block onClick={submit}>
+          {words.submit}
+        </Button>
+      )}
+      {(isReleased || isAbandoned) && (
+        <Button kind="quiet" block onClick={cancel}>
+          {t.cancel}
+        </Button>
+      )}
+    </>
+  );
+}
+
+function reasonOf({ failure, reason = '' }: Outcome): string {
+  if (!failure) return reason;
+  return (
+    (t.failures as Record<string, string | undefined>)[failure] ?? refusalText({ code: failure, message: failure })
+  );
+}
+
+function resultFile(outcomes: readonly Outcome[], labels: Labels): string {
+  const rows = outcomes.map((each) => {
+    const { order, payer, payee, amount, asset } = each.line;
+    const sum = decimalText(amount, labels.decimals(asset));
+    return [order, payer, payee, sum, asset, each.state, each.payment ?? '', reasonOf(each)];
+  });
+  return csv([['order', 'payer', 'payee', 'amount', 'asset', 'outcome', 'payment', 'detail'], ...rows]);
+}
+
+function OutcomeTable({ title, rows, labels }: { title: string; rows: Outcome[]; labels: Labels }): JSX.Element {
+  const status = (each: Outcome) => (
+    <>
+      <Badge tone={isException(each) ? 'danger' : each.state === 'paid' ? 'success' : undefined}>
+        {t.outcomes[each.state]}
+      </Badge>{' '}
+      <Text>{reasonOf(each)}</Text>
+    </>
+  );
+  return (
+    <section class="card stack">
+      <h3>{title}</h3>
+      <PagedTable
+        label={title}
+        rows={rows}
+        columns={[
+          { heading: words.orderId, cell: ({ line }) => <Text>{line.order}</Text> },
+          { heading: words.payee, cell: ({ line }) => line.payee },
+          { heading: words.amount, isNumber: true, cell: ({ line }) => labels.money(line.amount, line.asset) },
+          { heading: words.status, cell: status },
+        ]}
+      />
+    </section>
+  );
+}
+
+function Outcomes({ file, labels }: { file: File; labels: Labels }): JSX.Element {
+  const treasury = useTreasury();
+  const version = `${file.status} ${file.paid} ${file.refused}`;
+  const known = useRef<{ version: string; lines: Api['StoredLine'][] } | undefined>(undefined);
+  const deliveries = useRef<Deliveries>(new Map());
+  const load = async () => {
+    const isCurrent = known.current?.version === version;
+    const lines =
+      (isCurrent && known.current?.lines) || (await checkedLines(treasury, file.payout, headerOf(file.header)));
+    known.current = { version, lines };
+    return follow(treasury, file, lines, deliveries.current);
+  };
+  const loaded = useLoad(load, [version], { every: 5000 });
+  const content = ({ outcomes, isComplete }: Awaited<ReturnType<typeof follow>>) => {
+    const exceptions = outcomes.filter(isException);
+    const save = () => download(`${file.header.run}.result.csv`, resultFile(outcomes, labels), 'text/csv');
+    return (
+      <>
+        {!isComplete && <Notice tone="warning">{t.returnsUnknown}</Notice>}
+        {exceptions.length > 0 && (
+          <>
+            <OutcomeTable title={t.exceptions} rows={exceptions} labels={labels} />
+            <Notice>{t.exceptionsHint}</Notice>
+          </>
+        )}
+        <OutcomeTable title={t.all} rows={outcomes} labels={labels} />
+        <Button kind="secondary" icon="download" onClick={save}>
+          {t.results}
+        </Button>
+      </>
+    );
+  };
+  return <Loaded of={loaded}>{content}</Loaded>;
+}

@@ -1,0 +1,191 @@
+// One approval request: what it does, who has signed, and the buttons to sign or reject it.
+import type { Api } from '@syndic/sdk';
+import type { JSX } from 'preact';
+import { refusalText, UserError } from '../shared/errors.ts';
+import { dateTime } from '../shared/format.ts';
+import { useAction, useLoad } from '../shared/hooks.ts';
+import { Badge, Button, ErrorNotice, type Fact, Facts, Loaded, Loading, Notice, Text } from '../shared/ui/index.ts';
+import { awaits, consequenceOf, describe, type Described, kindOf, labelsFor } from './describe.ts';
+import { type Payment, progressOf, type Step, titleOf } from './describe.ts';
+import { checkedLines, loadFile } from './file/storing.ts';
+import { keyName, type Labels } from './labels.ts';
+import { PagedTable } from './paged-table.tsx';
+import { requestWords as t } from './request-words.ts';
+import { findRequest, isOpen, type Session, useTreasury } from './session.ts';
+import { isLastSigner, rejectionQuestion, signingQuestion } from './signing.tsx';
+import { lineOf } from './wire.ts';
+import { words } from './words.ts';
+
+export function RequestScreen({ reference }: { reference: string }): JSX.Element {
+  const treasury = useTreasury();
+  const load = async () => {
+    const request = await findRequest(treasury, reference);
+    if (!request) throw new UserError(t.notFound);
+    const described = describe(request);
+    return { described, labels: await labelsFor(described.steps) };
+  };
+  const loaded = useLoad(load, [reference, treasury.round], { every: 1500 });
+  return <Loaded of={loaded}>{(data) => <Request {...data} />}</Loaded>;
+}
+
+export function statusOf({ request, steps }: Described, threshold: number): string {
+  if (request.status === 'pending') return progressOf(request, threshold);
+  return request.status === 'executed' && kindOf(steps) === 'payment' ? t.paid : t.statuses[request.status];
+}
+
+/** The lines of the files that a pending request releases. */
+async function loadLines(session: Session, { request, steps }: Described): Promise<Payment[]> {
+  const payments: Payment[] = [];
+  for (const step of request.status === 'pending' ? steps : []) {
+    if (step.kind !== 'file') continue;
+    if ((await loadFile(session, step.payout)).status !== 'awaiting-approval') throw new UserError(t.fileEnded);
+    for (const { line } of await checkedLines(session, step.payout, step.header)) {
+      const { order, ...details } = lineOf(line);
+      payments.push({ ...details, ...order });
+    }
+  }
+  return payments;
+}
+
+function factsOf(session: Session, step: Step, labels: Labels, isPending: boolean): Fact[] {
+  if (step.kind === 'payment') {
+    const { payee, amount, asset, endToEndId, id, remittance } = step.payment;
+    return [
+      [words.payee, labels.party(payee)],
+      [words.amount, labels.money(amount, asset)],
+      (endToEndId ?? id) && [words.reference, <Text key="reference">{endToEndId ?? id}</Text>],
+      remittance && [words.message, <Text key="message">{remittance}</Text>],
+    ];
+  }
+  if (step.kind === 'file')
+    return [[words.payOn, step.header.from > 0n ? dateTime(step.header.from) : words.onApproval]];
+  if (step.kind !== 'signers') return [];
+  const has = (keys: readonly { key: string }[], wanted: string): boolean => keys.some(({ key }) => key === wanted);
+  const removed = isPending ? session.details.keys.filter(({ key }) => !has(step.keys.keys, key)) : [];
+  return [
+    [t.needed, step.keys.threshold],
+    ...step.keys.keys.map(({ key, weight }): Fact => [
+      isPending && !has(session.details.keys, key) ? t.added : words.signers,
+      <>
+        {t.weighs(keyName(session, key), weight)}
+        <span class="whole-key mono small">{key}</span>
+      </>,
+    ]),
+    ...removed.map(({ key }): Fact => [t.removed, keyName(session, key)]),
+  ];
+}
+
+function StepCard({ step, labels, isPending }: { step: Step; labels: Labels; isPending: boolean }): JSX.Element {
+  const treasury = useTreasury();
+  const facts = factsOf(treasury, step, labels, isPending);
+  return (
+    <section class="card stack">
+      <h3>
+        <Text>{titleOf(step, labels)}</Text>
+      </h3>
+      {facts.length > 0 && <Facts items={facts} />}
+      {'payout' in step && <a href={`#/file/${step.payout}`}>{t.openFile}</a>}
+      {step.kind === 'agreement' && <a href={`#/agreement/${step.agreement}`}>{t.openAgreement}</a>}
+    </section>
+  );
+}
+
+function Signatures({ request }: { request: Api['ApprovalRequest'] }): JSX.Element {
+  const treasury = useTreasury();
+  const names = (keys: readonly string[]): string => keys.map((key) => keyName(treasury, key)).join(', ');
+  const { terms, rejected_by: rejectedBy } = request;
+  return (
+    <section class="card">
+      <Facts
+        items={[
+          [t.signedBy, names(request.approved_by) || t.nobody],
+          request.awaited.length > 0 && [t.awaited, names(request.awaited.map(({ key }) => key))],
+          rejectedBy && [t.rejectedBy, names([rejectedBy])],
+          [t.submittedBy, names([request.submitted_by])],
+          [t.submitted, dateTime(request.submitted)],
+          isOpen(request) && [t.expires, dateTime(terms.expires)],
+          terms.note && [t.note, <Text key="note">{terms.note}</Text>],
+        ]}
+      />
+    </section>
+  );
+}
+
+function Lines({ lines, labels }: { lines: readonly Payment[]; labels: Labels }): JSX.Element {
+  return (
+    <section class="card stack">
+      <PagedTable
+        label={words.payments(lines.length)}
+        rows={lines}
+        columns={[
+          { heading: words.orderId, cell: ({ id }) => <Text>{id}</Text> },
+          { heading: words.payee, cell: ({ payee }) => payee },
+          { heading: words.amount, isNumber: true, cell: ({ amount, asset }) => labels.money(amount, asset) },
+          { heading: words.message, cell: ({ remittance }) => <Text>{remittance}</Text> },
+        ]}
+      />
+    </section>
+  );
+}
+
+function Request({ described, labels }: { described: Described; labels: Labels }): JSX.Element {
+  const treasury = useTreasury();
+  const { request, steps } = described;
+  const { ask, signer, weight, details } = treasury;
+  const isPending = request.status === 'pending';
+  const lines = useLoad(() => loadLines(treasury, described), [request.transaction, isPending]);
+  const sign = useAction(async (fileLines: Payment[]) => {
+    const single = steps.flatMap((step) => (step.kind === 'payment' ? step.payment : []));
+    ask(await signingQuestion(treasury, described, labels, [...single, ...fileLines]));
+  });
+  const { data: fileLines } = lines;
+  const mustSign = awaits(request, signer.publicKey);
+  return (
+    <>
+      <div class="spread">
+        <h2>{t.kinds[kindOf(steps)]}</h2>
+        <span role="status">
+          <Badge tone={request.status === 'executed' ? 'success' : isOpen(request) ? 'info' : undefined}>
+            {statusOf(described, details.threshold)}
+          </Badge>
+        </span>
+      </div>
+      {steps.map((step, place) => (
+        <StepCard key={place} step={step} labels={labels} isPending={isPending} />
+      ))}
+      {steps.some(({ kind }) => kind === 'other') && (
+        <Notice tone="warning">
+          <p>{t.untranslated}</p>
+          {request.meaning.map((sentence, place) => (
+            <p key={place} lang="en">
+              <Text>{sentence}</Text>
+            </p>
+          ))}
+        </Notice>
+      )}
+      {lines.loading && <Loading />}
+      {fileLines && fileLines.length > 0 && <Lines lines={fileLines} labels={labels} />}
+      <Signatures request={request} />
+      {request.blocked && (
+        <Notice tone="warning">
+          {t.blocked} {refusalText(request.blocked)}
+        </Notice>
+      )}
+      {isPending && weight === 0 && <Notice>{t.readOnly}</Notice>}
+      <ErrorNotice error={lines.error ?? sign.error} />
+      {mustSign && fileLines && (
+        <>
+          <p>{consequenceOf(described, labels, details.threshold, isLastSigner(treasury, request))}</p>
+          <Button block busy={sign.busy} onClick={() => sign.run(fileLines)}>
+            {t.sign}
+          </Button>
+        </>
+      )}
+      {isOpen(request) && (weight > 0 || request.submitted_by === signer.publicKey) && (
+        <Button kind="quiet" block onClick={() => ask(rejectionQuestion(treasury, described, labels))}>
+          {t.reject}
+        </Button>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,139 @@
+// The signed-in officer and the account, and how the page signs for them.
+import { type Api, approvalTerms, type Client, type Instruction, type Signer, submitForApproval } from '@syndic/sdk';
+import { type ComponentChildren, createContext } from 'preact';
+import { useContext } from 'preact/hooks';
+import { errorCode } from '../shared/errors.ts';
+import { isCurrency } from '../shared/format.ts';
+import { ledgerNow } from '../shared/ledger.ts';
+import { submitNow } from '../shared/once.ts';
+import { store } from '../shared/store.ts';
+import type { Fact } from '../shared/ui/index.ts';
+import { fingerprint } from './wire.ts';
+
+export const SCOPE = 'treasury';
+export const DAY = 86_400_000;
+/** How long a request waits for its signatures. */
+export const LIFETIME = 14 * DAY;
+
+export interface Session {
+  account: string;
+  signer: Signer;
+  /** Signs its reads with the officer's key. */
+  client: Client;
+  details: Api['Account'];
+  /** What the officer's signature counts; 0 for a restricted key, which can only prepare. */
+  weight: number;
+  /** Currencies first. */
+  balances: Api['Balance'][];
+  /** The names that this browser has for keys. They never leave it. */
+  names: Record<string, string>;
+}
+
+export interface Question {
+  title: string;
+  confirm: string;
+  amount?: ComponentChildren;
+  facts?: Fact[];
+  details?: ComponentChildren;
+  /** A statement that the user must tick first. */
+  consent?: string | undefined;
+  danger?: boolean;
+  /** `since` is when the question was asked. It throws to keep the question open. */
+  run: (since: number) => Promise<void>;
+}
+
+export interface Treasury extends Session {
+  go: (route: string, options?: { replace?: boolean }) => void;
+  ask: (question: Question) => void;
+  /** Counts the questions that were confirmed, so that screens load again. */
+  round: number;
+  /** Reads the account again. */
+  refresh: () => void;
+}
+
+export const TreasuryContext = createContext<Treasury | undefined>(undefined);
+
+export function useTreasury(): Treasury {
+  const treasury = useContext(TreasuryContext);
+  if (!treasury) throw new Error('useTreasury needs a signed-in officer');
+  return treasury;
+}
+
+export async function collect<T>(items: AsyncIterable<T>): Promise<T[]> {
+  const all: T[] = [];
+  for await (const item of items) all.push(item);
+  return all;
+}
+
+const NAMES = 'treasury.names';
+
+export const nameKey = (key: string, name: string): Promise<unknown> =>
+  store.update<Record<string, string>>(NAMES, (names) => ({ ...names, [key]: name }));
+
+export async function loadSession(client: Client, account: string, signer: Signer): Promise<Session> {
+  const details = await client.get('/v1/accounts/{account}', { path: { account } });
+  const balances = await collect(client.list('/v1/accounts/{account}/balances', 'balances', { path: { account } }));
+  balances.sort((left, right) => Number(isCurrency(right.asset)) - Number(isCurrency(left.asset)));
+  const weight = details.keys.find(({ key }) => key === signer.publicKey)?.weight ?? 0;
+  const names = (await store.get<Record<string, string>>(NAMES)) ?? {};
+  return { account, signer, client, details, weight, balances, names };
+}
+
+export interface Change {
+  /** Names the change by its content, so that a second tap or tab does not repeat it. */
+  id: string;
+  since: number;
+  instructions: Instruction[];
+  /** Runs before a new transaction is signed, and stops it by throwing. */
+  check?: (() => Promise<void>) | undefined;
+}
+
+/** Signs a change with the officer's key, and throws unless the ledger applies it. */
+export function apply({ account, signer }: Session, change: Change): Promise<Api['TransactionStatus']> {
+  const build = async () => {
+    await change.check?.();
+    return { instructions: change.instructions, signers: [signer] };
+  };
+  return submitNow({ scope: SCOPE, id: `${account}:${signer.publicKey}:${change.id}`, since: change.since, build });
+}
+
+export const isOpen = ({ status }: Api['ApprovalRequest']): boolean => status === 'pending' || status === 'approved';
+
+export const findRequest = ({ client, account }: Session, reference: string) =>
+  client.find('/v1/approval', { query: { owner: account, reference } });
+
+export interface Proposal extends Omit<Change, 'id'> {
+  reference: string;
+  expires: bigint;
+}
+
+/** Submits a request, unless the same one waits under its reference. Submitting approves nothing. */
+export async function submitRequest(session: Session, proposal: Proposal): Promise<void> {
+  const { reference, instructions, expires, since, check } = proposal;
+  const terms = approvalTerms({ owner: session.account, reference, instructions, expires });
+  const submit = submitForApproval(terms, session.signer.publicKey);
+  await apply(session, { id: `submit:${reference}`, since, check, instructions: [submit] }).catch((error: unknown) => {
+    if (errorCode(error) !== 'approval_repeated') throw error;
+  });
+}
+
+const asJson = (value: unknown): string =>
+  JSON.stringify(value, (_, each: unknown) => (typeof each === 'bigint' ? String(each) : each));
+
+/**
+ * Submits instructions for approval, and returns the request's reference. The reference follows from the instructions,
+ * so officers who enter the same thing at the same time get one request.
+ */
+export async function propose(session: Session, kind: string, change: Omit<Change, 'id'>): Promise<string> {
+  const name = `${kind}-${fingerprint(asJson(change.instructions), 16)}`;
+  for (let attempt = 1; ; attempt++) {
+    const reference = attempt === 1 ? name : `${name}:${attempt}`;
+    const earlier = await findRequest(session, reference);
+    if (earlier && !isOpen(earlier)) continue;
+    const expires = BigInt(Math.round(ledgerNow()) + LIFETIME);
+    if (!earlier) await submitRequest(session, { ...change, reference, expires });
+    return reference;
+  }
+}
+
+export const requestRoute = (reference: string): string => `request/${encodeURIComponent(reference)}`;

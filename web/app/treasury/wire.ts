@@ -1,0 +1,55 @@
+// The wire values behind approval requests and stored files. The page shows only what it decoded from the signed bytes.
+import type { Api, ApprovalsTerms, PayoutHeader, PayoutLine } from '@syndic/sdk';
+import { encode, fromHex, hash, toHex } from '@syndic/sdk';
+import { text, tuple } from '../../../sdk/typescript/src/codec.ts';
+import { digestOf } from '../../../sdk/typescript/src/identifiers.ts';
+
+export { CHUNK_LINES, payoutTree, slices } from '../../../sdk/typescript/src/tasks/payout-tree.ts';
+
+const NAME_CONTEXT = 'syndic 2026 name v1';
+
+export const termsOf = ({ terms }: Api['ApprovalRequest']): ApprovalsTerms => ({
+  ...terms,
+  instructions: fromHex(terms.instructions),
+  expires: BigInt(terms.expires),
+});
+
+export const headerOf = (json: Api['PayoutHeader']): PayoutHeader => ({
+  payer: json.payer,
+  run: json.run,
+  root: json.root,
+  salt: fromHex(json.salt),
+  count: json.count,
+  totals: json.totals.map(({ asset, amount }) => [asset, BigInt(amount)] as const),
+  from: BigInt(json.from),
+  until: BigInt(json.until),
+  mode: json.all_or_nothing ? 'AllOrNothing' : 'LineByLine',
+});
+
+export const lineOf = (json: Api['PayoutLine']): PayoutLine => ({
+  payer: json.payer,
+  payee: json.payee,
+  asset: json.asset,
+  amount: BigInt(json.amount),
+  order: { run: json.run, id: json.order },
+  endToEndId: json.end_to_end_id,
+  remittance: json.remittance,
+});
+
+/** The digest that the ledger keeps of a remittance text. */
+export const remittanceDigest = (remittance: string | undefined): string | undefined =>
+  remittance ? digestOf(NAME_CONTEXT, tuple(text(16), text(560)), ['remittance', remittance]) : undefined;
+
+/** A short name for some content, the same on every device. */
+export const fingerprint = (content: string, digits: number): string =>
+  toHex(hash('syndic 2026 treasury fingerprint v1', new TextEncoder().encode(content))).slice(0, digits);
+
+/** Whether the ledger takes a text in a field of this many bytes. */
+export function fits(value: string, bytes: number): boolean {
+  try {
+    encode(text(bytes), value);
+    return true;
+  } catch {
+    return false;
+  }
+}

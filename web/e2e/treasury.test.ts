@@ -1,0 +1,179 @@
+// The treasury page: signers, payments, payment files and agreements of an account that several officers sign for.
+import assert from 'node:assert/strict';
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { accountId, agreementId, type AgreementInstruction, type AgreementTerms, approve } from '@syndic/sdk';
+import { termsOf } from '../app/treasury/wire.ts';
+import { api, balanceOf, browserTest, checkScreen, cli, eventually, type Holder } from './harness/index.ts';
+import { network, newAccount, newMerchant, send } from './harness/index.ts';
+import * as steps from './treasury-steps.ts';
+import { fill, follow, inMilliseconds, press, see, visit } from './wallet-steps.ts';
+
+const openRequests = async (owner: string) =>
+  (await api.get('/v1/approvals', { query: { owner, open: true } })).requests;
+
+/** Makes `officers` signers of the firm beside its own key, of whom two must sign. */
+async function share(firm: Holder, officers: Holder[]): Promise<void> {
+  const keys = [firm, ...officers].map(({ signer }) => ({ key: signer.publicKey, weight: 1 }));
+  await send([{ type: 'AccountSetKeys', account: firm.account, keys: { threshold: 2, keys } }], [firm.signer]);
+}
+
+browserTest('two officers approve a payroll, which neither the page nor pay-file pays again', async ({ open }) => {
+  const [firm, ann, ben] = await Promise.all([newAccount({ funds: 100_000n }), newAccount(), newAccount()]);
+  const { page: first } = await open('treasury', { desktop: true });
+  const { page: second } = await open('treasury', { language: 'zh' });
+  await checkScreen(first, 'treasury-sign-in');
+  await steps.signInWithKeyFile(first, firm.account, firm);
+  const code = await steps.createSignerKey(second, firm.account);
+  await checkScreen(second, 'treasury-waiting');
+  await steps.proposeSigner(first, code, '<b>Wei</b>');
+  assert.match(await steps.sign(first), /so that 2 of 2 must sign/);
+  await see(first, 'Executed');
+  await steps.openTab(first, /Signers/);
+  await see(first, '2 of 2 must sign');
+  await see(first, '<b>Wei</b>');
+  await checkScreen(first, 'treasury-signers');
+
+  const nobody = accountId(network.institution, 424_242_424_242n);
+  const rows = [`001,${ann.account},100.00,Salary`, `002,${ben.account},200.00,Salary`, `003,${nobody},5.00,Salary`];
+  const payroll = ['Order id,Account,Amount,Purpose', ...rows].join('\n');
+  await steps.checkFile(first, payroll, 'pay-11');
+  await checkScreen(first, 'treasury-upload');
+  await steps.submitFile(first);
+  assert.match(await steps.sign(first), /0 of 2 signed\. Yours is not the last, so no money moves now/);
+  await steps.checkFile(first, payroll, 'pay-11');
+  assert.equal(await first.getByText('Already waiting').count(), 3);
+  assert.equal(await balanceOf(ann.account), 0n);
+
+  await see(second, '已签署 1/2');
+  await checkScreen(second, 'treasury-inbox');
+  await follow(second, /pay-11/);
+  await see(second, ben.account);
+  await checkScreen(second, 'treasury-request');
+  assert.match(await steps.askToSign(second), /你是最后一位签署人，签署后将立即支付 3 笔，共 €305\.00/);
+  await checkScreen(second, 'treasury-sign');
+  await steps.confirmSignature(second);
+  await follow(second, '查看付款进度');
+  await see(second, '账户不存在');
+  await checkScreen(second, 'treasury-file');
+  assert.deepEqual([await balanceOf(ann.account), await balanceOf(ben.account)], [10_000n, 20_000n]);
+
+  const [file, layout] = [
+    join(network.directory, `${firm.account}.csv`),
+    join(network.directory, `${firm.account}.toml`),
+  ];
+  await writeFile(file, payroll.slice(0, payroll.lastIndexOf('\n')));
+  await cli('file', 'inspect', file, '--payer', firm.account, '--asset', network.currency, '--save-layout', layout);
+  const again = await cli('pay-file', file, '--layout', layout, '--run', 'pay-11', '--dry-run', '--json');
+  assert.equal((JSON.parse(again) as { paid_before: number }).paid_before, 2);
+
+  // A spreadsheet has dropped the leading zeros.
+  await steps.checkFile(first, payroll.replace(/^00/gm, ''), 'pay-11');
+  assert.equal(await first.getByText('May be a repeat').count(), 2);
+  assert.equal(await first.getByRole('button', { name: 'Submit for approval' }).count(), 0);
+  await first.getByLabel('These rows').selectOption('leave-out');
+  await steps.submitFile(first);
+  await see(first, '1 payment, €5.00');
+  await press(first, 'Reject');
+  await first.getByRole('dialog').getByRole('button', { name: 'Reject' }).click();
+  await first.getByRole('dialog').waitFor({ state: 'detached' });
+  await steps.openTab(first, /Files/);
+  await see(first, 'Cancelled');
+  await checkScreen(first, 'treasury-files');
+});
+
+function pain(id: string, from: string, to: string): string {
+  const account = (side: string, value: string) => `<${side}Acct><Id><Othr><Id>${value}</Id></Othr></Id></${side}Acct>`;
+  const payment = (ids: string, amount: string) =>
+    `<CdtTrfTxInf><PmtId>${ids}</PmtId><Amt><InstdAmt Ccy="${network.currency}">${amount}</InstdAmt></Amt>` +
+    `${account('Cdtr', to)}<RmtInf><Ustrd>März ${amount}</Ustrd></RmtInf></CdtTrfTxInf>`;
+  const none = '<EndToEndId>NOTPROVIDED</EndToEndId>';
+  return (
+    '<Document xmlns="urn:iso:std:iso:20022:tech:xsd:pain.001.001.09"><CstmrCdtTrfInitn>' +
+    `<GrpHdr><MsgId>${id}</MsgId><NbOfTxs>3</NbOfTxs><CtrlSum>6.00</CtrlSum></GrpHdr>` +
+    `<PmtInf><PmtInfId>B1</PmtInfId><PmtMtd>TRF</PmtMtd>${account('Dbtr', from)}` +
+    payment('<EndToEndId>E-1</EndToEndId>', '1.00') +
+    payment(none, '2.00') +
+    payment(`<InstrId>${'I'.repeat(35)}</InstrId>${none}`, '3.00') +
+    '</PmtInf></CstmrCdtTrfInitn></Document>'
+  );
+}
+
+browserTest('a pain.001 file that pay-file has paid is recognised, also under a new message id', async ({ open }) => {
+  const [firm, ann] = await Promise.all([newAccount({ funds: 1000n }), newAccount()]);
+  const file = join(network.directory, `${firm.account}.xml`);
+  await writeFile(file, pain('M-1', firm.account, ann.account));
+  await cli('pay-file', file, '--key', firm.keyFile);
+  const { page } = await open('treasury', { desktop: true });
+  await steps.signInWithKeyFile(page, firm.account, firm);
+  await steps.checkFile(page, pain('M-1', firm.account, ann.account));
+  assert.equal(await page.getByText('Paid before').count(), 3);
+  await steps.checkFile(page, pain('M-2', firm.account, ann.account));
+  assert.equal(await page.getByText('May be a repeat').count(), 3);
+});
+
+browserTest('a co-signer is told when a signature pays, and to whom', async ({ open }) => {
+  const [firm, bea, cem] = await Promise.all([newAccount({ funds: 30_000_000n }), newAccount(), newAccount()]);
+  const shop = await newMerchant({ label: 'Lotus Café' });
+  await share(firm, [bea, cem]);
+  const payment = { from: firm.account, to: shop.account, asset: network.currency, amount: 25_000_000n };
+  const deadline = inMilliseconds(86_400_000);
+  const clauses = [{ when: [[]], then: [payment], deadline, otherwise: [] }];
+  const terms: AgreementTerms = {
+    title: 'Invoice 17',
+    reference: 'inv-17',
+    parties: [firm.account],
+    signBy: deadline,
+    clauses,
+  };
+  const signature = {
+    type: 'Sign',
+    terms,
+    party: firm.account,
+    keys: [firm.signer.publicKey],
+  } satisfies AgreementInstruction;
+  await send([{ type: 'Agreement', value: signature }], [firm.signer]);
+
+  const identity = { account: firm.account, seed: bea.seed };
+  const { page } = await open(`wallet#agreement=${agreementId(terms)}`, { identity });
+  await see(page, /key [0-9a-f]{8} · 1 of 2 signed/);
+  const told = await steps.askToSign(page);
+  assert.match(
+    told,
+    /1 of 2 signed\. Yours is the last signature: it pays €250,000\.00 from your account to .?Lotus Café.* now/,
+  );
+  assert.doesNotMatch(told, /reserves/i);
+  await page.keyboard.press('Escape');
+
+  await visit(page, '/pay');
+  await see(page, 'This account needs 2 signatures');
+  await checkScreen(page, 'wallet-joint-account');
+  await follow(page, 'Continue in Treasury');
+  await page.getByRole('button', { name: /Use the wallet’s key/ }).click();
+  await fill(page, 'Payee’s account', shop.account);
+  await fill(page, 'Amount', '12.50');
+  await fill(page, 'Reference', 'inv-18');
+  await checkScreen(page, 'treasury-pay');
+  await press(page, 'Review');
+  await page.getByRole('dialog').getByRole('button', { name: 'Submit for approval' }).dblclick();
+  assert.match(await steps.askToSign(page), /no money moves now/);
+
+  // A colleague signs while this confirmation is open, so confirming it would pay.
+  const [request, twin] = await openRequests(firm.account);
+  assert.ok(request && !twin);
+  await send([approve(termsOf(request), cem.signer.publicKey)], [cem.signer]);
+  await see(page, '1 of 2 signed');
+  await page.getByRole('dialog').getByRole('button', { name: 'Sign', exact: true }).click();
+  await see(page, 'Nothing was signed, because the request changed');
+  await page.keyboard.press('Escape');
+  assert.equal(await balanceOf(shop.account), 0n);
+  assert.match(await steps.sign(page), /Yours is the last signature: it pays €12\.50 to .?Lotus Café.* now/);
+  await eventually(async () => assert.equal(await balanceOf(shop.account), 1250n));
+
+  await steps.openTab(page, /Inbox/);
+  await follow(page, /Invoice 17/);
+  await see(page, 'Awaits your signature');
+  await checkScreen(page, 'treasury-agreement');
+  await steps.sign(page);
+  assert.equal(await balanceOf(shop.account), 25_001_250n);
+});
