@@ -1,5 +1,6 @@
 // The dialog that refunds all or part of a payment that the shop received.
 import { useState } from 'preact/hooks';
+import { saleNumberOf } from '../cashier/takings.ts';
 import { UserError } from '../shared/errors.ts';
 import { dateTime, decimalText, money } from '../shared/format.ts';
 import { useAction } from '../shared/hooks.ts';
@@ -49,6 +50,7 @@ interface Props {
 
 export function RefundSheet({ shop, refundable, onClose }: Props) {
   const { payment, left, sequence } = refundable;
+  const sale = saleNumberOf(payment);
   const [since] = useState(Date.now);
   const [text, setText] = useState(decimalText(left, payment.unit.decimals));
   const [accepted, setAccepted] = useState<string>();
@@ -91,7 +93,7 @@ export function RefundSheet({ shop, refundable, onClose }: Props) {
       facts={[
         [t.customer, <Party key="payer" account={payment.counterparty ?? ''} />],
         [t.payment, `${money(payment.amount, payment.unit)} · ${dateTime(payment.time)}`],
-        !!payment.end_to_end_id && [t.sale, <Text key="sale">{payment.end_to_end_id}</Text>],
+        !!sale && [t.sale, <Text key="sale">{sale}</Text>],
       ]}
       confirm={t.confirm}
       busy={refund.busy}

@@ -6,6 +6,7 @@ import {
   loadRedemptions,
   type Payment,
   type Redemption,
+  saleNumberOf,
   startOfDay,
   sum,
 } from '../cashier/takings.ts';
@@ -89,8 +90,8 @@ export async function loadLines(shop: Shop, { campaigns, currencies }: Portfolio
     time: Number(booking.time),
     customer: booking.counterparty,
     shop: shop.account,
-    sale: booking.end_to_end_id,
-    message: booking.remittance,
+    sale: saleNumberOf(booking),
+    message: booking.remittance === saleNumberOf(booking) ? undefined : booking.remittance,
     amount: booking.amount,
     unit: booking.unit,
     refundable: refundableOf(booking, refunds),
