@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import type { Api } from '@syndic/sdk';
-import { approveShop, decline, ensureCashAccount, openRequests } from './desk-steps.ts';
+import { approveShop, decline, openRequests } from './desk-steps.ts';
 import { api, balanceOf, browserTest, eventually, newMerchant } from './harness/index.ts';
 import { button, fill, press, review, shows, storedKeys } from './shop-steps.ts';
 
@@ -68,7 +68,7 @@ browserTest('signs up despite a lost answer and a decline, and keeps the only co
 });
 
 browserTest('asks the bank to pay in, and reserves a pay-out once', async ({ open }) => {
-  const [shop] = await Promise.all([newMerchant({ funds: 5000n }), ensureCashAccount()]);
+  const shop = await newMerchant({ funds: 5000n });
   const { page } = await open('merchant', { identity: shop, language: 'zh' });
   const asked = async (): Promise<string[]> => {
     const requests = await openRequests(({ account }) => account === shop.account);

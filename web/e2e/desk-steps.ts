@@ -1,6 +1,6 @@
 // The bank's side of the desk's tests. The operator key decides, so these tests do not depend on the console.
 import * as sdk from '@syndic/sdk';
-import { api, cli, network, operator, operatorKeyFile, send } from './harness/index.ts';
+import { api, network, operator, send } from './harness/index.ts';
 
 type Request = sdk.Api['BankRequest'];
 
@@ -27,11 +27,4 @@ export async function approveShop(request: Request, assetPrefix = 'LOTUS'): Prom
   const owner = network.institution;
   const grant = sdk.grantRestrictedKey({ owner, key, permissions: ['Campaign'], assetPrefix, until });
   await send([claim(request), ...(is_new_account ? [opening] : []), grant], [await operator()]);
-}
-
-/** A bank offers pay-ins and pay-outs once it has enrolled staff, which opens its cash account. */
-export async function ensureCashAccount(): Promise<void> {
-  if ((await api.get('/v1/bank')).cash_account) return;
-  const { publicKey } = await sdk.generateSigner();
-  await cli('staff', 'add', network.institution, publicKey, '--label', 'Teller', '--key', operatorKeyFile());
 }

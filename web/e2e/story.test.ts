@@ -1,185 +1,274 @@
-// The life of a voucher, through the pages alone: four devices that exchange nothing but links and QR codes.
+// From an empty network to a shop's payroll, through the public listeners with TLS. Once the bank's staff are enrolled,
+// only the pages change the ledger, and devices exchange nothing but links and codes. The API is only read, for checks.
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
-import { api, balanceOf, browserTest, checkScreen, network, newMerchant, readQr } from './harness/index.ts';
-import type { Open, OpenOptions } from './harness/index.ts';
+import { approveSignUp, enrol, sign } from './console-steps.ts';
+import { api, balanceOf, browserTest, checkScreen, eventually, network, readQr } from './harness/index.ts';
+import type { Device, Open, OpenOptions } from './harness/index.ts';
 import { button, enterCode, fill, press, shows } from './shop-steps.ts';
+import { CHINESE, ENGLISH, type Words } from './story-words.ts';
+import * as treasury from './treasury-steps.ts';
+import { closeResult, follow, visit } from './wallet-steps.ts';
 
-const ENGLISH = {
-  shop: 'Corner Café',
-  keyFile: 'The shop’s key file',
-  account: 'The shop’s account number',
-  signIn: 'Sign in',
-  template: 'Amount off',
-  amount: 'Amount off',
-  create: 'Create campaign',
-  link: 'Link',
-  staff: 'Tills and staff',
-  addTill: 'Add a till or staff',
-  pair: 'Add and show the pairing code',
-  value: '€5 off',
-  validity: 'Valid until',
-  claim: 'Claim',
-  toWallet: 'Use it',
-  forward: 'Forward as a gift',
-  greetingField: 'Greeting',
-  greeting: 'Coffee is on me this week!',
-  nameField: 'Nickname (optional)',
-  name: 'Alice',
-  review: 'Continue',
-  makeGift: 'Create the gift link',
-  taken: 'This gift was already claimed.',
-  present: 'Use at the till',
-  code: 'Redemption code',
-  total: 'Bill total',
-  scan: 'Scan with camera',
-  accepted: 'Accepted',
-  saved: 'You saved €5.00',
-  closeSale: 'Paid in cash',
-  nextSale: 'Next sale',
-  refused: 'Refused',
-  reused: 'Already used',
-  newSale: 'Start a new sale',
-  returns: 'Returns',
-  saleNumber: 'Sale number',
-  find: 'Find the sale',
-  returnOne: 'Return',
-  confirmReturn: 'Confirm the return',
-  returned: 'Return complete',
-  voucherBack: 'The voucher is back in your wallet.',
-};
+interface Story {
+  words: Words;
+  open: (pathOrUrl: string) => Promise<Device>;
+  /** The public listener that the till and the first customer use. */
+  listener: string;
+  /** The consoles of the bank's two officers. */
+  officers: [Page, Page];
+}
 
-const CHINESE: typeof ENGLISH = {
-  shop: '街角咖啡',
-  keyFile: '店铺密钥文件',
-  account: '店铺账号',
-  signIn: '登录',
-  template: '代金券',
-  amount: '面额',
-  create: '创建活动',
-  link: '链接',
-  staff: '收银台与员工',
-  addTill: '添加收银台或员工',
-  pair: '添加并显示绑定码',
-  value: '减€5',
-  validity: '有效期至',
-  claim: '立即领取',
-  toWallet: '去使用',
-  forward: '转赠好友',
-  greetingField: '祝福语',
-  greeting: '请你喝杯咖啡',
-  nameField: '你的昵称（选填）',
-  name: '小明',
-  review: '下一步',
-  makeGift: '确认转赠',
-  taken: '已被领取。',
-  present: '立即使用',
-  code: '券码',
-  total: '消费金额',
-  scan: '扫一扫',
-  accepted: '核销成功',
-  saved: '已优惠 €5.00',
-  closeSale: '现金收款',
-  nextSale: '下一单',
-  refused: '核销失败',
-  reused: '该券已核销',
-  newSale: '开始下一单',
-  returns: '退货',
-  saleNumber: '销售单号',
-  find: '查找订单',
-  returnOne: '退券',
-  confirmReturn: '确认退券',
-  returned: '退券成功',
-  voucherBack: '卡券已退回卡包。',
-};
+interface Customer {
+  account: string;
+  /** Shows the voucher. */
+  card: Page;
+  /** Another tab, at the wallet's home screen. */
+  wallet: Page;
+}
 
-async function playStory(open: Open, words: typeof ENGLISH, options: OpenOptions): Promise<void> {
-  const check = (page: Page, name: string): Promise<void> => checkScreen(page, `story-${name}-${options.language}`);
-  const linkOn = (page: Page): Promise<string> =>
-    page.getByRole('textbox', { name: words.link, exact: true }).inputValue();
-  const claim = async (page: Page): Promise<void> => {
-    await press(page, words.claim);
-    await page.getByRole('link', { name: words.toWallet }).click();
-    await shows(page, words.present, words.value, words.shop, words.validity);
-  };
+const check = ({ words }: Story, page: Page, name: string): Promise<void> =>
+  checkScreen(page, `story-${name}-${words.language}`);
 
-  // The shop goes from sign-in to a shareable voucher in six steps, and pairs a till.
-  const [shop, { page: desk }] = await Promise.all([newMerchant({ label: words.shop }), open('merchant', options)]);
-  await desk.getByLabel(words.keyFile).setInputFiles(shop.keyFile);
-  await fill(desk, words.account, shop.account);
-  await press(desk, words.signIn);
+const linkOn = ({ words }: Story, page: Page): Promise<string> =>
+  page.getByRole('textbox', { name: words.link, exact: true }).inputValue();
+
+/** The same link at another member's public listener. */
+function moveLink(link: string, from: string, to: string): string {
+  assert.ok(link.startsWith(`${from}/`), link);
+  return to + link.slice(from.length);
+}
+
+async function enrolStaff(open: Open, words: Words, listener: string, options: OpenOptions): Promise<Story> {
+  const device = { ...options, language: words.language };
+  const officer = async (number: number): Promise<Page> =>
+    (await enrol(open, { ...device, desktop: true, role: 'officer', label: `${words.officer} ${number}` })).page;
+  return { words, listener, open: (address) => open(address, device), officers: [await officer(1), await officer(2)] };
+}
+
+async function signUp(story: Story): Promise<Device> {
+  const { words } = story;
+  const desk = await story.open('merchant');
+  await press(desk.page, words.signUp);
+  await fill(desk.page, words.shopName, words.shop);
+  await fill(desk.page, words.contact, `${words.language}@example.com`);
+  await press(desk.page, words.sendSignUp);
+  await shows(desk.page, words.waiting);
+  await approveSignUp(story.officers[0], words.shop, words.language);
+  await shows(desk.page, words.shop, words.newCampaign);
+  await check(story, desk.page, 'new-shop');
+  return desk;
+}
+
+/** Returns the campaign's link. */
+async function issueVoucher(story: Story, desk: Page): Promise<string> {
+  const { words } = story;
   await desk.getByRole('link', { name: words.template }).first().click();
   await fill(desk, words.amount, '5');
   await press(desk, words.create);
-  const campaignLink = await linkOn(desk);
-  assert.ok(campaignLink.startsWith(`${options.prefix ? network.prefixedUrl : network.publicUrl}/gift?g=`), campaignLink);
-  await check(desk, 'desk');
+  const link = await linkOn(story, desk);
+  await check(story, desk, 'desk');
+  return moveLink(link, network.publicUrl, story.listener);
+}
+
+/** Returns the till, and the shop's account, which the pairing link names. */
+async function pairTill(story: Story, desk: Page): Promise<[Device, string]> {
+  const { words } = story;
   await press(desk, words.staff);
   await press(desk, words.addTill);
   await press(desk, words.pair);
-  const till = await open(await linkOn(desk), options);
-  await desk.close();
-
-  // A customer claims a voucher, and forwards it to a friend.
-  const { page: customer } = await open(campaignLink, options);
-  await shows(customer, words.value, words.shop, words.validity);
-  await claim(customer);
-  await press(customer, words.forward);
-  await fill(customer, words.greetingField, words.greeting);
-  await fill(customer, words.nameField, words.name);
-  await press(customer, words.review);
-  await button(customer, words.makeGift).dblclick();
-  const giftLink = await linkOn(customer);
-  await customer.reload();
-  assert.equal(await linkOn(customer), giftLink);
-
-  // The chat adds a full stop to the link. The friend claims the voucher and presents it.
-  const { page: friend } = await open(`${giftLink}.`, options);
-  await shows(friend, words.name, words.greeting, words.value, words.shop);
-  await check(friend, 'gift');
-  await claim(friend);
-  await customer.goto(giftLink);
-  await shows(customer, words.taken);
-  await customer.close();
-  await press(friend, words.present);
-  const code = await readQr(friend.getByRole('img', { name: words.code }));
-  const shortCode = await friend.getByTestId('short-code').innerText();
-  await check(friend, 'code');
-
-  // The till scans it. The same code, typed for another sale, is refused.
-  await fill(till.page, words.total, '12.80');
-  await till.showToCamera(code);
-  await press(till.page, words.scan);
-  await shows(till.page, words.accepted, '−€5.00', '€7.80');
-  await check(till.page, 'accepted');
-  await shows(friend, words.saved, words.shop);
-  const sale = await till.page.locator('.sale-number').innerText();
-  const { redemptions } = await api.get('/v1/redemptions', { query: { account: shop.account } });
-  const { holder, asset, paid, spend } = redemptions[0] ?? assert.fail('the ledger has no redemption');
-  assert.deepEqual([paid, spend, await balanceOf(holder, asset)], ['500', '1280', 0n]);
-  await press(till.page, words.closeSale);
-  await press(till.page, words.nextSale);
-  await enterCode(till.page, shortCode, '9');
-  await shows(till.page, words.refused, words.reused, sale);
-  await check(till.page, 'reused');
-  await press(till.page, words.newSale);
-
-  // The friend returns the goods, and has the voucher again.
-  await press(till.page, words.returns);
-  await fill(till.page, words.saleNumber, sale);
-  await press(till.page, words.find);
-  await press(till.page, words.returnOne);
-  await press(till.page, words.confirmReturn);
-  await shows(till.page, words.returned);
-  await shows(friend, words.voucherBack);
-  assert.equal(await balanceOf(holder, asset), 1n);
-  assert.equal((await api.get('/v1/vouchers/{asset}', { path: { asset } })).redeemed, '0');
+  const link = await linkOn(story, desk);
+  const [, shop = ''] = /#pair=([^.]+)\./.exec(link) ?? assert.fail(link);
+  return [await story.open(moveLink(link, network.publicUrl, story.listener)), shop];
 }
 
-browserTest('a voucher is made, claimed, forwarded, redeemed once and returned', ({ open }) =>
-  playStory(open, ENGLISH, { language: 'en' }),
-);
+async function claim({ words }: Story, { page, newTab }: Device): Promise<Customer> {
+  await press(page, words.claim);
+  await follow(page, words.toWallet);
+  await shows(page, words.present, words.value, words.shop, words.validity);
+  const wallet = await newTab(new URL('wallet', page.url()).href);
+  const account = await wallet.locator('.wallet-owner > span').last().innerText();
+  return { account, card: page, wallet };
+}
 
-browserTest('the same in Chinese, without WebCrypto Ed25519 or BarcodeDetector, under a path prefix', ({ open }) =>
-  playStory(open, CHINESE, { language: 'zh', legacyBrowser: true, prefix: true }),
-);
+/** A customer claims the voucher and forwards it. Returns that customer's account, and the friend who claims it. */
+async function forward(story: Story, campaignLink: string): Promise<[string, Customer]> {
+  const { words } = story;
+  const phone = await story.open(campaignLink);
+  await shows(phone.page, words.value, words.shop, words.validity);
+  const { account, card, wallet } = await claim(story, phone);
+  await wallet.close();
+  await press(card, words.forward);
+  await fill(card, words.greetingField, words.greeting);
+  await fill(card, words.nameField, words.name);
+  await press(card, words.review);
+  await button(card, words.makeGift).dblclick();
+  const link = await linkOn(story, card);
+  await card.reload();
+  assert.equal(await linkOn(story, card), link);
+
+  // The chat adds a full stop to the link.
+  const friendsPhone = await story.open(`${moveLink(link, story.listener, network.publicUrl)}.`);
+  await shows(friendsPhone.page, words.name, words.greeting, words.value, words.shop);
+  await check(story, friendsPhone.page, 'gift');
+  const friend = await claim(story, friendsPhone);
+  await card.goto(link);
+  await shows(card, words.taken);
+  await card.close();
+  return [account, friend];
+}
+
+/** The customer asks for 40.00, which arrives only after the second officer's approval. */
+async function topUp({ words, officers: [first, second] }: Story, { account, wallet }: Customer): Promise<void> {
+  await follow(wallet, words.topUp);
+  await fill(wallet, words.topUpAmount, '40');
+  await press(wallet, words.askBank);
+
+  await press(first, words.requests);
+  await follow(first, account);
+  await press(first, words.approve);
+  await sign(first, words.sendForApproval);
+  await press(second, words.approvals);
+  await follow(second, account);
+  assert.equal(await balanceOf(account), 0n);
+  await press(second, words.approve);
+  await sign(second, words.approve);
+  await shows(second, words.carriedOut);
+  await visit(wallet, '/');
+  await wallet.locator('.wallet-balance').filter({ hasText: '€40.00' }).waitFor();
+}
+
+/** The customer shows a payment code, and the till scans it for what is still due. */
+async function payByCode(story: Story, till: Device, { wallet }: Customer, due: string): Promise<void> {
+  const { words } = story;
+  await follow(wallet, words.paymentCode);
+  await press(wallet, words.showCode);
+  await till.showToCamera(await readQr(wallet.getByRole('img', { name: words.paymentCode })));
+  await press(till.page, words.scan);
+  await shows(till.page, `${words.received} ${due}`);
+  await shows(wallet, words.paid, due, words.shop);
+  await check(story, wallet, 'paid');
+  await closeResult(wallet, words.done);
+  await press(till.page, words.nextSale);
+}
+
+/** A bill of 12.80 is paid with the voucher and a payment code. The voucher's code is then refused for another sale. */
+async function redeem(story: Story, till: Device, shop: string, customer: Customer) {
+  const { words } = story;
+  const { account, card } = customer;
+  await press(card, words.present);
+  await till.showToCamera(await readQr(card.getByRole('img', { name: words.code })));
+  const shortCode = await card.getByTestId('short-code').innerText();
+  await check(story, card, 'code');
+  await fill(till.page, words.total, '12.80');
+  await press(till.page, words.scan);
+  await shows(till.page, words.accepted, '−€5.00', '€7.80');
+  await check(story, till.page, 'accepted');
+  await shows(card, words.saved, words.shop);
+  const sale = await till.page.locator('.sale-number').innerText();
+  await press(till.page, words.takeCode);
+  await payByCode(story, till, customer, '€7.80');
+
+  const { redemptions } = await api.get('/v1/redemptions', { query: { account: shop } });
+  const { asset, paid, spend } = redemptions[0] ?? assert.fail('the ledger has no redemption');
+  assert.deepEqual([paid, spend, await balanceOf(account, asset)], ['500', '1280', 0n]);
+  assert.deepEqual([await balanceOf(shop), await balanceOf(account)], [780n, 3220n]);
+
+  await enterCode(till.page, shortCode, '9');
+  await shows(till.page, words.refused, words.reused, sale);
+  await check(story, till.page, 'reused');
+  await press(till.page, words.newSale);
+  return { asset, sale };
+}
+
+async function voidSale(story: Story, till: Page, sale: string, { account, card }: Customer): Promise<void> {
+  const { words } = story;
+  await press(till, words.returns);
+  await fill(till, words.saleNumber, sale);
+  await press(till, words.find);
+  await press(till, words.voidSale);
+  await shows(till, `${words.refundTo} ${account} €7.80`);
+  await check(story, till, 'void');
+  await press(till, words.confirmVoid);
+  await shows(till, words.voided);
+  await press(till, words.done);
+  await shows(card, words.voucherBack);
+}
+
+async function closeDay(story: Story, till: Page): Promise<void> {
+  const { words } = story;
+  await press(till, words.today);
+  await press(till, words.closeDay);
+  await fill(till, words.counted, '0');
+  await press(till, words.confirmClose);
+  await shows(till, words.dayClosed, '€27.80', '−€7.80', `${words.net} €20.00`, `${words.voidedSales} 1`);
+  await check(story, till, 'day-closed');
+}
+
+/** The owner adds a second officer to the shop's account, and both approve a file that pays 12.00 and 6.50. */
+async function payStaff(story: Story, desk: Device, shop: string, [first, second]: [string, string]): Promise<void> {
+  const { words } = story;
+  const [owner, { page: colleague }] = await Promise.all([desk.newTab('treasury'), story.open('treasury')]);
+  await owner.getByRole('button', { name: words.borrowKey }).click();
+  await treasury.proposeSigner(owner, await treasury.createSignerKey(colleague, shop), words.name);
+  await treasury.sign(owner);
+  await shows(owner, words.executed);
+  await treasury.openTab(owner, new RegExp(words.signers));
+  await shows(owner, words.twoMustSign);
+
+  const balances = (): Promise<bigint[]> => Promise.all([shop, first, second].map((account) => balanceOf(account)));
+  const rows = ['Order id,Account,Amount,Purpose', `001,${first},12.00,Salary`, `002,${second},6.50,Salary`];
+  await treasury.checkFile(owner, rows.join('\n'), 'payroll-1');
+  await treasury.submitFile(owner);
+  await treasury.sign(owner);
+  await shows(colleague, words.oneSigned);
+  assert.deepEqual(await balances(), [2000n, 0n, 2000n]);
+
+  await follow(colleague, 'payroll-1');
+  await treasury.askToSign(colleague);
+  await shows(colleague, words.paysNow);
+  await check(story, colleague, 'payroll');
+  await treasury.confirmSignature(colleague);
+  await follow(colleague, words.followFile);
+  await shows(colleague, words.completed);
+  await eventually(async () => assert.deepEqual(await balances(), [150n, 1200n, 2650n]));
+}
+
+async function play(story: Story): Promise<void> {
+  const desk = await signUp(story);
+  const campaignLink = await issueVoucher(story, desk.page);
+  const [till, shop] = await pairTill(story, desk.page);
+  await desk.page.close();
+
+  const [giver, friend] = await forward(story, campaignLink);
+  await topUp(story, friend);
+  await Promise.all(story.officers.map((page) => page.close()));
+
+  const { asset, sale } = await redeem(story, till, shop, friend);
+  await fill(till.page, story.words.total, '20');
+  await payByCode(story, till, friend, '€20.00');
+  await voidSale(story, till.page, sale, friend);
+  assert.deepEqual([await balanceOf(friend.account, asset), await balanceOf(friend.account)], [1n, 2000n]);
+  assert.equal((await api.get('/v1/vouchers/{asset}', { path: { asset } })).redeemed, '0');
+  await closeDay(story, till.page);
+  await Promise.all([till.page, friend.card, friend.wallet].map((page) => page.close()));
+
+  // The payroll comes last, because a change of the account's signers ends its till keys.
+  await payStaff(story, desk, shop, [giver, friend.account]);
+}
+
+browserTest('a shop goes from sign-up to its payroll without a command line, in both languages', async ({ open }) => {
+  assert.deepEqual((await api.get('/v1/vouchers')).vouchers, [], 'the story must run first');
+  assert.ok(!(await api.get('/v1/bank')).cash_account, 'the story must run first');
+
+  // The Chinese shop's browsers lack WebCrypto Ed25519 and BarcodeDetector, and some use a listener with a path prefix.
+  const stories = [
+    await enrolStaff(open, ENGLISH, network.publicUrl, {}),
+    await enrolStaff(open, CHINESE, network.prefixedUrl, { legacyBrowser: true }),
+  ];
+  // Both must end before the browsers close, also if one fails.
+  const outcomes = await Promise.allSettled(stories.map(play));
+  const errors = outcomes.flatMap((outcome): unknown[] => (outcome.status === 'rejected' ? [outcome.reason] : []));
+  if (errors.length > 0)
+    throw errors.length === 1 ? errors[0] : new AggregateError(errors, errors.map(String).join('\n'));
+});

@@ -6,7 +6,7 @@ import { existsSync } from 'node:fs';
 import { mkdtemp, readdir, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, join, resolve } from 'node:path';
-import { startNetwork } from './start-network.mjs';
+import { openCashAccount, startNetwork } from './start-network.mjs';
 
 const [scratch, ...chosen] = process.argv.slice(2);
 const programs = resolve(process.env.SYNDIC_BIN ?? '../target/debug');
@@ -60,10 +60,19 @@ try {
   if (process.env.SYNDIC_PAGES) await runNode(['build.mjs', '--out', process.env.SYNDIC_PAGES]);
   const network = await startNetwork(programs, directory, children);
   const filter = process.env.SYNDIC_TEST ? [`--test-name-pattern=${process.env.SYNDIC_TEST}`] : [];
-  process.exitCode = await runNode(
-    ['--enable-source-maps', '--test', '--test-reporter=spec', '--test-concurrency=2', ...filter, ...files],
-    { SYNDIC_NETWORK: JSON.stringify(network) },
-  );
+  const options = ['--enable-source-maps', '--test', '--test-reporter=spec', '--test-concurrency=2', ...filter];
+  const runTests = async (some) => {
+    const code = await runNode([...options, ...some], { SYNDIC_NETWORK: JSON.stringify(network) });
+    if (code !== 0) process.exitCode = code;
+  };
+  // The story starts from the empty network, so it runs before the others.
+  const story = files.find((file) => basename(file) === 'story.test.js');
+  const others = files.filter((file) => file !== story);
+  if (story) await runTests([story]);
+  if (others.length > 0) {
+    await openCashAccount(network);
+    await runTests(others);
+  }
 } finally {
   await cleanUp();
 }

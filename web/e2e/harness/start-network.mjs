@@ -125,3 +125,15 @@ export async function startNetwork(programs, directory, children) {
     currency: 'EUR',
   };
 }
+
+/** The first enrolment opens the bank's cash account. Tests that enrol staff at the same time would both try to. */
+export async function openCashAccount({ programs, directory, loopbackUrl, institution }) {
+  const bank = await (await globalThis.fetch(`${loopbackUrl}/v1/bank`)).json();
+  if (bank.cash_account) return;
+  const options = { cwd: directory, env: { ...process.env, SYNDIC_NODE: loopbackUrl } };
+  const run = (...parameters) => promisify(execFile)(join(programs, 'syndic'), parameters, options);
+  const keyFile = join(directory, institution, 'teller.key');
+  await run('keys', 'new', '--unprotected', '--out', keyFile);
+  const [key] = /ed25519:\w+/.exec(await readFile(keyFile, 'utf8'));
+  await run('staff', 'add', institution, key, '--label', 'Teller', '--key', join(institution, 'operator.key'));
+}
