@@ -52,12 +52,23 @@ fn a_proof_file_verifies_against_its_genesis() {
 }
 
 #[test]
+fn a_changed_bit_in_any_byte_of_the_file_is_noticed() {
+    // The highest bit would make the text invalid UTF-8.
+    check_changed_bits(|place| place % 7..place % 7 + 1);
+}
+
+#[test]
+#[ignore = "soak"]
 fn any_changed_bit_anywhere_in_the_file_is_noticed() {
+    check_changed_bits(|_| 0..8);
+}
+
+fn check_changed_bits(bits_of_byte: fn(usize) -> std::ops::Range<usize>) {
     let chain = TestChain::new();
     for proof in proofs(&chain) {
         let text = ProofDocument::of(&proof).unwrap().to_text();
         for place in 0..text.len() {
-            for bit in 0..8 {
+            for bit in bits_of_byte(place) {
                 let mut bytes = text.clone().into_bytes();
                 bytes[place] ^= 1 << bit;
                 let Ok(changed) = String::from_utf8(bytes) else { continue };
