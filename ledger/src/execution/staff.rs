@@ -8,7 +8,7 @@
 use super::restricted::valid;
 use super::signers::Signers;
 use crate::state::{Overlay, Unreadable};
-use syndic_types::account::FreezeGrade;
+use syndic_types::account::{AccountNumber, FreezeGrade};
 use syndic_types::families::restricted_key::{self, Key, Permission, Terms};
 use syndic_types::families::staff::{OFFICERS_NEEDED, shop_prefix};
 use syndic_types::families::{approvals, hold, key_recovery};
@@ -16,6 +16,9 @@ use syndic_types::instruction::{Actor, Instruction};
 use syndic_types::numbers::Timestamp;
 use syndic_types::signature::PublicKey;
 use syndic_types::state::AccountStatus;
+
+/// A bank's position, suspense and cash accounts. Programs pay to these numbers, so a teller must not choose their keys.
+const INTERNAL_NUMBERS: [u64; 3] = [9_999_999_999_999_999_901, 9_999_999_999_999_999_902, 9_999_999_999_999_999_903];
 
 /// Whether two officers can approve a request in place of its owner's own keys.
 pub(crate) fn officers_can_approve(terms: &approvals::Terms) -> bool {
@@ -120,9 +123,10 @@ impl Signers<'_, '_> {
 
     fn teller_may_sign(&mut self, instruction: &Instruction) -> Result<bool, Unreadable> {
         Ok(match instruction {
-            Instruction::AccountOpen { .. }
-            | Instruction::Sponsor { .. }
-            | Instruction::AccountFreeze { grade: FreezeGrade::HoldAll, .. } => true,
+            Instruction::AccountOpen { account, .. } => {
+                !INTERNAL_NUMBERS.map(AccountNumber::from).contains(&account.number)
+            }
+            Instruction::Sponsor { .. } | Instruction::AccountFreeze { grade: FreezeGrade::HoldAll, .. } => true,
             // A freeze replaces the earlier one, so this grade would lift a part of the other.
             Instruction::AccountFreeze { account, .. } => !self
                 .overlay

@@ -103,6 +103,16 @@ fn a_teller_opens_and_freezes_accounts_of_the_own_bank() {
 }
 
 #[test]
+fn a_teller_does_not_open_the_banks_internal_accounts() {
+    // The numbers end in 901, 902 and 903.
+    for letter in ["A", "B", "C"] {
+        let open = format!("open {letter}99999999999999999");
+        SCRIPT.play(STAFF).play(&format!("by tom {open} => key_not_permitted | by YZ {open}"));
+    }
+    SCRIPT.play(STAFF).play("by tom open D99999999999999999");
+}
+
+#[test]
 fn one_member_of_staff_does_nothing_sensitive() {
     for instruction in [
         "mint 1 CZK C",
