@@ -116,6 +116,8 @@ pub struct NetworkEvents {
 pub struct BatchToken {
     pub(crate) id: MessageId,
     pub(crate) source: PeerId,
+    /// The batch's size.
+    pub(crate) bytes: usize,
     /// One of the peer's open verdicts.
     pub(crate) _open: OwnedSemaphorePermit,
 }

@@ -7,6 +7,7 @@
 mod dialling;
 mod listing;
 mod presence;
+mod relay;
 mod replicas;
 mod traffic;
 
@@ -107,6 +108,7 @@ pub(crate) async fn begin(
         calling: HashMap::new(),
         asked: HashMap::new(),
         answering: HashMap::new(),
+        relay: relay::Relay::default(),
         tasks: JoinSet::new(),
         queues,
         log: LogLimit::new(Instant::now()),
@@ -158,6 +160,7 @@ struct Driver {
     asked: HashMap<OutboundRequestId, (PeerId, oneshot::Sender<Answer>)>,
     /// Requests of peers; bounded by `ANSWERING_PER_PEER_MAX`.
     answering: HashMap<InboundRequestId, PeerId>,
+    relay: relay::Relay,
     tasks: JoinSet<Ended>,
     queues: Queues,
     log: LogLimit,
@@ -258,6 +261,7 @@ impl Driver {
         }
         hopeless.into_iter().for_each(|peer| self.punish(peer, Violation::Gossip));
         self.watch_peers(now);
+        self.relay_due(now);
     }
 
     fn on_ended(&mut self, ended: Ended) {

@@ -12,6 +12,7 @@ use libp2p::PeerId;
 use libp2p::gossipsub::{self, MessageAcceptance, MessageId};
 use libp2p::request_response::{InboundRequestId, Message, OutboundFailure, OutboundRequestId};
 use std::sync::Arc;
+use std::time::Instant;
 use syndic_types::batch::BATCH_BYTES_MAX;
 use syndic_types::codec;
 use syndic_types::message::Request;
@@ -32,7 +33,16 @@ impl Driver {
     }
 
     pub(super) fn judge(&mut self, token: &BatchToken, verdict: Verdict) {
-        self.accept(&token.id, token.source, verdict);
+        if verdict != Verdict::Accept || !self.relay.delay(Instant::now(), &token.id, token.source, token.bytes) {
+            self.accept(&token.id, token.source, verdict);
+        }
+    }
+
+    /// Forwards the delayed batches to the peers that have not declined them.
+    pub(super) fn relay_due(&mut self, now: Instant) {
+        while let Some((id, source)) = self.relay.next_due(now) {
+            self.accept(&id, source, Verdict::Accept);
+        }
     }
 
     fn accept(&mut self, id: &MessageId, source: PeerId, verdict: Verdict) {
@@ -94,7 +104,7 @@ impl Driver {
             counters.batches_dropped.add(1);
             return self.accept(&id, source, Verdict::Ignore);
         };
-        let token = BatchToken { id, source, _open: open };
+        let token = BatchToken { id, source, bytes: bytes.len(), _open: open };
         let batch = InboundBatch { token, from: slot.record.key, bytes };
         if let Err(error) = self.queues.batches.try_send(batch) {
             counters.batches_dropped.add(1);

@@ -111,6 +111,16 @@ async fn a_batch_is_forwarded_only_after_it_was_accepted() {
         came = soon("an accepted batch", right.events.batches.recv()) => came,
     };
     assert!(came.bytes.starts_with(b"accepted") && came.from == middle.key());
+    // A large batch is forwarded after a delay. Small ones may still be queued before it.
+    publish(&left, vec![7; BATCH_BYTES_MAX]).await;
+    let large = loop {
+        let batch = soon("the large batch", middle.events.batches.recv()).await;
+        if batch.bytes.len() == BATCH_BYTES_MAX {
+            break batch;
+        }
+    };
+    middle.handle.report_batch(large.token, Verdict::Accept);
+    while soon("the forwarded large batch", right.events.batches.recv()).await.bytes.len() != BATCH_BYTES_MAX {}
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
