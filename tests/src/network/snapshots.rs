@@ -9,6 +9,13 @@ pub fn newest(node: &Node) -> Option<u64> {
     heights.flatten().filter_map(|entry| entry.file_name().to_string_lossy().parse().ok()).max()
 }
 
+/// The heights of the snapshots that a node has finished writing. The manifest is written last.
+pub fn finished(node: &Node) -> Vec<u64> {
+    let snapshots = std::fs::read_dir(node.directory.join("data/snapshots")).into_iter().flatten().flatten();
+    let finished = snapshots.filter(|entry| entry.path().join("manifest").exists());
+    finished.filter_map(|entry| entry.file_name().to_string_lossy().parse().ok()).collect()
+}
+
 /// The parts of all snapshots below a directory of a node's data: those that it offers, or what it has fetched so far.
 pub fn parts_in(node: &Node, directory: &str) -> Vec<PathBuf> {
     let snapshots = std::fs::read_dir(node.directory.join(directory)).into_iter().flatten().flatten();

@@ -1,8 +1,8 @@
 //! Snapshots that this node has for those who join: the state after an epoch's last block, written now and then.
 //!
 //! - the executor waits only until the state is held fast; writing it goes on beside the next blocks;
-//! - the newest two are kept, so that whoever fetches one can finish; of an earlier process the newest whole one, since no
-//!   other is made while the chain waits for a validator that needs one;
+//! - the newest two are kept, so that whoever fetches one can finish; a restart keeps the newest one that can be served,
+//!   since no other is made while the chain waits for a validator that needs one;
 //! - none is written, and nothing is left of one that was begun, where the disk has little room: votes come first.
 
 use crate::chain::epoch_proofs;
@@ -57,14 +57,17 @@ pub fn listed(data: &Path) -> Vec<(Option<Height>, PathBuf)> {
 }
 
 impl Snapshots {
-    /// Takes over the newest whole snapshot of an earlier process, and deletes the rest.
+    /// Takes over the newest whole snapshot of an earlier process, and deletes the rest. If no quorum has attested that one, the
+    /// one before it stays too: the missing attestation may be that of the validator that needs a snapshot.
     pub fn open(data: &Path, every: Duration, store: &ChainStore) -> Self {
         let mut taken = Vec::new();
+        let mut has_attested = false;
         for (height, path) in listed(data).into_iter().rev() {
-            let wanted = height.filter(|_| taken.is_empty() && !every.is_zero());
+            let wanted = height.filter(|_| !has_attested && taken.len() < KEPT && !every.is_zero());
             // One that can't be read serves nobody either.
             if let Some(files) = wanted.and_then(|height| store.exported(&path, height).ok()?) {
-                taken.push(Arc::new(files));
+                has_attested = matches!(store.attested(files.head.height), Ok(Some(_)));
+                taken.insert(0, Arc::new(files));
             } else if let Err(error) = std::fs::remove_dir_all(&path) {
                 tracing::warn!("{}: failed to delete an old snapshot: {error}", path.display());
             }
@@ -257,5 +260,20 @@ mod tests {
         assert!(snapshots.part(Height::ZERO, 0).unwrap().is_some() && !begun.exists());
         Snapshots::open(directory.path(), Duration::ZERO, &store);
         assert!(!whole.exists(), "who is to have none has none");
+    }
+
+    #[test]
+    fn a_restart_keeps_the_snapshot_before_one_that_is_not_attested() {
+        let directory = tempfile::tempdir().unwrap();
+        found(directory.path());
+        let genesis = crate::keys::identity::read_genesis(&config(directory.path())).unwrap();
+        let (store, _) = ChainStore::open(directory.path(), &genesis).unwrap();
+        // Oldest first. Each name parses as the height of the genesis block, which nobody attests.
+        let paths = ["snapshots/0", "snapshots/00", "snapshots/000"].map(|name| directory.path().join(name));
+        for path in &paths {
+            store.export(path, || {}, || true).unwrap();
+        }
+        Snapshots::open(directory.path(), Duration::from_secs(1), &store);
+        assert_eq!(paths.map(|path| path.exists()), [false, true, true]);
     }
 }

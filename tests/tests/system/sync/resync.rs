@@ -10,9 +10,10 @@ use syndic_tests::byzantine::payments::Payments;
 use syndic_tests::faults::crashes::payer::{Load, Payer};
 use syndic_tests::network::members::{epoch, replace_node_key};
 use syndic_tests::network::processes::{Network, Node, Said, number, programs};
-use syndic_tests::network::snapshots::newest;
+use syndic_tests::network::snapshots::{finished, newest};
 use syndic_types::codec::encode;
 use syndic_types::instruction::Instruction;
+use syndic_types::numbers::Height;
 use syndic_types::transaction::{INSTRUCTIONS_MAX, Transaction};
 
 const CODES: [&str; 4] = ["AB", "CD", "EF", "GH"];
@@ -175,15 +176,25 @@ fn a_node_whose_next_block_everybody_has_pruned_begins_anew_with_a_snapshot() {
     let mut payments = Payments::prepare(&network);
     network.nodes[3].kill();
     let left = network.nodes[0].height();
-    let later = epoch(&network.nodes[0]) + 4;
+    let later = epoch(&network.nodes[0]) + 3;
     network.wait("epochs pass", || network.nodes[..3].iter().all(|node| epoch(node) >= later).then_some(()));
+    // Twice, because the newest one may not be attested when the nodes stop.
+    for _ in 0..2 {
+        let after = network.height();
+        let has_snapshot = |node: &Node| finished(node).into_iter().any(|height| height > after);
+        network.wait("all have a new snapshot", || network.nodes[..3].iter().all(has_snapshot).then_some(()));
+    }
     let genesis = genesis_file::parse(&std::fs::read_to_string(network.path("genesis.json")).unwrap()).unwrap();
     for node in &mut network.nodes[..3] {
         assert!(node.stop().success(), "{}", node.log());
         let data = node.directory.join("data");
         let (store, _) = ChainStore::open(&data, &genesis).unwrap();
         let batches = BatchStore::open(&data, genesis.chain()).unwrap();
-        assert!(store.prune(&batches, 2_000, || true).unwrap().unwrap().height.get() > left + 1);
+        // As with a `keep` above `snapshot_every`, the blocks after the newest snapshot that it can serve stay.
+        let attested = finished(node).into_iter().map(Height::new);
+        let served = attested.filter(|height| store.attested(*height).unwrap().is_some()).max().unwrap();
+        let keep = store.head().timestamp.since(store.block(served).unwrap().unwrap().timestamp);
+        assert!(store.prune(&batches, keep, || true).unwrap().unwrap().height.get() > left + 1);
         store.close().unwrap();
     }
     // Without a quorum no epoch ends: the snapshot is one from before the restart, which has the blocks of its last hour.
