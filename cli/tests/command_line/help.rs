@@ -300,6 +300,7 @@ fn syndic(arguments: &[&str]) -> std::process::Output {
 #[test]
 fn the_help_of_every_command_is_the_recorded_one() {
     let is_recording = std::env::var_os("SYNDIC_RECORD").is_some();
+    let mut helps = Vec::new();
     for command in COMMANDS {
         let mut arguments: Vec<&str> = command.split_whitespace().collect();
         arguments.push("--help");
@@ -313,15 +314,9 @@ fn the_help_of_every_command_is_the_recorded_one() {
         }
         let recorded = std::fs::read_to_string(&path).unwrap_or_default();
         assert!(help == recorded, "syndic {command} --help differs from {}:\n{help}", path.display());
+        helps.push((command, help));
     }
-}
-
-#[test]
-fn every_command_in_the_help_has_a_recorded_one() {
-    for parent in COMMANDS {
-        let mut arguments: Vec<&str> = parent.split_whitespace().collect();
-        arguments.push("--help");
-        let help = String::from_utf8(syndic(&arguments).stdout).unwrap();
+    for (parent, help) in helps {
         let Some(list) = help.split("Commands:\n").nth(1) else { continue };
         for line in list.lines().take_while(|line| line.is_empty() || line.starts_with(' ')) {
             let Some(name) =

@@ -470,8 +470,9 @@ fn a_vote_is_verified_before_it_reaches_the_core() {
 }
 
 #[test]
-fn a_hundred_schedules_of_faults_keep_every_promise() {
-    for seed in 0..100 {
+fn schedules_of_faults_keep_every_promise() {
+    // The full suite also runs `simulate`, with 500 more.
+    for seed in 0..syndic_testkit::suite_or_soak(10, 100) {
         run(seed).unwrap_or_else(|what| panic!("seed {seed}: {what}"));
     }
 }

@@ -16,6 +16,7 @@ use crate::network::processes::{Network, Node, text};
 use serde_json::Value;
 use std::process::{Child, Command, Stdio};
 use std::time::Duration;
+use syndic_testkit::suite_or_soak;
 
 /// What happens to the disk.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -40,8 +41,6 @@ const PLACE: usize = 2;
 const DISK_MEGABYTES: u64 = 384;
 /// Blocks that the node executes while its writes come short; each takes several writes.
 const BLOCKS_SHORT: u64 = 10;
-/// Orders that are paid before the fault, and during it.
-const PAID_MIN: u64 = 400;
 const PAUSE: Duration = Duration::from_millis(50);
 
 /// Whether the fault can be made on this machine.
@@ -165,12 +164,14 @@ impl FailingNetwork<'_> {
     fn check(&mut self, fault: Fault, seed: u64) {
         let network = &mut *self.network;
         network.start_all();
-        let payer = Payer::begin(network, &Load::of_orders(seed, PAUSE));
-        let paid = |network: &Network, more: u64| {
+        let payer = Payer::begin(network, &suite_or_soak(Load::in_background(seed), Load::of_orders(seed, PAUSE)));
+        // Orders that are paid before the fault, during it and after it: more than can be on their way at once.
+        let more: u64 = suite_or_soak(100, 400);
+        let paid = |network: &Network| {
             let before = payer.answered();
             network.wait("payments go on", || (payer.answered() >= before + more).then_some(()));
         };
-        paid(network, PAID_MIN);
+        paid(network);
         if fault == Fault::Writes {
             check_short_writes(network, &network.nodes[PLACE]);
         }
@@ -181,7 +182,7 @@ impl FailingNetwork<'_> {
         decide(network, &stakes.each_ref().map(String::as_str), &["CD", "GH"]);
         let decided = epoch(&network.nodes[0]);
         network.wait("the next epoch begins", || (epoch(&network.nodes[0]) > decided).then_some(()));
-        paid(network, PAID_MIN);
+        paid(network);
         check_serves(&network.nodes[PLACE]);
         check_blames_nobody(&network.nodes[PLACE]);
         match failing {
@@ -195,7 +196,7 @@ impl FailingNetwork<'_> {
             }
         }
         network.wait_ready();
-        paid(network, PAID_MIN);
+        paid(network);
         payer.finish(network);
         network.check_same_chain();
         network.check_logs();

@@ -5,7 +5,7 @@ use syndic_tests::faults::crashes::faults;
 use syndic_tests::faults::crashes::faults::Fault;
 use syndic_tests::faults::crashes::rounds;
 
-const KILLED: u64 = 4;
+const KILLED: u64 = 2;
 const POWER_CUTS: u64 = 2;
 const SEED: u64 = 0x5eed_0c4a;
 

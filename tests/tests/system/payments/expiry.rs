@@ -23,8 +23,8 @@ const PAID_WITHIN: Duration = Duration::from_secs(5);
 
 #[test]
 fn many_offers_that_end_at_one_instant_come_back_and_hold_up_nobody() {
-    // Making them takes a few seconds. They stay open as long as any test waits for a step, so a busy machine has time.
-    let (offers, open_milliseconds): (usize, u64) = (suite_or_soak(10_000, 100_000), 60_000);
+    // Making them takes a few seconds. They stay open much longer, so a busy machine has time.
+    let (offers, open_milliseconds): (usize, u64) = suite_or_soak((4_000, 35_000), (100_000, 60_000));
     let network = Network::running(&["AB", "CD", "EF", "GH"]);
     let operator = network.argument("AB.key");
     for asset in ["PTS", "GEM"] {

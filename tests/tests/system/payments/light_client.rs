@@ -1,4 +1,4 @@
-//! `syndic verify` on proofs of a real network, a hundred epochs after the checkpoint that it trusts; and on what a forger makes
+//! `syndic verify` on proofs of a real network, many epochs after the checkpoint that it trusts; and on what a forger makes
 //! of them.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't reach its network has failed")]
 
@@ -28,7 +28,7 @@ fn with_first_validator(proof: &Proof, change: impl FnOnce(&mut Validator)) -> P
 }
 
 #[test]
-fn a_proof_holds_a_hundred_epochs_after_its_checkpoint_and_forgeries_are_refused_with_the_reason() {
+fn a_proof_holds_many_epochs_after_its_checkpoint_and_forgeries_are_refused_with_the_reason() {
     let mut network = Network::found_with(&["AB", "CD", "EF", "GH"], "idle_interval = 300\nepoch_length = 1000");
     network.start_all();
     let account = Payments::prepare(&network).payer.to_string();
@@ -41,13 +41,14 @@ fn a_proof_holds_a_hundred_epochs_after_its_checkpoint_and_forgeries_are_refused
         Proof::decode(&hex::decode(document.proof).unwrap()).unwrap()
     };
     let early = prove();
-    for (later, stake) in (10..=101).step_by(13).zip(2..) {
+    let epochs: u64 = syndic_testkit::suite_or_soak(23, 101);
+    for (later, stake) in (10..=epochs).step_by(13).zip(2..) {
         let stakes = ["AB", "CD", "EF", "GH"].map(|code| format!("--stake={code}={stake}"));
         decide(&network, &stakes.each_ref().map(String::as_str), &["CD", "EF"]);
         network.wait("epochs pass", || (epoch(&network.nodes[0]) > trusted + later).then_some(()));
     }
     let proof = prove();
-    assert!(proof.attested.attestation.epoch.get() >= trusted + 100);
+    assert!(proof.attested.attestation.epoch.get() >= trusted + epochs - 1);
     network.check_logs();
     network.nodes.iter_mut().for_each(|node| node.kill());
 

@@ -167,7 +167,7 @@ fn generated_loans_are_collected_by_mandate() {
 }
 
 #[test]
-#[ignore = "needs data"]
+#[ignore = "soak"]
 fn a_real_banks_loans_are_collected_by_mandate() {
     check_debits(&with_data(), 512);
 }
@@ -184,7 +184,7 @@ fn exactly_the_breaks_planted_in_generated_books_are_found() {
 }
 
 #[test]
-#[ignore = "needs data"]
+#[ignore = "soak"]
 fn exactly_the_breaks_planted_in_a_real_banks_books_are_found() {
     check_reconciliation(&with_data(), 5177);
 }
@@ -221,7 +221,7 @@ fn generated_orders_are_netted_and_a_bond_and_a_cross_border_payment_settle() {
 }
 
 #[test]
-#[ignore = "needs data"]
+#[ignore = "soak"]
 fn a_real_banks_orders_are_netted_with_return_flows() {
     check_settlement(&with_data(), 5177);
 }
