@@ -18,8 +18,6 @@ const PARAMETERS: &str = "idle_interval = 1000\nleader_timeout = 500\nleader_tim
 /// Each request of the payers rests so long.
 const PAUSE: Duration = Duration::from_millis(300);
 const SEED: u64 = 0x0011_4b5e;
-/// So many orders more are paid when "payments go on".
-const SOME: u64 = 200;
 /// After the last fault payments go on within this: connections that ended are dialled again after 15 s at the latest.
 const RECOVERS_WITHIN: Duration = Duration::from_secs(25);
 /// And within this once all are connected, where only the nodes want the processors: two capped timeouts, for one node may have
@@ -54,6 +52,8 @@ struct Scene {
     network: Network,
     links: Links,
     payer: Payer,
+    /// So many orders more are paid when "payments go on".
+    more: u64,
 }
 
 impl Scene {
@@ -70,8 +70,12 @@ impl Scene {
         };
         links.set_all(|link| *link = condition);
         network.start_all();
-        let payer = Payer::begin(&network, &Load::of_orders(SEED, PAUSE));
-        let scene = Self { network, links, payer };
+        // In the suite, seven or ten nodes get a light load, of which 64 orders are twice what can be on its way at once.
+        let full = (Load::of_orders(SEED, PAUSE), 200);
+        let (load, more) =
+            if network.nodes.len() > 4 { suite_or_soak((Load::in_background(SEED), 64), full) } else { full };
+        let payer = Payer::begin(&network, &load);
+        let scene = Self { network, links, payer, more };
         scene.pays("payments go on at first");
         scene
     }
@@ -80,7 +84,7 @@ impl Scene {
     #[track_caller]
     fn pays(&self, when: &str) {
         let before = self.payer.answered();
-        self.network.wait(when, || (self.payer.answered() >= before + SOME).then_some(()));
+        self.network.wait(when, || (self.payer.answered() >= before + self.more).then_some(()));
     }
 
     /// The longest time in which nothing became final on the first node, until each validator has had a turn.
@@ -133,7 +137,7 @@ impl Scene {
             if met.is_none() && self.have_met() {
                 met = Some(begun.elapsed());
             }
-            (self.payer.answered() >= paid + SOME).then(|| begun.elapsed())
+            (self.payer.answered() >= paid + self.more).then(|| begun.elapsed())
         });
         assert_timing!(took < RECOVERS_WITHIN, "{what}: payments went on only after {took:?}");
         let since_met = took.saturating_sub(met.unwrap_or(took));

@@ -52,6 +52,6 @@ fn an_input_that_panics_takes_too_much_memory_or_hangs_fails_its_target_and_is_f
 #[test]
 fn no_target_fails_on_its_corpus_or_on_mutations_of_it() {
     let mut fuzz = Command::new(env!("CARGO_BIN_EXE_fuzz"));
-    let runs = syndic_testkit::suite_or_soak("2000", "10000");
+    let runs = syndic_testkit::suite_or_soak("600", "10000");
     Said::of(fuzz.args(["--runs", runs, "--seed", "1", "--jobs", "1", "--patience", "60"])).done();
 }

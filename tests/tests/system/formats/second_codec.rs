@@ -16,7 +16,7 @@ fn the_codec_and_the_page_encode_every_value_to_the_same_bytes() {
     let schema = Schema::of_the_page();
     let mut random = Random::new(0x0dd_c0de);
     for (name, agreement) in TYPES {
-        for _ in 0..VALUES {
+        for _ in 0..syndic_testkit::suite_or_soak(VALUES / 4, VALUES) {
             let value = schema.made(name, &mut random);
             let bytes = second_codec::encode(&value);
             assert_eq!(schema.decode(name, &bytes), Ok(value), "the page does not read what it writes");
@@ -60,7 +60,7 @@ fn every_single_byte_of_a_value_can_be_changed_cut_or_doubled_and_both_say_the_s
     let schema = Schema::of_the_page();
     let mut random = Random::new(0xb17e);
     for (name, agreement) in TYPES {
-        for _ in 0..8 {
+        for _ in 0..syndic_testkit::suite_or_soak(2, 8) {
             let bytes = second_codec::encode(&schema.made(name, &mut random));
             for place in 0..bytes.len().min(400) {
                 for change in [0x01, 0x80, 0xff] {

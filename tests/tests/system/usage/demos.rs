@@ -144,7 +144,7 @@ fn an_outside_librarys_payroll_is_paid_and_its_reports_match_the_schemas() {
 }
 
 #[test]
-#[ignore = "needs data"]
+#[ignore = "soak"]
 fn the_payroll_reports_match_the_published_schemas() {
     check_payroll(&with_data());
 }
