@@ -52,7 +52,7 @@ fn institution(shared: &NodeContext, code: InstitutionCode) -> Result<Option<Ins
     })
 }
 
-/// The cash account, if it has the operator's keys. A teller could open an account of that number for any key.
+/// The cash account, if it has the operator's keys. Two officers could open an account of that number for any key.
 pub(super) fn open_cash_account(shared: &NodeContext, bank: InstitutionCode) -> Result<Option<AccountId>, Failure> {
     let account = cash_account(bank);
     let Some(StateValue::Account(state)) = shared.store.state(&StateKey::Account(account))? else { return Ok(None) };

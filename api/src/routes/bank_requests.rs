@@ -1,6 +1,7 @@
 //! Requests to the bank: sign-ups, top-ups, pay-outs and recoveries. Personal fields go only to the bank's own staff.
 
 mod checks;
+mod outcome;
 mod status;
 
 use super::openapi::Problems;
@@ -19,6 +20,7 @@ use std::time::Instant;
 use syndic_api_schema::bank::{
     BANK_REQUEST, BANK_REQUESTS, BankRequest, BankRequestPage, BankRequestsQuery, SignedBankRequest,
 };
+use syndic_api_schema::problem::ProblemKind;
 use syndic_node_core::process::clock;
 use syndic_types::hash::Digest;
 use syndic_types::instruction::Actor;
@@ -45,7 +47,7 @@ pub(crate) async fn send_bank_request(
         let known = api.bank_requests.get(&verified.id, now)?;
         let view = LedgerView::of(api)?;
         if let Some(known) = known {
-            return status::describe(&view, &known, now);
+            return status::describe(api, &view, &known, now)?.ok_or_else(unknown_outcome);
         }
         let request = checks::admit(api, verified, now)?;
         if let Some(Extension(Visitor(name))) = &visitor {
@@ -54,7 +56,7 @@ pub(crate) async fn send_bank_request(
             limit.take(name, Instant::now())?;
         }
         let stored = api.bank_requests.add(request, signed, |earlier| status::is_open(&view, earlier, now))?;
-        status::describe(&view, &stored, now)
+        status::describe(api, &view, &stored, now)?.ok_or_else(unknown_outcome)
     };
     api.long_read(store).await.map(Json)
 }
@@ -76,7 +78,7 @@ pub(crate) async fn get_bank_request(
         let now = clock::now();
         let missing = || Failure::not_found("request not found: it does not exist, or its retention period has passed");
         let entry = api.bank_requests.get(&id, now)?.ok_or_else(missing)?;
-        status::describe(&LedgerView::of(api)?, &entry, now)
+        status::describe(api, &LedgerView::of(api)?, &entry, now)?.ok_or_else(unknown_outcome)
     };
     api.long_read(read).await.map(Json)
 }
@@ -106,6 +108,11 @@ pub(crate) async fn list_bank_requests(
     let bad_cursor = || Failure::malformed("after: expected the `next` of a page").with_field("after");
     let after = query.after.as_deref().map(|text| read_cursor(text).ok_or_else(bad_cursor)).transpose()?;
     api.scan(move |api| page(api, &query, after, is_staff)).await.map(Json)
+}
+
+fn unknown_outcome() -> Failure {
+    Failure::new(ProblemKind::NotReady, "the bank has decided this request, but this node cannot read the transaction")
+        .with_hint("do not send a new request before you have checked the account's history")
 }
 
 /// A request's place in the list: when it was received, and its id.
@@ -143,7 +150,7 @@ fn page(
             let next = requests.last().map(|last| format!("{}.{}", last.received, last.id.0));
             return Ok(BankRequestPage { requests, next });
         }
-        let mut request = status::describe(&view, entry, now)?;
+        let Some(mut request) = status::describe(api, &view, entry, now)? else { continue };
         if is_staff {
             let content = entry.content.clone();
             (request.name, request.contact, request.note) = (content.name, content.contact, content.note);

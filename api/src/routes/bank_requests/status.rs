@@ -1,5 +1,8 @@
 //! What the ledger says about a request: its decision, an approval request for it, and the account to open.
 
+use super::outcome::is_carried_out;
+use crate::query::Api;
+use crate::query::content::BatchReader;
 use crate::query::ledger_view::LedgerView;
 use crate::query::request_queue::Entry;
 use crate::server::error::{Failure, unreadable};
@@ -38,22 +41,36 @@ pub(super) fn is_open(view: &LedgerView<'_>, entry: &Entry, now: Timestamp) -> R
         && matches!(progress(view, entry, now)?, Progress::Undecided | Progress::AwaitingApproval))
 }
 
-/// The request without its personal fields.
-pub(super) fn describe(view: &LedgerView<'_>, entry: &Entry, now: Timestamp) -> Result<BankRequest, Failure> {
-    let (status, transaction, reason) = match progress(view, entry, now)? {
-        Progress::Approved(transaction) => (BankRequestStatus::Approved, Some(transaction), None),
-        Progress::Declined(transaction, reason) => (BankRequestStatus::Declined, Some(transaction), Some(reason)),
-        Progress::AwaitingApproval => (BankRequestStatus::AwaitingApproval, None, None),
-        Progress::Undecided if now.get() < entry.expires.0 => (BankRequestStatus::Pending, None, None),
-        Progress::Undecided => (BankRequestStatus::Expired, None, None),
-    };
+/// The request without its personal fields; none if the node does not have the transaction that decided it.
+pub(super) fn describe(
+    api: &Api,
+    view: &LedgerView<'_>,
+    entry: &Entry,
+    now: Timestamp,
+) -> Result<Option<BankRequest>, Failure> {
     let content = &entry.content;
     let account = match &content.account {
         Some(account) => account.0,
         None if content.kind == BankRequestKind::Shop => shop_account(view, entry)?,
         None => Receiver::New { institution: content.bank.0, keys: KeySet::single(entry.key.0) }.account(),
     };
-    Ok(BankRequest {
+    let (status, transaction, reason) = match progress(view, entry, now)? {
+        Progress::Approved(transaction) => {
+            let Some(location) = api.shared.store.transaction_location(&transaction)? else { return Ok(None) };
+            let mut batches = BatchReader::new(api);
+            let Some(signed) = batches.transaction(&transaction, &location) else { return Ok(None) };
+            if is_carried_out(view, entry, account, &signed.content.instructions)? {
+                (BankRequestStatus::Approved, Some(transaction), None)
+            } else {
+                (BankRequestStatus::Declined, Some(transaction), Some(DeclineReason::Other))
+            }
+        }
+        Progress::Declined(transaction, reason) => (BankRequestStatus::Declined, Some(transaction), Some(reason)),
+        Progress::AwaitingApproval => (BankRequestStatus::AwaitingApproval, None, None),
+        Progress::Undecided if now.get() < entry.expires.0 => (BankRequestStatus::Pending, None, None),
+        Progress::Undecided => (BankRequestStatus::Expired, None, None),
+    };
+    Ok(Some(BankRequest {
         id: entry.id.clone(),
         reference: reference_of(&entry.id.0),
         decided_by: decider(entry).into(),
@@ -72,7 +89,7 @@ pub(super) fn describe(view: &LedgerView<'_>, entry: &Entry, now: Timestamp) -> 
         expires: entry.expires,
         transaction: transaction.map(|transaction| DigestText(transaction.0)),
         reason,
-    })
+    }))
 }
 
 fn decider(entry: &Entry) -> Actor {
