@@ -25,6 +25,6 @@ export async function approveShop(request: Request, assetPrefix = 'LOTUS'): Prom
   const until = BigInt(Date.now() + 30 * 86_400_000);
   const opening: sdk.Instruction = { type: 'AccountOpen', account, keys: sdk.singleKey(key), label };
   const owner = network.institution;
-  const grant = sdk.grantRestrictedKey({ owner, key, permissions: ['Campaign'], assetPrefix, until });
+  const grant = sdk.grantRestrictedKey({ owner, key, permissions: ['Campaign'], assetPrefix, until, label });
   await send([claim(request), ...(is_new_account ? [opening] : []), grant], [await operator()]);
 }

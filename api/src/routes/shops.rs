@@ -2,7 +2,7 @@
 
 use super::openapi::Problems;
 use crate::query::Api;
-use crate::server::error::{Failure, parsed};
+use crate::server::error::{Failure, parsed, unreadable};
 use crate::server::extract::Arguments;
 use axum::Json;
 use axum::extract::State;
@@ -10,15 +10,15 @@ use std::sync::Arc;
 use syndic_api_schema::bank::{SHOPS, SHOPS_PER_REQUEST_MAX, ShopList, ShopsQuery};
 use syndic_api_schema::voucher::Shop;
 use syndic_types::account::AccountId;
-use syndic_types::families::restricted_key::{Key, Permission};
+use syndic_types::families::restricted_key::{Key, LABEL_BYTES_MAX, Permission};
 use syndic_types::families::staff::shop_prefix;
 use syndic_types::instruction::Actor;
 use syndic_types::state::{StateKey, StateValue};
 
 /// Returns the public names of those accounts that are shops.
 ///
-/// A shop is an account whose institution has let its key run campaigns. Its name is the account's label. Other accounts
-/// are left out, whether or not they exist.
+/// A shop is an account whose institution has let its key run campaigns. Its name is the account's label, while the
+/// label of that grant repeats it. Other accounts are left out, whether or not they exist.
 #[utoipa::path(
     get,
     path = SHOPS,
@@ -46,8 +46,8 @@ pub(crate) async fn list_shops(
     api.long_read(read).await.map(Json)
 }
 
-/// Any account can list a shop's key among its own, and choose its own label. So the grant must name the account by its
-/// prefix, or else the account must be unable to act without granted keys.
+/// Any account can list a shop's key among its own, and choose its own label. So the grant must repeat the label. It must
+/// also name the account by its prefix, or else the account must never have been able to act without granted keys.
 pub(super) fn public_name(api: &Api, account: AccountId) -> Result<Option<String>, Failure> {
     let Some(StateValue::Account(state)) = api.shared.store.state(&StateKey::Account(account))? else {
         return Ok(None);
@@ -56,7 +56,10 @@ pub(super) fn public_name(api: &Api, account: AccountId) -> Result<Option<String
     let (mut is_named, mut other_keys) = (false, Vec::new());
     for own in &state.keys.keys {
         match api.shared.store.state(&StateKey::RestrictedKey(Key { owner, key: own.key }))? {
-            Some(StateValue::RestrictedKey(grant)) if grant.terms.permissions.contains(&Permission::Campaign) => {
+            Some(StateValue::RestrictedKey(grant))
+                if grant.terms.permissions.contains(&Permission::Campaign)
+                    && grant.terms.label.as_str() == grant_label(state.label.as_str()) =>
+            {
                 let prefix = grant.terms.asset_prefix.as_str();
                 is_named |= own_prefix.as_deref() == Some(prefix);
                 if names_an_account(prefix) {
@@ -66,8 +69,16 @@ pub(super) fn public_name(api: &Api, account: AccountId) -> Result<Option<String
             _ => other_keys.push(own.key),
         }
     }
-    let is_shop = is_named || !state.keys.is_met_by(&other_keys);
+    // Earlier keys may have left a mandate or a standing order that empties the account.
+    let digest = api.shared.store.with_state(|all| syndic_ledger::keys_digest(all, Actor::Account(account)));
+    let has_first_keys = digest.map_err(unreadable)? == Some(state.keys.digest());
+    let is_shop = is_named || (has_first_keys && !state.keys.is_met_by(&other_keys));
     Ok(Some(state.label.to_string()).filter(|label| is_shop && !label.is_empty()))
+}
+
+/// As much of a name as a grant's label holds.
+fn grant_label(name: &str) -> &str {
+    (0..=LABEL_BYTES_MAX).rev().find_map(|end| name.get(..end)).unwrap_or_default()
 }
 
 /// Whether a prefix has the form of [`shop_prefix`].

@@ -4,6 +4,7 @@ import { type BankRequest, decisionKey, declineInstructions, type DeclineReason 
 import { UserError } from '../shared/errors.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { ledgerNow } from '../shared/ledger.ts';
+import { grantLabel } from '../shared/shop-name.ts';
 import {
   byTwo,
   type Cash,
@@ -116,12 +117,15 @@ async function unusedPrefix(staff: Staff, grants: sdk.Api['RestrictedKey'][]): P
   }
 }
 
-async function nameWarning({ client, bank }: Staff, request: BankRequest): Promise<string | undefined> {
-  const { account, shop_name: label = '' } = request;
-  if (!request.is_new_account) {
-    const existing = await client.get('/v1/accounts/{account}', { path: { account } });
-    return existing.label === label ? undefined : t.keepsName;
-  }
+/** The name that the approval makes public. */
+async function publicName({ client }: Staff, request: BankRequest): Promise<string> {
+  const { account, shop_name: asked = '' } = request;
+  return request.is_new_account ? asked : (await client.get('/v1/accounts/{account}', { path: { account } })).label;
+}
+
+async function nameWarning({ client, bank }: Staff, request: BankRequest, label: string): Promise<string | undefined> {
+  const { account, shop_name: asked = '' } = request;
+  if (label !== asked) return t.keepsName;
   for await (const other of client.list('/v1/accounts', 'accounts', {
     query: { institution: bank.institution, label },
   })) {
@@ -136,11 +140,12 @@ async function approveShop(staff: Staff, request: BankRequest): Promise<Plan> {
   const { client } = staff;
   const { account, key } = request;
   const owner = staff.bank.institution;
+  const name = await publicName(staff, request);
   const [open, grants, campaigns, warning] = await Promise.all([
     opening(staff, request),
     keysOf(client, owner),
     client.get('/v1/campaigns', { query: { account: cashAccount(staff) } }),
-    nameWarning(staff, request),
+    nameWarning(staff, request, name),
   ]);
   const held = grants.find((grant) => grant.key === key);
   // Only the sender's own key keeps its prefix. Any account can list another shop's key among its keys.
@@ -152,7 +157,7 @@ async function approveShop(staff: Staff, request: BankRequest): Promise<Plan> {
   const instructions = [
     decisionKey(request),
     ...open,
-    sdk.grantRestrictedKey({ owner, key, permissions: ['Campaign'], assetPrefix, until, label: account }),
+    sdk.grantRestrictedKey({ owner, key, permissions: ['Campaign'], assetPrefix, until, label: grantLabel(name) }),
   ];
   if (campaigns.accounts_sponsored < SPONSORED.floor) {
     instructions.push({ type: 'Sponsor', by: owner, accounts: SPONSORED.target });

@@ -118,9 +118,10 @@ function keyEffect(staff: Staff, { value }: Of<'RestrictedKey'>): Effect | undef
     ];
     return { title: w.revoke, facts };
   }
-  const { permissions, assetPrefix, until } = value.terms;
+  const { permissions, assetPrefix, until, label } = value.terms;
   if (permissions.join() !== 'Campaign') return undefined;
   const facts: Pair[] = [
+    [t.name, label],
     [w.key, shortKey(value.key.key)],
     [t.prefix, assetPrefix],
     [w.expires, dateTime(until)],

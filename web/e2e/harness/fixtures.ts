@@ -4,6 +4,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import * as sdk from '@syndic/sdk';
 import { newShortCode, shortCodeSeed } from '../../app/shared/redemption-code.ts';
+import { grantLabel } from '../../app/shared/shop-name.ts';
 import { api, network } from './network.ts';
 
 const DAY = 86_400_000;
@@ -82,6 +83,7 @@ export async function newMerchant({
       permissions: ['Campaign'],
       assetPrefix: prefix,
       until: after(90 * DAY),
+      label: grantLabel(label),
     }),
   ]);
   return { ...holder, prefix } satisfies Merchant;

@@ -27,6 +27,10 @@ fn terms(permission: Permission, prefix: &str) -> Terms {
     }
 }
 
+fn shop_terms(prefix: &str) -> Terms {
+    Terms { label: "Lotus Café".parse().unwrap(), ..terms(Permission::Campaign, prefix) }
+}
+
 fn grant(owner: Actor, seed: u8, terms: Terms) -> Instruction {
     restricted_key::Instruction::Grant(Key { owner, key: key(seed).public() }, terms).into()
 }
@@ -109,7 +113,7 @@ async fn a_shop_signs_up_and_a_teller_approves_it_with_one_transaction() {
     let approval = vec![
         claim(bank(), request["reference"].as_str().unwrap()),
         opening(shop, SHOP, "Lotus Café"),
-        grant(bank(), SHOP, terms(Permission::Campaign, &staff::shop_prefix(shop).unwrap())),
+        grant(bank(), SHOP, shop_terms(&staff::shop_prefix(shop).unwrap())),
     ];
     apply(&mut doors.world, &[TELLER], approval).await;
     assert_eq!(read(&doors, Some(("AA", TELLER)), &queue).await.1["requests"], json!([]));
@@ -123,7 +127,35 @@ async fn a_shop_signs_up_and_a_teller_approves_it_with_one_transaction() {
     apply(&mut doors.world, &[9], vec![label, Instruction::AccountSetKeys { account: account(3), keys }]).await;
     let names = format!("/v1/shops?accounts={},{shop},{},{}", account(1), account(3), account(77));
     let expected = json!({"shops": [{"account": shop.to_string(), "label": "Lotus Café"}]});
+    assert_eq!(read(&doors, None, &names).await, (200, expected.clone()));
+    // A prefix that names no account does not help it either.
+    apply(&mut doors.world, &[OPERATOR], vec![grant(bank(), SHOP, shop_terms("LOTUS"))]).await;
     assert_eq!(read(&doors, None, &names).await, (200, expected));
+
+    let renaming = Instruction::AccountLabel { account: shop, label: "Corner Café".parse().unwrap() };
+    apply(&mut doors.world, &[SHOP], vec![renaming]).await;
+    assert_eq!(read(&doors, None, &names).await, (200, json!({"shops": []})));
+}
+
+#[tokio::test]
+async fn a_request_is_approved_only_if_the_decision_carries_it_out() {
+    let mut doors = with_teller("").await;
+    let mint = |to| Instruction::AssetMint { asset: "CZK".parse().unwrap(), to: account(to), amount: Amount::new(500) };
+    for (signer, step, status) in
+        [(TELLER, None, "declined"), (OPERATOR, Some(mint(2)), "declined"), (OPERATOR, Some(mint(1)), "approved")]
+    {
+        let request = send(&doors, &signed(&doors, 9, &money("top-up"))).await.1;
+        let decision = [claim(bank(), request["reference"].as_str().unwrap())].into_iter().chain(step).collect();
+        apply(&mut doors.world, &[signer], decision).await;
+        assert_eq!(reread(&doors, &request).await["status"], status);
+    }
+    for (applicant, holder, status) in [(50, TELLER, "declined"), (51, 51, "approved")] {
+        let request = send(&doors, &signed(&doors, applicant, &json!({"kind": "account", "name": "Mei"}))).await.1;
+        let new: AccountId = request["account"].as_str().unwrap().parse().unwrap();
+        let decision = vec![claim(bank(), request["reference"].as_str().unwrap()), opening(new, holder, "")];
+        apply(&mut doors.world, &[TELLER], decision).await;
+        assert_eq!(reread(&doors, &request).await["status"], status);
+    }
 }
 
 #[tokio::test]
@@ -150,7 +182,7 @@ async fn a_pay_out_needs_a_cash_account_with_the_operators_keys() {
     let cash = cash_account(account(1).institution);
     for (seed, is_trusted) in [(TELLER, false), (OPERATOR, true)] {
         let mut doors = with_teller("member_urls = 'BB=https://bb.example,ZZ=https://zz.example'").await;
-        apply(&mut doors.world, &[TELLER], vec![opening(cash, seed, "Cash")]).await;
+        apply(&mut doors.world, &[OPERATOR], vec![opening(cash, seed, "Cash")]).await;
         let expected = if is_trusted { json!(cash.to_string()) } else { Value::Null };
         let described = read(&doors, None, "/v1/bank").await.1;
         let wallets = json!([{"institution": "BB", "name": "Bank BB", "public_url": "https://bb.example"}]);
