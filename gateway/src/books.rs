@@ -102,6 +102,20 @@ pub trait Books: Send + Sync {
         Ok(())
     }
 
+    /// Takes no new payment until the rejections that are in no bundle are reported again. Only books whose payers are
+    /// refunded elsewhere need this: other books lose a refund together with its debit.
+    async fn require_rejections(&self) -> Result<(), Fault> {
+        Ok(())
+    }
+
+    /// Learns the furthest end of a bookmark. A restore to an earlier position stops the gateways.
+    fn note_bookmark(&self, _end: Position) {}
+
+    /// A position that a bookmark should reach soon, because an answer of the books waits for it.
+    fn awaited_bookmark(&self) -> Position {
+        Position::default()
+    }
+
     /// Stops using a restored copy of account records that are kept elsewhere, until each is reported again.
     async fn expire_directory(&self) -> Result<(), Fault> {
         Ok(())

@@ -19,6 +19,8 @@ mod naming;
 mod outbox;
 mod outcomes;
 mod queue;
+mod rejections;
+mod returns;
 mod routes;
 
 #[cfg(test)]
@@ -63,6 +65,10 @@ struct Backend {
     has_started: AtomicBool,
     /// The latest entry of the journal that this process has seen. Unlike a bookmark, it also covers payments that wait.
     witness: Mutex<Mark>,
+    /// The furthest end of a bookmark on the shared ledger.
+    bookmark: watch::Sender<Position>,
+    /// The position that a bookmark must reach before the core system gets its answers.
+    awaited_bookmark: watch::Sender<Position>,
     /// The report, once the database is known to have lost writes.
     loss: OnceLock<String>,
     suspense_credits: IntCounter,
@@ -93,6 +99,8 @@ impl CoreBanking {
                 commits: watch::Sender::new(()),
                 has_started: AtomicBool::new(false),
                 witness: Mutex::new(Mark::START),
+                bookmark: watch::Sender::new(Position::default()),
+                awaited_bookmark: watch::Sender::new(Position::default()),
                 loss: OnceLock::new(),
                 suspense_credits: suspense_counter().map_err(|error| error.to_string())?,
             })
@@ -225,6 +233,18 @@ impl Books for CoreBanking {
 
     async fn expire_directory(&self) -> Result<(), Fault> {
         self.0.expire_directory().await
+    }
+
+    async fn require_rejections(&self) -> Result<(), Fault> {
+        self.0.require_rejections().await
+    }
+
+    fn note_bookmark(&self, end: Position) {
+        self.0.bookmark.send_if_modified(|known| std::mem::replace(known, end) != end);
+    }
+
+    fn awaited_bookmark(&self) -> Position {
+        *self.0.awaited_bookmark.borrow()
     }
 
     fn has_core_system(&self) -> bool {

@@ -139,8 +139,11 @@ impl Engine {
     /// The jobs that should start now. They count as running until they are [finished](Self::finish).
     pub fn take_due(&self) -> Vec<Job> {
         let now = self.now();
+        self.parts.books.note_bookmark(self.with(|state| state.furthest_end()));
+        let awaited = self.parts.books.awaited_bookmark();
         self.with(|state| {
             state.publish(&self.parts.metrics, now);
+            state.cover_awaited(awaited, now);
             state.take_due(now)
         })
     }

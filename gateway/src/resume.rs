@@ -13,7 +13,8 @@ const PAUSE: Duration = Duration::from_secs(3);
 const CORE_SYSTEM_STEPS: &str = "then, in the core system:
   1. load the directory of accounts again; until then, incoming payments are rejected
   2. read the outbox again from a cursor before the backup, or from its start, and skip the message ids that are booked
-  3. send every payment and return that has no final status again, and none that has one
+  3. report every rejection since the backup to PUT /v1/core/rejections; until then, new payments get 503
+  4. send every payment and return that has no final status again, and none that has one
 ";
 
 /// Shows what restored books have lost. If the operator accepts the loss, it also lets the gateways continue with them.
@@ -50,7 +51,7 @@ async fn attempt(engine: &Engine, accepts_loss: bool, show: fn(&str) -> Result<(
     if engine.has_core_system() { show(CORE_SYSTEM_STEPS) } else { Ok(()) }
 }
 
-fn report(loss: &Loss, membership: &Membership, has_core_system: bool) -> String {
+pub(crate) fn report(loss: &Loss, membership: &Membership, has_core_system: bool) -> String {
     let remedy =
         if has_core_system { "they go back into the inbox as settled, so debit nobody" } else { "debit their payers" };
     let channels: Vec<String> = loss.channels.iter().map(ToString::to_string).collect();

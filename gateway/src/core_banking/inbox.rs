@@ -8,6 +8,7 @@ use super::database::column;
 use super::journal::Write;
 use super::messages::{now, return_of};
 use super::queue::{enqueue, line_in};
+use super::returns::Attempts;
 use crate::books::is_status_code;
 use crate::fault::Fault;
 use syndic_client::interbank::{Line, Reason, Uetr};
@@ -85,8 +86,11 @@ async fn repeated(
     payment: Option<&(AssetCode, Line)>,
 ) -> Result<Option<Status>, Fault> {
     let rows = write.query(FIND, &[&uetr.to_string()]).await?;
-    let Some(row) = rows.first() else { return Ok(None) };
-    if column::<&[u8]>(row, 0)? != fingerprint && !has_payment(row, payment)? {
+    let Some(row) = rows.first() else { return check_reported(write).await.map(|()| None) };
+    let stored: &[u8] = column(row, 0)?;
+    // A rejection that the core system reported after a restore has nothing to compare.
+    let is_reported = stored.is_empty() && column::<Option<&str>>(row, 4)?.is_none();
+    if stored != fingerprint && !is_reported && !has_payment(row, payment)? {
         let text = "another payment has this UETR, and is not affected: give this one a new UETR";
         return Ok(Some(rejected(Rejection::new("AM05", text))));
     }
@@ -96,6 +100,18 @@ async fn repeated(
         "ACSC" => ("ACSC", vec![note]),
         _ => ("ACTC", vec![note]),
     }))
+}
+
+/// Fails if a UETR that the inbox lacks could be one whose rejection was lost.
+async fn check_reported(write: &mut Write<'_>) -> Result<(), Fault> {
+    for row in write.query("SELECT awaits_rejections FROM state", &[]).await? {
+        if column::<bool>(&row, 0)? {
+            return Err(Fault::unavailable(
+                "the database was restored and may have lost rejections: report them to PUT /v1/core/rejections",
+            ));
+        }
+    }
+    Ok(())
 }
 
 /// Adds a line to the inbox, and queues it. A return has an empty fingerprint.
@@ -129,7 +145,7 @@ async fn store(
 }
 
 /// Records a rejection, so that a copy of the request that is still on its way to another gateway is rejected too.
-async fn refuse(
+pub(super) async fn refuse(
     write: &mut Write<'_>,
     uetr: Uetr,
     fingerprint: &[u8],
@@ -166,7 +182,11 @@ impl Backend {
             };
             statuses.push(TransactionStatus { transaction, status, reasons });
         }
-        self.commit(write).await?;
+        let end = self.commit(write).await?;
+        // A malformed transaction is rejected whatever the database has. Any other could be paid if its rejection were lost.
+        if statuses.iter().any(|own| own.status == "RJCT" && own.transaction.fault.is_none()) {
+            self.await_bookmark(end.position).await?;
+        }
         Ok(statuses)
     }
 
@@ -243,9 +263,13 @@ impl Backend {
             let text = format!("a payment is returned in full, and this one was {amount} {code}");
             return Ok(rejected(Rejection::new("AM09", text)));
         }
-        let uetr = Uetr::of_return(original);
-        if let Some(status) = repeated(write, uetr, &[], None).await? {
-            return Ok(status);
+        let attempts = Attempts::of(original);
+        let uetr = attempts.current(write, &request.id).await?;
+        if let Some((status, mut reasons)) = repeated(write, uetr, &[], None).await? {
+            if let ("RJCT", Some(note), Some(id)) = (status, reasons.last_mut(), attempts.next_id(uetr)) {
+                note.text = format!("it was rejected before: to send it again, use the RtrId {id}");
+            }
+            return Ok((status, reasons));
         }
         if let Err(rejection) = self.translator.check_route(currency, credit.payer.account.institution) {
             refuse(write, uetr, &[], references, &rejection).await?;

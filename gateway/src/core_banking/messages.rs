@@ -5,10 +5,11 @@ use super::naming::Naming;
 use crate::books::Membership;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
+use std::fmt::Display;
 use std::time::{SystemTime, UNIX_EPOCH};
 use syndic_client::interbank::{Address, Line, LineKind, Party, Reason, Uetr, clean_text};
 use syndic_iso20022::Decimal;
-use syndic_iso20022::interbank::{self as iso, Fault as Rejection};
+use syndic_iso20022::interbank::{self as iso, Fault as Rejection, Kind};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::institution::InstitutionCode;
@@ -52,6 +53,19 @@ fn check_date(text: &str, now: Timestamp) -> Result<(), Rejection> {
         }
         Some(_) => Ok(()),
     }
+}
+
+/// The id of a message in the outbox.
+pub(super) fn message_id(kind: Kind, subject: impl Display) -> String {
+    let without_version = kind.name().get(..8).unwrap_or_default();
+    let hash =
+        blake3::derive_key("syndic 2026 core banking message id v1", format!("{without_version} {subject}").as_bytes());
+    hex::encode(hash).chars().take(32).collect()
+}
+
+/// The id of the pacs.002 with a line's final status.
+pub(super) fn status_id(uetr: Uetr, status: &str) -> String {
+    message_id(Kind::Status, format!("{uetr} {status}"))
 }
 
 /// The line that gives a payment back to its payer.

@@ -7,11 +7,10 @@ use super::Backend;
 use super::database::column;
 use super::inbox::References;
 use super::journal::{Write, mark_in, number};
-use super::messages::time_text;
+use super::messages::{message_id, status_id, time_text};
 use crate::books::{Closing, Mark, Position};
 use crate::fault::Fault;
 use serde::Serialize;
-use std::fmt::Display;
 use std::io;
 use syndic_client::interbank::{Line, LineKind, Party, Reason, Uetr, clean_text};
 use syndic_iso20022::interbank::{self as iso, Fault as Rejection, Header, Kind, TransactionStatus};
@@ -37,22 +36,15 @@ pub(super) fn parse_cursor(text: &str) -> Option<Mark> {
     Some(Mark { position: Position(position.parse().ok()?), check: hex::decode(check).ok()?.try_into().ok()? })
 }
 
-fn message_id(kind: Kind, subject: impl Display) -> String {
-    let without_version = kind.name().get(..8).unwrap_or_default();
-    let hash =
-        blake3::derive_key("syndic 2026 core banking message id v1", format!("{without_version} {subject}").as_bytes());
-    hex::encode(hash).chars().take(32).collect()
-}
-
 /// Writes a message about a line, and appends it to the outbox.
 async fn post(
     write: &mut Write<'_>,
     closing: &Closing,
-    (kind, subject): (Kind, impl Display + Send),
+    (kind, id): (Kind, String),
     uetr: &str,
     compose: impl FnOnce(&mut Vec<u8>, &Header<'_>) -> io::Result<()> + Send,
 ) -> Result<(), Fault> {
-    let (id, created, mut bytes) = (message_id(kind, subject), time_text(closing.time), Vec::new());
+    let (created, mut bytes) = (time_text(closing.time), Vec::new());
     compose(&mut bytes, &Header { id: &id, created: &created }).map_err(Fault::stopped)?;
     let position = write.append("outbox", &[bytes.as_slice()]);
     let document = String::from_utf8(bytes).map_err(Fault::stopped)?;
@@ -78,8 +70,7 @@ pub(super) async fn report(
         ..iso::Transaction::default()
     };
     let statuses = [TransactionStatus { transaction: &transaction, status, reasons }];
-    let subject = format!("{} {status}", line.uetr);
-    post(write, closing, (Kind::Status, subject), &transaction.uetr, |output, header| {
+    post(write, closing, (Kind::Status, status_id(line.uetr, status)), &transaction.uetr, |output, header| {
         iso::write_statuses(output, header, &references.message, &statuses)
     })
     .await
@@ -116,7 +107,7 @@ impl Backend {
     pub(super) async fn deliver(&self, write: &mut Write<'_>, closing: &Closing, line: &Line) -> Result<(), Fault> {
         let id = message_id(Kind::Transfer, line.uetr);
         let payment = iso::Transaction { id: id.clone(), transaction_id: id, ..self.settled(closing, line)? };
-        post(write, closing, (Kind::Transfer, line.uetr), &payment.uetr, |output, header| {
+        post(write, closing, (Kind::Transfer, payment.id.clone()), &payment.uetr, |output, header| {
             iso::write_transfer(output, header, &payment)
         })
         .await
@@ -136,7 +127,7 @@ impl Backend {
             reason: reason.to_string(),
             ..self.settled(closing, original)?
         };
-        post(write, closing, (Kind::Return, original.uetr), &payment.uetr, |output, header| {
+        post(write, closing, (Kind::Return, payment.id.clone()), &payment.uetr, |output, header| {
             iso::write_return(output, header, &references.message, &payment)
         })
         .await

@@ -2,6 +2,7 @@
 
 use super::messages::{now, time_text};
 use super::outbox::{cursor_text, parse_cursor};
+use super::rejections::Report;
 use super::{Backend, POLL_INTERVAL, journal};
 use crate::books::Mark;
 use crate::fault::Fault;
@@ -68,6 +69,7 @@ pub(super) fn router(backend: Arc<Backend>) -> Router {
         .route("/v1/core/inbox", post(submit))
         .route("/v1/core/outbox", get(read_outbox))
         .route("/v1/core/accounts", put(store_accounts))
+        .route("/v1/core/rejections", put(store_rejections))
         .fallback(|| async { Failure::new(ProblemKind::NotFound, "there is no such route") })
         .layer(middleware::from_fn_with_state(gate, admit))
         .with_state(backend)
@@ -173,11 +175,23 @@ async fn read_outbox(
     }
 }
 
-async fn store_accounts(State(backend): State<Arc<Backend>>, body: Body) -> Result<StatusCode, Failure> {
+async fn read_whole(body: Body) -> Result<Vec<u8>, Failure> {
     let (bytes, length) = read_body(body).await?;
     if length > BODY_BYTES_MAX {
         return Err(Failure::new(ProblemKind::Malformed, too_large(length)).with_status(StatusCode::PAYLOAD_TOO_LARGE));
     }
+    Ok(bytes)
+}
+
+async fn store_rejections(State(backend): State<Arc<Backend>>, body: Body) -> Result<StatusCode, Failure> {
+    let bytes = read_whole(body).await?;
+    let report = Report::read(&bytes).map_err(|detail| Failure::new(ProblemKind::Malformed, detail))?;
+    backend.store_rejections(&report).await?;
+    Ok(StatusCode::NO_CONTENT)
+}
+
+async fn store_accounts(State(backend): State<Arc<Backend>>, body: Body) -> Result<StatusCode, Failure> {
+    let bytes = read_whole(body).await?;
     let records = backend.read_records(&bytes).map_err(|detail| Failure::new(ProblemKind::Malformed, detail))?;
     backend.store_records(&records).await?;
     Ok(StatusCode::NO_CONTENT)

@@ -6,7 +6,9 @@ CREATE TABLE state (
     version integer NOT NULL,
     bank text NOT NULL,
     -- The last event of the shared ledger that needs no further work.
-    progress text
+    progress text,
+    -- After a restore, no new UETR is taken until the core system has reported the rejections that it knows.
+    awaits_rejections boolean NOT NULL DEFAULT false
 );
 
 -- A hash chain with an entry for each write.
@@ -26,7 +28,7 @@ CREATE TABLE inbox (
     message_id text NOT NULL,
     instruction_id text NOT NULL,
     transaction_id text NOT NULL,
-    -- These three are null for a transaction that was rejected when it arrived.
+    -- These three are null for a transaction that was rejected when it arrived, or whose rejection the core system reported.
     currency text,
     amount numeric,
     line bytea,

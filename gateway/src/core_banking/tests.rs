@@ -1,6 +1,7 @@
 //! The back end against a real PostgreSQL server, through its HTTPS routes and the trait `Books`.
 
 mod others;
+mod rejections;
 mod rig;
 
 use super::messages::return_of;

@@ -125,6 +125,7 @@ impl Engine {
         for gap in survey.gaps.iter().filter(|gap| gap.until.is_none()) {
             self.parts.books.restore_rejections(&gap.rejections()).await?;
         }
+        self.parts.books.require_rejections().await?;
         self.parts.books.expire_directory().await?;
         let (mut loss, head) = (Loss::at(survey.cursor), self.head_of_books().await?);
         self.check_fences(&survey, &fences).await?;

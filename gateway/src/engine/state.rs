@@ -18,6 +18,8 @@ const UNBOOKED_MAX: usize = 4096;
 const ANSWERS_MAX: usize = 64;
 /// How often progress is recorded while bundles close.
 const RECORD_MILLISECONDS: u64 = 10 * 1000;
+/// The shortest time between two empty bundles that the books ask for.
+const COVER_MILLISECONDS: u64 = 500;
 /// The pause after a job's first failure. It doubles up to [`PAUSE_MILLISECONDS_MAX`].
 const PAUSE_MILLISECONDS_MIN: u64 = 50;
 const PAUSE_MILLISECONDS_MAX: u64 = 2000;
@@ -102,6 +104,7 @@ pub(super) struct State {
     running: BTreeSet<Job>,
     failing: BTreeMap<Job, Failing>,
     published_at: Timestamp,
+    cover_at: Timestamp,
 }
 
 impl State {
@@ -139,6 +142,7 @@ impl State {
             running: BTreeSet::new(),
             failing: BTreeMap::new(),
             published_at: Timestamp::ZERO,
+            cover_at: Timestamp::ZERO,
         }
     }
 
@@ -243,9 +247,24 @@ impl State {
     /// Has an idle lane move its bookmark, unless one covers every booking. The witness is lost in a restart, and only a
     /// bookmark then shows that restored books lack those bookings.
     pub(super) fn cover_witness(&mut self) {
-        if self.lanes.values().filter_map(|lane| lane.end).any(|end| end.position >= self.witness.position) {
-            return;
+        if self.furthest_end() < self.witness.position {
+            self.move_bookmark();
         }
+    }
+
+    /// The same for a position that the books wait for.
+    pub(super) fn cover_awaited(&mut self, awaited: Position, now: Timestamp) {
+        if self.cover_at <= now && self.furthest_end() < awaited {
+            self.cover_at = now.saturating_add(COVER_MILLISECONDS);
+            self.move_bookmark();
+        }
+    }
+
+    pub(super) fn furthest_end(&self) -> Position {
+        self.lanes.values().filter_map(|lane| lane.end).map(|end| end.position).max().unwrap_or_default()
+    }
+
+    fn move_bookmark(&mut self) {
         if let Some(lane) = self.lanes.values_mut().find(|lane| lane.end.is_some() && lane.oldest.is_none()) {
             (lane.heartbeat_at, lane.due_at) = (Timestamp::ZERO, Timestamp::ZERO);
         }

@@ -15,6 +15,10 @@ pub(super) struct Model {
     pub(super) decided: BTreeMap<Position, (Outcome, TransactionId)>,
     credits: BTreeMap<(Channel, u64, u8), Line>,
     pub(super) progress: Option<Progress>,
+    /// The position of the last rejection on arrival, and the furthest bookmark that the engine has reported.
+    pub(super) refused: Position,
+    pub(super) bookmark: Position,
+    pub(super) awaits_rejections: bool,
 }
 
 impl Model {
@@ -32,6 +36,11 @@ impl Model {
         let mark = Mark { position: Position(head.position.0 + 1), check: hash.as_bytes()[..8].try_into().unwrap() };
         self.marks.push(mark);
         mark
+    }
+
+    /// Rejects a payment on arrival.
+    pub(super) fn refuse(&mut self, uetr: Uetr) {
+        self.refused = self.write(uetr).position;
     }
 
     pub(super) fn enqueue(&mut self, line: Line, time: Timestamp) {

@@ -199,6 +199,22 @@ impl Books for Port {
         Ok(())
     }
 
+    async fn require_rejections(&self) -> Result<(), Fault> {
+        self.call(|world| {
+            world.books[self.bank].awaits_rejections = true;
+            Ok(())
+        })
+        .await
+    }
+
+    fn note_bookmark(&self, end: Position) {
+        self.world.lock().unwrap().books[self.bank].bookmark = end;
+    }
+
+    fn awaited_bookmark(&self) -> Position {
+        self.world.lock().unwrap().books[self.bank].refused
+    }
+
     async fn progress(&self) -> Result<Option<Progress>, Fault> {
         self.call(|world| Ok(world.books[self.bank].progress)).await
     }

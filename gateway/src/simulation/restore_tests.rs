@@ -1,10 +1,12 @@
 //! Books that were restored to an earlier state, and resuming with them.
 
-use super::world::{AB, CD, CLOSED, CLOSING, LISTED_BY_SENDER, OPEN, World};
+use super::world::{AB, CD, CHAIN, CLOSED, CLOSING, LISTED_BY_SENDER, OPEN, World};
 use super::{STEP_MILLISECONDS, STEPS_MAX, Simulation, settings};
 use crate::engine::Loss;
 use crate::fault::Fault;
+use crate::resume::report;
 use std::task::{Context, Poll, Waker};
+use syndic_client::interbank::Uetr;
 use syndic_testkit::suite_or_soak;
 
 const ALICE: u64 = 1001;
@@ -103,6 +105,43 @@ fn a_payment_that_a_lost_bundle_withheld_keeps_its_reason() {
     simulation.await_stop(AB);
     resume(&simulation, true, STEPS_MAX).unwrap();
     assert_eq!(simulation.outcomes(AB), "settled RR04");
+}
+
+#[test]
+fn a_restore_that_loses_a_rejection_outside_any_bundle_stops_the_gateway_and_asks_for_it() {
+    for seed in 0..suite_or_soak(4, 100) {
+        let mut simulation = Simulation::new(seed, 1, |_| {});
+        simulation.run_for(1000);
+        let backup = simulation.world().books[AB].clone();
+        let start = simulation.world().now();
+        if seed < 2 {
+            simulation.pay(AB, ALICE, LISTED_BY_SENDER, 2);
+            simulation.run_until("the payment is rejected", |own| own.outcomes(AB) == "RR04");
+        } else {
+            simulation.world().books[AB].refuse(Uetr::derive(CHAIN, b"refused"));
+            simulation.run_until("the rejection may be answered", |own| {
+                let world = own.world();
+                world.books[AB].bookmark >= world.books[AB].refused
+            });
+        }
+        assert!(simulation.world().now().since(start) < 5000, "seed {seed}");
+        simulation.world().books[AB] = backup;
+        simulation.restart(AB);
+        assert!(simulation.await_stop(AB).contains("restored"), "seed {seed}");
+        resume(&simulation, true, STEPS_MAX).unwrap();
+        assert!(simulation.world().books[AB].awaits_rejections, "seed {seed}");
+    }
+}
+
+#[test]
+fn the_report_has_payers_debited_only_on_a_private_ledger() {
+    let (world, simulation) = (restored(), Simulation::new(1, 1, |_| {}));
+    *simulation.world() = world;
+    let (loss, membership) = (resume(&simulation, false, STEPS_MAX).unwrap(), settings(AB).membership);
+    let (private, core) = (report(&loss, &membership, false), report(&loss, &membership, true));
+    assert!(private.contains("debit their payers") && private.contains(" (return of "), "{private}");
+    assert!(core.contains("debit nobody") && core.contains("\n  return of "), "{core}");
+    assert!(!core.contains("debit their payers") && core.contains(" 0.08 EUR from "), "{core}");
 }
 
 #[test]

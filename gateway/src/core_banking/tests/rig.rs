@@ -71,7 +71,12 @@ pub(super) fn pacs_008(order: &iso::Transaction) -> String {
 }
 
 pub(super) fn pacs_004(original: u8, amount: &str) -> String {
-    let request = iso::Transaction { amount: amount.parse().unwrap(), reason: "AC04".to_owned(), ..order(original) };
+    pacs_004_with_id(original, amount, "")
+}
+
+pub(super) fn pacs_004_with_id(original: u8, amount: &str, id: &str) -> String {
+    let (id, reason) = (id.to_owned(), "AC04".to_owned());
+    let request = iso::Transaction { id, amount: amount.parse().unwrap(), reason, ..order(original) };
     let mut bytes = Vec::new();
     iso::write_return(&mut bytes, &HEADER, &Original::default(), &request).unwrap();
     String::from_utf8(bytes).unwrap()
@@ -160,6 +165,8 @@ impl Database {
             currencies: [("EUR".parse().unwrap(), 2)].into(),
         };
         let books = CoreBanking::new(&toml::from_str(&config).unwrap(), self.directory.path(), &membership).unwrap();
+        // There is no engine, so rejections would wait for a bookmark in vain.
+        books.note_bookmark(Position(u128::MAX));
         let socket = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
         let (url, server) = (format!("https://{}/v1/core", socket.local_addr().unwrap()), books.clone());
         let _server = JoinSet::from_iter([async move { server.serve_on(socket).await.unwrap() }]);

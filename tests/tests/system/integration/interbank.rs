@@ -81,6 +81,14 @@ fn a_customer_sees_each_outcome_and_a_restored_private_ledger_stops_its_gateway_
 
     // The backup is taken while a payment waits for the gateway.
     banks.0.run("syndic testnet gateway stop AB").done();
+    // A gateway names a key that cannot sign for the settlement account before it sends anything.
+    let wrong_key = "cd testnet/private-AB/gateway-1
+        sed s/AB-settlement.key/alice.key/ gateway.toml > wrong.toml
+        syndic-gateway resume --config wrong.toml > wrong.log 2>&1 &
+        for _ in $(seq 300); do if grep -qs 'cannot sign' wrong.log; then break; fi; sleep 0.1; done
+        kill $!; cat wrong.log";
+    let log = banks.0.run(wrong_key);
+    assert!(log.out.contains("`shared.key_file` cannot sign for the settlement account"), "{log:?}");
     let pending = banks.transfer("2", BOB, 10);
     assert_eq!((pending.status, text(&pending.json(), "state").as_str()), (4, "pending"), "{pending:?}");
     banks.await_balances([98_000, 1_800]);
