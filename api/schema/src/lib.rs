@@ -54,6 +54,7 @@ pub mod routes;
 pub mod status;
 pub mod text;
 pub mod transaction;
+pub mod uetr;
 pub mod validator;
 pub mod voucher;
 pub mod wallet;

@@ -26,9 +26,10 @@ pub const PAYMENT_STATUSES_MAX: usize = 5_000;
 #[derive(Copy)]
 #[serde(rename_all = "kebab-case")]
 pub enum PaymentStatus {
-    /// It is a line of a file that is prepared or scheduled.
+    /// It is a line of a file that is prepared or scheduled. Or it goes to another bank: the payer is debited, and this ledger
+    /// has no outcome yet.
     Pending,
-    /// It was paid.
+    /// It was paid. A payment to another bank was settled.
     Paid,
     /// The ledger refused it.
     Refused,
@@ -36,6 +37,12 @@ pub enum PaymentStatus {
     Recalled,
     /// It was paid, and some or all of it was returned or refunded.
     Returned,
+    /// Only on a private ledger: another bank gave it back, and the suspense account holds the amount instead of the payer.
+    InSuspense,
+    /// Only on a private ledger: it came from another bank, which has not accepted its return yet.
+    ReturnPending,
+    /// Only on a private ledger: it came from another bank, and its return came back.
+    ReturnFailed,
 }
 
 impl PaymentStatus {
@@ -47,6 +54,9 @@ impl PaymentStatus {
             Self::Refused => "refused",
             Self::Recalled => "recalled",
             Self::Returned => "returned",
+            Self::InSuspense => "in-suspense",
+            Self::ReturnPending => "return-pending",
+            Self::ReturnFailed => "return-failed",
         }
     }
 }
@@ -55,7 +65,7 @@ impl PaymentStatus {
 #[json]
 pub struct TrackedPayment {
     /// Its id, `TRANSACTION:INSTRUCTION.PART`. A refused payment has no part, and nor has one that this node knows only from
-    /// its return or recall. A pending payment has no id.
+    /// its return or recall. A pending line of a file has no id.
     pub id: Option<String>,
     /// Its status.
     pub status: PaymentStatus,
@@ -186,7 +196,7 @@ impl TrackedPayment {
     pub fn sides(&self) -> impl Iterator<Item = (AccountId, Option<AccountId>)> + use<> {
         let [payer, payee, creditor] =
             [&self.originator, &self.beneficiary, &self.creditor].map(|party| party.as_ref().map(|account| account.0));
-        let is_made = !matches!(self.status, PaymentStatus::Pending | PaymentStatus::Refused);
+        let is_made = self.status != PaymentStatus::Refused && self.id.is_some();
         let sides = [
             (payer.filter(|_| is_made || creditor.is_none()), payee),
             (payee.filter(|_| is_made), payer),
@@ -202,7 +212,8 @@ impl TrackedPayment {
 pub struct PaymentStatusRequest {
     /// Up to 5000 instructions, as `TRANSACTION:INSTRUCTION`. The answer has every payment of each.
     pub payments: Vec<PaymentText>,
-    /// Whether to answer only with those that were recalled or returned, which is much faster.
+    /// Whether to answer only with those that were recalled or returned, which is much faster. On a private ledger, the
+    /// others can be pending.
     #[serde(default)]
     pub only_returned: bool,
 }
