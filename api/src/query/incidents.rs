@@ -15,7 +15,7 @@ use syndic_types::families::payment_return::{Action, Original};
 use syndic_types::families::{mandate, payout, standing_order};
 use syndic_types::instruction::{Instruction, PaymentId, TransferAmount};
 use syndic_types::numbers::{Amount, Timestamp};
-use syndic_types::payment_record::{Payment, PaymentKind, References};
+use syndic_types::payment_record::{Payment, PaymentKind, PaymentRecordId, References};
 use syndic_types::receipt::{EventKind, Outcome};
 
 /// The code of a payment that was refused because of another instruction of its transaction.
@@ -25,6 +25,8 @@ const TRANSACTION_REFUSED: &str = "transaction_refused";
 pub(crate) struct Reversal {
     pub(crate) original: PaymentId,
     pub(crate) part: Option<u16>,
+    /// The payment that gave the amount back; none for a recall.
+    pub(crate) by: Option<PaymentRecordId>,
     pub(crate) payer: AccountId,
     /// For the refund of a collection, the account that paid the refund, which can be a guarantor's.
     pub(crate) payee: AccountId,
@@ -60,6 +62,7 @@ impl Reversal {
         (own.action == Action::Recall).then(|| Self {
             original: own.original.id,
             part: None,
+            by: None,
             payer: own.original.payer,
             payee: own.original.payee,
             creditor: None,
@@ -80,6 +83,7 @@ impl Reversal {
         Some(Self {
             original: payment.references.original?,
             part: payment.references.original_part,
+            by: Some(payment.id),
             payer: payment.beneficiary?,
             payee: payment.originator?,
             creditor: creditor_of(instruction),

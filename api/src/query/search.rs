@@ -4,6 +4,7 @@
 use super::Api;
 use super::bookings::{BookingReader, Posted};
 use super::incidents::Reversal;
+use super::other_banks::{Conclusion, Effect, leaves, other_banks};
 use super::outcome::postings_of;
 use crate::access::caller::Scope;
 use crate::server::error::Failure;
@@ -11,8 +12,11 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::{Arc, Mutex, PoisonError, Weak};
 use std::time::{Duration, Instant};
+use syndic_api_schema::bank::suspense_account;
+use syndic_api_schema::gateway::GatewayInfo;
 use syndic_api_schema::payment_record::Conversion;
 use syndic_api_schema::problem::ProblemKind;
+use syndic_api_schema::uetr::Uetr;
 use syndic_storage::{SearchIndex, StorageError, Term};
 use syndic_types::account::AccountId;
 use syndic_types::codec::Encode;
@@ -32,7 +36,7 @@ const PRUNING_PAUSE: Duration = Duration::from_millis(10);
 const PRUNING_DIVISOR: u64 = 16;
 
 /// Raised whenever a transaction gets other terms, so that an index with the former ones is built again.
-const TERMS_VERSION: u8 = 3;
+const TERMS_VERSION: u8 = 4;
 
 /// The index, once it is open.
 #[derive(Default)]
@@ -80,10 +84,47 @@ pub(crate) fn lacking_term() -> Term {
     term(7u8)
 }
 
+/// The transaction that made the payment to another bank with this UETR.
+pub(crate) fn outgoing_term(payment: Uetr) -> Term {
+    term((8u8, payment.0))
+}
+
+/// The gateway's bookings about that payment.
+pub(crate) fn conclusion_term(payment: Uetr) -> Term {
+    term((9u8, payment.0))
+}
+
+/// The transactions that pay from the suspense account with this order id.
+pub(crate) fn release_term(order: &str) -> Term {
+    term((10u8, order))
+}
+
+fn parties(account: AccountId) -> [Option<Actor>; 3] {
+    [Some(Actor::Account(account)), Some(Actor::Institution(account.institution)), None]
+}
+
+/// The terms by which a private ledger's payments to other banks, and their outcomes, are found.
+fn gateway_terms(api: &Api, gateway: &GatewayInfo, posted: &Posted<'_>) -> BTreeSet<Term> {
+    let mut terms = BTreeSet::new();
+    for payment in posted.payments().into_iter().flatten() {
+        if leaves(gateway, payment.originator, payment.beneficiary) {
+            terms.insert(outgoing_term(Uetr::of_payment(api.shared.chain, payment.id)));
+        }
+        if payment.originator == Some(suspense_account(gateway.bank.0)) {
+            terms.extend(payment.references.order.as_ref().map(|order| release_term(order.id.as_str())));
+        }
+    }
+    if let Some(conclusion) = Conclusion::of(gateway, posted) {
+        terms.insert(conclusion_term(conclusion.payment));
+        if conclusion.effect != Effect::Settled {
+            terms.extend(conclusion.parties.into_iter().flat_map(parties).map(reversed_term));
+        }
+    }
+    terms
+}
+
 /// The terms by which the returns, recalls and refused payments of a transaction are found.
 fn incident_terms(api: &Api, posted: &Posted<'_>, position: u32) -> Result<BTreeSet<Term>, Failure> {
-    let parties =
-        |account: AccountId| [Some(Actor::Account(account)), Some(Actor::Institution(account.institution)), None];
     let mut terms = BTreeSet::from_iter(posted.instructions.is_none().then(lacking_term));
     for reversal in Reversal::all_of(posted) {
         terms.insert(reversal_term(reversal.original.transaction));
@@ -187,25 +228,36 @@ impl Api {
             index.begin_at(first, Vec::new()).map_err(unavailable)?;
         }
         let (mut reader, start) = (BookingReader::new(self), wanted.start.max(kept.start));
+        // A bank is recorded before its first proxy account is opened, so this has the banks of all these blocks.
+        let gateway = if next < wanted.end || first > start { other_banks(self)? } else { None };
         while next < wanted.end && started.elapsed() < INDEXING_MAX {
-            let terms = self.block_terms(&mut reader, next)?;
+            let terms = self.block_terms(&mut reader, next, gateway.as_ref())?;
             index.add(next, mark_of(reader.block(next)?.digest), terms).map_err(unavailable)?;
             next = next.saturating_add(1);
         }
         while first > start && started.elapsed() < INDEXING_MAX {
             first = first.saturating_sub(1);
-            index.begin_at(first, self.block_terms(&mut reader, first)?).map_err(unavailable)?;
+            index.begin_at(first, self.block_terms(&mut reader, first, gateway.as_ref())?).map_err(unavailable)?;
         }
         Ok(wanted.end.since(next).saturating_add(first.since(start)))
     }
 
     /// Each term of a block, with the position of a transaction that has it.
-    fn block_terms(&self, reader: &mut BookingReader<'_>, height: Height) -> Result<Vec<(Term, u32)>, Failure> {
+    fn block_terms(
+        &self,
+        reader: &mut BookingReader<'_>,
+        height: Height,
+        gateway: Option<&GatewayInfo>,
+    ) -> Result<Vec<(Term, u32)>, Failure> {
         let (count, mut terms) = (reader.block(height)?.receipts.len(), Vec::new());
         for position in (0..u32::MAX).take(count) {
             let own = reader.at((height, position), |_| true, terms_of)?;
             let incidents = reader.any_at((height, position), |posted| incident_terms(self, posted, position))?;
             terms.extend(own.into_iter().chain(incidents.transpose()?).flatten().map(|term| (term, position)));
+            if let Some(gateway) = gateway {
+                let found = reader.any_at((height, position), |posted| gateway_terms(self, gateway, posted))?;
+                terms.extend(found.into_iter().flatten().map(|term| (term, position)));
+            }
         }
         Ok(terms)
     }

@@ -1,21 +1,26 @@
-//! The status of a transaction's payments, from the later transactions that return or recall them.
+//! The status of a transaction's payments, from the later transactions that return or recall them, or that conclude
+//! a payment to another bank.
 
 use super::Api;
 use super::bookings::{BookingReader, Posted};
 use super::incidents::{Reversal, creditor_of};
-use super::search::{lacking_term, reversal_term};
+use super::other_banks::{Conclusion, Effect, leaves, other_banks};
+use super::search::{conclusion_term, lacking_term, outgoing_term, release_term, reversal_term};
 use crate::access::caller::Scope;
 use crate::server::error::Failure;
 use std::ops::Range;
 use std::sync::Arc;
+use syndic_api_schema::gateway::GatewayInfo;
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::payment_record::{PaymentRecord, PaymentRecordKind};
 use syndic_api_schema::payment_status::{PaymentStatus, TrackedPayment};
 use syndic_api_schema::text::AccountText;
+use syndic_api_schema::uetr::Uetr;
 use syndic_storage::SearchIndex;
+use syndic_types::account::AccountId;
 use syndic_types::instruction::PaymentId;
 use syndic_types::numbers::{Amount, Height};
-use syndic_types::payment_record::Payment;
+use syndic_types::payment_record::{Payment, PaymentRecordId};
 use syndic_types::transaction::TransactionId;
 
 /// About how many transactions with returns and recalls are read for the payments of one transaction.
@@ -83,6 +88,56 @@ impl Tracked {
         payment.reason = reversal.reason;
         self.changes.push(place);
     }
+
+    /// Adds a return to another bank that is not settled: pending, or failed with a conclusion. Nothing has gone back.
+    fn apply_unsettled(&mut self, place: Place, time: u64, failure: Option<Conclusion>) {
+        let payment = &mut self.payment;
+        if payment.status != PaymentStatus::ReturnPending {
+            payment.status = if failure.is_some() { PaymentStatus::ReturnFailed } else { PaymentStatus::ReturnPending };
+            payment.changed = Some(Whole(failure.as_ref().map_or(time, |failure| failure.time)));
+            payment.reason_code = failure.and_then(|failure| failure.code);
+            payment.reason = None;
+        }
+        self.changes.push(place);
+        self.changes.sort_unstable();
+    }
+
+    /// Corrects a payment to another bank by the gateway's bookings about it, after the ledger's returns are applied.
+    fn conclude(&mut self, conclusions: Vec<(Place, Conclusion)>) {
+        let payment = &mut self.payment;
+        let has_outcome = conclusions.iter().any(|(_, each)| !matches!(each.effect, Effect::ReturnedLate(..)));
+        if !has_outcome && payment.status != PaymentStatus::Returned {
+            payment.status = PaymentStatus::Pending;
+        }
+        for (place, conclusion) in conclusions {
+            let is_new = match conclusion.effect {
+                Effect::Settled | Effect::Returned => false,
+                Effect::Refunded => true,
+                // The other bank chose the UETR that its return names.
+                Effect::ReturnedLate(proxy, asset) => {
+                    (&payment.beneficiary, payment.asset.0) == (&Some(AccountText(proxy)), asset)
+                        && payment.originator == conclusion.parties.first().copied().map(AccountText)
+                }
+            };
+            if !is_new {
+                continue;
+            }
+            if conclusion.release.is_some() {
+                payment.status = PaymentStatus::InSuspense;
+            } else {
+                let returned = payment.returned.unwrap_or_default().0.saturating_add(conclusion.amount);
+                payment.returned = Some(Whole(returned));
+                if payment.status != PaymentStatus::InSuspense {
+                    payment.status = PaymentStatus::Returned;
+                }
+            }
+            payment.changed = Some(Whole(conclusion.time));
+            payment.reason_code = conclusion.code;
+            payment.reason = None;
+            self.changes.push(place);
+        }
+        self.changes.sort_unstable();
+    }
 }
 
 /// Reads payments with their statuses, for one request.
@@ -95,6 +150,8 @@ pub(crate) struct Tracker<'a> {
     /// One for payments and one for their reversals, because each keeps its last block and batch.
     originals: BookingReader<'a>,
     reversals: BookingReader<'a>,
+    /// Set on a private ledger.
+    gateway: Option<GatewayInfo>,
     /// The last block with a transaction that was needed and could not be read.
     pub(crate) missing_through: Option<Height>,
 }
@@ -103,7 +160,7 @@ impl<'a> Tracker<'a> {
     pub(crate) fn new(api: &'a Api, scope: &'a Scope) -> Result<Self, Failure> {
         let kept = api.heights_kept()?;
         let (index, originals, reversals) = (api.indexed(&kept)?, BookingReader::new(api), BookingReader::new(api));
-        Ok(Self { api, scope, index, kept, originals, reversals, missing_through: None })
+        Ok(Self { api, scope, index, kept, originals, reversals, gateway: other_banks(api)?, missing_through: None })
     }
 
     fn note_missing(&mut self, height: Height) {
@@ -138,6 +195,44 @@ impl<'a> Tracker<'a> {
         Ok(found.unwrap_or_default())
     }
 
+    fn conclusion_at(&mut self, place: Place) -> Result<Option<Conclusion>, Failure> {
+        let Some(gateway) = &self.gateway else { return Ok(None) };
+        Ok(self.reversals.any_at(place, |posted| Conclusion::of(gateway, posted))?.flatten())
+    }
+
+    /// The transaction with the payment to another bank that the transaction at a place concludes.
+    pub(crate) fn concluded_at(&mut self, place: Place) -> Result<Option<TransactionId>, Failure> {
+        let Some(conclusion) = self.conclusion_at(place)? else { return Ok(None) };
+        let made = self.index.find(outgoing_term(conclusion.payment), self.kept.clone(), false, 1)?;
+        let Some(&made) = made.first() else {
+            self.note_pruned();
+            return Ok(None);
+        };
+        self.originals.any_at(made, |posted| posted.receipt.transaction)
+    }
+
+    /// The gateway's bookings about a payment to another bank, oldest first. None has a `release` that was made.
+    fn conclusions(&mut self, payment: PaymentRecordId) -> Result<Vec<(Place, Conclusion)>, Failure> {
+        let (term, mut all) = (conclusion_term(Uetr::of_payment(self.api.shared.chain, payment)), Vec::new());
+        for place in self.index.find(term, self.kept.clone(), false, REVERSALS_MAX)? {
+            let Some(mut conclusion) = self.conclusion_at(place)? else {
+                self.note_missing(place.0);
+                continue;
+            };
+            if let Some(order) = &conclusion.release
+                && !self.index.find(release_term(order), place.0..self.kept.end, false, 1)?.is_empty()
+            {
+                conclusion.release = None;
+            }
+            all.push((place, conclusion));
+        }
+        Ok(all)
+    }
+
+    fn leaves(&self, payer: Option<AccountId>, payee: Option<AccountId>) -> bool {
+        self.gateway.as_ref().is_some_and(|gateway| leaves(gateway, payer, payee))
+    }
+
     /// The refused payments of the transaction at a place.
     pub(crate) fn refused_at(&mut self, place: Place) -> Result<Vec<TrackedPayment>, Failure> {
         let (api, scope) = (self.api, self.scope);
@@ -165,7 +260,7 @@ impl<'a> Tracker<'a> {
         if later.len() >= REVERSALS_MAX {
             self.note_missing(self.kept.end.saturating_sub(1));
         }
-        if only_reversed && later.is_empty() {
+        if only_reversed && later.is_empty() && self.gateway.is_none() {
             return Ok(Vec::new());
         }
         let (scope, place) = (self.scope, self.place_of(transaction)?);
@@ -174,6 +269,7 @@ impl<'a> Tracker<'a> {
             None => None,
         };
         let (is_known, mut all) = (made.is_some(), made.unwrap_or_default());
+        let mut unsettled = Vec::new();
         for place in later {
             for reversal in
                 self.reversals_at(place)?.into_iter().filter(|each| each.original.transaction == transaction)
@@ -181,12 +277,79 @@ impl<'a> Tracker<'a> {
                 if !is_known && !all.iter().any(|each| each.is_subject_of(&reversal)) {
                     all.push(Tracked::described_by(&reversal));
                 }
+                if let Some(by) = reversal.by.filter(|_| self.leaves(Some(reversal.payee), Some(reversal.payer))) {
+                    let outcome = self.conclusions(by)?.into_iter().next().map(|(_, conclusion)| conclusion);
+                    if outcome.as_ref().is_none_or(|outcome| outcome.effect != Effect::Settled) {
+                        unsettled.push((place, reversal, outcome));
+                        continue;
+                    }
+                }
                 if let Some(subject) = all.iter_mut().find(|each| each.is_subject_of(&reversal)) {
                     subject.apply(place, reversal);
                 }
             }
         }
+        for (place, reversal, failure) in unsettled {
+            if let Some(subject) = all.iter_mut().find(|each| each.is_subject_of(&reversal)) {
+                subject.apply_unsettled(place, reversal.time.get(), failure);
+            }
+        }
+        for each in &mut all {
+            let [payer, payee] = [&each.payment.originator, &each.payment.beneficiary]
+                .map(|party| party.as_ref().map(|account| account.0));
+            if let Some(part) = each.part.filter(|_| self.leaves(payer, payee)) {
+                let conclusions = self.conclusions(PaymentRecordId { instruction: each.instruction, part })?;
+                each.conclude(conclusions);
+            }
+        }
         all.retain(|each| !only_reversed || !each.changes.is_empty());
         Ok(all)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::other_banks::tests::{ALICE, BOB, internal, late, outcome, record};
+    use super::*;
+
+    const PLACE: Place = (Height::ZERO, 0);
+
+    fn tracked(payer: &str, payee: &str) -> Tracked {
+        let payment = TrackedPayment::paid(record(payer, payee, "rent"));
+        Tracked { instruction: payment.instruction().unwrap(), part: Some(0), payment, changes: Vec::new() }
+    }
+
+    fn state(tracked: Tracked) -> (&'static str, Option<u64>, String) {
+        let payment = tracked.payment;
+        (payment.status.name(), payment.returned.map(|sum| sum.0), payment.reason_code.unwrap_or_default())
+    }
+
+    #[test]
+    fn a_payment_to_another_bank_is_paid_only_while_it_is_settled() {
+        let [position, suspense] = internal();
+        let (settled, parked) = (outcome(record(BOB, &position, "id")), outcome(record(BOB, &suspense, "AC04 closed")));
+        for (conclusions, (status, returned, code)) in [
+            (vec![], ("pending", None, "")),
+            (vec![settled.clone()], ("paid", None, "")),
+            (vec![outcome(record(BOB, ALICE, "AB05 timeout"))], ("returned", Some(5), "AB05")),
+            (vec![parked.clone()], ("in-suspense", None, "AC04")),
+            (vec![Conclusion { release: None, ..parked }], ("returned", Some(5), "AC04")),
+            (vec![settled.clone(), late(ALICE)], ("in-suspense", None, "AM05")),
+            (vec![settled, late("AB81-1002")], ("paid", None, "")),
+            (vec![late("AB81-1002")], ("pending", None, "")),
+        ] {
+            let mut payment = tracked(ALICE, BOB);
+            payment.conclude(conclusions.into_iter().map(|each| (PLACE, each)).collect());
+            assert_eq!(state(payment), (status, returned, code.to_owned()));
+        }
+    }
+
+    #[test]
+    fn a_return_that_the_other_bank_has_not_accepted_gives_nothing_back() {
+        let mut payment = tracked(BOB, ALICE);
+        payment.apply_unsettled(PLACE, 1, Some(outcome(record(BOB, ALICE, "AC04 closed"))));
+        assert_eq!(payment.payment.status, PaymentStatus::ReturnFailed);
+        payment.apply_unsettled(PLACE, 2, None);
+        assert_eq!(state(payment), ("return-pending", None, String::new()));
     }
 }

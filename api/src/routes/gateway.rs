@@ -5,6 +5,7 @@
 use super::openapi::Problems;
 use crate::access::caller::{Caller, Scope};
 use crate::access::gateways::{Forwarded, Gateways};
+use crate::query::other_banks::other_banks;
 use crate::query::{Api, WAITS_MAX};
 use crate::server::error::{Failure, parsed};
 use crate::server::extract::{Arguments, JsonBody, Segment};
@@ -17,15 +18,12 @@ use std::time::Duration;
 use syndic_api_schema::gateway::{
     GATEWAY, GATEWAY_WAIT_MILLISECONDS_MAX, GatewayInfo, OUTBOUND, OUTBOUND_PER_REQUEST_MAX, OUTBOUND_PROOF,
     OUTBOUND_QUERY, OutboundAnswer, OutboundId, OutboundPayment, OutboundProof, OutboundQuery, OutboundRequest, PAYEES,
-    PROXY_RECORD, PayeeAnswer, PayeeQuery, PayeeRequest,
+    PayeeAnswer, PayeeQuery, PayeeRequest,
 };
 use syndic_api_schema::name::NAME_CHARACTERS_MAX;
 use syndic_api_schema::problem::ProblemKind;
 use syndic_api_schema::routes::path;
-use syndic_storage::StatePrefix;
-use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::Actor;
-use syndic_types::state::{StateKey, StateValue};
 use tokio_util::sync::CancellationToken;
 
 /// Lists the banks that this ledger's customers pay through a gateway.
@@ -39,24 +37,6 @@ use tokio_util::sync::CancellationToken;
 )]
 pub(crate) async fn get_gateway(State(api): State<Arc<Api>>) -> Result<Json<GatewayInfo>, Failure> {
     other_banks(&api)?.map(Json).ok_or_else(not_private)
-}
-
-/// The institutions that `syndic-gateway setup` has recorded as other banks, if there are any. Clients ask before each
-/// payment between institutions, so this short read does not queue behind long ones.
-pub(super) fn other_banks(api: &Api) -> Result<Option<GatewayInfo>, Failure> {
-    let (snapshot, mut bank, mut others) = (api.shared.store.snapshot()?, None::<InstitutionCode>, Vec::new());
-    for entry in snapshot.scan(StatePrefix::Institutions, None)? {
-        if let (StateKey::Institution(code), StateValue::Institution(state)) = entry?
-            && state.node_key.is_none()
-            && let Some(StateValue::Record(record)) =
-                api.shared.store.state(&StateKey::Record(Actor::Institution(code), PROXY_RECORD))?
-        {
-            bank = bank.or(record.topic.as_str().parse().ok());
-            others.push(code);
-        }
-    }
-    others.sort_unstable();
-    Ok(bank.map(|bank| GatewayInfo::new(bank, others)))
 }
 
 fn not_private() -> Failure {

@@ -155,8 +155,9 @@ fn returned(api: &Api, search: &Search) -> Result<TrackedPaymentPage, Failure> {
     let end = search.query.until.map(|until| api.first_height_from(Timestamp::new(until.0), &kept)).transpose()?;
     let mut known: BTreeMap<TransactionId, Vec<Tracked>> = BTreeMap::new();
     listed(api, search, reversed_term(search.party()), |tracker, place| {
-        let originals: BTreeSet<TransactionId> =
+        let mut originals: BTreeSet<TransactionId> =
             tracker.reversals_at(place)?.iter().map(|reversal| reversal.original.transaction).collect();
+        originals.extend(tracker.concluded_at(place)?);
         let is_last = |each: &&Tracked| {
             each.changes.iter().rfind(|(height, _)| end.is_none_or(|end| *height < end)) == Some(&place)
         };

@@ -1,0 +1,189 @@
+//! The outcomes of a private ledger's payments to other banks, read from the gateway's bookings.
+//!
+//! - Each booking begins with an idempotency claim of the position account, so no customer can imitate one.
+//! - No gateway is asked: the answer is the same while the gateways are down.
+
+use super::Api;
+use super::bookings::Posted;
+use crate::server::error::Failure;
+use syndic_api_schema::bank::suspense_account;
+use syndic_api_schema::gateway::{GatewayInfo, PROXY_RECORD};
+use syndic_api_schema::payment_record::{PaymentRecord, PaymentRecordKind};
+use syndic_api_schema::text::AccountText;
+use syndic_api_schema::uetr::Uetr;
+use syndic_storage::StatePrefix;
+use syndic_types::account::AccountId;
+use syndic_types::asset::AssetCode;
+use syndic_types::families::idempotency;
+use syndic_types::institution::InstitutionCode;
+use syndic_types::instruction::{Actor, Instruction};
+use syndic_types::state::{StateKey, StateValue};
+
+/// The number of a bank's position account.
+pub(crate) const POSITION_NUMBER: u64 = 9_999_999_999_999_999_901;
+/// The reason code of a payment in an asset that does not go to other banks.
+const NOT_A_CURRENCY: &str = "AM03";
+
+/// The institutions that `syndic-gateway setup` has recorded as other banks, if there are any. Clients ask before each
+/// payment between institutions, so this short read does not queue behind long ones.
+pub(crate) fn other_banks(api: &Api) -> Result<Option<GatewayInfo>, Failure> {
+    let (snapshot, mut bank, mut others) = (api.shared.store.snapshot()?, None::<InstitutionCode>, Vec::new());
+    for entry in snapshot.scan(StatePrefix::Institutions, None)? {
+        if let (StateKey::Institution(code), StateValue::Institution(state)) = entry?
+            && state.node_key.is_none()
+            && let Some(StateValue::Record(record)) =
+                api.shared.store.state(&StateKey::Record(Actor::Institution(code), PROXY_RECORD))?
+        {
+            bank = bank.or(record.topic.as_str().parse().ok());
+            others.push(code);
+        }
+    }
+    others.sort_unstable();
+    Ok(bank.map(|bank| GatewayInfo::new(bank, others)))
+}
+
+fn position_account(gateway: &GatewayInfo) -> AccountId {
+    AccountId { institution: gateway.bank.0, number: POSITION_NUMBER.into() }
+}
+
+/// Whether a payment goes to another bank. The gateway's own bookings do not.
+pub(crate) fn leaves(gateway: &GatewayInfo, payer: Option<AccountId>, payee: Option<AccountId>) -> bool {
+    payee.is_some_and(|payee| gateway.is_proxy(payee))
+        && payer.is_none_or(|payer| !gateway.is_proxy(payer) && payer != position_account(gateway))
+}
+
+/// What a booking of the gateway does to a payment.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Effect {
+    Settled,
+    /// It was not settled, and a return gave it back.
+    Returned,
+    /// It was not settled, and the ledger has no return of it.
+    Refunded,
+    /// It was settled, and its return from this proxy account, in this asset, could not be delivered.
+    ReturnedLate(AccountId, AssetCode),
+}
+
+/// A booking of the gateway about a payment to another bank.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Conclusion {
+    pub(crate) payment: Uetr,
+    pub(crate) effect: Effect,
+    /// The units that it moved.
+    pub(crate) amount: u64,
+    pub(crate) code: Option<String>,
+    /// If it left the amount in suspense, the order id of the payment that releases it.
+    pub(crate) release: Option<String>,
+    /// The payer and the proxy account, as far as it names them.
+    pub(crate) parties: Vec<AccountId>,
+    pub(crate) time: u64,
+}
+
+impl Conclusion {
+    pub(crate) fn of(gateway: &GatewayInfo, posted: &Posted<'_>) -> Option<Self> {
+        let Instruction::Idempotency(claim) = posted.instructions?.first()? else { return None };
+        let idempotency::Instruction::Claim { by, key } = &**claim;
+        let is_applied = matches!(posted.receipt.outcome, syndic_types::receipt::Outcome::Applied { .. });
+        if !is_applied || *by != Actor::Account(position_account(gateway)) {
+            return None;
+        }
+        let records: Vec<PaymentRecord> = posted
+            .payments()?
+            .into_iter()
+            .filter_map(|each| PaymentRecord::of(posted.block, each, |_| false))
+            .collect();
+        Self::read(gateway, key.as_str(), &records, posted.block.timestamp.get())
+    }
+
+    /// The keys and texts are those of `gateway/src/private`.
+    fn read(gateway: &GatewayInfo, key: &str, records: &[PaymentRecord], time: u64) -> Option<Self> {
+        let suspense = Some(AccountText(suspense_account(gateway.bank.0)));
+        // A booking that goes on from suspense leaves nothing there.
+        let parked = records.first().filter(|first| records.len() == 1 && first.beneficiary == suspense);
+        let release = parked.and_then(|record| record.end_to_end_id.clone());
+        let amount = records.first().map_or(0, |first| first.amount.0);
+        let Some(payment) = key.strip_prefix("out ") else {
+            let (parked, text) = (parked?, parked?.remittance.as_deref()?);
+            let (proxy, rest) = text.strip_prefix("from ")?.split_once(" for ")?;
+            let (payer, rest) = rest.split_once("; return of ")?;
+            let (payment, code) = rest.split_once(": ")?;
+            let (proxy, payer): (AccountId, AccountId) = (proxy.parse().ok()?, payer.parse().ok()?);
+            let (effect, code) = (Effect::ReturnedLate(proxy, parked.asset.0), Some(code.to_owned()));
+            let parties = vec![payer, proxy];
+            return Some(Self { payment: payment.parse().ok()?, effect, amount, code, release, parties, time });
+        };
+        let (payment, code) = (payment.parse().ok()?, Some(NOT_A_CURRENCY.to_owned()));
+        // Points that have all expired leave no payment.
+        let base = Self { payment, effect: Effect::Refunded, amount, code, release, parties: Vec::new(), time };
+        let Some(first) = records.first() else { return Some(base) };
+        if first.beneficiary == Some(AccountText(position_account(gateway))) {
+            return Some(Self { effect: Effect::Settled, code: None, ..base });
+        }
+        let text = first.remittance.as_deref().unwrap_or_default();
+        let payer: Option<AccountId> =
+            text.split_once(" paid by ").and_then(|(_, rest)| rest.split(';').next()?.parse().ok());
+        let ends = [&first.originator, &first.beneficiary].into_iter().flatten().map(|account| account.0);
+        Some(Self {
+            effect: if first.kind == PaymentRecordKind::Return { Effect::Returned } else { Effect::Refunded },
+            code: first.reason_code.clone().or_else(|| text.split(' ').next().map(str::to_owned)),
+            parties: ends.chain(payer).collect(),
+            ..base
+        })
+    }
+}
+
+#[cfg(test)]
+pub(crate) mod tests {
+    use super::*;
+    use serde_json::json;
+
+    pub(crate) const ALICE: &str = "AB11-1001";
+    pub(crate) const BOB: &str = "CD23-2002";
+    const UETR: &str = "8a562c67-ca16-48ba-b074-65581be6f011";
+
+    fn gateway() -> GatewayInfo {
+        GatewayInfo::new("AB".parse().unwrap(), ["CD".parse::<InstitutionCode>().unwrap()])
+    }
+
+    /// The position and the suspense account.
+    pub(crate) fn internal() -> [String; 2] {
+        [position_account(&gateway()), suspense_account(gateway().bank.0)].map(|account| account.to_string())
+    }
+
+    /// A transfer of 5 units.
+    pub(crate) fn record(payer: &str, payee: &str, text: &str) -> PaymentRecord {
+        serde_json::from_value(json!({"id": format!("{}:0.0", "11".repeat(32)), "height": "1", "time": "1",
+            "kind": "transfer", "originator": payer, "beneficiary": payee, "asset": "DEM", "amount": "5", "legs": [],
+            "end_to_end_id": UETR, "remittance": text, "is_returnable": true, "is_repeat": false}))
+        .unwrap()
+    }
+
+    pub(crate) fn outcome(record: PaymentRecord) -> Conclusion {
+        Conclusion::read(&gateway(), &format!("out {UETR}"), &[record], 2).unwrap()
+    }
+
+    /// The booking of an undeliverable return from Bob to a payer.
+    pub(crate) fn late(payer: &str) -> Conclusion {
+        let [position, suspense] = internal();
+        let parked = record(&position, &suspense, &format!("from {BOB} for {payer}; return of {UETR}: AM05"));
+        Conclusion::read(&gateway(), "in DEM CD 0 1 0", &[parked], 3).unwrap()
+    }
+
+    #[test]
+    fn only_a_credit_to_a_proxy_account_from_a_customer_or_suspense_leaves_the_bank() {
+        let [position, suspense] = internal();
+        let pairs = [(ALICE, BOB), (suspense.as_str(), BOB), (position.as_str(), BOB), (BOB, ALICE), (ALICE, ALICE)];
+        let found = pairs.map(|(payer, payee)| leaves(&gateway(), payer.parse().ok(), payee.parse().ok()));
+        assert_eq!(found, [true, true, false, false, false]);
+    }
+
+    #[test]
+    fn a_parked_refund_names_its_payer_and_a_delivered_text_proves_nothing() {
+        let [_, suspense] = internal();
+        let parked = outcome(record(BOB, &suspense, &format!("AC04 paid by {ALICE}; shared transaction 77")));
+        assert!(parked.parties.contains(&ALICE.parse().unwrap()));
+        assert_eq!((parked.code.as_deref(), parked.release.as_deref()), (Some("AC04"), Some(UETR)));
+        let imitation = record(BOB, ALICE, &format!("from {BOB} for {ALICE}; return of {UETR}: AM05"));
+        assert_eq!(Conclusion::read(&gateway(), "in DEM CD 0 1 0", &[imitation], 3), None);
+    }
+}
