@@ -2,32 +2,35 @@
 //!
 //! - Nobody acts for a proxy account or reads its events, so it can only be paid.
 //! - This protects customers from mistakes, and is no ledger rule: the gateway does not rely on it.
-//! - Instructions that continue or end an existing object always pass, and so do the lines of a payout.
+//! - Instructions that continue or end an existing object pass, unless they choose the account that is credited.
+//! - An instruction that is not listed here must not name the position or suspense account, so a new kind is covered too.
 //! - A payment reads no state unless its payee has the number of the position or suspense account.
 
-use super::gateway::other_banks;
 use crate::query::Api;
+use crate::query::other_banks::{POSITION_NUMBER, other_banks};
 use crate::server::error::Failure;
 use std::collections::BTreeSet;
 use syndic_api_schema::gateway::{GatewayInfo, PROXY_RECORD};
 use syndic_types::account::AccountId;
 use syndic_types::families::{
-    agreement, approvals, contract, fx, hold, mandate, payment_order, payment_return, sealed, standing_order,
+    agreement, approvals, contract, fx, hold, mandate, payment_order, payment_return, payout, policy, sealed,
+    standing_order,
 };
+use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::{Actor, Instruction};
 use syndic_types::parties::NamesParties;
 use syndic_types::state::{StateKey, StateValue};
 use syndic_types::transaction::Transaction;
 
 /// The numbers of the position and suspense accounts.
-const INTERNAL_NUMBERS: [u64; 2] = [9_999_999_999_999_999_901, 9_999_999_999_999_999_902];
+const INTERNAL_NUMBERS: [u64; 2] = [POSITION_NUMBER, 9_999_999_999_999_999_902];
 /// The run label of a transfer that repays the position account after the books were restored.
 const RESTORE_RUN: &str = "restore";
 
 /// How an instruction uses accounts that may be the gateway's.
 enum Use {
-    /// It pays an account that has an internal number.
-    Payment(AccountId),
+    /// It can credit an account that has an internal number; from this payer, if it names one.
+    Payment(Option<AccountId>, AccountId),
     /// It creates this kind of object, whose parties must act or be told.
     Object(&'static str, Vec<AccountId>),
 }
@@ -37,9 +40,49 @@ fn has_internal_number(account: AccountId) -> bool {
 }
 
 fn payment(payer: AccountId, payee: AccountId) -> Option<Use> {
-    // Only the gateway pays these accounts from a proxy account or from each other.
-    let is_by_customer = payer.institution == payee.institution && !has_internal_number(payer);
-    (has_internal_number(payee) && is_by_customer).then_some(Use::Payment(payee))
+    // Only the gateway pays these accounts from each other.
+    let is_by_gateway = payer.institution == payee.institution && has_internal_number(payer);
+    (has_internal_number(payee) && !is_by_gateway).then_some(Use::Payment(Some(payer), payee))
+}
+
+/// The first account with an internal number that an instruction names.
+fn named(instruction: &Instruction) -> Option<Use> {
+    let mut found = None;
+    instruction.each_party(&mut |actor| {
+        if let Actor::Account(account) = actor
+            && has_internal_number(account)
+        {
+            found.get_or_insert(account);
+        }
+    });
+    found.map(|account| Use::Payment(None, account))
+}
+
+/// Whether an instruction is the bank's administration of an account, or credits only accounts that were checked when
+/// its object was created.
+fn credits_nothing(instruction: &Instruction) -> bool {
+    matches!(
+        instruction,
+        Instruction::AccountOpen { .. }
+            | Instruction::AccountSetKeys { .. }
+            | Instruction::AccountFreeze { .. }
+            | Instruction::AccountUnfreeze { .. }
+            | Instruction::AccountClose { .. }
+            | Instruction::AccountLabel { .. }
+            | Instruction::AssetMint { .. }
+            | Instruction::AssetBurn { .. }
+            | Instruction::AssetFreezeHolder { .. }
+            | Instruction::Require(_)
+            | Instruction::RecordPut { .. }
+            | Instruction::RecordBatch { .. }
+            | Instruction::Idempotency(_)
+            | Instruction::RestrictedKey(_)
+            | Instruction::KeyRecovery(_)
+            | Instruction::Authority(_)
+            | Instruction::Kyc(_)
+            | Instruction::Hold(_)
+            | Instruction::Agreement(_)
+    )
 }
 
 fn use_of(instruction: &Instruction) -> Option<Use> {
@@ -53,8 +96,19 @@ fn use_of(instruction: &Instruction) -> Option<Use> {
         Some(Use::Object(kind, accounts))
     };
     match instruction {
-        Instruction::Transfer(own) => payment(own.from, own.to)
-            .filter(|_| own.order.as_ref().is_none_or(|order| order.run.as_str() != RESTORE_RUN)),
+        Instruction::Transfer(own) => payment(own.from, own.to).filter(|_| {
+            own.to != AccountId { number: POSITION_NUMBER.into(), ..own.to }
+                || own.order.as_ref().is_none_or(|order| order.run.as_str() != RESTORE_RUN)
+        }),
+        Instruction::Payout(own) => match &**own {
+            payout::Instruction::Line(line) => payment(line.payer, line.payee),
+            payout::Instruction::Store(chunk) => chunk.lines.iter().find_map(|line| payment(line.payer, line.payee)),
+            _ => None,
+        },
+        Instruction::Policy(own) => match &**own {
+            policy::Instruction::ClawBack { from, to, .. } => payment(*from, *to),
+            _ => None,
+        },
         Instruction::Split { from, parts, .. } => parts.iter().find_map(|part| payment(*from, part.to)),
         Instruction::Fx(own) => match &**own {
             fx::Instruction::Pay { from, to, .. } => payment(*from, *to),
@@ -69,9 +123,9 @@ fn use_of(instruction: &Instruction) -> Option<Use> {
             payment(order.payer, terms.payee)
         }
         Instruction::Mandate(own) => match &**own {
-            // Its further payees are only paid.
+            // Its further payees are only paid, so they can be at other banks.
             mandate::Instruction::Mandate(id, mandate::Action::Grant(..)) => {
-                Some(Use::Object("a mandate", vec![id.payer, id.creditor]))
+                named(instruction).or_else(|| Some(Use::Object("a mandate", vec![id.payer, id.creditor])))
             }
             mandate::Instruction::Mandate(id, mandate::Action::Collect(collect)) => payment(id.payer, collect.payee),
             _ => None,
@@ -82,6 +136,7 @@ fn use_of(instruction: &Instruction) -> Option<Use> {
         Instruction::PaymentReturn(own) if matches!(own.action, payment_return::Action::Recall) => {
             Some(Use::Object("a recall", vec![own.original.payer, own.original.payee]))
         }
+        Instruction::PaymentReturn(own) => payment(own.original.payee, own.original.payer),
         Instruction::RequestCreate(_) => object("a payment request"),
         Instruction::OfferCreate(_) => object("an offer"),
         Instruction::AuctionCreate(_) => object("an auction"),
@@ -90,7 +145,8 @@ fn use_of(instruction: &Instruction) -> Option<Use> {
         }
         Instruction::Contract(own) if matches!(**own, contract::Instruction::Sign { .. }) => object("a contract"),
         Instruction::Sealed(own) if matches!(**own, sealed::Instruction::Attach { .. }) => object("a sealed note"),
-        _ => None,
+        _ if credits_nothing(instruction) => None,
+        _ => named(instruction),
     }
 }
 
@@ -120,7 +176,9 @@ impl Use {
             format!("{account} is the bank's own position or suspense account, which customers cannot use")
         };
         match self {
-            Self::Payment(payee) => is_internal(*payee).then(|| internal(*payee)),
+            Self::Payment(payer, payee) => {
+                (is_internal(*payee) && !payer.is_some_and(|payer| gateway.is_proxy(payer))).then(|| internal(*payee))
+            }
             Self::Object(kind, parties) => parties.iter().find_map(|&party| {
                 if gateway.is_proxy(party) {
                     Some(format!(
@@ -162,6 +220,10 @@ impl Api {
         Ok(self.shared.store.transaction_location(&content.id())?.is_none().then_some(reason))
     }
 
+    fn is_other_bank(&self, code: InstitutionCode) -> Result<bool, Failure> {
+        Ok(self.shared.store.state(&StateKey::Record(Actor::Institution(code), PROXY_RECORD))?.is_some())
+    }
+
     /// Avoids listing the institutions: only an object between institutions reads state, one key for each.
     fn may_name_gateway_account(&self, uses: &[Use]) -> Result<bool, Failure> {
         let mut institutions = BTreeSet::new();
@@ -170,12 +232,14 @@ impl Api {
                 Use::Object(_, parties) if !parties.iter().copied().any(has_internal_number) => {
                     institutions.extend(parties.iter().map(|party| party.institution));
                 }
+                // The gateway books each settled payment this way.
+                Use::Payment(Some(payer), _) if self.is_other_bank(payer.institution)? => {}
                 _ => return Ok(true),
             }
         }
         if institutions.len() > 1 {
             for code in institutions {
-                if self.shared.store.state(&StateKey::Record(Actor::Institution(code), PROXY_RECORD))?.is_some() {
+                if self.is_other_bank(code)? {
                     return Ok(true);
                 }
             }
@@ -223,8 +287,34 @@ mod tests {
         }
         assert_eq!(refusal(transfer(customer, position, RESTORE_RUN)), "");
         for (from, to) in [(customer, proxy), (proxy, position), (position, suspense), (suspense, customer)] {
-            assert!(uses_of(&[transfer(from, to, "r")]).is_empty(), "{from} to {to}");
+            assert_eq!(refusal(transfer(from, to, "r")), "", "{from} to {to}");
         }
+        assert_ne!(refusal(transfer(customer, suspense, RESTORE_RUN)), "");
+        assert_ne!(refusal(transfer(account("EF"), position, "r")), "");
+    }
+
+    #[test]
+    fn no_other_instruction_credits_the_position_or_suspense_account() {
+        let (payer, asset, amount) = (account("AB"), "EUR".parse().unwrap(), Amount::new(1));
+        let crediting = |payee: AccountId| -> [Instruction; 3] {
+            let order = Order { run: "r".parse().unwrap(), id: "1".parse().unwrap() };
+            let line = payout::Line { payer, payee, asset, amount, order, end_to_end_id: None, remittance: None };
+            let reason = "x".parse().unwrap();
+            [
+                payout::Instruction::Line(line).into(),
+                policy::Instruction::ClawBack { asset, from: payer, to: payee, amount, reason }.into(),
+                Instruction::OfferTake {
+                    offer: format!("{}:0", "11".repeat(32)).parse().unwrap(),
+                    by: payee,
+                    pay: None,
+                },
+            ]
+        };
+        for internal in [position_account(payer.institution), suspense_account(payer.institution)] {
+            assert!(crediting(internal).map(refusal).iter().all(|reason| reason.contains("position or suspense")));
+            assert_eq!(refusal(Instruction::AssetMint { asset, to: internal, amount }), "");
+        }
+        assert_eq!(crediting(account("CD")).map(refusal), ["", "", ""]);
     }
 
     #[test]
