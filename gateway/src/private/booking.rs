@@ -45,6 +45,11 @@ pub(super) trait Entry: Sync {
     /// The ways to book it, best first. `refused` says why the first one failed, once it has.
     fn ways(&self, refused: Reason) -> Vec<Vec<Instruction>>;
 
+    /// Changes the way that was refused with this code, if that can help, and says whether to try it again.
+    fn amend(&self, _code: &str) -> bool {
+        false
+    }
+
     /// Whether the gateway may go on although no way works, given the code of the last refusal.
     fn may_stay_unbooked(&self, _code: &str) -> bool {
         false
@@ -78,13 +83,19 @@ impl Money {
         })
     }
 
-    /// A return of a payment; none if it cannot be returned.
-    pub(super) fn give_back(self, payment: &PaymentRecord, code: Reason, reason: &str) -> Option<Instruction> {
+    /// The return of a payment with this number; none if it cannot be returned.
+    pub(super) fn give_back(
+        self,
+        payment: &PaymentRecord,
+        sequence: u32,
+        code: Reason,
+        reason: &str,
+    ) -> Option<Instruction> {
         let (original, part, amount) = (payment.original()?, payment.record_id()?.part, self.1);
         let action = if payment.is_repeat {
-            Action::ReturnPart { part, amount, sequence: 1 }
+            Action::ReturnPart { part, amount, sequence }
         } else {
-            Action::Return { amount, sequence: 1 }
+            Action::Return { amount, sequence }
         };
         let instruction =
             payment_return::Instruction { original, action, code: fitted(code.as_str()), reason: fitted(reason) };
@@ -138,19 +149,18 @@ impl PrivateBooks {
     /// Books entries, each in the first way that the ledger takes. The mark covers their transactions.
     pub(super) async fn book(&self, entries: &[impl Entry]) -> Result<(Vec<Option<Booked>>, Mark), Fault> {
         let mut booked: Vec<Option<Booked>> = vec![None; entries.len()];
-        let mut open: Vec<(usize, Reason)> = (0..entries.len()).map(|index| (index, Reason::MS03)).collect();
+        let mut open: Vec<(usize, Reason, usize)> = (0..entries.len()).map(|index| (index, Reason::MS03, 0)).collect();
         let mut reported: Vec<Location> = Vec::new();
-        let mut way = 0;
         while !open.is_empty() {
             let mut transactions = Vec::new();
-            for (index, refused) in &open {
-                transactions.extend(entries.get(*index).and_then(|entry| self.transaction_for(entry, *refused, way)));
+            for (index, refused, way) in &open {
+                transactions.extend(entries.get(*index).and_then(|entry| self.transaction_for(entry, *refused, *way)));
             }
             let verdicts = self.ledger.submit(transactions).await?;
             if verdicts.len() != open.len() {
                 return Err(Fault::stopped("a line has no way to be booked on the private ledger"));
             }
-            for ((index, refused), verdict) in std::mem::take(&mut open).into_iter().zip(verdicts) {
+            for ((index, refused, way), verdict) in std::mem::take(&mut open).into_iter().zip(verdicts) {
                 let (Some(entry), Some(result)) = (entries.get(index), booked.get_mut(index)) else { continue };
                 match verdict {
                     Verdict::Applied(transaction, location) => {
@@ -158,21 +168,21 @@ impl PrivateBooks {
                         reported.extend(location);
                     }
                     Verdict::Claimed(transaction) => *result = Some(Booked { transaction, way: None }),
+                    Verdict::Refused { code, .. } if entry.amend(&code) => open.push((index, refused, way)),
                     Verdict::Refused { code, message } => {
-                        let refused = if way == 0 { reason_of(&code) } else { refused };
+                        let refused = if way == 0 || refused == Reason::AG01 { reason_of(&code) } else { refused };
                         let report = format!("the private ledger refused the booking `{}`: {message}", entry.key());
                         let has_another_way = entry.ways(refused).len() > way + 1;
                         if must_wait(&code, entry) || !(has_another_way || entry.may_stay_unbooked(&code)) {
                             return Err(Fault::Unavailable(report));
                         } else if has_another_way {
-                            open.push((index, refused));
+                            open.push((index, refused, way + 1));
                         } else {
                             tracing::warn!("{report}; it is tried again later");
                         }
                     }
                 }
             }
-            way += 1;
         }
         let transactions: Vec<TransactionId> = booked.iter().flatten().map(|each| each.transaction).collect();
         // One block's digest covers all its transactions. Several blocks are read again, to show that one history has them all.

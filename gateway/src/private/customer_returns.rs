@@ -1,7 +1,7 @@
 //! A customer's return of an incoming payment.
 //!
 //! - a full return of a payment is a return line. Anything else is a payment whose text names the original, because a core
-//!   system takes only full returns of payments;
+//!   system takes only full returns of payments. A private ledger books that payment as a return of the original;
 //! - either keeps the UETR of its own payment, and goes back to the customer if it fails;
 //! - the line follows from final blocks alone, so every gateway derives the same one.
 
@@ -28,6 +28,13 @@ pub(super) fn is_customer_order(line: &Line) -> bool {
 /// The remittance text of a transfer that stands for a return.
 pub(super) fn return_text(original: Uetr, reason: Reason, words: &str) -> String {
     format!("return of {original}: {reason} {words}").trim_end().to_owned()
+}
+
+/// The original, the reason and the further words of a [`return_text`].
+pub(super) fn read_return_text(text: &str) -> Option<(Uetr, Reason, &str)> {
+    let (original, rest) = text.strip_prefix("return of ")?.split_once(": ")?;
+    let (reason, words) = rest.split_once(' ').unwrap_or((rest, ""));
+    Some((original.parse().ok()?, reason.parse().ok()?, words))
 }
 
 fn is_return_text(text: &str) -> bool {

@@ -5,11 +5,12 @@
 
 use super::PrivateBooks;
 use super::booking::{Entry, Money, fitted, note_parked};
-use super::customer_returns::return_text;
+use super::customer_returns::{read_return_text, return_text};
 use super::ledger::Verdict;
 use crate::books::{Closing, Mark};
 use crate::fault::Fault;
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::atomic::{AtomicU32, Ordering};
 use syndic_client::api::account::AccountStatus;
 use syndic_client::api::payment_record::PaymentRecord;
 use syndic_client::api::text::AccountText;
@@ -20,6 +21,9 @@ use syndic_types::asset::AssetCode;
 use syndic_types::instruction::Instruction;
 use syndic_types::transaction::TransactionId;
 
+/// How many returns of one payment are booked as such. Each costs one attempt for every earlier one.
+const RETURNS_MAX: u32 = 100;
+
 struct Incoming<'a> {
     books: &'a PrivateBooks,
     closing: &'a Closing,
@@ -27,6 +31,8 @@ struct Incoming<'a> {
     line: &'a Line,
     /// For a return, the settled payment that it names.
     original: Option<&'a PaymentRecord>,
+    /// The number to try among the returns of that payment.
+    sequence: AtomicU32,
 }
 
 impl Entry for Incoming<'_> {
@@ -48,18 +54,21 @@ impl Entry for Incoming<'_> {
         let park = money.transfer(books.position, books.suspense, &uetr, &parked);
         let is_customer = books.is_customer(payee);
         let mut ways = Vec::new();
-        if let LineKind::Return { original, reason } = line.kind {
-            // Only if the ledger would move the amount between the line's own parties, in its currency.
-            let is_same = |record: &&PaymentRecord| {
-                let parties = [Some(AccountText(payee)), Some(AccountText(proxy))];
-                record.asset.0 == money.0 && [record.originator.clone(), record.beneficiary.clone()] == parties
-            };
-            let given = line.remittance.as_str();
+        // Only if the ledger would move the amount between the line's own parties, in its currency.
+        let is_same = |record: &&PaymentRecord| {
+            let parties = [Some(AccountText(payee)), Some(AccountText(proxy))];
+            record.asset.0 == money.0 && [record.originator.clone(), record.beneficiary.clone()] == parties
+        };
+        if let Some((paid, (_, reason, given))) = self.original.filter(is_same).zip(return_in(line)) {
             let words = if given.is_empty() { reason.meaning() } else { given };
-            let back = self.original.filter(is_same).and_then(|paid| money.give_back(paid, reason, words));
-            let plain = money.transfer(proxy, payee, reference, &return_text(original, reason, given));
-            let deliveries = back.into_iter().chain([plain]).filter(|_| is_customer);
-            ways.extend(deliveries.map(|delivery| vec![receive.clone(), delivery]));
+            let back = money.give_back(paid, self.sequence.load(Ordering::Relaxed), reason, words);
+            ways.extend(back.filter(|_| is_customer).map(|back| vec![receive.clone(), back]));
+        }
+        if let LineKind::Return { original, reason } = line.kind {
+            if is_customer {
+                let text = return_text(original, reason, line.remittance.as_str());
+                ways.push(vec![receive, money.transfer(proxy, payee, reference, &text)]);
+            }
         } else {
             if is_customer {
                 ways.push(vec![receive, money.transfer(proxy, payee, reference, line.remittance.as_str())]);
@@ -70,6 +79,10 @@ impl Entry for Incoming<'_> {
         }
         ways.push(vec![park]);
         ways
+    }
+
+    fn amend(&self, code: &str) -> bool {
+        code == "return_repeated" && self.sequence.fetch_add(1, Ordering::Relaxed) < RETURNS_MAX
     }
 }
 
@@ -117,7 +130,7 @@ impl PrivateBooks {
         let mut entries = Vec::new();
         for (index, line) in lines {
             let original = original_of(line).and_then(|uetr| originals.get(&uetr));
-            entries.push(Incoming { books: self, closing, index: *index, line, original });
+            entries.push(Incoming { books: self, closing, index: *index, line, original, sequence: AtomicU32::new(1) });
         }
         let (booked, mark) = self.book(&entries).await?;
         for (entry, booked) in entries.iter().zip(booked) {
@@ -171,6 +184,14 @@ impl PrivateBooks {
     }
 }
 
-const fn original_of(line: &Line) -> Option<Uetr> {
-    if let LineKind::Return { original, .. } = line.kind { Some(original) } else { None }
+/// The original, the reason and the words of a line that gives back all or part of a payment.
+fn return_in(line: &Line) -> Option<(Uetr, Reason, &str)> {
+    match line.kind {
+        LineKind::Return { original, reason } => Some((original, reason, line.remittance.as_str())),
+        _ => read_return_text(line.remittance.as_str()),
+    }
+}
+
+fn original_of(line: &Line) -> Option<Uetr> {
+    return_in(line).map(|(original, ..)| original)
 }

@@ -3,7 +3,7 @@
 //! An outcome's first payment leaves the proxy account. It goes to the position account exactly if the line was settled.
 //! Its text begins with the payment's id if so, and otherwise with the reason code, unless it is a return, which has a field
 //! for that. The text ends with the shared transaction, unless the asset does not travel. The outcome of points that have
-//! all expired is a record instead.
+//! all expired is a record instead. Nodes read these keys and texts too, in `api/src/query/other_banks.rs`.
 
 use super::PrivateBooks;
 use super::booking::{Entry, Money, fitted, note_parked};
@@ -249,7 +249,7 @@ impl PrivateBooks {
         let park = money.transfer(proxy, self.suspense, &uetr, &parked);
         let mut ways = Vec::new();
         if let Some(payer) = payer {
-            ways.extend(money.give_back(record, reason, &text).map(|back| vec![back]));
+            ways.extend(money.give_back(record, 1, reason, &text).map(|back| vec![back]));
             // The return of a direct debit is refused if the payer has already taken it back from the creditor.
             if record.kind != PaymentRecordKind::DirectDebit {
                 ways.push(vec![money.transfer(proxy, payer, &uetr, &format!("{reason} {text}"))]);

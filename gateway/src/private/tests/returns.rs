@@ -105,3 +105,26 @@ async fn a_refund_labels_the_shared_transaction_and_in_suspense_names_the_payer(
     }
     assert_eq!(last_payment(&bank).end_to_end_id, Some(payments[1].line.uetr.to_string()));
 }
+
+#[tokio::test]
+async fn incoming_partial_returns_are_returns_of_the_original_up_to_its_amount() {
+    let bank = Bank::new().await;
+    bank.pay(1, 10, "EUR");
+    let paid = last_payment(&bank).record_id().unwrap().instruction.to_string();
+    let payments = queued(&bank.books, "EUR", 100).await;
+    bank.books.conclude(&bank.sent(), &with(&payments, &[Outcome::Settled])).await.unwrap();
+    let text = format!("return of {}: AM05 too much", payments[0].line.uetr);
+    let part = |number: u8, amount: u64, payee: u64| {
+        let (index, line) = incoming(number, LineKind::Payment, amount, own(payee));
+        (index, Line { remittance: clean_text(&text), ..line })
+    };
+    // The last two are for another customer, and for more than is left.
+    let lines = [part(0, 2, 1), part(1, 3, 1), part(2, 1, 2), part(3, 9, 1)];
+    bank.books.credit(&bank.received(1), &lines).await.unwrap();
+    bank.restarted().credit(&bank.received(1), &lines).await.unwrap();
+    let all = bank.ledger.history().payments.clone();
+    let returns = all.iter().filter(|record| record.returns.as_ref() == Some(&paid));
+    let found: Vec<_> = returns.map(|record| (record.amount.0, record.reason_code.as_deref())).collect();
+    assert_eq!(found, [(2, Some("AM05")), (3, Some("AM05"))]);
+    assert_eq!(bank.balances(), [FUNDS + 4, 0, FUNDS - 5, FUNDS]);
+}
