@@ -11,7 +11,6 @@ mod commands;
 mod connection;
 mod context;
 mod coverage;
-mod outgoing;
 mod search_index;
 mod signing;
 mod submission;

@@ -1,7 +1,5 @@
 //! `syndic payments`: search for payments.
 
-mod other_banks;
-
 use crate::back_office::bookings::{self, Entry, Period};
 use crate::back_office::statuses::{self, Statuses};
 use crate::context::{AssetBook, GlobalArguments, amount_text};
@@ -11,7 +9,6 @@ use crate::terminal::failure::Failure;
 use crate::terminal::output;
 use crate::terminal::showing::{table, text};
 use clap::Args;
-use other_banks::OtherBanks;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_client::api::booking::{BOOKINGS_LIMIT_MAX, Booking, BookingKind, BookingsQuery};
@@ -81,7 +78,7 @@ struct Listed {
     entry: Entry,
     /// The id that names this payment alone; empty if the node cannot tell it.
     record: String,
-    /// `paid`, `recalled` or `returned`; `unknown` if the node cannot tell. [`other_banks`] adds those between banks.
+    /// The name of its [`PaymentStatus`]; `unknown` if the node cannot tell.
     status: &'static str,
     /// The sum of its returns, or empty.
     returned: String,
@@ -148,17 +145,23 @@ async fn unpaid(client: &Client, query: &BookingsQuery, limit: usize) -> Result<
     Ok((all, has_more))
 }
 
-/// The returns and recalls of some bookings' payments, and the payments that they return.
+/// Those of some bookings' payments that are not simply paid, and the payments that they return.
 struct Related {
     undone: Statuses,
     originals: BTreeMap<PaymentId, TrackedPayment>,
 }
 
 impl Related {
-    async fn of(client: &Client, booked: &[Booking]) -> Result<Self, Failure> {
+    async fn of(client: &Client, booked: &[Booking], records: &[PaymentRecord]) -> Result<Self, Failure> {
         let own: Vec<PaymentId> = booked.iter().map(|booking| booking.payment.0).collect();
         let originals: Vec<PaymentId> = booked.iter().filter_map(|booking| Some(booking.returns.as_ref()?.0)).collect();
-        let undone = statuses::of(client, own, true).await?;
+        let sides = booked.iter().filter_map(|booking| Some((booking.account.0, booking.counterparty.as_ref()?.0)));
+        let ends = records.iter().filter_map(|each| Some((each.originator.as_ref()?.0, each.beneficiary.as_ref()?.0)));
+        let parties: Vec<_> = sides.chain(ends).collect();
+        // On a private ledger, a payment that was not returned can still be pending.
+        let only_returned = client.gateway_for(&parties).await?.is_none();
+        let mut undone = statuses::of(client, own, only_returned).await?;
+        undone.payments.retain(|payment| !matches!(payment.status, PaymentStatus::Paid | PaymentStatus::Refused));
         Ok(Self { undone, originals: statuses::of(client, originals, false).await?.by_instruction() })
     }
 
@@ -335,16 +338,9 @@ pub(crate) async fn run(global: &GlobalArguments, search: &Payments) -> Result<(
         }
         None => Vec::new(),
     };
-    let (paired, related) = (records_of(&booked, &records), Related::of(&client, &booked).await?);
-    let banks = OtherBanks::of(&client, &booked, &paired, &related.undone.payments).await?;
-    let listed = booked.into_iter().zip(paired).map(|(booking, record)| {
-        let correction = banks.as_ref().and_then(|banks| banks.correction(&booking, record));
-        let mut listed = related.listed(booking, record, &book, &search.period);
-        if let Some(correction) = correction {
-            correction.apply(&mut listed, &book);
-        }
-        listed
-    });
+    let (paired, related) = (records_of(&booked, &records), Related::of(&client, &booked, &records).await?);
+    let listed =
+        booked.into_iter().zip(paired).map(|(booking, record)| related.listed(booking, record, &book, &search.period));
     let unpaid = not_made.into_iter().map(|payment| Unpaid::of(payment, &book, &search.period)).collect();
     let found = Found {
         payments: listed.collect(),

@@ -2,7 +2,7 @@
 //!
 //! The receipt only shows that the payer was debited, so a command reports success only once the gateway says `settled`.
 
-use crate::outgoing;
+use crate::search_index::when_indexed;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::{output, quoting};
 use serde::Serialize;
@@ -11,7 +11,8 @@ use std::time::Duration;
 use syndic_client::api::booking::{BOOKINGS_LIMIT_MAX, BookingsQuery};
 use syndic_client::api::gateway::{GatewayInfo, OutboundId};
 use syndic_client::api::payment_record::{PAYMENTS, PaymentPage};
-use syndic_client::api::text::DigestText;
+use syndic_client::api::payment_status::{PAYMENT_STATUSES, PaymentStatus, PaymentStatusRequest, TrackedPaymentPage};
+use syndic_client::api::text::{DigestText, PaymentText};
 use syndic_client::api::transaction::{Direction, Posting, TransactionState, TransactionStatus};
 use syndic_client::client::Client;
 use syndic_client::outbound::Delivery;
@@ -189,7 +190,7 @@ impl Proxies {
         client.await_deliveries(&mut deliveries, timeout).await;
         let mut held = BTreeSet::new();
         if deliveries.iter().any(Delivery::is_returned) {
-            held = tokio::time::timeout(SUSPENSE_PATIENCE, in_suspense(client)).await.unwrap_or_default();
+            held = tokio::time::timeout(SUSPENSE_PATIENCE, in_suspense(client, &deliveries)).await.unwrap_or_default();
         }
         let returns = (0..=u8::MAX).zip(instructions).filter(|(_, own)| matches!(own, Instruction::PaymentReturn(_)));
         Outbound { transaction, deliveries, doubt, held, returns: returns.map(|(index, _)| index).collect() }
@@ -204,12 +205,14 @@ impl Proxies {
     }
 }
 
-/// The UETRs of the payments that are known to be in suspense.
-async fn in_suspense(client: &Client) -> BTreeSet<String> {
-    match client.gateway().await {
-        Ok(Some(gateway)) => outgoing::in_suspense(client, &gateway, None).await.into_keys().collect(),
-        _ => BTreeSet::new(),
-    }
+/// The ids of those of some returned payments that are known to be in suspense.
+async fn in_suspense(client: &Client, deliveries: &[Delivery]) -> BTreeSet<String> {
+    let returned = deliveries.iter().filter(|each| each.is_returned());
+    let ids: BTreeSet<PaymentId> = returned.map(|each| each.payment.0.instruction).collect();
+    let request = PaymentStatusRequest { payments: ids.into_iter().map(PaymentText).collect(), only_returned: true };
+    let answer = when_indexed(|| client.query::<TrackedPaymentPage>(PAYMENT_STATUSES, &request)).await;
+    let all = answer.map(|page| page.payments).unwrap_or_default();
+    all.into_iter().filter(|each| each.status == PaymentStatus::InSuspense).filter_map(|each| each.id).collect()
 }
 
 /// Adds how to find the right id, if a failure says that an id names no payment to another bank.
@@ -237,7 +240,7 @@ pub(crate) struct Outbound {
     deliveries: Vec<Delivery>,
     /// Why it is not known whether the transaction made further ones.
     doubt: Option<String>,
-    /// The UETRs of the payments that are known to be in suspense.
+    /// The ids of the payments that are known to be in suspense.
     held: BTreeSet<String>,
     /// The instructions that return a payment.
     returns: BTreeSet<u8>,
@@ -312,8 +315,7 @@ impl Outbound {
     }
 
     fn is_held(&self, delivery: &Delivery) -> bool {
-        let uetr = delivery.answer.as_ref().and_then(|answer| answer.uetr.as_ref());
-        delivery.is_returned() && uetr.is_some_and(|uetr| self.held.contains(uetr))
+        delivery.is_returned() && self.held.contains(&delivery.payment.to_string())
     }
 
     fn describe(&self, delivery: &Delivery) -> String {
@@ -449,7 +451,7 @@ mod tests {
         assert!(hint(&outbound).contains("goes back to the payer") && hint(&outbound).contains("new order id"));
         outbound.returns.insert(0);
         assert!(hint(&outbound).contains("syndic transfer") && !hint(&outbound).contains("new order id"));
-        outbound.held.insert("uetr".to_owned());
+        outbound.held.insert(outbound.deliveries[0].payment.to_string());
         assert!(hint(&outbound).contains("has not reached the payer") && outbound.text().ends_with("in suspense"));
         assert!(outbound.listed()[0].is_in_suspense);
     }

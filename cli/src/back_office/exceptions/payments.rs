@@ -1,9 +1,9 @@
 //! The payments of a period that were returned, recalled or refused, or have not reached another bank.
 
 use super::{Exception, Findings, Inquiry};
+use crate::back_office::outgoing;
 use crate::back_office::statuses::{self, Statuses};
 use crate::coverage;
-use crate::outgoing::{self, Outcome};
 use crate::terminal::failure::Failure;
 use crate::terminal::quoting::word;
 use std::collections::{BTreeMap, BTreeSet};
@@ -11,7 +11,7 @@ use syndic_client::api::booking::{BOOKINGS_LIMIT_MAX, BookingsQuery};
 use syndic_client::api::coverage::MISSING_HISTORY_HINT;
 use syndic_client::api::families::mandate::COLLECTIONS_QUERY;
 use syndic_client::api::order::{ORDERS_QUERY_MAX, OrderQuery, OrdersAnswer, OrdersRequest};
-use syndic_client::api::payment_record::{PaymentRecord, PaymentRecordKind};
+use syndic_client::api::payment_record::PaymentRecordKind;
 use syndic_client::api::payment_status::{PaymentStatus, REFUSED_PAYMENTS, RETURNED_PAYMENTS, TrackedPayment};
 use syndic_client::api::refusal::ORDER_REPEATED;
 use syndic_client::api::routes::ORDERS_QUERY;
@@ -47,37 +47,28 @@ fn last_attempts(mut refused: Vec<TrackedPayment>) -> Vec<TrackedPayment> {
     refused
 }
 
-/// The kind, the state in words and the action for a payment to another bank; none if it needs nobody.
-fn undelivered(
-    payment: &TrackedPayment,
-    outcome: &Outcome,
-    suspense: AccountId,
-) -> Option<(&'static str, String, String)> {
-    match outcome {
-        Outcome::Settled | Outcome::Unknown => None,
-        Outcome::Pending(state) => {
-            let action =
-                "do not pay it again; if it stays pending, ask the bank to check its gateway and its liquidity";
-            Some(("pending", state.clone(), action.to_owned()))
-        }
-        Outcome::InSuspense(reason) => Some((
-            "in-suspense",
-            format!("returned with {reason} ({}), and in suspense", reason.meaning()),
-            format!("the amount has not reached the payer: the bank must release it from {suspense} to its owner"),
-        )),
+/// The kind and the action for a payment to another bank; none if it needs nobody.
+fn undelivered(payment: &TrackedPayment, suspense: AccountId) -> Option<(&'static str, String)> {
+    Some(match payment.status {
+        PaymentStatus::Pending => (
+            "pending",
+            "do not pay it again; if it stays pending, ask the bank to check its gateway and its liquidity".to_owned(),
+        ),
+        PaymentStatus::InSuspense => ("in-suspense", release_from(suspense)),
         // The gateway has sent it again, or a person has released it.
-        Outcome::Returned(_) if payment.originator == Some(AccountText(suspense)) => None,
-        Outcome::Returned(reason) => {
-            let state = format!("returned with {reason} ({})", reason.meaning());
-            Some(if payment.kind == PaymentRecordKind::Return {
-                let action = "the ledger accepts no second return of this amount; if it is still owed, send it \
-                              with `syndic transfer`";
-                ("return-failed", state, action.to_owned())
-            } else {
-                ("returned", state, NEW_ORDER.to_owned())
-            })
-        }
-    }
+        PaymentStatus::Returned if payment.originator == Some(AccountText(suspense)) => return None,
+        PaymentStatus::Returned if payment.kind == PaymentRecordKind::Return => (
+            "return-failed",
+            "the ledger accepts no second return of this amount; if it is still owed, send it with `syndic transfer`"
+                .to_owned(),
+        ),
+        PaymentStatus::Returned => ("returned", NEW_ORDER.to_owned()),
+        _ => return None,
+    })
+}
+
+fn release_from(suspense: AccountId) -> String {
+    format!("the amount has not reached the payer: the bank must release it from {suspense} to its owner")
 }
 
 impl Inquiry<'_> {
@@ -109,7 +100,7 @@ impl Inquiry<'_> {
         Ok(())
     }
 
-    /// Adds the owner's payments to other banks that are not settled, and gives their ids.
+    /// Adds the owner's payments to other banks that are not settled, and gives the ids of all.
     async fn add_undelivered(
         &self,
         query: BookingsQuery,
@@ -117,26 +108,14 @@ impl Inquiry<'_> {
     ) -> Result<BTreeSet<String>, Failure> {
         let mut ids = BTreeSet::new();
         let Some(gateway) = self.client.gateway().await? else { return Ok(ids) };
-        let is_own =
-            |record: &PaymentRecord| self.owns(record.originator.as_ref()) && outgoing::is_outgoing(&gateway, record);
-        let records = outgoing::search(self.client, query, is_own).await?;
-        let outcomes = outgoing::outcomes(self.client, &gateway, &records).await?;
-        for record in records {
-            let Some(outcome) = outcomes.get(&record.id) else { continue };
-            if *outcome == Outcome::Unknown {
-                findings.add_gap("the gateway does not report some payments to other banks".to_owned());
-            }
-            let mut payment = TrackedPayment::paid(record);
-            let Some((kind, state, action)) = undelivered(&payment, outcome, suspense_account(gateway.bank.0)) else {
-                continue;
-            };
-            if let Outcome::Returned(reason) | Outcome::InSuspense(reason) = outcome {
-                payment.reason_code = Some(reason.to_string());
-            }
-            let base = self.of_payment(kind, &payment, true, action);
-            let amount = self.book.text(payment.amount.0, payment.asset.0.as_str());
-            let detail = format!("{amount} from {} to {}, {state}", base.account, base.counterparty);
-            findings.exceptions.push(Exception { detail, ..base });
+        let is_own = |payer: AccountId| self.owns(Some(&AccountText(payer)));
+        let found = outgoing::search(self.client, &gateway, query, is_own).await?;
+        if found.missing_through.is_some() {
+            findings.add_gap("this node lacks history, so payments to other banks may be missing".to_owned());
+        }
+        for payment in found.payments {
+            let exception = undelivered(&payment, suspense_account(gateway.bank.0));
+            findings.exceptions.extend(exception.map(|(kind, action)| self.of_payment(kind, &payment, true, action)));
             ids.extend(payment.id);
         }
         Ok(ids)
@@ -230,6 +209,11 @@ impl Inquiry<'_> {
             (PaymentStatus::Recalled, _) => {
                 ("recalled", true, "ask the payee to return it; until then it stays paid".to_owned())
             }
+            (PaymentStatus::InSuspense, _) if is_payer => {
+                ("in-suspense", true, release_from(suspense_account(payment.originator.as_ref()?.0.institution)))
+            }
+            // The return itself is listed, as a payment to another bank.
+            (PaymentStatus::ReturnPending | PaymentStatus::ReturnFailed, _) => return None,
             (_, PaymentRecordKind::DirectDebit) if is_payee => (
                 "collection-refunded",
                 false,
@@ -266,22 +250,24 @@ impl Inquiry<'_> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::outgoing::tests::{gateway, record};
-    use syndic_client::interbank::Reason;
+    use syndic_types::numbers::{Amount, Timestamp};
 
     #[test]
     fn a_payment_to_another_bank_is_an_exception_until_it_is_settled() {
-        let (suspense, returned) = (suspense_account(gateway().bank.0), Outcome::Returned(Reason::AC04));
-        let kind =
-            |payment: &TrackedPayment, outcome: &Outcome| undelivered(payment, outcome, suspense).map(|own| own.0);
-        let mut payment = TrackedPayment::paid(record(1, "AB11-1001", "CD23-2002"));
-        assert_eq!(kind(&payment, &Outcome::Settled), None);
-        assert_eq!(kind(&payment, &Outcome::Pending(String::new())), Some("pending"));
-        assert_eq!(kind(&payment, &Outcome::InSuspense(Reason::AC04)), Some("in-suspense"));
-        assert_eq!(kind(&payment, &returned), Some("returned"));
-        payment.kind = PaymentRecordKind::Return;
-        assert_eq!(kind(&payment, &returned), Some("return-failed"));
-        payment.originator = Some(AccountText(suspense));
-        assert_eq!(kind(&payment, &returned), None);
+        use PaymentRecordKind::{Return, Transfer};
+        let [alice, bob] = ["AB11-1001", "CD23-2002"].map(|text| text.parse::<AccountId>().unwrap());
+        let suspense = suspense_account(alice.institution);
+        for (status, kind, payer, expected) in [
+            (PaymentStatus::Paid, Transfer, alice, None),
+            (PaymentStatus::Pending, Transfer, alice, Some("pending")),
+            (PaymentStatus::InSuspense, Transfer, alice, Some("in-suspense")),
+            (PaymentStatus::Returned, Transfer, alice, Some("returned")),
+            (PaymentStatus::Returned, Return, alice, Some("return-failed")),
+            (PaymentStatus::Returned, Return, suspense, None),
+        ] {
+            let money = ("DEM".parse().unwrap(), Amount::new(5));
+            let payment = TrackedPayment::between(status, kind, Timestamp::new(1), (payer, bob), money);
+            assert_eq!(undelivered(&payment, suspense).map(|own| own.0), expected);
+        }
     }
 }

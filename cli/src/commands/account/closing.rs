@@ -1,7 +1,7 @@
 //! `syndic account close`, and abandoning what the account still holds.
 
+use crate::back_office::outgoing;
 use crate::context::{AssetBook, GlobalArguments, has_protocol_4, needs_protocol_4};
-use crate::outgoing::{self, Outcome};
 use crate::submission::acting::{SigningArguments, act, parse};
 use crate::terminal::failure::Failure;
 use crate::terminal::output;
@@ -12,7 +12,7 @@ use syndic_client::api::asset::AssetKind;
 use syndic_client::api::booking::BookingsQuery;
 use syndic_client::api::families::entitlement::{CLAIMS, ClaimPage, ClaimsQuery};
 use syndic_client::api::gateway::GatewayInfo;
-use syndic_client::api::payment_record::PaymentRecord;
+use syndic_client::api::payment_status::PaymentStatus;
 use syndic_client::api::text::AccountText;
 use syndic_client::client::Client;
 use syndic_types::account::AccountId;
@@ -34,16 +34,11 @@ pub(crate) struct Remainder {
     yes: bool,
 }
 
-/// The account's payments to other banks that are pending.
-async fn pending(client: &Client, gateway: &GatewayInfo, account: AccountId) -> Result<Vec<PaymentRecord>, Failure> {
+/// The ids of the account's payments to other banks that are pending.
+async fn pending(client: &Client, gateway: &GatewayInfo, account: AccountId) -> Result<Vec<String>, Failure> {
     let query = BookingsQuery { account: Some(AccountText(account)), ..BookingsQuery::default() };
-    let is_own = |record: &PaymentRecord| {
-        record.originator == Some(AccountText(account)) && outgoing::is_outgoing(gateway, record)
-    };
-    let mut records = outgoing::search(client, query, is_own).await?;
-    let outcomes = outgoing::outcomes(client, gateway, &records).await?;
-    records.retain(|record| matches!(outcomes.get(&record.id), Some(Outcome::Pending(_))));
-    Ok(records)
+    let all = outgoing::search(client, gateway, query, |payer| payer == account).await?.payments;
+    Ok(all.into_iter().filter(|each| each.status == PaymentStatus::Pending).filter_map(|each| each.id).collect())
 }
 
 /// A closed account cannot take back a payment that another bank returns.
@@ -54,9 +49,8 @@ async fn warn_of_pending(client: &Client, account: AccountId) {
         Ok(records) => {
             if let Some(first) = records.first() {
                 output::note(format_args!(
-                    "warning: {account} has {} pending payment(s) to other banks, such as {}; {risk}",
-                    records.len(),
-                    first.id
+                    "warning: {account} has {} pending payment(s) to other banks, such as {first}; {risk}",
+                    records.len()
                 ));
             }
         }

@@ -250,7 +250,7 @@ impl PayFile {
         for (place, payment) in &earlier.payments {
             let (Some(tracked), Some(order)) = (undone.get(payment), orders.get(*place)) else { continue };
             let state = statuses::describe(tracked, payments.assets);
-            if tracked.status == PaymentStatus::Returned {
+            if tracked.status != PaymentStatus::Recalled {
                 earlier.returned += 1;
             } else {
                 earlier.recalled += 1;
