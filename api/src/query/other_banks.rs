@@ -62,6 +62,16 @@ pub(crate) enum Effect {
     Refunded,
     /// It was settled, and its return from this proxy account, in this asset, could not be delivered.
     ReturnedLate(AccountId, AssetCode),
+    /// A return from this proxy account, in this asset, was delivered as a transfer, for example because it was booked
+    /// before the settlement.
+    TransferredBack(AccountId, AssetCode),
+}
+
+impl Effect {
+    /// Whether it says if the payment was settled. An incoming return can be booked before or after that.
+    pub(crate) const fn is_outcome(self) -> bool {
+        matches!(self, Self::Settled | Self::Returned | Self::Refunded)
+    }
 }
 
 /// A booking of the gateway about a payment to another bank.
@@ -103,6 +113,9 @@ impl Conclusion {
         let release = parked.and_then(|record| record.end_to_end_id.clone());
         let amount = records.first().map_or(0, |first| first.amount.0);
         let Some(payment) = key.strip_prefix("out ") else {
+            if let [_, credit] = records {
+                return Self::transferred_back(gateway, credit, time);
+            }
             let (parked, text) = (parked?, parked?.remittance.as_deref()?);
             let (proxy, rest) = text.strip_prefix("from ")?.split_once(" for ")?;
             let (payer, rest) = rest.split_once("; return of ")?;
@@ -128,6 +141,27 @@ impl Conclusion {
             code: first.reason_code.clone().or_else(|| text.split(' ').next().map(str::to_owned)),
             parties: ends.chain(payer).collect(),
             ..base
+        })
+    }
+
+    /// The credit of an incoming line, if it is a transfer whose text names the payment that it returns.
+    fn transferred_back(gateway: &GatewayInfo, credit: &PaymentRecord, time: u64) -> Option<Self> {
+        let (proxy, payer) = (credit.originator.as_ref()?.0, credit.beneficiary.as_ref()?.0);
+        if credit.kind != PaymentRecordKind::Transfer || !gateway.is_proxy(proxy) {
+            return None;
+        }
+        let (payment, rest) = credit.remittance.as_deref()?.strip_prefix("return of ")?.split_once(": ")?;
+        let is_code = |word: &&str| {
+            word.len() == 4 && word.bytes().all(|byte| byte.is_ascii_uppercase() || byte.is_ascii_digit())
+        };
+        Some(Self {
+            payment: payment.parse().ok()?,
+            effect: Effect::TransferredBack(proxy, credit.asset.0),
+            amount: credit.amount.0,
+            code: Some(rest.split(' ').next().filter(is_code)?.to_owned()),
+            release: None,
+            parties: vec![payer, proxy],
+            time,
         })
     }
 }
@@ -167,6 +201,26 @@ pub(crate) mod tests {
         let [position, suspense] = internal();
         let parked = record(&position, &suspense, &format!("from {BOB} for {payer}; return of {UETR}: AM05"));
         Conclusion::read(&gateway(), "in DEM CD 0 1 0", &[parked], 3).unwrap()
+    }
+
+    fn credited(payer: &str, kind: PaymentRecordKind, text: &str) -> Option<Conclusion> {
+        let [position, _] = internal();
+        let mut credit = record(BOB, payer, text);
+        credit.kind = kind;
+        Conclusion::read(&gateway(), "in DEM CD 0 1 0", &[record(&position, BOB, "77"), credit], 3)
+    }
+
+    /// The booking of a return from Bob to a payer as a transfer.
+    pub(crate) fn transferred(payer: &str) -> Conclusion {
+        credited(payer, PaymentRecordKind::Transfer, &format!("return of {UETR}: AM05 too much")).unwrap()
+    }
+
+    #[test]
+    fn a_credit_is_read_as_a_return_only_if_it_is_a_transfer_with_the_text_of_one() {
+        assert_eq!(transferred(ALICE).payment.to_string(), UETR);
+        assert_eq!(credited(ALICE, PaymentRecordKind::Return, &format!("return of {UETR}: AM05")), None);
+        assert_eq!(credited(ALICE, PaymentRecordKind::Transfer, &format!("return of {UETR}: thanks")), None);
+        assert_eq!(credited(ALICE, PaymentRecordKind::Transfer, "rent"), None);
     }
 
     #[test]

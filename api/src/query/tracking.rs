@@ -18,6 +18,7 @@ use syndic_api_schema::text::AccountText;
 use syndic_api_schema::uetr::Uetr;
 use syndic_storage::SearchIndex;
 use syndic_types::account::AccountId;
+use syndic_types::asset::AssetCode;
 use syndic_types::instruction::PaymentId;
 use syndic_types::numbers::{Amount, Height};
 use syndic_types::payment_record::{Payment, PaymentRecordId};
@@ -105,18 +106,24 @@ impl Tracked {
     /// Corrects a payment to another bank by the gateway's bookings about it, after the ledger's returns are applied.
     fn conclude(&mut self, conclusions: Vec<(Place, Conclusion)>) {
         let payment = &mut self.payment;
-        let has_outcome = conclusions.iter().any(|(_, each)| !matches!(each.effect, Effect::ReturnedLate(..)));
+        let has_outcome = conclusions.iter().any(|(_, each)| each.effect.is_outcome());
+        let is_settled = conclusions.iter().any(|(_, each)| each.effect == Effect::Settled);
         if !has_outcome && payment.status != PaymentStatus::Returned {
             payment.status = PaymentStatus::Pending;
         }
         for (place, conclusion) in conclusions {
+            // The other bank chose the UETR that its return names.
+            let is_reverse = |proxy: AccountId, asset: AssetCode| {
+                (&payment.beneficiary, payment.asset.0) == (&Some(AccountText(proxy)), asset)
+                    && payment.originator == conclusion.parties.first().copied().map(AccountText)
+            };
+            let left = payment.amount.0.saturating_sub(payment.returned.unwrap_or_default().0);
             let is_new = match conclusion.effect {
                 Effect::Settled | Effect::Returned => false,
                 Effect::Refunded => true,
-                // The other bank chose the UETR that its return names.
-                Effect::ReturnedLate(proxy, asset) => {
-                    (&payment.beneficiary, payment.asset.0) == (&Some(AccountText(proxy)), asset)
-                        && payment.originator == conclusion.parties.first().copied().map(AccountText)
+                Effect::ReturnedLate(proxy, asset) => is_reverse(proxy, asset),
+                Effect::TransferredBack(proxy, asset) => {
+                    is_settled && is_reverse(proxy, asset) && conclusion.amount <= left
                 }
             };
             if !is_new {
@@ -278,7 +285,8 @@ impl<'a> Tracker<'a> {
                     all.push(Tracked::described_by(&reversal));
                 }
                 if let Some(by) = reversal.by.filter(|_| self.leaves(Some(reversal.payee), Some(reversal.payer))) {
-                    let outcome = self.conclusions(by)?.into_iter().next().map(|(_, conclusion)| conclusion);
+                    let outcome =
+                        self.conclusions(by)?.into_iter().map(|(_, each)| each).find(|each| each.effect.is_outcome());
                     if outcome.as_ref().is_none_or(|outcome| outcome.effect != Effect::Settled) {
                         unsettled.push((place, reversal, outcome));
                         continue;
@@ -309,7 +317,7 @@ impl<'a> Tracker<'a> {
 
 #[cfg(test)]
 mod tests {
-    use super::super::other_banks::tests::{ALICE, BOB, internal, late, outcome, record};
+    use super::super::other_banks::tests::{ALICE, BOB, internal, late, outcome, record, transferred};
     use super::*;
 
     const PLACE: Place = (Height::ZERO, 0);
@@ -335,6 +343,12 @@ mod tests {
             (vec![parked.clone()], ("in-suspense", None, "AC04")),
             (vec![Conclusion { release: None, ..parked }], ("returned", Some(5), "AC04")),
             (vec![settled.clone(), late(ALICE)], ("in-suspense", None, "AM05")),
+            (vec![transferred(ALICE)], ("pending", None, "")),
+            (vec![transferred(ALICE), settled.clone()], ("returned", Some(5), "AM05")),
+            (vec![Conclusion { amount: 2, ..transferred(ALICE) }, settled.clone()], ("returned", Some(2), "AM05")),
+            (vec![transferred(ALICE), settled.clone(), transferred(ALICE)], ("returned", Some(5), "AM05")),
+            (vec![transferred("AB81-1002"), settled.clone()], ("paid", None, "")),
+            (vec![transferred(ALICE), outcome(record(BOB, ALICE, "AB05 timeout"))], ("returned", Some(5), "AB05")),
             (vec![settled, late("AB81-1002")], ("paid", None, "")),
             (vec![late("AB81-1002")], ("pending", None, "")),
         ] {
