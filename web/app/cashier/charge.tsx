@@ -47,7 +47,17 @@ const t = defineMessages(
 
 const VALID_FOR = 10 * 60 * 1000;
 const CONFIRM_WITHIN = 3 * 60 * 1000;
-const loadRequest = (request: string) => ledger.get('/v1/requests/{request}', { path: { request } });
+
+/** The node ends a request by its own clock, but a block that it has not executed yet could still contain the payment. */
+async function loadRequest(request: string): Promise<Api['PaymentRequest']> {
+  const read = () => ledger.get('/v1/requests/{request}', { path: { request } });
+  const state = await read();
+  if (state.status !== 'over') return state;
+  const { node_time, block_time } = await ledger.status();
+  const isCancelled = Number(node_time) < Number(state.until);
+  if (isCancelled) return state;
+  return Number(block_time) >= Number(state.until) ? read() : { ...state, status: 'open' };
+}
 
 function requestFor(till: Till, sale: Sale, holder: CodeHolder | undefined): Instruction {
   const { asset } = sale.unit;
@@ -102,15 +112,16 @@ export function Waiting({ till, sale, advance, request, holder }: ChargeProps & 
   );
   const cancel = useAction(async () => {
     const id = `cancel:${request}`;
-    const { error } = await submitOnce({
+    const outcome = await submitOnce({
       scope: 'cashier',
       id,
       build: () => ({ instructions: [{ type: 'RequestCancel', request }], signers: [till.signer] }),
     });
     await acknowledge('cashier', id);
+    if (outcome.state === 'applied') return advance(atBill(sale));
     // The customer may have paid just before the cancellation.
     const state = await loadRequest(request);
-    if (state.status === 'open') throw error;
+    if (state.status === 'open') throw outcome.error;
     await advance(state.status === 'paid' ? await afterPayment(till, sale, state) : atBill(sale));
   });
 
