@@ -6,10 +6,10 @@ import { ledger, ledgerNow } from '../shared/ledger.ts';
 import { acknowledge, submitNow, submitOnce } from '../shared/once.ts';
 import { checkSimilar } from '../shared/similar.ts';
 import { amend, counterRest, type CounterTender, type SaleRecord } from './journal.ts';
-import { type AppliedVoucher, byteLength, SALE_NUMBER_BYTES_MAX, type SoldCard } from './sale.ts';
+import { refundInstruction } from './refund-instruction.ts';
+import type { AppliedVoucher, SoldCard } from './sale.ts';
 import type { Till } from './session.ts';
 import { loadStanding, type Refundable } from './standing.ts';
-import { saleNumberOf } from './takings.ts';
 
 const t = defineMessages(
   {
@@ -57,22 +57,6 @@ export interface Undo {
   vouchers: AppliedVoucher[];
   cards: SoldCard[];
   refunds: (Refundable & { amount: bigint })[];
-}
-
-function refundInstruction(payee: string, { payment, sequence, amount }: Undo['refunds'][number]): Instruction {
-  const original = {
-    id: payment.payment,
-    payer: payment.counterparty ?? '',
-    payee,
-    asset: payment.asset,
-    amount: BigInt(payment.amount),
-    time: BigInt(payment.time),
-    endToEndId: payment.end_to_end_id,
-  };
-  // The end-to-end id of a payment by code does not name the sale.
-  const number = saleNumberOf(payment) ?? '';
-  const reason = number !== payment.end_to_end_id && byteLength(number) <= SALE_NUMBER_BYTES_MAX ? number : '';
-  return { type: 'PaymentReturn', original, action: { type: 'Return', amount, sequence }, code: '', reason };
 }
 
 /**

@@ -1,5 +1,6 @@
 // The dialog that refunds all or part of a payment that the shop received.
 import { useState } from 'preact/hooks';
+import { refundInstruction } from '../cashier/refund-instruction.ts';
 import { saleNumberOf } from '../cashier/takings.ts';
 import { UserError } from '../shared/errors.ts';
 import { dateTime, decimalText, money } from '../shared/format.ts';
@@ -62,16 +63,7 @@ export function RefundSheet({ shop, refundable, onClose }: Props) {
   });
   const refund = useAction(async () => {
     if (!amount) return;
-    const original = {
-      id: payment.payment,
-      payer: payment.counterparty ?? '',
-      payee: shop.account,
-      asset: payment.asset,
-      amount: BigInt(payment.amount),
-      time: BigInt(payment.time),
-      endToEndId: payment.end_to_end_id,
-    };
-    const { payer: to, asset, endToEndId } = original;
+    const { counterparty: to = '', asset, end_to_end_id: endToEndId } = payment;
     const pays = { from: shop.account, to, asset, amount, endToEndId };
     const isOutbound = isAt(await otherBanks(shop.client, shop.account, [to]), to);
     await apply(shop, {
@@ -79,9 +71,7 @@ export function RefundSheet({ shop, refundable, onClose }: Props) {
       since,
       route: 'sales',
       check: () => checkSimilar(shop.client, pays, ledgerNow(), accepted),
-      instructions: [
-        { type: 'PaymentReturn', original, action: { type: 'Return', amount, sequence }, code: '', reason: '' },
-      ],
+      instructions: [refundInstruction(shop.account, { payment, sequence, amount })],
     });
     toast((isOutbound ? t.pending : t.done)(money(amount, payment.unit)));
     onClose();
@@ -105,6 +95,7 @@ export function RefundSheet({ shop, refundable, onClose }: Props) {
         label={t.refundAmount}
         inputMode="decimal"
         suffix={payment.asset}
+        readOnly={refund.busy}
         error={errors.of.amount}
         value={text}
         onValue={setText}
