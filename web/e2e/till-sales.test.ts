@@ -153,6 +153,19 @@ browserTest('a voucher that is returned or removed during its sale leaves the bi
   await press(page, 'Remove');
   await shows(page, 'Charge €80.00');
 
+  // The same return is made under this till's own Returns.
+  await enterCode(page, (await present(customer, card, 2000n)).shortCode);
+  await shows(page, 'Accepted', 'Still due €60.00');
+  const number = await saleNumber(page);
+  await press(page, 'Add another voucher');
+  await findSale(page, number);
+  for (const name of ['Return', 'Confirm the return', 'Done', 'Sale']) await press(page, name);
+  await shows(page, 'The bill has changed', 'Charge €80.00');
+
+  await enterCode(page, (await present(customer, card, 1000n)).shortCode);
+  for (const name of ['Add another voucher', 'Edit the total', 'Give back and edit']) await press(page, name);
+  await shows(page, 'Charge €80.00');
+
   await enterCode(page, codes[2].shortCode, '70');
   await press(page, 'Add another voucher');
   await shows(page, 'Still due €65.00');
@@ -183,6 +196,7 @@ browserTest('sells a gift card, prints its receipt, and closes the day by till a
   await shows(page, 'Gift card: Birthday card €25.00', 'Still due €29.00');
   await press(page, 'Paid in cash');
   await shows(page, 'Paid €29.00', 'Add it to a wallet');
+  const cashSale = await saleNumber(page);
   await review(page, 'till-card-sold');
   assert.equal(await balanceOf(shop.account, card), 97_500n);
 
@@ -233,6 +247,15 @@ browserTest('sells a gift card, prints its receipt, and closes the day by till a
   // Nothing is reported twice, and the float is remembered.
   await press(page, 'Close the day');
   await shows(page, 'Cash expected €50.00', /^(?!.*Wallet payments)/);
+
+  await press(page, 'Close');
+  await findSale(page, cashSale);
+  await press(page, 'Refund');
+  await fill(page, 'Amount to refund', '4');
+  await button(page, 'Confirm the refund').dblclick();
+  await shows(page, 'Refund recorded €4.00');
+  await press(page, 'Done');
+  await shows(page, '€4.00 refunded');
 
   // Neither of the till's keys can give the shop's money away.
   const money: Instruction = {

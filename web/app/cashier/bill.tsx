@@ -132,7 +132,8 @@ function useSteps({ till, sale, advance, setCode }: BillProps, focusTotal: () =>
       action.clear();
       setTotalMissing(false);
     },
-    begin: (step: Step): void => action.run(() => take(sale, (each) => atStep(each, step))),
+    begin: (step: Step, onEnd: () => void): void =>
+      action.run(() => take(sale, (each) => atStep(each, step)).finally(onEnd)),
     settle: (step: (sale: Sale) => Sale): void => {
       if (!lacksTotal(sale, sale.cards.length === 0)) action.run(() => take(sale, step));
     },
@@ -316,7 +317,7 @@ interface BillSheetProps extends SaleProps {
   sheet: OpenSheet;
   setSheet: (sheet: undefined) => void;
   onScan: (text: string) => void;
-  begin: (step: Step) => void;
+  begin: (step: Step, onEnd: () => void) => void;
 }
 
 function BillSheet({ till, sale, advance, sheet, setSheet, onScan, begin }: BillSheetProps) {
@@ -329,10 +330,8 @@ function BillSheet({ till, sale, advance, sheet, setSheet, onScan, begin }: Bill
     );
   }
   if (sheet === 'card') {
-    const add = (card: SoldCard): void => {
-      close();
-      begin({ name: 'issuing', card });
-    };
+    // The sheet stays until the next screen is there, so that a second tap cannot hit what lies beneath it.
+    const add = (card: SoldCard): void => begin({ name: 'issuing', card }, close);
     return <SellCardSheet till={till} sale={sale} onAdd={add} onClose={close} />;
   }
   if (sheet === 'void') {

@@ -48,7 +48,7 @@ const t = defineMessages(
 const VALID_FOR = 10 * 60 * 1000;
 const CONFIRM_WITHIN = 3 * 60 * 1000;
 
-/** The node ends a request by its own clock, but a block that it has not executed yet could still contain the payment. */
+/** The node ends a request by its own clock, but a block that it has yet to execute may contain the payment. */
 async function loadRequest(request: string): Promise<Api['PaymentRequest']> {
   const read = () => ledger.get('/v1/requests/{request}', { path: { request } });
   const state = await read();
