@@ -16,7 +16,7 @@ import {
   operatorKeyFile,
   send,
 } from './harness/index.ts';
-import { button, fill, press, see, visit } from './wallet-steps.ts';
+import { button, fill, follow, press, see, visit } from './wallet-steps.ts';
 
 const asset = network.currency;
 
@@ -142,7 +142,18 @@ browserTest('cash, recovery and votes happen once, and only with a second office
   await press(page, 'Approve');
   await sign(page, 'Send for approval');
   await second(page, third);
-  await see(page, 'Pay out €7.00 once');
+  await button(page, 'Claim the handover').waitFor();
+  assert.equal(await page.getByText('Hand over').count(), 0);
+  await button(page, 'Claim the handover').dblclick();
+  await see(page, 'Hand over €7.00 now');
+  await visit(other.page, `#/requests/${payOut.reference}`);
+  await follow(other.page, '前往付款');
+  await press(other.page, '认领付款');
+  await see(other.page, '请勿付款。这笔提现已由其他同事认领');
+  await visit(page, `#/requests/${payOut.reference}`);
+  await follow(page, 'Go to the handover');
+  await press(page, 'Claim the handover');
+  await see(page, 'You claimed this pay-out earlier');
   assert.deepEqual(await api.balance(account, asset), { available: 2800n, held: 0n });
 
   // A rejected attempt leaves the request open for another one.
@@ -216,8 +227,26 @@ browserTest('a bank that does not issue the currency pays a deposit from its cas
 
   await deposit();
   await see(page, 'The same action already waits');
+
+  // A colleague entered the same deposit at the same moment, so neither page saw the other's request.
+  const instructions = [sdk.transfer({ from: cash, to: account, asset, amount: 4000n })];
+  const expires = BigInt(Date.now() + 3_600_000);
+  const twin = sdk.approvalTerms({ owner: cash, reference: 'twin', instructions, expires });
+  await send([sdk.submitForApproval(twin, colleague.publicKey), sdk.approve(twin, colleague.publicKey)], [colleague]);
+  await visit(page, `#/approvals/${cash}/twin`);
+  await press(page, 'Approve');
+  await page.getByRole('dialog').getByRole('checkbox').check();
+  await page.getByRole('dialog').getByRole('button', { name: 'Approve', exact: true }).click();
+  await see(page, 'sent for approval twice');
+  await page.keyboard.press('Escape');
+  await press(page, 'Reject');
+  await sign(page, 'Reject');
+
   await visit(page, waiting);
   await second(page, colleague);
   await eventually(async () => assert.equal(await balanceOf(account), 4000n));
   assert.equal(await balanceOf(cash), 6000n);
+  await page.getByText('Carried out', { exact: true }).waitFor();
+  await deposit();
+  await see(page, 'received the same amount');
 });

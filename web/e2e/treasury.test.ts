@@ -28,7 +28,7 @@ browserTest('two officers approve a payroll, which neither the page nor pay-file
   await checkScreen(second, 'treasury-waiting');
   await steps.proposeSigner(first, code, '<b>Wei</b>');
   assert.match(await steps.sign(first), /so that 2 of 2 must sign/);
-  await see(first, 'Executed');
+  await first.getByText('Executed', { exact: true }).waitFor();
   await steps.openTab(first, /Signers/);
   await see(first, '2 of 2 must sign');
   await see(first, '<b>Wei</b>');

@@ -23,7 +23,16 @@ import { AccountStatus, readPublicKey } from './accounts.tsx';
 import { type Planner, usePlanner } from './confirm.tsx';
 import { loadCurrencies } from './liquidity.tsx';
 import { Money, REFRESH, Section } from './parts.tsx';
-import { bankByTwo, byTwo, cashIn, newApproval, type Plan, requireCash, startRecovery } from './plans.ts';
+import {
+  bankByTwo,
+  byTwo,
+  cashIn,
+  newApproval,
+  type Plan,
+  repeatWarning,
+  requireCash,
+  startRecovery,
+} from './plans.ts';
 import { openRequests } from './queues.ts';
 import { collect, shortKey, type Staff, useStaff } from './session.ts';
 import { FREEZE_REASONS, freezeReasonText, w } from './words.ts';
@@ -133,7 +142,8 @@ async function cashInPlan(staff: Staff, account: string, currency: Api['Asset'],
   if (isRequested) throw new UserError(t.requested);
   await requireCash(staff, { account, asset, amount });
   const { owner, instruction } = await cashIn(staff, { account, asset, amount });
-  return byTwo(`cash-in:${account}:${asset}:${amount}`, [newApproval(staff, owner, [instruction])]);
+  const warning = await repeatWarning(staff, { account, asset, amount });
+  return { ...byTwo(`cash-in:${account}:${asset}:${amount}`, [newApproval(staff, owner, [instruction])]), warning };
 }
 
 function CashInForm({ details: { account }, planner }: FormProps) {

@@ -9,6 +9,7 @@ import { Badge, Button, Empty, Facts, Loaded, Notice, Row, Text } from '../share
 import { EffectList, SignSheet, timing, timingNow } from './confirm.tsx';
 import { departsFrom } from './decisions.ts';
 import { effectsOf } from './effects.ts';
+import { Handover } from './handover.tsx';
 import { NodeText, REFRESH, Section } from './parts.tsx';
 import { signOnce } from './plans.ts';
 import {
@@ -46,7 +47,7 @@ const t = defineMessages(
     rejects: 'The action will not be carried out. Rejecting cannot be undone.',
     blocked:
       'The ledger refuses it for now. Nodes keep trying until it expires, so reject it if it is no longer wanted.',
-    payOut: (amount: string) => `The account has been debited. Pay out ${amount} once, unless a colleague already has.`,
+    twice: 'The same action was sent for approval twice. Reject one of the two first.',
     changed: 'Somebody else has just acted on this. Close this dialog and check it again.',
     departs: 'This is not what the customer asked for. Reject it.',
     unexplained: 'The console cannot explain all of this action, so it cannot approve it. The node describes it so:',
@@ -70,7 +71,7 @@ const t = defineMessages(
     reject: '否决',
     rejects: '否决后该操作不会执行，且无法撤销。',
     blocked: '账本暂时无法执行，节点会持续重试直至过期。如不再需要，请予以否决。',
-    payOut: (amount) => `账户已扣款。如同事尚未付款，请向客户支付 ${amount}，切勿重复支付。`,
+    twice: '相同的操作被重复提交，请先否决其中一项。',
     changed: '其他人刚刚处理了此事项，请关闭后重新核对。',
     departs: '该操作与客户的申请不符，请予以否决。',
     unexplained: '工作台无法完整解读此操作，因此不能批准。节点给出的说明如下：',
@@ -90,6 +91,13 @@ const statusText = (approval: Approval, staff: Staff): string =>
   awaits(approval, staff) ? t.yours : t[approval.status];
 
 const explain = (staff: Staff, approval: Approval) => effectsOf(staff, approvalInstructions(termsOf(approval)));
+
+/** Two officers who start the same action at the same moment both pass `requireNew`. */
+async function hasTwin(staff: Staff, { terms }: Approval): Promise<boolean> {
+  const isTwin = ({ terms: other }: Approval): boolean =>
+    other.instructions === terms.instructions && approvalRoute(other) !== approvalRoute(terms);
+  return (await openApprovals(staff)).some(isTwin);
+}
 
 function ApprovalRow({ approval }: { approval: Approval }) {
   const staff = useStaff();
@@ -165,6 +173,7 @@ function Signing({ of, onDone }: { of: Case; onDone: () => void }) {
       if (!approves) return [rejectApproval(terms, key)];
       const now = await staff.client.get('/v1/approval', { query: { owner: terms.owner, reference: terms.reference } });
       if (!awaits(now, staff) || now.weight_missing !== approval.weight_missing) throw new UserError(t.changed);
+      if (await hasTwin(staff, approval)) throw new UserError(t.twice);
       return [approve(terms, key)];
     });
     setOpen(undefined);
@@ -203,13 +212,12 @@ function Signing({ of, onDone }: { of: Case; onDone: () => void }) {
 
 function Progress({ of: { approval, effects, isComplete, departs } }: { of: Case }) {
   const staff = useStaff();
-  const { status, blocked, meaning } = approval;
-  const owed = effects.find(({ isCashOut }) => isCashOut)?.amount;
+  const { status, blocked, meaning, executed_in: debit } = approval;
+  const owed = effects.flatMap(({ isCashOut, amount }) => (isCashOut && amount ? [amount] : [])).join(' + ');
   return (
     <>
       <Notice tone={TONES[status]}>
         <strong>{statusText(approval, staff)}</strong>
-        {status === 'executed' && owed && <p>{t.payOut(owed)}</p>}
         {status === 'approved' && blocked && (
           <>
             <p>{refusalText(blocked)}</p>
@@ -217,6 +225,7 @@ function Progress({ of: { approval, effects, isComplete, departs } }: { of: Case
           </>
         )}
       </Notice>
+      {debit !== undefined && owed !== '' && <Handover approval={approval} debit={debit} amount={owed} />}
       {departs && isOpen(approval) && <Notice tone="danger">{t.departs}</Notice>}
       {!isComplete && (
         <Notice tone="warning">

@@ -13,6 +13,7 @@ import {
   isIssuer,
   newApproval,
   type Plan,
+  repeatWarning,
   requireCash,
   requireNew,
   startRecovery,
@@ -184,6 +185,8 @@ export async function approvalPlan(staff: Staff, reference: string): Promise<Pla
     await requireCash(staff, cashOf(request));
     // A colleague may have entered the same deposit on the account's screen, without the request's key.
     await requireNew(staff, [newApproval(staff, request.decided_by, instructions.slice(1))]);
+    const warning = await repeatWarning(staff, cashOf(request));
+    return { ...(await forApproval(staff, request, instructions)), warning };
   }
   if (request.kind !== 'pay-out') return forApproval(staff, request, instructions);
   const { asset, amount } = cashOf(request);

@@ -1,9 +1,9 @@
 // What staff sign. A plan is checked against the ledger before its confirmation opens, and is signed at most once.
 import * as sdk from '@syndic/sdk';
 import { UserError } from '../shared/errors.ts';
-import { money } from '../shared/format.ts';
+import { dateTime, money } from '../shared/format.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { unitOf } from '../shared/ledger.ts';
+import { ledgerNow, unitOf } from '../shared/ledger.ts';
 import { acknowledge, submitOnce } from '../shared/once.ts';
 import { approvalRoute, openApprovals } from './queues.ts';
 import { DAY, deadline, type Staff } from './session.ts';
@@ -13,11 +13,13 @@ const t = defineMessages(
     waiting: 'The same action already waits for a second officer. Open it under Approvals.',
     noCash: 'The bank has no cash account. Enrolling a member of staff opens it.',
     short: (available: string) => `The cash account has only ${available} available. Pay more into it first.`,
+    credited: (time: string) => `The account received the same amount on ${time}. Check that this is another deposit.`,
   },
   {
     waiting: '相同的操作已在等待复核，请到“复核”中查看。',
     noCash: '本行尚无现金账户。登记员工时会自动开立。',
     short: (available) => `现金账户可用余额仅有 ${available}，请先补足。`,
+    credited: (time) => `该账户已于 ${time} 收到相同金额，请核实这是另一笔存款。`,
   },
 );
 
@@ -89,6 +91,16 @@ export async function requireCash(staff: Staff, { asset, amount }: Cash): Promis
   if (await isIssuer(staff, asset)) return;
   const { available } = await staff.client.balance(cashAccount(staff), asset);
   if (available < amount) throw new UserError(t.short(money(available, await unitOf(asset))));
+}
+
+/** A colleague may have entered the same deposit, at the counter or from a request, and had it approved already. */
+export async function repeatWarning({ client }: Staff, { account, asset, amount }: Cash): Promise<string | undefined> {
+  const from = String(Math.round(ledgerNow()) - DAY);
+  const query = { account, asset, amount: String(amount), from, newest_first: true };
+  for await (const { direction, time } of client.list('/v1/bookings', 'bookings', { query })) {
+    if (direction === 'credit') return t.credited(dateTime(time));
+  }
+  return undefined;
 }
 
 /** Two officers who each start the same action would otherwise each approve the other's, and it would happen twice. */

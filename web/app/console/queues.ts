@@ -48,6 +48,7 @@ export async function attemptsOf(
     const reference = attempt === 1 ? request.reference : `${request.reference}:${attempt}`;
     const found = await client.find('/v1/approval', { query: { owner: request.decided_by, reference } });
     if (!found) return { latest, free: reference };
+    if (found.status === 'executed') return { latest: found };
     latest = found;
   }
   return { latest };

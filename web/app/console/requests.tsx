@@ -41,7 +41,7 @@ const t = defineMessages(
       'Anybody can ask to recover any account. Check the holder’s identity against the bank’s own records, ' +
       'and that the holder’s wallet shows this reference.',
     notYet: 'Pay nothing out until two officers have approved.',
-    debited: 'The account has been debited. Pay the amount out once, unless a colleague already has.',
+    handover: 'Go to the handover',
     second: 'Open the approval',
     decline: 'Decline',
     declineReason: 'Reason for declining',
@@ -60,7 +60,7 @@ const t = defineMessages(
     unverified: '以上信息由申请人填写，尚未核实，仅保存在本行节点。',
     anybody: '任何人都可以申请找回任意账户。请对照本行留存的资料核实客户身份，并确认客户卡包中的申请编号与此一致。',
     notYet: '两位主管批准之前，请勿付款。',
-    debited: '账户已扣款。如同事尚未付款，请向客户付款，切勿重复支付。',
+    handover: '前往付款',
     second: '查看复核',
     decline: '驳回',
     declineReason: '驳回原因',
@@ -265,7 +265,9 @@ export function RequestScreen({ reference }: { reference: string }) {
   const found = useLoad(
     async () => {
       const request = await findRequest(staff, reference);
-      const attempts = request?.status === 'awaiting-approval' ? await attemptsOf(staff, request) : undefined;
+      const isDebited = request?.kind === 'pay-out' && request.status === 'approved';
+      const hasApproval = isDebited || request?.status === 'awaiting-approval';
+      const attempts = request && hasApproval ? await attemptsOf(staff, request) : undefined;
       return { request, approval: attempts?.latest };
     },
     [reference],
@@ -277,10 +279,9 @@ export function RequestScreen({ reference }: { reference: string }) {
         request ? (
           <>
             <RequestCard request={request} />
-            {request.kind === 'pay-out' && request.status === 'approved' && <Notice tone="success">{t.debited}</Notice>}
             {approval && (
               <a class="button button-secondary" href={`#/${approvalRoute(approval.terms)}`}>
-                {t.second}
+                {request.status === 'approved' ? t.handover : t.second}
               </a>
             )}
             <Decision key="decision" request={request} onDone={found.reload} />
