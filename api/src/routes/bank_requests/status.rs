@@ -1,8 +1,7 @@
 //! What the ledger says about a request: its decision, an approval request for it, and the account to open.
 
-use super::outcome::is_carried_out;
+use super::outcome::{Verdict, judge};
 use crate::query::Api;
-use crate::query::content::BatchReader;
 use crate::query::ledger_view::LedgerView;
 use crate::query::request_queue::Entry;
 use crate::server::error::{Failure, unreadable};
@@ -49,22 +48,20 @@ pub(super) fn describe(
     now: Timestamp,
 ) -> Result<Option<BankRequest>, Failure> {
     let content = &entry.content;
-    let account = match &content.account {
+    let mut account = match &content.account {
         Some(account) => account.0,
         None if content.kind == BankRequestKind::Shop => shop_account(view, entry)?,
         None => Receiver::New { institution: content.bank.0, keys: KeySet::single(entry.key.0) }.account(),
     };
     let (status, transaction, reason) = match progress(view, entry, now)? {
-        Progress::Approved(transaction) => {
-            let Some(location) = api.shared.store.transaction_location(&transaction)? else { return Ok(None) };
-            let mut batches = BatchReader::new(api);
-            let Some(signed) = batches.transaction(&transaction, &location) else { return Ok(None) };
-            if is_carried_out(view, entry, account, &signed.content.instructions)? {
+        Progress::Approved(transaction) => match judge(api, view, entry, account, transaction)? {
+            Verdict::CarriedOut(own) => {
+                account = own;
                 (BankRequestStatus::Approved, Some(transaction), None)
-            } else {
-                (BankRequestStatus::Declined, Some(transaction), Some(DeclineReason::Other))
             }
-        }
+            Verdict::NotCarriedOut => (BankRequestStatus::Declined, Some(transaction), Some(DeclineReason::Other)),
+            Verdict::Unknown => return Ok(None),
+        },
         Progress::Declined(transaction, reason) => (BankRequestStatus::Declined, Some(transaction), Some(reason)),
         Progress::AwaitingApproval => (BankRequestStatus::AwaitingApproval, None, None),
         Progress::Undecided if now.get() < entry.expires.0 => (BankRequestStatus::Pending, None, None),
