@@ -2,7 +2,7 @@
 //!
 //! - a request is on disk before it is acknowledged, and its file never changes: its status is read from the ledger;
 //! - its file, which has personal data, is deleted at `kept_until`;
-//! - requests that any new key can sign cannot take the places of those from account holders.
+//! - account holders' requests, sign-ups and recoveries each have their own places, so a flood of one blocks no other.
 
 use super::Api;
 use crate::server::error::Failure;
@@ -32,7 +32,7 @@ const SWEEP_INTERVAL: Duration = Duration::from_secs(3600);
 struct Bounds {
     /// The open requests of one key or account.
     open_per_sender: usize,
-    /// The open requests from account holders, and as many from new keys.
+    /// The open requests from account holders, and as many sign-ups and as many recoveries.
     open: usize,
     /// All requests. The oldest closed one makes room for a new one.
     kept: usize,
@@ -66,6 +66,11 @@ impl Entry {
     /// False if it is known to be closed.
     pub(crate) fn may_be_open(&self, now: Timestamp) -> bool {
         now.get() < self.expires.0 && !self.is_decided.load(Ordering::Relaxed)
+    }
+
+    fn shares_places_with(&self, other: &Self) -> bool {
+        let class = |entry: &Self| (entry.holder().is_some(), entry.content.kind == BankRequestKind::Recovery);
+        class(self) == class(other)
     }
 
     fn has_sender_of(&self, other: &Self) -> bool {
@@ -159,7 +164,7 @@ impl RequestQueue {
             let detail = format!("key: this key or account already has {open_per_sender} open requests");
             return Err(Failure::malformed(detail).with_field("key").with_hint("wait until the bank has decided one"));
         }
-        if reaches(open, &|entry| entry.holder().is_some() == request.holder().is_some())? {
+        if reaches(open, &|entry| entry.shares_places_with(request))? {
             return Err(full());
         }
         Ok(())
@@ -262,8 +267,12 @@ mod tests {
 
     /// Adds a request that arrives at the time `number`, and returns the HTTP status. Those before `decided` are closed.
     fn add(queue: &RequestQueue, number: u8, seed: u8, holder: Option<u64>, decided: u64) -> u16 {
+        add_kind(queue, "shop", number, seed, holder, decided)
+    }
+
+    fn add_kind(queue: &RequestQueue, kind: &str, number: u8, seed: u8, holder: Option<u64>, decided: u64) -> u16 {
         let account = holder.map(|holder| account(holder).to_string());
-        let content = json!({"kind": "shop", "bank": "AA", "created": "0", "nonce": "", "account": account});
+        let content = json!({"kind": kind, "bank": "AA", "created": "0", "nonce": "", "account": account});
         let request = Entry {
             id: DigestText(Digest::from_bytes([number; 32])),
             key: PublicKeyText(key(seed).public()),
@@ -296,6 +305,15 @@ mod tests {
         assert_eq!([6, 7, 8].map(|number| add(&queue, number, number, Some(1), 0)), [200, 200, 400]);
         assert_eq!(add(&queue, 9, 3, None, 2), 200);
         assert_eq!(received(&queue, 9), [2, 4, 6, 7, 9]);
+    }
+
+    #[test]
+    fn recoveries_have_their_own_places() {
+        let data = tempfile::tempdir().unwrap();
+        let queue = RequestQueue { bounds: Bounds { open: 2, ..BOUNDS }, ..RequestQueue::in_data(data.path()) };
+        assert_eq!([1, 2, 3].map(|number| add(&queue, number, number, None, 0)), [200, 200, 429]);
+        assert_eq!([4, 5, 6].map(|number| add_kind(&queue, "recovery", number, number, Some(1), 0)), [200, 200, 429]);
+        assert_eq!(add(&queue, 7, 7, Some(1), 0), 200);
     }
 
     #[test]
