@@ -145,8 +145,8 @@ impl From<VoucherJson> for Voucher {
 pub struct Shop {
     /// The merchant's account.
     pub account: String,
-    /// The account's name, if it has one. Outside the caller's scope it is shown only for the funding account, and for one
-    /// that has a campaign key from its institution or has granted a key that redeems vouchers.
+    /// The account's name, if it has one. Outside the caller's scope it is shown only if the account's institution has
+    /// approved it as a shop's name.
     pub label: Option<String>,
 }
 

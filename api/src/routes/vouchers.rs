@@ -1,6 +1,7 @@
 //! Vouchers: their kinds, and what became of one that was shown.
 
 use super::openapi::Problems;
+use super::shops::public_name;
 use crate::access::caller::{Caller, Scope};
 use crate::query::Api;
 use crate::query::pagination;
@@ -15,16 +16,11 @@ use syndic_api_schema::page::AfterQuery;
 use syndic_api_schema::routes;
 use syndic_api_schema::voucher::{Shop, ShownStatus, ShownVoucher, Voucher, VoucherList, VoucherTerms};
 use syndic_node_core::process::clock;
-use syndic_storage::{StatePrefix, StateSnapshot};
+use syndic_storage::StatePrefix;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
-use syndic_types::families::restricted_key::{Key, Permission};
-use syndic_types::instruction::Actor;
-use syndic_types::state::{AssetState, KeyPrefix, StateKey, StateValue};
+use syndic_types::state::{AssetState, StateKey, StateValue};
 use syndic_types::voucher::{Shown, ShownCode, VoucherTermsState};
-
-/// How many of an account's restricted keys are searched for a till's.
-const RESTRICTED_KEYS_READ_MAX: usize = 16;
 
 /// A [`Voucher`] with the field that only its JSON has.
 #[derive(Serialize)]
@@ -120,38 +116,13 @@ pub(super) fn asset_of(api: &Api, code: AssetCode) -> Result<AssetState, Failure
     }
 }
 
-/// Merchants do not sign the terms, so anybody can be listed. Outside the scope only a merchant's name is shown.
+/// Anybody can be listed, and can choose any label. Outside the scope only a name that a bank has approved is shown.
 fn shops(api: &Api, scope: &Scope, state: &VoucherTermsState) -> Result<Vec<Shop>, Failure> {
-    let snapshot = api.shared.store.snapshot()?;
     let shop = |account: &AccountId| {
-        // The funding account has signed the terms.
-        let is_named = scope.has(*account) || *account == state.terms.fund || is_merchant(&snapshot, *account)?;
-        Ok(Shop { account: account.to_string(), label: if is_named { api.label_of(*account)? } else { None } })
+        let label = if scope.has(*account) { api.label_of(*account)? } else { public_name(api, *account)? };
+        Ok(Shop { account: account.to_string(), label })
     };
     state.terms.redeemers.iter().map(shop).collect()
-}
-
-/// Whether an account's institution has let one of its keys run campaigns, or the account has given a till a key that redeems
-/// vouchers. Nobody else can bring about either.
-fn is_merchant(snapshot: &StateSnapshot<'_>, account: AccountId) -> Result<bool, Failure> {
-    let permits = |value: &StateValue, permission: Permission| match value {
-        StateValue::RestrictedKey(state) => state.terms.permissions.contains(&permission),
-        _ => false,
-    };
-    let Some(StateValue::Account(state)) = snapshot.get(&StateKey::Account(account))? else { return Ok(false) };
-    for own in &state.keys.keys {
-        let key = StateKey::RestrictedKey(Key { owner: Actor::Institution(account.institution), key: own.key });
-        if snapshot.get(&key)?.is_some_and(|value| permits(&value, Permission::Campaign)) {
-            return Ok(true);
-        }
-    }
-    let granted = StatePrefix::Of(KeyPrefix::RestrictedKey.then(&Actor::Account(account)));
-    for entry in snapshot.scan(granted, None)?.take(RESTRICTED_KEYS_READ_MAX) {
-        if permits(&entry?.1, Permission::Redeem) {
-            return Ok(true);
-        }
-    }
-    Ok(false)
 }
 
 fn describe(api: &Api, caller: &Caller, code: AssetCode, state: &VoucherTermsState) -> Result<VoucherAnswer, Failure> {

@@ -166,7 +166,7 @@ async fn the_list_of_standbys_follows_a_registration_and_a_take_over() {
 }
 
 #[tokio::test]
-async fn a_voucher_shows_visitors_the_names_of_merchants_only() {
+async fn a_voucher_shows_visitors_only_the_names_that_a_bank_approved() {
     let mut world = World::new().await;
     let (asset, fund, until) = ("TEA".parse().unwrap(), account(1), clock::now().saturating_add(600_000));
     let terms = VoucherTerms {
@@ -204,7 +204,7 @@ async fn a_voucher_shows_visitors_the_names_of_merchants_only() {
         voucher.shops.into_iter().map(|shop| shop.label.unwrap_or_default()).collect::<Vec<_>>()
     };
     assert_eq!(names(&world.router).await, ["holder 1", "holder 2"]);
-    assert_eq!(names(&public).await, ["holder 1", ""]);
+    assert_eq!(names(&public).await, ["", ""]);
 
     let till = restricted_key::Key { owner: Actor::Account(account(2)), key: key(40).public() };
     let terms = restricted_key::Terms {
@@ -214,6 +214,16 @@ async fn a_voucher_shows_visitors_the_names_of_merchants_only() {
         until,
         label: Default::default(),
     };
-    execute(&mut world, &[9], vec![restricted_key::Instruction::Grant(till, terms).into()]).await;
-    assert_eq!(names(&public).await, ["holder 1", "holder 2"]);
+    execute(&mut world, &[9], vec![restricted_key::Instruction::Grant(till, terms.clone()).into()]).await;
+    assert_eq!(names(&public).await, ["", ""]);
+
+    let shop = restricted_key::Key { owner: Actor::Institution(issuer), key: key(9).public() };
+    let terms = restricted_key::Terms {
+        permissions: List::try_from(vec![Permission::Campaign]).unwrap(),
+        asset_prefix: "CAFE".parse().unwrap(),
+        label: "holder 2".parse().unwrap(),
+        ..terms
+    };
+    execute(&mut world, &[OPERATOR], vec![restricted_key::Instruction::Grant(shop, terms).into()]).await;
+    assert_eq!(names(&public).await, ["", "holder 2"]);
 }
