@@ -219,7 +219,7 @@ routed! {
     get fx::QUOTES => quotes::list_quotes (Read, Scoped, Private);
     get firm_quote::QUOTE_STATUS => quotes::get_quote_status (Read, Open, Private);
     get policy::HOLDERS => assets::get_holder (Read, OfQuery(&["account"]), Signed);
-    get distribution::DISTRIBUTIONS => assets::get_distribution (Read, Open, Public);
+    get distribution::DISTRIBUTIONS => assets::get_distribution (Read, Scoped, Signed);
     get policy::ATTESTERS => assets::get_attesters (Read, Open, Private);
     get policy::RESERVATIONS => assets::list_reserved_units (Read, Scoped, Signed);
     get entitlement::DISTRIBUTION_FUNDING => entitlements::get_funding (Read, Open, Private);

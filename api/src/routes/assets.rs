@@ -1,7 +1,7 @@
 //! Assets.
 
 use super::openapi::Problems;
-use crate::access::caller::Caller;
+use crate::access::caller::{Caller, forbidden};
 use crate::query::Api;
 use crate::query::ledger_view::LedgerView;
 use crate::query::pagination::{self, PageLimit, key_cursor, scan_prefixes};
@@ -102,6 +102,8 @@ pub(crate) async fn get_holder(
 }
 
 /// Returns the dividend, coupons or redemption that is announced for a security.
+///
+/// The public listener shows it only to its payer and to the staff of its own bank.
 #[utoipa::path(
     get,
     path = DISTRIBUTIONS,
@@ -111,13 +113,17 @@ pub(crate) async fn get_holder(
 )]
 pub(crate) async fn get_distribution(
     State(api): State<Arc<Api>>,
+    caller: Caller,
     Arguments(query): Arguments<DistributionQuery>,
 ) -> Result<Json<Distribution>, Failure> {
-    let read =
-        move |api: &Api| match api.shared.store.state(&StateKey::Distribution(distribution::Key(query.asset.0)))? {
-            Some(StateValue::Distribution(state)) => Ok(Written::of(&*state)),
-            _ => Err(Failure::not_found(format!("no distribution of {} is announced", query.asset.0))),
-        };
+    let (asset, is_visitor) = (query.asset.0, caller.role.is_none());
+    let read = move |api: &Api| match api.shared.store.state(&StateKey::Distribution(distribution::Key(asset)))? {
+        Some(StateValue::Distribution(state)) if !is_visitor || caller.scope.has(state.terms.payer) => {
+            Ok(Written::of(&*state))
+        }
+        _ if is_visitor => Err(forbidden(format!("the account that signed this read pays no distribution of {asset}"))),
+        _ => Err(Failure::not_found(format!("no distribution of {asset} is announced"))),
+    };
     api.long_read(read).await.map(Json)
 }
 

@@ -184,13 +184,13 @@ const OF_AN_ACCOUNT: &str = "/v1/accounts/{account} /v1/accounts/{account}/balan
 const PUBLIC: &str = "/v1/status /v1/transactions /v1/transactions/prepare /v1/transactions/{transaction} /v1/assets \
     /v1/assets/{asset} /v1/proofs/steps /v1/gifts/{gift} /v1/offers /v1/offers/{offer} /v1/vouchers /v1/vouchers/{asset} \
     /v1/requests/{request} /v1/shown/{code} /v1/auctions /v1/auctions/{auction} /v1/sealing-keys /v1/wallets/{key} \
-    /openapi.json /v1/gateway /v1/bank /v1/bank-requests/{request} /v1/shops /v1/distributions";
+    /openapi.json /v1/gateway /v1/bank /v1/bank-requests/{request} /v1/shops";
 const FOR_ANY_CREDENTIAL: &str = "/v1/accounts /v1/blocks /v1/blocks/{height} /v1/election /v1/institutions /v1/orders/query \
     /v1/parameters /v1/proofs/receipt /v1/proposals /v1/proposals/trial /v1/proposals/{proposal} /v1/records \
     /v1/transactions/batch /v1/transactions/query /v1/validators /v1/accounts/query /v1/aliases/query \
     /v1/collections/query /v1/proofs/transactions /v1/proofs/line /v1/attestations /v1/contracts/modules /v1/settlement \
     /v1/settlement/obligations /v1/settlement/reports /v1/settlement/tariffs /v1/quotes /v1/bank/alerts \
-    /v1/assets/{asset}/holders /v1/distributions/funding /v1/attesters /v1/successors /v1/standbys /v1/quote-status \
+    /v1/assets/{asset}/holders /v1/distributions /v1/distributions/funding /v1/attesters /v1/successors /v1/standbys /v1/quote-status \
     /v1/payment-checks/keys /v1/payment-checks/recent/query /v1/payment-checks/payers \
     /v1/history /v1/names/check /v1/names/query /v1/payment-statuses /v1/open-items /v1/agreements/awards /v1/node \
     /v1/interbank/channels /v1/interbank/bundles";
@@ -260,7 +260,7 @@ async fn a_visitor_gets_only_the_public_routes_whatever_token_it_has() {
         );
         assert_eq!(
             routes_with(&doors.public, &authorization, account(2), &[401]).await,
-            set(&[OF_AN_ACCOUNT, OUTBOUND, "/v1/proofs/receipt /v1/payees /v1/aliases/query"])
+            set(&[OF_AN_ACCOUNT, OUTBOUND, "/v1/proofs/receipt /v1/payees /v1/aliases/query /v1/distributions"])
         );
     }
     let status: Status = serde_json::from_str(&ask(&doors.public, "", routes::STATUS, None).await.1).unwrap();

@@ -24,7 +24,7 @@ fn next_time(world: &World) -> Timestamp {
     clock::now().max(world.shared.store.head().timestamp.saturating_add(1))
 }
 
-fn read(instructions: &Value) -> Vec<Instruction> {
+pub(super) fn read(instructions: &Value) -> Vec<Instruction> {
     let fields: Vec<InstructionFields> = serde_json::from_str(&instructions.to_string()).unwrap();
     fields.iter().map(|fields| Instruction::try_from(fields).unwrap()).collect()
 }
@@ -44,7 +44,7 @@ async fn apply_at(world: &World, instructions: Vec<Instruction>, seeds: &[u8], t
     assert_eq!(status.state, TransactionState::Applied, "{status:?}");
 }
 
-async fn apply(world: &World, instructions: Value, seeds: &[u8]) {
+pub(super) async fn apply(world: &World, instructions: Value, seeds: &[u8]) {
     apply_at(world, read(&instructions), seeds, next_time(world)).await;
 }
 
@@ -64,7 +64,7 @@ fn hold(reference: &str) -> Value {
 }
 
 /// Creates the security BOND, and gives an account ten units.
-async fn issue_bond(world: &World, holder: u64) {
+pub(super) async fn issue_bond(world: &World, holder: u64) {
     let terms = json!({"is_security": true, "has_allow_list": false, "can_pause": true, "can_claw_back": false,
         "kyc_level": 0, "redemption": {"currency": "CZK", "price": "1", "from": "0"}});
     let instructions = json!([

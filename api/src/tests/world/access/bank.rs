@@ -1,11 +1,13 @@
 //! Requests to the bank, staff reads, shops' names and the limits on payment codes, at the public listener.
 
+use super::back_office;
 use super::pages::{OPERATOR, apply};
 use super::*;
+use crate::tests::world::authority::execute;
 use syndic_api_schema::bank::{BANK_REQUESTS, cash_account, request_message};
 use syndic_node_core::process::entropy;
 use syndic_types::families::restricted_key::{self, Key, Limit, Permission, Terms};
-use syndic_types::families::{idempotency, staff};
+use syndic_types::families::{hold, idempotency, staff};
 use syndic_types::hash::{self, Context};
 use syndic_types::instruction::Actor;
 use syndic_types::scheme::FullKey;
@@ -140,10 +142,15 @@ async fn a_shop_signs_up_and_a_teller_approves_it_with_one_transaction() {
 #[tokio::test]
 async fn a_request_is_approved_only_if_the_decision_carries_it_out() {
     let mut doors = with_teller("").await;
-    let mint = |to| Instruction::AssetMint { asset: "CZK".parse().unwrap(), to: account(to), amount: Amount::new(500) };
-    for (signer, step, status) in
-        [(TELLER, None, "declined"), (OPERATOR, Some(mint(2)), "declined"), (OPERATOR, Some(mint(1)), "approved")]
-    {
+    let mint = |to, amount| {
+        Some(Instruction::AssetMint { asset: "CZK".parse().unwrap(), to: account(to), amount: Amount::new(amount) })
+    };
+    for (signer, step, status) in [
+        (TELLER, None, "declined"),
+        (OPERATOR, mint(2, 500), "declined"),
+        (OPERATOR, mint(1, 499), "declined"),
+        (OPERATOR, mint(1, 500), "approved"),
+    ] {
         let request = send(&doors, &signed(&doors, 9, &money("top-up"))).await.1;
         let decision = [claim(bank(), request["reference"].as_str().unwrap())].into_iter().chain(step).collect();
         apply(&mut doors.world, &[signer], decision).await;
@@ -155,6 +162,62 @@ async fn a_request_is_approved_only_if_the_decision_carries_it_out() {
         let decision = vec![claim(bank(), request["reference"].as_str().unwrap()), opening(new, holder, "")];
         apply(&mut doors.world, &[TELLER], decision).await;
         assert_eq!(reread(&doors, &request).await["status"], status);
+    }
+}
+
+#[tokio::test]
+async fn an_account_that_was_opened_earlier_counts_only_if_it_was_opened_for_the_applicant_alone() {
+    let mut doors = with_teller("").await;
+    for (applicant, is_shared, status) in [(50, true, "declined"), (51, false, "approved")] {
+        let request = send(&doors, &signed(&doors, applicant, &json!({"kind": "account", "name": "Mei"}))).await.1;
+        let new: AccountId = request["account"].as_str().unwrap().parse().unwrap();
+        let alone = KeySet::single(key(applicant).public());
+        let mut both = vec![alone.keys[0], KeySet::single(key(TELLER).public()).keys[0]];
+        both.sort_by_key(|own| own.key);
+        let shared = KeySet { threshold: 1, keys: List::try_from(both).unwrap() };
+        let (first, second) = if is_shared { (shared, alone) } else { (alone, shared) };
+        let open = Instruction::AccountOpen { account: new, keys: first, label: Default::default() };
+        execute(&mut doors.world, &[TELLER], vec![open]).await;
+        execute(&mut doors.world, &[TELLER], vec![claim(bank(), request["reference"].as_str().unwrap())]).await;
+        assert_eq!(reread(&doors, &request).await["status"], status);
+        let signer = if is_shared { TELLER } else { applicant };
+        execute(&mut doors.world, &[signer], vec![Instruction::AccountSetKeys { account: new, keys: second }]).await;
+        assert_eq!(reread(&doors, &request).await["status"], status, "after a change of keys");
+    }
+}
+
+#[tokio::test]
+async fn a_pay_out_is_approved_only_for_its_whole_amount() {
+    let (mut doors, cash) = (with_teller("").await, cash_account(account(1).institution));
+    apply(&mut doors.world, &[OPERATOR], vec![opening(cash, OPERATOR, "Cash")]).await;
+    for (captured, status) in [(49, "declined"), (50, "approved")] {
+        let request = send(&doors, &signed(&doors, 9, &with(money("pay-out"), "amount", json!("50")))).await.1;
+        let reference = request["reference"].as_str().unwrap();
+        let reserve = json!([{"kind": "hold-reserve", "payer": account(1).to_string(), "payee": cash.to_string(),
+            "reference": reference, "asset": "CZK", "amount": "50", "expires": (clock::now().get() + 600_000).to_string()}]);
+        execute(&mut doors.world, &[9], back_office::read(&reserve)).await;
+        let hold = hold::HoldId { payer: account(1), payee: cash, reference: reference.parse().unwrap() };
+        let action = hold::Action::Capture { sequence: 1, amount: Amount::new(captured), is_final: true };
+        let decision = vec![claim(Actor::Account(cash), reference), hold::Instruction { hold, action }.into()];
+        execute(&mut doors.world, &[OPERATOR], decision).await;
+        assert_eq!(reread(&doors, &request).await["status"], status);
+    }
+}
+
+#[tokio::test]
+async fn only_the_payer_and_the_staff_read_a_distribution() {
+    let doors = with_teller("").await;
+    back_office::issue_bond(&doors.world, 1).await;
+    let (holder, payer) = (account(1).to_string(), account(2).to_string());
+    let terms = json!({"payer": payer, "currency": "CZK", "amount": "1", "is_total": false,
+        "first": (clock::now().get() + 600_000).to_string(), "period": "year", "count": 1, "reference": "coupon"});
+    let announce = json!([{"kind": "distribution-announce", "asset": "BOND", "terms": terms}]);
+    back_office::apply(&doors.world, announce, &[OPERATOR, 8]).await;
+    for (reader, expected) in
+        [(None, 401), (Some((holder.as_str(), 9)), 403), (Some((payer.as_str(), 8)), 200), (Some(("AA", TELLER)), 200)]
+    {
+        let (status, answer) = read(&doors, reader, "/v1/distributions?asset=BOND").await;
+        assert_eq!((status, answer.to_string().contains(&payer)), (expected, expected == 200), "{answer}");
     }
 }
 
@@ -239,6 +302,11 @@ async fn only_the_banks_staff_read_personal_fields_and_other_accounts() {
     assert_eq!(read(&doors, Some((own.as_str(), 9)), &of_account).await.1["requests"], json!([top_up]));
     assert_eq!(read(&doors, Some((other.as_str(), 8)), &of_account).await.0, 403);
     assert_eq!(read(&doors, Some((own.as_str(), 9)), BANK_REQUESTS).await.0, 403);
+    for (filter, status) in
+        [(format!("account={own}"), 200), (format!("account={other}"), 403), ("institution=AA".to_owned(), 403)]
+    {
+        assert_eq!(read(&doors, Some((own.as_str(), 9)), &format!("/v1/returned-payments?{filter}")).await.0, status);
+    }
     assert_eq!(read(&doors, Some((own.as_str(), 9)), &format!("/v1/holds?payer={own}")).await.0, 200);
     assert_eq!(read(&doors, Some((own.as_str(), 9)), &format!("/v1/holds?payee={own}")).await.0, 403);
     for (reader, status) in [(("AA", TELLER), 200), (("AA", OPERATOR), 200), (("AA", SHOP), 401), (("BB", 42), 401)] {
