@@ -74,7 +74,7 @@ impl Engine {
         Ok(snapshot.cursor)
     }
 
-    /// Reads the channels again, after another gateway has sent first.
+    /// Reads the channels again, because another gateway may have sent a bundle.
     pub(super) async fn refresh(&self) -> Result<(), Fault> {
         let snapshot = self.parts.shared.snapshot(self.with(|state| state.cursor.height)).await?;
         let heartbeat_at = self.now().saturating_add(HEARTBEAT_MILLISECONDS);

@@ -68,7 +68,10 @@ impl Engine {
         // After the reading, so that the page is known to continue the history of the last bookmark and of every booking.
         let (continues, has_bookings, repeats, blocked, keys) = futures::join!(
             self.verify(draft.after),
-            self.verify_witness(),
+            async {
+                self.witness_bookmarks(!payments.is_empty()).await?;
+                self.verify_witness().await
+            },
             self.parts.books.repeats(channel, payments),
             self.parts.books.blocked(channel, payments),
             self.readers(channel.to)
@@ -84,6 +87,25 @@ impl Engine {
         }
         let overdue = self.now().saturating_sub(self.settings.max_wait_milliseconds);
         self.propose(&draft, Waiting { channel, payments, screened: &screened, overdue }, enquiries, &keys?).await
+    }
+
+    /// Makes the witness cover the bookmarks of all channels. Any of them may be the only evidence of a rejection that a core
+    /// system has refunded, and that restored books would take for a new payment.
+    async fn witness_bookmarks(&self, has_payments: bool) -> Result<(), Fault> {
+        if !self.has_core_system() {
+            return Ok(());
+        }
+        if has_payments {
+            // The event of another gateway's bookmark may not have arrived yet.
+            self.refresh().await?;
+        }
+        let (ends, witnessed) = self.with(|state| (state.ends(), state.witnessed_ends.clone()));
+        for end in ends.difference(&witnessed) {
+            self.verify(*end).await?;
+            self.advance_witness(*end).await?;
+        }
+        self.with(|state| state.witnessed_ends = ends);
+        Ok(())
     }
 
     /// Reads the payments after the last bookmark.

@@ -83,6 +83,8 @@ pub(super) struct State {
     pub(super) head: Position,
     /// The latest mark that the books must never lose.
     pub(super) witness: Mark,
+    /// The ends of bookmarks that are known to be in the history up to the witness; at most one for each lane.
+    pub(super) witnessed_ends: BTreeSet<Mark>,
     pub(super) lanes: BTreeMap<Channel, Lane>,
     /// The incoming bundles to answer. The ledger allows 16 on each channel.
     pub(super) open: BTreeMap<(Channel, u64), OpenBundle>,
@@ -126,6 +128,7 @@ impl State {
             snapshot: Cursor::default(),
             head: Position::default(),
             witness: Mark::START,
+            witnessed_ends: BTreeSet::new(),
             lanes,
             open: BTreeMap::new(),
             unbooked: VecDeque::new(),

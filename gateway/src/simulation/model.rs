@@ -19,6 +19,7 @@ pub(super) struct Model {
     pub(super) refused: Position,
     pub(super) bookmark: Position,
     pub(super) awaits_rejections: bool,
+    pub(super) has_core_system: bool,
 }
 
 impl Model {

@@ -207,6 +207,10 @@ impl Books for Port {
         .await
     }
 
+    fn has_core_system(&self) -> bool {
+        self.world.lock().unwrap().books[self.bank].has_core_system
+    }
+
     fn note_bookmark(&self, end: Position) {
         self.world.lock().unwrap().books[self.bank].bookmark = end;
     }

@@ -1,7 +1,8 @@
 //! Books that were restored to an earlier state, and resuming with them.
 
-use super::world::{AB, CD, CHAIN, CLOSED, CLOSING, LISTED_BY_SENDER, OPEN, World};
+use super::world::{AB, CD, CHAIN, CLOSED, CLOSING, LISTED_BY_SENDER, OPEN, World, account};
 use super::{STEP_MILLISECONDS, STEPS_MAX, Simulation, settings};
+use crate::books::lane_of;
 use crate::engine::Loss;
 use crate::fault::Fault;
 use crate::resume::report;
@@ -130,6 +131,33 @@ fn a_restore_that_loses_a_rejection_outside_any_bundle_stops_the_gateway_and_ask
         assert!(simulation.await_stop(AB).contains("restored"), "seed {seed}");
         resume(&simulation, true, STEPS_MAX).unwrap();
         assert!(simulation.world().books[AB].awaits_rejections, "seed {seed}");
+    }
+}
+
+#[test]
+fn a_running_gateway_that_never_saw_a_lost_rejection_pays_on_no_channel() {
+    // AB has the gateways 0 and 2. The rejection's bookmark is on lane 0.
+    let payer = (ALICE..ALICE + 100).find(|payer| lane_of(account(AB, *payer), 2) == 1).unwrap();
+    for seed in 0..suite_or_soak(4, 100) {
+        let mut simulation = Simulation::new(seed, 2, |settings| settings.lanes = 2);
+        simulation.world().books[AB].has_core_system = true;
+        simulation.pay(AB, payer, OPEN, 1);
+        simulation.settle();
+        simulation.run_for(5000);
+        let backup = simulation.world().books[AB].clone();
+        simulation.freeze(2, 3_600_000);
+        simulation.world().books[AB].refuse(Uetr::derive(CHAIN, b"refused"));
+        simulation.run_until("the rejection may be answered", |own| {
+            let world = own.world();
+            world.books[AB].bookmark >= world.books[AB].refused
+        });
+        simulation.freeze(0, 3_600_000);
+        simulation.world().books[AB] = backup;
+        simulation.pay(AB, payer, OPEN, 2);
+        simulation.freeze(2, 0);
+        assert!(simulation.await_stop(2).contains("restored"), "seed {seed}");
+        simulation.run_for(5000);
+        assert_eq!(simulation.world().paid_by(AB), 1, "seed {seed}");
     }
 }
 
