@@ -11,7 +11,7 @@ import { csv } from '../app/shared/files.ts';
 import { money, parseAmount, percentOff } from '../app/shared/format.ts';
 import { setLanguage } from '../app/shared/i18n.ts';
 import { readKeyFile, writeKeyFile } from '../app/shared/keyfile.ts';
-import { readGiftLink } from '../app/shared/links.ts';
+import { readGiftLink, readGiftSender, senderPart } from '../app/shared/links.ts';
 import * as paymentCode from '../app/shared/payment-code.ts';
 import { phraseOf, seedOfPhrase } from '../app/shared/phrase.ts';
 import { newShortCode, readRedemptionCode } from '../app/shared/redemption-code.ts';
@@ -195,6 +195,18 @@ test('a gift link is found in a message', () => {
   for (const text of texts) assert.deepEqual(readGiftLink(text), { secret: fromHex(secret) }, text);
   assert.deepEqual(readGiftLink(`${link}00`), { fault: 'long', length: 66 });
   assert.deepEqual(readGiftLink('https://pay.example/gift'), { fault: 'missing', length: 0 });
+});
+
+test("a sender's nickname follows the secret, and survives a chat", () => {
+  const secret = toHex(randomBytes(32));
+  const link = `https://pay.example/gift?g=${secret}&n=41#${secret}`;
+  const named = link + senderPart('小明 & Bo');
+  for (const text of [named, `(${named}).`, named.toUpperCase(), encodeURIComponent(named), new URL(named).hash]) {
+    assert.deepEqual([readGiftLink(text), readGiftSender(text)], [{ secret: fromHex(secret) }, '小明 & Bo'], text);
+  }
+  assert.equal(readGiftSender(link), '');
+  assert.equal(readGiftSender(link + senderPart('小明').slice(0, -3)), '小');
+  assert.equal(readGiftSender(link + senderPart('W'.repeat(500))).length, 70);
 });
 
 test('exported cells are quoted, and are no formulas', () => {

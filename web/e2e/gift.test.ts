@@ -18,7 +18,7 @@ const see = (page: Page, text: string | RegExp): Promise<void> => page.getByText
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const claimsOf = async (gift: string) => (await api.get('/v1/gifts/{gift}', { path: { gift } })).claimed;
 
-/** Claims into a new wallet, which gives itself a nickname. */
+/** Claims into a new wallet, which labels its account as the wallet of release 0.2.0 did. */
 async function claimAs(label: string, gift: { key: string; secret: string }): Promise<void> {
   const [link, wallet] = await Promise.all([signerFromSeed(fromHex(gift.secret)), generateSigner()]);
   const { institution } = network;

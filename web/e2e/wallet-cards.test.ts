@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { derivedAccount, fromHex, generateSigner, parseGiftLink, signerFromSeed, singleKey, toHex } from '@syndic/sdk';
 import type { Page } from 'playwright-core';
 import { readRedemptionCode } from '../app/shared/redemption-code.ts';
-import { balanceOf, browserTest, type Holder, network, newAccount, newVoucher } from './harness/index.ts';
+import { api, balanceOf, browserTest, type Holder, network, newAccount, newVoucher } from './harness/index.ts';
 import { readQr, send, transfer } from './harness/index.ts';
 import { button, check, closeResult, confirm, customerWithVouchers, fill, follow, press } from './wallet-steps.ts';
 import { see, visit } from './wallet-steps.ts';
@@ -13,7 +13,7 @@ async function redeem(seed: Uint8Array, shop: Holder, spend: bigint): Promise<vo
   await send([{ type: 'VoucherAccept', code: code.publicKey, by: shop.account, spend, sale: '' }], [shop.signer, code]);
 }
 
-/** Claims into a new wallet, because a gift shows only the nicknames of wallets. Returns the account. */
+/** Claims into a new wallet, whose label a gift shows. Returns the account. */
 async function claimAs(link: string, label: string): Promise<string> {
   const [gift, own] = await Promise.all([signerFromSeed(parseGiftLink(link)), generateSigner()]);
   const account = derivedAccount(network.institution, own.publicKey);
@@ -102,7 +102,13 @@ browserTest('in Chinese and without WebCrypto, a forwarded voucher keeps its lin
   await see(other.page, '请你喝咖啡');
   await check(other.page, 'zh-reserved');
   await follow(other.page, /冬日咖啡券/);
-  assert.equal(await linkOn(other.page, '链接'), link);
+  assert.equal(await linkOn(other.page, '链接'), link.replace(/&n=.*/, ''));
+
+  // The nickname is in the link's fragment, stays in the address bar, and is not on the ledger.
+  await other.page.goto(`${link}。`);
+  await see(other.page, '小明 送给你');
+  assert.equal(other.page.url(), link);
+  assert.equal((await api.get('/v1/accounts/{account}', { path: { account: customer.account } })).label, '');
 
   assert.equal(await balanceOf(await claimAs(link, '小红'), asset), 1n);
   await see(page, '小红');

@@ -110,6 +110,8 @@ browserTest('a wallet is opened, topped up and paid out through the bank', async
   await page.reload();
 
   await follow(page, 'Top up');
+  // Other tests add currencies, and an empty wallet has no preference among them.
+  await page.getByLabel('Currency', { exact: true }).selectOption(asset);
   await fill(page, 'Amount', '40');
   await button(page, 'Ask the bank').dblclick();
   await see(page, 'Waiting for the bank');
@@ -167,8 +169,9 @@ browserTest('a passkey unlocks the wallet, also offline, and the PIN is its fall
   await see(page, 'The passkey is added');
 
   await page.evaluate(async () => void (await navigator.serviceWorker.ready));
+  assert.ok(await page.evaluate(async () => (await caches.match('wallet', { ignoreVary: true }))?.ok));
   await setOffline(true);
-  await page.reload();
+  assert.ok((await page.reload())?.fromServiceWorker());
   await button(page, 'Unlock with a passkey').waitFor();
   await check(page, 'locked-passkey');
   await press(page, 'Unlock with a passkey');

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { derivedAccount, formatKeyFile, fromHex, generateSigner, signerFromSeed, singleKey, toHex } from '@syndic/sdk';
 import type { Page } from 'playwright-core';
-import { browserTest, network, newAccount, newGift, send } from './harness/index.ts';
+import { api, browserTest, network, newAccount, newGift, send } from './harness/index.ts';
 import { button, check, fill, follow, press, see, twoAccounts, visit } from './wallet-steps.ts';
 
 type File = Parameters<Page['setInputFiles']>[1];
@@ -55,6 +55,8 @@ browserTest('the phrase alone, or the key that the earlier page saved, restores 
   await check(fresh, 'name');
   await press(fresh, 'Save');
   await fresh.getByRole('heading', { name: 'Carol' }).waitFor();
+  const account = derivedAccount(network.institution, own.publicKey);
+  assert.equal((await api.get('/v1/accounts/{account}', { path: { account } })).label, '');
   await check(fresh, 'me');
   await press(fresh, 'Remove from this device');
   await press(fresh, 'Delete the key');

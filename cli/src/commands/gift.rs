@@ -132,6 +132,8 @@ pub(crate) async fn run(global: &GlobalArguments, command: &GiftCommand) -> Resu
 /// The secret half of the key in a link, which stands behind `#`.
 pub(crate) fn secret_of(link: &str) -> Result<SecretKey, Failure> {
     let secret = link.rsplit_once('#').map_or(link, |(_, secret)| secret);
+    // A wallet appends the sender's nickname.
+    let secret = secret.split_once("&n=").map_or(secret, |(secret, _)| secret);
     let seed = parse_hex::<32>(secret).ok_or_else(|| {
         Failure::usage("invalid gift link: it must end in # followed by 64 hexadecimal digits")
             .hint("copy the whole link; some applications cut it off at the #")

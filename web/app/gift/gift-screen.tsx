@@ -26,7 +26,7 @@ type Claiming = Action<[typedAccount?: string]>;
 
 const canUseWallet = ({ gift, accounts }: GiftView): boolean => accounts.length > 0 || gift.accounts_sponsored > 0;
 
-function Voucher({ view: { gift, voucher, share, state } }: { view: GiftView }) {
+function Voucher({ view: { gift, voucher, share, state }, from }: { view: GiftView; from: string }) {
   if (!voucher) return null;
   const equalShare = gift.is_random && gift.shares > 1 ? undefined : BigInt(gift.amount) / BigInt(gift.shares);
   const units = share?.amount ?? equalShare;
@@ -41,7 +41,7 @@ function Voucher({ view: { gift, voucher, share, state } }: { view: GiftView }) 
           <p class="muted">
             {t.fromBefore}
             <strong>
-              <Text>{gift.from_label || shortAccount(gift.from)}</Text>
+              <Text>{from}</Text>
             </strong>
             {t.fromAfter}
           </p>
@@ -57,12 +57,12 @@ function Voucher({ view: { gift, voucher, share, state } }: { view: GiftView }) 
   );
 }
 
-function Packet({ view, claiming }: { view: GiftView; claiming: Claiming }) {
+function Packet({ view, from, claiming }: { view: GiftView; from: string; claiming: Claiming }) {
   const { gift, share, state } = view;
   const canOpen = state === 'open' && canUseWallet(view);
   const amount = share?.amount ?? (gift.shares === 1 ? gift.amount : undefined);
   return (
-    <RedPacket from={gift.from_label || shortAccount(gift.from)} greeting={gift.note}>
+    <RedPacket from={from} greeting={gift.note}>
       {canOpen && (
         <button type="button" class="gift-seal" aria-disabled={claiming.busy} onClick={() => claiming.run()}>
           {t.open}
@@ -99,7 +99,7 @@ function OtherAccount({ claiming, onClose }: { claiming: Claiming; onClose: () =
   );
 }
 
-function Offer({ secret, view, claiming }: { secret: Uint8Array; view: GiftView; claiming: Claiming }) {
+function Offer({ path, view, claiming }: { path: string; view: GiftView; claiming: Claiming }) {
   const {
     gift,
     voucher,
@@ -126,7 +126,7 @@ function Offer({ secret, view, claiming }: { secret: Uint8Array; view: GiftView;
         </p>
         {canUseWallet(view) && <p>{account ? t.intoWallet(account) : t.intoNew}</p>}
       </div>
-      {!account && <HandOff path={`gift${giftSuffix(secret)}`} />}
+      {!account && <HandOff path={path} />}
       {!account && isChatBrowser() && <Notice>{t.chatWallet}</Notice>}
       <Button kind={canUseWallet(view) ? 'quiet' : 'primary'} onClick={toggle}>
         {t.otherAccount}
@@ -161,12 +161,14 @@ function Received({ view: { gift, voucher, accounts }, account }: { view: GiftVi
   );
 }
 
-export function GiftScreen(props: { secret: Uint8Array; view: GiftView; reload: () => void }) {
-  const { secret, reload } = props;
+export function GiftScreen(props: { secret: Uint8Array; sender: string; view: GiftView; reload: () => void }) {
+  const { secret, sender, reload } = props;
   // The button stays busy until the claimed share can be shown.
   const [claimed, setClaimed] = useState<GiftView | null>(null);
   const view = props.view.share ? props.view : (claimed ?? props.view);
   const { gift, state, share } = view;
+  // A link cannot rename an account that has a name on the ledger, such as a shop's.
+  const from = gift.from_label || sender || shortAccount(gift.from);
   const claiming: Claiming = useAction(async (typed?: string) => {
     try {
       await claim(secret, gift, typed === undefined ? undefined : normalizeAccount(typed));
@@ -184,8 +186,8 @@ export function GiftScreen(props: { secret: Uint8Array; view: GiftView; reload: 
   }, [title]);
   return (
     <>
-      {view.voucher ? <Voucher view={view} /> : <Packet view={view} claiming={claiming} />}
-      {state === 'open' && <Offer secret={secret} view={view} claiming={claiming} />}
+      {view.voucher ? <Voucher view={view} from={from} /> : <Packet view={view} from={from} claiming={claiming} />}
+      {state === 'open' && <Offer path={`gift${giftSuffix(secret, sender)}`} view={view} claiming={claiming} />}
       {share && <Received view={view} account={share.by} />}
       {state === 'own' && <Notice>{t.own}</Notice>}
       {state === 'paused' && <Notice tone="warning">{t.paused}</Notice>}
@@ -195,7 +197,7 @@ export function GiftScreen(props: { secret: Uint8Array; view: GiftView; reload: 
         <div class="gift-forward stack">
           {state === 'open' && <p class="muted small center">{t.forward}</p>}
           {isChatBrowser() && <p class="muted small center">{t.chatForward}</p>}
-          <ShareButtons url={giftUrl(secret)} title={title} text={gift.note} />
+          <ShareButtons url={giftUrl(secret, sender)} title={title} text={gift.note} />
         </div>
       )}
       {gift.claimed.length > 0 && (gift.shares > 1 || !share) && <Claims view={view} />}

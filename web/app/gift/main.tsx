@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
 import { useLoad } from '../shared/hooks.ts';
 import { giftSuffix } from '../shared/ledger.ts';
-import { type LinkFault, readGiftLink } from '../shared/links.ts';
+import { type LinkFault, readGiftLink, readGiftSender } from '../shared/links.ts';
 import { mount } from '../shared/mount.tsx';
 import { toHex } from '../shared/secrets.ts';
 import { Button, Empty, Field, Form, Loaded, Page } from '../shared/ui/index.ts';
@@ -35,14 +35,14 @@ function BadLink({ title, reason, onLink }: { title: string; reason: string; onL
   );
 }
 
-function Gift({ secret, onLink }: { secret: Uint8Array; onLink: (link: string) => void }) {
-  useAddress(giftSuffix(secret));
+function Gift({ secret, sender, onLink }: { secret: Uint8Array; sender: string; onLink: (link: string) => void }) {
+  useAddress(giftSuffix(secret, sender));
   const load = useLoad(() => loadGift(secret), [], { every: REFRESH_INTERVAL });
   return (
     <Loaded of={load}>
       {(view) =>
         view ? (
-          <GiftScreen secret={secret} view={view} reload={load.reload} />
+          <GiftScreen secret={secret} sender={sender} view={view} reload={load.reload} />
         ) : (
           <BadLink title={t.notFound} reason={t.notFoundWhy} onLink={onLink} />
         )
@@ -58,7 +58,7 @@ function App() {
     <Page title={t.title}>
       {'secret' in read ? (
         // Another link gets a new component, so nothing of the previous gift remains.
-        <Gift key={toHex(read.secret)} secret={read.secret} onLink={open} />
+        <Gift key={toHex(read.secret)} secret={read.secret} sender={readGiftSender(link)} onLink={open} />
       ) : (
         <BadLink title={t.brokenLink} reason={faultText(read)} onLink={open} />
       )}

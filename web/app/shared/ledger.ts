@@ -2,6 +2,7 @@
 import { Client, type Signer, toHex } from '@syndic/sdk';
 import type { Unit } from './format.ts';
 import { language } from './i18n.ts';
+import { senderPart } from './links.ts';
 import { Observable } from './observable.ts';
 import { publicKeyOf } from './secrets.ts';
 
@@ -79,7 +80,7 @@ export function pageUrl(page: PageName, fragment?: string): string {
 }
 
 /** The end of a gift's link. The query has the gift's public key, from which the node makes a preview for chats. */
-export const giftSuffix = (secret: Uint8Array): string =>
-  `?g=${publicKeyOf(secret).replace('ed25519:', '')}&l=${language()}#${toHex(secret)}`;
+export const giftSuffix = (secret: Uint8Array, sender = ''): string =>
+  `?g=${publicKeyOf(secret).replace('ed25519:', '')}&l=${language()}#${toHex(secret)}${senderPart(sender)}`;
 
-export const giftUrl = (secret: Uint8Array): string => pageUrl('gift') + giftSuffix(secret);
+export const giftUrl = (secret: Uint8Array, sender = ''): string => pageUrl('gift') + giftSuffix(secret, sender);

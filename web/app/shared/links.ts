@@ -1,4 +1,4 @@
-import { fromHex } from '@syndic/sdk';
+import { fromHex, toHex } from '@syndic/sdk';
 
 export interface LinkFault {
   fault: 'missing' | 'short' | 'long' | 'characters';
@@ -7,6 +7,7 @@ export interface LinkFault {
 }
 
 const SECRET_LENGTH = 64;
+export const SENDER_BYTES_MAX = 70;
 
 /** Undoes what chats and mail programs do to text: percent-encoding, line breaks and invisible characters. */
 function repair(text: string): string {
@@ -37,6 +38,16 @@ export function readGiftLink(text: string): { secret: Uint8Array } | LinkFault {
   if (digits.length > SECRET_LENGTH) return { fault: 'long', length: digits.length };
   if (word === '') return { fault: 'missing', length: 0 };
   return { fault: /^[0-9a-f]+$/.test(word) ? 'short' : 'characters', length: word.length };
+}
+
+/** What follows the secret to name the sender. Hexadecimal survives chats that change case or encode the link. */
+export const senderPart = (sender: string): string => (sender ? `&n=${toHex(new TextEncoder().encode(sender))}` : '');
+
+/** The sender's nickname in a gift's link, or an empty text. Anyone who has the link can change it. */
+export function readGiftSender(text: string): string {
+  const digits = /#[^#]*&n=((?:[0-9a-f]{2})+)/.exec(repair(text))?.[1] ?? '';
+  const name = new TextDecoder().decode(fromHex(digits.slice(0, 2 * SENDER_BYTES_MAX)));
+  return name.replace(/[\p{Cc}\ufffd]/gu, '').trim();
 }
 
 /**

@@ -73,13 +73,14 @@ export async function loadHoldings(client: Client, account: string): Promise<Hol
   return holdings.sort(currenciesFirst);
 }
 
-const LISTED_ASSETS_MAX = 500;
+const LISTED_VOUCHERS_MAX = 500;
 
-/** The ledger's assets to choose from, currencies first. */
+/** The ledger's assets to choose from, currencies first. Many vouchers must not crowd out a currency. */
 export async function listAssets(): Promise<Api['Asset'][]> {
   const all: Api['Asset'][] = [];
+  let vouchers = 0;
   for await (const asset of ledger.list('/v1/assets', 'assets', {})) {
-    if (all.push(asset) >= LISTED_ASSETS_MAX) break;
+    if (asset.kind !== 'voucher' || ++vouchers <= LISTED_VOUCHERS_MAX) all.push(asset);
   }
   return all.sort(currenciesFirst);
 }

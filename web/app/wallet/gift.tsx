@@ -12,6 +12,7 @@ import { ShareLink } from '../shared/ui/qr.tsx';
 import { type Asset, cardSize, loadAsset, shortSumText, sumText } from './assets.ts';
 import { useWallet } from './context.ts';
 import { giftSecret } from './derived.ts';
+import { nicknameOf } from './nickname.ts';
 import { Screen } from './screen.tsx';
 import { words } from './words.ts';
 
@@ -63,10 +64,11 @@ export function SentGift({ giftKey }: { giftKey: string }): JSX.Element {
 
 function GiftDetails({ gift, of }: Props): JSX.Element {
   const { account, identity, review } = useWallet();
+  const nickname = gift.from === account ? nicknameOf(account) : '';
   const url = useMemo(() => {
     const secret = giftSecret(identity.seed, account, gift.until);
-    return publicKeyOf(secret) === gift.gift ? giftUrl(secret) : undefined;
-  }, [gift.gift]);
+    return publicKeyOf(secret) === gift.gift ? giftUrl(secret, nickname) : undefined;
+  }, [gift.gift, nickname]);
   const isOpen = gift.status === 'open' && gift.from === account;
   const total = sumText({ amount: BigInt(gift.amount), of });
   const takeBack = () => {
@@ -87,7 +89,7 @@ function GiftDetails({ gift, of }: Props): JSX.Element {
           {gift.note && <Text>{gift.note}</Text>}
         </VoucherCard>
       ) : (
-        <RedPacket from={gift.from_label ?? shortAccount(gift.from)} greeting={gift.note}>
+        <RedPacket from={gift.from_label || nickname || shortAccount(gift.from)} greeting={gift.note}>
           <p class="wallet-gift-sum">
             <Text>{total}</Text>
           </p>

@@ -1,10 +1,10 @@
 // The form for a gift to one person and for a red packet.
-import type { Instruction } from '@syndic/sdk';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { dateTime, parseAmount } from '../shared/format.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { ledgerNow } from '../shared/ledger.ts';
+import { SENDER_BYTES_MAX } from '../shared/links.ts';
 import { publicKeyOf } from '../shared/secrets.ts';
 import { Button, Empty, Field, Form, Segmented, Text } from '../shared/ui/index.ts';
 import { isCounted, shortSumText, sumText } from './assets.ts';
@@ -12,6 +12,7 @@ import { HeldCard } from './card.tsx';
 import { DAY, useWallet, WEEK } from './context.ts';
 import { giftSecret } from './derived.ts';
 import { AmountField, bind, readAmount, readText, useHoldingChoice, useInput } from './fields.tsx';
+import { nicknameOf, saveNickname } from './nickname.ts';
 import { Screen } from './screen.tsx';
 import { words } from './words.ts';
 
@@ -28,10 +29,11 @@ const t = defineMessages(
     wrongShares: 'Enter a number from 1 to 100.',
     tooLittle: (least: string) => `That is too little for so many people. It needs at least ${least}.`,
     greeting: 'Greeting',
+    greetingHint: 'It stays on the ledger, so leave out names and personal details.',
     giftGreeting: 'A little something for you',
     packetGreeting: 'Best wishes!',
     name: 'Nickname (optional)',
-    nameHint: 'It is public and stays on the ledger, so do not use your real name.',
+    nameHint: 'It travels in the link, and is not put on the ledger.',
     makeGift: 'Create the gift link',
     makePacket: 'Fill the red packet',
     claimBy: 'Can be claimed until',
@@ -50,10 +52,11 @@ const t = defineMessages(
     wrongShares: '请输入 1 到 100 之间的整数。',
     tooLittle: (least) => `总额不够分，至少需要 ${least}。`,
     greeting: '祝福语',
+    greetingHint: '祝福语会永久记录在账本上，请勿填写姓名等个人信息。',
     giftGreeting: '一点心意，请收下',
     packetGreeting: '恭喜发财，大吉大利',
     name: '你的昵称（选填）',
-    nameHint: '昵称是公开的，并会永久记录在账本上，请勿使用真实姓名。',
+    nameHint: '昵称只包含在链接中，不会记录在账本上。',
     makeGift: '确认转赠',
     makePacket: '塞进红包',
     claimBy: '领取截止',
@@ -64,13 +67,12 @@ const t = defineMessages(
 
 const SHARES_MAX = 100n;
 const NOTE_BYTES = 140;
-export const NAME_BYTES = 70;
 
 export function Give({ asset, isPacket }: { asset: string; isPacket: boolean }): JSX.Element {
   const { account, identity, label, review } = useWallet();
   const { holding, field: choice } = useHoldingChoice(t.contents, asset);
   const total = useInput(!isPacket && holding && isCounted(holding) ? '1' : '');
-  const [people, greeting, name] = [useInput(), useInput(), useInput()];
+  const [people, greeting, name] = [useInput(), useInput(), useInput(nicknameOf(account))];
   const [division, setDivision] = useState<'Random' | 'Equal'>(isPacket ? 'Random' : 'Equal');
   const title = isPacket ? t.packet : t.gift;
   const usualGreeting = isPacket ? t.packetGreeting : t.giftGreeting;
@@ -90,8 +92,8 @@ export function Give({ asset, isPacket }: { asset: string; isPacket: boolean }):
   };
   const submit = () => {
     const [amount, shares] = [readAmount(total, holding, holding.available), readShares()];
-    const [typed, newLabel] = [readText(greeting, NOTE_BYTES), readText(name, NAME_BYTES)];
-    if (!amount || !shares || typed === undefined || newLabel === undefined) return;
+    const [typed, nickname] = [readText(greeting, NOTE_BYTES), readText(name, SENDER_BYTES_MAX)];
+    if (!amount || !shares || typed === undefined || nickname === undefined) return;
     if (amount < BigInt(shares)) {
       total.fail(t.tooLittle(shortSumText({ amount: BigInt(shares), of: holding })));
       return;
@@ -100,8 +102,7 @@ export function Give({ asset, isPacket }: { asset: string; isPacket: boolean }):
     const until = Math.round(ledgerNow()) + (isPacket ? DAY : WEEK);
     const key = publicKeyOf(giftSecret(identity.seed, account, until));
     const gift = { from: account, asset: holding.asset, amount, shares, division, key, until: BigInt(until), note };
-    const instructions: Instruction[] = [{ type: 'GiftCreate', ...gift }];
-    if (newLabel) instructions.push({ type: 'AccountLabel', account, label: newLabel });
+    saveNickname(account, nickname);
     const sum = { amount, of: holding };
     review({
       id: `gift:${holding.asset}:${amount}:${shares}:${division}:${typed}`,
@@ -115,7 +116,7 @@ export function Give({ asset, isPacket }: { asset: string; isPacket: boolean }):
       details: <p class="muted small">{isPacket ? t.packetRule : t.giftRule}</p>,
       spends: [sum],
       receipt: { result: 'giftReady', amount: sumText(sum), next: `gift/${key}`, isShownByNext: true },
-      instructions,
+      instructions: [{ type: 'GiftCreate', ...gift }],
     });
   };
   const isOnlyOne = !isPacket && holding.available === 1n && total.text === '1';
@@ -139,7 +140,7 @@ export function Give({ asset, isPacket }: { asset: string; isPacket: boolean }):
           />
         )}
         {isPacket && <Field label={t.shares} inputMode="numeric" autocomplete="off" {...bind(people)} />}
-        <Field label={t.greeting} placeholder={usualGreeting} autocomplete="off" {...bind(greeting)} />
+        <Field label={t.greeting} hint={t.greetingHint} placeholder={usualGreeting} {...bind(greeting)} />
         {!label && <Field label={t.name} hint={t.nameHint} {...bind(name)} />}
         <Button type="submit" kind="primary" block>
           {words.review}

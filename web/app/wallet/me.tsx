@@ -4,13 +4,14 @@ import { useState } from 'preact/hooks';
 import { useAction, useLoad } from '../shared/hooks.ts';
 import { common, defineMessages } from '../shared/i18n.ts';
 import { addAccount, forgetKey, type Identity, restoreKey, retiredKeys } from '../shared/keystore.ts';
+import { SENDER_BYTES_MAX } from '../shared/links.ts';
 import { Button, ConfirmSheet, CopyButton, ErrorNotice, Field, Form, Notice, Row, Text } from '../shared/ui/index.ts';
 import { agreementWords } from './agreement-words.ts';
 import { isBackedUp } from './backup.tsx';
 import { useWallet } from './context.ts';
 import { bind, readText, useInput } from './fields.tsx';
-import { NAME_BYTES } from './give.tsx';
 import { mandateWords } from './mandate-words.ts';
+import { nicknameOf, saveNickname } from './nickname.ts';
 import { forgetSnapshots } from './offline.tsx';
 import { canUsePasskey, passkeyWords } from './passkey.ts';
 import { RestoreForm } from './restore.tsx';
@@ -22,7 +23,10 @@ const t = defineMessages(
     title: 'Me',
     copy: 'Copy account number',
     name: 'Nickname',
-    nameHint: 'Shown on your gifts and requests. It is public and stays on the ledger, so do not use your real name.',
+    nameHint: 'Shown in your gift links and your code for receiving. It is not put on the ledger.',
+    hasLabel: 'This account has a name on the ledger, which is shown instead:',
+    removeLabel: 'Remove that name',
+    removeLabelRule: 'The ledger’s history keeps it. A shop loses its public name, and this wallet cannot set it again.',
     backup: 'Backup',
     backedUp: 'Done',
     notBackedUp: 'Not yet',
@@ -42,7 +46,10 @@ const t = defineMessages(
     title: '我的',
     copy: '复制账号',
     name: '昵称',
-    nameHint: '会显示在你的红包、转赠和收款页面上。昵称是公开的，并会永久记录在账本上，请勿使用真实姓名。',
+    nameHint: '会显示在你的红包、转赠链接和收款码中，不会记录在账本上。',
+    hasLabel: '此账户在账本上已有户名，将优先显示：',
+    removeLabel: '清除该户名',
+    removeLabelRule: '账本的历史记录中仍会保留。商户将失去公开名称，且无法在卡包中重新设置。',
     backup: '备份卡包',
     backedUp: '已备份',
     notBackedUp: '未备份',
@@ -64,6 +71,7 @@ export function Me(): JSX.Element {
   const { account, identity, label, go, reopen } = useWallet();
   const backedUp = useLoad(() => isBackedUp(identity.publicKey), []).data;
   const retired = useLoad(() => retiredKeys('wallet'), []).data ?? [];
+  const name = label || nicknameOf(account);
   const [isRemoving, setRemoving] = useState(false);
   const change = useAction(async (act: () => Promise<void>) => {
     await act();
@@ -77,7 +85,9 @@ export function Me(): JSX.Element {
   };
   const remove = async () => {
     await forgetKey('wallet', identity.publicKey);
-    await forgetSnapshots([account, ...identity.accounts]);
+    const accounts = [account, ...identity.accounts];
+    for (const each of accounts) saveNickname(each, '');
+    await forgetSnapshots(accounts);
   };
   const switchRow = (key: string, name: string, act: () => Promise<void>) => (
     <Row key={key} icon="users" title={words.switchTo(name)} onClick={() => change.run(act)} />
@@ -85,9 +95,9 @@ export function Me(): JSX.Element {
   return (
     <Tab id="me" title={t.title}>
       <section class="card stack center">
-        {label && (
+        {name && (
           <h2>
-            <Text>{label}</Text>
+            <Text>{name}</Text>
           </h2>
         )}
         <p class="mono">{account}</p>
@@ -139,15 +149,22 @@ export function Me(): JSX.Element {
 }
 
 export function NameScreen(): JSX.Element {
-  const { account, label: current, perform } = useWallet();
-  const name = useInput(current);
+  const { account, label, go, review } = useWallet();
+  const name = useInput(nicknameOf(account));
   const submit = () => {
-    const label = readText(name, NAME_BYTES);
-    if (label === undefined) return;
-    perform({
-      id: `name:${label}`,
-      receipt: { result: 'named', next: 'me', isShownByNext: true },
-      instructions: [{ type: 'AccountLabel', account, label }],
+    const nickname = readText(name, SENDER_BYTES_MAX);
+    if (nickname === undefined) return;
+    saveNickname(account, nickname);
+    go('me', { replace: true });
+  };
+  const removeLabel = () => {
+    review({
+      id: 'name:',
+      title: t.removeLabel,
+      confirm: common.confirm,
+      details: <p class="muted">{t.removeLabelRule}</p>,
+      receipt: { result: 'named', next: 'name', isShownByNext: true },
+      instructions: [{ type: 'AccountLabel', account, label: '' }],
     });
   };
   return (
@@ -158,6 +175,16 @@ export function NameScreen(): JSX.Element {
           {common.save}
         </Button>
       </Form>
+      {label && (
+        <Notice>
+          <p>
+            {t.hasLabel} <Text>{label}</Text>
+          </p>
+          <Button kind="secondary" small onClick={removeLabel}>
+            {t.removeLabel}
+          </Button>
+        </Notice>
+      )}
     </Screen>
   );
 }

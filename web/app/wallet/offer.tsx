@@ -161,7 +161,9 @@ function Take({ offer, give, left, want }: Described): JSX.Element {
       ),
       spends: pays,
       receipt: { result: 'swapped', amount: sumsText(gets), next: '' },
-      instructions: requireUnexpired(gets, 0, [{ type: 'OfferTake', offer: offer.offer, by: account, pay }]),
+      instructions: requireUnexpired([...gets, ...pays], 0, [
+        { type: 'OfferTake', offer: offer.offer, by: account, pay },
+      ]),
     });
   };
   const submit = () => {

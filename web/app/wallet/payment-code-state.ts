@@ -14,6 +14,8 @@ const t = defineMessages(
 );
 
 export const CODE_VALID_FOR = 2 * MINUTE;
+/** A block's time can be behind the node's clock. */
+const CLOCK_MARGIN = 10 * MINUTE;
 
 /** A shop's request for more than the code's limit. */
 export interface Charge {
@@ -44,12 +46,16 @@ async function findKey({ client, account }: Session, code: PaymentCode): Promise
   return undefined;
 }
 
-async function findPayment({ client, account }: Session, code: PaymentCode): Promise<CodePayment | undefined> {
-  const { bookings } = await client.get('/v1/bookings', { query: { account, newest_first: true, limit: 20 } });
-  const booking = bookings.find((each) => each.direction === 'debit' && each.end_to_end_id === code.reference);
-  if (!booking) return undefined;
-  const shop = booking.counterparty === undefined ? undefined : await currentShopName(booking.counterparty);
-  return { sum: await loadSum(booking), booking, shop };
+/** Searches all bookings since the code was made, so that later ones cannot hide its payment. */
+async function findPayment(session: Session, code: PaymentCode, until: string): Promise<CodePayment | undefined> {
+  const from = String(Number(until) - CODE_VALID_FOR - CLOCK_MARGIN);
+  const query = { account: session.account, from, newest_first: true };
+  for await (const booking of session.client.list('/v1/bookings', 'bookings', { query })) {
+    if (booking.direction !== 'debit' || booking.end_to_end_id !== code.reference) continue;
+    const shop = booking.counterparty === undefined ? undefined : await currentShopName(booking.counterparty);
+    return { sum: await loadSum(booking), booking, shop };
+  }
+  return undefined;
 }
 
 async function findCharges({ client, account }: Session, code: PaymentCode): Promise<Charge[]> {
@@ -66,7 +72,7 @@ export async function loadCodeState(session: Session, until: string): Promise<Co
   const code = derivePaymentCode(session.identity.seed, session.account, until, await chainId());
   const [key, charges] = await Promise.all([findKey(session, code), findCharges(session, code)]);
   // Read after the key, so that a key that has paid and gone is not taken for an unused one.
-  const booked = await findPayment(session, code);
+  const booked = await findPayment(session, code, until);
   const limit = key?.terms.daily_limits?.[0];
   const spent = key?.spent_today.find(({ amount }) => amount !== '0');
   const payment = booked ?? (spent && { sum: await loadSum(spent) });

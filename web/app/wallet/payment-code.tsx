@@ -1,5 +1,6 @@
 // The payment code that a till scans: choosing its limit, showing it, and confirming a charge above the limit.
 import type { JSX } from 'preact';
+import { useRef } from 'preact/hooks';
 import { dateTime, decimalText } from '../shared/format.ts';
 import { useLoad, useNow, useObservable } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
@@ -94,7 +95,8 @@ function LimitForm({ of, usual }: { of: Holding; usual: string | undefined }): J
     if (!limit) return;
     const until = Math.round(ledgerNow()) + CODE_VALID_FOR;
     perform({
-      id: `payment-code:${of.asset}:${limit}`,
+      // Each code is its own intent. Otherwise a second tab would show the first tab's payment as its own.
+      id: `payment-code:${until}`,
       receipt: { result: 'paymentCodeReady', next: `payment-code/${until}`, isShownByNext: true },
       instructions: async () => {
         await store.set(limitName(account, of.asset), String(limit));
@@ -118,7 +120,9 @@ function LimitForm({ of, usual }: { of: Holding; usual: string | undefined }): J
 export function PaymentCodeScreen({ until }: { until: string }): JSX.Element {
   const wallet = useWallet();
   const state = useLoad(() => loadCodeState(wallet, until), [until], { every: REFRESH_EVERY });
-  const payment = state.data?.payment;
+  // The ledger forgets an expired code, and with it a payment that lacks the code's reference.
+  const seen = useRef<CodePayment | undefined>(undefined);
+  const payment = (seen.current = state.data?.payment ?? seen.current);
   return (
     <Screen title={words.paymentCode}>
       {payment ? <Paid {...payment} /> : <Loaded of={state}>{(data) => <Unpaid until={until} state={data} />}</Loaded>}

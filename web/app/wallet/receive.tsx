@@ -11,6 +11,7 @@ import { useAssetChoice } from './asset-choice.tsx';
 import { loadAsset, sumText } from './assets.ts';
 import { useWallet, WEEK } from './context.ts';
 import { AmountField, bind, readAmount, readText, useInput } from './fields.tsx';
+import { nicknameOf } from './nickname.ts';
 import { requestedText } from './request.tsx';
 import { hrefOf, Screen } from './screen.tsx';
 import { words } from './words.ts';
@@ -52,6 +53,7 @@ async function loadRequests(client: Client, account: string) {
 export function Receive(): JSX.Element {
   const { account, client, label, go } = useWallet();
   const { asset, field: choice } = useAssetChoice(t.asset);
+  const name = label || nicknameOf(account);
   const requests = useLoad(() => loadRequests(client, account), []);
   const request = () => {
     go(`new-request/${asset?.asset ?? ''}`);
@@ -60,10 +62,7 @@ export function Receive(): JSX.Element {
     <Screen title={t.title}>
       <section class="card stack center">
         {asset && (
-          <QrCode
-            text={writePaymentCode({ account, asset: asset.asset, ...(label && { name: label }) })}
-            label={t.picture}
-          />
+          <QrCode text={writePaymentCode({ account, asset: asset.asset, ...(name && { name }) })} label={t.picture} />
         )}
         <p class="mono">{account}</p>
         <p class="muted small">{t.hint}</p>

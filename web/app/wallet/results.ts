@@ -29,7 +29,7 @@ export const results = defineMessages(
     paymentCodeCancelled: 'Payment code cancelled',
     payOutReserved: 'Reserved for your pay-out',
     recoveryStopped: 'The recovery is stopped',
-    named: 'Nickname saved',
+    named: 'The account’s name is changed',
     done: 'Your last action went through',
   },
   {
@@ -59,7 +59,7 @@ export const results = defineMessages(
     paymentCodeCancelled: '付款码已作废',
     payOutReserved: '提现金额已冻结',
     recoveryStopped: '已终止找回',
-    named: '昵称已保存',
+    named: '户名已修改',
     done: '上一笔操作已成功',
   },
 );

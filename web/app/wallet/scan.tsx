@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { errorText } from '../shared/errors.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { giftUrl } from '../shared/ledger.ts';
-import { readGiftLink } from '../shared/links.ts';
+import { readGiftLink, readGiftSender } from '../shared/links.ts';
 import { Button, Field, Form, Notice } from '../shared/ui/index.ts';
 import { Scanner } from '../shared/ui/scanner.tsx';
 import { useWallet } from './context.ts';
@@ -39,7 +39,7 @@ export function Scan(): JSX.Element {
       const route = routeOfText(text.trim());
       const gift = !route && /\/gift\b/i.test(text) ? readGiftLink(text) : undefined;
       // A gift opens on this network's own page, never at an address that the code names.
-      if (gift && 'secret' in gift) location.assign(giftUrl(gift.secret));
+      if (gift && 'secret' in gift) location.assign(giftUrl(gift.secret, readGiftSender(text)));
       else if (gift) go(`damaged/${gift.length}`);
       else if (route) go(route, { replace: true });
       else pasted.fail(t.unknown);
