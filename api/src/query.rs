@@ -1,6 +1,7 @@
 //! What the handlers share: the node, concurrency limits, and the caches and readers behind the queries.
 
 pub(crate) mod account_index;
+pub(crate) mod account_opening;
 pub(crate) mod block_cache;
 pub(crate) mod bookings;
 pub(crate) mod content;

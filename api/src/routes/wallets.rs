@@ -2,6 +2,8 @@
 
 use super::openapi::Problems;
 use crate::query::Api;
+use crate::query::account_opening::was_opened_for;
+use crate::query::ledger_view::LedgerView;
 use crate::query::pagination::{key_cursor, read_key_cursor};
 use crate::server::error::{Failure, parsed};
 use crate::server::extract::{Arguments, Segment};
@@ -20,7 +22,7 @@ use syndic_types::state::{StateKey, StateValue};
 /// Finds the accounts of a wallet's key.
 ///
 /// These are the accounts that gift claims opened for this one key, so a wallet can be restored from its key alone. An
-/// account whose number an institution chose is not found.
+/// account whose number an institution chose is not found, nor is one that was opened for other keys.
 #[utoipa::path(
     get,
     path = WALLET,
@@ -31,10 +33,11 @@ use syndic_types::state::{StateKey, StateValue};
 pub(crate) async fn get_wallet(State(api): State<Arc<Api>>, Segment(key): Segment) -> Result<Json<Wallet>, Failure> {
     let keys = KeySet::single(parsed("key", &key)?);
     let read = move |api: &Api| {
-        let mut accounts = Vec::new();
+        let (view, mut accounts) = (LedgerView::of(api)?, Vec::new());
         for institution in api.shared.members.present().keys() {
             let account = Receiver::New { institution: *institution, keys: keys.clone() }.account();
-            if matches!(api.shared.store.state(&StateKey::Account(account))?, Some(StateValue::Account(state)) if state.keys == keys)
+            if matches!(view.snapshot.get(&StateKey::Account(account))?, Some(StateValue::Account(state)) if state.keys == keys)
+                && was_opened_for(api, &view, account, &keys)? == Some(true)
             {
                 accounts.push(AccountText(account));
             }

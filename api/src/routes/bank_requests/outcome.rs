@@ -1,20 +1,19 @@
 //! Whether the transaction that decided a request carried it out. One member of staff can claim a request's key alone.
 
 use crate::query::Api;
+use crate::query::account_opening::was_opened_for;
 use crate::query::content::BatchReader;
 use crate::query::ledger_view::LedgerView;
 use crate::query::outcome::postings_of;
 use crate::query::request_queue::Entry;
-use crate::server::error::{Failure, unreadable};
+use crate::server::error::Failure;
 use syndic_api_schema::bank::{BankRequestKind, cash_account};
 use syndic_types::account::{AccountId, KeySet};
 use syndic_types::families::restricted_key::{self, Key, Permission};
 use syndic_types::families::{hold, key_recovery};
-use syndic_types::gift::Receiver;
 use syndic_types::instruction::{Actor, Instruction};
 use syndic_types::payment_record::Leg;
-use syndic_types::receipt::{Outcome, Receipt};
-use syndic_types::state::{StateKey, StateValue};
+use syndic_types::receipt::Receipt;
 use syndic_types::transaction::TransactionId;
 
 pub(super) enum Verdict {
@@ -62,42 +61,7 @@ pub(super) fn judge(
         }
     }
     // A gift claim may have opened the account earlier.
-    judge_opening(api, view, account, &own_keys)
-}
-
-/// Whether an account was opened for exactly these keys. Its present keys do not tell: the holder may have changed them,
-/// and an earlier key may have left a mandate or a standing order that empties the account.
-fn judge_opening(api: &Api, view: &LedgerView<'_>, account: AccountId, keys: &KeySet) -> Result<Verdict, Failure> {
-    let Some(StateValue::Account(state)) = view.snapshot.get(&StateKey::Account(account))? else {
-        return Ok(Verdict::NotCarriedOut);
-    };
-    // The digest also covers the number of key changes.
-    if syndic_ledger::keys_digest(view, Actor::Account(account)).map_err(unreadable)? == Some(keys.digest()) {
-        return Ok(Verdict::CarriedOut(account));
-    }
-    let (store, mut batches) = (&api.shared.store, BatchReader::new(api));
-    let height = api.first_height_from(state.opened, &api.heights_kept()?)?;
-    if store.block(height)?.is_none_or(|block| block.timestamp != state.opened) {
-        return Ok(Verdict::Unknown);
-    }
-    let receipts = store.receipts(height)?.unwrap_or_default();
-    for receipt in receipts.iter().filter(|receipt| matches!(receipt.outcome, Outcome::Applied { .. })) {
-        let Some(at) = store.transaction_location(&receipt.transaction)? else { return Ok(Verdict::Unknown) };
-        let Some(signed) = batches.transaction(&receipt.transaction, &at) else { return Ok(Verdict::Unknown) };
-        if let Some(first) = signed.content.instructions.iter().find_map(|each| opening_keys(account, each)) {
-            return Ok(Verdict::of(first == keys, account));
-        }
-    }
-    Ok(Verdict::Unknown)
-}
-
-/// The keys with which an instruction opens an account.
-fn opening_keys(account: AccountId, instruction: &Instruction) -> Option<&KeySet> {
-    match instruction {
-        Instruction::AccountOpen { account: opened, keys, .. } if *opened == account => Some(keys),
-        Instruction::GiftClaim { to: to @ Receiver::New { keys, .. }, .. } if to.account() == account => Some(keys),
-        _ => None,
-    }
+    Ok(was_opened_for(api, view, account, &own_keys)?.map_or(Verdict::Unknown, |is_own| Verdict::of(is_own, account)))
 }
 
 /// Whether exactly the requested amount reached the account or, for a pay-out, went from it to the cash account.

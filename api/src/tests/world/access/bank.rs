@@ -183,6 +183,8 @@ async fn an_account_that_was_opened_earlier_counts_only_if_it_was_opened_for_the
         let signer = if is_shared { TELLER } else { applicant };
         execute(&mut doors.world, &[signer], vec![Instruction::AccountSetKeys { account: new, keys: second }]).await;
         assert_eq!(reread(&doors, &request).await["status"], status, "after a change of keys");
+        let wallet = read(&doors, None, &format!("/v1/wallets/{}", key(applicant).public())).await.1;
+        assert_eq!(wallet["accounts"], json!([]));
     }
 }
 
