@@ -4,17 +4,20 @@
 //! - This protects customers from mistakes, and is no ledger rule: the gateway does not rely on it.
 //! - Instructions that continue or end an existing object pass, unless they choose the account that is credited.
 //! - An instruction that is not listed here must not name the position or suspense account, so a new kind is covered too.
-//! - A payment reads no state unless its payee has the number of the position or suspense account.
+//! - A distribution names no payee: it pays the holders of a security. So no security may go to an account of the gateway.
+//! - A payment within an institution reads no state unless its payee has the number of the position or suspense account. One
+//!   between institutions reads its asset's policy.
 
 use crate::query::Api;
 use crate::query::other_banks::{POSITION_NUMBER, other_banks};
 use crate::server::error::Failure;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use syndic_api_schema::gateway::{GatewayInfo, PROXY_RECORD};
 use syndic_types::account::AccountId;
+use syndic_types::asset::AssetCode;
 use syndic_types::families::{
-    agreement, approvals, contract, fx, hold, mandate, payment_order, payment_return, payout, policy, sealed,
-    standing_order,
+    agreement, approvals, contract, distribution, fx, hold, mandate, payment_order, payment_return, payout, policy,
+    sealed, standing_order,
 };
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::{Actor, Instruction};
@@ -33,6 +36,10 @@ enum Use {
     Payment(Option<AccountId>, AccountId),
     /// It creates this kind of object, whose parties must act or be told.
     Object(&'static str, Vec<AccountId>),
+    /// It delivers this asset to accounts that may be the gateway's, which matters only for a security.
+    Delivery(AssetCode, BTreeSet<AccountId>),
+    /// It announces a distribution to the holders of this security.
+    Distribution(AssetCode),
 }
 
 fn has_internal_number(account: AccountId) -> bool {
@@ -150,17 +157,75 @@ fn use_of(instruction: &Instruction) -> Option<Use> {
     }
 }
 
+/// The uses by which a distribution could come to pay an account of the gateway.
+fn holdings_of(instruction: &Instruction) -> Vec<Use> {
+    let mut deliveries: BTreeMap<AssetCode, BTreeSet<AccountId>> = BTreeMap::new();
+    let mut add = |asset: AssetCode, from: Option<AccountId>, to: AccountId| {
+        if has_internal_number(to) || from.is_none_or(|from| from.institution != to.institution) {
+            deliveries.entry(asset).or_default().insert(to);
+        }
+    };
+    match instruction {
+        Instruction::Transfer(own) => add(own.asset, Some(own.from), own.to),
+        Instruction::AssetMint { asset, to, .. } => add(*asset, None, *to),
+        Instruction::Split { from, asset, parts, .. } => {
+            for part in parts {
+                add(*asset, Some(*from), part.to);
+            }
+        }
+        Instruction::Payout(own) => match &**own {
+            payout::Instruction::Line(line) => add(line.asset, Some(line.payer), line.payee),
+            payout::Instruction::Store(chunk) => {
+                for line in &chunk.lines {
+                    add(line.asset, Some(line.payer), line.payee);
+                }
+            }
+            _ => {}
+        },
+        Instruction::Policy(own) => {
+            if let policy::Instruction::ClawBack { asset, from, to, .. } = &**own {
+                add(*asset, Some(*from), *to);
+            }
+        }
+        Instruction::StandingOrder(own) => {
+            if let standing_order::Action::Create(terms) = &own.action {
+                add(terms.asset, Some(own.order.payer), terms.payee);
+            }
+        }
+        Instruction::PaymentOrder(own) => {
+            let payment_order::Instruction::CreateDated { order, terms, .. } = &**own;
+            add(terms.asset, Some(order.payer), terms.payee);
+        }
+        Instruction::Mandate(own) => {
+            if let mandate::Instruction::Mandate(id, mandate::Action::Collect(collect)) = &**own {
+                add(collect.asset, Some(id.payer), collect.payee);
+            }
+        }
+        Instruction::Distribution(own) => {
+            if let distribution::Instruction::Announce { asset, .. } = &**own {
+                return vec![Use::Distribution(*asset)];
+            }
+        }
+        _ => {}
+    }
+    deliveries.into_iter().map(|(asset, accounts)| Use::Delivery(asset, accounts)).collect()
+}
+
+fn all_uses_of(instruction: &Instruction) -> Vec<Use> {
+    use_of(instruction).into_iter().chain(holdings_of(instruction)).collect()
+}
+
 /// A request for approval is checked when it is submitted, and not again when it is executed.
 fn uses_of(instructions: &[Instruction]) -> Vec<Use> {
     let mut uses = Vec::new();
     for instruction in instructions {
         let Instruction::Approvals(own) = instruction else {
-            uses.extend(use_of(instruction));
+            uses.extend(all_uses_of(instruction));
             continue;
         };
         match &**own {
             approvals::Instruction::Submit { terms, .. } => {
-                uses.extend(terms.decoded().unwrap_or_default().iter().filter_map(use_of));
+                uses.extend(terms.decoded().unwrap_or_default().iter().flat_map(all_uses_of));
             }
             approvals::Instruction::Execute { .. } => break,
             _ => {}
@@ -189,6 +254,17 @@ impl Use {
                     is_internal(party).then(|| internal(party))
                 }
             }),
+            Self::Delivery(asset, accounts) => {
+                let account = accounts.iter().find(|&&account| gateway.is_proxy(account) || is_internal(account))?;
+                Some(format!(
+                    "{asset} is a security, and {account} is an account of the gateway to other banks, which must not \
+                     receive its distributions: choose a customer's account at this bank"
+                ))
+            }
+            Self::Distribution(asset) => Some(format!(
+                "the bank's position account holds {asset}, and a distribution to it would be stranded: have the \
+                 issuer burn those units, then announce the distribution again"
+            )),
         }
     }
 }
@@ -202,7 +278,12 @@ impl Api {
 
     /// Why a transaction must not be queued on this ledger, if it misuses an account of the gateway.
     fn gateway_refusal(&self, content: &Transaction) -> Result<Option<String>, Failure> {
-        let uses = uses_of(&content.instructions);
+        let mut uses = Vec::new();
+        for each in uses_of(&content.instructions) {
+            if self.applies(&each)? {
+                uses.push(each);
+            }
+        }
         if !self.may_name_gateway_account(&uses)? {
             return Ok(None);
         }
@@ -220,6 +301,25 @@ impl Api {
         Ok(self.shared.store.transaction_location(&content.id())?.is_none().then_some(reason))
     }
 
+    /// Whether the state meets the condition of a use, if it has one.
+    fn applies(&self, each: &Use) -> Result<bool, Failure> {
+        match each {
+            Use::Payment(..) | Use::Object(..) => Ok(true),
+            Use::Delivery(asset, _) => {
+                let key = StateKey::Policy(policy::Key::Policy(*asset));
+                let Some(StateValue::Policy(state)) = self.shared.store.state(&key)? else { return Ok(false) };
+                Ok(matches!(&*state, policy::State::Policy(own) if own.terms.is_security))
+            }
+            // Units in suspense are a customer's, and what they earn is released with them.
+            Use::Distribution(asset) => {
+                let Some(gateway) = other_banks(self)? else { return Ok(false) };
+                let position = AccountId { institution: gateway.bank.0, number: POSITION_NUMBER.into() };
+                let holding = self.shared.store.state(&StateKey::Holding(position, *asset))?;
+                Ok(matches!(holding, Some(StateValue::Holding(own)) if !own.available.is_zero() || !own.held.is_zero()))
+            }
+        }
+    }
+
     fn is_other_bank(&self, code: InstitutionCode) -> Result<bool, Failure> {
         Ok(self.shared.store.state(&StateKey::Record(Actor::Institution(code), PROXY_RECORD))?.is_some())
     }
@@ -231,6 +331,13 @@ impl Api {
             match each {
                 Use::Object(_, parties) if !parties.iter().copied().any(has_internal_number) => {
                     institutions.extend(parties.iter().map(|party| party.institution));
+                }
+                Use::Delivery(_, accounts) if !accounts.iter().copied().any(has_internal_number) => {
+                    for code in accounts.iter().map(|account| account.institution).collect::<BTreeSet<_>>() {
+                        if self.is_other_bank(code)? {
+                            return Ok(true);
+                        }
+                    }
                 }
                 // The gateway books each settled payment this way.
                 Use::Payment(Some(payer), _) if self.is_other_bank(payer.institution)? => {}
@@ -262,7 +369,9 @@ mod tests {
     /// The refusal on AB's ledger, where CD is another bank; empty for none.
     fn refusal(instruction: Instruction) -> String {
         let gateway = GatewayInfo::new(account("AB").institution, [account("CD").institution]);
-        uses_of(&[instruction]).iter().find_map(|each| each.refusal(&gateway)).unwrap_or_default()
+        // EUR is no security.
+        let mut uses = uses_of(&[instruction]).into_iter().filter(|each| !matches!(each, Use::Delivery(..)));
+        uses.find_map(|each| each.refusal(&gateway)).unwrap_or_default()
     }
 
     fn transfer(from: AccountId, to: AccountId, run: &str) -> Instruction {

@@ -20,7 +20,7 @@ fn later(milliseconds: u64) -> Whole {
     Whole(clock::now().get() + milliseconds)
 }
 
-fn next_time(world: &World) -> Timestamp {
+pub(super) fn next_time(world: &World) -> Timestamp {
     clock::now().max(world.shared.store.head().timestamp.saturating_add(1))
 }
 
@@ -36,7 +36,7 @@ fn signed(world: &World, instructions: Vec<Instruction>, seeds: &[u8], time: Tim
 }
 
 /// Executes a transaction in a block of a time. It must be applied.
-async fn apply_at(world: &World, instructions: Vec<Instruction>, seeds: &[u8], time: Timestamp) {
+pub(super) async fn apply_at(world: &World, instructions: Vec<Instruction>, seeds: &[u8], time: Timestamp) {
     let transaction = signed(world, instructions, seeds, time);
     let id = transaction.content.id().to_string();
     world.execute(vec![transaction.verify(world.shared.chain).unwrap()], time);

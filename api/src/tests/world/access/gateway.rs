@@ -136,3 +136,42 @@ async fn without_a_usable_gateway_the_other_banks_are_listed_and_no_payment_is_d
         assert!(status == 503 && text.contains("pending") && !text.contains("127.0.0.1"), "{text}");
     }
 }
+
+#[tokio::test]
+async fn no_account_of_the_gateway_gets_a_security_or_its_distribution() {
+    const ISSUER: u8 = 100 + b'A';
+    let doors = node_with("").await;
+    back_office::issue_bond(&doors.world, 1).await;
+    let api = Api::new(doors.world.shared.clone(), Arc::new(Access::open_for(&doors.config).unwrap()));
+    // Key 9 would pass as the gateway's.
+    let refusal = |instruction: Value| {
+        let instructions = List::try_from(back_office::read(&json!([instruction]))).unwrap();
+        let content =
+            Transaction { instructions, signers: signers_of(&[key(ISSUER)]), ..doors.world.pay(1, None).content };
+        api.check_gateway_accounts(&content).err().map(|failure| failure.0.detail.clone()).unwrap_or_default()
+    };
+    let at = |code: &str| AccountId { institution: code.parse().unwrap(), ..account(1) }.to_string();
+    let (holder, position) = (at("AA"), account(crate::query::other_banks::POSITION_NUMBER).to_string());
+    let mint = |asset: &str, to: &str| json!({"kind": "asset-mint", "asset": asset, "to": to, "amount": "1"});
+    let pay =
+        |asset: &str, to: &str| json!({"kind": "transfer", "from": holder, "to": to, "asset": asset, "amount": "1"});
+    for refused in [mint("BOND", &position), mint("BOND", &at("ZZ")), pay("BOND", &at("ZZ"))] {
+        assert!(refusal(refused).contains("BOND is a security"));
+    }
+    for allowed in [mint("CZK", &position), mint("BOND", &holder), pay("CZK", &at("ZZ")), pay("BOND", &at("YY"))] {
+        assert_eq!(refusal(allowed), "");
+    }
+
+    let terms = json!({"payer": account(2).to_string(), "currency": "CZK", "amount": "1", "is_total": false,
+        "first": "0", "period": "year", "count": 1, "reference": "coupon"});
+    let announce = json!({"kind": "distribution-announce", "asset": "BOND", "terms": terms});
+    assert_eq!(refusal(announce.clone()), "");
+    let open = Instruction::AccountOpen {
+        account: position.parse().unwrap(),
+        keys: KeySet::single(key(9).public()),
+        label: "position".parse().unwrap(),
+    };
+    back_office::apply_at(&doors.world, vec![open], &[ISSUER], back_office::next_time(&doors.world)).await;
+    back_office::apply(&doors.world, json!([mint("BOND", &position)]), &[ISSUER]).await;
+    assert!(refusal(announce).contains("have the issuer burn those units"));
+}
