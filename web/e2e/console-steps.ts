@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import * as sdk from '@syndic/sdk';
 import type { Page } from 'playwright-core';
 import {
+  activate,
   api,
   checkScreen,
   cli,
@@ -11,6 +12,7 @@ import {
   type Open,
   type OpenOptions,
   operatorKeyFile,
+  tick,
 } from './harness/index.ts';
 import { fill, press } from './wallet-steps.ts';
 
@@ -53,8 +55,8 @@ export async function enrol(open: Open, options: Enrolment): Promise<Device & { 
 export async function sign(page: Page, name: string): Promise<void> {
   const dialog = page.getByRole('dialog');
   await dialog.waitFor();
-  for (const check of await dialog.getByRole('checkbox').all()) await check.check();
-  await dialog.getByRole('button', { name, exact: true }).click();
+  for (const check of await dialog.getByRole('checkbox').all()) await tick(check);
+  await activate(dialog.getByRole('button', { name, exact: true }));
   await dialog.waitFor({ state: 'detached' });
 }
 
@@ -62,7 +64,7 @@ export async function sign(page: Page, name: string): Promise<void> {
 export async function approveSignUp(page: Page, name: string, language: 'en' | 'zh' = 'en'): Promise<void> {
   const [requests, approve] = language === 'zh' ? ['申请', '批准'] : ['Requests', 'Approve'];
   await press(page, requests);
-  await page.getByRole('link', { name }).first().click();
+  await activate(page.getByRole('link', { name }).first());
   await press(page, approve);
   await sign(page, approve);
 }

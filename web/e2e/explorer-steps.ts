@@ -29,20 +29,14 @@ export const unique = (prefix: string): string => `${prefix}${randomInt(100_000,
 
 /** Waits until the screen has loaded and has all of these texts. Returns its text. */
 export function shows(page: Page, ...texts: (string | RegExp)[]): Promise<string> {
-  return eventually(
-    async () => {
-      const shown = (await page.innerText('main')).replace(/\s+/g, ' ');
-      for (const text of texts) {
-        assert.ok(
-          typeof text === 'string' ? shown.includes(text) : text.test(shown),
-          `no ${String(text)} in: ${shown}`,
-        );
-      }
-      assert.equal(await page.locator('main .loading, main [aria-busy=true]').count(), 0);
-      return shown;
-    },
-    Number(process.env.SYNDIC_TIMEOUT ?? 60_000),
-  );
+  return eventually(async () => {
+    const shown = (await page.innerText('main')).replace(/\s+/g, ' ');
+    for (const text of texts) {
+      assert.ok(typeof text === 'string' ? shown.includes(text) : text.test(shown), `no ${String(text)} in: ${shown}`);
+    }
+    assert.equal(await page.locator('main .loading, main [aria-busy=true]').count(), 0);
+    return shown;
+  });
 }
 
 export async function visit(page: Page, fragment: string, ...texts: (string | RegExp)[]): Promise<string> {

@@ -100,6 +100,10 @@ browserTest('has a screen for every kind of object, entirely in Chinese', async 
   for (const [name, fragment, ...texts] of [
     ['reserved', `account/${payer.account}`, `预授权 ${reference}`, '€25.00', '€18.00', '签署合约'],
     ['holds', `objects/holds/${payer.account}`, '作为付款方', reference],
+    ['mandates', `objects/mandates/${payer.account}`, '1001', '€20.00'],
+    ['agreements', `objects/agreements/${payer.account}`, '二手自行车'],
+    ['payouts', `objects/payouts/${payer.account}`, '已付 2 笔，共 2 笔'],
+    ['approvals', `objects/approvals/${payer.account}`, '1002'],
     ['hold', hold, '仍预留 €25.00', '已扣款 €5.00'],
     ['mandate', `mandate/${parties}/1001`, '单笔限额 €20.00', '每月', '€7.00'],
     ['agreement', `agreement/${agreement}`, '二手自行车', '至少 1 方确认', '支付 €18.00'],
@@ -120,7 +124,9 @@ browserTest('explains what is reserved, and leads from a reference or a sentence
   const { payer, payee, reference, captured, agreement, contract, bond } = await objects();
   const { page } = await open('', { ...LOOPBACK, desktop: true });
   const account = await visit(page, `account/${payer.account}`, '€43.00', `Hold ${reference}`, 'Sign contract');
-  assert.doesNotMatch(account, /[0-9a-f]{64}|\d{4}-\d\d-\d\dT|Other reservation|not listed/);
+  // Only the account's key is shown in full.
+  assert.doesNotMatch(account.replace(payer.signer.publicKey, ''), /[0-9a-f]{64}|\d{4}-\d\d-\d\dT/);
+  assert.doesNotMatch(account, /Other reservation|not listed/);
   const reserved = page.getByRole('table', { name: 'What is reserved' });
   await reserved.getByRole('link', { name: agreement.slice(0, 8) }).click();
   await shows(page, 'Clause 1', `€18.00 from ${payer.account} to ${payee.account}`);

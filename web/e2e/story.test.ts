@@ -1,14 +1,30 @@
 // From an empty network to a shop's payroll, through the public listeners with TLS. Once the bank's staff are enrolled,
 // only the pages change the ledger, and devices exchange nothing but links and codes. The API is only read, for checks.
+// The English half uses only the keyboard, and checks every screen that it reads or operates.
 import assert from 'node:assert/strict';
-import type { Page } from 'playwright-core';
+import { inspect } from 'node:util';
+import type { Locator, Page } from 'playwright-core';
 import { approveSignUp, enrol, sign } from './console-steps.ts';
-import { api, balanceOf, browserTest, checkScreen, eventually, network, readQr } from './harness/index.ts';
-import type { Device, Open, OpenOptions } from './harness/index.ts';
-import { button, enterCode, fill, press, shows } from './shop-steps.ts';
+import {
+  activate,
+  activateTwice,
+  api,
+  balanceOf,
+  browserTest,
+  checkIfNew,
+  checkScreen,
+  type Device,
+  enterText,
+  eventually,
+  network,
+  type Open,
+  type OpenOptions,
+  readQr,
+  SCREENSHOTS,
+} from './harness/index.ts';
+import { button, shows as waitForTexts } from './shop-steps.ts';
 import { CHINESE, ENGLISH, type Words } from './story-words.ts';
 import * as treasury from './treasury-steps.ts';
-import { closeResult, follow, visit } from './wallet-steps.ts';
 
 interface Story {
   words: Words;
@@ -30,8 +46,21 @@ interface Customer {
 const check = ({ words }: Story, page: Page, name: string): Promise<void> =>
   checkScreen(page, `story-${name}-${words.language}`);
 
-const linkOn = ({ words }: Story, page: Page): Promise<string> =>
-  page.getByRole('textbox', { name: words.link, exact: true }).inputValue();
+const press = (page: Page, name: string): Promise<void> => activate(button(page, name).last());
+const follow = (page: Page, name: string): Promise<void> => activate(page.getByRole('link', { name }).first());
+const fill = (page: Page, label: string, text: string): Promise<void> =>
+  enterText(page.getByLabel(label, { exact: true }), text);
+
+async function shows(page: Page, ...texts: string[]): Promise<void> {
+  await waitForTexts(page, ...texts);
+  await checkIfNew(page);
+}
+
+async function linkOn({ words }: Story, page: Page): Promise<string> {
+  const field = page.getByRole('textbox', { name: words.link, exact: true });
+  await checkIfNew(page, field);
+  return field.inputValue();
+}
 
 /** The same link at another member's public listener. */
 function moveLink(link: string, from: string, to: string): string {
@@ -40,7 +69,9 @@ function moveLink(link: string, from: string, to: string): string {
 }
 
 async function enrolStaff(open: Open, words: Words, listener: string, options: OpenOptions): Promise<Story> {
-  const device = { ...options, language: words.language };
+  const isToured = options.keyboardOnly === true || SCREENSHOTS !== undefined;
+  const tour = isToured ? { name: `story-${words.language}`, checked: new Set<string>() } : undefined;
+  const device = { ...options, tour, language: words.language };
   const officer = async (number: number): Promise<Page> =>
     (await enrol(open, { ...device, desktop: true, role: 'officer', label: `${words.officer} ${number}` })).page;
   return { words, listener, open: (address) => open(address, device), officers: [await officer(1), await officer(2)] };
@@ -63,7 +94,7 @@ async function signUp(story: Story): Promise<Device> {
 /** Returns the campaign's link. */
 async function issueVoucher(story: Story, desk: Page): Promise<string> {
   const { words } = story;
-  await desk.getByRole('link', { name: words.template }).first().click();
+  await follow(desk, words.template);
   await fill(desk, words.amount, '5');
   await press(desk, words.create);
   const link = await linkOn(story, desk);
@@ -102,7 +133,7 @@ async function forward(story: Story, campaignLink: string): Promise<[string, Cus
   await fill(card, words.greetingField, words.greeting);
   await fill(card, words.nameField, words.name);
   await press(card, words.review);
-  await button(card, words.makeGift).dblclick();
+  await activateTwice(button(card, words.makeGift));
   const link = await linkOn(story, card);
   await card.reload();
   assert.equal(await linkOn(story, card), link);
@@ -134,8 +165,18 @@ async function topUp({ words, officers: [first, second] }: Story, { account, wal
   await press(second, words.approve);
   await sign(second, words.approve);
   await shows(second, words.carriedOut);
-  await visit(wallet, '/');
+  await press(wallet, words.back);
   await wallet.locator('.wallet-balance').filter({ hasText: '€40.00' }).waitFor();
+}
+
+/** The till's camera sees the code only after the scanner's screen has been checked. */
+async function scan({ words }: Story, till: Device, code: Locator): Promise<void> {
+  const text = await readQr(code);
+  await checkIfNew(code.page());
+  await till.showToCamera('');
+  await press(till.page, words.scan);
+  await checkIfNew(till.page, till.page.locator('.scanner'));
+  await till.showToCamera(text);
 }
 
 /** The customer shows a payment code, and the till scans it for what is still due. */
@@ -143,12 +184,11 @@ async function payByCode(story: Story, till: Device, { wallet }: Customer, due: 
   const { words } = story;
   await follow(wallet, words.paymentCode);
   await press(wallet, words.showCode);
-  await till.showToCamera(await readQr(wallet.getByRole('img', { name: words.paymentCode })));
-  await press(till.page, words.scan);
+  await scan(story, till, wallet.getByRole('img', { name: words.paymentCode }));
   await shows(till.page, `${words.received} ${due}`);
   await shows(wallet, words.paid, due, words.shop);
   await check(story, wallet, 'paid');
-  await closeResult(wallet, words.done);
+  await press(wallet, words.done);
   await press(till.page, words.nextSale);
 }
 
@@ -157,11 +197,10 @@ async function redeem(story: Story, till: Device, shop: string, customer: Custom
   const { words } = story;
   const { account, card } = customer;
   await press(card, words.present);
-  await till.showToCamera(await readQr(card.getByRole('img', { name: words.code })));
   const shortCode = await card.getByTestId('short-code').innerText();
   await check(story, card, 'code');
   await fill(till.page, words.total, '12.80');
-  await press(till.page, words.scan);
+  await scan(story, till, card.getByRole('img', { name: words.code }));
   await shows(till.page, words.accepted, '−€5.00', '€7.80');
   await check(story, till.page, 'accepted');
   await shows(card, words.saved, words.shop);
@@ -174,7 +213,9 @@ async function redeem(story: Story, till: Device, shop: string, customer: Custom
   assert.deepEqual([paid, spend, await balanceOf(account, asset)], ['500', '1280', 0n]);
   assert.deepEqual([await balanceOf(shop), await balanceOf(account)], [780n, 3220n]);
 
-  await enterCode(till.page, shortCode, '9');
+  await fill(till.page, words.total, '9');
+  await enterText(till.page.locator('[name=code]'), shortCode);
+  await till.page.keyboard.press('Enter');
   await shows(till.page, words.refused, words.reused, sale);
   await check(story, till.page, 'reused');
   await press(till.page, words.newSale);
@@ -209,8 +250,10 @@ async function closeDay(story: Story, till: Page): Promise<void> {
 async function payStaff(story: Story, desk: Device, shop: string, [first, second]: [string, string]): Promise<void> {
   const { words } = story;
   const [owner, { page: colleague }] = await Promise.all([desk.newTab('treasury'), story.open('treasury')]);
-  await owner.getByRole('button', { name: words.borrowKey }).click();
-  await treasury.proposeSigner(owner, await treasury.createSignerKey(colleague, shop), words.name);
+  await activate(owner.getByRole('button', { name: words.borrowKey }));
+  const signerCode = await treasury.createSignerKey(colleague, shop);
+  await checkIfNew(colleague);
+  await treasury.proposeSigner(owner, signerCode, words.name);
   await treasury.sign(owner);
   await shows(owner, words.executed);
   await treasury.openTab(owner, new RegExp(words.signers));
@@ -219,6 +262,7 @@ async function payStaff(story: Story, desk: Device, shop: string, [first, second
   const balances = (): Promise<bigint[]> => Promise.all([shop, first, second].map((account) => balanceOf(account)));
   const rows = ['Order id,Account,Amount,Purpose', `001,${first},12.00,Salary`, `002,${second},6.50,Salary`];
   await treasury.checkFile(owner, rows.join('\n'), 'payroll-1');
+  await check(story, owner, 'payroll-preview');
   await treasury.submitFile(owner);
   await treasury.sign(owner);
   await shows(colleague, words.oneSigned);
@@ -248,7 +292,10 @@ async function play(story: Story): Promise<void> {
   await fill(till.page, story.words.total, '20');
   await payByCode(story, till, friend, '€20.00');
   await voidSale(story, till.page, sale, friend);
-  assert.deepEqual([await balanceOf(friend.account, asset), await balanceOf(friend.account)], [1n, 2000n]);
+  // The till's node can be a block ahead of the node that the test reads.
+  await eventually(async () => {
+    assert.deepEqual([await balanceOf(friend.account, asset), await balanceOf(friend.account)], [1n, 2000n]);
+  });
   assert.equal((await api.get('/v1/vouchers/{asset}', { path: { asset } })).redeemed, '0');
   await closeDay(story, till.page);
   await Promise.all([till.page, friend.card, friend.wallet].map((page) => page.close()));
@@ -263,12 +310,12 @@ browserTest('a shop goes from sign-up to its payroll without a command line, in 
 
   // The Chinese shop's browsers lack WebCrypto Ed25519 and BarcodeDetector, and some use a listener with a path prefix.
   const stories = [
-    await enrolStaff(open, ENGLISH, network.publicUrl, {}),
+    await enrolStaff(open, ENGLISH, network.publicUrl, { keyboardOnly: true }),
     await enrolStaff(open, CHINESE, network.prefixedUrl, { legacyBrowser: true }),
   ];
   // Both must end before the browsers close, also if one fails.
   const outcomes = await Promise.allSettled(stories.map(play));
   const errors = outcomes.flatMap((outcome): unknown[] => (outcome.status === 'rejected' ? [outcome.reason] : []));
   if (errors.length > 0)
-    throw errors.length === 1 ? errors[0] : new AggregateError(errors, errors.map(String).join('\n'));
+    throw errors.length === 1 ? errors[0] : new AggregateError(errors, errors.map((each) => inspect(each)).join('\n'));
 });

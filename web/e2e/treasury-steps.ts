@@ -1,59 +1,59 @@
 // Steps on the treasury page, in either language.
 import type { Page } from 'playwright-core';
-import type { Holder } from './harness/index.ts';
+import { activate, chooseFile, enterText, type Holder } from './harness/index.ts';
 
 const pressInDialog = async (page: Page, name: RegExp): Promise<void> => {
-  await page.getByRole('dialog').getByRole('button', { name }).click();
+  await activate(page.getByRole('dialog').getByRole('button', { name }));
   await page.getByRole('dialog').waitFor({ state: 'detached' });
 };
 
 const SUBMIT = /^(Submit for approval|提交审批)$/;
 
 export const openTab = (page: Page, name: RegExp): Promise<void> =>
-  page.getByRole('navigation').getByRole('button', { name }).click();
+  activate(page.getByRole('navigation').getByRole('button', { name }));
 
 export async function signInWithKeyFile(page: Page, account: string, { keyFile }: Holder): Promise<void> {
-  await page.getByLabel(/^(Account|账号)$/).fill(account);
+  await enterText(page.getByLabel(/^(Account|账号)$/), account);
   await page.getByLabel(/^(Key file|密钥文件)$/).setInputFiles(keyFile);
   await page.getByRole('navigation').waitFor();
 }
 
 /** Creates a key for an account, and returns the code with which a signer adds it. */
 export async function createSignerKey(page: Page, account: string): Promise<string> {
-  await page.getByLabel(/^(Account|账号)$/).fill(account);
-  await page.getByRole('button', { name: /Create a key|创建密钥/ }).click();
+  await enterText(page.getByLabel(/^(Account|账号)$/), account);
+  await activate(page.getByRole('button', { name: /Create a key|创建密钥/ }));
   return page.getByLabel(/Your signer code|你的加入码/).inputValue();
 }
 
 /** Proposes a new signer, with two signatures needed. It ends at the request. */
 export async function proposeSigner(page: Page, code: string, name: string): Promise<void> {
   await openTab(page, /Signers|签署人/);
-  await page.getByLabel(/Code of a new signer|新签署人的加入码/).fill(code);
-  await page.getByLabel(/Name of the new signer|新签署人姓名/).fill(name);
-  await page.getByRole('button', { name: /^(Review|下一步)$/ }).click();
+  await enterText(page.getByLabel(/Code of a new signer|新签署人的加入码/), code);
+  await enterText(page.getByLabel(/Name of the new signer|新签署人姓名/), name);
+  await activate(page.getByRole('button', { name: /^(Review|下一步)$/ }));
   await pressInDialog(page, SUBMIT);
 }
 
 /** Chooses a file and has it checked. A pain.001 file needs no run. */
 export async function checkFile(page: Page, content: string, run?: string): Promise<void> {
   await openTab(page, /Files|批量付款/);
-  await page.getByRole('button', { name: /Upload a file|上传文件/ }).click();
+  await activate(page.getByRole('button', { name: /Upload a file|上传文件/ }));
   const file = { name: 'payroll', mimeType: 'text/plain', buffer: Buffer.from(content) };
-  await page.getByLabel(/^(Payment file|付款文件)$/).setInputFiles(file);
-  if (run !== undefined) await page.getByLabel(/^(Run|批次号)$/).fill(run);
-  await page.getByRole('button', { name: /Check the file|校验文件/ }).click();
+  await chooseFile(page.getByLabel(/^(Payment file|付款文件)$/), file);
+  if (run !== undefined) await enterText(page.getByLabel(/^(Run|批次号)$/), run);
+  await activate(page.getByRole('button', { name: /Check the file|校验文件/ }));
   await page.getByRole('table').waitFor();
 }
 
 /** Submits the checked file. It ends at the request. */
 export async function submitFile(page: Page): Promise<void> {
-  await page.getByRole('button', { name: SUBMIT }).click();
+  await activate(page.getByRole('button', { name: SUBMIT }));
   await pressInDialog(page, SUBMIT);
 }
 
 /** Opens the confirmation of the request or agreement on the screen, and returns its text. */
 export async function askToSign(page: Page): Promise<string> {
-  await page.getByRole('button', { name: /^(Sign|签署)$/ }).click();
+  await activate(page.getByRole('button', { name: /^(Sign|签署)$/ }));
   return page.getByRole('dialog').innerText();
 }
 

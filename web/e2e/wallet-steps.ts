@@ -1,16 +1,25 @@
 // Steps that the wallet's tests share.
 import type { Locator, Page } from 'playwright-core';
-import { checkScreen, type Holder, newAccount, newMerchant, newVoucher, transfer } from './harness/index.ts';
+import {
+  activate,
+  checkScreen,
+  enterText,
+  type Holder,
+  newAccount,
+  newMerchant,
+  newVoucher,
+  transfer,
+} from './harness/index.ts';
 
 export const see = (page: Page, text: string | RegExp): Promise<void> =>
   page.getByText(text).filter({ visible: true }).first().waitFor();
 
 export const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
-export const press = (page: Page, name: string): Promise<void> => button(page, name).click();
+export const press = (page: Page, name: string): Promise<void> => activate(button(page, name));
 export const follow = (page: Page, name: string | RegExp): Promise<void> =>
   page.getByRole('link', { name }).first().click();
 export const fill = (page: Page, label: string, text: string): Promise<void> =>
-  page.getByLabel(label, { exact: true }).fill(text);
+  enterText(page.getByLabel(label, { exact: true }), text);
 
 /** Changes the fragment, as a link in the same tab does. */
 export const visit = (page: Page, fragment: string): Promise<void> =>

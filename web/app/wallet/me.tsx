@@ -26,7 +26,7 @@ const t = defineMessages(
     nameHint: 'Shown in your gift links and your code for receiving. It is not put on the ledger.',
     hasLabel: 'This account has a name on the ledger, which is shown instead:',
     removeLabel: 'Remove that name',
-    removeLabelRule: 'The ledger’s history keeps it. A shop loses its public name, and this wallet cannot set it again.',
+    removeLabelRule: 'The ledger’s history keeps it. A shop loses its public name, and you cannot set it again here.',
     backup: 'Backup',
     backedUp: 'Done',
     notBackedUp: 'Not yet',

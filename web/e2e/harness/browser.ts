@@ -5,6 +5,8 @@ import { after, test } from 'node:test';
 import { toHex } from '@syndic/sdk';
 import { type Browser, type BrowserContext, chromium, type Page } from 'playwright-core';
 import encodeQR from 'qr';
+import { removeMouse } from './actions.ts';
+import { describeDevice, watch } from './diagnosis.ts';
 import {
   type CameraWindow,
   installAnswerLoss,
@@ -13,9 +15,9 @@ import {
   reportPolicyViolations,
 } from './in-browser.ts';
 import { network } from './network.ts';
-import { saveScreenshot } from './screen.ts';
+import { joinTour, saveScreenshot, type Tour } from './screen.ts';
+import { SCREENSHOTS, STEP_TIMEOUT } from './settings.ts';
 
-const STEP_TIMEOUT = Number(process.env.SYNDIC_TIMEOUT ?? 60_000);
 const TEST_TIMEOUT = 600_000;
 
 export interface OpenOptions {
@@ -24,6 +26,10 @@ export interface OpenOptions {
   legacyBrowser?: boolean;
   dark?: boolean;
   desktop?: boolean;
+  /** The shared actions use the keyboard, and any use of a pointer fails the test. */
+  keyboardOnly?: boolean;
+  /** The shared actions check each screen that no device with the same tour has checked. */
+  tour?: Tour;
   listener?: 'public' | 'protected' | 'loopback';
   /** Uses the public listener that is under a path prefix. */
   prefix?: boolean;
@@ -68,10 +74,11 @@ after(async () => (await launching)?.close());
 /** Serves the pages from a directory, with the Content Security Policy that the node sends. */
 async function servePages(context: BrowserContext, directory: string): Promise<void> {
   const policy = (await fetch(`${network.loopbackUrl}/gift`)).headers.get('content-security-policy') ?? '';
-  const pattern = /^https?:\/\/[^/]+(?:\/ledger)?\/(|gift|wallet|cashier|merchant|console|treasury|pages\/[\w.-]+)(?:[?#].*)?$/;
+  const pattern =
+    /^https?:\/\/[^/]+(?:\/ledger)?\/(|gift|wallet|cashier|merchant|console|treasury|service-worker\.js|pages\/[\w.-]+)(?:[?#].*)?$/;
   await context.route(pattern, async (route) => {
     const name = pattern.exec(route.request().url())?.[1] || 'explorer';
-    const path = join(directory, name.startsWith('pages/') ? name : `${name}.html`);
+    const path = join(directory, name.includes('.') ? name : `${name}.html`);
     const contentType = name.endsWith('.js') ? 'text/javascript' : undefined;
     if (!existsSync(path)) return route.fulfill({ status: 404 });
     await route.fulfill({ path, contentType, headers: { 'content-security-policy': policy } });
@@ -87,26 +94,13 @@ function storedItems(url: URL, { identity, localStorage }: OpenOptions): { name:
   return Object.entries({ ...key, ...localStorage }).map(([name, value]) => ({ name, value }));
 }
 
-function watch(context: BrowserContext, faults: string[]): void {
-  context.on('weberror', (event) => faults.push(`page error: ${event.error().stack ?? event.error().message}`));
-  context.on('console', (message) => {
-    // Chromium logs every failed request, such as a 404 that the page expects.
-    const isFault = message.type() === 'error' && !message.text().startsWith('Failed to load resource');
-    if (isFault) faults.push(`console error: ${message.text()}`);
-  });
-  context.on('request', (request) => {
-    if (request.serviceWorker() || request.isNavigationRequest()) return;
-    const isForeign = new URL(request.url()).origin !== new URL(request.frame().url()).origin;
-    if (isForeign) faults.push(`request to another origin: ${request.url()}`);
-  });
-}
-
 async function newContext(url: URL, options: OpenOptions): Promise<BrowserContext> {
+  const localStorage = storedItems(url, options);
   const context = await (
     await browser()
   ).newContext({
     viewport: options.desktop ? { width: 1280, height: 800 } : { width: 390, height: 844 },
-    deviceScaleFactor: process.env.SYNDIC_SCREENSHOTS && !options.desktop ? 1.5 : 1,
+    deviceScaleFactor: SCREENSHOTS && !options.desktop ? 1.5 : 1,
     hasTouch: !options.desktop,
     locale: options.language === 'zh' ? 'zh-CN' : 'en-GB',
     timezoneId: options.language === 'zh' ? 'Asia/Shanghai' : 'Europe/Dublin',
@@ -116,11 +110,14 @@ async function newContext(url: URL, options: OpenOptions): Promise<BrowserContex
     ignoreHTTPSErrors: true,
     serviceWorkers: options.serviceWorker ? 'allow' : 'block',
     permissions: ['clipboard-read', 'clipboard-write', ...(process.env.SYNDIC_PAGES ? ['local-network-access'] : [])],
-    storageState: { cookies: [], origins: [{ origin: url.origin, localStorage: storedItems(url, options) }] },
+    // Playwright opens an extra page for each origin of a state, even if it stores nothing.
+    storageState: { cookies: [], origins: localStorage.length > 0 ? [{ origin: url.origin, localStorage }] : [] },
   });
   context.setDefaultTimeout(STEP_TIMEOUT);
   await context.addInitScript(reportPolicyViolations);
   await context.addInitScript(installCamera);
+  if (options.keyboardOnly) await removeMouse(context);
+  if (options.tour) joinTour(context, options.tour);
   if (options.legacyBrowser) await context.addInitScript(removeModernFeatures);
   if (options.initScript) await context.addInitScript(options.initScript);
   if (process.env.SYNDIC_PAGES) await servePages(context, process.env.SYNDIC_PAGES);
@@ -180,12 +177,11 @@ export function browserTest(name: string, body: (tools: { open: Open }) => Promi
     };
     try {
       await body({ open: (address, options = {}) => openDevice(address, options, started) });
-      assert.deepEqual(faults, []);
+      assert.ok(faults.length === 0, `all steps passed, but the pages had ${faults.length} faults`);
     } catch (error) {
-      for (const fault of faults) report.diagnostic(fault);
+      for (const fault of new Set(faults)) report.diagnostic(fault);
+      for (const line of (await Promise.all(contexts.map(describeDevice))).flat()) report.diagnostic(line);
       for (const [index, page] of contexts.flatMap((context) => context.pages()).entries()) {
-        const text = await page.innerText('body', { timeout: 5000 }).catch(() => '');
-        report.diagnostic(`${page.url()} shows: ${text.replace(/\s*\n\s*/g, ' | ').slice(0, 1500)}`);
         await saveScreenshot(page, `failed-${name.replace(/\W+/g, '-').slice(0, 40)}-${index}`).catch(() => undefined);
       }
       throw error;

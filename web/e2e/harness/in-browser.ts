@@ -73,3 +73,31 @@ export function horizontalOverflow(width: number): number {
   );
   return Math.max(0, document.documentElement.scrollWidth - width, ...dialogs);
 }
+
+export function reportPointerUse(): void {
+  addEventListener('pointerdown', () => console.error('a pointer was used on a device that has only a keyboard'), true);
+}
+
+/** Focuses a control if it is in the tab order. Otherwise returns the control and the reason. */
+export function focusAsTabWould(control: HTMLElement | SVGElement): string | undefined {
+  const because = (reason: string): string => `${control.outerHTML.slice(0, 200)}: ${reason}`;
+  if (control.tabIndex < 0) return because('it is not in the tab order');
+  if (control.matches(':disabled, [aria-disabled=true]')) return because('it is disabled');
+  control.focus();
+  return document.activeElement === control ? undefined : because('it is hidden, inert or behind a dialog');
+}
+
+/** The text of open dialogs comes first. */
+export function visibleText(): string {
+  const dialogs = [...document.querySelectorAll<HTMLElement>('dialog[open]')];
+  return [...dialogs.map(({ innerText }) => `[dialog: ${innerText}]`), document.body.innerText].join('\n');
+}
+
+/** Tells screens apart by their page, route and headings. Numbers and ids do not count. */
+export function screenIdentity(): string {
+  const root = document.querySelector('dialog[open]') ?? document;
+  const headings = [...root.querySelectorAll('h1, h2')].map(({ textContent }) => textContent);
+  const [section = ''] = /^#\/[a-z-]+/.exec(location.hash) ?? [];
+  const place = [location.pathname.split('/').pop(), section, root === document ? '' : 'dialog'];
+  return [...place, ...headings].join(' ').replace(/\S*\d\S*/g, '');
+}

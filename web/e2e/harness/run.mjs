@@ -3,7 +3,7 @@ import { build } from 'esbuild';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
-import { mkdtemp, readdir, rm } from 'node:fs/promises';
+import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, join, resolve } from 'node:path';
 import { openCashAccount, startNetwork } from './start-network.mjs';
@@ -32,6 +32,14 @@ async function runNode(parameters, environment = {}) {
   children.push(child);
   const [code] = await once(child, 'exit');
   return code ?? 1;
+}
+
+/** The network's directory is removed, so its logs cannot be read afterwards. */
+async function printNodeWarnings() {
+  for (const log of (await readdir(directory)).map((name) => join(directory, name, 'node.log')).filter(existsSync)) {
+    const lines = (await readFile(log, 'utf8')).split('\n').filter((line) => /\b(warn|error|panicked)\b/i.test(line));
+    if (lines.length > 0) console.error(`The last warnings in ${log}:\n${lines.slice(-10).join('\n')}`);
+  }
 }
 
 /** Node.js 20 cannot run TypeScript, so each test file is bundled first. */
@@ -73,6 +81,7 @@ try {
     await openCashAccount(network);
     await runTests(others);
   }
+  if (process.exitCode) await printNodeWarnings();
 } finally {
   await cleanUp();
 }

@@ -51,7 +51,7 @@ export async function startNetwork(programs, directory, children) {
   const peers = INSTITUTIONS.map((code, index) => `${code}=${addresses[index]}`);
   const configOf = (code) => join(directory, code, 'node.toml');
 
-  for (const [index, code] of INSTITUTIONS.entries()) {
+  const initialising = INSTITUTIONS.map(async (code, index) => {
     await mkdir(join(directory, code));
     const keyFile = join(directory, code, 'operator.key');
     await run('syndic', 'keys', 'new', '--unprotected', '--out', keyFile);
@@ -84,7 +84,8 @@ export async function startNetwork(programs, directory, children) {
     if (listener) await appendFile(configOf(code), '\npublic_rate_limit = 0\n');
     const other = `${INSTITUTIONS[1 - index]}=${publicUrls[1 - index]}`;
     if (listener) await appendFile(configOf(code), `member_urls = "${other}"\n`);
-  }
+  });
+  await Promise.all(initialising);
   await writeFile(join(directory, 'genesis.toml'), GENESIS);
   const founders = INSTITUTIONS.flatMap((code) => ['--founder', `${code}/institution.json`]);
   await run('syndic', 'genesis', 'new', 'genesis.toml', '--out', 'genesis.json', ...founders);
