@@ -42,7 +42,8 @@ interface Claim {
 
 async function earlierClaim({ client }: Staff, state: Claim['state'], id: string | undefined): Promise<Claim> {
   if (id === undefined) return { state };
-  const found = await client.find('/v1/transactions/{id}', { path: { id } }).catch(() => undefined);
+  const path = { transaction: id };
+  const found = await client.find('/v1/transactions/{transaction}', { path }).catch(() => undefined);
   return { state, by: found?.content?.signers[0], time: found?.time };
 }
 
