@@ -66,7 +66,7 @@ export const PLACES = new Map<string, Place>([
   ['run', { Screen: Run, menu: 'objects' }],
   ['approval', { Screen: Approval, menu: 'objects' }],
   ['bundle', { Screen: Bundle, menu: 'objects' }],
-  ['distribution', { Screen: Distribution, menu: 'assets', isPublic: true }],
+  ['distribution', { Screen: Distribution, menu: 'assets' }],
   ['assets', { Screen: Assets, menu: 'assets', isPublic: true }],
   ['asset', { Screen: Asset, menu: 'assets', isPublic: true }],
   ['vouchers', { Screen: Vouchers, menu: 'vouchers', isPublic: true }],

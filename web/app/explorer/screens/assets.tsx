@@ -241,7 +241,9 @@ export function Asset({ argument }: { argument: string }): VNode {
               />
             </Panel>
             {voucher !== undefined && <VoucherTerms voucher={voucher} />}
-            {asset.policy?.terms.is_security === true && <DistributionPanel asset={asset.asset} />}
+            {session.credential !== undefined && asset.policy?.terms.is_security === true && (
+              <DistributionPanel asset={asset.asset} />
+            )}
             {session.credential !== undefined && <Holders asset={asset} />}
           </>
         )}

@@ -77,12 +77,12 @@ function Terms({ distribution }: { distribution: Api['Distribution'] }): VNode {
 
 /** `isAlone`: the panel is on the distribution's own screen, which also shows its funding. */
 export function DistributionPanel({ asset, isAlone = false }: { asset: string; isAlone?: boolean }): VNode {
-  const { client, credential, status } = useSession();
+  const { client, status } = useSession();
   const found = useLive<{ distribution?: Api['Distribution']; funding?: Api['Funding'] }>(
     async () => {
       const query = { asset };
       const distribution = await client.find('/v1/distributions', { query });
-      if (distribution === undefined || !isAlone || credential === undefined) return { distribution };
+      if (distribution === undefined || !isAlone) return { distribution };
       const funding = await client.get('/v1/distributions/funding', { query }).catch((error: unknown) => {
         if (isDenied(error)) return undefined;
         throw error;
