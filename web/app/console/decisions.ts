@@ -103,7 +103,7 @@ async function opening(staff: Staff, request: BankRequest): Promise<sdk.Instruct
   if (!isNew) return [];
   // A gift claim may have opened the customer's account in the meantime.
   const existing = await staff.client.find('/v1/accounts/{account}', { path: { account } });
-  if (existing && !existing.keys.some((each) => each.key === key)) throw new UserError(t.taken);
+  if (existing?.keys.some((each) => each.key !== key)) throw new UserError(t.taken);
   return existing ? [] : [{ type: 'AccountOpen', account, keys: sdk.singleKey(key), label }];
 }
 
