@@ -18,6 +18,8 @@ const t = defineMessages(
       `The gateway could not deliver ${amounts}. Find each owner below, and ask the gateway’s operator to release it.`,
     parked: 'In suspense',
     released: 'Released',
+    returnPending: 'Return pending',
+    returnFailed: 'Return failed',
     bundles: 'Bundles that await an answer',
     expires: (time: string) => `Expires ${time}`,
     returned: 'Returned in the last 7 days',
@@ -32,6 +34,8 @@ const t = defineMessages(
     holds: (amounts) => `网关有 ${amounts} 未能入账。请根据下方明细查明归属，并联系网关运维人员销账。`,
     parked: '挂账中',
     released: '已销账',
+    returnPending: '退回处理中',
+    returnFailed: '退回失败',
     bundles: '等待应答的跨行批次',
     expires: (time) => `${time} 过期`,
     returned: '近 7 天退回的付款',
@@ -134,6 +138,13 @@ function reasonOf({ status, reason, reason_code: code }: Api['TrackedPayment']):
   return [code, reason].filter(Boolean).join(' ');
 }
 
+/** Marks a listed payment whose amount has not reached its payer. */
+function Undelivered({ status }: { status: string }) {
+  if (status === 'in-suspense') return <Badge tone="danger">{t.parked}</Badge>;
+  if (status === 'return-failed') return <Badge tone="danger">{t.returnFailed}</Badge>;
+  return status === 'return-pending' ? <Badge>{t.returnPending}</Badge> : null;
+}
+
 function Payments({ title, path }: { title: string; path: '/v1/returned-payments' | '/v1/refused-payments' }) {
   const { client, bank } = useStaff();
   const found = useLoad(
@@ -162,7 +173,8 @@ function Payments({ title, path }: { title: string; path: '/v1/returned-payments
                   value={<Money units={payment.returned ?? payment.amount} asset={payment.asset} />}
                   detail={
                     <>
-                      {dateTime(payment.changed ?? payment.time)} <Text>{reasonOf(payment)}</Text>
+                      <Undelivered status={payment.status} /> {dateTime(payment.changed ?? payment.time)}{' '}
+                      <Text>{reasonOf(payment)}</Text>
                     </>
                   }
                 />

@@ -50,7 +50,7 @@ const TONES: [Tone, string[]][] = [
   ['success', ['active', 'paid', 'captured', 'performed', 'executed', 'accepted', 'completed']],
   ['info', ['open', 'draft', 'pending', 'approved', 'awaiting-approval', 'scheduled', 'running', 'committed']],
   ['warning', ['paused', 'blocked', 'dormant', 'expired', 'lapsed']],
-  ['danger', ['rejected', 'refused']],
+  ['danger', ['rejected', 'refused', 'in-suspense']],
 ];
 
 export function StatusBadge({ status }: { status: string }): VNode {

@@ -9,6 +9,7 @@ import { isLimit } from '../../shared/sentences/parts.ts';
 import { Text } from '../../shared/ui/index.ts';
 import { useLive } from '../data/live.ts';
 import { partiesAndReference, runRoute } from '../data/objects.ts';
+import { withOutboundStatus } from '../data/outbound.ts';
 import { firstItems } from '../data/pages.ts';
 import { o } from '../object-words.ts';
 import { Answer, Details, Panel, Screen } from '../parts/layout.tsx';
@@ -30,6 +31,7 @@ const t = defineMessages(
     lines: 'Lines',
     paid: 'Paid orders of the run',
     refused: 'Refused attempts in the run',
+    unsettled: 'Payments to other banks that are pending or returned',
   },
   {
     allOrNothing: '全部成功才付款',
@@ -40,6 +42,7 @@ const t = defineMessages(
     lines: '付款明细',
     paid: '本批次已支付的款项',
     refused: '本批次被拒的付款',
+    unsettled: '已扣款，但跨行未结算或已退回',
   },
 );
 
@@ -48,20 +51,49 @@ interface RunProps {
   run: string;
 }
 
+/** An item, with its status if it is a payment to another bank. */
+type Tracked<Item> = [Item, string | undefined];
+
+function Debits({ items }: { items: Tracked<Api['Booking']>[] }): VNode {
+  const paid = items.filter(([, status = 'paid']) => status === 'paid');
+  const others = items.filter(([, status = 'paid']) => status !== 'paid');
+  return (
+    <>
+      <PaymentTable items={paid.map(([booking]) => booking)} />
+      {others.length > 0 && <h3>{t.unsettled}</h3>}
+      {others.length > 0 && (
+        <Table
+          label={t.unsettled}
+          items={others}
+          empty={o.none}
+          columns={[
+            { head: w.transaction, cell: ([{ payment }]) => <TransactionLink id={payment} /> },
+            { head: o.payee, cell: ([{ counterparty: to }]) => to !== undefined && <AccountLink account={to} /> },
+            { head: w.reference, cell: ([booking]) => referencesOf(booking) },
+            { head: w.status, cell: ([, status = '']) => <StatusBadge status={status} /> },
+            { head: w.amount, isNumber: true, cell: ([{ amount, asset }]) => <Amount units={amount} asset={asset} /> },
+          ]}
+        />
+      )}
+    </>
+  );
+}
+
 function RunOrders({ payer, run }: RunProps): VNode {
   const { client } = useSession();
   const query = { account: payer, run, limit: 50 };
   return (
     <>
-      <PagedList<Api['Booking']>
+      <PagedList<Tracked<Api['Booking']>>
         title={t.paid}
         load={async (after) => {
           const { bookings, next } = await client.get('/v1/bookings', { query: { ...query, after } });
           // Another account's run can have the same name.
-          return [bookings.filter(({ direction, kind }) => direction === 'debit' && kind !== 'direct-debit'), next];
+          const debits = bookings.filter(({ direction, kind }) => direction === 'debit' && kind !== 'direct-debit');
+          return [await withOutboundStatus(client, payer, debits, (each) => [each.payment, each.counterparty]), next];
         }}
       >
-        {(items) => <PaymentTable items={items} />}
+        {(items) => <Debits items={items} />}
       </PagedList>
       <PagedList<Api['TrackedPayment']>
         title={t.refused}
@@ -88,10 +120,12 @@ function RunOrders({ payer, run }: RunProps): VNode {
   );
 }
 
-function lineStatus({ status, failure, payment }: Api['StoredLine']): VNode {
+type Line = Api['StoredLine'] & { outbound: string | undefined };
+
+function lineStatus({ status, outbound, failure, payment }: Line): VNode {
   return (
     <>
-      <StatusBadge status={status} /> {payment !== undefined && <TransactionLink id={payment} />}
+      <StatusBadge status={outbound ?? status} /> {payment !== undefined && <TransactionLink id={payment} />}
       {failure !== undefined && <div class="small">{refusalText({ code: failure.code, message: '' })}</div>}
     </>
   );
@@ -100,11 +134,15 @@ function lineStatus({ status, failure, payment }: Api['StoredLine']): VNode {
 function StoredLines({ payer, payout }: { payer: string; payout: string }): VNode {
   const { client } = useSession();
   return (
-    <PagedList<Api['StoredLine']>
+    <PagedList<Line>
       title={t.lines}
       load={async (after) => {
         const { lines, next } = await client.get('/v1/stored-files/lines', { query: { payer, payout, after } });
-        return [lines, next];
+        const tracked = await withOutboundStatus(client, payer, lines, ({ status, payment, line }) => [
+          status === 'paid' ? payment : undefined,
+          line.payee,
+        ]);
+        return [tracked.map(([line, outbound]) => ({ ...line, outbound })), next];
       }}
     >
       {(items) => (

@@ -3,24 +3,61 @@ import type { Api } from '@syndic/sdk';
 import { isAt, otherBanks } from '../../shared/other-banks.ts';
 import type { Session } from '../session.ts';
 
-/** How many deliveries one round asks about, to stay within the public listener's rate limit. */
-const DELIVERIES_AT_ONCE = 100;
+/** How many requests about deliveries one round makes, to stay within the public listener's rate limit. */
+const REQUESTS_AT_ONCE = 100;
 
 export interface Outcome {
   line: Api['PayoutLine'];
   payment?: string | undefined;
-  state: 'pending' | 'paid' | 'paid-before' | 'in-transit' | 'returned' | 'partly-returned' | 'refused' | 'not-run';
+  state:
+    | 'pending'
+    | 'paid'
+    | 'paid-before'
+    | 'in-transit'
+    | 'in-suspense'
+    | 'returned'
+    | 'partly-returned'
+    | 'refused'
+    | 'not-run';
   /** The code of a refusal. */
   failure?: string | undefined;
   /** The payee's or its bank's reason for a return. */
   reason?: string | undefined;
 }
 
-/** The deliveries that have ended, by payment. */
-export type Deliveries = Map<string, Api['OutboundPayment']>;
+interface Delivery {
+  isReturned: boolean;
+  reason?: string | undefined;
+}
+
+/** The deliveries to other banks that have ended, by order id. */
+export type Deliveries = Map<string, Delivery>;
 
 export const isException = ({ state }: Outcome): boolean =>
-  state === 'refused' || state === 'not-run' || state === 'returned' || state === 'partly-returned';
+  ['refused', 'not-run', 'returned', 'partly-returned', 'in-suspense'].includes(state);
+
+/** Whether an earlier payment has used the line's order key. That payment can be pending or returned too. */
+const isRepeat = ({ failure }: Api['StoredLine']): boolean => failure?.code === 'order_repeated';
+
+function stateOf({ status, returned, amount }: Api['TrackedPayment']): Outcome['state'] {
+  if (status !== 'returned') return 'in-suspense';
+  return BigInt(returned ?? 0) < BigInt(amount) ? 'partly-returned' : 'returned';
+}
+
+/** How the payment of a line to another bank ended, or undefined while it is pending. */
+async function deliveryOf(session: Session, run: string, each: Api['StoredLine']): Promise<Delivery | undefined> {
+  const { client, account: payer } = session;
+  let { payment } = each;
+  if (isRepeat(each)) {
+    const order = await client.get('/v1/orders', { query: { payer, run, id: each.line.order } });
+    payment = order.transaction === undefined ? undefined : `${order.transaction}:${order.instruction ?? 0}`;
+  }
+  const found = payment ? await client.find('/v1/outbound/{payment}', { path: { payment } }) : undefined;
+  // The earlier payment of a repeat may have stayed within the bank, or be older than the gateway's records.
+  if (!found) return isRepeat(each) ? { isReturned: false } : undefined;
+  if (found.state !== 'settled' && found.state !== 'returned') return undefined;
+  return { isReturned: found.state === 'returned', reason: found.reason_code };
+}
 
 async function returnsOf({ client, account }: Session, run: string) {
   const returns = new Map<string | undefined, Api['TrackedPayment']>();
@@ -31,7 +68,9 @@ async function returnsOf({ client, account }: Session, run: string) {
       query: { account, run, after },
     });
     for (const each of page.payments) {
-      if (each.originator === account && each.status === 'returned') returns.set(each.order, each);
+      if (each.originator === account && ['returned', 'in-suspense'].includes(each.status)) {
+        returns.set(each.order, each);
+      }
     }
     isComplete &&= page.missing_through === undefined;
     after = page.next;
@@ -46,27 +85,26 @@ export async function follow(
   deliveries: Deliveries,
 ): Promise<{ outcomes: Outcome[]; isComplete: boolean }> {
   const { client, account } = session;
-  const paid = lines.filter(({ status }) => status === 'paid');
-  const payees = paid.map(({ line }) => line.payee);
+  const debited = lines.filter((each) => each.status === 'paid' || isRepeat(each));
+  const payees = debited.map(({ line }) => line.payee);
   const banks = await otherBanks(client, account, payees);
-  const open = paid.flatMap(({ line, payment }) =>
-    payment && isAt(banks, line.payee) && !deliveries.has(payment) ? payment : [],
-  );
-  for (const payment of open.slice(0, DELIVERIES_AT_ONCE)) {
-    const found = await client.find('/v1/outbound/{payment}', { path: { payment } });
-    if (found?.state === 'settled' || found?.state === 'returned') deliveries.set(payment, found);
+  let requests = 0;
+  for (const each of debited.filter(({ line }) => isAt(banks, line.payee) && !deliveries.has(line.order))) {
+    requests += isRepeat(each) ? 2 : 1;
+    if (requests > REQUESTS_AT_ONCE) break;
+    const delivery = await deliveryOf(session, file.header.run, each);
+    if (delivery) deliveries.set(each.line.order, delivery);
   }
-  const tracked = paid.length > 0 ? await returnsOf(session, file.header.run) : undefined;
-  const outcomes = lines.map(({ line, status, payment, failure }): Outcome => {
-    if (failure?.code === 'order_repeated') return { line, state: 'paid-before' };
-    if (status !== 'paid') return { line, state: status, failure: failure?.code };
-    const [returned, delivery] = [tracked?.returns.get(line.order), deliveries.get(payment ?? '')];
-    if (delivery?.state === 'returned') return { line, payment, state: 'returned', reason: delivery.reason_code };
-    if (returned) {
-      const state = BigInt(returned.returned ?? 0) < BigInt(line.amount) ? 'partly-returned' : 'returned';
-      return { line, payment, state, reason: returned.reason || returned.reason_code };
-    }
-    return { line, payment, state: isAt(banks, line.payee) && !delivery ? 'in-transit' : 'paid' };
+  const tracked = debited.length > 0 ? await returnsOf(session, file.header.run) : undefined;
+  const outcomes = lines.map((each): Outcome => {
+    const { line, status, failure } = each;
+    if (status !== 'paid' && !isRepeat(each)) return { line, state: status, failure: failure?.code };
+    const payment = isRepeat(each) ? undefined : each.payment;
+    const [returned, delivery] = [tracked?.returns.get(line.order), deliveries.get(line.order)];
+    if (returned) return { line, payment, state: stateOf(returned), reason: returned.reason || returned.reason_code };
+    if (delivery?.isReturned) return { line, payment, state: 'returned', reason: delivery.reason };
+    if (isAt(banks, line.payee) && !delivery) return { line, payment, state: 'in-transit' };
+    return { line, payment, state: isRepeat(each) ? 'paid-before' : 'paid' };
   });
   return { outcomes, isComplete: tracked?.isComplete ?? true };
 }
