@@ -14753,13 +14753,13 @@ func decodeRestrictedKeyLimit(d *decoder) (v RestrictedKeyLimit) {
 }
 
 func (v RestrictedKeyPermission) encode(e *encoder) {
-	e.fail(checkTag("RestrictedKeyPermission", v, 0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13))
+	e.fail(checkTag("RestrictedKeyPermission", v, 0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16))
 	putUint(v, e)
 }
 
 func decodeRestrictedKeyPermission(d *decoder) (v RestrictedKeyPermission) {
 	v = getUint[RestrictedKeyPermission](d)
-	d.fail(checkTag("RestrictedKeyPermission", v, 0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13))
+	d.fail(checkTag("RestrictedKeyPermission", v, 0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16))
 	return v
 }
 
@@ -14825,6 +14825,32 @@ func decodeRestrictedKeyRefusalUnknown(d *decoder) (v RestrictedKeyRefusalUnknow
 func (RestrictedKeyRefusalUnknown) isRestrictedKeyRefusal() {
 }
 
+func (v RestrictedKeyRefusalCodeUsed) encode(e *encoder) {
+	putUint[uint32](5, e)
+}
+
+func decodeRestrictedKeyRefusalCodeUsed(d *decoder) (v RestrictedKeyRefusalCodeUsed) {
+	return v
+}
+
+func (RestrictedKeyRefusalCodeUsed) isRestrictedKeyRefusal() {
+}
+
+func (v RestrictedKeyRefusalCodeLimit) encode(e *encoder) {
+	putUint[uint32](6, e)
+	put(e, "Asset", v.Asset, putAsset)
+	put(e, "Limit", v.Limit, Amount.encode)
+}
+
+func decodeRestrictedKeyRefusalCodeLimit(d *decoder) (v RestrictedKeyRefusalCodeLimit) {
+	v.Asset = getAsset(d)
+	v.Limit = decodeAmount(d)
+	return v
+}
+
+func (RestrictedKeyRefusalCodeLimit) isRestrictedKeyRefusal() {
+}
+
 func decodeRestrictedKeyRefusal(d *decoder) RestrictedKeyRefusal {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -14838,6 +14864,10 @@ func decodeRestrictedKeyRefusal(d *decoder) RestrictedKeyRefusal {
 		return decodeRestrictedKeyRefusalMalformed(d)
 	case 4:
 		return decodeRestrictedKeyRefusalUnknown(d)
+	case 5:
+		return decodeRestrictedKeyRefusalCodeUsed(d)
+	case 6:
+		return decodeRestrictedKeyRefusalCodeLimit(d)
 	default:
 		d.fail(checkTag("RestrictedKeyRefusal", tag))
 		return nil

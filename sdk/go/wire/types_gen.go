@@ -6873,11 +6873,18 @@ const (
 	RestrictedKeyPermissionCampaign RestrictedKeyPermission = 12
 	// For a settlement account: sending, accepting and rejecting interbank bundles. From protocol 4.
 	RestrictedKeyPermissionInterbank RestrictedKeyPermission = 13
+	// A payment code: one transfer within the key's only limit. From protocol 4.
+	RestrictedKeyPermissionPayOnce RestrictedKeyPermission = 14
+	// For an institution's staff: opening and freezing accounts, and signing up shops. From protocol 4.
+	RestrictedKeyPermissionTeller RestrictedKeyPermission = 15
+	// For staff: approving requests together with a second officer. From protocol 4.
+	RestrictedKeyPermissionOfficer RestrictedKeyPermission = 16
 )
 
 // RestrictedKeyRefusal: Why a restricted key can't be used, granted or revoked. It is one of
 // [RestrictedKeyRefusalNotPermitted], [RestrictedKeyRefusalExpired], [RestrictedKeyRefusalDailyLimit],
-// [RestrictedKeyRefusalMalformed], [RestrictedKeyRefusalUnknown].
+// [RestrictedKeyRefusalMalformed], [RestrictedKeyRefusalUnknown], [RestrictedKeyRefusalCodeUsed],
+// [RestrictedKeyRefusalCodeLimit].
 type RestrictedKeyRefusal interface {
 	Value
 	isRestrictedKeyRefusal()
@@ -6904,6 +6911,17 @@ type RestrictedKeyRefusalMalformed struct{}
 
 // RestrictedKeyRefusalUnknown: The owner has no such key.
 type RestrictedKeyRefusalUnknown struct{}
+
+// RestrictedKeyRefusalCodeUsed: The payment code has paid.
+type RestrictedKeyRefusalCodeUsed struct{}
+
+// RestrictedKeyRefusalCodeLimit: The transfer exceeds the payment code's limit, or is in another asset.
+type RestrictedKeyRefusalCodeLimit struct {
+	// The asset of the code.
+	Asset Asset
+	// The most that it pays.
+	Limit Amount
+}
 
 // RestrictedKeyState: A key that was granted.
 type RestrictedKeyState struct {

@@ -6331,6 +6331,21 @@ class RestrictedKeyRefusalUnknown:
     """The owner has no such key."""
 
 
+@dataclass(frozen=True)
+class RestrictedKeyRefusalCodeUsed:
+    """The payment code has paid."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class RestrictedKeyRefusalCodeLimit:
+    """The transfer exceeds the payment code's limit, or is in another asset."""
+
+    #: The asset of the code.
+    asset: str
+    #: The most that it pays.
+    limit: Amount
+
+
 #: Why a restricted key can't be used, granted or revoked.
 RestrictedKeyRefusal: TypeAlias = (
     RestrictedKeyRefusalNotPermitted
@@ -6338,6 +6353,8 @@ RestrictedKeyRefusal: TypeAlias = (
     | RestrictedKeyRefusalDailyLimit
     | RestrictedKeyRefusalMalformed
     | RestrictedKeyRefusalUnknown
+    | RestrictedKeyRefusalCodeUsed
+    | RestrictedKeyRefusalCodeLimit
 )
 RESTRICTED_KEY_REFUSAL: codec.Codec[RestrictedKeyRefusal] = codec.Union(
     "RestrictedKeyRefusal",
@@ -6347,6 +6364,8 @@ RESTRICTED_KEY_REFUSAL: codec.Codec[RestrictedKeyRefusal] = codec.Union(
         2: codec.Struct(RestrictedKeyRefusalDailyLimit, asset=codec.ASSET, left=AMOUNT, wanted=AMOUNT),
         3: codec.Struct(RestrictedKeyRefusalMalformed),
         4: codec.Struct(RestrictedKeyRefusalUnknown),
+        5: codec.Struct(RestrictedKeyRefusalCodeUsed),
+        6: codec.Struct(RestrictedKeyRefusalCodeLimit, asset=codec.ASSET, limit=AMOUNT),
     },
 )
 

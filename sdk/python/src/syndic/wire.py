@@ -1345,6 +1345,12 @@ class RestrictedKeyPermission(enum.Enum):
     CAMPAIGN = 12
     #: For a settlement account: sending, accepting and rejecting interbank bundles. From protocol 4.
     INTERBANK = 13
+    #: A payment code: one transfer within the key's only limit. From protocol 4.
+    PAY_ONCE = 14
+    #: For an institution's staff: opening and freezing accounts, and signing up shops. From protocol 4.
+    TELLER = 15
+    #: For staff: approving requests together with a second officer. From protocol 4.
+    OFFICER = 16
 
 
 RESTRICTED_KEY_PERMISSION: codec.Codec[RestrictedKeyPermission] = codec.Enum(RestrictedKeyPermission)

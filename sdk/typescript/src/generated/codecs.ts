@@ -2849,6 +2849,9 @@ export const RestrictedKeyPermission: c.Codec<t.RestrictedKeyPermission> = /* @_
     Record: 11,
     Campaign: 12,
     Interbank: 13,
+    PayOnce: 14,
+    Teller: 15,
+    Officer: 16,
   }),
 );
 
@@ -2859,6 +2862,8 @@ export const RestrictedKeyRefusal: c.Codec<t.RestrictedKeyRefusal> = /* @__PURE_
     DailyLimit: [2, c.struct({ asset: w.asset, left: Amount, wanted: Amount })],
     Malformed: [3],
     Unknown: [4],
+    CodeUsed: [5],
+    CodeLimit: [6, c.struct({ asset: w.asset, limit: Amount })],
   }),
 );
 

@@ -6180,7 +6180,13 @@ export type RestrictedKeyPermission =
   /** For an institution: creating and minting vouchers and points whose codes begin with the key's prefix. */
   | 'Campaign'
   /** For a settlement account: sending, accepting and rejecting interbank bundles. From protocol 4. */
-  | 'Interbank';
+  | 'Interbank'
+  /** A payment code: one transfer within the key's only limit. From protocol 4. */
+  | 'PayOnce'
+  /** For an institution's staff: opening and freezing accounts, and signing up shops. From protocol 4. */
+  | 'Teller'
+  /** For staff: approving requests together with a second officer. From protocol 4. */
+  | 'Officer';
 
 /** Why a restricted key can't be used, granted or revoked. */
 export type RestrictedKeyRefusal =
@@ -6204,7 +6210,17 @@ export type RestrictedKeyRefusal =
   /** The terms contradict themselves or the owner. */
   | { type: 'Malformed' }
   /** The owner has no such key. */
-  | { type: 'Unknown' };
+  | { type: 'Unknown' }
+  /** The payment code has paid. */
+  | { type: 'CodeUsed' }
+  /** The transfer exceeds the payment code's limit, or is in another asset. */
+  | {
+      type: 'CodeLimit';
+      /** The asset of the code. */
+      asset: string;
+      /** The most that it pays. */
+      limit: Amount;
+    };
 
 /** A key that was granted. */
 export interface RestrictedKeyState {

@@ -19020,7 +19020,13 @@ public final class Wire {
         /** For an institution: creating and minting vouchers and points whose codes begin with the key's prefix. */
         CAMPAIGN(12),
         /** For a settlement account: sending, accepting and rejecting interbank bundles. From protocol 4. */
-        INTERBANK(13);
+        INTERBANK(13),
+        /** A payment code: one transfer within the key's only limit. From protocol 4. */
+        PAY_ONCE(14),
+        /** For an institution's staff: opening and freezing accounts, and signing up shops. From protocol 4. */
+        TELLER(15),
+        /** For staff: approving requests together with a second officer. From protocol 4. */
+        OFFICER(16);
 
         public static final Codec<RestrictedKeyPermission> CODEC = Codec.of(RestrictedKeyPermission::read);
 
@@ -19041,6 +19047,9 @@ public final class Wire {
                 case 11 -> RECORD;
                 case 12 -> CAMPAIGN;
                 case 13 -> INTERBANK;
+                case 14 -> PAY_ONCE;
+                case 15 -> TELLER;
+                case 16 -> OFFICER;
                 default -> throw Decoder.unknownTag("RestrictedKeyPermission", tag);
             };
         }
@@ -19069,6 +19078,8 @@ public final class Wire {
                 case 2 -> new DailyLimit(AssetCode.CODEC.read(in), Amount.CODEC.read(in), Amount.CODEC.read(in));
                 case 3 -> new Malformed();
                 case 4 -> new Unknown();
+                case 5 -> new CodeUsed();
+                case 6 -> new CodeLimit(AssetCode.CODEC.read(in), Amount.CODEC.read(in));
                 default -> throw Decoder.unknownTag("RestrictedKeyRefusal", tag);
             };
         }
@@ -19130,6 +19141,34 @@ public final class Wire {
             @Override
             public void write(Encoder out) {
                 out.integer(4);
+            }
+        }
+
+        /** The payment code has paid. */
+        record CodeUsed() implements RestrictedKeyRefusal {
+            @Override
+            public void write(Encoder out) {
+                out.integer(5);
+            }
+        }
+
+        /**
+         * The transfer exceeds the payment code's limit, or is in another asset.
+         *
+         * @param asset The asset of the code.
+         * @param limit The most that it pays.
+         */
+        record CodeLimit(AssetCode asset, Amount limit) implements RestrictedKeyRefusal {
+            public CodeLimit {
+                asset = AssetCode.CODEC.check("asset", asset);
+                limit = Amount.CODEC.check("limit", limit);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(6);
+                AssetCode.CODEC.write(out, this.asset);
+                Amount.CODEC.write(out, this.limit);
             }
         }
     }
