@@ -1,0 +1,41 @@
+const FILES = ["wallet","pages/icon.svg","pages/wallet-3PWVZCGG.js","pages/wallet-7OZVW5T5.js","pages/wallet-AGSLISNJ.js","pages/wallet-EJ3GXGP6.js","pages/wallet-JCXG6FZM.js","pages/wallet-TMW6KCUW.js","pages/wallet-WEQX4WUM.js","pages/wallet.css","pages/wallet.js"];
+const VERSION = '4c9d635cb29f8d7ea1f576b8d9d45467544f352391507c20324cb9b5446c3173';
+// Lets the wallet open without a connection. The build puts `FILES` and `VERSION` in front of this text.
+// The network always comes first, and answers of the API are never cached.
+/* global FILES, VERSION, self, caches, fetch, setTimeout */
+
+/** Listeners under different path prefixes share an origin, and with it the caches. */
+const FAMILY = `syndic ${self.location.pathname} `;
+const CACHE = FAMILY + VERSION;
+/** A connection can be too weak to fail. */
+const PATIENCE_MILLISECONDS = 4000;
+const paths = new Set(FILES.map((file) => new URL(file, self.location.href).pathname));
+
+async function install() {
+  await (await caches.open(CACHE)).addAll(FILES);
+  await self.skipWaiting();
+}
+
+async function activate() {
+  const stale = (await caches.keys()).filter((name) => name.startsWith(FAMILY) && name !== CACHE);
+  await Promise.all(stale.map((name) => caches.delete(name)));
+  await self.clients.claim();
+}
+
+async function answer(request) {
+  const fresh = fetch(request);
+  const late = new Promise((resolve) => setTimeout(resolve, PATIENCE_MILLISECONDS));
+  const response = await Promise.race([fresh, late]).catch(() => undefined);
+  // A proxy that cannot reach the node answers 502 or 504.
+  if (response && response.status < 500) return response;
+  return (await caches.match(request, { cacheName: CACHE, ignoreSearch: true, ignoreVary: true })) ?? fresh;
+}
+
+self.addEventListener('install', (event) => event.waitUntil(install()));
+self.addEventListener('activate', (event) => event.waitUntil(activate()));
+self.addEventListener('fetch', (event) => {
+  const { origin, pathname } = new URL(event.request.url);
+  if (event.request.method === 'GET' && origin === self.location.origin && paths.has(pathname)) {
+    event.respondWith(answer(event.request));
+  }
+});
