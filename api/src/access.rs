@@ -19,7 +19,7 @@ mod log;
 mod oidc;
 mod rate_limit;
 mod redact;
-mod signed_read;
+pub(crate) mod signed_read;
 mod staff;
 mod tls;
 

@@ -13,11 +13,13 @@ use syndic_api_schema::access::{FullSignedRead, StaffRead};
 use syndic_api_schema::problem::ProblemKind;
 use syndic_node_core::context::NodeContext;
 use syndic_node_core::process::clock;
+use syndic_types::account::AccountId;
 use syndic_types::families::restricted_key::{Key, Permission};
 use syndic_types::hash::Digest;
 use syndic_types::instruction::Actor;
 use syndic_types::numbers::Timestamp;
 use syndic_types::scheme::FullSignature;
+use syndic_types::signature::PublicKey;
 use syndic_types::state::{StateKey, StateValue};
 use syndic_types::time_text::utc;
 
@@ -108,20 +110,29 @@ fn check_signature(
 /// Refuses a key that is neither one of the account's own nor a restricted one that may read. An unknown account gets the same answer.
 pub(super) fn check_key(shared: &NodeContext, read: &FullSignedRead) -> Result<(), Failure> {
     let (account, key) = (read.claim.account, read.signature.key().public());
-    if let Some(StateValue::Account(state)) = shared.store.state(&StateKey::Account(account))? {
-        if state.keys.keys.iter().any(|own| own.key == key) {
-            return Ok(());
-        }
-        let restricted = shared.store.state(&StateKey::RestrictedKey(Key { owner: Actor::Account(account), key }))?;
-        if let Some(StateValue::RestrictedKey(granted)) = restricted
-            && Some(granted.granted_by) == keys_digest(shared, Actor::Account(account))?
-            && clock::now() < granted.terms.until
-            && granted.terms.permissions.contains(&Permission::Read)
-        {
-            return Ok(());
-        }
+    if let Some(StateValue::Account(state)) = shared.store.state(&StateKey::Account(account))?
+        && (state.keys.keys.iter().any(|own| own.key == key) || is_granted(shared, account, key, Permission::Read)?)
+    {
+        return Ok(());
     }
     Err(unauthenticated(format!("the key may not read account {account}")))
+}
+
+/// Whether a key is a valid restricted key of the account with this permission.
+pub(crate) fn is_granted(
+    shared: &NodeContext,
+    account: AccountId,
+    key: PublicKey,
+    permission: Permission,
+) -> Result<bool, Failure> {
+    let owner = Actor::Account(account);
+    let Some(StateValue::RestrictedKey(granted)) = shared.store.state(&StateKey::RestrictedKey(Key { owner, key }))?
+    else {
+        return Ok(false);
+    };
+    Ok(Some(granted.granted_by) == keys_digest(shared, owner)?
+        && clock::now() < granted.terms.until
+        && granted.terms.permissions.contains(&permission))
 }
 
 fn keys_digest(shared: &NodeContext, actor: Actor) -> Result<Option<Digest>, Failure> {

@@ -1,6 +1,7 @@
 //! The check of returns and recalls at submission: the ledger keeps nothing about most payments, but this node's history does.
 
 use crate::access::caller::{Caller, forbidden};
+use crate::access::signed_read::is_granted;
 use crate::query::Api;
 use crate::query::bookings::{BookingReader, Posted};
 use crate::query::history::missing_history;
@@ -11,6 +12,7 @@ use syndic_api_schema::payment_record::Conversion;
 use syndic_types::account::AccountId;
 use syndic_types::families::payment_return::{Action, Instruction, Key, Original};
 use syndic_types::families::policy;
+use syndic_types::families::restricted_key::{self, Permission};
 use syndic_types::instruction::Instruction as AnyInstruction;
 use syndic_types::numbers::Amount;
 use syndic_types::payment_record::{Leg, Payment, PaymentKind, PaymentRecordId};
@@ -118,19 +120,25 @@ impl Api {
         for Instruction { original, action, .. } in returns_of(signed) {
             let signer = if *action == Action::Recall { original.payer } else { original.payee };
             // The answer confirms a guess about a payment. A credential's scope has the signer; a visitor must show the keys.
-            if caller.role.is_none() {
-                let is_signed =
-                    self.account_state(signer).is_ok_and(|state| state.keys.is_met_by(&signed.content.signers));
-                if !is_signed || signed.clone().verify(self.shared.chain).is_err() {
-                    return Err(forbidden(
-                        "the public listener accepts a return only with the account's own signatures",
-                    ));
-                }
+            if caller.role.is_none() && !self.may_return(signer, signed)? {
+                return Err(forbidden(
+                    "the public listener accepts a return only with the signatures of the account's own keys, or of a restricted key with `refund`",
+                ));
             }
             let refused = |failure: Failure| failure.with_instance(signed.content.id());
             self.check_return(original, *action, signer).map_err(refused)?;
         }
         Ok(())
+    }
+
+    /// Whether the transaction has valid signatures of keys that may return the account's payments.
+    fn may_return(&self, account: AccountId, signed: &SignedTransaction) -> Result<bool, Failure> {
+        let signers = &signed.content.signers;
+        let mut is_signed = self.account_state(account).is_ok_and(|state| state.keys.is_met_by(signers));
+        for key in signers.iter().take(restricted_key::SIGNERS_MAX) {
+            is_signed = is_signed || is_granted(&self.shared, account, *key, Permission::Refund)?;
+        }
+        Ok(is_signed && signed.clone().verify(self.shared.chain).is_ok())
     }
 
     /// Checks that the payment was made, and may be returned in this way.
