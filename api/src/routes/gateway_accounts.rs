@@ -34,6 +34,9 @@ const RESTORE_RUN: &str = "restore";
 enum Use {
     /// It can credit an account that has an internal number; from this payer, if it names one.
     Payment(Option<AccountId>, AccountId),
+    /// It is a transfer from this payer to a position account after a restore. Only the bank knows whether one is due, so
+    /// its operator must sign too.
+    Repayment(AccountId, AccountId),
     /// It creates this kind of object, whose parties must act or be told.
     Object(&'static str, Vec<AccountId>),
     /// It delivers this asset to accounts that may be the gateway's, which matters only for a security.
@@ -103,9 +106,10 @@ fn use_of(instruction: &Instruction) -> Option<Use> {
         Some(Use::Object(kind, accounts))
     };
     match instruction {
-        Instruction::Transfer(own) => payment(own.from, own.to).filter(|_| {
-            own.to != AccountId { number: POSITION_NUMBER.into(), ..own.to }
-                || own.order.as_ref().is_none_or(|order| order.run.as_str() != RESTORE_RUN)
+        Instruction::Transfer(own) => payment(own.from, own.to).map(|ordinary| {
+            let is_repayment = own.to == AccountId { number: POSITION_NUMBER.into(), ..own.to }
+                && own.order.as_ref().is_some_and(|order| order.run.as_str() == RESTORE_RUN);
+            if is_repayment { Use::Repayment(own.from, own.to) } else { ordinary }
         }),
         Instruction::Payout(own) => match &**own {
             payout::Instruction::Line(line) => payment(line.payer, line.payee),
@@ -244,6 +248,9 @@ impl Use {
             Self::Payment(payer, payee) => {
                 (is_internal(*payee) && !payer.is_some_and(|payer| gateway.is_proxy(payer))).then(|| internal(*payee))
             }
+            Self::Repayment(payer, payee) => Self::Payment(Some(*payer), *payee).refusal(gateway).map(|reason| {
+                format!("{reason}: a repayment after a restore also needs the signature of the bank's operator")
+            }),
             Self::Object(kind, parties) => parties.iter().find_map(|&party| {
                 if gateway.is_proxy(party) {
                     Some(format!(
@@ -280,7 +287,7 @@ impl Api {
     fn gateway_refusal(&self, content: &Transaction) -> Result<Option<String>, Failure> {
         let mut uses = Vec::new();
         for each in uses_of(&content.instructions) {
-            if self.applies(&each)? {
+            if self.applies(&each, content)? {
                 uses.push(each);
             }
         }
@@ -289,11 +296,9 @@ impl Api {
         }
         let Some(gateway) = other_banks(self)? else { return Ok(None) };
         let Some(reason) = uses.iter().find_map(|each| each.refusal(&gateway)) else { return Ok(None) };
-        // The gateway's key is the other banks' operator key. The mempool verifies the signatures.
+        // The gateway's key is the other banks' operator key.
         for bank in &gateway.other_banks {
-            if let Some(StateValue::Institution(state)) = self.shared.store.state(&StateKey::Institution(bank.0))?
-                && state.operator.is_met_by(&content.signers)
-            {
+            if self.is_signed_by_operator(bank.0, content)? {
                 return Ok(None);
             }
         }
@@ -301,10 +306,17 @@ impl Api {
         Ok(self.shared.store.transaction_location(&content.id())?.is_none().then_some(reason))
     }
 
-    /// Whether the state meets the condition of a use, if it has one.
-    fn applies(&self, each: &Use) -> Result<bool, Failure> {
+    /// Whether the signers include an institution's operator. The mempool verifies the signatures.
+    fn is_signed_by_operator(&self, code: InstitutionCode, content: &Transaction) -> Result<bool, Failure> {
+        let state = self.shared.store.state(&StateKey::Institution(code))?;
+        Ok(matches!(state, Some(StateValue::Institution(own)) if own.operator.is_met_by(&content.signers)))
+    }
+
+    /// Whether the state and the signers meet the condition of a use, if it has one.
+    fn applies(&self, each: &Use, content: &Transaction) -> Result<bool, Failure> {
         match each {
             Use::Payment(..) | Use::Object(..) => Ok(true),
+            Use::Repayment(_, position) => Ok(!self.is_signed_by_operator(position.institution, content)?),
             Use::Delivery(asset, _) => {
                 let key = StateKey::Policy(policy::Key::Policy(*asset));
                 let Some(StateValue::Policy(state)) = self.shared.store.state(&key)? else { return Ok(false) };
@@ -388,13 +400,13 @@ mod tests {
     }
 
     #[test]
-    fn a_customer_pays_the_position_or_suspense_account_only_after_a_restore() {
+    fn a_customer_alone_cannot_pay_the_position_or_suspense_account() {
         let (customer, proxy) = (account("AB"), account("CD"));
         let (position, suspense) = (position_account(customer.institution), suspense_account(customer.institution));
         for internal in [position, suspense] {
             assert!(refusal(transfer(customer, internal, "r")).contains("position or suspense"));
         }
-        assert_eq!(refusal(transfer(customer, position, RESTORE_RUN)), "");
+        assert!(refusal(transfer(customer, position, RESTORE_RUN)).contains("the bank's operator"));
         for (from, to) in [(customer, proxy), (proxy, position), (position, suspense), (suspense, customer)] {
             assert_eq!(refusal(transfer(from, to, "r")), "", "{from} to {to}");
         }

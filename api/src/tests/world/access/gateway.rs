@@ -175,3 +175,48 @@ async fn no_account_of_the_gateway_gets_a_security_or_its_distribution() {
     back_office::apply(&doors.world, json!([mint("BOND", &position)]), &[ISSUER]).await;
     assert!(refusal(announce).contains("have the issuer burn those units"));
 }
+
+#[tokio::test]
+async fn a_repayment_after_a_restore_needs_the_signature_of_the_operator() {
+    use super::pages::{OPERATOR, apply};
+    const PAYER: u8 = 30;
+    let mut doors = node_with("").await;
+    let (payer, position) = (account(30), account(crate::query::other_banks::POSITION_NUMBER));
+    let open = |account: AccountId, seed: u8| Instruction::AccountOpen {
+        account,
+        keys: KeySet::single(key(seed).public()),
+        label: "account".parse().unwrap(),
+    };
+    let transfer = |from: AccountId, to: AccountId, run: &str| {
+        Instruction::Transfer(Transfer {
+            from,
+            to,
+            asset: "CZK".parse().unwrap(),
+            amount: TransferAmount::Exact(Amount::new(5)),
+            order: Some(syndic_types::instruction::Order { run: run.parse().unwrap(), id: "1".parse().unwrap() }),
+            end_to_end_id: None,
+            remittance: None,
+            refundable_until: None,
+        })
+    };
+    // Key 9 would pass as the gateway's, so the payer has another.
+    apply(&mut doors.world, &[OPERATOR], vec![open(payer, PAYER), open(position, 9)]).await;
+    apply(&mut doors.world, &[9], vec![transfer(account(1), payer, "funding")]).await;
+    let mut id = String::new();
+    for (seeds, run, expected) in [
+        (vec![PAYER], "restore", 400),
+        (vec![PAYER, OPERATOR + 1], "restore", 400),
+        (vec![PAYER, OPERATOR], "other", 400),
+        (vec![PAYER, OPERATOR], "restore", 202),
+    ] {
+        let keys: Vec<_> = seeds.into_iter().map(key).collect();
+        let instructions = List::try_from(vec![transfer(payer, position, run)]).unwrap();
+        let content = Transaction { instructions, signers: signers_of(&keys), ..doors.world.pay(1, None).content };
+        id = content.id().to_string();
+        let (status, answer): (_, Value) = doors.world.submit(&content.sign(&keys)).await;
+        assert_eq!(status, expected, "{answer}");
+        assert_eq!(answer.to_string().contains("position or suspense"), expected == 400, "{answer}");
+    }
+    doors.world.step();
+    assert_eq!(doors.world.state_of(&id).await, TransactionState::Applied);
+}
