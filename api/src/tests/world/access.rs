@@ -8,6 +8,7 @@ mod grpc;
 mod names;
 mod pages;
 mod payment_checks;
+mod returns;
 mod waiting;
 
 use super::*;
