@@ -241,17 +241,37 @@ impl Reasoned {
             }
         }
         let instruction = Instruction {
-            original: chosen.original,
+            original: chosen.original.clone(),
             action,
             code: parse("--code", &self.code)?,
             reason: parse("--reason", &reason)?,
         };
         let signing = SigningArguments { is_idempotent: action != Action::Recall, ..self.signing.clone() };
-        act(global, &client, &signing, &book, vec![instruction.into()]).await.map_err(|failure| {
-            failure
-                .hint_for("return_repeated", "if this was a retry, nothing is left to do. Only to return a further amount, give the next number with --sequence")
-                .hint_for("return_exceeds_payment", "give the amount after the payment: `syndic return PAYMENT AMOUNT`")
-        })
+        let Err(failure) = act(global, &client, &signing, &book, vec![instruction.into()]).await else { return Ok(()) };
+        if failure.code.as_deref() == Some("return_repeated") {
+            let text = |units: u64| book.text(units, chosen.original.asset.as_str());
+            let so_far = chosen.rest(&client).await.ok().map(|(rest, count)| (rest.get(), count));
+            return Err(failure.hint(repeat_hint(chosen.original.amount.get(), so_far, text)));
+        }
+        Err(failure
+            .hint_for("return_exceeds_payment", "give the amount after the payment: `syndic return PAYMENT AMOUNT`"))
+    }
+}
+
+/// The hint for a return whose number was used. `so_far` is the amount that is left and the number of returns, if known.
+fn repeat_hint(whole: u64, so_far: Option<(u64, u32)>, text: impl Fn(u64) -> String) -> String {
+    const RETRY: &str = "if this was a retry, nothing is left to do";
+    match so_far {
+        None | Some((_, 0)) => {
+            format!("{RETRY}. Only to return a further amount, give the next number with --sequence")
+        }
+        Some((0, _)) => format!("all {} was returned; {RETRY}", text(whole)),
+        Some((rest, count)) => format!(
+            "{} was returned so far; {RETRY}. Only to return a further amount, at most {}, use --sequence {}",
+            text(whole.saturating_sub(rest)),
+            text(rest),
+            count.saturating_add(1)
+        ),
     }
 }
 
@@ -327,4 +347,21 @@ pub(crate) async fn send(global: &GlobalArguments, command: &Return) -> Result<(
 
 pub(crate) async fn recall(global: &GlobalArguments, command: &Reasoned) -> Result<(), Failure> {
     command.act(global, None).await
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_repeated_number_is_answered_with_the_amount_returned_and_the_next_number() {
+        let hint = |so_far: Option<(u64, u32)>| repeat_hint(300, so_far, |units| units.to_string());
+        let partial = hint(Some((190, 1)));
+        assert!(
+            partial.starts_with("110 was returned") && partial.ends_with("at most 190, use --sequence 2"),
+            "{partial}"
+        );
+        assert!(!hint(Some((0, 2))).contains("--sequence"));
+        assert!(hint(None).ends_with("the next number with --sequence"));
+    }
 }

@@ -8,6 +8,7 @@ use crate::terminal::failure::{Exit, Failure};
 use clap::Args;
 use std::path::PathBuf;
 use std::time::Duration;
+use syndic_client::api::problem::ProblemKind;
 
 /// Send a signed transaction file; sending it again never executes it twice
 #[derive(Debug, Args)]
@@ -39,6 +40,12 @@ pub(crate) async fn run(global: &GlobalArguments, submit: &Submit) -> Result<(),
         sending::submit(global, &client, (&signing, None), &assets, (&signed, proxies)).await
     };
     submitted.await.map(drop).map_err(|failure| match failure.exit {
+        Exit::Usage if failure.code.as_deref() == Some(ProblemKind::Malformed.code()) => failure.hint(format!(
+            "the node refuses this file until the cause is corrected. The file stays valid until {}: if anybody has \
+             submitted it before, check `syndic tx {}` before you write a new one",
+            syndic_client::time_text::utc(signed.content.valid_until),
+            signed.content.id()
+        )),
         // Whoever has the file can have sent it before, or send it later.
         Exit::Usage | Exit::Unreachable => failure.hint(format!(
             "the signed file stays valid until {}, and an earlier attempt may still succeed: submit it again, and write \

@@ -1,6 +1,7 @@
 //! `syndic tx`: what became of a transaction.
 
 use super::history::moved;
+use crate::back_office::statuses;
 use crate::context::{AssetBook, GlobalArguments};
 use crate::submission::acting::parse;
 use crate::submission::outbound::{Listed, Outbound};
@@ -10,9 +11,15 @@ use clap::Args;
 use serde::Serialize;
 use std::time::Duration;
 use syndic_client::api::coverage::MISSING_HISTORY_HINT;
+use syndic_client::api::payment_status::PaymentStatus;
 use syndic_client::api::transaction::{TransactionState, TransactionStatus};
+use syndic_client::client::Client;
 use syndic_client::time_text::utc;
 use syndic_types::numbers::Timestamp;
+use syndic_types::payment_record::PaymentRecordId;
+
+/// How long to search for returns of settled payments.
+const RETURNS_PATIENCE: Duration = Duration::from_secs(10);
 
 /// Show the outcome of a transaction; the exit status also reflects it
 #[derive(Debug, Args)]
@@ -41,7 +48,9 @@ pub(crate) async fn run(global: &GlobalArguments, tx: &Tx) -> Result<(), Failure
     let missing = client.coverage().missing_history.filter(|_| status.state == TransactionState::Unknown);
     let outbound = Outbound::of(&client, id, &status, wait).await?;
     let answer = Answer { status: &status, outbound: outbound.listed() };
-    global.answer(&answer, || describe(&status, &book, missing.is_some()) + outbound.text().as_str());
+    let returns = later_returns(&client, &outbound, &book).await;
+    global
+        .answer(&answer, || describe(&status, &book, missing.is_some()) + outbound.text().as_str() + returns.as_str());
     if let Some(missing) = missing {
         output::note(format_args!("note:  {missing}"));
         output::note(format_args!("hint:  if the transaction may be older, {MISSING_HISTORY_HINT}"));
@@ -52,6 +61,27 @@ pub(crate) async fn run(global: &GlobalArguments, tx: &Tx) -> Result<(), Failure
         TransactionState::Expired => Err(Failure::reported(Exit::Expired)),
         TransactionState::Unknown => Err(Failure::reported(Exit::Unknown)),
     }
+}
+
+/// A line for each settled payment of which the payee has returned some or all.
+async fn later_returns(client: &Client, outbound: &Outbound, book: &AssetBook) -> String {
+    let settled = outbound.settled();
+    let search = statuses::of(client, settled.iter().map(|id| id.instruction), true);
+    let Ok(Ok(found)) = tokio::time::timeout(RETURNS_PATIENCE, search).await else {
+        output::note(format_args!("note:  the node did not tell whether a payee has returned a settled payment"));
+        return String::new();
+    };
+    let mut lines = Vec::new();
+    for payment in &found.payments {
+        if let (Some(id), Some(returned)) = (&payment.id, payment.returned)
+            && matches!(payment.status, PaymentStatus::Returned | PaymentStatus::Recalled)
+            && id.parse::<PaymentRecordId>().is_ok_and(|id| settled.contains(&id))
+        {
+            let text = |units: u64| book.text(units, payment.asset.0.as_str());
+            lines.push(format!("\npayment {id}: {} of {} came back later", text(returned.0), text(payment.amount.0)));
+        }
+    }
+    lines.concat()
 }
 
 fn describe(status: &TransactionStatus, book: &AssetBook, lacks_history: bool) -> String {

@@ -154,6 +154,9 @@ pub(crate) async fn act_signed(
     if !signing.is_repeat() {
         check_schemes(client, keys).await?;
     }
+    if signing.unsigned.is_some() {
+        super::outbound::check_payees(client, &instructions).await?;
+    }
     let proxies = Proxies::of(client, &instructions).await?;
     proxies.open(client, Duration::from_secs(signing.timeout)).await?;
     let mut keys = keys.clone();

@@ -15,6 +15,7 @@ use syndic_client::api::payment_status::{PAYMENT_STATUSES, PaymentStatus, Paymen
 use syndic_client::api::text::{DigestText, PaymentText};
 use syndic_client::api::transaction::{Direction, Posting, TransactionState, TransactionStatus};
 use syndic_client::client::Client;
+use syndic_client::interbank::private_ledger::{position_account, suspense_account};
 use syndic_client::outbound::Delivery;
 use syndic_types::account::AccountId;
 use syndic_types::families::{fx, payment_order, payment_return, standing_order};
@@ -63,6 +64,36 @@ fn scheduled_by(instruction: &Instruction) -> Option<Parties> {
 
 fn parties_of(instructions: &[Instruction]) -> Vec<Parties> {
     instructions.iter().flat_map(|each| paid_by(each).into_iter().chain(scheduled_by(each))).collect()
+}
+
+/// The payments of customers to accounts with the number of a position or suspense account. A repayment after a restore is
+/// left out, because the node judges it by its signers.
+fn to_internal_accounts(instructions: &[Instruction]) -> Vec<Parties> {
+    let is_internal =
+        |own: AccountId| [position_account(own.institution), suspense_account(own.institution)].contains(&own);
+    let is_repayment = |instruction: &Instruction| {
+        matches!(instruction, Instruction::Transfer(own) if own.to == position_account(own.to.institution)
+            && own.order.as_ref().is_some_and(|order| order.run.as_str() == "restore"))
+    };
+    let others = instructions.iter().filter(|each| !is_repayment(each));
+    let parties = others.flat_map(|each| paid_by(each).into_iter().chain(scheduled_by(each)));
+    parties.filter(|(payer, payee)| is_internal(*payee) && !is_internal(*payer)).collect()
+}
+
+/// Refuses a customer's payment to the bank's position or suspense account, as the node would once it is signed.
+pub(crate) async fn check_payees(client: &Client, instructions: &[Instruction]) -> Result<(), Failure> {
+    let parties = to_internal_accounts(instructions);
+    if parties.is_empty() {
+        return Ok(());
+    }
+    let Some(gateway) = client.gateway().await? else { return Ok(()) };
+    match parties.into_iter().find(|(payer, payee)| payee.institution == gateway.bank.0 && !gateway.is_proxy(*payer)) {
+        Some((_, payee)) => Err(Failure::usage(format!(
+            "{payee} is the bank's own position or suspense account, which customers cannot use; no file was written"
+        ))
+        .hint("check the payee's account number")),
+        None => Ok(()),
+    }
 }
 
 /// The instructions whose payees only the ledger knows, such as a refund or an escrow, and that may have paid another bank.
@@ -310,6 +341,11 @@ impl Outbound {
         ["pending", "returned"].into_iter().find(|state| self.deliveries.iter().any(|each| state_of(each) == *state))
     }
 
+    /// The ids of the payments that were settled.
+    pub(crate) fn settled(&self) -> Vec<PaymentRecordId> {
+        self.deliveries.iter().filter(|each| state_of(each) == "settled").map(|each| each.payment.0).collect()
+    }
+
     pub(crate) fn listed(&self) -> Vec<Listed> {
         self.deliveries.iter().map(|each| Listed { is_in_suspense: self.is_held(each), ..Listed::of(each) }).collect()
     }
@@ -479,5 +515,30 @@ mod tests {
             let exit = outbound.verdict("http://127.0.0.1:7100").err().map(|failure| failure.exit);
             assert_eq!((exit, outbound.unsettled()), expected.unzip(), "{states:?}");
         }
+    }
+
+    #[test]
+    fn a_customers_payment_to_an_internal_account_is_found_before_signing() {
+        use syndic_types::instruction::{Order, Transfer, TransferAmount};
+        let found = |from: AccountId, to: AccountId, run: &str| {
+            let transfer = Transfer {
+                from,
+                to,
+                asset: "DEM".parse().unwrap(),
+                amount: TransferAmount::Exact(Amount::new(1)),
+                order: Some(Order { run: run.parse().unwrap(), id: "1".parse().unwrap() }),
+                end_to_end_id: None,
+                remittance: None,
+                refundable_until: None,
+            };
+            to_internal_accounts(&[Instruction::Transfer(transfer)]).len()
+        };
+        let customer: AccountId = "AB11-1001".parse().unwrap();
+        let (position, suspense) = (position_account(customer.institution), suspense_account(customer.institution));
+        assert_eq!([found(customer, position, "r"), found(customer, suspense, "restore")], [1, 1]);
+        assert_eq!(
+            [found(customer, position, "restore"), found(suspense, position, "r"), found(suspense, customer, "r")],
+            [0; 3]
+        );
     }
 }

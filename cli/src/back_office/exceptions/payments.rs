@@ -23,6 +23,17 @@ use syndic_types::instruction::{Actor, PaymentId};
 const NEW_ORDER: &str =
     "settle it in your books. If it is still owed, correct the cause and pay it under a new order id";
 
+/// The action for a returned payment. `text` writes an amount of its asset.
+fn after_return(amount: u64, returned: Option<u64>, text: impl Fn(u64) -> String) -> String {
+    let Some(part) = returned.filter(|part| *part < amount) else { return NEW_ORDER.to_owned() };
+    format!(
+        "settle it in your books: the payee keeps {}. If the returned part is still owed, correct the cause and pay at \
+         most {} under a new order id",
+        text(amount.saturating_sub(part)),
+        text(part)
+    )
+}
+
 fn name(account: Option<&AccountText>) -> String {
     account.map(|account| account.0.to_string()).unwrap_or_default()
 }
@@ -48,7 +59,7 @@ fn last_attempts(mut refused: Vec<TrackedPayment>) -> Vec<TrackedPayment> {
 }
 
 /// The kind and the action for a payment to another bank; none if it needs nobody.
-fn undelivered(payment: &TrackedPayment, suspense: AccountId) -> Option<(&'static str, String)> {
+fn undelivered(payment: &TrackedPayment, suspense: AccountId, if_returned: String) -> Option<(&'static str, String)> {
     Some(match payment.status {
         PaymentStatus::Pending => (
             "pending",
@@ -62,7 +73,7 @@ fn undelivered(payment: &TrackedPayment, suspense: AccountId) -> Option<(&'stati
             "the ledger accepts no second return of this amount; if it is still owed, send it with `syndic transfer`"
                 .to_owned(),
         ),
-        PaymentStatus::Returned => ("returned", NEW_ORDER.to_owned()),
+        PaymentStatus::Returned => ("returned", if_returned),
         _ => return None,
     })
 }
@@ -114,11 +125,16 @@ impl Inquiry<'_> {
             findings.add_gap("this node lacks history, so payments to other banks may be missing".to_owned());
         }
         for payment in found.payments {
-            let exception = undelivered(&payment, suspense_account(gateway.bank.0));
+            let exception = undelivered(&payment, suspense_account(gateway.bank.0), self.if_returned(&payment));
             findings.exceptions.extend(exception.map(|(kind, action)| self.of_payment(kind, &payment, true, action)));
             ids.extend(payment.id);
         }
         Ok(ids)
+    }
+
+    fn if_returned(&self, payment: &TrackedPayment) -> String {
+        let text = |units: u64| self.book.text(units, payment.asset.0.as_str());
+        after_return(payment.amount.0, payment.returned.map(|returned| returned.0), text)
     }
 
     fn owns(&self, account: Option<&AccountText>) -> bool {
@@ -220,7 +236,7 @@ impl Inquiry<'_> {
                 "settle it in your books, and ask the payer before you collect it again".to_owned(),
             ),
             (_, PaymentRecordKind::DirectDebit) => return None,
-            _ if is_payer => ("returned", true, NEW_ORDER.to_owned()),
+            _ if is_payer => ("returned", true, self.if_returned(payment)),
             _ => return None,
         };
         Some(self.of_payment(kind, payment, is_payer, action))
@@ -267,7 +283,15 @@ mod tests {
         ] {
             let money = ("DEM".parse().unwrap(), Amount::new(5));
             let payment = TrackedPayment::between(status, kind, Timestamp::new(1), (payer, bob), money);
-            assert_eq!(undelivered(&payment, suspense).map(|own| own.0), expected);
+            assert_eq!(undelivered(&payment, suspense, String::new()).map(|own| own.0), expected);
         }
+    }
+
+    #[test]
+    fn only_the_returned_part_is_to_be_paid_again() {
+        let action = |returned: Option<u64>| after_return(300, returned, |units| units.to_string());
+        let partial = action(Some(110));
+        assert!(partial.contains("the payee keeps 190") && partial.contains("at most 110"), "{partial}");
+        assert_eq!([action(Some(300)), action(None)], [NEW_ORDER; 2]);
     }
 }
