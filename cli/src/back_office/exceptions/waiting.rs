@@ -1,4 +1,4 @@
-//! The standing orders, approval requests, stored files and claims that wait for a person.
+//! The standing orders, approval requests, stored files, claims and key recoveries that wait for a person.
 
 use super::{Exception, Findings, Inquiry};
 use crate::back_office::statuses::is_unknown_route;
@@ -8,11 +8,13 @@ use std::collections::BTreeSet;
 use syndic_client::api::approval_request::ApprovalRequest;
 use syndic_client::api::families::approvals::{ApprovalStatus, ApprovalsQuery};
 use syndic_client::api::families::entitlement::{CLAIMS, ClaimPage, ClaimsQuery, UnpaidClaim};
+use syndic_client::api::families::key_recovery::{KEY_RECOVERY, KeyRecovery};
 use syndic_client::api::families::payout::stored::{StoredFile, StoredFileStatus};
 use syndic_client::api::families::standing_order::{
     STANDING_ORDERS, StandingOrder, StandingOrderPage, StandingOrdersQuery,
 };
 use syndic_client::api::open_item::{LAST_DATES, OPEN_ITEMS, OpenItemKind, OpenItemPage, OpenItemsQuery};
+use syndic_client::api::routes::path;
 use syndic_client::api::text::AccountText;
 use syndic_types::account::AccountId;
 use syndic_types::calendar::DAY;
@@ -35,6 +37,7 @@ impl Inquiry<'_> {
         let has_all = self.protocol >= WAITING_SINCE;
         let lists: BTreeSet<(AccountId, OpenItemKind)> = match self.owner {
             Actor::Account(account) => {
+                findings.exceptions.extend(self.key_recovery(account).await?);
                 let later = [OpenItemKind::Approval, OpenItemKind::StoredFile, OpenItemKind::Claim];
                 let kinds = later.into_iter().filter(|_| has_all).chain([OpenItemKind::StandingOrder]);
                 kinds.map(|kind| (account, kind)).collect()
@@ -67,6 +70,27 @@ impl Inquiry<'_> {
             findings.exceptions.extend(found);
         }
         Ok(())
+    }
+
+    async fn key_recovery(&self, account: AccountId) -> Result<Option<Exception>, Failure> {
+        let pending: KeyRecovery = match self.client.fetch(&path(KEY_RECOVERY, &account.to_string()), &()).await {
+            Err(error) if error.problem().is_some_and(|problem| problem.status == 404) => return Ok(None),
+            pending => pending?,
+        };
+        let time = self.period.timezone.text(pending.effective.0);
+        Ok(Some(Exception {
+            kind: "key-recovery",
+            detail: format!(
+                "the account's institution has started a key recovery: other keys can take over from {time}"
+            ),
+            time,
+            account: account.to_string(),
+            action: format!(
+                "check it with `syndic key-recovery show {account}`; if the holder did not ask for it, run `syndic \
+                 key-recovery object {account} --key FILE`"
+            ),
+            ..Exception::default()
+        }))
     }
 
     /// The accounts of an institution whose lists are worth reading.
