@@ -123,7 +123,8 @@ browserTest('has a screen for every kind of object, entirely in Chinese', async 
 browserTest('explains what is reserved, and leads from a reference or a sentence to its object', async ({ open }) => {
   const { payer, payee, reference, captured, agreement, contract, bond } = await objects();
   const { page } = await open('', { ...LOOPBACK, desktop: true });
-  const account = await visit(page, `account/${payer.account}`, '€43.00', `Hold ${reference}`, 'Sign contract');
+  // The hold reserves 25, the agreement 18, and the bond's first coupon 25.
+  const account = await visit(page, `account/${payer.account}`, '€68.00', `Hold ${reference}`, 'Sign contract');
   // Only the account's key is shown in full.
   assert.doesNotMatch(account.replace(payer.signer.publicKey, ''), /[0-9a-f]{64}|\d{4}-\d\d-\d\dT/);
   assert.doesNotMatch(account, /Other reservation|not listed/);
