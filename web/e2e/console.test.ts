@@ -39,7 +39,7 @@ async function second(page: Page, officer: sdk.Signer): Promise<void> {
 browserTest('a teller approves a shop, declines a request and freezes, but moves no money', async ({ open }) => {
   const [shopKey, personKey] = await Promise.all([sdk.generateSigner(), sdk.generateSigner()]);
   const name = '<b>Tulip</b> مقهى';
-  const [{ page }, alice, shop, person] = await Promise.all([
+  const [{ page, key }, alice, shop, person] = await Promise.all([
     enrol(open, { role: 'teller', label: 'Teller 1', isChecked: true }),
     newAccount({ funds: 100n }),
     ask(shopKey, { kind: 'shop', shop_name: name, contact: 'x'.repeat(190) }),
@@ -78,6 +78,18 @@ browserTest('a teller approves a shop, declines a request and freezes, but moves
   await press(page, 'Continue');
   await see(page, 'This is not a public key');
   await checkScreen(page, 'console-open-account');
+  await fill(page, 'The holders’ public keys', key);
+  await press(page, 'Continue');
+  await see(page, 'This is the staff key of Teller 1');
+  await fill(page, 'The holders’ public keys', personKey.publicKey);
+  await fill(page, 'Public name (optional)', name);
+  await press(page, 'Continue');
+  await see(page, `${shop.account} already has this name`);
+  await page.keyboard.press('Escape');
+
+  await visit(page, `#/accounts/${cashAccountOf(network.institution)}`);
+  await see(page, 'need two officers');
+  assert.equal(await button(page, 'Freeze').count(), 0);
 
   await press(page, 'Lock');
   await fill(page, 'PIN', '000000');
@@ -141,7 +153,18 @@ browserTest('cash, recovery and votes happen once, and only with a second office
   await send([{ type: 'Hold', hold, action: { type: 'Reserve', amount: 700n, terms } }], [alice.signer]);
   await press(page, 'Approve');
   await sign(page, 'Send for approval');
+  // The ledger captures an earlier hold despite this freeze, so the console must stop the pay-out.
+  const bankKey = await operator();
+  await send([{ type: 'AccountFreeze', account, grade: 'HoldNew', reason: 'Under review' }], [bankKey]);
+  await page.waitForURL(/#\/approvals\/.+/);
+  await visit(other.page, new URL(page.url()).hash);
+  await see(other.page, '账户已被冻结，请勿付款');
+  assert.equal(await button(other.page, '批准').count(), 0);
   await second(page, third);
+  await page.getByText('Carried out', { exact: true }).waitFor();
+  await see(page, 'The account is frozen, so pay nothing out');
+  assert.equal(await button(page, 'Claim the handover').count(), 0);
+  await send([{ type: 'AccountUnfreeze', account }], [bankKey]);
   await button(page, 'Claim the handover').waitFor();
   assert.equal(await page.getByText('Hand over').count(), 0);
   await button(page, 'Claim the handover').dblclick();
@@ -160,6 +183,7 @@ browserTest('cash, recovery and votes happen once, and only with a second office
   for (const isRejected of [true, false]) {
     await visit(page, `#/requests/${recovery.reference}`);
     await press(page, 'Approve');
+    await see(page, 'Signers after the recovery');
     await sign(page, 'Send for approval');
     if (isRejected) await press(page, 'Reject').then(() => sign(page, 'Reject'));
   }
@@ -170,6 +194,7 @@ browserTest('cash, recovery and votes happen once, and only with a second office
   await press(page, 'Votes');
   const proposal = page.locator('section', { hasText: 'Set the stake of GH to 3' });
   await proposal.waitFor();
+  assert.equal((await proposal.innerText()).match(/stake of GH/gi)?.length, 1);
   await checkScreen(page, 'console-votes');
   await proposal.getByRole('button', { name: 'Vote against' }).click();
   await sign(page, 'Send for approval');
@@ -249,4 +274,11 @@ browserTest('a bank that does not issue the currency pays a deposit from its cas
   await page.getByText('Carried out', { exact: true }).waitFor();
   await deposit();
   await see(page, 'received the same amount');
+  await page.keyboard.press('Escape');
+
+  const left = sdk.approvalTerms({ owner: cash, reference: 'left', instructions, expires });
+  await send([sdk.submitForApproval(left, colleague.publicKey), sdk.approve(left, colleague.publicKey)], [colleague]);
+  await cli('staff', 'remove', bank, colleague.publicKey, '--key', operatorKeyFile(bank));
+  await visit(page, `#/approvals/${cash}/left`);
+  await see(page, 'No officer can approve this');
 });

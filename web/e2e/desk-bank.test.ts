@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
-import type { Api } from '@syndic/sdk';
+import { type Api, generateSigner, singleKey } from '@syndic/sdk';
 import { approveShop, decline, openRequests } from './desk-steps.ts';
-import { api, balanceOf, browserTest, eventually, newMerchant } from './harness/index.ts';
+import { api, balanceOf, browserTest, eventually, newMerchant, operator, send } from './harness/index.ts';
 import { button, fill, press, review, shows, storedKeys } from './shop-steps.ts';
 
 const NAME = '<b>莲花</b> مقهى';
@@ -94,4 +94,16 @@ browserTest('asks the bank to pay in, and reserves a pay-out once', async ({ ope
   await shows(page, '等待银行处理', '可用余额 €30.00', '另有 €20.00 已预留');
   assert.deepEqual(await asked(), ['pay-out 2000 中山路支行', 'top-up 8000']);
   assert.equal(await balanceOf(shop.account), 3000n);
+
+  const { account } = shop;
+  const keys = singleKey((await generateSigner()).publicKey);
+  await send(
+    [{ type: 'KeyRecovery', account, action: { type: 'Start', keys, delay: 3n * 86_400_000n } }],
+    [await operator()],
+  );
+  await page.reload();
+  await press(page, '终止找回');
+  await page.getByRole('dialog').getByRole('button', { name: '终止找回' }).click();
+  await page.getByRole('dialog').waitFor({ state: 'detached' });
+  assert.equal(await api.find('/v1/accounts/{account}/key-recovery', { path: { account } }), undefined);
 });

@@ -2,10 +2,17 @@
 import assert from 'node:assert/strict';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { accountId, agreementId, type AgreementInstruction, type AgreementTerms, approve } from '@syndic/sdk';
+import {
+  accountId,
+  agreementId,
+  type AgreementInstruction,
+  type AgreementTerms,
+  approve,
+  singleKey,
+} from '@syndic/sdk';
 import { termsOf } from '../app/treasury/wire.ts';
 import { api, balanceOf, browserTest, checkScreen, cli, eventually, type Holder } from './harness/index.ts';
-import { network, newAccount, newMerchant, send } from './harness/index.ts';
+import { network, newAccount, newMerchant, operator, send } from './harness/index.ts';
 import * as steps from './treasury-steps.ts';
 import { fill, follow, inMilliseconds, press, see, visit } from './wallet-steps.ts';
 
@@ -80,6 +87,17 @@ browserTest('two officers approve a payroll, which neither the page nor pay-file
   await steps.openTab(first, /Files/);
   await see(first, 'Cancelled');
   await checkScreen(first, 'treasury-files');
+
+  await steps.openTab(first, /Inbox/);
+  await see(first, 'Files that need attention');
+  await steps.checkFile(first, payroll.replace(nobody, ann.account), 'pay-11');
+  await steps.submitFile(first);
+  await steps.sign(first);
+  await visit(second, new URL(first.url()).hash);
+  await steps.sign(second);
+  await eventually(async () => assert.equal(await balanceOf(ann.account), 10_500n));
+  await steps.openTab(first, /Inbox/);
+  await see(first, 'Nothing awaits a signature');
 });
 
 function pain(id: string, from: string, to: string): string {
@@ -176,4 +194,25 @@ browserTest('a co-signer is told when a signature pays, and to whom', async ({ o
   await checkScreen(page, 'treasury-agreement');
   await steps.sign(page);
   assert.equal(await balanceOf(shop.account), 25_001_250n);
+
+  await steps.openTab(page, /^Pay$/);
+  assert.equal(await page.locator('.toast').count(), 0);
+  await fill(page, 'Payee’s account', shop.account);
+  await fill(page, 'Amount', '12.50');
+  await fill(page, 'Reference', 'INV-18');
+  await press(page, 'Review');
+  await see(page, 'This is an additional payment');
+  await page.keyboard.press('Escape');
+
+  const { account } = firm;
+  const action = { type: 'Start', keys: singleKey(cem.signer.publicKey), delay: 3n * 86_400_000n } as const;
+  await send([{ type: 'KeyRecovery', account, action }], [await operator()]);
+  await press(page, 'Stop the recovery');
+  await page.getByRole('dialog').getByRole('button', { name: 'Submit for approval' }).click();
+  assert.match(await steps.sign(page), /stops the recovery of the account/);
+  const [objection] = await openRequests(account);
+  assert.ok(objection);
+  assert.match(await cli('exceptions', account), /key-recovery/);
+  await send([approve(termsOf(objection), cem.signer.publicKey)], [cem.signer]);
+  await page.getByText('Your bank is recovering this account').waitFor({ state: 'detached' });
 });

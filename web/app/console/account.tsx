@@ -19,7 +19,7 @@ import {
   Stat,
   Text,
 } from '../shared/ui/index.ts';
-import { AccountStatus, readPublicKey } from './accounts.tsx';
+import { AccountStatus, useKeyFields } from './accounts.tsx';
 import { type Planner, usePlanner } from './confirm.tsx';
 import { loadCurrencies } from './liquidity.tsx';
 import { Money, REFRESH, Section } from './parts.tsx';
@@ -53,11 +53,14 @@ const t = defineMessages(
     badAmount: 'Enter an amount above zero, such as 12.50, without thousands separators.',
     requested:
       'The customer has asked for a top-up of this amount. Decide that under Requests, or it could be paid twice.',
-    newKey: 'The holder’s new public key',
+    newKey: 'The holder’s new public keys',
     next: 'Continue',
     cashOut: 'To cash out, the customer first asks for a pay-out in the wallet, which reserves the money.',
     officers: 'Cash, unfreezing, recovery and closing need two officers.',
     notEmpty: 'Only an empty account can be closed.',
+    reserved:
+      'Money that is already reserved can still be collected unless incoming payments are stopped too. The console approves and hands over no pay-out of a frozen account.',
+    cashAccount: 'This is the bank’s cash account. Freezing it can stop cash in and cash out for every customer.',
   },
   {
     opened: '开户时间',
@@ -78,6 +81,8 @@ const t = defineMessages(
     cashOut: '办理提现前，客户需先在卡包中申请提现，以预留资金。',
     officers: '存取款、解冻、找回账户和销户需要两位主管办理。',
     notEmpty: '账户清空后才能销户。',
+    reserved: '除非选择不收不付，已预留的资金仍可被收款方扣取。账户冻结期间，工作台不会批准或支付其提现。',
+    cashAccount: '这是本行的现金账户。冻结后，所有客户的充值和提现都可能无法办理。',
   },
 );
 
@@ -101,15 +106,18 @@ interface FormProps {
 }
 
 function FreezeForm({ details: { account, freeze_grade: current }, planner }: FormProps) {
+  const staff = useStaff();
   const grades: FreezeGrade[] = current ? ['HoldAll'] : ['HoldNew', 'HoldAll'];
   const [chosen, setGrade] = useState<FreezeGrade>('HoldNew');
   const [reason, setReason] = useState<string>(FREEZE_REASONS[0]);
   const grade = current ? 'HoldAll' : chosen;
   const submit = (): void =>
-    planner.start({ verb: w.freeze, danger: true }, () => ({
-      id: `freeze:${account}:${grade}`,
-      instructions: [{ type: 'AccountFreeze', account, grade, reason }],
-    }));
+    planner.start({ verb: w.freeze, danger: true }, () => {
+      const id = `freeze:${account}:${grade}`;
+      const freeze: Instruction = { type: 'AccountFreeze', account, grade, reason };
+      if (account !== staff.bank.cash_account) return { id, instructions: [freeze] };
+      return { ...bankByTwo(staff, id, freeze), warning: t.cashAccount };
+    });
   return (
     <Form onSubmit={submit}>
       <Select
@@ -124,6 +132,7 @@ function FreezeForm({ details: { account, freeze_grade: current }, planner }: Fo
         onValue={setReason}
         options={FREEZE_REASONS.map((value) => ({ value, label: freezeReasonText(value) }))}
       />
+      <p class="muted small">{account === staff.bank.cash_account ? t.cashAccount : t.reserved}</p>
       <Button type="submit" busy={planner.busy}>
         {t.next}
       </Button>
@@ -178,15 +187,16 @@ function CashInForm({ details: { account }, planner }: FormProps) {
 
 function RecoveryForm({ details: { account }, planner }: FormProps) {
   const staff = useStaff();
-  const [text, setText] = useState('');
+  const { fields, read } = useKeyFields(t.newKey);
   const submit = (): void =>
     planner.start({ verb: w.recover }, () => {
-      const key = readPublicKey(text);
-      return bankByTwo(staff, `recover:${account}:${key}`, startRecovery(account, key));
+      const keys = read();
+      const id = `recover:${account}:${keys.keys.map(({ key }) => key).join()}:${keys.threshold}`;
+      return bankByTwo(staff, id, startRecovery(account, keys));
     });
   return (
     <Form onSubmit={submit}>
-      <Field label={t.newKey} spellcheck={false} value={text} onValue={setText} />
+      {fields}
       <Button type="submit" busy={planner.busy}>
         {t.next}
       </Button>
@@ -205,6 +215,7 @@ function Actions({ of: { details, recovery }, onDone }: { of: AccountState; onDo
   });
   const { account, status, freeze_grade: grade, holdings } = details;
   const isOfficer = staff.role === 'officer';
+  const isCustomer = account !== staff.bank.cash_account;
   const toggle = (name: keyof typeof FORMS) => (
     <Button
       kind="secondary"
@@ -231,14 +242,14 @@ function Actions({ of: { details, recovery }, onDone }: { of: AccountState; onDo
   return (
     <Section title={t.actions}>
       <div class="row">
-        {isOfficer && grade !== 'hold-all' && toggle('cashIn')}
-        {grade !== 'hold-all' && toggle('freeze')}
+        {isOfficer && isCustomer && grade !== 'hold-all' && toggle('cashIn')}
+        {(isOfficer || isCustomer) && grade !== 'hold-all' && toggle('freeze')}
         {isOfficer &&
           status === 'frozen' &&
           button(w.unfreeze, () => bankByTwo(staff, `unfreeze:${account}`, { type: 'AccountUnfreeze', account }))}
-        {isOfficer && !recovery && toggle('recover')}
+        {isOfficer && isCustomer && !recovery && toggle('recover')}
         {recovery && button(w.stopRecovery, () => ({ id: `withdraw:${account}`, instructions: [withdraw] }))}
-        {isOfficer && button(w.closeAccount, close, true)}
+        {isOfficer && isCustomer && button(w.closeAccount, close, true)}
       </div>
       {Chosen && <Chosen details={details} planner={planner} />}
       <ErrorNotice error={planner.error} />

@@ -1,11 +1,21 @@
 // Finding the bank's accounts, and opening one for keys that a customer brings.
-import { accountId, type Api, derivedAccount, normalizeAccount, parseAccount, randomBytes, toHex } from '@syndic/sdk';
+import {
+  accountId,
+  type Api,
+  derivedAccount,
+  type KeySet,
+  normalizeAccount,
+  parseAccount,
+  randomBytes,
+  toHex,
+} from '@syndic/sdk';
 import { useState } from 'preact/hooks';
 import { UserError } from '../shared/errors.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { Badge, Button, Empty, ErrorNotice, Field, Form, Loaded, Row, Select, Text } from '../shared/ui/index.ts';
 import { usePlanner } from './confirm.tsx';
+import { sameNameWarning } from './decisions.ts';
 import { Section } from './parts.tsx';
 import type { Plan } from './plans.ts';
 import { collect, type Staff, useStaff } from './session.ts';
@@ -60,10 +70,40 @@ export const AccountStatus = ({ status }: { status: Api['AccountStatus'] }) => (
   <Badge tone={TONES[status]}>{t[status]}</Badge>
 );
 
-export function readPublicKey(text: string): string {
+function readPublicKey(text: string): string {
   const key = text.trim().toLowerCase();
   if (!/^(ed25519:[0-9a-f]{64}|(p256|sm2):[0-9a-f]{66})$/.test(key)) throw new UserError(t.badKey);
   return key;
+}
+
+function readKeySet(lines: string[], threshold: number): KeySet {
+  const keys = lines.map(readPublicKey).sort();
+  if (keys.length === 0) throw new UserError(t.badKey);
+  if (new Set(keys).size < keys.length) throw new UserError(t.repeated);
+  return { threshold, keys: keys.map((key) => ({ key, weight: 1 })) };
+}
+
+/** The fields for an account's keys. All of them must sign, unless the user chooses fewer. */
+export function useKeyFields(label: string) {
+  const [text, setText] = useState('');
+  const [chosen, setChosen] = useState(Infinity);
+  const lines = text.split(/\s+/).filter(Boolean);
+  const threshold = Math.min(chosen, lines.length);
+  const options = lines.map((_, index) => ({ value: String(index + 1), label: String(index + 1) }));
+  const fields = (
+    <>
+      <Field label={label} hint={t.keysHint} multiline spellcheck={false} value={text} onValue={setText} />
+      {lines.length > 1 && (
+        <Select
+          label={t.needed}
+          value={String(threshold)}
+          onValue={(value) => setChosen(Number(value))}
+          options={options}
+        />
+      )}
+    </>
+  );
+  return { fields, read: () => readKeySet(lines, threshold) };
 }
 
 async function search({ client, bank: { institution } }: Staff, query: string): Promise<Api['Account'][]> {
@@ -118,11 +158,10 @@ export function Accounts() {
   );
 }
 
-async function openingPlan({ client, bank }: Staff, lines: string[], threshold: number, label: string): Promise<Plan> {
-  const [first, ...others] = lines.map(readPublicKey).sort();
-  if (first === undefined) throw new UserError(t.badKey);
-  const keys = [first, ...others];
-  if (new Set(keys).size < keys.length) throw new UserError(t.repeated);
+async function openingPlan(staff: Staff, keySet: KeySet, label: string): Promise<Plan> {
+  const { client, bank } = staff;
+  const keys = keySet.keys.map(({ key }) => key);
+  const [first = '', ...others] = keys;
   // A wallet finds the account that is derived from its key.
   const account =
     others.length === 0
@@ -131,10 +170,10 @@ async function openingPlan({ client, bank }: Staff, lines: string[], threshold: 
   if (others.length === 0 && (await client.find('/v1/accounts/{account}', { path: { account } }))) {
     throw new UserError(t.exists(account));
   }
-  const keySet = { threshold, keys: keys.map((key) => ({ key, weight: 1 })) };
   return {
-    id: `open:${keys.join()}:${threshold}`,
+    id: `open:${keys.join()}:${keySet.threshold}`,
     instructions: [{ type: 'AccountOpen', account, keys: keySet, label }],
+    warning: await sameNameWarning(staff, account, label),
     route: `accounts/${account}`,
   };
 }
@@ -142,27 +181,15 @@ async function openingPlan({ client, bank }: Staff, lines: string[], threshold: 
 export function NewAccount() {
   const staff = useStaff();
   const planner = usePlanner(() => undefined);
-  const [text, setText] = useState('');
   const [label, setLabel] = useState('');
-  const [chosen, setChosen] = useState(Infinity);
-  const lines = text.split(/\s+/).filter(Boolean);
-  const threshold = Math.min(chosen, lines.length);
-  const options = lines.map((_, index) => ({ value: String(index + 1), label: String(index + 1) }));
+  const keys = useKeyFields(t.keys);
   const submit = (): void =>
-    planner.start({ verb: w.openAccount }, () => openingPlan(staff, lines, threshold, label.trim()));
+    planner.start({ verb: w.openAccount }, () => openingPlan(staff, keys.read(), label.trim()));
   return (
     <Section title={w.openAccount}>
       <p class="muted">{t.intro}</p>
       <Form onSubmit={submit}>
-        <Field label={t.keys} hint={t.keysHint} multiline spellcheck={false} value={text} onValue={setText} />
-        {lines.length > 1 && (
-          <Select
-            label={t.needed}
-            value={String(threshold)}
-            onValue={(value) => setChosen(Number(value))}
-            options={options}
-          />
-        )}
+        {keys.fields}
         <Field label={t.name} hint={t.nameHint} value={label} onValue={setLabel} />
         <ErrorNotice error={planner.error} />
         <Button type="submit" busy={planner.busy}>

@@ -8,7 +8,7 @@ import { defineMessages, language } from '../shared/i18n.ts';
 import { Badge, Button, Empty, Facts, Loaded, Notice, Row, Text } from '../shared/ui/index.ts';
 import { EffectList, SignSheet, timing, timingNow } from './confirm.tsx';
 import { departsFrom } from './decisions.ts';
-import { effectsOf } from './effects.ts';
+import { effectsOf, obstacleOf, requireNoObstacle } from './effects.ts';
 import { Handover } from './handover.tsx';
 import { NodeText, REFRESH, Section } from './parts.tsx';
 import { signOnce } from './plans.ts';
@@ -18,6 +18,7 @@ import {
   awaits,
   findRequest,
   isOpen,
+  isOrphaned,
   openApprovals,
   requestReference,
   termsOf,
@@ -51,6 +52,9 @@ const t = defineMessages(
     changed: 'Somebody else has just acted on this. Close this dialog and check it again.',
     departs: 'This is not what the customer asked for. Reject it.',
     unexplained: 'The console cannot explain all of this action, so it cannot approve it. The node describes it so:',
+    orphaned: 'Cannot be approved',
+    frozen: 'An account in this action is frozen.',
+    ownKey: 'You cannot reject the revocation of your own key.',
   },
   {
     none: '暂无待复核事项',
@@ -75,6 +79,9 @@ const t = defineMessages(
     changed: '其他人刚刚处理了此事项，请关闭后重新核对。',
     departs: '该操作与客户的申请不符，请予以否决。',
     unexplained: '工作台无法完整解读此操作，因此不能批准。节点给出的说明如下：',
+    orphaned: '无法批准',
+    frozen: '此操作涉及的账户已被冻结。',
+    ownKey: '不能否决停用本人密钥的事项。',
   },
 );
 
@@ -88,9 +95,14 @@ const TONES = {
 } as const;
 
 const statusText = (approval: Approval, staff: Staff): string =>
-  awaits(approval, staff) ? t.yours : t[approval.status];
+  awaits(approval, staff) ? t.yours : t[isOrphaned(approval, staff) ? 'orphaned' : approval.status];
 
 const explain = (staff: Staff, approval: Approval) => effectsOf(staff, approvalInstructions(termsOf(approval)));
+
+const revokesOwnKey = ({ signer }: Staff, approval: Approval): boolean =>
+  approvalInstructions(termsOf(approval)).some(
+    (each) => each.type === 'RestrictedKey' && each.value.type === 'Revoke' && each.value.key === signer.publicKey,
+  );
 
 /** Two officers who start the same action at the same moment both pass `requireNew`. */
 async function hasTwin(staff: Staff, { terms }: Approval): Promise<boolean> {
@@ -103,6 +115,7 @@ function ApprovalRow({ approval }: { approval: Approval }) {
   const staff = useStaff();
   const explained = useLoad(() => explain(staff, approval), [approval.terms.instructions, language()]);
   const first = explained.data?.effects[0];
+  const isStopped = approval.status === 'pending' && obstacleOf(explained.data?.effects ?? []) !== undefined;
   return (
     <Row
       href={`#/${approvalRoute(approval.terms)}`}
@@ -110,7 +123,9 @@ function ApprovalRow({ approval }: { approval: Approval }) {
       value={first?.amount}
       detail={
         <>
-          <Badge tone={awaits(approval, staff) ? 'warning' : undefined}>{statusText(approval, staff)}</Badge>{' '}
+          <Badge tone={awaits(approval, staff) ? 'warning' : undefined}>
+            {isStopped ? t.orphaned : statusText(approval, staff)}
+          </Badge>{' '}
           <Text>{nameOfKey(staff, approval.submitted_by)}</Text> · {dateTime(approval.submitted)}
         </>
       }
@@ -174,27 +189,30 @@ function Signing({ of, onDone }: { of: Case; onDone: () => void }) {
       const now = await staff.client.get('/v1/approval', { query: { owner: terms.owner, reference: terms.reference } });
       if (!awaits(now, staff) || now.weight_missing !== approval.weight_missing) throw new UserError(t.changed);
       if (await hasTwin(staff, approval)) throw new UserError(t.twice);
+      requireNoObstacle((await explain(staff, now)).effects);
       return [approve(terms, key)];
     });
     setOpen(undefined);
     onDone();
   };
+  const isOwnRevocation = isOpen(of.approval) && revokesOwnKey(staff, of.approval);
   const whenOf = ({ approval, effects }: Case): string =>
     approval.weight_missing > 1 ? timing.later : timingNow(effects);
   return (
     <>
       <div class="row">
-        {awaits(of.approval, staff) && of.isComplete && !of.departs && (
+        {awaits(of.approval, staff) && of.isComplete && !of.departs && !obstacleOf(of.effects) && (
           <Button icon="check" onClick={() => setOpen({ approves: true, seen: of })}>
             {w.approve}
           </Button>
         )}
-        {isOpen(of.approval) && staff.role === 'officer' && (
+        {isOpen(of.approval) && staff.role === 'officer' && !isOwnRevocation && (
           <Button kind="secondary" onClick={() => setOpen({ approves: false, seen: of })}>
             {t.reject}
           </Button>
         )}
       </div>
+      {isOwnRevocation && <p class="muted small">{t.ownKey}</p>}
       {open && (
         <SignSheet
           title={open.approves ? w.approve : t.reject}
@@ -214,18 +232,24 @@ function Progress({ of: { approval, effects, isComplete, departs } }: { of: Case
   const staff = useStaff();
   const { status, blocked, meaning, executed_in: debit } = approval;
   const owed = effects.flatMap(({ isCashOut, amount }) => (isCashOut && amount ? [amount] : [])).join(' + ');
+  const payers = effects.flatMap(({ isCashOut, account }) => (isCashOut && account ? [account] : []));
+  const obstacle = obstacleOf(effects);
   return (
     <>
       <Notice tone={TONES[status]}>
-        <strong>{statusText(approval, staff)}</strong>
+        <strong>{status === 'pending' && obstacle ? t.orphaned : statusText(approval, staff)}</strong>
+        {isOrphaned(approval, staff) && !obstacle && <p>{w.orphaned}</p>}
         {status === 'approved' && blocked && (
           <>
-            <p>{refusalText(blocked)}</p>
+            <p>{blocked.code === 'account_frozen' ? t.frozen : refusalText(blocked)}</p>
             <p>{t.blocked}</p>
           </>
         )}
       </Notice>
-      {debit !== undefined && owed !== '' && <Handover approval={approval} debit={debit} amount={owed} />}
+      {obstacle && isOpen(approval) && <Notice tone="danger">{obstacle}</Notice>}
+      {debit !== undefined && owed !== '' && (
+        <Handover approval={approval} debit={debit} amount={owed} payers={payers} obstacle={obstacle} />
+      )}
       {departs && isOpen(approval) && <Notice tone="danger">{t.departs}</Notice>}
       {!isComplete && (
         <Notice tone="warning">

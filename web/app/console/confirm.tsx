@@ -5,7 +5,7 @@ import { UserError } from '../shared/errors.ts';
 import { useAction, useRoute } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { Checkbox, ConfirmSheet, Facts, Notice, Text, toast } from '../shared/ui/index.ts';
-import { type Effect, effectsOf } from './effects.ts';
+import { type Effect, effectsOf, requireNoObstacle } from './effects.ts';
 import { carryOut, type Plan, requireNew } from './plans.ts';
 import { useStaff } from './session.ts';
 import { w } from './words.ts';
@@ -119,6 +119,7 @@ export function usePlanner(onDone: () => void): Planner {
       requireNew(staff, plan.approvals),
     ]);
     if (!isComplete) throw new UserError(t.unexplained);
+    requireNoObstacle(effects);
     setShown({ wording, plan, effects });
   });
   const sign = async (plan: Plan, since: number): Promise<void> => {

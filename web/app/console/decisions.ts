@@ -65,7 +65,7 @@ async function openHold(staff: Staff, request: BankRequest): Promise<sdk.Api['Ho
 /** The instructions of a top-up, pay-out or recovery. They follow from the request alone. */
 async function sensitiveInstructions(staff: Staff, request: BankRequest): Promise<sdk.Instruction[]> {
   const claim = decisionKey(request);
-  if (request.kind === 'recovery') return [claim, startRecovery(request.account, request.key)];
+  if (request.kind === 'recovery') return [claim, startRecovery(request.account, sdk.singleKey(request.key))];
   const cash = cashOf(request);
   if (request.kind === 'top-up') return [claim, (await cashIn(staff, cash)).instruction];
   const { asset, amount } = cash;
@@ -124,9 +124,17 @@ async function publicName({ client }: Staff, request: BankRequest): Promise<stri
   return request.is_new_account ? asked : (await client.get('/v1/accounts/{account}', { path: { account } })).label;
 }
 
-async function nameWarning({ client, bank }: Staff, request: BankRequest, label: string): Promise<string | undefined> {
+async function nameWarning(staff: Staff, request: BankRequest, label: string): Promise<string | undefined> {
   const { account, shop_name: asked = '' } = request;
-  if (label !== asked) return t.keepsName;
+  return label === asked ? sameNameWarning(staff, account, label) : t.keepsName;
+}
+
+export async function sameNameWarning(
+  { client, bank }: Staff,
+  account: string,
+  label: string,
+): Promise<string | undefined> {
+  if (label === '') return undefined;
   for await (const other of client.list('/v1/accounts', 'accounts', {
     query: { institution: bank.institution, label },
   })) {

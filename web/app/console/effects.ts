@@ -1,10 +1,11 @@
 // Explains instructions to the person who signs them. Every confirmation is made here, from what will be executed.
 import { type Instruction, type KeySet, parseAccount } from '@syndic/sdk';
+import { UserError } from '../shared/errors.ts';
 import { count, dateTime, money } from '../shared/format.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { unitOf } from '../shared/ledger.ts';
 import { changeText } from '../shared/sentences/changes.ts';
-import { DAY, nameOfKey, shortKey, type Staff } from './session.ts';
+import { DAY, isFrozen, isStaffKey, keysOf, nameOfKey, shortKey, type Staff } from './session.ts';
 import { freezeReasonText, w } from './words.ts';
 
 const t = defineMessages(
@@ -27,6 +28,11 @@ const t = defineMessages(
     of: 'Key of',
     name: 'Name',
     change: 'Change',
+    signersNow: 'Signers today',
+    signersAfter: 'Signers after the recovery',
+    signers: (needed: number, of: number) => `${needed} of ${of} must sign`,
+    staffKey: (name: string) => `This is the staff key of ${name}. A staff key must not control a customer’s account.`,
+    revoked: 'This key is already revoked or has expired, so there is nothing to approve. Reject the request.',
   },
   {
     source: '资金来源',
@@ -47,6 +53,11 @@ const t = defineMessages(
     of: '所属',
     name: '名称',
     change: '变更内容',
+    signersNow: '当前签署规则',
+    signersAfter: '找回后的签署规则',
+    signers: (needed, of) => `${of} 人中须 ${needed} 人签署`,
+    staffKey: (name) => `这是员工 ${name} 的密钥。员工密钥不得控制客户账户。`,
+    revoked: '该密钥已停用或已过期，无需批准，请予以否决。',
   },
 );
 
@@ -61,6 +72,8 @@ export interface Effect {
   check?: string;
   /** The bank owes the customer the amount outside the ledger once this is executed. */
   isCashOut?: boolean;
+  /** Why the console does not sign it. */
+  obstacle?: string;
 }
 
 const amountText = async (amount: bigint, asset: string): Promise<string> => money(amount, await unitOf(asset));
@@ -81,6 +94,17 @@ function keyFacts(label: string, { keys, threshold }: KeySet): Pair[] {
   return keys.length > 1 ? [...facts, [t.needed, count(threshold)]] : facts;
 }
 
+function staffKeyObstacle(staff: Staff, { keys }: KeySet): string | undefined {
+  const found = keys.find(({ key }) => isStaffKey(staff, key));
+  return found && t.staffKey(nameOfKey(staff, found.key));
+}
+
+const signersText = ({ keys, threshold }: { keys: readonly { weight: number }[]; threshold: number }): string =>
+  t.signers(
+    threshold,
+    keys.reduce((sum, { weight }) => sum + weight, 0),
+  );
+
 async function credit(staff: Staff, to: string, amount: string, source: string): Promise<Effect> {
   return { ...(await about(staff, w.cashIn, to, [t.source, source])), amount, check: t.received(amount) };
 }
@@ -96,27 +120,37 @@ async function holdEffect(staff: Staff, { hold, action }: Of<'Hold'>): Promise<E
   }
   if (action.type !== 'Capture') return undefined;
   const amount = await amountText(action.amount, found.asset);
-  return { ...(await about(staff, w.cashOut, hold.payer, [t.payee, hold.payee])), amount, isCashOut: true };
+  // The ledger lets an earlier hold be captured despite a freeze of outgoing payments.
+  const isOwn = parseAccount(hold.payer).institution === staff.bank.institution;
+  const obstacle = isOwn && (await isFrozen(staff, hold.payer)) ? w.frozenPayOut : undefined;
+  return { ...(await about(staff, w.cashOut, hold.payer, [t.payee, hold.payee])), amount, isCashOut: true, obstacle };
 }
 
 async function recoveryEffect(staff: Staff, { account, action }: Of<'KeyRecovery'>): Promise<Effect | undefined> {
   if (action.type === 'Withdraw') return about(staff, w.stopRecovery, account);
   if (action.type !== 'Start') return undefined;
   const delay: Pair = [t.delay, t.days(count(Math.floor(Number(action.delay) / DAY)))];
+  const today = await staff.client.get('/v1/accounts/{account}', { path: { account } });
+  const signers: Pair[] = [
+    [t.signersNow, signersText(today)],
+    [t.signersAfter, signersText(action.keys)],
+  ];
   return {
-    ...(await about(staff, w.recover, account, ...keyFacts(t.newKey, action.keys), delay)),
+    ...(await about(staff, w.recover, account, ...keyFacts(t.newKey, action.keys), ...signers, delay)),
+    obstacle: staffKeyObstacle(staff, action.keys),
     check: t.identified,
   };
 }
 
-function keyEffect(staff: Staff, { value }: Of<'RestrictedKey'>): Effect | undefined {
+async function keyEffect(staff: Staff, { value }: Of<'RestrictedKey'>): Promise<Effect | undefined> {
   if (value.type === 'Revoke') {
     const facts: Pair[] = [
       [t.name, nameOfKey(staff, value.key)],
       [w.key, shortKey(value.key)],
       [t.of, value.owner],
     ];
-    return { title: w.revoke, facts };
+    const exists = (await keysOf(staff.client, value.owner)).some(({ key }) => key === value.key);
+    return { title: w.revoke, facts, obstacle: exists ? undefined : t.revoked };
   }
   const { permissions, assetPrefix, until, label } = value.terms;
   if (permissions.join() !== 'Campaign') return undefined;
@@ -141,7 +175,8 @@ async function effectOf(staff: Staff, instruction: Instruction): Promise<Effect 
     case 'AccountOpen': {
       const { account, label, keys } = instruction;
       const name: Pair[] = label ? [[w.publicName, label]] : [];
-      return { title: w.openAccount, account, facts: [[w.account, account], ...name, ...keyFacts(w.key, keys)] };
+      const facts: Pair[] = [[w.account, account], ...name, ...keyFacts(w.key, keys)];
+      return { title: w.openAccount, account, facts, obstacle: staffKeyObstacle(staff, keys) };
     }
     case 'AccountFreeze': {
       const { account, grade, reason } = instruction;
@@ -188,4 +223,12 @@ export async function effectsOf(staff: Staff, instructions: readonly Instruction
   const found = await Promise.all(acting.map((instruction) => effectOf(staff, instruction)));
   const effects = found.flatMap((effect) => effect ?? []);
   return { effects, isComplete: effects.length === acting.length };
+}
+
+export const obstacleOf = (effects: readonly Effect[]): string | undefined =>
+  effects.find(({ obstacle }) => obstacle !== undefined)?.obstacle;
+
+export function requireNoObstacle(effects: readonly Effect[]): void {
+  const obstacle = obstacleOf(effects);
+  if (obstacle !== undefined) throw new UserError(obstacle);
 }

@@ -1,20 +1,22 @@
 // Paying the customer after a pay-out's debit. Staff first claim an idempotency key, so that only one of them pays.
-import { idempotencyKey } from '@syndic/sdk';
+import { type Api, idempotencyKey } from '@syndic/sdk';
 import { useState } from 'preact/hooks';
 import { errorCode, RefusalError, UserError } from '../shared/errors.ts';
 import { dateTime } from '../shared/format.ts';
-import { useAction } from '../shared/hooks.ts';
+import { useAction, useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { ledgerNow } from '../shared/ledger.ts';
 import { acknowledge, submitOnce } from '../shared/once.ts';
 import { Button, ErrorNotice, Notice, Text } from '../shared/ui/index.ts';
 import { type Note, SCOPE } from './plans.ts';
 import { type Approval, approvalRoute } from './queues.ts';
-import { nameOfKey, type Staff, useStaff } from './session.ts';
+import { isFrozen, nameOfKey, type Staff, useStaff } from './session.ts';
+import { w } from './words.ts';
 
 const t = defineMessages(
   {
-    debited: 'The account has been debited. Pay nothing until you have claimed the handover: only one person can.',
+    debited:
+      'The account has been debited, and a colleague may have paid already. Pay nothing until you have claimed the handover: only one person can.',
     claim: 'Claim the handover',
     pay: (amount: string) => `Hand over ${amount} now. No colleague can claim this pay-out.`,
     yours: (amount: string) => `You claimed this pay-out earlier. Hand over ${amount} only if you have not done so.`,
@@ -22,7 +24,7 @@ const t = defineMessages(
     tooOld: 'This pay-out is too old for the ledger to tell whether it was handed over. Check the bank’s own books.',
   },
   {
-    debited: '账户已扣款。请先认领再付款，每笔提现只能由一人认领。',
+    debited: '账户已扣款，同事可能已经付款。请先认领再付款，每笔提现只能由一人认领。',
     claim: '认领付款',
     pay: (amount) => `请现在向客户支付 ${amount}。其他同事无法再认领这笔提现。`,
     yours: (amount) => `你此前已认领这笔提现。仅在尚未付款时，才向客户支付 ${amount}。`,
@@ -47,12 +49,26 @@ async function earlierClaim({ client }: Staff, state: Claim['state'], id: string
   return { state, by: found?.content?.signers[0], time: found?.time };
 }
 
+const claimName = (debit: string): string => `handover-${debit.slice(0, 32)}`;
+
+/** The claim that was made already. The public listener does not serve this lookup, so there only claiming tells. */
+async function findClaim(staff: Staff, debit: string): Promise<Claim | undefined> {
+  const [owner, id] = [staff.bank.institution, claimName(debit)];
+  const instructions: Api['IdempotencyKeyInstruction'][] = [{ kind: 'idempotency-key', by: owner, key: id }];
+  const keys: Api['KeyFields'][] = [{ kind: 'idempotency-key', owner, id, instructions }];
+  const [check] = (await staff.client.post('/v1/payment-checks/keys', { keys })).checks;
+  if (check?.transaction === undefined) return undefined;
+  const claim = await earlierClaim(staff, 'taken', check.transaction);
+  if (claim.by === undefined) return undefined;
+  return claim.by === staff.signer.publicKey ? { ...claim, state: 'yours' } : claim;
+}
+
 /** `debit` is the transaction that executed the approval request. */
 async function claimHandover(staff: Staff, approval: Approval, debit: string): Promise<Claim> {
   const { bank, signer, retention } = staff;
   // The ledger forgets a claim before it forgets the approval request.
   if (ledgerNow() > Number(approval.submitted) + retention * 0.95) throw new UserError(t.tooOld);
-  const name = `handover-${debit.slice(0, 32)}`;
+  const name = claimName(debit);
   // The SDK reports identical instructions as applied. The second key makes a colleague's claim a conflict instead.
   const keys = [name, `${name}:${signer.publicKey.slice(-16)}`];
   const id = `${signer.publicKey}:${name}`;
@@ -75,10 +91,27 @@ async function claimHandover(staff: Staff, approval: Approval, debit: string): P
   return earlierClaim(staff, 'taken', refusal?.payment_transaction);
 }
 
-export function Handover({ approval, debit, amount }: { approval: Approval; debit: string; amount: string }) {
+interface HandoverProps {
+  approval: Approval;
+  debit: string;
+  amount: string;
+  /** The accounts that were debited. */
+  payers: string[];
+  obstacle: string | undefined;
+}
+
+export function Handover({ approval, debit, amount, payers, obstacle }: HandoverProps) {
   const staff = useStaff();
-  const [claim, setClaim] = useState<Claim>();
-  const take = useAction(async () => setClaim(await claimHandover(staff, approval, debit)));
+  const [made, setClaim] = useState<Claim>();
+  const earlier = useLoad(() => findClaim(staff, debit).catch(() => undefined), [debit]);
+  const take = useAction(async () => {
+    for (const payer of payers) {
+      if (await isFrozen(staff, payer)) throw new UserError(w.frozenPayOut);
+    }
+    setClaim(await claimHandover(staff, approval, debit));
+  });
+  const claim = made ?? earlier.data;
+  if (obstacle !== undefined && claim?.state !== 'taken') return <Notice tone="danger">{obstacle}</Notice>;
   if (claim) {
     const { state, by, time } = claim;
     return (

@@ -77,7 +77,7 @@ function Currency({ position }: { position: Position }) {
   return (
     <Section title={`${currency.asset} · ${unitName(currency)}`}>
       <Shortfall position={position} />
-      <div class="grid console-figures">
+      <div class="grid console-positions">
         {currency.issuer === bank.institution && <Stat label={t.issued} value={money(currency.supply, currency)} />}
         {cash !== undefined && <Stat label={t.cash} value={money(cash, currency)} detail={bank.cash_account} />}
         {member && (

@@ -36,7 +36,7 @@ function useAutoLock(onLock: () => void): void {
 function Unlocked({ identity: { signer }, onLock }: { identity: Identity; onLock: () => void }) {
   useAutoLock(onLock);
   const [isEnrolled, setEnrolled] = useState(false);
-  const session = useLoad(() => openSession(signer), [signer], { every: isEnrolled ? 30_000 : 1500 });
+  const session = useLoad(() => openSession(signer), [signer], { every: isEnrolled ? 5000 : 1500 });
   const staff = session.data?.staff;
   useEffect(() => setEnrolled(staff !== undefined), [staff]);
   if (staff) {

@@ -5,6 +5,7 @@ import { dateTime, money } from '../shared/format.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { ledgerNow, unitOf } from '../shared/ledger.ts';
 import { acknowledge, submitOnce } from '../shared/once.ts';
+import { effectsOf, requireNoObstacle } from './effects.ts';
 import { approvalRoute, openApprovals } from './queues.ts';
 import { DAY, deadline, type Staff } from './session.ts';
 
@@ -55,10 +56,10 @@ export function byTwo(id: string, approvals: sdk.ApprovalDraft[]): Plan {
 export const bankByTwo = (staff: Staff, id: string, instruction: sdk.Instruction): Plan =>
   byTwo(id, [newApproval(staff, staff.bank.institution, [instruction])]);
 
-export const startRecovery = (account: string, key: string): sdk.Instruction => ({
+export const startRecovery = (account: string, keys: sdk.KeySet): sdk.Instruction => ({
   type: 'KeyRecovery',
   account,
-  action: { type: 'Start', keys: sdk.singleKey(key), delay: RECOVERY_DELAY },
+  action: { type: 'Start', keys, delay: RECOVERY_DELAY },
 });
 
 export function cashAccount({ bank }: Staff): string {
@@ -141,6 +142,7 @@ export function carryOut(staff: Staff, plan: Plan, since: number): Promise<Note>
   return signOnce(staff, { id, since, note: { route: first ? approvalRoute(first) : plan.route } }, async () => {
     if (!approvals) return [...instructions];
     await requireNew(staff, approvals);
+    requireNoObstacle((await effectsOf(staff, instructions)).effects);
     return approvals
       .map(sdk.approvalTerms)
       .flatMap((terms) => [sdk.submitForApproval(terms, key), sdk.approve(terms, key)]);

@@ -1,7 +1,7 @@
 // The two queues that staff work through: customers' requests at the node, and approval requests on the ledger.
 import { type Api, type ApprovalsTerms, fromHex } from '@syndic/sdk';
 import type { BankRequest } from '../shared/bank.ts';
-import { collect, type Staff } from './session.ts';
+import { collect, isStaffKey, type Staff } from './session.ts';
 
 export type Approval = Api['ApprovalRequest'];
 
@@ -31,6 +31,10 @@ export const isOpen = ({ status }: Approval): boolean => status === 'pending' ||
 
 export const awaits = (approval: Approval, { signer }: Staff): boolean =>
   approval.status === 'pending' && approval.awaited.some(({ key }) => key === signer.publicKey);
+
+/** Without the staff key that submitted a request, only its owner's own keys can approve it. */
+export const isOrphaned = ({ status, submitted_by: by, awaited }: Approval, staff: Staff): boolean =>
+  status === 'pending' && !isStaffKey(staff, by) && !awaited.some(({ key }) => isStaffKey(staff, key));
 
 export const termsOf = ({ terms }: Approval): ApprovalsTerms => ({
   ...terms,

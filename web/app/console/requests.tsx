@@ -20,8 +20,8 @@ import {
 import { usePlanner } from './confirm.tsx';
 import { approvalPlan, declinePlan, isSensitive } from './decisions.ts';
 import { AccountLink, Money, REFRESH, Section } from './parts.tsx';
-import { approvalRoute, attemptsOf, findRequest, openRequests } from './queues.ts';
-import { collect, shortKey, useStaff } from './session.ts';
+import { approvalRoute, attemptsOf, findRequest, isOrphaned, openRequests } from './queues.ts';
+import { collect, isFrozen, shortKey, useStaff } from './session.ts';
 import { w } from './words.ts';
 
 const t = defineMessages(
@@ -81,12 +81,12 @@ const kinds = defineMessages<Record<BankRequest['kind'], string>>(
 const statuses = defineMessages<Record<BankRequest['status'], string>>(
   {
     pending: 'Undecided',
-    'awaiting-approval': 'Awaits a second officer',
+    'awaiting-approval': 'Sent for approval',
     approved: 'Approved',
     declined: 'Declined',
     expired: 'Expired',
   },
-  { pending: '待审批', 'awaiting-approval': '待复核', approved: '已批准', declined: '已驳回', expired: '已过期' },
+  { pending: '待审批', 'awaiting-approval': '已提交复核', approved: '已批准', declined: '已驳回', expired: '已过期' },
 );
 
 const reasons = defineMessages<Record<DeclineReason, string>>(
@@ -268,17 +268,21 @@ export function RequestScreen({ reference }: { reference: string }) {
       const isDebited = request?.kind === 'pay-out' && request.status === 'approved';
       const hasApproval = isDebited || request?.status === 'awaiting-approval';
       const attempts = request && hasApproval ? await attemptsOf(staff, request) : undefined;
-      return { request, approval: attempts?.latest };
+      const isUnsettled = request?.kind === 'pay-out' && (request.status === 'pending' || hasApproval);
+      const isStopped = isUnsettled && (await isFrozen(staff, request.account));
+      return { request, approval: attempts?.latest, isStopped };
     },
     [reference],
     REFRESH,
   );
   return (
     <Loaded of={found}>
-      {({ request, approval }) =>
+      {({ request, approval, isStopped }) =>
         request ? (
           <>
             <RequestCard request={request} />
+            {isStopped && <Notice tone="danger">{w.frozenPayOut}</Notice>}
+            {approval && isOrphaned(approval, staff) && <Notice tone="warning">{w.orphaned}</Notice>}
             {approval && (
               <a class="button button-secondary" href={`#/${approvalRoute(approval.terms)}`}>
                 {request.status === 'approved' ? t.handover : t.second}

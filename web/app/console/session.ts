@@ -4,6 +4,8 @@ import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 import { loadBank } from '../shared/bank.ts';
 import { chainId, ledgerAs, ledgerNow } from '../shared/ledger.ts';
+import { store } from '../shared/store.ts';
+import { w } from './words.ts';
 
 export const DAY = 86_400_000;
 
@@ -17,6 +19,8 @@ export interface Staff {
   role: Role;
   /** The bank's restricted keys: those of its staff, and its shops' campaign keys. */
   keys: Api['RestrictedKey'][];
+  /** The desk names that this browser has seen, by key. The ledger deletes a name with its key. */
+  names: Record<string, string>;
   /** How far ahead the ledger accepts a deadline, in milliseconds. */
   retention: number;
 }
@@ -38,6 +42,19 @@ export function roleOf({ all_permissions, terms }: Api['RestrictedKey']): Role |
 export const keysOf = (client: Client, owner: string): Promise<Api['RestrictedKey'][]> =>
   collect(client.list('/v1/restricted-keys', 'keys', { query: { owner } }));
 
+const NAMES = 'console.names';
+const NAMES_MAX = 1000;
+
+async function rememberNames(keys: Api['RestrictedKey'][]): Promise<Record<string, string>> {
+  const known = (await store.get<Record<string, string>>(NAMES)) ?? {};
+  const added = keys.filter((each) => roleOf(each) && known[each.key] !== (each.terms.label ?? ''));
+  if (added.length === 0) return known;
+  const entries = [...Object.entries(known), ...added.map(({ key, terms }) => [key, terms.label ?? ''] as const)];
+  const names = Object.fromEntries(entries.slice(-NAMES_MAX));
+  await store.set(NAMES, names);
+  return names;
+}
+
 /** `staff` is absent if the key is not enrolled, or no longer. */
 export async function openSession(signer: Signer): Promise<{ bank: Api['Bank']; staff?: Staff }> {
   const [bank] = await Promise.all([loadBank(), chainId()]);
@@ -48,7 +65,7 @@ export async function openSession(signer: Signer): Promise<{ bank: Api['Bank']; 
     const role = own && roleOf(own);
     if (!role) return { bank };
     const retention = Number((await client.get('/v1/parameters')).order_retention);
-    return { bank, staff: { bank, client, signer, role, keys, retention } };
+    return { bank, staff: { bank, client, signer, role, keys, names: await rememberNames(keys), retention } };
   } catch (error) {
     if (error instanceof ProblemError && error.status === 401) return { bank };
     throw error;
@@ -62,8 +79,18 @@ export const deadline = ({ retention }: Staff, span: number): bigint =>
 /** Enough of a key for two people to compare it aloud. */
 export const shortKey = (key: string): string => key.replace(/^\w+:(.{4})(.{4}).*(.{4})(.{4})$/, '$1 $2 … $3 $4');
 
-export const nameOfKey = ({ keys }: Staff, key: string): string =>
-  keys.find((each) => each.key === key)?.terms.label || shortKey(key);
+export function nameOfKey({ keys, names }: Staff, key: string): string {
+  const entry = keys.find((each) => each.key === key);
+  const former = names[key];
+  return entry?.terms.label || (!entry && former ? w.formerKey(former) : shortKey(key));
+}
+
+export const isStaffKey = ({ keys }: Staff, key: string): boolean =>
+  keys.some((each) => each.key === key && roleOf(each) && Number(each.terms.until) > ledgerNow());
+
+export async function isFrozen({ client }: Staff, account: string): Promise<boolean> {
+  return (await client.get('/v1/accounts/{account}', { path: { account } })).status === 'frozen';
+}
 
 export const StaffContext = createContext<Staff | undefined>(undefined);
 

@@ -59,15 +59,28 @@ export async function loadProposals({ client }: Staff): Promise<Api['Proposal'][
 export const voteOf = (proposal: Api['Proposal'], { bank }: Staff): boolean | undefined =>
   (proposal.final_tally ?? proposal).votes.find(({ institution }) => institution === bank.institution)?.approves;
 
+const wordsOf = (text: string): string => text.toLowerCase().replace(/[^\p{L}\p{N}]/gu, '');
+
+/** The node's sentence appears only if it says more than the page's. */
+function Change({ text, meaning }: { text: string; meaning: string }) {
+  const [own, nodes] = [wordsOf(text), wordsOf(meaning)];
+  if (own.includes(nodes)) return <strong>{text}</strong>;
+  const sentence = <NodeText>{meaning}</NodeText>;
+  if (nodes.includes(own)) return <strong>{sentence}</strong>;
+  return (
+    <>
+      <strong>{text}</strong>
+      <p class="muted small">{sentence}</p>
+    </>
+  );
+}
+
 function Changes({ proposal }: { proposal: Api['Proposal'] }) {
   return (
     <>
       {(proposal.all_changes ?? proposal.changes).map((change, index) => (
         <div key={index}>
-          <strong>{changeText(change)}</strong>
-          <p class="muted small">
-            <NodeText>{proposal.differences[index]?.meaning ?? ''}</NodeText>
-          </p>
+          <Change text={changeText(change)} meaning={proposal.differences[index]?.meaning ?? ''} />
         </div>
       ))}
       {proposal.warnings.map((warning) => (

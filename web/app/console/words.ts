@@ -39,6 +39,11 @@ export const w = defineMessages(
     stops: 'The freeze stops',
     proposal: (number: string) => `Proposal ${number}`,
     missing: 'Nothing was found at this address.',
+    frozenPayOut:
+      'The account is frozen, so pay nothing out. This pay-out cannot be approved or handed over until the freeze is lifted.',
+    orphaned:
+      'No officer can approve this: the key that started it was revoked, has expired or is not a staff key. Reject it and start again.',
+    formerKey: (name: string) => `${name} (key ended)`,
   },
   {
     title: '银行工作台',
@@ -77,6 +82,9 @@ export const w = defineMessages(
     stops: '冻结方式',
     proposal: (number) => `第 ${number} 号提案`,
     missing: '未找到相关内容。',
+    frozenPayOut: '账户已被冻结，请勿付款。解冻之前，这笔提现不能批准，也不能付款。',
+    orphaned: '主管无法批准此事项：发起它的密钥已停用、已过期或不是员工密钥。请否决后重新发起。',
+    formerKey: (name) => `${name}（密钥已失效）`,
   },
 );
 

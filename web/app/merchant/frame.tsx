@@ -13,6 +13,7 @@ import { Cash, cashNames } from './cash.tsx';
 import { Dashboard } from './dashboard.tsx';
 import type { Desk } from './desk.ts';
 import { NewCampaign } from './new-campaign.tsx';
+import { Recovery } from './recovery.tsx';
 import { Sales } from './sales.tsx';
 import { openShop } from './session.ts';
 import { LinkScreen, SheetScreen } from './share.tsx';
@@ -178,6 +179,7 @@ function LoadedFrame({ credentials, onSignOut, hasFailed }: Props & { hasFailed:
       {hasFailed && route === firstRoute.current && <Notice tone="warning">{t.failed}</Notice>}
       <ErrorNotice error={polled.error} onRetry={polled.reload} />
       <AccountNotice shop={shop} />
+      <Recovery shop={shop} refresh={refresh} />
       {content}
     </Page>
   );

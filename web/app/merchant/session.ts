@@ -24,6 +24,7 @@ export interface Shop extends Reader {
   institution: string;
   status: Api['AccountStatus'];
   freezeReason?: string;
+  recovery?: Api['KeyRecovery'];
   signer: Signer;
   /** Whether the key can sign for the account alone. With any other key, the desk is read-only. */
   isOwner: boolean;
@@ -41,13 +42,15 @@ export interface Shop extends Reader {
 export async function openShop(account: string, seed: Uint8Array): Promise<Shop> {
   const signer = await signerOf(seed);
   const client = ledgerAs(account, signer);
-  const [{ label, keys, threshold, status, freeze_reason }, { grant, accounts_sponsored }, chain] = await Promise.all([
-    client.get('/v1/accounts/{account}', { path: { account } }),
-    client.get('/v1/campaigns', { query: { account } }),
-    chainId(),
-  ]).catch((error: unknown) => {
-    throw isKeyRejected(error) ? new UserError(t.rejected(account)) : error;
-  });
+  const [{ label, keys, threshold, status, freeze_reason }, { grant, accounts_sponsored }, chain, recovery] =
+    await Promise.all([
+      client.get('/v1/accounts/{account}', { path: { account } }),
+      client.get('/v1/campaigns', { query: { account } }),
+      chainId(),
+      client.find('/v1/accounts/{account}/key-recovery', { path: { account } }),
+    ]).catch((error: unknown) => {
+      throw isKeyRejected(error) ? new UserError(t.rejected(account)) : error;
+    });
   const isGranted = grant?.key === signer.publicKey && Number(grant.until) > ledgerNow();
   return {
     account,
@@ -57,6 +60,7 @@ export async function openShop(account: string, seed: Uint8Array): Promise<Shop>
     institution: parseAccount(account).institution,
     status,
     freezeReason: freeze_reason,
+    recovery,
     isOwner: keys.some(({ key, weight }) => key === signer.publicKey && weight >= threshold),
     prefix: isGranted ? grant.asset_prefix : undefined,
     grantUntil: isGranted ? Number(grant.until) : undefined,

@@ -1,5 +1,6 @@
 // Stops a payment that repeats one of the last five days, which may have come from another device or program.
 import type { Api, Client } from '@syndic/sdk';
+import { fold } from './fold.ts';
 import { dateTime } from './format.ts';
 import { defineMessages } from './i18n.ts';
 import { UserError } from './user-error.ts';
@@ -44,6 +45,9 @@ export class SimilarPaymentError extends UserError {
   }
 }
 
+const isSameId = (left: string | undefined, right: string | undefined): boolean =>
+  left !== undefined && right !== undefined && fold(left) === fold(right);
+
 /** The id of the file, approval request or standing order that will make the same payment. */
 async function findWaiting(client: Client, payment: Outgoing): Promise<string | undefined> {
   let after: string | undefined;
@@ -56,7 +60,7 @@ async function findWaiting(client: Client, payment: Outgoing): Promise<string | 
         each.counterparty === payment.to &&
         each.asset === payment.asset &&
         BigInt(each.amount) === payment.amount &&
-        (each.end_to_end_id ?? each.id) === payment.endToEndId,
+        isSameId(each.end_to_end_id ?? each.id, payment.endToEndId),
     );
     if (same) return same.payment;
     // Waiting payments come first.
@@ -77,7 +81,7 @@ async function find(client: Client, payment: Outgoing, now: number): Promise<Sim
   do {
     const page: Api['BookingPage'] = await client.get('/v1/bookings', { query: { ...filter, after } });
     const debits = page.bookings.filter(({ direction }) => direction === 'debit');
-    const same = debits.find((booking) => booking.end_to_end_id === endToEndId);
+    const same = debits.find((booking) => isSameId(booking.end_to_end_id, endToEndId));
     if (same) return new SimilarPaymentError(t.similar(endToEndId, dateTime(same.time)), same.payment);
     // A booking of unknown kind has lost its references.
     isIncomplete ||= page.missing_through !== undefined || debits.some(({ kind }) => kind === 'unknown');

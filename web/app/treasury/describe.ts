@@ -2,6 +2,7 @@
 import { type Api, approvalInstructions, type Instruction, type KeySet, type PayoutHeader } from '@syndic/sdk';
 import { dateTime } from '../shared/format.ts';
 import { ledgerNow } from '../shared/ledger.ts';
+import { recoveryWords } from '../shared/ui/recovery-notice.tsx';
 import type { Compared } from './file/matching.ts';
 import { type Labels, loadLabels } from './labels.ts';
 import { requestWords as t } from './request-words.ts';
@@ -19,6 +20,7 @@ export type Step =
   | { kind: 'cancel-file'; payout: string }
   | { kind: 'signers'; keys: KeySet }
   | { kind: 'agreement'; agreement: string; clause?: number }
+  | { kind: 'stop-recovery' }
   | { kind: 'other' };
 
 function stepOf(each: Instruction, owner: string): Step {
@@ -27,6 +29,9 @@ function stepOf(each: Instruction, owner: string): Step {
     return { kind: 'payment', payment: { payee, asset, amount: each.amount.value, endToEndId, remittance, ...order } };
   }
   if (each.type === 'AccountSetKeys' && each.account === owner) return { kind: 'signers', keys: each.keys };
+  if (each.type === 'KeyRecovery' && each.account === owner && each.action.type === 'Object') {
+    return { kind: 'stop-recovery' };
+  }
   if (each.type === 'Payout') {
     const { value } = each;
     if (value.type === 'Release') return { kind: 'file', payout: value.payout.opened, header: value.header };
@@ -88,6 +93,8 @@ export function titleOf(step: Step, labels: Labels): string {
       return t.signersTitle;
     case 'agreement':
       return step.clause === undefined ? t.endTitle : t.clauseTitle(step.clause);
+    case 'stop-recovery':
+      return recoveryWords.stop;
     case 'other':
       return t.otherTitle;
   }
@@ -117,6 +124,8 @@ function effectOf(step: Step, labels: Labels, isLast: boolean): string {
       );
     case 'agreement':
       return step.clause === undefined ? t.endsAgreement : t.approvesClause;
+    case 'stop-recovery':
+      return recoveryWords.effect;
     case 'other':
       return t.executes;
   }

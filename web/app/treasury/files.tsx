@@ -9,6 +9,7 @@ import { useLoad } from '../shared/hooks.ts';
 import { Badge, Button, Empty, Facts, Loaded, Notice, Row, Text } from '../shared/ui/index.ts';
 import { titleOf } from './describe.ts';
 import { fileWords as t } from './file-words.ts';
+import { correctionsOf, versionOfRun } from './file/corrections.ts';
 import { type Deliveries, follow, isException, type Outcome } from './file/outcomes.ts';
 import { checkedLines, listFiles, loadFile, referenceOfFile, submitFile } from './file/storing.ts';
 import { type Labels, loadLabels } from './labels.ts';
@@ -203,7 +204,15 @@ function Outcomes({ file, labels }: { file: File; labels: Labels }): JSX.Element
     const lines =
       (isCurrent && known.current?.lines) || (await checkedLines(treasury, file.payout, headerOf(file.header)));
     known.current = { version, lines };
-    return follow(treasury, file, lines, deliveries.current);
+    const followed = await follow(treasury, file, lines, deliveries.current);
+    const isUnpaid = ({ state }: Outcome): boolean => state === 'refused' || state === 'not-run';
+    if (!followed.outcomes.some(isUnpaid)) return followed;
+    const { run } = file.header;
+    const { paid } = await correctionsOf(treasury, file, versionOfRun(await listFiles(treasury, run), run));
+    const outcomes = followed.outcomes.map((each): Outcome =>
+      isUnpaid(each) && paid.has(each.line.order) ? { line: each.line, state: 'paid-later' } : each,
+    );
+    return { ...followed, outcomes };
   };
   const loaded = useLoad(load, [version], { every: 5000 });
   const content = ({ outcomes, isComplete }: Awaited<ReturnType<typeof follow>>) => {

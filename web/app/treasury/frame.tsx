@@ -12,6 +12,7 @@ import { AgreementScreen } from './agreement.tsx';
 import { Files, FileScreen } from './files.tsx';
 import { Inbox } from './inbox.tsx';
 import { Pay } from './pay.tsx';
+import { Recovery } from './recovery.tsx';
 import { RequestScreen } from './request.tsx';
 import { loadSession, type Question, SCOPE, TreasuryContext } from './session.ts';
 import { Waiting } from './sign-in.tsx';
@@ -86,7 +87,7 @@ export function Frame({ account, identity: { signer }, actions }: FrameProps): J
   const loaded = useLoad(() => loadSession(client, account, signer), [client], { every: 3000 });
   useEffect(() => void resume().catch((error: unknown) => toast(errorText(error))), []);
   const { data: session, error, reload: refresh } = loaded;
-  const isNoSigner = error instanceof ProblemError && error.status === 401;
+  const isNoSigner = (error instanceof ProblemError && error.status === 401) || session?.isKnown === false;
   if (!session || isNoSigner) {
     return (
       <Page title={words.title} actions={actions}>
@@ -125,6 +126,7 @@ export function Frame({ account, identity: { signer }, actions }: FrameProps): J
         }
       >
         {status !== 'active' && <Notice tone="danger">{words[status]}</Notice>}
+        <Recovery />
         {screen?.(decoded(argument)) ?? <Inbox />}
         {question && <Confirmation question={question} onClose={close} />}
       </Page>

@@ -9,6 +9,7 @@ import { Empty, type IconName, Loaded, Row, Segmented, Stat, Text } from '../sha
 import { awaitsKey, ownSignatures } from '../wallet/agreement-signing.ts';
 import { agreementWords } from '../wallet/agreement-words.ts';
 import { awaits, describe, type Described, kindOf, labelsFor, titleOf } from './describe.ts';
+import { correctionsOf, versionOfRun } from './file/corrections.ts';
 import { listFiles, referenceOfFile } from './file/storing.ts';
 import { FileRow, fileAssets, hasExceptions } from './files.tsx';
 import { keyName, type Labels } from './labels.ts';
@@ -65,7 +66,16 @@ async function loadInbox(session: Session, isEnded: boolean) {
   const references = new Set(all.map(({ terms }) => terms.reference));
   const isStuck = (file: Api['StoredFile']): boolean =>
     file.status === 'preparing' || (file.status === 'awaiting-approval' && !references.has(referenceOfFile(file)));
-  const troubled = files.filter((file) => !isEnded && (isStuck(file) || hasExceptions(file)));
+  const isCorrected = (file: Api['StoredFile']): Promise<boolean> =>
+    correctionsOf(session, file, versionOfRun(files, file.header.run)).then(
+      ({ isComplete }) => isComplete,
+      // A file that cannot be checked stays in the inbox, and its own screen shows the error.
+      () => false,
+    );
+  const troubled: Api['StoredFile'][] = [];
+  for (const file of isEnded ? [] : files) {
+    if (isStuck(file) || (hasExceptions(file) && !(await isCorrected(file)))) troubled.push(file);
+  }
   const steps = requests.flatMap((each) => each.steps);
   return {
     requests,

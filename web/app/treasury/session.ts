@@ -23,6 +23,9 @@ export interface Session {
   details: Api['Account'];
   /** What the officer's signature counts; 0 for a restricted key, which can only prepare. */
   weight: number;
+  /** False for a key that is neither a signer nor a restricted key. Some nodes let such a key read. */
+  isKnown: boolean;
+  recovery: Api['KeyRecovery'] | undefined;
   /** Currencies first. */
   balances: Api['Balance'][];
   /** The names that this browser has for keys. They never leave it. */
@@ -76,7 +79,10 @@ export async function loadSession(client: Client, account: string, signer: Signe
   balances.sort((left, right) => Number(isCurrency(right.asset)) - Number(isCurrency(left.asset)));
   const weight = details.keys.find(({ key }) => key === signer.publicKey)?.weight ?? 0;
   const names = (await store.get<Record<string, string>>(NAMES)) ?? {};
-  return { account, signer, client, details, weight, balances, names };
+  const recovery = await client.find('/v1/accounts/{account}/key-recovery', { path: { account } });
+  const restricted = () => collect(client.list('/v1/restricted-keys', 'keys', { query: { owner: account } }));
+  const isKnown = weight > 0 || (await restricted()).some(({ key }) => key === signer.publicKey);
+  return { account, signer, client, details, weight, isKnown, recovery, balances, names };
 }
 
 export interface Change {

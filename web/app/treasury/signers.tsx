@@ -10,6 +10,7 @@ import { shortKey } from '../wallet/agreement-signing.ts';
 import { keyName } from './labels.ts';
 import { requestWords } from './request-words.ts';
 import { nameKey, propose, requestRoute, type Treasury, useTreasury } from './session.ts';
+import { Waiting } from './sign-in.tsx';
 import { keyOfSignerCode } from './signer-code.ts';
 import { words } from './words.ts';
 
@@ -177,7 +178,7 @@ export function Signers(): JSX.Element {
           </Row>
         ))}
       </ul>
-      {weight > 0 && <ChangeForm />}
+      {weight > 0 ? <ChangeForm /> : <Waiting account={details.account} publicKey={signer.publicKey} />}
       {naming && <NameSheet signerKey={naming} onClose={() => setNaming(undefined)} />}
     </>
   );

@@ -3,6 +3,8 @@ import type { Api } from '@syndic/sdk';
 import type { ComponentChildren, VNode } from 'preact';
 import { count, dateTime, money, unitName } from '../../shared/format.ts';
 import { defineMessages } from '../../shared/i18n.ts';
+import { REFUSAL_TEXTS } from '../../shared/refusal-texts.ts';
+import { refusalText } from '../../shared/refusals.ts';
 import { Badge, Text } from '../../shared/ui/index.ts';
 import { instructionName } from '../../shared/sentences/kinds.ts';
 import { runRoute } from '../data/objects.ts';
@@ -136,12 +138,13 @@ type Referenced = Partial<
 
 /** A payment's remittance text and references; nothing if it has none. With `payer`, its run is a link. */
 export function referencesOf(payment: Referenced, payer?: string): ComponentChildren {
+  const code = payment.reason_code;
   const labelled: [string, string | undefined][] = [
     [t.endToEndId, payment.end_to_end_id],
     [t.order, payment.order],
     [t.run, payment.run],
     [t.mandate, payment.mandate],
-    [t.reason, payment.reason_code],
+    [t.reason, code !== undefined && Object.hasOwn(REFUSAL_TEXTS, code) ? refusalText({ code, message: '' }) : code],
   ];
   const lines = [
     payment.remittance !== undefined && (

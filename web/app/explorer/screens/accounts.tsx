@@ -37,6 +37,8 @@ const t = defineMessages(
     description: 'Description',
     more: (number: number) => `and ${number} more`,
     missing: 'There is no account with this number.',
+    recovery: (time: string) =>
+      `A key recovery is pending. From ${time}, other keys can take over this account, unless its holder objects.`,
   },
   {
     scoped: '仅显示授权范围内的账户。',
@@ -55,6 +57,7 @@ const t = defineMessages(
     description: '摘要',
     more: (number) => `另有 ${number} 笔`,
     missing: '该账号不存在。',
+    recovery: (time) => `账户正在找回中。除非持有人提出异议，${time} 起将可由其他密钥接管。`,
   },
 );
 
@@ -251,6 +254,7 @@ export function Account({ argument }: { argument: string }): VNode {
         client.get('/v1/accounts/{account}', { path }),
         collect(client.list('/v1/accounts/{account}/balances', 'balances', { path })),
         client.get('/v1/accounts/{account}/history', { path, query: { before, limit: HISTORY_PAGE } }),
+        client.find('/v1/accounts/{account}/key-recovery', { path }),
       ]);
     },
     [client, account, before],
@@ -270,8 +274,9 @@ export function Account({ argument }: { argument: string }): VNode {
       }
     >
       <Answer of={found} missing={t.missing}>
-        {([details, balances, history]) => (
+        {([details, balances, history, recovery]) => (
           <>
+            {recovery !== undefined && <Notice tone="warning">{t.recovery(dateTime(recovery.effective))}</Notice>}
             <Panel>
               <Details
                 items={[

@@ -27,6 +27,8 @@ const t = defineMessages(
     rejectedBy: 'Rejected by',
     executedIn: 'Executed in',
     blocked: 'Why it cannot execute',
+    staff:
+      'If a staff key submitted it, officers are listed only while that key, or the key of an officer who approved, is valid. Otherwise only the owner’s own keys can approve.',
   },
   {
     instructions: '申请内容',
@@ -38,8 +40,12 @@ const t = defineMessages(
     rejectedBy: '驳回人公钥',
     executedIn: '执行交易',
     blocked: '无法执行的原因',
+    staff: '由员工密钥提交的申请，仅在该密钥或已批准主管的密钥有效时才列出主管；否则只有所有者本身的密钥可以批准。',
   },
 );
+
+/** An institution, or its cash account. */
+const isBanks = (owner: string): boolean => /^[A-Z]+$|-9999999999999999903$/.test(owner);
 
 function keys(all: string[]): ComponentChildren {
   const lines = all.map((key) => (
@@ -72,6 +78,7 @@ function Request({ request }: { request: Api['ApprovalRequest'] }): VNode {
             [t.executedIn, executed !== undefined && <TransactionLink id={executed} />],
           ]}
         />
+        {request.status === 'pending' && isBanks(terms.owner) && <p class="muted small">{t.staff}</p>}
       </Panel>
       <Panel title={t.instructions}>
         <ol class="steps">

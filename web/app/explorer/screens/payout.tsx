@@ -229,10 +229,12 @@ export function Run({ argument }: { argument: string }): VNode {
   const { client } = useSession();
   const [[payer = ''], run] = partiesAndReference(argument, 1);
   const query = { payer, run };
-  const found = useLoad(
-    async () => [await client.get('/v1/payouts', { query }), await client.get('/v1/stored-files', { query })] as const,
-    [client, argument],
-  );
+  const found = useLoad(async () => {
+    const { payouts } = await client.get('/v1/payouts', { query });
+    const { files } = await client.get('/v1/stored-files', { query });
+    // A stored file is also a payout.
+    return { files, payouts: payouts.filter(({ payout }) => !files.some((file) => file.payout === payout)) };
+  }, [client, argument]);
   const subtitle = (
     <>
       <Text>{run}</Text> · <AccountLink account={payer} />
@@ -241,7 +243,7 @@ export function Run({ argument }: { argument: string }): VNode {
   return (
     <Screen title={o.run} subtitle={subtitle}>
       <Answer of={found}>
-        {([{ payouts }, { files }]) => (
+        {({ payouts, files }) => (
           <>
             {files.length > 0 && (
               <Panel title={o.files}>

@@ -4,7 +4,7 @@ import { useElementId } from '../hooks.ts';
 import { common } from '../i18n.ts';
 import { Button, classes, IconButton } from './button.tsx';
 import { type Fact, Facts } from './content.tsx';
-import { ErrorNotice, Messages } from './feedback.tsx';
+import { clearToast, ErrorNotice, Messages } from './feedback.tsx';
 import { Icon } from './icon.tsx';
 
 interface ModalProps {
@@ -23,6 +23,7 @@ function Modal({ titleId, onClose, children, ...props }: ModalProps) {
   };
   useLayoutEffect(() => {
     const [dialog, opener] = [element.current, document.activeElement];
+    clearToast();
     open();
     (dialog?.querySelector<HTMLElement>('[autofocus]') ?? document.getElementById(titleId))?.focus();
     return () => {

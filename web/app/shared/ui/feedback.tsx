@@ -24,6 +24,10 @@ export function Notice({ tone = 'info', children }: { tone?: Tone; children: Com
 
 /** Shows nothing if there is no error. */
 export function ErrorNotice({ error, onRetry }: { error: unknown; onRetry?: () => void }) {
+  const hasError = Boolean(error);
+  useLayoutEffect(() => {
+    if (hasError) clearToast();
+  }, [hasError]);
   if (!error) return null;
   return (
     <Notice tone="danger">
@@ -59,10 +63,25 @@ export function Loaded<T>({ of, children }: { of: Load<T>; children: (data: T) =
 const toastText = new Observable('');
 let toastTimer: ReturnType<typeof setTimeout> | undefined;
 
+export function clearToast(): void {
+  toastText.set('');
+  clearTimeout(toastTimer);
+  removeEventListener('click', clearOnNextStep, true);
+  removeEventListener('popstate', clearOnNextStep);
+}
+
+/** An action may lead to the screen with its result, and keeps its toast there. The second tap of a double tap does too. */
+function clearOnNextStep(event: Event): void {
+  if (event instanceof MouseEvent ? event.detail < 2 : event.isTrusted) clearToast();
+}
+
+/** Reports the last action, until the user's next click or navigation, a new dialog or an error. */
 export function toast(text: string): void {
   toastText.set(text);
   clearTimeout(toastTimer);
-  toastTimer = setTimeout(() => toastText.set(''), 4000);
+  toastTimer = setTimeout(clearToast, 4000);
+  addEventListener('click', clearOnNextStep, true);
+  addEventListener('popstate', clearOnNextStep);
 }
 
 /** A modal dialog covers the page, so the page and each dialog are hosts, and the newest host shows the messages. */

@@ -46,7 +46,7 @@ async function oldOrders(client: Client, account: string): Promise<Earlier[]> {
 }
 
 /** The paid orders of a run in any spelling, at any age. */
-async function runOrders(client: Client, account: string, run: string): Promise<Earlier[]> {
+export async function runOrders(client: Client, account: string, run: string): Promise<Earlier[]> {
   const found: Earlier[] = [];
   let hasOldKeys = false;
   let after: string | undefined;

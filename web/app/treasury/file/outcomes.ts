@@ -13,6 +13,7 @@ export interface Outcome {
     | 'pending'
     | 'paid'
     | 'paid-before'
+    | 'paid-later'
     | 'in-transit'
     | 'in-suspense'
     | 'returned'

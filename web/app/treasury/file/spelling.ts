@@ -1,5 +1,9 @@
 // What spreadsheets and keyboards do to run labels and order ids. The same rules as
 // cli/src/back_office/similar/spelling.rs.
+import { fold } from '../../shared/fold.ts';
+
+export { fold, isDigits } from '../../shared/fold.ts';
+
 const MONTHS = [
   'jan janv ene gen jän',
   'feb févr fev',
@@ -14,33 +18,6 @@ const MONTHS = [
   'nov',
   'dec dez déc dic',
 ].map((names) => names.split(' '));
-
-export const isDigits = (text: string): boolean => /^\d+$/.test(text);
-
-const withoutPadding = (text: string): string => text.replace(/(^|\D)0+(?=\d)/g, '$1');
-
-function plainNumber(text: string): string | undefined {
-  const groups = text.replace(/^\+/, '').split(/[,. ']/);
-  if (!groups.every(isDigits)) return undefined;
-  const isGrouped = (): boolean =>
-    groups.length === 1 || groups.every((group, place) => (place === 0 ? group.length <= 3 : group.length === 3));
-  const fraction = isGrouped() ? '' : (groups.pop() ?? '').replace(/0+$/, '');
-  if (!isGrouped()) return undefined;
-  return withoutPadding(groups.join('')) + (fraction && `.${fraction}`);
-}
-
-/** The same text for all spellings that differ in Unicode form, case, spaces, padding or number format. */
-export function fold(text: string): string {
-  const plain = text
-    .normalize('NFKC')
-    .toLowerCase()
-    .replace(/\p{Cf}/gu, '')
-    .replace(/[\u2010-\u2015\u2212]/g, '-')
-    .trim()
-    .replace(/\s+/g, ' ')
-    .replace(/^'+/, '');
-  return plainNumber(plain) ?? withoutPadding(plain);
-}
 
 /** An end-to-end id in a form to compare, unless it identifies nothing. */
 export function referenceOf(text: string | undefined): string | undefined {

@@ -1,0 +1,38 @@
+// The lines that a file did not pay, and that another upload of its run has paid.
+import type { Api } from '@syndic/sdk';
+import type { Session } from '../session.ts';
+import { headerOf } from '../wire.ts';
+import { runOrders } from './history.ts';
+import { checkedLines } from './storing.ts';
+
+export interface Corrections {
+  /** The order ids of those lines. */
+  paid: Set<string>;
+  /** Whether every line of the file is paid, by it or by another. */
+  isComplete: boolean;
+}
+
+const FILES_KEPT = 200;
+/** Screens poll, and a file can have 10,000 lines, so an answer is kept for this many milliseconds. */
+const KEPT_FOR = 60_000;
+const kept = new Map<string, { version: string; until: number; corrections: Corrections }>();
+
+/** A change of `version` discards the kept answer. */
+export async function correctionsOf(session: Session, file: Api['StoredFile'], version = ''): Promise<Corrections> {
+  const { payout, header } = file;
+  const known = kept.get(payout);
+  if (known?.version === version && Date.now() < known.until) return known.corrections;
+  const lines = await checkedLines(session, payout, headerOf(header));
+  const orders = await runOrders(session.client, session.account, header.run);
+  const debited = new Set(orders.filter(({ run }) => run === header.run).map(({ id }) => id));
+  const unpaid = lines.filter(({ status }) => status !== 'paid').map(({ line }) => line.order);
+  const paid = new Set(unpaid.filter((id) => debited.has(id)));
+  const corrections = { paid, isComplete: unpaid.every((id) => paid.has(id)) };
+  if (kept.size >= FILES_KEPT) kept.clear();
+  kept.set(payout, { version, until: Date.now() + KEPT_FOR, corrections });
+  return corrections;
+}
+
+/** Changes whenever a file of the same run pays a line. */
+export const versionOfRun = (files: readonly Api['StoredFile'][], run: string): string =>
+  String(files.filter(({ header }) => header.run === run).reduce((sum, { paid }) => sum + paid, 0));
