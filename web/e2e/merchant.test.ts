@@ -378,10 +378,7 @@ browserTest('refunds a payment, and lets a bookkeeper export CSV without formula
   await page.reload();
   await press(page, 'Refund');
   await fill(page, 'Amount to refund', '2');
-  await press(page, 'Confirm the refund');
-  await shows(page, `the same amount with the reference ${sale}`);
-  assert.equal(await balanceOf(customer.account), 500n);
-  await page.getByLabel('Pay anyway').check();
+  await shows(page, 'Already refunded €2.00');
   await press(page, 'Confirm the refund');
   await shows(page, 'Refunded €2.00');
   assert.equal(await balanceOf(customer.account), 700n);

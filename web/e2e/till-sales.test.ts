@@ -109,18 +109,19 @@ browserTest('a payment code pays once, needs a confirmation above its limit, and
   await press(other, 'Refund');
   await fill(other, 'Amount to refund', '13');
   await shows(other, 'at most €12.50');
-  await fill(other, 'Amount to refund', '2.50');
+  await fill(other, 'Amount to refund', '6.25');
   await review(other, 'till-refund');
   await findSale(page, first);
   await press(page, 'Refund');
   await button(other, 'Confirm the refund').dblclick();
-  await shows(other, 'Refunded €2.50', customer.account);
+  await shows(other, 'Refunded €6.25', customer.account);
   await press(page, 'Confirm the refund');
   await shows(page, 'just refunded elsewhere');
   await press(page, 'Close');
 
+  // The second half is not taken for a repeat of the first.
   await press(page, 'Void sale');
-  await shows(page, `Refund to ${customer.account} €10.00`);
+  await shows(page, `Refund to ${customer.account} €6.25`);
   await review(page, 'till-void');
   await press(page, 'Void the sale');
   await shows(page, 'Sale voided');
@@ -180,6 +181,18 @@ browserTest('a voucher that is returned or removed during its sale leaves the bi
   await press(page, 'Done');
   await eventually(async () => assert.equal(await page.locator('[name=total]').inputValue(), ''));
   assert.equal(await balanceOf(customer.account, card), 5000n);
+
+  // A discount after stored value is reduced only on request, and goes back with the line that reduced it.
+  const discount = await newVoucher(shop, {});
+  await transfer(shop, customer.account, discount, 1n);
+  await enterCode(page, (await present(customer, card, 5000n)).shortCode, '52');
+  await press(page, 'Add another voucher');
+  await enterCode(page, (await present(customer, discount)).shortCode);
+  await shows(page, 'only €2.00 instead of €5.00', 'Discounts come before gift cards');
+  assert.equal((await api.get('/v1/vouchers/{asset}', { path: { asset: discount } })).redeemed, '0');
+  for (const name of ['Use it up for €2.00', 'Edit the sale', 'Remove Birthday card', 'Remove']) await press(page, name);
+  await shows(page, 'Charge €52.00');
+  assert.equal(await balanceOf(customer.account, discount), 1n);
 });
 
 browserTest('sells a gift card, prints its receipt, and closes the day by till and tender', async ({ open }) => {
@@ -251,11 +264,39 @@ browserTest('sells a gift card, prints its receipt, and closes the day by till a
   await press(page, 'Close');
   await findSale(page, cashSale);
   await press(page, 'Refund');
+  await shows(page, 'was claimed, so at most €4.00');
   await fill(page, 'Amount to refund', '4');
   await button(page, 'Confirm the refund').dblclick();
   await shows(page, 'Refund recorded €4.00');
   await press(page, 'Done');
   await shows(page, '€4.00 refunded');
+
+  // The desk finds a sale's cards on the ledger: it cancels an open one, and does not refund a claimed one.
+  const codes = await paymentCodes(customer);
+  const sellCard = async (code: string): Promise<void> => {
+    await press(page, 'Sell a gift card');
+    await fill(page, 'Value', '10');
+    await press(page, 'Add to the bill');
+    await shows(page, 'Still due €10.00');
+    await enterCode(page, code);
+    await shows(page, 'Paid €10.00');
+  };
+  await press(page, 'Sale');
+  await sellCard(codes[0].text);
+  const { page: desk } = await open('merchant#/sales', { identity: shop });
+  await button(desk, 'Refund').first().click();
+  await shows(desk, 'cancels the sale’s unclaimed gift cards, worth €10.00');
+  await press(desk, 'Confirm the refund');
+  await shows(desk, 'Refunded €10.00');
+  assert.equal(await balanceOf(shop.account, card), 97_500n);
+  await press(page, 'Next sale');
+  await sellCard(codes[1].text);
+  const sold = readGiftLink(await readQr(page.getByRole('img', { name: 'Gift card QR code' })));
+  const soldKey = await signerOf('secret' in sold ? sold.secret : assert.fail('the till shows no gift link'));
+  await send([{ type: 'GiftClaim', gift: soldKey.publicKey, to }], [soldKey]);
+  await desk.reload();
+  await button(desk, 'Refund').first().click();
+  await shows(desk, 'was claimed, so at most €0.00');
 
   // Neither of the till's keys can give the shop's money away.
   const money: Instruction = {

@@ -35,6 +35,10 @@ browserTest('a payment code pays once within its limit, and asks above it', asyn
   await follow(page, 'Payment code');
   assert.equal(await page.getByLabel('Pay without asking, up to').inputValue(), '20.00');
   const second = await showCode();
+  // A code that can still pay is shown again, with its confirmation.
+  await page.evaluate(() => void (location.hash = '#/'));
+  await follow(page, 'Payment code');
+  await see(page, 'Cancel the code');
   const charge = { to: shop.account, from: customer.account, asset, amount: 3000n, times: 1, note: '' };
   const until = inMilliseconds(600_000);
   await send([{ type: 'RequestCreate', ...charge, reference: second.reference, until }], [shop.signer]);

@@ -48,6 +48,8 @@ const t = defineMessages(
     scanTitle: 'Scan a voucher or payment code',
     sell: 'Sell a gift card',
     changed: 'The bill has changed, because part of it was returned or refunded. Check the amount that is still due.',
+    reduced: (name: string) =>
+      `${name} was reduced by a line that has left the bill. Remove it and scan it again for its full value.`,
     change: 'Change',
     number: 'Sale number',
     numberHint: 'Returns are found by this number. You can use the number on your own receipt.',
@@ -68,6 +70,7 @@ const t = defineMessages(
     scanTitle: '扫描券码或付款码',
     sell: '出售礼品卡',
     changed: '本单有项目已退券或退款，账单已更新，请核对应付金额。',
+    reduced: (name) => `${name} 的优惠曾因已退回的项目而减少。请移除后重新扫描，以享受全额优惠。`,
     change: '修改',
     number: '销售单号',
     numberHint: '退货时凭此单号查找，也可以填写小票上的单号。',
@@ -155,6 +158,8 @@ export function Bill(props: BillProps) {
   const root = useRef<HTMLDivElement>(null);
   const [sheet, setSheet] = useState<OpenSheet>();
   const isFixed = isTotalFixed(sale);
+  const isGone = (earlier: string): boolean => !sale.vouchers.some((each) => each.code === earlier);
+  const reduced = sale.vouchers.find(({ reducedBy }) => reducedBy?.some(isGone));
   const focus = (name: string): void => root.current?.querySelector<HTMLElement>(`[name=${name}]`)?.focus();
   // Before the first paint: a later change of focus would split what a scanner is typing.
   useLayoutEffect(() => focus(isFixed ? 'code' : 'total'), [isFixed]);
@@ -186,6 +191,11 @@ export function Bill(props: BillProps) {
     <div class="till-bill" ref={root}>
       <section class="card stack">
         {sale.isChanged && <Notice tone="warning">{t.changed}</Notice>}
+        {reduced && (
+          <Notice tone="warning">
+            <Text>{t.reduced(reduced.name)}</Text>
+          </Notice>
+        )}
         {!isFixed && (
           <TotalField
             sale={sale}

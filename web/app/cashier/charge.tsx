@@ -28,6 +28,7 @@ const t = defineMessages(
     confirm: 'Ask the customer to confirm on their phone',
     aboveLimit: (until: string) => `The amount is above the limit of the payment code. Waiting until ${until}.`,
     stop: 'Stop waiting',
+    stopped: 'This payment was stopped in another tab or on another device, and nothing was paid.',
     unconfirmed: 'The customer did not confirm in time, and nothing was paid.',
   },
   {
@@ -41,6 +42,7 @@ const t = defineMessages(
     confirm: '请顾客在手机上确认付款',
     aboveLimit: (until) => `金额超过付款码的免确认限额，请顾客在 ${until} 前确认。`,
     stop: '取消收款',
+    stopped: '本次收款已在其他标签页或设备上取消，没有付款。',
     unconfirmed: '顾客未及时确认，没有付款。',
   },
 );
@@ -126,11 +128,12 @@ export function Waiting({ till, sale, advance, request, holder }: ChargeProps & 
   });
 
   if (watched.data?.status === 'over' && !cancel.busy) {
-    return <Expired till={till} sale={sale} advance={advance} holder={holder} />;
+    const isStopped = ledgerNow() < Number(watched.data.until);
+    return <Expired till={till} sale={sale} advance={advance} holder={holder} isStopped={isStopped} />;
   }
   const until = watched.data && time(watched.data.until);
   return (
-    <section class="card stack center till-narrow">
+    <section class="card stack center till-narrow till-waiting">
       <h2>{holder ? t.confirm : t.scan}</h2>
       <p class="amount">{money(dueOf(sale), sale.unit)}</p>
       {holder ? <Icon name="clock" /> : <QrCode text={codeOf(till, sale, request)} label={t.code} />}
@@ -155,11 +158,12 @@ const codeOf = (till: Till, sale: Sale, request: string): string =>
     reference: sale.number,
   });
 
-function Expired({ till, sale, advance, holder }: ChargeProps) {
+function Expired({ till, sale, advance, holder, isStopped }: ChargeProps & { isStopped: boolean }) {
+  const timedOut = holder ? t.unconfirmed : t.expired;
   const again = useAction(async () => advance(await ifUnchanged(till, sale, requestingStep)));
   return (
     <section class="card stack till-narrow">
-      <Notice tone="warning">{holder ? t.unconfirmed : t.expired}</Notice>
+      <Notice tone="warning">{isStopped ? t.stopped : timedOut}</Notice>
       <ErrorNotice error={again.error} />
       {!holder && (
         <Button kind="primary" block busy={again.busy} onClick={() => again.run()}>

@@ -1,9 +1,9 @@
 // Shows the step that the sale in progress has reached.
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import { errorText } from '../shared/errors.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { Empty, Loaded, toast } from '../shared/ui/index.ts';
+import { Empty, Loaded, Notice, toast } from '../shared/ui/index.ts';
 import { Bill } from './bill.tsx';
 import { Requesting, Waiting } from './charge.tsx';
 import { Collecting, Declined } from './collect.tsx';
@@ -15,7 +15,18 @@ import { Issuing } from './sell-card.tsx';
 import { loadUnits, type SaleUnit, type Till } from './session.ts';
 import { Accepted, Redeeming, Refused } from './verdict.tsx';
 
-const t = defineMessages({ noCurrency: 'This ledger has no currency yet' }, { noCurrency: '账本上还没有任何币种' });
+const t = defineMessages(
+  {
+    noCurrency: 'This ledger has no currency yet',
+    elsewhere: 'The sale was continued or finished in another tab. This is the current sale.',
+    dropped: 'The sale was continued or finished in another tab. Nothing that you just entered was charged or redeemed.',
+  },
+  {
+    noCurrency: '账本上还没有任何币种',
+    elsewhere: '该订单已在其他标签页继续或完成，以下是当前订单。',
+    dropped: '该订单已在其他标签页继续或完成，刚才的操作没有扣款或核销。',
+  },
+);
 
 const RESULT_STEPS: Step['name'][] = ['accepted', 'refused', 'declined', 'paid'];
 
@@ -41,6 +52,8 @@ export function Checkout(props: CheckoutProps) {
 function Steps({ till, onRefused, units, first }: CheckoutProps & { units: SaleUnit[]; first: Sale }) {
   const [sale, setSale] = useState(first);
   const [code, setCode] = useState('');
+  const [notice, setNotice] = useState<'elsewhere' | 'dropped'>();
+  const ownRevision = useRef(first.revision);
   const { step } = sale;
   const edit = (next: Sale): void => {
     setSale(next);
@@ -50,13 +63,28 @@ function Steps({ till, onRefused, units, first }: CheckoutProps & { units: SaleU
     // The page may have closed between storing the paid sale and recording it.
     await recordIfPaid(till.account, sale);
     const stored = await saveSale(till.account, sale.revision, { ...next, revision: sale.revision + 1 });
+    const isOvertaken = stored.id !== next.id || stored.step.name !== next.step.name;
+    if (!isOvertaken) setNotice(undefined);
+    else if (stored.revision > ownRevision.current) {
+      const isDropped = step.name === 'bill' && next.step.name !== 'bill';
+      setNotice(isDropped ? 'dropped' : 'elsewhere');
+      // A result screen covers the notice.
+      if (isDropped && stored.step.name !== 'bill') toast(t.dropped);
+    }
+    ownRevision.current = Math.max(ownRevision.current, stored.revision);
     await recordIfPaid(till.account, stored);
     setSale((shown) => (shown.revision > stored.revision ? shown : stored));
     if (next.step.name === 'refused' && next.step.refusal.reason === 'ledger') onRefused();
   };
   // Another tab may have moved the sale on.
   useEffect(() => {
-    const catchUp = (): void => void loadSale(till.account).then((stored) => stored && setSale(stored));
+    const catchUp = (): void =>
+      void loadSale(till.account).then((stored) => {
+        if (!stored) return;
+        if (stored.revision > ownRevision.current) setNotice('elsewhere');
+        ownRevision.current = Math.max(ownRevision.current, stored.revision);
+        setSale(stored);
+      });
     addEventListener('focus', catchUp);
     return () => removeEventListener('focus', catchUp);
   }, [till.account]);
@@ -73,7 +101,12 @@ function Steps({ till, onRefused, units, first }: CheckoutProps & { units: SaleU
   const shared = { till, sale, advance };
   switch (step.name) {
     case 'bill':
-      return <Bill key={sale.id} {...shared} units={units} edit={edit} code={code} setCode={setCode} />;
+      return (
+        <>
+          {notice && <Notice tone="warning">{t[notice]}</Notice>}
+          <Bill key={sale.id} {...shared} units={units} edit={edit} code={code} setCode={setCode} />
+        </>
+      );
     case 'redeeming':
       return <Redeeming {...shared} step={step} />;
     case 'accepted':

@@ -26,7 +26,7 @@ const t = defineMessages(
     short: 'The customer’s balance is too low. Ask for another way to pay.',
     limit: 'The amount is above the limit of the payment code, and this till may not ask the customer to confirm.',
     'not-sent': 'The payment did not reach the ledger. Scan the code again.',
-    ledger: (code: string) => `The payment was refused (${code}). Ask for another way to pay.`,
+    ledger: 'The payment was refused. Ask for another way to pay.',
     earlier: 'It paid this shop',
     when: 'When',
   },
@@ -39,7 +39,7 @@ const t = defineMessages(
     short: '顾客余额不足，请改用其他支付方式。',
     limit: '金额超过付款码的免确认限额，而本收银台无权发起收款确认。',
     'not-sent': '请求未能送达，没有扣款，请重新扫码。',
-    ledger: (code) => `付款被拒绝（${code}），请改用其他支付方式。`,
+    ledger: '付款被拒绝，请改用其他支付方式。',
     earlier: '已向本店支付',
     when: '付款时间',
   },
@@ -112,7 +112,7 @@ export function Declined({ sale, advance, decline }: SaleProps & { decline: Decl
   const earlier = decline.reason === 'used' ? decline.earlier : undefined;
   return (
     <ResultScreen tone="danger" solid title={t.declined}>
-      <p class="verdict-reason">{decline.reason === 'ledger' ? t.ledger(decline.code) : t[decline.reason]}</p>
+      <p class="verdict-reason">{t[decline.reason]}</p>
       {earlier && (
         <Facts
           items={[

@@ -5,9 +5,10 @@ import type { Unit } from '../shared/format.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { ledger, ledgerNow } from '../shared/ledger.ts';
 import { store } from '../shared/store.ts';
-import { JOURNAL_DAYS, loadRecords, type SaleRecord } from './journal.ts';
+import { JOURNAL_DAYS, loadRecords, noteCancelledCard, type SaleRecord } from './journal.ts';
 import { tagIn } from './sale.ts';
 import { loadKeys, type Till } from './session.ts';
+import { loadCard } from './standing.ts';
 import {
   isReceived,
   isRefund,
@@ -85,7 +86,7 @@ export interface Close extends Omit<Period, 'entries'> {
   cash: CashCount[];
 }
 
-function journalEntries(tag: string, { sale, at, refunds, voidedAt }: SaleRecord): Entry[] {
+function journalEntries(tag: string, { sale, at, refunds, voidedAt, cancelledCards }: SaleRecord): Entry[] {
   const common = { tag, unit: sale.unit, number: sale.number };
   // The cards of a sale that was voided while open were never sold.
   const cards = sale.step.name === 'paid' ? sale.cards : [];
@@ -97,12 +98,11 @@ function journalEntries(tag: string, { sale, at, refunds, voidedAt }: SaleRecord
       (each): Entry => ({ ...common, kind: `${each.tender}Refund` as const, amount: each.amount, at: each.at }),
     ),
     ...cards.map(({ amount }): Entry => ({ ...common, kind: 'card', amount, at })),
-    ...(voidedAt === undefined
-      ? []
-      : [
-          { ...common, kind: 'void', amount: '0', at: voidedAt } satisfies Entry,
-          ...cards.map(({ amount }): Entry => ({ ...common, kind: 'card', amount: `-${amount}`, at: voidedAt })),
-        ]),
+    ...(voidedAt === undefined ? [] : [{ ...common, kind: 'void', amount: '0', at: voidedAt } satisfies Entry]),
+    ...cards.flatMap(({ gift, amount }): Entry[] => {
+      const cancelledAt = cancelledCards?.[gift] ?? voidedAt;
+      return cancelledAt === undefined ? [] : [{ ...common, kind: 'card', amount: `-${amount}`, at: cancelledAt }];
+    }),
   ];
 }
 
@@ -131,6 +131,21 @@ async function ledgerEntries(till: Till, records: SaleRecord[], from: number): P
   ];
 }
 
+/** A refund at any till or in the desk may have cancelled a card that this device sold. */
+async function withCancelledCards(till: Till, record: SaleRecord, booked: Entry[], at: number): Promise<SaleRecord> {
+  const { sale, refunds, voidedAt, cancelledCards } = record;
+  const isRefunded =
+    refunds.length > 0 || booked.some(({ kind, number }) => kind === 'walletRefund' && number === sale.number);
+  if (!isRefunded || voidedAt !== undefined) return record;
+  let current = record;
+  for (const card of sale.cards.filter(({ gift }) => cancelledCards?.[gift] === undefined)) {
+    const { status, until } = await loadCard(card);
+    const isCancelled = status === 'returned' && at < Number(until);
+    if (isCancelled) current = await noteCancelledCard(till.account, current, card.gift, at);
+  }
+  return current;
+}
+
 async function loadPeriod(till: Till, startOf: (records: SaleRecord[]) => Boundary): Promise<Period> {
   // The ends are fixed before anything is read, so that whatever happens during the reading is in the next period.
   const { block_time } = await ledger.status();
@@ -139,9 +154,11 @@ async function loadPeriod(till: Till, startOf: (records: SaleRecord[]) => Bounda
   const from = startOf(records);
   const until = { journal: Math.max(end.journal, from.journal), ledger: Math.max(end.ledger, from.ledger) };
   const within = (clock: keyof Boundary) => (entry: Entry) => entry.at >= from[clock] && entry.at < until[clock];
+  const booked = await ledgerEntries(till, records, from.ledger);
+  const current = await Promise.all(records.map((record) => withCancelledCards(till, record, booked, end.journal - 1)));
   const entries = [
-    ...records.flatMap((record) => journalEntries(till.tag, record)).filter(within('journal')),
-    ...(await ledgerEntries(till, records, from.ledger)).filter(within('ledger')),
+    ...current.flatMap((record) => journalEntries(till.tag, record)).filter(within('journal')),
+    ...booked.filter(within('ledger')),
   ];
   const names = Object.fromEntries(keys.filter(isTillKey).map(({ key, terms }) => [tagOf(key), terms.label ?? '']));
   return { from, until, entries: entries.sort((left, right) => right.at - left.at), names };

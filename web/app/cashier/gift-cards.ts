@@ -7,6 +7,7 @@ import { publicKeyOf } from '../shared/secrets.ts';
 import { loadBalances, loadVouchers } from './currencies.ts';
 import { newNonce, type SoldCard } from './sale.ts';
 import { loadKeys, type Till } from './session.ts';
+import { cardNote } from './sold-cards.ts';
 import { loadCard } from './standing.ts';
 import { DAY } from './takings.ts';
 
@@ -48,7 +49,7 @@ export function newCard(till: Till, { asset, name }: CardOffer, amount: bigint):
 }
 
 /** Reserves the card for as long as the ledger allows. A gift's key serves once, so this can be repeated. */
-export async function issueCard(till: Till, card: SoldCard): Promise<void> {
+export async function issueCard(till: Till, card: SoldCard, number: string): Promise<void> {
   const { asset, gift: key } = card;
   const { terms } = await ledger.get('/v1/vouchers/{asset}', { path: { asset } });
   const id = `card:${key}`;
@@ -63,7 +64,7 @@ export async function issueCard(till: Till, card: SoldCard): Promise<void> {
       division: 'Equal',
       key,
       until: BigInt(Math.min(Number(terms.until), ledgerNow() + lifetime - 60_000)),
-      note: '',
+      note: cardNote(number, ledgerNow()),
     };
     const build = () => ({ instructions: [create], signers: [till.cardSigner ?? till.signer] });
     const { state, error } = await submitOnce({ scope: 'cashier', id, build });

@@ -26,6 +26,8 @@ export interface SaleRecord {
   at: number;
   refunds: CounterRefund[];
   voidedAt?: number;
+  /** When this device learned that a refund had cancelled a sold card, by the card's gift. */
+  cancelledCards?: Record<string, number>;
 }
 
 const prefixOf = (account: string): string => `cashier:journal:${account}:`;
@@ -50,6 +52,11 @@ export async function recordIfPaid(account: string, sale: Sale): Promise<void> {
   if (sale.step.name !== 'paid') return;
   await store.update<SaleRecord>(prefixOf(account) + sale.id, (old) => old ?? newRecord(sale));
 }
+
+export const noteCancelledCard = (account: string, seen: SaleRecord, gift: string, at: number): Promise<SaleRecord> =>
+  store.update<SaleRecord>(prefixOf(account) + seen.sale.id, (old = seen) =>
+    old.voidedAt === undefined ? { ...old, cancelledCards: { [gift]: at, ...old.cancelledCards } } : old,
+  );
 
 /** What was paid with a tender and has not been handed back. */
 export function counterRest({ sale, refunds }: SaleRecord, tender: CounterTender): bigint {

@@ -17,6 +17,8 @@ const t = defineMessages(
     removeTitle: 'Remove this line?',
     editTitle: 'Edit the total?',
     voucher: 'The voucher goes back to the customer’s wallet now, and its discount leaves the bill.',
+    stored: 'The amount goes back to the customer’s gift card now, and is due again.',
+    dependent: 'This line reduced a later discount. These all go back to the customer now, who can show them again.',
     card: 'The gift card goes back to the shop’s stock.',
     edit: 'Discounts depend on the total. These vouchers go back to the customer now, who can show them again.',
     confirm: 'Remove',
@@ -31,6 +33,8 @@ const t = defineMessages(
     removeTitle: '移除这一项？',
     editTitle: '修改消费金额？',
     voucher: '该券将立即退回顾客卡包，本单不再享受这项优惠。',
+    stored: '该金额将立即退回顾客的礼品卡，本单需补付这部分金额。',
+    dependent: '这一项减少了后面卡券的优惠。以下卡券将一并退回顾客卡包，请顾客重新出示。',
     card: '礼品卡将退回本店库存。',
     edit: '优惠按消费金额计算。以下卡券将立即退回顾客卡包，修改后请顾客重新出示。',
     confirm: '确认移除',
@@ -40,9 +44,16 @@ const t = defineMessages(
 );
 
 export interface Removal {
-  reason: 'voucher' | 'card' | 'edit';
+  reason: 'voucher' | 'stored' | 'dependent' | 'card' | 'edit';
   vouchers: AppliedVoucher[];
   cards: SoldCard[];
+}
+
+/** A discount that the voucher reduced goes back with it, so that it can be redeemed at its full value. */
+function removalOf({ vouchers }: Sale, voucher: AppliedVoucher): Removal {
+  const dependent = vouchers.filter(({ reducedBy }) => reducedBy?.includes(voucher.code));
+  const alone = voucher.isStoredValue ? 'stored' : 'voucher';
+  return { reason: dependent.length > 0 ? 'dependent' : alone, vouchers: [voucher, ...dependent], cards: [] };
 }
 
 interface LineProps {
@@ -94,7 +105,7 @@ export function Lines({ sale, isTotalEditable, onRemove }: LinesProps) {
           key={voucher.code}
           name={voucher.name}
           value={`−${money(voucher.paid, unit)}`}
-          onAction={remove({ reason: 'voucher', vouchers: [voucher], cards: [] })}
+          onAction={remove(removalOf(sale, voucher))}
         />
       ))}
       {cards.map((card) => (

@@ -4,13 +4,25 @@ import { RefusalError } from '../shared/errors.ts';
 import { ledger, ledgerNow } from '../shared/ledger.ts';
 import { acknowledge, submitOnce } from '../shared/once.ts';
 import { fromHex, signerOf } from '../shared/secrets.ts';
-import { type RedeemingStep, type Refusal, type Sale, totalOf } from './sale.ts';
+import { discountOf, type RedeemingStep, type Refusal, type Sale, totalOf } from './sale.ts';
 import type { Till } from './session.ts';
 
 type Shown = Api['ShownVoucher'];
 
 function shopName(shown: Shown, account = ''): string {
   return shown.shops?.find((shop) => shop.account === account)?.label ?? account;
+}
+
+/** Set if a discount gives less than it would as the first voucher of the bill. Stored value keeps its rest. */
+function reductionOf(sale: Sale, { terms }: Shown): { gives: string; full: string } | undefined {
+  const { worth, basis_points: basisPoints = 10_000 } = terms;
+  if (worth === undefined) return undefined;
+  const discountOn = (amount: bigint): bigint => {
+    const share = (amount * BigInt(basisPoints)) / 10_000n;
+    return share < BigInt(worth) ? share : BigInt(worth);
+  };
+  const [gives, full] = [discountOn(totalOf(sale) - discountOf(sale)), discountOn(totalOf(sale))];
+  return gives < full ? { gives: String(gives), full: String(full) } : undefined;
 }
 
 /** The refusals that the till can explain better than their codes do, because it has the values at hand. */
@@ -43,7 +55,14 @@ function accept(till: Till, sale: Sale, shown: Shown | undefined): Sale | undefi
   if (shown?.status !== 'redeemed' || shown.redeemed_by !== till.account || shown.sale !== sale.number)
     return undefined;
   const fund = shown.terms.fund === till.account ? undefined : shopName(shown, shown.terms.fund);
-  const voucher = { code: shown.code, name: shown.name ?? shown.asset, paid: shown.paid ?? '0', fund };
+  const voucher = {
+    code: shown.code,
+    name: shown.name ?? shown.asset,
+    paid: shown.paid ?? '0',
+    fund,
+    isStoredValue: shown.terms.worth === undefined,
+    reducedBy: reductionOf(sale, shown) && sale.vouchers.map(({ code }) => code),
+  };
   return { ...sale, vouchers: [...sale.vouchers, voucher], step: { name: 'accepted', voucher } };
 }
 
@@ -51,7 +70,7 @@ function accept(till: Till, sale: Sale, shown: Shown | undefined): Sale | undefi
  * Returns the sale at its next step. The first call only checks the code and records that it was open, which later
  * tells this till's own redemption from a reuse. The second call redeems it.
  */
-export async function redeem(till: Till, sale: Sale, { secret, wasOpen }: RedeemingStep): Promise<Sale> {
+export async function redeem(till: Till, sale: Sale, { secret, wasOpen, agreed }: RedeemingStep): Promise<Sale> {
   const codeSigner = await signerOf(fromHex(secret));
   const code = codeSigner.publicKey;
   const look = () => ledger.find('/v1/shown/{code}', { path: { code } });
@@ -59,7 +78,12 @@ export async function redeem(till: Till, sale: Sale, { secret, wasOpen }: Redeem
   // Once a submission may be on its way, only its outcome can refuse the voucher.
   const known = wasOpen ? accept(till, sale, before) : refuse(till, sale, before);
   if (known) return known;
-  if (!wasOpen) return { ...sale, step: { name: 'redeeming', secret, wasOpen: true } };
+  if (!wasOpen) {
+    const reduction = before && reductionOf(sale, before);
+    if (!reduction || reduction.gives === agreed) return { ...sale, step: { name: 'redeeming', secret, wasOpen: true } };
+    const refusal: Refusal = { reason: 'reduced', ...reduction, secret };
+    return { ...sale, step: { name: 'refused', refusal, voucher: before.name } };
+  }
 
   const id = `redeem:${code}:${sale.number}`;
   const { error } = await submitOnce({

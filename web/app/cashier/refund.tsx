@@ -1,16 +1,18 @@
 // Refunds all or part of one payment, always with the tender and to the payer that made it.
 import { useState } from 'preact/hooks';
 import { decimalText, money, parseAmount, type Unit } from '../shared/format.ts';
-import { useAction } from '../shared/hooks.ts';
+import { useAction, useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { isAt, otherBanks } from '../shared/other-banks.ts';
 import { SimilarPaymentError } from '../shared/similar.ts';
 import { ConfirmSheet, type Fact, Field, Notice, ResultScreen, Text } from '../shared/ui/index.ts';
 import { SimilarQuestion } from '../shared/ui/similar-question.tsx';
-import { amend, counterRest, type CounterTender, type SaleRecord } from './journal.ts';
+import { amend, counterRest, type CounterTender, loadRecords, type SaleRecord } from './journal.ts';
+import type { SoldCard } from './sale.ts';
 import type { Till } from './session.ts';
-import type { Refundable } from './standing.ts';
-import { saleNumberOf } from './takings.ts';
+import { type CardCover, loadCardCover, planCards } from './sold-cards.ts';
+import { loadStanding, type Refundable } from './standing.ts';
+import { saleNumberOf, sum } from './takings.ts';
 import { undo } from './undo.ts';
 import { tenderNames, words } from './words.ts';
 
@@ -25,6 +27,7 @@ const t = defineMessages(
     wallet: 'The money leaves the shop’s account at once. Hand out no cash.',
     cash: 'Hand this amount back in cash.',
     terminal: 'Make this refund on the card terminal. The till only records it.',
+    noCards: 'This refund must cancel a gift card, which this till may not do. Use a till that sells gift cards.',
     refunded: 'Refunded',
     sent: 'Refund sent',
     recorded: 'Refund recorded',
@@ -39,6 +42,7 @@ const t = defineMessages(
     wallet: '款项立即从本店账户原路退回，无需退还现金。',
     cash: '请以现金退还这笔款项。',
     terminal: '请在刷卡机上完成退款，收银台仅作记录。',
+    noCards: '本次退款需同时作废礼品卡，而本收银台没有礼品卡权限。请使用可出售礼品卡的收银台。',
     refunded: '退款成功',
     sent: '退款已发出',
     recorded: '退款已登记',
@@ -56,16 +60,43 @@ function describe(target: RefundTarget): { left: bigint; unit: Unit; number?: st
   return { left, unit: payment.unit, number: saleNumberOf(payment), payer: payment.counterparty };
 }
 
+/** The device that made the sale also knows what was paid at the counter. */
+async function loadCover(till: Till, target: RefundTarget): Promise<CardCover> {
+  if (target.tender === 'wallet') {
+    const { payment } = target;
+    const record = (await loadRecords(till.account)).find(
+      ({ sale }) => sale.number === saleNumberOf(payment) && sale.payments.some(({ at }) => at === Number(payment.time)),
+    );
+    return record ? coverOf(till, record) : loadCardCover(till, payment);
+  }
+  return coverOf(till, target.record);
+}
+
+async function coverOf(till: Till, record: SaleRecord): Promise<CardCover> {
+  if (record.sale.cards.length === 0) return { cards: [], paid: 0n, left: 0n };
+  const { cards, payments } = await loadStanding(till, record.sale);
+  const atCounter = counterRest(record, 'cash') + counterRest(record, 'terminal');
+  const left = atCounter + sum(payments.map((each) => each?.left ?? 0n));
+  return { cards, paid: sum(record.sale.payments.map(({ amount }) => amount)), left };
+}
+
 type Outcome = 'recorded' | 'sent' | 'refunded';
 
-async function refund(till: Till, target: RefundTarget, amount: bigint, accepted?: string): Promise<Outcome> {
+async function refund(
+  till: Till,
+  target: RefundTarget,
+  amount: bigint,
+  cards: SoldCard[],
+  accepted?: string,
+): Promise<Outcome> {
   if (target.tender !== 'wallet') {
+    await undo(till, { vouchers: [], cards, refunds: [] });
     await amend(till.account, target.record, [{ tender: target.tender, amount }]);
     return 'recorded';
   }
   const payer = target.payment.counterparty ?? till.account;
   const isOutbound = isAt(await otherBanks(till.client, till.account, [payer]), payer);
-  await undo(till, { vouchers: [], cards: [], refunds: [{ ...target, amount }] }, accepted);
+  await undo(till, { vouchers: [], cards, refunds: [{ ...target, amount }] }, accepted);
   return isOutbound ? 'sent' : 'refunded';
 }
 
@@ -76,8 +107,15 @@ export function RefundSheet({ till, target, onClose }: { till: Till; target: Ref
   const [result, setResult] = useState<{ outcome: Outcome; amount: bigint }>();
   const amount = parseAmount(text, unit.decimals) ?? 0n;
   const isValid = amount > 0n && amount <= left;
+  const cover = useLoad(() => loadCover(till, target), []);
+  const cards = cover.data && isValid ? planCards(cover.data, amount, unit) : undefined;
+  const obstacle = cards?.notice && !till.cardSigner ? t.noCards : cards?.obstacle;
   const confirm = useAction(async () => {
-    if (isValid) setResult({ outcome: await refund(till, target, amount, accepted), amount });
+    if (!isValid || obstacle) return;
+    const plan = cards ?? planCards(await loadCover(till, target), amount, unit);
+    // Nothing happens to a card before the sheet has said so.
+    if (!cards && (plan.obstacle || plan.cancel.length > 0)) return cover.reload();
+    setResult({ outcome: await refund(till, target, amount, plan.cancel, accepted), amount });
   });
   const stop = confirm.error instanceof SimilarPaymentError ? confirm.error : undefined;
   const facts: Fact[] = [
@@ -110,11 +148,12 @@ export function RefundSheet({ till, target, onClose }: { till: Till; target: Ref
         inputMode="decimal"
         suffix={unit.asset}
         readOnly={confirm.busy}
-        error={!isValid && t.range(money(left, unit))}
+        error={isValid ? obstacle : t.range(money(left, unit))}
         value={text}
         onValue={setText}
       />
-      <p>{t[target.tender]}</p>
+      {!obstacle && cards?.notice && <Notice tone="warning">{cards.notice}</Notice>}
+      {!obstacle && <p>{t[target.tender]}</p>}
       {stop && <SimilarQuestion stop={stop} accepted={accepted} onAccept={setAccepted} />}
     </ConfirmSheet>
   );

@@ -14,6 +14,9 @@ export interface AppliedVoucher {
   paid: string;
   /** The shop that reimburses the discount, unless the voucher is this shop's own. */
   fund?: string;
+  isStoredValue?: boolean;
+  /** The codes of the earlier vouchers because of which this discount gave less than its value. */
+  reducedBy?: string[];
 }
 
 /** A gift card on the bill. The ledger reserves it as a gift, whose link the customer gets after paying. */
@@ -47,6 +50,7 @@ export type Refusal =
   | { reason: 'unknown-code' | 'code-expired' | 'in-this-sale' | 'not-sent' }
   | { reason: 'reused'; shop: string; at: string; sale?: string }
   | { reason: 'other-shop'; shops: string[] }
+  | { reason: 'reduced'; gives: string; full: string; secret: string }
   | { reason: 'minimum'; minimum: string }
   | { reason: 'currency'; currency: string }
   | { reason: 'ledger'; code: string; message: string };
@@ -55,6 +59,8 @@ export interface RedeemingStep {
   name: 'redeeming';
   secret: string;
   wasOpen?: boolean;
+  /** The discount below the voucher's value that the cashier agreed to. */
+  agreed?: string;
 }
 
 /** The customer who showed a payment code, and must confirm an amount above its limit. */

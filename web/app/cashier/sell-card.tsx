@@ -97,7 +97,7 @@ export function SellCardSheet({ onClose, ...props }: SellProps & { onClose: () =
 
 export function Issuing({ till, sale, advance, card }: SaleProps & { card: SoldCard }) {
   const work = useLoad(async () => {
-    await issueCard(till, card);
+    await issueCard(till, card, sale.number);
     await advance(atBill({ ...sale, cards: [...sale.cards, card] }));
   }, [card.gift]);
   const isFailed = work.error !== undefined && !isTransient(work.error);

@@ -17,6 +17,8 @@ export interface Refundable {
   left: bigint;
   /** The number of the next refund. The ledger accepts each number once, so two tills cannot both make it. */
   sequence: number;
+  /** The ids of the refunds so far. */
+  counted: string[];
 }
 
 export type VoucherStanding = AppliedVoucher & { status: 'returnable' | 'final' | 'returned' };
@@ -34,7 +36,7 @@ export interface Standing {
 export function refundableOf(payment: Payment, bookings: Payment[]): Refundable {
   const earlier = bookings.filter((each) => isRefund(each) && each.returns === payment.payment);
   const left = BigInt(payment.amount) - sum(earlier.map(({ amount }) => amount));
-  return { payment, left, sequence: earlier.length + 1 };
+  return { payment, left, sequence: earlier.length + 1, counted: earlier.map((each) => each.payment) };
 }
 
 async function loadPayment(till: Reader, sale: Sale, paid: SalePayment): Promise<Refundable | undefined> {

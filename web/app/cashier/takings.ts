@@ -69,12 +69,17 @@ export const saleNumberOf = ({ end_to_end_id: id, remittance }: Api['Booking']):
 export const isRefund = (booking: Api['Booking']): boolean =>
   booking.direction === 'debit' && booking.kind === 'return';
 
-/** One sum for each asset, as text. */
-export function totalsText<T extends { unit: Unit }>(entries: T[], amountOf: (entry: T) => string): string {
+/** One sum for each asset, as text. An empty list is zero in `emptyUnit`. */
+export function totalsText<T extends { unit: Unit }>(
+  entries: T[],
+  amountOf: (entry: T) => string,
+  emptyUnit: Unit | undefined,
+): string {
   const totals = new Map<string, [bigint, Unit]>();
   for (const entry of entries) {
     const before = totals.get(entry.unit.asset)?.[0] ?? 0n;
     totals.set(entry.unit.asset, [before + BigInt(amountOf(entry)), entry.unit]);
   }
+  if (totals.size === 0 && emptyUnit) return money(0n, emptyUnit);
   return [...totals.values()].map(([amount, unit]) => money(amount, unit)).join(' + ') || '0';
 }

@@ -1,6 +1,6 @@
 // Today's takings of all of the shop's tills, the way to close the day, and the earlier reports.
 import { useState } from 'preact/hooks';
-import { date, dateTime, money, time } from '../shared/format.ts';
+import { date, dateTime, money, time, type Unit } from '../shared/format.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { common, defineMessages } from '../shared/i18n.ts';
 import { Button, Empty, Loaded, Row, Stat, Text } from '../shared/ui/index.ts';
@@ -8,7 +8,7 @@ import { CloseDaySheet, DayReportSheet } from './close-day.tsx';
 import { kindNames, signedMoney } from './day-report.ts';
 import { type Close, type Entry, type Kind, loadCloses, loadToday, signOf } from './day.ts';
 import { byteLength, SALE_NUMBER_BYTES_MAX } from './sale.ts';
-import type { Till } from './session.ts';
+import { loadUnits, type Till } from './session.ts';
 import { totalsText } from './takings.ts';
 import { words } from './words.ts';
 
@@ -38,10 +38,10 @@ const t = defineMessages(
 const PAGE_SIZE = 50;
 const REPORTS_AT_FIRST = 3;
 
-function Totals({ entries }: { entries: Entry[] }) {
+function Totals({ entries, unit }: { entries: Entry[]; unit: Unit | undefined }) {
   const stat = (label: string, kinds: Kind[], count: (count: number) => string) => {
     const chosen = entries.filter(({ kind }) => kinds.includes(kind));
-    return <Stat label={label} value={totalsText(chosen, ({ amount }) => amount)} detail={count(chosen.length)} />;
+    return <Stat label={label} value={totalsText(chosen, ({ amount }) => amount, unit)} detail={count(chosen.length)} />;
   };
   return (
     <div class="card till-totals">
@@ -114,6 +114,7 @@ function Reports({ closes, onOpen }: { closes: Close[]; onOpen: (close: Close) =
 export function Today({ till, onOpen }: { till: Till; onOpen: (sale: string) => void }) {
   const [sheet, setSheet] = useState<'closing' | Close>();
   const today = useLoad(() => loadToday(till), [till.account], { every: 15_000 });
+  const units = useLoad(() => loadUnits(till), [till.account]);
   const closes = useLoad(() => loadCloses(till.account), [till.account]);
   const dismiss = (): void => {
     setSheet(undefined);
@@ -130,7 +131,7 @@ export function Today({ till, onOpen }: { till: Till; onOpen: (sale: string) => 
                 {t.close}
               </Button>
             </div>
-            <Totals entries={entries} />
+            <Totals entries={entries} unit={units.data?.[0] ?? entries[0]?.unit} />
             <Entries entries={entries} onOpen={onOpen} />
           </>
         )}

@@ -15,11 +15,13 @@ const t = defineMessages(
   {
     short: 'Nothing was changed: the shop’s account has too little money for this.',
     refunded: 'Nothing was changed: this payment was just refunded elsewhere. Close this and open the sale again.',
+    card: 'Nothing was changed: a gift card of this sale was just claimed or cancelled. Open the sale again.',
     limit: 'Nothing was changed: this is more than the till may refund today. Refund it in the merchant desk.',
   },
   {
     short: '本店账户余额不足，本次操作未执行。',
     refunded: '这笔款项刚刚已在别处退款，本次操作未执行。请关闭后重新打开订单。',
+    card: '本单的礼品卡刚刚已被领取或作废，本次操作未执行。请重新打开订单。',
     limit: '已超出本收银台今日的退款限额，本次操作未执行。请在商家后台退款。',
   },
 );
@@ -29,6 +31,7 @@ const REFUNDED_ELSEWHERE = ['return_repeated', 'return_sequence', 'return_exceed
 function explained(error: unknown): unknown {
   const code = errorCode(error);
   if (code === 'short') return new UserError(t.short);
+  if (code === 'gift_over') return new UserError(t.card);
   if (code === 'key_daily_limit') return new UserError(t.limit);
   return REFUNDED_ELSEWHERE.includes(code ?? '') ? new UserError(t.refunded) : error;
 }
@@ -71,9 +74,10 @@ export async function undo(till: Till, { vouchers, cards, refunds }: Undo, accep
   ];
   if (parts.length === 0) return;
   const build = async () => {
-    for (const { payment, amount } of refunds) {
+    for (const { payment, amount, counted } of refunds) {
       const { counterparty: to = '', asset, end_to_end_id: endToEndId } = payment;
-      await checkSimilar(till.client, { from: till.account, to, asset, amount, endToEndId }, ledgerNow(), accepted);
+      const pays = { from: till.account, to, asset, amount, endToEndId, counted };
+      await checkSimilar(till.client, pays, ledgerNow(), accepted);
     }
     const instructions = [
       ...vouchers.map(({ code }): Instruction => ({ type: 'VoucherReverse', code })),

@@ -10,6 +10,7 @@ import { redeem } from './redeem.ts';
 import {
   type AppliedVoucher,
   atBill,
+  atStep,
   dueOf,
   isStarted,
   newSale,
@@ -49,6 +50,13 @@ const t = defineMessages(
     minimum: (minimum: string, more: string) => `The minimum spend is ${minimum}: ${more} more is needed.`,
     currency: (voucher: string, sale: string) =>
       `This voucher is for bills in ${voucher}, but this bill is in ${sale}.`,
+    reduced: (gives: string, full: string) => `On this bill the voucher would give only ${gives} instead of ${full}.`,
+    reorder:
+      'Discounts come before gift cards. Go back, remove the gift card, scan this voucher, and then ask the customer ' +
+      'to show the gift card again.',
+    keep: 'The customer can keep it for another purchase.',
+    useAnyway: (gives: string) => `Use it up for ${gives}`,
+    budget: 'The campaign’s budget cannot cover this voucher. The customer keeps it.',
     short: 'The issuer’s account cannot cover this voucher. The customer keeps it and can use it later.',
   },
   {
@@ -77,6 +85,11 @@ const t = defineMessages(
     'other-shop': '本店不适用该券',
     minimum: (minimum, more) => `未达到使用门槛：满 ${minimum} 可用，还差 ${more}。`,
     currency: (voucher, sale) => `该券仅限 ${voucher} 订单使用，本单币种为 ${sale}。`,
+    reduced: (gives, full) => `该券原可优惠 ${full}，在本单只能优惠 ${gives}。`,
+    reorder: '请先用优惠券，再用礼品卡：返回本单，移除礼品卡，扫描该券，再请顾客重新出示礼品卡。',
+    keep: '顾客可以留到下次使用。',
+    useAnyway: (gives) => `仍然核销，仅优惠 ${gives}`,
+    budget: '活动预算不足，无法核销。该券仍归顾客所有。',
     short: '发券商家余额不足，暂时无法核销。该券仍归顾客所有，可稍后再用。',
   },
 );
@@ -133,7 +146,10 @@ function reasonText(refusal: Refusal, sale: Sale): string {
       return t.minimum(money(refusal.minimum, sale.unit), money(BigInt(refusal.minimum) - totalOf(sale), sale.unit));
     case 'currency':
       return t.currency(refusal.currency, sale.unit.asset);
+    case 'reduced':
+      return t.reduced(money(refusal.gives, sale.unit), money(refusal.full, sale.unit));
     case 'ledger':
+      if (refusal.code === 'budget_spent') return t.budget;
       return refusal.code === 'short' ? t.short : refusalText(refusal);
     default:
       return t[refusal.reason];
@@ -142,10 +158,15 @@ function reasonText(refusal: Refusal, sale: Sale): string {
 
 export function Refused({ till, sale, advance, refusal, voucher }: SaleProps & { refusal: Refusal; voucher?: string }) {
   const reuse = refusal.reason === 'reused' && refusal;
+  const reduced = refusal.reason === 'reduced' && refusal;
+  const agree = useAction(async (step: RedeemingStep) =>
+    advance(await ifUnchanged(till, sale, (each) => atStep(each, step))),
+  );
   return (
     <ResultScreen tone="danger" solid title={t.refused}>
       <p class="verdict-reason">{reasonText(refusal, sale)}</p>
       {refusal.reason !== 'in-this-sale' && <p>{t.noDiscount}</p>}
+      {reduced && <p>{sale.vouchers.some(({ isStoredValue }) => isStoredValue) ? t.reorder : t.keep}</p>}
       <Facts
         items={[
           voucher !== undefined && [t.voucher, <Text key="name">{voucher}</Text>],
@@ -166,6 +187,17 @@ export function Refused({ till, sale, advance, refusal, voucher }: SaleProps & {
       <Button kind="danger" block onClick={() => void advance(atBill(sale))}>
         {t.back}
       </Button>
+      <ErrorNotice error={agree.error} />
+      {reduced && reduced.gives !== '0' && (
+        <Button
+          kind="secondary"
+          block
+          busy={agree.busy}
+          onClick={() => agree.run({ name: 'redeeming', secret: reduced.secret, agreed: reduced.gives })}
+        >
+          {t.useAnyway(money(reduced.gives, sale.unit))}
+        </Button>
+      )}
       {!isStarted(sale) && (
         <Button kind="secondary" block onClick={() => void advance(newSale(till, sale.currency))}>
           {t.next}

@@ -15,7 +15,7 @@ export const words = defineMessages(
     voided: 'Voided',
     nextSale: 'Next sale',
     backToSale: 'Back to the sale',
-    card: (name: string) => `Gift card: ${name}`,
+    card: (name: string) => (/gift card/i.test(name) ? name : `Gift card: ${name}`),
     otherBank: 'The customer is at another bank. If that bank refuses the refund, the amount comes back to the shop.',
   },
   {
@@ -26,7 +26,7 @@ export const words = defineMessages(
     voided: '已作废',
     nextSale: '下一单',
     backToSale: '返回本单',
-    card: (name) => `礼品卡：${name}`,
+    card: (name) => (name.includes('礼品卡') ? name : `礼品卡：${name}`),
     otherBank: '顾客在其他银行开户；如该行拒收，款项将退回本店。',
   },
 );

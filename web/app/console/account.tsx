@@ -47,6 +47,7 @@ const t = defineMessages(
     recent: 'Recent entries',
     noEntries: 'No entries yet.',
     bank: 'The bank or the ledger',
+    otherEntry: 'Voucher, gift or other entry',
     actions: 'Actions',
     recovering: (key: string, time: string) => `A recovery is under way. The key ${key} can take over from ${time}.`,
     currency: 'Currency',
@@ -71,6 +72,7 @@ const t = defineMessages(
     recent: '最近明细',
     noEntries: '暂无明细。',
     bank: '银行或账本',
+    otherEntry: '卡券、礼物或其他记录',
     actions: '办理业务',
     recovering: (key, time) => `账户正在找回中。公钥 ${key} 可从 ${time} 起接管该账户。`,
     currency: '币种',
@@ -300,10 +302,10 @@ function Holdings({ of: { balances, bookings } }: { of: AccountState }) {
       <Section title={t.recent}>
         {bookings.length === 0 && <p class="muted">{t.noEntries}</p>}
         <ul class="list">
-          {bookings.map(({ counterparty, direction, amount, asset, time }, index) => (
+          {bookings.map(({ counterparty, direction, amount, asset, time, kind }, index) => (
             <Row
               key={index}
-              title={counterparty ?? t.bank}
+              title={counterparty ?? (kind === 'issuance' ? t.bank : t.otherEntry)}
               detail={dateTime(time)}
               value={<Money units={direction === 'debit' ? -BigInt(amount) : amount} asset={asset} />}
             />

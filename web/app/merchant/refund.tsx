@@ -1,15 +1,16 @@
 // The dialog that refunds all or part of a payment that the shop received.
 import { useState } from 'preact/hooks';
 import { refundInstruction } from '../cashier/refund-instruction.ts';
+import { loadCardCover, planCards } from '../cashier/sold-cards.ts';
 import { saleNumberOf } from '../cashier/takings.ts';
 import { UserError } from '../shared/errors.ts';
 import { dateTime, decimalText, money } from '../shared/format.ts';
-import { useAction } from '../shared/hooks.ts';
+import { useAction, useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { ledgerNow } from '../shared/ledger.ts';
 import { isAt, otherBanks } from '../shared/other-banks.ts';
 import { checkSimilar, SimilarPaymentError } from '../shared/similar.ts';
-import { ConfirmSheet, Field, Text, toast } from '../shared/ui/index.ts';
+import { ConfirmSheet, Field, Notice, Text, toast } from '../shared/ui/index.ts';
 import { Party } from '../shared/ui/party.tsx';
 import { SimilarQuestion } from '../shared/ui/similar-question.tsx';
 import { FieldErrors, readAmount } from './inputs.ts';
@@ -25,6 +26,7 @@ const t = defineMessages(
     customer: 'To',
     payment: 'Payment',
     sale: 'Sale',
+    earlier: 'Already refunded',
     now: (amount: string) => `${amount} leaves your account now. This cannot be undone.`,
     done: (amount: string) => `Refunded ${amount}`,
     pending: (amount: string) => `Sent ${amount} to the customer’s bank. If it refuses, the amount comes back.`,
@@ -37,6 +39,7 @@ const t = defineMessages(
     customer: '退至',
     payment: '原收款',
     sale: '单号',
+    earlier: '此前已退',
     now: (amount) => `${amount} 将立即从店铺账户转出，无法撤销。`,
     done: (amount) => `已退款 ${amount}`,
     pending: (amount) => `${amount} 已发往顾客的银行；如被拒收，款项将退回。`,
@@ -50,7 +53,7 @@ interface Props {
 }
 
 export function RefundSheet({ shop, refundable, onClose }: Props) {
-  const { payment, left, sequence } = refundable;
+  const { payment, left, sequence, counted } = refundable;
   const sale = saleNumberOf(payment);
   const [since] = useState(Date.now);
   const [text, setText] = useState(decimalText(left, payment.unit.decimals));
@@ -61,17 +64,26 @@ export function RefundSheet({ shop, refundable, onClose }: Props) {
     if (wanted > left) throw new UserError(t.atMost(money(left, payment.unit)));
     return wanted;
   });
+  const cover = useLoad(() => loadCardCover(shop, payment), []);
+  const cards = cover.data && amount ? planCards(cover.data, amount, payment.unit) : undefined;
   const refund = useAction(async () => {
     if (!amount) return;
+    const { cancel, obstacle } = planCards(cover.data ?? (await loadCardCover(shop, payment)), amount, payment.unit);
+    // Nothing happens to a card before the dialog has said so.
+    if (!cards && (obstacle || cancel.length > 0)) return cover.reload();
+    if (obstacle) return;
     const { counterparty: to = '', asset, end_to_end_id: endToEndId } = payment;
-    const pays = { from: shop.account, to, asset, amount, endToEndId };
+    const pays = { from: shop.account, to, asset, amount, endToEndId, counted };
     const isOutbound = isAt(await otherBanks(shop.client, shop.account, [to]), to);
     await apply(shop, {
       id: `refund:${payment.payment}:${sequence}:${amount}`,
       since,
       route: 'sales',
       check: () => checkSimilar(shop.client, pays, ledgerNow(), accepted),
-      instructions: [refundInstruction(shop.account, { payment, sequence, amount })],
+      instructions: [
+        ...cancel.map(({ gift }) => ({ type: 'GiftReturn', gift }) as const),
+        refundInstruction(shop.account, { payment, sequence, amount }),
+      ],
     });
     toast((isOutbound ? t.pending : t.done)(money(amount, payment.unit)));
     onClose();
@@ -83,6 +95,7 @@ export function RefundSheet({ shop, refundable, onClose }: Props) {
       facts={[
         [t.customer, <Party key="payer" account={payment.counterparty ?? ''} />],
         [t.payment, `${money(payment.amount, payment.unit)} · ${dateTime(payment.time)}`],
+        counted.length > 0 && [t.earlier, money(BigInt(payment.amount) - left, payment.unit)],
         !!sale && [t.sale, <Text key="sale">{sale}</Text>],
       ]}
       confirm={t.confirm}
@@ -96,11 +109,12 @@ export function RefundSheet({ shop, refundable, onClose }: Props) {
         inputMode="decimal"
         suffix={payment.asset}
         readOnly={refund.busy}
-        error={errors.of.amount}
+        error={errors.of.amount ?? cards?.obstacle}
         value={text}
         onValue={setText}
       />
-      {amount !== undefined && <p>{t.now(money(amount, payment.unit))}</p>}
+      {cards?.notice && <Notice tone="warning">{cards.notice}</Notice>}
+      {amount !== undefined && !cards?.obstacle && <p>{t.now(money(amount, payment.unit))}</p>}
       {stop && <SimilarQuestion stop={stop} accepted={accepted} onAccept={setAccepted} />}
     </ConfirmSheet>
   );

@@ -22,6 +22,8 @@ export interface Refundable {
   payment: Payment;
   left: bigint;
   sequence: number;
+  /** The ids of the refunds so far. */
+  counted: string[];
 }
 
 export interface Line extends Omit<SaleLine, 'event'> {
@@ -44,7 +46,8 @@ function refundableOf(payment: Payment, refunds: Payment[]): Refundable | undefi
   if (payment.direction !== 'credit' || payment.kind !== 'transfer' || !payment.counterparty) return undefined;
   const earlier = refunds.filter(({ returns }) => returns === payment.payment);
   const left = BigInt(payment.amount) - sum(earlier.map(({ amount }) => amount));
-  return left > 0n ? { payment, left, sequence: earlier.length + 1 } : undefined;
+  const counted = earlier.map((each) => each.payment);
+  return left > 0n ? { payment, left, sequence: earlier.length + 1, counted } : undefined;
 }
 
 function redemptionLine(redemption: Redemption, account: string, ownAssets: string[]): Line {

@@ -65,9 +65,9 @@ const PAGE_SIZE = 50;
 const VOUCHER_KINDS = ['own', 'atPartner', 'forPartner'] as const;
 const SIGNS = { credit: '+', debit: '−' } as const;
 
-function Totals({ lines }: { lines: Line[] }) {
+function Totals({ lines, unit }: { lines: Line[]; unit: Line['unit'] | undefined }) {
   const total = (isCounted: (line: Line) => boolean): string =>
-    totalsText(lines.filter(isCounted), ({ amount }) => amount);
+    totalsText(lines.filter(isCounted), ({ amount }) => amount, unit);
   const kinds = VOUCHER_KINDS.filter((kind) => lines.some((line) => line.kind === kind));
   return (
     <div class="card desk-stats desk-stats-wide">
@@ -172,7 +172,7 @@ export function Sales({ shop, portfolio, refresh }: Desk) {
             <Empty icon="list" title={t.none} />
           ) : (
             <>
-              <Totals lines={lines} />
+              <Totals lines={lines} unit={portfolio.currencies[0]} />
               <LineList lines={lines} onRefund={shop.isOwner ? setRefundable : undefined} />
             </>
           )

@@ -32,6 +32,8 @@ export interface Outgoing {
   asset: string;
   amount: bigint;
   endToEndId: string | undefined;
+  /** Earlier refunds that were subtracted from what is left to refund, which therefore are not duplicates. */
+  counted?: string[];
 }
 
 /** Nothing was signed. The user may pay anyway by accepting the finding. */
@@ -70,7 +72,7 @@ async function findWaiting(client: Client, payment: Outgoing): Promise<string | 
 }
 
 async function find(client: Client, payment: Outgoing, now: number): Promise<SimilarPaymentError | undefined> {
-  const { from: account, to: counterparty, asset, amount, endToEndId } = payment;
+  const { from: account, to: counterparty, asset, amount, endToEndId, counted = [] } = payment;
   if (!endToEndId) return undefined;
   const waiting = await findWaiting(client, payment);
   if (waiting) return new SimilarPaymentError(t.waiting(endToEndId), waiting);
@@ -80,7 +82,7 @@ async function find(client: Client, payment: Outgoing, now: number): Promise<Sim
   let after: string | undefined;
   do {
     const page: Api['BookingPage'] = await client.get('/v1/bookings', { query: { ...filter, after } });
-    const debits = page.bookings.filter(({ direction }) => direction === 'debit');
+    const debits = page.bookings.filter((each) => each.direction === 'debit' && !counted.includes(each.payment));
     const same = debits.find((booking) => isSameId(booking.end_to_end_id, endToEndId));
     if (same) return new SimilarPaymentError(t.similar(endToEndId, dateTime(same.time)), same.payment);
     // A booking of unknown kind has lost its references.

@@ -1,6 +1,6 @@
 // The payment code that a till scans: choosing its limit, showing it, and confirming a charge above the limit.
 import type { JSX } from 'preact';
-import { useRef } from 'preact/hooks';
+import { useEffect, useRef } from 'preact/hooks';
 import { dateTime, decimalText } from '../shared/format.ts';
 import { useLoad, useNow, useObservable } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
@@ -10,7 +10,7 @@ import { store } from '../shared/store.ts';
 import { Button, Empty, Facts, Form, Loaded, Notice, ResultScreen, Text } from '../shared/ui/index.ts';
 import { QrCode } from '../shared/ui/qr.tsx';
 import { availableOf, type Holding, type Sum, sumText } from './assets.ts';
-import { useWallet } from './context.ts';
+import { MINUTE, type Session, useWallet } from './context.ts';
 import { AmountField, readAmount, useHoldingChoice, useInput } from './fields.tsx';
 import { type Fact, payeeFacts } from './flow.tsx';
 import { type Charge, CODE_VALID_FOR, type CodePayment, type CodeState } from './payment-code-state.ts';
@@ -64,7 +64,38 @@ const REFRESH_EVERY = 1500;
 
 const limitName = (account: string, asset: string): string => `wallet.code-limit.${account}.${asset}`;
 
+const lastCodeName = (account: string): string => `wallet.last-code.${account}`;
+/** Longer than a till waits for a confirmation. */
+const RESUME_WITHIN = 10 * MINUTE;
+
+/** The expiry of the last code, if it can still pay, awaits a confirmation, or has paid without being shown as paid. */
+async function findCodeToResume(session: Session): Promise<string | undefined> {
+  const until = await store.get<number>(lastCodeName(session.account));
+  if (until === undefined || until + RESUME_WITHIN < ledgerNow()) return undefined;
+  const { limit, payment, charges } = await loadCodeState(session, String(until));
+  const isCurrent = limit !== undefined && (payment !== undefined || until > ledgerNow());
+  return isCurrent || charges.length > 0 ? String(until) : undefined;
+}
+
+const forgetCode = (account: string, until: string) =>
+  store.update<number | undefined>(lastCodeName(account), (last) => (String(last) === until ? undefined : last));
+
 export function NewPaymentCode(): JSX.Element {
+  const wallet = useWallet();
+  const last = useLoad(async () => ({ until: await findCodeToResume(wallet) }), []);
+  const until = last.data?.until;
+  useEffect(() => {
+    if (until) wallet.go(`payment-code/${until}`, { replace: true });
+  }, [until]);
+  if (last.data && !until) return <CodeChoice />;
+  return (
+    <Screen title={words.paymentCode}>
+      <Loaded of={last}>{() => <></>}</Loaded>
+    </Screen>
+  );
+}
+
+function CodeChoice(): JSX.Element {
   const { account } = useWallet();
   const { holding, field } = useHoldingChoice(t.with, undefined, ({ kind }) => kind === 'currency');
   const asset = holding?.asset ?? '';
@@ -100,6 +131,7 @@ function LimitForm({ of, usual }: { of: Holding; usual: string | undefined }): J
       receipt: { result: 'paymentCodeReady', next: `payment-code/${until}`, isShownByNext: true },
       instructions: async () => {
         await store.set(limitName(account, of.asset), String(limit));
+        await store.set(lastCodeName(account), until);
         const code = derivePaymentCode(identity.seed, account, until, await chainId());
         return [grantPaymentCode(code, { asset: of.asset, limit, until })];
       },
@@ -123,6 +155,8 @@ export function PaymentCodeScreen({ until }: { until: string }): JSX.Element {
   // The ledger forgets an expired code, and with it a payment that lacks the code's reference.
   const seen = useRef<CodePayment | undefined>(undefined);
   const payment = (seen.current = state.data?.payment ?? seen.current);
+  const isPaid = payment !== undefined;
+  useLoad(async () => isPaid && forgetCode(wallet.account, until), [isPaid]);
   return (
     <Screen title={words.paymentCode}>
       {payment ? <Paid {...payment} /> : <Loaded of={state}>{(data) => <Unpaid until={until} state={data} />}</Loaded>}
@@ -131,10 +165,11 @@ export function PaymentCodeScreen({ until }: { until: string }): JSX.Element {
 }
 
 function Unpaid({ until, state }: { until: string; state: CodeState }): JSX.Element {
-  const { go, perform } = useWallet();
+  const { account, status, go, perform } = useWallet();
   const { code, limit, charges } = state;
   const seconds = Math.ceil((Number(until) - useNow()) / 1000);
   const isValid = limit !== undefined && seconds > 0;
+  const again = () => void forgetCode(account, until).finally(() => go('payment-code', { replace: true }));
   const cancel = () => {
     perform({
       id: `payment-code-cancel:${until}`,
@@ -147,14 +182,16 @@ function Unpaid({ until, state }: { until: string; state: CodeState }): JSX.Elem
       {charges.map((charge) => (
         <ChargeCard key={charge.request.request} until={until} charge={charge} />
       ))}
-      {charges.length === 0 && limit && isValid && <Code text={code.text} limit={limit} seconds={seconds} />}
+      {charges.length === 0 && limit && isValid && status === 'active' && (
+        <Code text={code.text} limit={limit} seconds={seconds} />
+      )}
       {charges.length === 0 && !isValid && <Empty icon="clock" title={t.ended} />}
       {isValid ? (
         <Button kind="quiet" block onClick={cancel}>
           {t.cancel}
         </Button>
       ) : (
-        <Button kind="secondary" icon="refresh" block onClick={() => go('payment-code', { replace: true })}>
+        <Button kind="secondary" icon="refresh" block onClick={again}>
           {t.again}
         </Button>
       )}

@@ -24,7 +24,7 @@ const t = defineMessages(
 );
 
 const REFRESH_EVERY = 3000;
-const OWNER_EVERY = 15_000;
+const OWNER_EVERY = 5000;
 
 async function loadOwner({ client, account }: Session) {
   const [{ label, status }, recovery] = await Promise.all([
