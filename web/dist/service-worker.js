@@ -1,5 +1,5 @@
 const FILES = ["wallet","pages/icon.svg","pages/wallet-3PWVZCGG.js","pages/wallet-7OZVW5T5.js","pages/wallet-AGSLISNJ.js","pages/wallet-EJ3GXGP6.js","pages/wallet-JCXG6FZM.js","pages/wallet-TMW6KCUW.js","pages/wallet-WEQX4WUM.js","pages/wallet.css","pages/wallet.js"];
-const VERSION = '4c9d635cb29f8d7ea1f576b8d9d45467544f352391507c20324cb9b5446c3173';
+const VERSION = '36a3be9376cb44185ffa2041e81d29b6d7490887ee2ce1bb4f3a2e67bbe98bc4';
 // Lets the wallet open without a connection. The build puts `FILES` and `VERSION` in front of this text.
 // The network always comes first, and answers of the API are never cached.
 /* global FILES, VERSION, self, caches, fetch, setTimeout */

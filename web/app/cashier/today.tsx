@@ -125,7 +125,7 @@ export function Today({ till, onOpen }: { till: Till; onOpen: (sale: string) => 
       <Loaded of={today}>
         {({ from, entries }) => (
           <>
-            <div class="spread">
+            <div class="stack">
               <p class="muted">{t.scope(date(from.journal))}</p>
               <Button kind="primary" icon="lock" onClick={() => setSheet('closing')}>
                 {t.close}
