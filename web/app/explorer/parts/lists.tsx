@@ -144,7 +144,7 @@ export function referencesOf(payment: Referenced, payer?: string): ComponentChil
     [t.order, payment.order],
     [t.run, payment.run],
     [t.mandate, payment.mandate],
-    [t.reason, code !== undefined && Object.hasOwn(REFUSAL_TEXTS, code) ? refusalText({ code, message: '' }) : code],
+    [t.reason, code !== undefined && Object.keys(REFUSAL_TEXTS).includes(code) ? refusalText({ code, message: '' }) : code],
   ];
   const lines = [
     payment.remittance !== undefined && (

@@ -13,7 +13,7 @@ const t = defineMessages(
   {
     ask: 'I have a wallet at another bank',
     title: 'Continue in my wallet',
-    at: (bank: string) => `Continue in my wallet at ${bank}`,
+    continueAt: (bank: string) => `Continue in my wallet at ${bank}`,
     choose: 'Choose the bank where you opened your wallet.',
     unlisted: 'If your bank is not listed, copy this link, open your wallet, choose Scan and paste it there.',
     copy: 'Copy this link',
@@ -21,7 +21,7 @@ const t = defineMessages(
   {
     ask: '我在其他银行已有卡包',
     title: '在我的卡包中继续',
-    at: (bank) => `在我的${bank}卡包中继续`,
+    continueAt: (bank) => `在我的${bank}卡包中继续`,
     choose: '请选择你开通卡包的银行。',
     unlisted: '如果列表中没有你的银行，请复制此链接，再打开卡包，粘贴到“扫一扫”中。',
     copy: '复制此链接',
@@ -56,7 +56,7 @@ export function HandOff({ path }: { path: string }) {
     <>
       {usual && (
         <a class="button button-primary" href={linkAt(usual.public_url)}>
-          <Text>{t.at(usual.name)}</Text>
+          <Text>{t.continueAt(usual.name)}</Text>
         </a>
       )}
       <Button kind="secondary" icon="bank" block onClick={() => setChoosing(true)}>
