@@ -60,6 +60,23 @@ test('a file that could be misread is refused as a whole', () => {
   assert.throws(() => textOf(new Uint8Array([0x4d, 0xe4, 0x72])), /encoding/);
 });
 
+test('no payment is skipped as a title or a total', () => {
+  const [header, first, second] = ['id,account,amount', `1,${ANN},5`, `2,${BEN},6`];
+  assert.throws(() => read(`${first}\n${header}\n${second}`), /Line 1 .*above the header/);
+  assert.throws(() => read(`${header}\n${first}\n${header},purpose\n${second},x`), /Line 1 .*above the header/);
+  assert.throws(() => read(`name,${header}\nAnn,${first}\nTotal,2,30001,5`), /Line 3 may be a total/);
+  assert.deepEqual(read(`Payroll,November 2026,\nTotal,5,\n${header}\n${first}`), [`1 ${ANN} 500`]);
+});
+
+test('an unquoted comma never changes an amount', () => {
+  const last = (text: string): string => read(text).pop() ?? '';
+  assert.match(last(`id,account,amount,purpose\n1,${ANN},1,250.50,`), /^2: .*split the amount “1,250.50”/);
+  assert.match(last(`id,account,amount,,\n1,${ANN},1250,50,`), /^2: .*split the amount/);
+  assert.match(last(`id,account,name,grade,amount,note\n1,${ANN},Ann,7,50,\n2,${BEN},Li, Ben,7,6000,`), /^3: .*cells/);
+  assert.deepEqual(read(`id,account,amount\n1,${ANN},5,\n2,${BEN},6,`), [`1 ${ANN} 500`, `2 ${BEN} 600`]);
+  assert.deepEqual(read(`id,account,amount,grade\n1,${ANN},5,12`), [`1 ${ANN} 500`]);
+});
+
 test('each bad row is reported with its line', () => {
   const cases: [string, RegExp][] = [
     [`id,account,amount\n1,${ANN},"1,234"`, /^2: .*ambiguous/],

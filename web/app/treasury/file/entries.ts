@@ -10,7 +10,17 @@ import {
   SUM_DECIMALS,
   unitsOf,
 } from './amounts.ts';
-import { type Column, folded, HEADINGS, isAmong, type Layout, type Row, ROWS_MAX, type Table } from './table.ts';
+import {
+  type Column,
+  folded,
+  HEADINGS,
+  inferLayout,
+  isAmong,
+  type Layout,
+  type Row,
+  ROWS_MAX,
+  type Table,
+} from './table.ts';
 import { faults } from './words.ts';
 
 /** Absent values are empty. */
@@ -85,9 +95,35 @@ function isTotal({ cells }: Row, layout: Layout): boolean {
   return first === undefined || isWord(first) || isWord(first.split(/\s/)[0]);
 }
 
-function checkShape({ headings, delimiter }: Table, { cells }: Row): void {
+/** Rows above the header are not paid, so none may be a payment or the header of another table of payments. */
+function checkTitles(table: Table, layout: Layout): void {
+  for (const { line, cells } of table.titles) {
+    const cell = (column: Column): string => cells[layout[column] ?? -1] ?? '';
+    const isPayment = cell('id') && /^[^:：]*\d[^:：]*$/.test(cell('payee')) && /^\D{0,4}\d/.test(cell('amount'));
+    const { id, payee, amount } = inferLayout({ ...table, headings: cells });
+    if (isPayment || ![id, payee, amount].includes(undefined)) throw new UserError(faults.aboveHeader(line));
+  }
+}
+
+/** A payee may be named Total, and a spreadsheet's AutoSum also fills in an id and an account. */
+function checkTotal({ line, cells }: Row, { id, payee, payeeName }: Layout): void {
+  const hasNumber = (place = -1): boolean => /\d/.test(cells[place] ?? '');
+  if (payeeName === 0 && hasNumber(id) && hasNumber(payee)) throw new UserError(faults.totalOrPayment(line));
+}
+
+/** An unquoted comma splits `1,250.50` in two. The row then looks valid if its last cell was empty. */
+function checkAmountIsWhole({ headings, delimiter }: Table, { cells }: Row, place = -1): void {
+  const [amount = '', next = ''] = [cells[place], cells[place + 1]];
+  const hasSpareCell = cells.length > headings.length || !headings[place + 1];
+  const isSplit = /\d$/.test(amount) && !/\.\d\d?$/.test(amount) && /^\d{1,3}(\.\d+)? ?\D{0,3}$/.test(next);
+  if (delimiter === ',' && hasSpareCell && isSplit) throw new UserError(faults.split(`${amount},${next}`.slice(0, 40)));
+}
+
+/** `most` is the number of cells that a row may have, empty ones included. */
+function checkShape({ headings, delimiter }: Table, { cells }: Row, most: number): void {
   const width = headings.map(Boolean).lastIndexOf(true) + 1;
-  if (cells.length < width || cells.slice(headings.length).some(Boolean)) throw new UserError(faults.shape);
+  const hasMore = cells.length > most || cells.slice(headings.length).some(Boolean);
+  if (cells.length < width || hasMore) throw new UserError(faults.shape);
   const holdsRows = (cell: string): boolean => {
     const further = cell.split('\n').filter((line) => line.trim()).length - 1;
     return further > 0 && cell.split(delimiter).length > further * (width - 1);
@@ -143,18 +179,24 @@ export function entriesOf(table: Table, layout: Layout, fixedAsset: string): Ent
   for (const heading of Object.values(layout).flatMap((place) => table.headings[place ?? -1] ?? [])) {
     if (table.headings.filter((each) => each === heading).length > 1) throw new UserError(faults.twice(heading));
   }
+  checkTitles(table, layout);
   const stated = statedFor(table, layout);
   if (stated.some(({ hasUnit }) => hasUnit)) throw new UserError(faults.unit);
   const amountCell = ({ cells }: Row): string => cells[layout.amount ?? -1] ?? '';
   const [format, checkOtherColumns] = [formatOf(table.rows.map(amountCell)), contradictions(table, layout)];
   const found: Entries = { entries: [], faults: [] };
+  // Some programs end every row with a delimiter. If only some rows are longer, their cells may have moved.
+  const lengths = table.rows.filter((row) => !isTotal(row, layout)).map(({ cells }) => cells.length);
+  const most = Math.max(table.headings.length, Math.min(...lengths));
   let [all, sinceLast] = [0n, 0n];
   for (const row of table.rows) {
     const asset = layout.asset === undefined ? fixedAsset : currencyCode(row.cells[layout.asset] ?? '');
     const isTotalRow = isTotal(row, layout);
+    if (isTotalRow) checkTotal(row, layout);
     if (isTotalRow && amountCell(row) === '') continue;
     const amount = attempt(row.line, found.faults, () => {
-      if (!isTotalRow) checkShape(table, row);
+      if (!isTotalRow) checkShape(table, row, most);
+      checkAmountIsWhole(table, row, layout.amount);
       return plainAmount(amountCell(row), format, asset);
     });
     if (amount === undefined) continue;

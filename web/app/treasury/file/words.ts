@@ -12,6 +12,11 @@ export const faults = defineMessages(
     debits: 'This is a file of direct debits. This page only makes transfers.',
     unit: 'The file states its amounts in another unit, such as cents or thousands. Export it with plain amounts.',
     total: (line: number) => `The total on line ${line} is not the sum of the amounts above it.`,
+    totalOrPayment: (line: number) =>
+      `Line ${line} may be a total or a payment. Delete it if it is a total, or write the payee’s full name.`,
+    aboveHeader: (line: number) =>
+      `Line ${line} seems to belong to payments above the header row. Put all payments under one header.`,
+    split: (cell: string) => `A comma seems to split the amount “${cell}” in two. Put the amount in quotation marks.`,
     empty: 'The file has no payments.',
     xml: 'This is not a valid pain.001 file.',
     control: 'A count or control sum in the file does not match its payments.',
@@ -52,6 +57,9 @@ export const faults = defineMessages(
     debits: '这是代扣文件，本页面只能办理转账。',
     unit: '文件中的金额使用了“分”“万元”等单位。请按普通金额重新导出。',
     total: (line) => `第 ${line} 行的合计与上方金额之和不符。`,
+    totalOrPayment: (line) => `无法确定第 ${line} 行是合计还是付款。如为合计请删除，否则请填写收款人全称。`,
+    aboveHeader: (line) => `第 ${line} 行疑似表头上方的付款明细。请将所有明细放在同一个表头之下。`,
+    split: (cell) => `金额“${cell}”疑似被逗号拆成了两列，请为金额加上英文双引号。`,
     empty: '文件中没有付款记录。',
     xml: '这不是有效的 pain.001 文件。',
     control: '文件中的总笔数或总金额与明细不符。',
