@@ -1,11 +1,12 @@
 //! The cells of a row by their headings, and the faults of a row that need no ledger to be seen.
 
 use super::execution::{self, Execution};
+use super::inferring::is_header;
 use super::layout::{ColumnLayout, Layout};
 use super::stated::Stated;
 use crate::back_office::reconcile::dates::{DateOrder, order_of};
 use crate::back_office::tables::denomination::scaled;
-use crate::back_office::tables::headings::{HEADING_BYTES_MAX, Headed, Totals};
+use crate::back_office::tables::headings::{HEADING_BYTES_MAX, Headed, SKIPPED_HEADINGS, Totals};
 use crate::back_office::tables::numbers::{NumberFormat, currency_code};
 use crate::back_office::tables::rows::Row;
 use crate::back_office::tables::{HIDDEN_ROW, excerpt};
@@ -14,6 +15,8 @@ use syndic_iso20022::Decimal;
 
 /// The longest cell that can be part of an order, in bytes.
 const CELL_BYTES_MAX: usize = 1_024;
+/// Part of the reason for a row whose cells may have moved.
+const LONGER_ROW: &str = "but other rows have";
 
 /// A row that is no order.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -143,11 +146,20 @@ impl<'a> Columns<'a> {
             .into_iter()
             .filter_map(|name| self.place(name?))
             .collect();
+        self.check_titles(&amounts, &accounts)?;
+        let mut shortest = None;
         let (mut totals, hidden) = (Totals::default(), self.headed.table.hidden_lines()?);
         self.headed.each_row(|row| {
             let plain = self.amount(&row);
             let value = plain.as_ref().ok().and_then(|plain| plain.parse::<Decimal>().ok());
             if Totals::is_total(&row, &amounts, &accounts) {
+                if self.may_pay_total(&row, &accounts) {
+                    return Err(format!(
+                        "line {}: the row may be a total or a payment: delete it if it is a total, or write the \
+                         payee's full name",
+                        row.line
+                    ));
+                }
                 match value {
                     Some(total) => return totals.check(row.line, total),
                     None if self.cell(&row, &amount.column).is_empty() => return Ok(()),
@@ -161,10 +173,107 @@ impl<'a> Columns<'a> {
                 return Ok(());
             }
             totals.add(value);
-            each(&row, self.check_shape(&row).and_then(|()| self.check_cells(&row)).and(plain));
+            let mut most = self.headed.headings.cells.len();
+            if row.cells.len() > most && !self.was_skipped_as_longer(&row) {
+                if shortest.is_none() {
+                    shortest = self.shortest_row(&amounts, &accounts)?;
+                }
+                most = most.max(shortest.unwrap_or_default());
+            }
+            let shape = self.check_split(&row).and_then(|()| self.check_shape(&row, most));
+            each(&row, shape.and_then(|()| self.check_cells(&row)).and(plain));
             Ok(())
         })?;
         Ok(totals.confirmed)
+    }
+
+    fn id_place(&self) -> Option<usize> {
+        self.place(&self.layout.order.as_ref().or(self.layout.end_to_end_id.as_ref())?.column)
+    }
+
+    /// Whether a row has an id, accounts and a currency in their columns, as opposed to labels or nothing.
+    fn has_order_cells(&self, row: &Row, accounts: &[usize]) -> bool {
+        let is_label = |cell: &str| cell.contains([':', '：']);
+        let is_account = |cell: &str| {
+            let is_prose = cell.contains(' ') && cell.contains(char::is_lowercase);
+            has_digit(cell) && !is_label(cell) && !is_prose
+        };
+        let id = self.id_place().map(|place| row.cell(place));
+        id.is_none_or(|id| !id.is_empty() && !is_label(id))
+            && (!accounts.is_empty() || id.is_some_and(has_digit))
+            && accounts.iter().all(|place| is_account(row.cell(*place)))
+            && self.asset(row).is_none_or(|asset| !asset.is_empty())
+    }
+
+    /// Whether a total row is also a complete order. A payee may be named Total, and AutoSum also adds up ids and accounts.
+    fn may_pay_total(&self, row: &Row, accounts: &[usize]) -> bool {
+        !accounts.is_empty() && self.id_place().is_some_and(|place| place > 0) && self.has_order_cells(row, accounts)
+    }
+
+    /// Rows above the header are not paid, so none may be a payment or the header of another table of payments.
+    fn check_titles(&self, amounts: &[usize], accounts: &[usize]) -> Result<(), String> {
+        let (titles, headings) = (self.headed.title_rows()?, &self.headed.headings);
+        let amount = &self.layout.amount.column;
+        let required: Vec<usize> = accounts.iter().copied().chain(self.place(amount)).chain(self.id_place()).collect();
+        let last_with_digits = titles.iter().rfind(|row| row.cells.iter().any(|cell| has_digit(cell)));
+        for row in &titles {
+            let has_amount =
+                self.amount(row).is_ok() || NumberFormat::default().plain(self.cell(row, amount), None).is_ok();
+            let is_total = Totals::is_total(row, amounts, accounts) && !self.may_pay_total(row, accounts);
+            let is_payment = has_amount && !is_total && self.has_order_cells(row, accounts);
+            let repeats_headings =
+                required.len() > 1 && required.iter().all(|place| place_of(headings.cell(*place), &row.cells).is_ok());
+            let has_rows = last_with_digits.is_some_and(|last| last.line > row.line);
+            if is_payment || (has_rows && (repeats_headings || is_header(row))) {
+                return Err(format!(
+                    "line {}: the row seems to belong to payments above the header on line {}: put all payments \
+                     under one header, or delete the row if it is a title",
+                    row.line, headings.line
+                ));
+            }
+        }
+        Ok(())
+    }
+
+    /// A file of skipped rows lacks the shorter rows, so only the reason shows that a row's cells may have moved.
+    fn was_skipped_as_longer(&self, row: &Row) -> bool {
+        let mut cells = self.headed.headings.cells.iter().zip(&row.cells);
+        cells.any(|(heading, cell)| SKIPPED_HEADINGS.contains(&heading.as_str()) && cell.contains(LONGER_ROW))
+    }
+
+    /// The number of cells in the shortest complete order. Some programs end every row with a delimiter.
+    fn shortest_row(&self, amounts: &[usize], accounts: &[usize]) -> Result<Option<usize>, String> {
+        let (width, mut shortest) = (self.headed.width(), None::<usize>);
+        self.headed.each_row(|row| {
+            let count = row.cells.len();
+            if count >= width
+                && shortest.is_none_or(|least| count < least)
+                && !Totals::is_total(&row, amounts, accounts)
+            {
+                shortest = Some(count);
+            }
+            Ok(())
+        })?;
+        Ok(shortest.or(Some(width)))
+    }
+
+    /// An unquoted comma splits `1,250.50` in two. The row then looks valid if its last cell was empty.
+    fn check_split(&self, row: &Row) -> Result<(), Fault> {
+        let (column, headings) = (&self.layout.amount.column, &self.headed.headings);
+        let Some(place) = self.place(column).filter(|_| self.headed.table.delimiter() == Some(',')) else {
+            return Ok(());
+        };
+        let after = place.saturating_add(1);
+        let has_spare_cell = row.cells.len() > headings.cells.len() || headings.cell(after).is_empty();
+        if has_spare_cell && is_split(row.cell(place), row.cell(after)) {
+            let whole = excerpt(&format!("{},{}", row.cell(place), row.cell(after)));
+            let reason = format!(
+                "a comma seems to split the amount {whole:?} in two: put the amount in quotation marks, or write it \
+                 with a decimal point and two decimals"
+            );
+            return Err(Fault::at(row, column, reason));
+        }
+        Ok(())
     }
 
     /// Refuses a row with a cell that is far too long, that contradicts the order, or that is no execution date.
@@ -189,7 +298,8 @@ impl<'a> Columns<'a> {
         self.execution(row).map(drop)
     }
 
-    fn check_shape(&self, row: &Row) -> Result<(), Fault> {
+    /// `most` is the number of cells that a row may have, empty ones included.
+    fn check_shape(&self, row: &Row, most: usize) -> Result<(), Fault> {
         let (headings, width) = (&self.headed.headings.cells, self.headed.width());
         let has_more = row.cells.iter().skip(headings.len()).any(|cell| !cell.trim().is_empty());
         if row.cells.len() < width || has_more {
@@ -198,6 +308,14 @@ impl<'a> Columns<'a> {
                 "",
                 format!("the row has {} cells, but the header has {width}", row.cells.len()),
             ));
+        }
+        if row.cells.len() > most {
+            let reason = format!(
+                "the row has {} cells, {LONGER_ROW} {most}: put a cell that contains the delimiter in \
+                 quotation marks, or remove the extra delimiter",
+                row.cells.len()
+            );
+            return Err(Fault::at(row, "", reason));
         }
         for (cell, heading) in row.cells.iter().zip(headings).filter(|(cell, _)| cell.contains(['\0', '\n'])) {
             if let Some(place) = cell.chars().position(|character| character == '\0') {
@@ -219,6 +337,23 @@ impl<'a> Columns<'a> {
         let delimiters = further_rows.saturating_mul(self.headed.width().saturating_sub(1));
         further_rows > 0 && self.headed.table.delimiter().is_some_and(|sign| cell.matches(sign).count() >= delimiters)
     }
+}
+
+fn has_digit(cell: &str) -> bool {
+    cell.bytes().any(|byte| byte.is_ascii_digit())
+}
+
+/// Whether two cells look like the parts of one amount, before and after a comma.
+fn is_split(amount: &str, next: &str) -> bool {
+    let is_digits =
+        |text: &str, most: usize| (1..=most).contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_digit());
+    let is_complete = amount.contains(',')
+        || !amount.ends_with(|last: char| last.is_ascii_digit())
+        || amount.rsplit_once('.').is_some_and(|(_, decimals)| is_digits(decimals, 2));
+    let number = next.trim_end_matches(|last: char| !last.is_ascii_digit());
+    let currency = next.strip_prefix(number).unwrap_or_default().trim();
+    let (group, decimals) = number.split_once('.').unwrap_or((number, "0"));
+    !is_complete && is_digits(group, 3) && is_digits(decimals, usize::MAX) && currency.chars().count() <= 3
 }
 
 /// The place of a heading: the same text, or, if there is none, the only one that differs in case alone.

@@ -78,6 +78,12 @@ pub(crate) fn score(row: &Row) -> usize {
     place_among(row, AMOUNT).map_or(0, |_| 1 + all.iter().filter(|names| place_among(row, names).is_some()).count())
 }
 
+/// Whether a row has the headings of an amount, an id and a payee's account.
+pub(crate) fn is_header(row: &Row) -> bool {
+    let has = |lists: &[&str]| lists.iter().any(|names| place_among(row, names).is_some());
+    has(&[AMOUNT]) && has(&[ORDER, END_TO_END, ROW_NUMBER]) && has(&[PAYEE, PAYEE_OR_NAME, ACCOUNT])
+}
+
 /// Whether a text has Chinese headings of a payment file.
 pub(crate) fn is_chinese(text: &str) -> bool {
     text.lines().take(50).any(|line| AMOUNT.split_whitespace().any(|name| !name.is_ascii() && line.contains(name)))

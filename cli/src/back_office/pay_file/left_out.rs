@@ -67,5 +67,9 @@ mod tests {
         assert_eq!(corrected.orders[0].remittance.as_ref().unwrap().as_str(), "a;b");
         // Left out once more, it has the columns once.
         assert_eq!(again.matches("bad_line").count(), 1, "{again}");
+        // A row with moved cells stays bad without the rows that it was compared with.
+        let (moved, _) = read(&format!("{head}1;1;YZ;5;1.00;x\n2;1;YZ;5;7;6000;\n"));
+        assert_eq!(read(&moved).1.faults.len(), 1, "{moved}");
+        assert_eq!(read(&moved.replace(";7;6000;", ";6000;")).1.orders.len(), 1, "{moved}");
     }
 }

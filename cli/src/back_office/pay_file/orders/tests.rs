@@ -128,6 +128,54 @@ fn what_spreadsheets_put_around_the_rows_changes_no_order() {
 }
 
 #[test]
+fn an_unquoted_delimiter_never_changes_an_amount() {
+    let layout = BERKA.replace("delimiter = \";\"", "delimiter = \",\"");
+    let read = |text: &str| read_as(&text.replace(';', ","), &layout).unwrap();
+    let amount_last = "order_id;account_id;bank_to;account_to;k_symbol;amount;;\n";
+    let graded = "order_id;account_id;bank_to;account_to;name;grade;amount;k_symbol\n";
+    for (head, rows, valid, expected) in [
+        (HEAD, "1;1;YZ;5;1,250.50;\n2;1;YZ;6;30.00;x\n", 1, "split the amount \"1,250.50\""),
+        (HEAD, "1;1;YZ;5;1250,50;\n", 0, "split the amount \"1250,50\""),
+        (amount_last, "1;1;YZ;5;x;1250,50;\n2;1;YZ;6;x;30;;\n", 1, "split the amount"),
+        (graded, "1;1;YZ;5;Li, Ben;7;6000;\n2;1;YZ;6;Ann;7;50;\n", 1, "9 cells, but other rows have 8"),
+    ] {
+        let file = read(&format!("{head}{rows}"));
+        let [fault] = file.faults.as_slice() else { panic!("{file:?}") };
+        assert_eq!((fault.line, file.orders.len()), (2, valid), "{fault}");
+        assert!(fault.reason.contains(expected), "{fault}");
+    }
+    for rows in ["1;1;YZ;5;5;12\n", "1;1;YZ;5;5.00;12;\n", "1;1;YZ;5;5;x;\nTotal;;;;5;\n", "1;1;YZ;5;\"1,250.50\";\n"] {
+        let file = read(&format!("{HEAD}{rows}"));
+        assert_eq!((file.orders.len(), file.faults.len()), (1, 0), "{file:?}");
+    }
+}
+
+#[test]
+fn no_payment_is_skipped_as_a_title_or_a_total() {
+    let (first, second) = ("1;1;YZ;5;5.00;x\n", "2;1;YZ;6;6.00;y\n");
+    let named = format!("name;{HEAD}Ann;1;1;YZ;5;5.00;x\n");
+    let local = BERKA.replace("institution_column = \"bank_to\"", "institution = \"YZ\"");
+    for (text, expected) in [
+        (format!("{first}{HEAD}{second}"), "line 1: the row seems to belong to payments above the header on line 2"),
+        (format!("amount;order_id;account_id;account_to\n5;1;1;5\n{HEAD}{second}"), "line 1: the row seems"),
+        (format!("Sum;IBAN;Reference\n5;DE89;A\n{HEAD}{second}"), "line 1: the row seems"),
+        (format!("{named}Total;2;1;;30001;5.00;\n"), "line 3: the row may be a total or a payment"),
+    ] {
+        let error = read_as(&text, &local).unwrap_err();
+        assert!(error.starts_with(expected), "{error}");
+    }
+    for text in [
+        format!("Payroll;November 2026\nAccount:;1;;2026;5.00\nTotal;;;;5.00\n{HEAD}{first}"),
+        format!("序号;收款账号;金额\n{HEAD}{first}"),
+        format!("{HEAD}{first}Total;1;;5;5.00;\n"),
+        format!("{named}Total;;;;;5.00;\n"),
+    ] {
+        let file = read_as(&text, &local).unwrap();
+        assert_eq!((file.orders.len(), file.faults.len()), (1, 0), "{text}");
+    }
+}
+
+#[test]
 fn a_row_of_the_bank_becomes_an_order() {
     let file =
         read_text(&format!("{HEAD}29401;1;\"YZ\";\"87144583\";2452.00;\"SIPO\"\n29402;2;YZ;1;3372.7;\" \"\n")).unwrap();
