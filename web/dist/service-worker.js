@@ -1,5 +1,5 @@
 const FILES = ["wallet","pages/icon.svg","pages/wallet-3PWVZCGG.js","pages/wallet-7OZVW5T5.js","pages/wallet-AGSLISNJ.js","pages/wallet-EJ3GXGP6.js","pages/wallet-JCXG6FZM.js","pages/wallet-TMW6KCUW.js","pages/wallet-WEQX4WUM.js","pages/wallet.css","pages/wallet.js"];
-const VERSION = '36a3be9376cb44185ffa2041e81d29b6d7490887ee2ce1bb4f3a2e67bbe98bc4';
+const VERSION = '8971a859e7bc693898e8c2a6a345741f7c1d6e974939cd54bcc59de7fc0fce2c';
 // Lets the wallet open without a connection. The build puts `FILES` and `VERSION` in front of this text.
 // The network always comes first, and answers of the API are never cached.
 /* global FILES, VERSION, self, caches, fetch, setTimeout */
