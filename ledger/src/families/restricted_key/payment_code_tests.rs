@@ -1,3 +1,5 @@
+//! Tests of payment codes: a code pays once, within its limit and its lifetime.
+
 use super::*;
 use crate::testing::{Script, actor, after, check_recorded, invariant_holds, key};
 use proptest::prelude::*;

@@ -1,3 +1,5 @@
+//! Tests of staff keys: what a teller may do alone, and what needs two officers.
+
 use crate::execution::listed;
 use crate::testing::{Script, account, actor, after, amount, asset, check_recorded, key};
 use syndic_types::account::KeySet;

@@ -111,7 +111,7 @@ fn staff_are_enrolled_demoted_and_removed(scene: &Scene) {
         [of_bank, scene.get(&format!("/v1/restricted-keys?owner={cash}"))]
             .map(|page| page["keys"][0]["all_permissions"].clone())
     };
-    scene.run("syndic keys new --out staff.key").done();
+    scene.run("syndic keys new --unprotected --out staff.key").done();
     let (add, officer) =
         ("add AB staff.key --role officer", [json!(["teller", "officer"]), json!(["read", "officer"])]);
     assert_eq!(staff(add), officer);
