@@ -111,11 +111,11 @@ browserTest('has a screen for every kind of object, entirely in Chinese', async 
     ['payout', `payout/${payer.account}/${payout}`, '已扣款 2 笔，共 2 笔', '€3.00'],
     ['approval', `approval/${payer.account}/1002`, '待处理', '支付 €9.00'],
     ['distribution', `distribution/${bond}`, '每期每单位派付 €2.50', '每半年', '所需资金 €25.00'],
-    ['bundle', bundle, '第 1 号支付包', '空包'],
+    ['bundle', bundle, '第 1 号支付包', '空包', 'Alice Byrne'],
   ] as const) {
     const shown = await visit(page, fragment, ...texts);
     // Hexadecimal ids and the test network's names are the only lower-case words that may remain.
-    assert.doesNotMatch(shown.replace(/Bank|stamps|reward|[0-9a-f]{4,}/g, ''), /[a-z]{3}/, name);
+    assert.doesNotMatch(shown.replace(/Bank|Alice Byrne|stamps|reward|[0-9a-f]{4,}/g, ''), /[a-z]{3}/, name);
     await checkScreen(page, `explorer-zh-${name}`);
   }
 });
