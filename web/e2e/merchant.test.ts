@@ -293,7 +293,7 @@ browserTest(
       assert.equal(await balanceOf(customer.account, `BAKERY${index + 1}`), units);
       await press(page, 'Campaigns');
     }
-    // A sale takes one voucher, whoever holds the others, and a customer uses one in all.
+    // A sale takes one voucher, even from different customers, and each customer can use only one.
     assert.equal(await redeem(shop, customer, 'BAKERY1', 'S1'), 'applied');
     const refusals = [redeem(shop, friend, 'BAKERY1', 'S1'), redeem(shop, customer, 'BAKERY1', 'S2')];
     assert.deepEqual(await Promise.all(refusals), ['one_per_sale', 'redeemed_enough']);

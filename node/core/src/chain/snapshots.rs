@@ -1,8 +1,8 @@
 //! Snapshots that this node has for those who join: the state after an epoch's last block, written now and then.
 //!
 //! - the executor waits only until the state is held fast; writing it goes on beside the next blocks;
-//! - the newest two are kept, so that whoever fetches one can finish; a restart keeps the newest one that can be served,
-//!   since no other is made while the chain waits for a validator that needs one;
+//! - the newest two are kept, so that a peer can finish its download; a restart keeps the newest one that can be
+//!   served, because no other is made while the chain waits for a validator that needs one;
 //! - none is written, and nothing is left of one that was begun, where the disk has little room: votes come first.
 
 use crate::chain::epoch_proofs;
