@@ -58,6 +58,18 @@ pub fn audit(entries: impl Iterator<Item = (StateKey, StateValue)>) -> AuditRepo
     audit.finish()
 }
 
+/// Internal: [`audit`] for entries in which each account comes after all its holdings. It needs no memory for each account.
+pub fn audit_by_account(entries: impl Iterator<Item = (StateKey, StateValue)>) -> AuditReport {
+    let mut audit = Audit::default();
+    for (key, value) in entries {
+        audit.take(key, &value);
+        if matches!(key, StateKey::Account(_)) {
+            audit.finish_accounts();
+        }
+    }
+    audit.finish()
+}
+
 #[derive(Default)]
 struct Audit {
     report: AuditReport,
@@ -156,7 +168,15 @@ impl Audit {
             let holders = finding.holders;
             self.report.assets.push(AssetAudit { asset, decimals: state.decimals, supply, held, holders });
         }
-        for (account, finding) in std::mem::take(&mut self.accounts) {
+        self.finish_accounts();
+        for violation in std::mem::take(&mut self.families).finish() {
+            self.violation(violation);
+        }
+        self.report
+    }
+
+    fn finish_accounts(&mut self) {
+        while let Some((account, finding)) = self.accounts.pop_first() {
             let Some((recorded, is_closed)) = finding.recorded else {
                 self.violation(Violation::UnknownAccount(account));
                 continue;
@@ -169,10 +189,6 @@ impl Audit {
                 self.violation(Violation::ClosedAccountHolds(account));
             }
         }
-        for violation in std::mem::take(&mut self.families).finish() {
-            self.violation(violation);
-        }
-        self.report
     }
 }
 

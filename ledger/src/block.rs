@@ -5,6 +5,7 @@
 //! - An independent invariant check runs over the entries that each transaction touched, before its changes are kept.
 
 mod garbage_collection;
+mod key_digests;
 mod read_budget;
 mod replay_protection;
 mod work_budget;
@@ -14,6 +15,7 @@ use crate::families::{self, Class};
 use crate::growth::Growth;
 use crate::state::{Overlay, StateRead, Unreadable};
 use crate::transaction::run_transaction;
+use key_digests::KeyDigests;
 use read_budget::LongEntries;
 use replay_protection::Replay;
 use std::collections::BTreeMap;
@@ -34,6 +36,7 @@ use syndic_types::receipt_tree;
 use syndic_types::reveal;
 use syndic_types::state::{ChainState, DeepTreeState, StateKey, StateValue};
 use syndic_types::transaction::{IdentifiedTransaction, Transaction, TransactionId};
+use syndic_types::used_keys;
 use work_budget::Work;
 
 /// State is prefetched for this many transactions at a time.
@@ -54,7 +57,8 @@ pub struct Effects {
     pub entries: Vec<Executed>,
     /// The skipped transactions, which have no receipt and do not consume their ids.
     pub skipped: Vec<Skipped>,
-    /// The final value of each key that the block wrote; `None` for a deletion.
+    /// The final value of each key that the block wrote; `None` for a deletion. The state root covers those for which
+    /// [`StateKey::is_in_tree`] holds.
     pub changes: BTreeMap<StateKey, Option<StateValue>>,
     /// For each account the positions of the receipts that concern it, in ascending order.
     pub histories: BTreeMap<AccountId, Vec<u32>>,
@@ -161,6 +165,7 @@ fn execute_in(
     let mut run = BlockRun {
         overlay,
         replay,
+        key_digests: KeyDigests::default(),
         growth: Some(Growth::at(block.timestamp, &chain, &parameters, config)),
         long_entries: LongEntries::new(config.read_budget_bytes),
         work: Work::new(config.work_budget_steps),
@@ -175,9 +180,10 @@ fn execute_in(
     for (place, batch) in (0u16..).zip(batches) {
         run.batch(place, batch)?;
     }
-    let BlockRun { mut overlay, replay, growth, receipts, entries, skipped, histories, .. } = run;
+    let BlockRun { mut overlay, replay, key_digests, growth, receipts, entries, skipped, histories, .. } = run;
     overlay.begin();
     replay.close(&mut overlay)?;
+    key_digests.close(&mut overlay)?;
     let after = ChainState {
         version: Version,
         height: block.height,
@@ -275,6 +281,7 @@ pub fn governs(transaction: &Transaction) -> bool {
 struct BlockRun<'a> {
     overlay: Overlay<'a>,
     replay: Replay,
+    key_digests: KeyDigests,
     /// Always `Some` here. Only a dry run passes `None`, to load it lazily.
     growth: Option<Growth>,
     long_entries: LongEntries,
@@ -334,6 +341,7 @@ impl BlockRun<'_> {
         let valid_until = content.valid_until;
         self.long_entries.count(&mut self.overlay, author, content)?;
         let ran = run_transaction(&mut self.overlay, &mut self.growth, self.moment, id, content)?;
+        self.key_digests.count(&self.overlay, self.moment.now)?;
         self.work.add(author, ran.work);
         self.replay.consume(author, &id, valid_until);
         if let Some(growth) = self.growth.as_mut().filter(|_| !self.config.state_quotas)
@@ -361,6 +369,6 @@ fn keys_of_payment(content: &Transaction, config: &ProtocolConfig) -> Option<imp
     let order = transfer.order.as_ref().map(|order| order.digest());
     let of_order = order.map(|order| [StateKey::Order(from, order), StateKey::Payout(payout::Key::Claim(from, order))]);
     let detailed = transfer.order.as_ref().filter(|_| config.order_keys_have_details);
-    let of_slot = detailed.map(|order| StateKey::Order(from, slot(OrderKind::Payment, order)));
+    let of_slot = detailed.map(|order| used_keys::paid(from, slot(OrderKind::Payment, order)));
     Some(keys.into_iter().chain(of_order.into_iter().flatten()).chain(of_slot))
 }

@@ -9,7 +9,7 @@ use crate::growth::{DAY_MILLISECONDS, Growth};
 use crate::state::{Overlay, StateRead, Touched, Unreadable};
 use syndic_types::account::AccountId;
 use syndic_types::codec::{self, Version};
-use syndic_types::families::{authority, interbank};
+use syndic_types::families::{authority, interbank, payment_order};
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::{Actor, Instruction};
 use syndic_types::numbers::Timestamp;
@@ -113,7 +113,10 @@ pub(crate) fn charge(
 /// replaces a standing order.
 fn only_ends_reservations(mut touched: Vec<Touched<'_>>) -> bool {
     touched.retain(|entry| {
-        !matches!(entry.key, StateKey::Ending(_) | StateKey::EndingItem(..) | StateKey::PaymentOrder(_))
+        !matches!(
+            entry.key,
+            StateKey::Ending(_) | StateKey::EndingItem(..) | StateKey::PaymentOrder(payment_order::Key::Ended(..))
+        )
     });
     let reserves =
         |key, value: Option<&StateValue>| value.is_some_and(|value| families::reservation(key, value).is_some());
@@ -133,6 +136,9 @@ fn added(touched: &[Touched<'_>]) -> (u64, u64) {
         if matches!(key, StateKey::Holding(..)) {
             made = made.saturating_add(u64::from(before.is_none() && after.is_some()));
             emptied = emptied.saturating_add(u64::from(before.is_some() && after.is_none()));
+        } else if !key.is_in_tree() {
+            // An expired key that it replaces does not count, because only some nodes may still store that.
+            others = others.saturating_add(after.map_or(0, size));
         } else if !is_free(key) {
             others = others.saturating_add(after.map_or(0, size).saturating_sub(before.map_or(0, size)));
         }

@@ -51,7 +51,7 @@ pub trait StateRead {
         keys.iter().try_for_each(|key| self.get(key).map(|value| take(*key, value)))
     }
 
-    /// How many keys have a value.
+    /// How many keys of the state tree have a value.
     fn entries(&self) -> u64;
 
     /// Whether a transaction of this id, which names this end of validity, was executed. The host may forget the
@@ -256,6 +256,9 @@ impl<'a> Overlay<'a> {
 
     /// A slot is about to get a value, or none.
     fn recount(&mut self, slot: usize, has_value: bool) {
+        if !self.entry(slot).key.is_in_tree() {
+            return;
+        }
         let had_value = self.entry(slot).value.is_some();
         // Neither end is ever reached: memory ends before.
         self.count = self.count.saturating_add(u64::from(has_value)).saturating_sub(u64::from(had_value));
@@ -263,13 +266,14 @@ impl<'a> Overlay<'a> {
 
     /// What the current step wrote so far.
     pub(crate) fn touched(&self) -> Vec<Touched<'_>> {
-        self.journal
-            .iter()
-            .map(|before| {
-                let entry = self.entry(before.slot);
-                Touched { key: &entry.key, before: before.value.as_ref(), after: entry.value.as_ref() }
-            })
-            .collect()
+        self.each_touched().collect()
+    }
+
+    pub(crate) fn each_touched(&self) -> impl Iterator<Item = Touched<'_>> {
+        self.journal.iter().map(|before| {
+            let entry = self.entry(before.slot);
+            Touched { key: &entry.key, before: before.value.as_ref(), after: entry.value.as_ref() }
+        })
     }
 
     /// The value after the block of every key that was written.

@@ -3,6 +3,8 @@
 pub(crate) mod commit;
 pub(crate) mod executed_ids;
 pub(crate) mod reads;
+pub(crate) mod recount;
 pub(crate) mod store;
+pub(crate) mod used_keys;
 pub(crate) mod view;
 pub(crate) mod write_buffer;

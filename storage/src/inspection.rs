@@ -4,12 +4,12 @@
 //! - a block has the digest under which it was executed, and its receipts have the root that they had then;
 //! - what the store notes of its last block and of executed ids is what that block and the state say.
 
-use crate::chain::store::{ChainStore, check_root};
+use crate::chain::recount::Recount;
+use crate::chain::store::ChainStore;
 use crate::engine::database::KeyRange;
 use crate::engine::error::StorageError;
 use crate::snapshot::import::IdDigests;
 use crate::state::page_store::with_cure;
-use crate::state::stored::{STATE_CACHE_BYTES, StoredTree};
 use crate::tables::block_heights::BlockHeights;
 use crate::tables::executed_ids::{ExecutedIds, minute_of};
 use crate::tables::receipts::Receipts;
@@ -42,18 +42,10 @@ impl ChainStore {
     /// the recorded root; or the disk fails.
     pub fn inspect_tables(&self, mut tell: impl FnMut(u64)) -> Result<u64, StorageError> {
         let entries = self.database.read_all(&mut tell)?;
+        Recount::new(&self.snapshot()?, &self.location.data_directory)?.check()?;
         let published = self.read_published();
         let Some(pages) = published.state.pages.store() else { return Ok(entries) };
         let more = pages.database().read_all(|more| tell(entries.saturating_add(more))).map_err(with_cure)?;
-        drop(published);
-        // A tree in memory was built from the state table at the start; one on the disk was not.
-        let snapshot = self.snapshot()?;
-        let mut tree = StoredTree::builder(&self.location, STATE_CACHE_BYTES);
-        for entry in snapshot.entries(&KeyRange { is_read_once: true, ..KeyRange::default() })? {
-            let (key, value) = entry?;
-            tree.add(&key, &value)?;
-        }
-        check_root(&self.database, snapshot.head(), tree.finish_into(|_| Ok(()))?.root())?;
         Ok(entries.saturating_add(more))
     }
 

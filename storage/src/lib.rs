@@ -33,6 +33,7 @@ pub use backup::verification::{BackupContent, verify_backup};
 pub use batches::store::{BatchInfo, BatchStore, StoredBatch};
 pub use chain::commit::{Commit, Committed};
 pub use chain::reads::TransactionLocation;
+pub use chain::recount::{Recount, Recounted};
 pub use chain::store::{ChainStart, ChainStore, DurableHead, Head};
 pub use chain::view::{StatePrefix, StateSnapshot, StateView};
 pub use engine::error::StorageError;

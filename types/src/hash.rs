@@ -197,6 +197,8 @@ contexts! {
     InterbankLeaf = "syndic 2026 interbank leaf v1",
     /// An inner node of an interbank bundle's tree.
     InterbankNode = "syndic 2026 interbank node v1",
+    /// A used order key or idempotency key with its value, as an element of a multiset hash.
+    UsedKey = "syndic 2026 used key v1",
 }
 
 fn keys() -> &'static [blake3::hazmat::ContextKey] {

@@ -48,6 +48,8 @@ pub mod receipt;
 pub mod receipt_tree;
 pub mod snapshot;
 pub mod state;
+#[doc(hidden)]
+pub mod used_keys;
 
 pub use families::{auction, gift, governance, offer, request, voucher};
 pub use signature::scheme;

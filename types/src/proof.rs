@@ -189,6 +189,10 @@ impl StateProof {
     /// # Errors
     /// What is wrong with its shape, bucket or value.
     pub fn root(&self) -> Result<Digest, ProofError> {
+        // The tree would show every used key as absent.
+        if !self.key.is_in_tree() {
+            return Err(ProofError::Kind);
+        }
         let key = key_digest(&self.key);
         // Buckets and inner nodes are hashed with different prefixes, so a path can't end above or below its bucket.
         let depth = u32::try_from(self.siblings.len()).unwrap_or_default();

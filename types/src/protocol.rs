@@ -78,6 +78,8 @@ pub struct ProtocolConfig {
     pub releases_count_as_spending: bool,
     /// Whether a paid order is stored with its details, under a key by which its run and its other spellings can be listed.
     pub order_keys_have_details: bool,
+    /// Whether order keys and idempotency keys are kept outside the state tree, which has only their digests.
+    pub used_keys_are_outside_tree: bool,
     /// Whether an idempotency key ignores a conversion's route and limit, and a transfer's refund deadline.
     pub idempotency_keys_compare_details: bool,
     /// Whether a standing order that ended after paying is remembered, so that creating it again pays no date twice.
@@ -119,6 +121,7 @@ const V1: ProtocolConfig = ProtocolConfig {
     corrections_have_reserve: false,
     releases_count_as_spending: false,
     order_keys_have_details: false,
+    used_keys_are_outside_tree: false,
     idempotency_keys_compare_details: false,
     ended_standing_orders_are_kept: false,
     keys_can_be_p256_or_sm2: false,
@@ -164,6 +167,7 @@ const V4: ProtocolConfig = ProtocolConfig {
     corrections_have_reserve: true,
     releases_count_as_spending: true,
     order_keys_have_details: true,
+    used_keys_are_outside_tree: true,
     idempotency_keys_compare_details: true,
     ended_standing_orders_are_kept: true,
     keys_can_be_p256_or_sm2: true,

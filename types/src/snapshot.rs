@@ -5,7 +5,8 @@
 //! - the state comes in parts, one for each subtree of the state tree, and each is checked by itself against the attested root;
 //!   what is too much for a subtree's part comes in others, beside the ids, and is checked with the whole;
 //! - besides the state it has what execution and voting read of the last hour: the ids that are not expired, to which the state
-//!   commits minute by minute, and the blocks, which name each other.
+//!   commits minute by minute, and the blocks, which name each other;
+//! - the used keys of protocol 4 come as entries before the ids, and are checked against their digests in the state.
 
 use crate::block::Block;
 use crate::certificate::{AttestationCertificate, CertificateError};
@@ -28,6 +29,9 @@ pub const PART_BYTES_MAX: usize = ANSWER_BYTES_MAX - 1024;
 pub const PART_ENTRIES_MAX: usize = 1 << 18;
 /// The most ids of a part.
 pub const PART_IDS_MAX: usize = 1 << 17;
+/// The used keys of each part but their last. None has 500 bytes with its value.
+#[doc(hidden)]
+pub const PART_USED_KEYS: usize = 1 << 14;
 /// The most blocks of a part.
 pub const PART_BLOCKS_MAX: usize = 1 << 10;
 

@@ -24,6 +24,7 @@ use syndic_types::numbers::{Height, Timestamp};
 use syndic_types::payment_record::Payment;
 use syndic_types::state::{StateKey, StateValue};
 use syndic_types::transaction::TransactionId;
+use syndic_types::used_keys::find_claim;
 
 /// A hold that has ended is remembered for at least so many milliseconds.
 const HOLD_RETENTION_MIN: u64 = 2 * 60 * 60 * 1000;
@@ -135,7 +136,8 @@ impl Checker<'_> {
             },
             Question::StandingOrder { id, terms, dates } => self.standing_order(id, terms, dates)?,
             Question::Hold { id, details } => self.hold(id, details)?,
-            Question::IdempotencyKey { key, instructions } => match self.snapshot.get(&StateKey::Idempotency(*key))? {
+            Question::IdempotencyKey { key, instructions } => match find_claim(*key, |entry| self.snapshot.get(entry))?
+            {
                 Some(StateValue::Idempotency(first)) if self.now < first.until => {
                     let differs = differing([("instructions", is_repeat(&first, instructions))]);
                     Some(compared(differs, Some(first.transaction)))

@@ -8,13 +8,14 @@ use syndic_api_schema::text::{AccountText, AssetText, DigestText, PaymentText};
 use syndic_ledger::order_record;
 use syndic_storage::{StatePrefix, StateSnapshot};
 use syndic_types::account::AccountId;
-use syndic_types::families::payment_order::{Details, OrderKind, Paid, State, id_prefix, remittance_digest, slot};
+use syndic_types::families::payment_order::{Details, Key, OrderKind, Paid, State, id_prefix, remittance_digest, slot};
 use syndic_types::hash::Digest;
 use syndic_types::instruction::{Order, PaymentId};
 use syndic_types::numbers::Timestamp;
 use syndic_types::payment_record::Payment;
 use syndic_types::protocol::ProtocolConfig;
 use syndic_types::state::{KeyPrefix, StateKey, StateValue};
+use syndic_types::used_keys;
 
 /// The most orders on a page of a run.
 const PAGE_ORDERS_MAX: usize = 10_000;
@@ -53,12 +54,12 @@ pub(crate) fn paid_order(
     kind: OrderKind,
     order: &Order,
 ) -> Result<Option<UsedKey>, Failure> {
-    let read = |digest| -> Result<Option<UsedKey>, Failure> {
-        let value = snapshot.get(&StateKey::Order(owner, digest))?;
+    let read = |key| -> Result<Option<UsedKey>, Failure> {
+        let value = snapshot.get(&key)?;
         Ok(value.and_then(|value| UsedKey::of(value, snapshot.head().timestamp)))
     };
-    match read(slot(kind, order))? {
-        None => read(kind.digest(order)),
+    match read(used_keys::paid(owner, slot(kind, order)))? {
+        None => read(StateKey::Order(owner, kind.digest(order))),
         found => Ok(found),
     }
 }
@@ -130,7 +131,7 @@ pub(super) fn spellings(
     kind: OrderKind,
     order: &Order,
 ) -> Result<(Vec<KnownPayment>, bool), Failure> {
-    let prefix = KeyPrefix::Order.then(&owner).then(&kind.run_prefix(order.run.as_str()));
+    let prefix = used_keys::paid_prefix(owner).then(&kind.run_prefix(order.run.as_str()));
     let mut found = Vec::new();
     for (read, entry) in snapshot.scan(StatePrefix::Of(prefix.then(&id_prefix(order.id.as_str()))), None)?.enumerate() {
         let paid = UsedKey::of(entry?.1, snapshot.head().timestamp).and_then(|used| used.paid);
@@ -141,6 +142,16 @@ pub(super) fn spellings(
         found.extend(other.map(|paid| known_paid(owner, &paid)));
     }
     Ok((found, false))
+}
+
+/// Whether the state remembers an order key of an account that is older than protocol 4.
+fn has_old_keys(snapshot: &StateSnapshot<'_>, account: AccountId) -> Result<bool, Failure> {
+    for entry in snapshot.scan(StatePrefix::Of(KeyPrefix::Order.then(&account)), None)? {
+        if UsedKey::of(entry?.1, snapshot.head().timestamp).is_some() {
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }
 
 fn has_details(protocol: u32) -> bool {
@@ -172,32 +183,22 @@ impl Api {
     ) -> Result<RunOrderPage, Failure> {
         let snapshot = self.shared.store.snapshot()?;
         let now = snapshot.head().timestamp;
-        // Old keys are scattered among an account's entries, so finding them means reading all of those.
-        let reads_all = self.may_have_old_keys(now)?;
-        let has_only_old_keys = !has_details(self.shared.epoch().terms.parameters.protocol);
+        let may_have_old_keys = self.may_have_old_keys(now)?;
         let (mut page, mut reads) = (RunOrderPage::default(), 0);
         for (index, &account) in accounts.iter().enumerate().skip(first) {
-            let (all, after) = (KeyPrefix::Order.then(&account), after.take());
-            let is_past_run = |digest: Digest| digest.as_bytes().first_chunk::<8>() > Some(&run_prefix);
-            if !reads_all && after.is_some_and(is_past_run) {
+            let after = after.take();
+            if may_have_old_keys && after.is_none() && has_old_keys(&snapshot, account)? {
+                page.accounts_with_old_keys.push(AccountText(account));
+            }
+            if after.is_some_and(|digest| digest.as_bytes().first_chunk::<8>() > Some(&run_prefix)) {
                 continue;
             }
-            let prefix = if reads_all { all } else { all.then(&run_prefix) };
-            let after = after.map(|digest| StateKey::Order(account, digest));
+            let prefix = used_keys::paid_prefix(account).then(&run_prefix);
+            let after = after.map(|digest| used_keys::paid(account, digest));
             for entry in snapshot.scan(StatePrefix::Of(prefix), after.as_ref())? {
-                let (StateKey::Order(_, digest), value) = entry? else { continue };
-                match UsedKey::of(value, now).map(|used| used.paid) {
-                    Some(Some(paid)) if digest.as_bytes().starts_with(&run_prefix) => {
-                        page.orders.push(known_paid(account, &paid));
-                    }
-                    Some(None) if page.accounts_with_old_keys.last() != Some(&AccountText(account)) => {
-                        page.accounts_with_old_keys.push(AccountText(account));
-                        if has_only_old_keys {
-                            break;
-                        }
-                    }
-                    _ => {}
-                }
+                let (StateKey::PaymentOrder(Key::Paid(_, digest)), value) = entry? else { continue };
+                let paid = UsedKey::of(value, now).and_then(|used| used.paid);
+                page.orders.extend(paid.map(|paid| known_paid(account, &paid)));
                 reads += 1;
                 if reads >= PAGE_READS_MAX || page.orders.len() >= PAGE_ORDERS_MAX {
                     return Ok(RunOrderPage { next: Some(format!("{index}.{digest}")), ..page });

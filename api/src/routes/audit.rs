@@ -15,11 +15,9 @@ use syndic_api_schema::number::Whole;
 use syndic_api_schema::problem::ProblemKind;
 use syndic_api_schema::routes;
 use syndic_ledger::AuditReport;
-use syndic_storage::{StatePrefix, StateTree, StorageError};
+use syndic_storage::{Recount, Recounted, StorageError};
 use syndic_types::asset::AssetCode;
-use syndic_types::hash::Digest;
 use syndic_types::institution::InstitutionCode;
-use syndic_types::proof::{key_digest, value_digest};
 use syndic_types::state::{StateKey, StateValue};
 use tokio_util::sync::CancellationToken;
 
@@ -56,7 +54,6 @@ type Sums = BTreeMap<AssetCode, BTreeMap<InstitutionCode, u128>>;
 /// What is gathered beside the ledger's audit, entry by entry.
 #[derive(Default)]
 struct Gathered {
-    entries: Vec<(Digest, Option<Digest>)>,
     sums: Sums,
     fault: Option<StorageError>,
 }
@@ -70,7 +67,6 @@ impl Gathered {
                 return None;
             }
         };
-        self.entries.push((key_digest(&key), Some(value_digest(&value))));
         if let (StateKey::Holding(account, asset), StateValue::Holding(holding)) = (&key, &value) {
             let sum = self.sums.entry(*asset).or_default().entry(account.institution).or_default();
             *sum = sum.saturating_add(u128::from(holding.available.get()) + u128::from(holding.held.get()));
@@ -96,23 +92,27 @@ impl Api {
         let history = genesis.as_ref().map(|genesis| HistoryReading::new(self, &snapshot, genesis, is_gone));
         let mut history = history.transpose()?;
         // The first entry that can't be read ends the scan.
-        let entries = snapshot.scan(StatePrefix::All, None)?.take_while(|_| self.check_wanted(is_gone).is_ok());
+        let mut recount = Recount::new(&snapshot, &self.shared.data)?;
+        let entries = recount.by_ref().take_while(|_| self.check_wanted(is_gone).is_ok());
         let entries = entries.map_while(|entry| gathered.take(entry));
-        let report = syndic_ledger::audit(entries.inspect(|(key, value)| {
+        let report = syndic_ledger::audit_by_account(entries.inspect(|(key, value)| {
             history.iter_mut().for_each(|history| history.compare(key, value));
         }));
         self.check_wanted(is_gone)?;
         if let Some(error) = gathered.fault {
             return Err(error.into());
         }
-        let entries = Whole(gathered.entries.len() as u64);
-        let recomputed = StateTree::new().update(gathered.entries).root();
+        let Recounted { root: recomputed, entries, keys_match } = recount.finish()?;
         let mut findings: Vec<String> = report.violations.iter().map(ToString::to_string).collect();
         if report.violations_omitted > 0 {
             findings.push(format!("and {} more", report.violations_omitted));
         }
         if recomputed != state_root {
             findings.push(format!("state root mismatch: recorded {state_root}, recomputed {recomputed}"));
+        }
+        if !keys_match {
+            findings
+                .push("the stored order keys and idempotency keys do not match their digests in the state".to_owned());
         }
         let (history, of_history) = history.map(HistoryReading::finish).unzip();
         findings.extend(of_history.unwrap_or_default());
@@ -123,7 +123,7 @@ impl Api {
             recomputed_root: recomputed.to_string(),
             is_sound: findings.is_empty(),
             accounts: Whole(report.accounts),
-            entries,
+            entries: Whole(entries),
             assets: assets(&report, &gathered.sums),
             findings,
         })

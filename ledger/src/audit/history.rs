@@ -14,6 +14,7 @@ use crate::families::{Clock, Histories};
 use std::collections::BTreeMap;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
+use syndic_types::families::{idempotency, payment_order};
 use syndic_types::genesis::{Genesis, GenesisAccount};
 use syndic_types::gift::Receiver;
 use syndic_types::instruction::{Instruction, PaymentId};
@@ -153,7 +154,13 @@ impl<'a> HistoryAudit<'a> {
             self.founding_accounts = self.founding_accounts.saturating_add(1);
             self.families.account.found(founding);
         }
-        let of_families = self.families.compare(key, value, self.clock).filter(|_| !self.is_incomplete);
+        // The replay does not know under which protocol an idempotency key was claimed.
+        let replayed = if let StateKey::PaymentOrder(payment_order::Key::Claimed(digest)) = key {
+            StateKey::Idempotency(idempotency::Key(*digest))
+        } else {
+            *key
+        };
+        let of_families = self.families.compare(&replayed, value, self.clock).filter(|_| !self.is_incomplete);
         self.compare_units(key, value).or(of_families)
     }
 

@@ -1,7 +1,7 @@
 //! Order keys, which transfers, payout lines and collections share: each is paid once within the retention.
 //!
-//! Protocols 1 to 3 store a key under its digest. Protocol 4 stores it with its details under its slot, and still honours the
-//! older entries.
+//! Protocols 1 to 3 store a key under its digest. Protocol 4 stores it with its details under its slot, outside the state
+//! tree, and still honours the older entries.
 
 use super::expiry::{self, is_over};
 use super::{Execution, Stop};
@@ -15,13 +15,14 @@ use syndic_types::hash::Digest;
 use syndic_types::numbers::Timestamp;
 use syndic_types::receipt::RefusalReason;
 use syndic_types::state::{EndingKey, OrderState, StateKey, StateValue};
+use syndic_types::used_keys;
 
 /// An order key, and the digests under which it may be stored.
 #[derive(Clone, Copy)]
 pub(crate) struct OrderKey<'a> {
     owner: AccountId,
     order: &'a Order,
-    digest: Digest,
+    pub(crate) digest: Digest,
     /// None before protocol 4.
     slot: Option<Digest>,
 }
@@ -48,18 +49,18 @@ pub fn line_details(line: &Line) -> Details {
     }
 }
 
-fn stored(overlay: &mut Overlay<'_>, owner: AccountId, digest: Digest) -> Result<Option<OrderState>, Unreadable> {
-    overlay.get(StateKey::Order(owner, digest))?.map(|value| order_record(value).ok_or(Unreadable)).transpose()
+fn stored(overlay: &mut Overlay<'_>, key: StateKey) -> Result<Option<OrderState>, Unreadable> {
+    overlay.get(key)?.map(|value| order_record(value).ok_or(Unreadable)).transpose()
 }
 
-/// Whether an order key is stored under a digest or a slot, and its retention has ended.
+/// Whether an order key is stored in the state tree under a digest, and its retention has ended.
 pub(crate) fn is_order_over(
     overlay: &mut Overlay<'_>,
     owner: AccountId,
     digest: Digest,
     now: Timestamp,
 ) -> Result<bool, Unreadable> {
-    Ok(stored(overlay, owner, digest)?.is_some_and(|state| is_over(state.until, now)))
+    Ok(stored(overlay, StateKey::Order(owner, digest))?.is_some_and(|state| is_over(state.until, now)))
 }
 
 impl Execution<'_, '_> {
@@ -71,8 +72,10 @@ impl Execution<'_, '_> {
     /// Refuses an order that was paid, or that an all-or-nothing payout may still pay.
     pub(crate) fn check_order(&mut self, key: OrderKey<'_>) -> Result<(), Stop> {
         let (payer, now) = (key.owner, self.now);
-        for digest in key.slot.into_iter().chain([key.digest]) {
-            if let Some(state) = stored(self.overlay, payer, digest)?.filter(|state| !is_over(state.until, now)) {
+        for entry in
+            key.slot.map(|slot| used_keys::paid(payer, slot)).into_iter().chain([StateKey::Order(payer, key.digest)])
+        {
+            if let Some(state) = stored(self.overlay, entry)?.filter(|state| !is_over(state.until, now)) {
                 return Err(RefusalReason::OrderRepeated(state.payment).into());
             }
         }
@@ -85,36 +88,36 @@ impl Execution<'_, '_> {
         if is_pending { Err(RefusalReason::Payout(Refusal::OrderPending(opened.transaction)).into()) } else { Ok(()) }
     }
 
-    /// The same for the order of a payout line.
-    pub(crate) fn check_line(&mut self, line: &Line) -> Result<(), Stop> {
-        let key = self.order_key(OrderKind::Payment, line.payer, &line.order);
-        self.check_order(key)
-    }
-
-    /// Records that the present instruction paid an order, and queues the record for deletion.
+    /// Records that the present instruction paid an order. A record in the state tree is queued for deletion.
     pub(crate) fn remember_order(&mut self, key: OrderKey<'_>, details: impl FnOnce() -> Details) -> Result<(), Stop> {
-        let (digest, until) = self.put_order(key, details)?;
-        Ok(expiry::note(self.overlay, until, EndingKey::Order(key.owner, digest))?)
+        let until = self.put_order(key, details)?;
+        if key.slot.is_none() {
+            expiry::note(self.overlay, until, EndingKey::Order(key.owner, key.digest))?;
+        }
+        Ok(())
     }
 
-    /// Records that a payout line was paid. Gives the digest of the record's state key, because the payout deletes the record.
-    pub(crate) fn put_line(&mut self, line: &Line) -> Result<Digest, Stop> {
-        let key = self.order_key(OrderKind::Payment, line.payer, &line.order);
-        Ok(self.put_order(key, || line_details(line))?.0)
+    /// Records that a payout line was paid. Gives the digest of a record in the state tree, which the payout has to delete.
+    pub(crate) fn put_line(&mut self, key: OrderKey<'_>, line: &Line) -> Result<Option<Digest>, Stop> {
+        self.put_order(key, || line_details(line))?;
+        Ok(key.slot.is_none().then_some(key.digest))
     }
 
-    fn put_order(&mut self, key: OrderKey<'_>, details: impl FnOnce() -> Details) -> Result<(Digest, Timestamp), Stop> {
+    fn put_order(&mut self, key: OrderKey<'_>, details: impl FnOnce() -> Details) -> Result<Timestamp, Stop> {
         // Saturation: remembered until the end of time.
         let (payment, until) = (self.payment_id(), self.now.saturating_add(self.parameters.order_retention));
-        let (digest, value) = match key.slot {
+        let (entry, value) = match key.slot {
             Some(slot) => {
                 let (order, details) = (key.order.clone(), details());
                 let paid = Paid { version: Version, order, details, payment, time: self.now, until };
-                (slot, StateValue::PaymentOrder(Box::new(payment_order::State::Paid(paid))))
+                (used_keys::paid(key.owner, slot), StateValue::PaymentOrder(Box::new(payment_order::State::Paid(paid))))
             }
-            None => (key.digest, StateValue::Order(OrderState { version: Version, payment, until })),
+            None => (
+                StateKey::Order(key.owner, key.digest),
+                StateValue::Order(OrderState { version: Version, payment, until }),
+            ),
         };
-        self.overlay.set(StateKey::Order(key.owner, digest), Some(value))?;
-        Ok((digest, until))
+        self.overlay.set(entry, Some(value))?;
+        Ok(until)
     }
 }

@@ -21,6 +21,7 @@ use syndic_types::instruction::Instruction as AnyInstruction;
 use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::receipt::{Invariant, RefusalReason};
 use syndic_types::state::{EndingKey, KeyPrefix, StateKey, StateValue};
+use syndic_types::used_keys;
 
 pub(crate) struct Rules;
 
@@ -64,11 +65,16 @@ impl Family for Rules {
         } else {
             hash::hash_of(Context::Instructions, &execution.instructions)
         };
-        let key = StateKey::Idempotency(key);
         let until = now.saturating_add(execution.parameters.order_retention);
         let state = State { version: Version, transaction: execution.transaction, instructions, until };
-        execution.overlay.set(key, Some(StateValue::Idempotency(Box::new(state))))?;
-        Ok(expiry::note(execution.overlay, until, EndingKey::Entry(key))?)
+        let (in_tree, value) = (StateKey::Idempotency(key), Some(StateValue::Idempotency(Box::new(state))));
+        if execution.config.used_keys_are_outside_tree {
+            // An expired claim of protocol 3 goes, so that a key has one entry at most.
+            execution.overlay.remove(in_tree)?;
+            return Ok(execution.overlay.set(used_keys::claimed(key), value)?);
+        }
+        execution.overlay.set(in_tree, value)?;
+        Ok(expiry::note(execution.overlay, until, EndingKey::Entry(in_tree))?)
     }
 }
 
@@ -100,7 +106,8 @@ fn conflict(
     instructions: &[AnyInstruction],
     now: Timestamp,
 ) -> Result<Option<Refusal>, Unreadable> {
-    let first = stored(overlay, StateKey::Idempotency(key))?.filter(|first| !is_over(first.until, now));
+    let first = stored(overlay, used_keys::claimed(key))?.or(stored(overlay, StateKey::Idempotency(key))?);
+    let first = first.filter(|first| !is_over(first.until, now));
     Ok(first.map(|first| match is_repeat(&first, instructions) {
         true => Refusal::Repeated(first.transaction),
         false => Refusal::Conflict(first.transaction),

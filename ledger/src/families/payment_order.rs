@@ -12,10 +12,11 @@ use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop};
 use crate::state::{Overlay, Unreadable};
 use syndic_types::account::AccountId;
-use syndic_types::families::payment_order::{Instruction, Refusal};
+use syndic_types::families::payment_order::{Instruction, Key, Refusal};
 use syndic_types::numbers::Timestamp;
 use syndic_types::receipt::{Invariant, RefusalReason};
 use syndic_types::state::{KeyPrefix, StateKey, StateValue};
+use syndic_types::used_keys;
 
 pub(crate) struct Rules;
 
@@ -61,6 +62,9 @@ impl Expiry for Rules {
 
     fn can_forget(overlay: &mut Overlay<'_>, key: StateKey, now: Timestamp) -> Result<bool, Unreadable> {
         let StateKey::PaymentOrder(key) = key else { return Ok(false) };
+        if let Key::Day(day) = key {
+            return Ok(day < used_keys::day_of(now));
+        }
         Ok(standing_order::ended(overlay, key)?.is_some_and(|ended| is_over(ended.until, now)))
     }
 

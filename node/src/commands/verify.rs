@@ -1,7 +1,7 @@
 //! `syndic-node verify`: whether what a node has is what was written, agreed on and executed.
 //!
 //! - every table of chain and batches is read whole: a changed bit anywhere is found, and its file named;
-//! - a chain that begins with the genesis is executed again, in memory, and every root compared;
+//! - a chain that begins with the genesis is executed again, in a temporary store, and every root compared;
 //! - of one that begins later all parts are compared with each other and with the validators to whom the genesis leads;
 //!   it is executed again from the oldest snapshot that the node has, and what could not be looked at is said.
 
@@ -11,7 +11,7 @@ mod snapshot;
 
 use crate::sync::state_sync;
 use kept::Kept;
-use replay::Replay;
+use replay::{Replay, Scratch};
 use std::io::IsTerminal;
 use std::time::{Duration, Instant};
 use syndic_consensus::election;
@@ -22,6 +22,7 @@ use syndic_node_core::process::run_error::RunError;
 use syndic_node_core::process::run_error::said;
 use syndic_storage::{BatchStore, ChainStart, ChainStore, InspectedBlock, Origin};
 use syndic_types::batch::CheckedBatch;
+use syndic_types::genesis::Genesis;
 use syndic_types::hash::Digest;
 use syndic_types::numbers::{Epoch, Height};
 use syndic_types::recovery::Recovery;
@@ -51,12 +52,13 @@ fn verify(config: &Config) -> Result<String, RunError> {
     let (store, start) = ChainStore::open(&config.data, &genesis).map_err(said)?;
     let batches = BatchStore::open(&config.data, genesis.chain()).map_err(said)?;
     let recoveries = Recoveries::read(&config.data, genesis.chain()).map_err(said)?;
-    let stored = Stored { config, store, batches, recoveries };
+    let stored = Stored { config, genesis, store, batches, recoveries };
     let mut progress = Progress::new();
     stored.read_tables(&mut progress)?;
     let found = match stored.store.origin().map_err(said)? {
         None => {
-            let (transactions, attested) = Replay::genesis(&genesis, first).run(&stored, &mut progress)?;
+            let replay = Replay::new(Scratch::new(&stored)?, &stored.genesis, first)?;
+            let (transactions, attested) = replay.run(&stored, &mut progress)?;
             let head = stored.store.head();
             let (blocks, root) = (head.height, head.state_root);
             // Anybody can make a chain that executes well, and leave out of it what he likes.
@@ -130,6 +132,7 @@ fn report(stored: &Stored<'_>, origin: &Origin, kept: &Kept, replayed: Option<(H
 /// What a node has on its disk.
 struct Stored<'a> {
     config: &'a Config,
+    genesis: Genesis,
     store: ChainStore,
     batches: BatchStore,
     recoveries: Recoveries,

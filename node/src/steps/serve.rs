@@ -90,6 +90,7 @@ fn answer(shared: &NodeContext, open: &OpenBlocks, request: Request) -> Result<R
             let proven = path.map(|path| Statement::Receipt { transaction: receipt.transaction, receipt, path });
             Ok(Response::Statement(proven.map(Box::new)))
         }
+        Request::State { key, .. } if !key.is_in_tree() => Ok(Response::Statement(None)),
         Request::State { height, key } => {
             let (head, proof) = shared.store.prove(&key)?;
             Ok(Response::Statement((head.height == height).then(|| Box::new(Statement::State(proof)))))

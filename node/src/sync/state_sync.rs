@@ -75,6 +75,8 @@ const FIRST_PEER_PAUSE: Duration = Duration::from_millis(20);
 const OTHERS_PATIENCE: Duration = Duration::from_secs(5);
 /// More parts with ids no honest snapshot has: nothing attests their number.
 const ID_PARTS_MAX: u32 = 1024;
+/// The most parts with used keys, until the state tells their number: 8 billion keys.
+const KEY_PARTS_MAX: u32 = 1 << 19;
 
 /// Gives a data directory without a chain that of a snapshot, if the peers have one.
 ///
@@ -273,7 +275,7 @@ impl Joining<'_> {
                     continue;
                 }
             };
-            if offered.id_parts > ID_PARTS_MAX || offered.block_parts > BLOCK_PARTS_MAX {
+            if offered.id_parts > ID_PARTS_MAX + KEY_PARTS_MAX || offered.block_parts > BLOCK_PARTS_MAX {
                 self.shun(&peer, "its snapshot has too many parts");
                 continue;
             }
@@ -320,6 +322,10 @@ impl Joining<'_> {
                 if !are_there? {
                     return Ok(false);
                 }
+            }
+            if u64::from(snapshot.id_parts.saturating_sub(ID_PARTS_MAX)) > incoming.key_parts() {
+                self.shun(source, "its snapshot has too many parts");
+                return Ok(false);
             }
         }
         Ok(true)

@@ -30,6 +30,12 @@ func bucketOf(key wire.Digest, depth int) uint64 {
 
 // checkState verifies a state entry against the root, and returns its value. The value is nil if the entry is absent.
 func checkState(proof wire.StateProof, root wire.Digest) (wire.StateValue, error) {
+	if family, ok := proof.Key.(wire.StateKeyPaymentOrder); ok {
+		switch family.Value.(type) {
+		case wire.PaymentOrderKeyPaid, wire.PaymentOrderKeyClaimed:
+			return nil, errors.New("an order key or idempotency key is not in the state tree")
+		}
+	}
 	key, err := wire.HashOf("syndic 2026 state key v1", proof.Key)
 	if err != nil {
 		return nil, err

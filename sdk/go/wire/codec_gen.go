@@ -10130,15 +10130,76 @@ func decodePaymentOrderInstruction(d *decoder) PaymentOrderInstruction {
 	}
 }
 
-func (v PaymentOrderKey) encode(e *encoder) {
+func (v PaymentOrderKeyEnded) encode(e *encoder) {
+	putUint[uint32](0, e)
 	put(e, "Account", v.Account, AccountID.encode)
 	put(e, "Digest", v.Digest, Digest.encode)
 }
 
-func decodePaymentOrderKey(d *decoder) (v PaymentOrderKey) {
+func decodePaymentOrderKeyEnded(d *decoder) (v PaymentOrderKeyEnded) {
 	v.Account = decodeAccountID(d)
 	v.Digest = decodeDigest(d)
 	return v
+}
+
+func (PaymentOrderKeyEnded) isPaymentOrderKey() {
+}
+
+func (v PaymentOrderKeyPaid) encode(e *encoder) {
+	putUint[uint32](1, e)
+	put(e, "Account", v.Account, AccountID.encode)
+	put(e, "Digest", v.Digest, Digest.encode)
+}
+
+func decodePaymentOrderKeyPaid(d *decoder) (v PaymentOrderKeyPaid) {
+	v.Account = decodeAccountID(d)
+	v.Digest = decodeDigest(d)
+	return v
+}
+
+func (PaymentOrderKeyPaid) isPaymentOrderKey() {
+}
+
+func (v PaymentOrderKeyClaimed) encode(e *encoder) {
+	putUint[uint32](2, e)
+	Digest.encode(Digest(v), e)
+}
+
+func decodePaymentOrderKeyClaimed(d *decoder) (v PaymentOrderKeyClaimed) {
+	return PaymentOrderKeyClaimed(decodeDigest(d))
+}
+
+func (PaymentOrderKeyClaimed) isPaymentOrderKey() {
+}
+
+func (v PaymentOrderKeyDay) encode(e *encoder) {
+	putUint[uint32](3, e)
+	put(e, "Value", v.Value, putUint[uint64])
+}
+
+func decodePaymentOrderKeyDay(d *decoder) (v PaymentOrderKeyDay) {
+	v.Value = getUint[uint64](d)
+	return v
+}
+
+func (PaymentOrderKeyDay) isPaymentOrderKey() {
+}
+
+func decodePaymentOrderKey(d *decoder) PaymentOrderKey {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	case 0:
+		return decodePaymentOrderKeyEnded(d)
+	case 1:
+		return decodePaymentOrderKeyPaid(d)
+	case 2:
+		return decodePaymentOrderKeyClaimed(d)
+	case 3:
+		return decodePaymentOrderKeyDay(d)
+	default:
+		d.fail(checkTag("PaymentOrderKey", tag))
+		return nil
+	}
 }
 
 func (v PaymentOrderPaid) encode(e *encoder) {
@@ -10246,6 +10307,18 @@ func decodePaymentOrderStateEnded(d *decoder) (v PaymentOrderStateEnded) {
 func (PaymentOrderStateEnded) isPaymentOrderState() {
 }
 
+func (v PaymentOrderStateDay) encode(e *encoder) {
+	putUint[uint32](3, e)
+	PaymentOrderUsedKeys.encode(PaymentOrderUsedKeys(v), e)
+}
+
+func decodePaymentOrderStateDay(d *decoder) (v PaymentOrderStateDay) {
+	return PaymentOrderStateDay(decodePaymentOrderUsedKeys(d))
+}
+
+func (PaymentOrderStateDay) isPaymentOrderState() {
+}
+
 func decodePaymentOrderState(d *decoder) PaymentOrderState {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -10255,10 +10328,27 @@ func decodePaymentOrderState(d *decoder) PaymentOrderState {
 		return decodePaymentOrderStateDated(d)
 	case 2:
 		return decodePaymentOrderStateEnded(d)
+	case 3:
+		return decodePaymentOrderStateDay(d)
 	default:
 		d.fail(checkTag("PaymentOrderState", tag))
 		return nil
 	}
+}
+
+func (v PaymentOrderUsedKeys) encode(e *encoder) {
+	putByte(1, e)
+	put(e, "Keys", v.Keys, putUint[uint64])
+	put(e, "Length", v.Length, putUint[uint64])
+	put(e, "Digest", v.Digest, putBytes(2048))
+}
+
+func decodePaymentOrderUsedKeys(d *decoder) (v PaymentOrderUsedKeys) {
+	d.version(1)
+	v.Keys = getUint[uint64](d)
+	v.Length = getUint[uint64](d)
+	v.Digest = getBytes(2048)(d)
+	return v
 }
 
 func (v PaymentRequest) encode(e *encoder) {
@@ -17410,11 +17500,12 @@ func (StateKeyApprovals) isStateKey() {
 
 func (v StateKeyPaymentOrder) encode(e *encoder) {
 	putUint[uint32](52, e)
-	PaymentOrderKey.encode(PaymentOrderKey(v), e)
+	put(e, "Value", v.Value, putVariant[PaymentOrderKey])
 }
 
 func decodeStateKeyPaymentOrder(d *decoder) (v StateKeyPaymentOrder) {
-	return StateKeyPaymentOrder(decodePaymentOrderKey(d))
+	v.Value = decodePaymentOrderKey(d)
+	return v
 }
 
 func (StateKeyPaymentOrder) isStateKey() {
@@ -19285,6 +19376,8 @@ func decodeInto(d *decoder, target any) {
 		*target = decodePaymentOrderRefusal(d)
 	case *PaymentOrderState:
 		*target = decodePaymentOrderState(d)
+	case *PaymentOrderUsedKeys:
+		*target = decodePaymentOrderUsedKeys(d)
 	case *PaymentRequest:
 		*target = decodePaymentRequest(d)
 	case *PaymentReturnAction:

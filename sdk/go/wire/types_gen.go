@@ -4808,11 +4808,32 @@ type PaymentOrderInstructionCreateDated struct {
 	Dates []Timestamp
 }
 
-// PaymentOrderKey: The state key of a standing order that has ended. It has the fields of the standing order's
-// own.
-type PaymentOrderKey struct {
+// PaymentOrderKey: The state keys. It is one of [PaymentOrderKeyEnded], [PaymentOrderKeyPaid],
+// [PaymentOrderKeyClaimed], [PaymentOrderKeyDay].
+type PaymentOrderKey interface {
+	Value
+	isPaymentOrderKey()
+}
+
+// PaymentOrderKeyEnded: A standing order that has ended. It has the fields of the standing order's own key.
+type PaymentOrderKeyEnded struct {
 	Account AccountID
 	Digest  Digest
+}
+
+// PaymentOrderKeyPaid: A paid order, by its owner and its `slot`. It is not in the state tree.
+type PaymentOrderKeyPaid struct {
+	Account AccountID
+	Digest  Digest
+}
+
+// PaymentOrderKeyClaimed: A claimed idempotency key, whose value is that of its own family. It is not in the state
+// tree.
+type PaymentOrderKeyClaimed Digest
+
+// PaymentOrderKeyDay: The paid orders and claimed keys whose retention ends on one day, counted from 1970.
+type PaymentOrderKeyDay struct {
+	Value uint64
 }
 
 // PaymentOrderPaid: An order key that was used.
@@ -4846,20 +4867,34 @@ type PaymentOrderRefusalRepeated Timestamp
 type PaymentOrderRefusalConflict Timestamp
 
 // PaymentOrderState: The state values. A later format is a further variant. It is one of [PaymentOrderStatePaid],
-// [PaymentOrderStateDated], [PaymentOrderStateEnded].
+// [PaymentOrderStateDated], [PaymentOrderStateEnded], [PaymentOrderStateDay].
 type PaymentOrderState interface {
 	Value
 	isPaymentOrderState()
 }
 
-// PaymentOrderStatePaid: A paid order, under `StateKey::Order` with its owner and its `slot`.
+// PaymentOrderStatePaid: A paid order.
 type PaymentOrderStatePaid PaymentOrderPaid
 
 // PaymentOrderStateDated: A standing order with explicit dates, under `StateKey::StandingOrder`.
 type PaymentOrderStateDated PaymentOrderDated
 
-// PaymentOrderStateEnded: A standing order that ended after paying, under `Key`.
+// PaymentOrderStateEnded: A standing order that ended after paying.
 type PaymentOrderStateEnded PaymentOrderEnded
+
+// PaymentOrderStateDay: The commitment to the keys of a day.
+type PaymentOrderStateDay PaymentOrderUsedKeys
+
+// PaymentOrderUsedKeys: The state tree's commitment to the paid orders and claimed keys whose retention ends on
+// one day.
+type PaymentOrderUsedKeys struct {
+	// Their number.
+	Keys uint64
+	// The total length of their encoded keys and values.
+	Length uint64
+	// Their multiset hash.
+	Digest []byte
+}
 
 // PaymentRequest: What somebody asks for.
 type PaymentRequest struct {
@@ -8039,7 +8074,9 @@ type StateKeyFirmQuote FirmQuoteKey
 type StateKeyApprovals ApprovalsKey
 
 // StateKeyPaymentOrder: Of `payment_order`.
-type StateKeyPaymentOrder PaymentOrderKey
+type StateKeyPaymentOrder struct {
+	Value PaymentOrderKey
+}
 
 // StateKeyStandby: Of `standby`.
 type StateKeyStandby StandbyKey

@@ -16,3 +16,9 @@ def test_a_path_may_be_longer_by_whole_splits() -> None:
     assert root(63) == "8b565d2643445795ad78992c9887a2cb9de078d64917f1c1a4d126b99885c159"
     with pytest.raises(ProofError, match="19 siblings"):
         root(19)
+
+
+def test_no_proof_shows_a_used_key_as_absent() -> None:
+    key = ledger.StateKeyPaymentOrder(ledger.PaymentOrderKeyClaimed(bytes(32)))
+    with pytest.raises(ProofError, match="not in the state tree"):
+        _state_root(ledger.StateProof(key=key, value=None, bucket=[], siblings=[bytes(32)] * 18))

@@ -1,21 +1,20 @@
 //! Verifying the stores of a backup without changing them.
 
-use crate::chain::store::{EncodedHead, Head, TABLES, check_root};
+use crate::chain::recount::Recount;
+use crate::chain::store::{EncodedHead, Head, TABLES};
+use crate::chain::view::StateSnapshot;
 use crate::chain::write_buffer::Runs;
 use crate::engine::database::{Database, Family, KeyRange};
 use crate::engine::error::{CURE_RESYNC, StorageError};
 use crate::engine::metadata::{self, Metadata};
 use crate::engine::options::Instance;
 use crate::snapshot::export::EncodedOrigin;
-use crate::state::page_store::Location;
-use crate::state::stored::{STATE_CACHE_BYTES, StoredTree};
 use crate::tables;
 use crate::tables::batch_bodies::BatchBodies;
 use crate::tables::batch_index::BatchIndex;
 use crate::tables::batch_times::BatchTimes;
 use crate::tables::blocks::Blocks;
 use crate::tables::roots::Roots;
-use crate::tables::state::State;
 use rocksdb::Direction;
 use std::path::Path;
 use syndic_types::genesis::ChainId;
@@ -57,7 +56,7 @@ pub fn verify_backup(
     read(Instance::Batches, &BATCH_TABLES, "its batches are missing")?;
     let database = read(Instance::Chain, &TABLES, "its chain is missing")?;
     let head = last_block(&database)?;
-    check_state(&database, &head, &Location::new(scratch, chain))?;
+    check_state(&database, &head, scratch)?;
     let origin = database.get::<Metadata>(&metadata::ORIGIN)?.map(|bytes| tables::decode::<EncodedOrigin>(&bytes));
     let origin = origin
         .transpose()
@@ -77,16 +76,12 @@ fn last_block(database: &Database) -> Result<Head, StorageError> {
     }
 }
 
-fn check_state(database: &Database, head: &Head, scratch: &Location) -> Result<(), StorageError> {
+fn check_state(database: &Database, head: &Head, scratch: &Path) -> Result<(), StorageError> {
     let all = KeyRange { is_read_once: true, ..KeyRange::default() };
     let mut runs = Runs::default();
     for run in database.scan::<tables::runs::Runs>(&all, Direction::Forward)? {
         runs.push(run?.1);
     }
-    let mut tree = StoredTree::builder(scratch, STATE_CACHE_BYTES);
-    for entry in runs.over::<State, _>(&all, database.scan_raw::<State>(&all, Direction::Forward)?) {
-        let (key, value) = entry?;
-        tree.add(&key, &value)?;
-    }
-    check_root(database, head, tree.finish_into(|_| Ok(()))?.root())
+    let snapshot = StateSnapshot::new(database, *head, runs)?;
+    Recount::new(&snapshot, scratch)?.check()
 }

@@ -7,6 +7,7 @@
 //!   durable elsewhere (journal, batches, peers): executing them again gives the same effects.
 
 use crate::chain::store::{ChainStore, Head, encode_head};
+use crate::chain::used_keys::UsedKeys;
 use crate::chain::write_buffer::TablesThread;
 use crate::engine::database::{Durability, Writes};
 use crate::engine::error::StorageError;
@@ -32,6 +33,7 @@ use syndic_types::codec;
 use syndic_types::hash::Digest;
 use syndic_types::numbers::Height;
 use syndic_types::transaction::TransactionId;
+use syndic_types::used_keys::is_used_key;
 
 /// A final block that was executed.
 #[derive(Debug, Clone, Copy)]
@@ -77,7 +79,8 @@ impl ChainStore {
             let published = self.read_published();
             assert_eq!(Some(block.height), published.head.height.next(), "blocks are committed in order of height");
             assert_eq!(block.parent, published.head.block, "a block is committed on its parent");
-            let changes = changes.iter().map(|(key, value)| Change::of(key, value.as_deref())).collect();
+            let in_tree = changes.iter().filter(|(key, _)| !is_used_key(key));
+            let changes = in_tree.map(|(key, value)| Change::of(key, value.as_deref())).collect();
             published.state.tree.update_in(&published.state.pages, changes)?
         };
         let head = Head::after(block, update.root(), effects.receipts_root);
@@ -102,10 +105,15 @@ impl ChainStore {
         let mut published = self.write_published();
         if in_tables.is_some() {
             published.state.forget();
+            published.recent_keys.forget();
         }
+        changes.iter().filter(|(key, _)| is_used_key(key)).for_each(|(key, _)| published.recent_keys.insert(key));
         published.state.tree.install(update);
         let is_due = writer.tables.is_none() && (runs.are_enough(self.runs_bytes) || published.state.is_full());
-        let leaving = is_due.then(|| (runs.leave(), published.state.leave()));
+        let leaving = is_due.then(|| {
+            published.recent_keys.leave();
+            (runs.leave(), published.state.leave())
+        });
         published.head = head;
         published.runs = runs;
         for (minute, ids) in &ids {
@@ -115,7 +123,7 @@ impl ChainStore {
         drop(published);
         // Only now: a view of the last block must not find in the tables what this one changes.
         if let Some((runs, pages)) = leaving {
-            writer.tables = TablesThread::start(&self.database, runs, pages, block.height);
+            writer.tables = TablesThread::start(&self.database, runs, pages, head);
         }
         drop(writer);
         Ok(Committed { state_root: head.state_root })
@@ -153,7 +161,13 @@ impl ChainStore {
 /// What a block changes in the tables whose keys lie scattered.
 pub(crate) fn run_of(effects: &Effects, height: Height, changes: &[EncodedChange]) -> Run {
     let mut run = Run::default();
-    changes.iter().for_each(|(key, value)| run.put::<State>(key, value.as_deref()));
+    for (key, value) in changes {
+        if is_used_key(key) {
+            run.put::<UsedKeys>(key, value.as_deref());
+        } else {
+            run.put::<State>(key, value.as_deref());
+        }
+    }
     for (account, positions) in &effects.histories {
         run.put::<Histories>(&Histories::encode_key(&(*account, height)), Some(&Histories::encode_value(positions)));
     }

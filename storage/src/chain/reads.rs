@@ -59,8 +59,11 @@ impl ChainStore {
     ///
     /// # Errors
     /// The disk fails; or the key's bucket has more entries than a proof can carry, which takes a deliberate search
-    /// for keys.
+    /// for keys; or the key is not one of the state tree.
     pub fn prove(&self, key: &StateKey) -> Result<(Head, StateProof), StorageError> {
+        if !key.is_in_tree() {
+            return Err(StorageError::defect("a used key has no Merkle proof: prove the receipt of its payment"));
+        }
         let published = self.read_published();
         let digest = key_digest(key);
         let (bucket, siblings) = published.state.tree.path_in(&published.state.pages, &digest)?;

@@ -6,6 +6,7 @@
 //!   over what it wrote.
 
 use crate::chain::executed_ids::ExecutedIdSet;
+use crate::chain::used_keys::{RecentKeys, UsedKeys};
 use crate::chain::view::{StateSnapshot, StateView};
 use crate::chain::write_buffer::{RUNS_BYTES, Runs, TablesThread};
 use crate::engine::database::{Database, Durability, Family, KeyRange, Writes};
@@ -117,6 +118,7 @@ pub(crate) struct Published {
     pub(crate) state: StoredTree,
     pub(crate) runs: Runs,
     pub(crate) executed: ExecutedIdSet,
+    pub(crate) recent_keys: RecentKeys,
 }
 
 #[derive(Default)]
@@ -284,7 +286,7 @@ impl ChainStore {
         self.read_published().state.memory() as u64
     }
 
-    /// How many entries the state has.
+    /// How many entries the state tree has.
     pub fn state_entries(&self) -> u64 {
         self.read_published().state.tree.entries()
     }
@@ -296,7 +298,7 @@ impl ChainStore {
     pub fn snapshot(&self) -> Result<StateSnapshot<'_>, StorageError> {
         // A commit writes only runs before it publishes them, so the tables are as this head left them.
         let published = self.read_published();
-        Ok(StateSnapshot::new(&self.database, published.head, published.runs.clone()))
+        StateSnapshot::new(&self.database, published.head, published.runs.clone())
     }
 
     /// Why the last read through a [`StateView`] failed, if one did since this was asked last.
@@ -388,7 +390,13 @@ fn create(
     writes.put::<Roots>(database, &head.height, &(head.state_root, head.receipts_root))?;
     writes.put::<Metadata>(database, &metadata::HEAD, &encode_head(&head))?;
     database.finish_creation(writes, chain)?;
-    Ok(Published { head, state, runs: Runs::default(), executed: ExecutedIdSet::default() })
+    Ok(Published {
+        head,
+        state,
+        runs: Runs::default(),
+        executed: ExecutedIdSet::default(),
+        recent_keys: RecentKeys::default(),
+    })
 }
 
 /// The note of the last block, with the roots that are in a table of their own.
@@ -429,7 +437,9 @@ fn resume(database: &Database, location: &Location, cache_bytes: usize) -> Resul
         let ((minute, _), ids) = entry?;
         executed.insert(minute, &ids);
     }
-    Ok(Published { head, state, runs, executed })
+    let mut recent_keys = RecentKeys::default();
+    runs.range::<UsedKeys>(&all).iter().for_each(|(key, _)| recent_keys.insert(key));
+    Ok(Published { head, state, runs, executed, recent_keys })
 }
 
 /// Builds the state tree from the state table.

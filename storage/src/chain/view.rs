@@ -8,8 +8,9 @@
 //! Why a view is never torn: tree and runs change while no view is open, and the tables get only what runs said before.
 
 use crate::chain::store::{ChainStore, Head, Published};
+use crate::chain::used_keys::{self, UsedKeys};
 use crate::chain::write_buffer::Runs;
-use crate::engine::database::{Database, KeyRange, RawEntry, confirmed};
+use crate::engine::database::{Database, Db, Generation, KeyRange, RawEntry, confirmed};
 use crate::engine::error::StorageError;
 use crate::engine::table::Table;
 use crate::state::stored::StoredTree;
@@ -27,6 +28,7 @@ use syndic_types::proof::{key_digest, value_digest};
 use syndic_types::state::KeyPrefix;
 use syndic_types::state::{StateKey, StateValue};
 use syndic_types::transaction::TransactionId;
+use syndic_types::used_keys::is_used_key;
 
 /// What a decoded value takes in memory beside twice its encoding.
 const DECODED_BYTES: usize = 300;
@@ -52,6 +54,9 @@ impl<'a> StateView<'a> {
     /// # Errors
     /// The disk fails.
     pub fn value(&self, key: &StateKey) -> Result<Option<StateValue>, StorageError> {
+        if !key.is_in_tree() {
+            return Ok(self.used_keys(&[codec::encode(key)])?.pop().flatten());
+        }
         let damaged = |cause| self.store.database.damaged(format!("state value: {cause}"));
         let StoredTree { tree, pages } = &self.published.state;
         tree.read(pages, &key_digest(key), |kept| match kept {
@@ -59,6 +64,20 @@ impl<'a> StateView<'a> {
             Some(Kept::Value(bytes)) => codec::decode_trusted(bytes).map(Some).map_err(damaged),
             Some(Kept::Digest(digest)) => self.long_value(key, digest).map(Some),
         })?
+    }
+
+    /// The values of encoded used keys.
+    fn used_keys(&self, keys: &[Vec<u8>]) -> Result<Vec<Option<StateValue>>, StorageError> {
+        if keys.is_empty() {
+            return Ok(Vec::new());
+        }
+        let (Published { head, runs, recent_keys, .. }, database) = (self.published, &self.store.database);
+        let in_runs =
+            |key: &Vec<u8>| recent_keys.may_contain(key).then(|| runs.get::<UsedKeys>(key))??.map(<[u8]>::to_vec);
+        let mut values: Vec<_> = keys.iter().map(in_runs).collect();
+        used_keys::find_each(database, keys, &mut values)?;
+        let retained = |value: Vec<u8>| used_keys::retained(database, &value, head.timestamp);
+        values.into_iter().map(|value| value.map_or(Ok(None), retained)).collect()
     }
 
     /// A value of which the tree keeps only the digest.
@@ -102,12 +121,16 @@ impl StateRead for StateView<'_> {
         keys: &[StateKey],
         mut take: impl FnMut(StateKey, Option<StateValue>),
     ) -> Result<(), Unreadable> {
+        let used: Vec<_> = keys.iter().filter(|key| !key.is_in_tree()).map(codec::encode).collect();
+        let mut used = self.used_keys(&used).map_err(|error| self.note(error))?.into_iter();
+        let in_tree = |key: &StateKey| if key.is_in_tree() { self.get(key) } else { Ok(None) };
+        let mut give = |key: &StateKey, value| take(*key, if key.is_in_tree() { value } else { used.next().flatten() });
         let state = &self.published.state;
         if !state.is_on_disk() {
-            return keys.iter().try_for_each(|key| self.get(key).map(|value| take(*key, value)));
+            return keys.iter().try_for_each(|key| in_tree(key).map(|value| give(key, value)));
         }
-        let values = state.pages.run_each(keys, |key| self.get(key));
-        keys.iter().zip(values).try_for_each(|(key, value)| value.map(|value| take(*key, value)))
+        let values = state.pages.run_each(keys, in_tree);
+        keys.iter().zip(values).try_for_each(|(key, value)| value.map(|value| give(key, value)))
     }
 
     fn entries(&self) -> u64 {
@@ -122,7 +145,7 @@ impl StateRead for StateView<'_> {
 /// Which entries of the state are wanted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum StatePrefix {
-    /// All.
+    /// All entries of the state tree.
     All,
     /// Institutions.
     Institutions,
@@ -175,14 +198,15 @@ impl StatePrefix {
 /// The state as one block left it, for long reads.
 pub struct StateSnapshot<'a> {
     database: &'a Database,
-    snapshot: SnapshotWithThreadMode<'a, rocksdb::DB>,
+    snapshot: SnapshotWithThreadMode<'a, Db>,
+    generations: Vec<Generation<'a>>,
     head: Head,
     runs: Runs,
 }
 
 impl<'a> StateSnapshot<'a> {
-    pub(crate) fn new(database: &'a Database, head: Head, runs: Runs) -> Self {
-        Self { database, snapshot: database.library().snapshot(), head, runs }
+    pub(crate) fn new(database: &'a Database, head: Head, runs: Runs) -> Result<Self, StorageError> {
+        Ok(Self { database, snapshot: database.library().snapshot(), generations: database.generations()?, head, runs })
     }
 
     /// The block.
@@ -202,15 +226,35 @@ impl<'a> StateSnapshot<'a> {
         Ok(self.runs.over::<State, _>(range, self.scan_raw::<State>(range)?))
     }
 
+    /// The encoded used keys of a range that are retained, ascending.
+    pub(crate) fn used_keys<'s>(
+        &'s self,
+        range: &KeyRange,
+    ) -> impl Iterator<Item = Result<RawEntry, StorageError>> + use<'s, 'a> {
+        let stored = used_keys::scan(self.database, &self.snapshot, &self.generations, range);
+        let retained =
+            |entry: RawEntry| Ok(used_keys::retained(self.database, &entry.1, self.head.timestamp)?.map(|_| entry));
+        self.runs.over::<UsedKeys, _>(range, stored).filter_map(move |entry| entry.and_then(retained).transpose())
+    }
+
+    fn used_key(&self, key: &[u8]) -> Result<Option<StateValue>, StorageError> {
+        let retained = |value: &[u8]| used_keys::retained(self.database, value, self.head.timestamp);
+        if let Some(value) = self.runs.get::<UsedKeys>(key).flatten() {
+            return retained(value);
+        }
+        let found = self.generations.iter().find_map(|each| self.snapshot.get_cf(&each.family, key).transpose());
+        found.map_or(Ok(None), |value| retained(&value.map_err(|error| self.database.error(&error))?))
+    }
+
     /// The encoded entries of a table that has no runs, ascending.
     pub(crate) fn scan_raw<'s, T: Table>(
         &'s self,
         range: &KeyRange,
     ) -> Result<impl Iterator<Item = Result<RawEntry, StorageError>> + use<'s, 'a, T>, StorageError> {
         let family = self.database.family::<T>()?;
-        let entries = self.snapshot.iterator_cf_opt(family, range.read_options(), IteratorMode::Start);
+        let entries = self.snapshot.iterator_cf_opt(&family, range.read_options(), IteratorMode::Start);
         let entries =
-            entries.filter_map(move |entry| confirmed::<T, _>(entry, |key| self.snapshot.get_cf(family, key)));
+            entries.filter_map(move |entry| confirmed::<T, _>(entry, |key| self.snapshot.get_cf(&family, key)));
         Ok(entries.map(|entry| entry.map_err(|error| self.database.error(&error))))
     }
 
@@ -220,10 +264,13 @@ impl<'a> StateSnapshot<'a> {
     /// The disk fails.
     pub fn get(&self, key: &StateKey) -> Result<Option<StateValue>, StorageError> {
         let key = State::encode_key(key);
+        if is_used_key(&key) {
+            return self.used_key(&key);
+        }
         if let Some(value) = self.runs.get::<State>(&key) {
             return value.map(|bytes| self.database.decode::<State>(bytes)).transpose();
         }
-        let bytes = self.snapshot.get_cf(self.database.family::<State>()?, key);
+        let bytes = self.snapshot.get_cf(&self.database.family::<State>()?, key);
         let bytes = bytes.map_err(|error| self.database.error(&error))?;
         bytes.map(|bytes| self.database.decode::<State>(&bytes)).transpose()
     }
@@ -238,17 +285,24 @@ impl<'a> StateSnapshot<'a> {
         prefix: StatePrefix,
         after: Option<&StateKey>,
     ) -> Result<impl Iterator<Item = Result<(StateKey, StateValue), StorageError>> + '_, StorageError> {
-        let mut range = KeyRange::prefix(&prefix.bytes());
+        let prefix = prefix.bytes();
+        let mut range = KeyRange::prefix(&prefix);
         if let Some(after) = after {
             // The least key above one is the same with a zero byte behind it.
             let above = [codec::encode(after), vec![0]].concat();
             range.from = range.from.max(Some(above));
         }
-        Ok(self.entries(&range)?.map(|entry| {
-            let (key, value) = entry?;
-            let key = tables::decode(&key).map_err(|cause| self.database.damaged(format!("state key: {cause}")))?;
-            Ok((key, self.database.decode::<State>(&value)?))
-        }))
+        let (used, in_tree) = if is_used_key(&prefix) {
+            (Some(self.used_keys(&range)), None)
+        } else {
+            (None, Some(self.entries(&range)?))
+        };
+        Ok(used.into_iter().flatten().chain(in_tree.into_iter().flatten()).map(|entry| self.decode(&entry?)))
+    }
+
+    pub(crate) fn decode(&self, (key, value): &RawEntry) -> Result<(StateKey, StateValue), StorageError> {
+        let key = tables::decode(key).map_err(|cause| self.database.damaged(format!("state key: {cause}")))?;
+        Ok((key, self.database.decode::<State>(value)?))
     }
 }
 

@@ -1,4 +1,4 @@
-//! Runs: what blocks change in the tables whose keys lie scattered (state, histories, index of transactions).
+//! Runs: what blocks change in the tables whose keys lie scattered (state, used keys, histories, index of transactions).
 //!
 //! RocksDB takes about 3 us to find the place of such a key in its memtable, and a transfer has five. So what a block
 //! changes is written as one value, a run, and kept in memory; once there is enough of it, a thread of its own makes table
@@ -9,7 +9,8 @@
 //!   a run, in a table, or in both with the same meaning;
 //! - a table file has only what the log has durably, so that no table is ahead of the last block after a power cut.
 
-use crate::chain::store::{ChainStore, Writer};
+use crate::chain::store::{ChainStore, Head, Writer};
+use crate::chain::used_keys::{self, UsedKeys};
 use crate::engine::database::{Database, Durability, KeyRange, RawEntry, Writes};
 use crate::engine::error::StorageError;
 use crate::engine::sorted_run::sort_key;
@@ -23,7 +24,7 @@ use std::cmp::Reverse;
 use std::collections::binary_heap::{BinaryHeap, PeekMut};
 use std::sync::Arc;
 use std::thread::JoinHandle;
-use syndic_types::numbers::Height;
+use syndic_types::numbers::{Height, Timestamp};
 
 /// Unless told otherwise, runs of so many bytes become table files: about 50,000 transfers.
 pub(crate) const RUNS_BYTES: usize = 8 * 1024 * 1024;
@@ -175,15 +176,21 @@ impl Runs {
         found
     }
 
-    /// Makes table files of all that the runs say, and of the pages that they changed.
+    /// Makes table files of all that the runs say, and of the pages that they changed. `now` is the time of their last block.
     ///
     /// # Errors
     /// The disk fails. What is in place by then does no harm.
-    pub(crate) fn write_to_tables(&self, database: &Database, pages: Option<&Leaving>) -> Result<(), StorageError> {
+    pub(crate) fn write_to_tables(
+        &self,
+        database: &Database,
+        pages: Option<&Leaving>,
+        now: Timestamp,
+    ) -> Result<(), StorageError> {
         database.sync()?;
         pages.map_or(Ok(()), Leaving::write)?;
         let all = KeyRange::default();
         database.add_file::<State>(&self.range::<State>(&all))?;
+        used_keys::write(database, &self.range::<UsedKeys>(&all), now)?;
         database.add_file::<Histories>(&self.range::<Histories>(&all))?;
         database.add_file::<Transactions>(&self.range::<Transactions>(&all))
     }
@@ -201,13 +208,13 @@ impl TablesThread {
         database: &Arc<Database>,
         runs: Runs,
         pages: Option<Arc<Leaving>>,
-        until: Height,
+        until: Head,
     ) -> Option<Self> {
         let own = Arc::clone(database);
         let thread = std::thread::Builder::new()
             .name("tables".to_owned())
-            .spawn(move || runs.write_to_tables(&own, pages.as_deref()));
-        Some(Self { until, thread: thread.ok()? })
+            .spawn(move || runs.write_to_tables(&own, pages.as_deref(), until.timestamp));
+        Some(Self { until: until.height, thread: thread.ok()? })
     }
 }
 
@@ -238,7 +245,7 @@ impl ChainStore {
         writer.in_tables(true)?;
         let runs = self.read_published().runs.clone();
         let pages = self.write_published().state.leave();
-        runs.write_to_tables(&self.database, pages.as_deref())?;
+        runs.write_to_tables(&self.database, pages.as_deref(), self.head().timestamp)?;
         let mut writes = Writes::default();
         writes.delete_range::<tables::runs::Runs>(&self.database, &[], &[u8::MAX])?;
         self.database.write(writes, Durability::Process)?;

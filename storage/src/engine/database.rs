@@ -5,6 +5,7 @@
 //!   on with a log that failed. Reading goes on;
 //! - this file, `options.rs`, `lost_table.rs` and the snapshot in `state_view.rs` are the only ones that name the library.
 
+mod generations;
 mod opening;
 
 pub(crate) use crate::engine::directory::{check_unlocked, create_directory, files, is_new, is_write_ahead_log};
@@ -15,15 +16,21 @@ use crate::engine::sorted_run::Change;
 use crate::engine::table::{DiskUsage, Table, TableUsage};
 use crate::engine::table_file;
 use crate::engine::wal_check::LogsEnd;
+pub(crate) use generations::Generation;
 use rocksdb::checkpoint::Checkpoint;
 use rocksdb::{
-    BottommostLevelCompaction, Cache, ColumnFamily, CompactOptions, DB, DBPinnableSlice, Direction, ErrorKind,
-    IngestExternalFileOptions, IteratorMode, ReadOptions, WriteBatch, WriteOptions,
+    BottommostLevelCompaction, BoundColumnFamily, Cache, CompactOptions, DBPinnableSlice, DBWithThreadMode, Direction,
+    ErrorKind, IngestExternalFileOptions, IteratorMode, MultiThreaded, ReadOptions, WriteBatch, WriteOptions,
 };
 use std::path::{Path, PathBuf};
-use std::sync::{Mutex, MutexGuard, OnceLock, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError, RwLock};
 use syndic_types::genesis::ChainId;
 use syndic_types::hash::Digest;
+
+/// The mode in which column families can be created and dropped while others read.
+pub(crate) type Db = DBWithThreadMode<MultiThreaded>;
+/// A column family. It stays readable through its handle after it was dropped.
+pub(crate) type Handle<'a> = Arc<BoundColumnFamily<'a>>;
 
 /// Name and use of a table's column family.
 #[derive(Debug, Clone, Copy)]
@@ -40,11 +47,13 @@ impl Family {
 
 /// An open instance.
 pub(crate) struct Database {
-    db: DB,
+    db: Db,
     path: PathBuf,
     instance: Instance,
     cache: Cache,
     families: Vec<Family>,
+    /// The last day and the name of each [`Generation`], oldest first.
+    generations: RwLock<Vec<(u64, String)>>,
     /// Why the first write failed.
     failed: OnceLock<StorageError>,
     /// How the write-ahead logs ended that the start replayed.
@@ -146,7 +155,7 @@ impl Database {
         StorageError::Damaged { path: self.path.clone(), cause: cause.into(), cure: CURE_RESYNC }
     }
 
-    pub(crate) fn library(&self) -> &DB {
+    pub(crate) fn library(&self) -> &Db {
         &self.db
     }
 
@@ -154,14 +163,14 @@ impl Database {
         library_error(&self.path, error)
     }
 
-    pub(crate) fn family<T: Table>(&self) -> Result<&ColumnFamily, StorageError> {
+    pub(crate) fn family<T: Table>(&self) -> Result<Handle<'_>, StorageError> {
         let missing = || StorageError::defect(format!("table {} is not open", T::NAME));
         self.db.cf_handle(T::NAME).ok_or_else(missing)
     }
 
     fn raw<T: Table>(&self, key: &T::Key) -> Result<Option<DBPinnableSlice<'_>>, StorageError> {
         let family = self.family::<T>()?;
-        self.db.get_pinned_cf(family, T::encode_key(key)).map_err(|error| self.error(&error))
+        self.db.get_pinned_cf(&family, T::encode_key(key)).map_err(|error| self.error(&error))
     }
 
     pub(crate) fn get<T: Table>(&self, key: &T::Key) -> Result<Option<T::Value>, StorageError> {
@@ -191,9 +200,9 @@ impl Database {
             Direction::Reverse => IteratorMode::End,
         };
         let family = self.family::<T>()?;
-        let entries = self.db.iterator_cf_opt(family, range.read_options(), mode);
+        let entries = self.db.iterator_cf_opt(&family, range.read_options(), mode);
         let entries =
-            entries.filter_map(move |entry| confirmed::<T, _>(entry, |key| self.db.get_pinned_cf(family, key)));
+            entries.filter_map(move |entry| confirmed::<T, _>(entry, |key| self.db.get_pinned_cf(&family, key)));
         Ok(entries.map(|entry| entry.map_err(|error| self.error(&error))))
     }
 
@@ -217,7 +226,7 @@ impl Database {
         for Family { name, .. } in &self.families {
             let missing = || StorageError::defect(format!("table {name} is not open"));
             let family = self.db.cf_handle(name).ok_or_else(missing)?;
-            for entry in self.db.iterator_cf_opt(family, range.read_options(), IteratorMode::Start) {
+            for entry in self.db.iterator_cf_opt(&family, range.read_options(), IteratorMode::Start) {
                 entry.map_err(|error| self.error(&error))?;
                 entries = entries.saturating_add(1);
                 tell(entries);
@@ -240,17 +249,21 @@ impl Database {
 
     /// Puts changes into a table as a file of their own, ascending by key: durably, and past the log.
     pub(crate) fn add_file<T: Table>(&self, changes: &[Change<'_>]) -> Result<(), StorageError> {
+        self.add_file_to(Family::of::<T>(), &self.family::<T>()?, changes)
+    }
+
+    fn add_file_to(&self, kind: Family, family: &Handle<'_>, changes: &[Change<'_>]) -> Result<(), StorageError> {
         if changes.is_empty() {
             return Ok(());
         }
-        let path = self.path.join(T::NAME).with_extension("new");
+        let path = self.path.join(kind.name).with_extension("new");
         // One that a crash left may be a table by now, under another name: it must not be written over.
         if let Err(error) = std::fs::remove_file(&path)
             && error.kind() != std::io::ErrorKind::NotFound
         {
             return Err(disk_error(&path, &error));
         }
-        let options = self.instance.family_options(T::READS, &self.cache);
+        let options = self.instance.family_options(kind.reads, &self.cache);
         table_file::write(&path, &options, changes).map_err(|error| self.error(&error))?;
         if self.instance == Instance::Tree {
             table_file::load_into_page_cache(&path);
@@ -259,7 +272,6 @@ impl Database {
         // then; the one at this path stays, for the next start (`with_lost_table`).
         let mut moved = IngestExternalFileOptions::default();
         moved.set_move_files(true);
-        let family = self.family::<T>()?;
         // Before 7.10 the library can misorder level 0 if a file is ingested amid the writes of one memtable.
         let _alone = self.exclude_files();
         if self.has_unflushed(family) {
@@ -273,7 +285,7 @@ impl Database {
         self.adding.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    pub(crate) fn has_unflushed(&self, family: &ColumnFamily) -> bool {
+    pub(crate) fn has_unflushed(&self, family: &Handle<'_>) -> bool {
         let counts =
             [rocksdb::properties::NUM_ENTRIES_ACTIVE_MEM_TABLE, rocksdb::properties::NUM_ENTRIES_IMM_MEM_TABLES];
         counts.iter().any(|count| self.db.property_int_value_cf(family, *count).ok().flatten() != Some(0))
@@ -284,9 +296,10 @@ impl Database {
         let mut options = CompactOptions::default();
         options.set_bottommost_level_compaction(BottommostLevelCompaction::Force);
         for handle in self.families.iter().filter_map(|family| self.db.cf_handle(family.name)) {
-            let bytes = self.db.property_int_value_cf(handle, rocksdb::properties::TOTAL_SST_FILES_SIZE).ok().flatten();
+            let bytes =
+                self.db.property_int_value_cf(&handle, rocksdb::properties::TOTAL_SST_FILES_SIZE).ok().flatten();
             if self.failed.get().is_none() && bytes.is_some_and(|bytes| bytes <= SMALL_TABLE_BYTES) {
-                self.db.compact_range_cf_opt(handle, None::<&[u8]>, None::<&[u8]>, &options);
+                self.db.compact_range_cf_opt(&handle, None::<&[u8]>, None::<&[u8]>, &options);
             }
         }
     }
@@ -302,7 +315,7 @@ impl Database {
     pub(crate) fn flush_all(&self) -> Result<(), StorageError> {
         for family in &self.families {
             if let Some(handle) = self.db.cf_handle(family.name) {
-                self.unless_failed(|db| db.flush_cf(handle))?;
+                self.unless_failed(|db| db.flush_cf(&handle))?;
             }
         }
         self.sync()
@@ -317,7 +330,7 @@ impl Database {
         copied.map_err(|error| self.error(&error))
     }
 
-    fn unless_failed(&self, act: impl FnOnce(&DB) -> Result<(), rocksdb::Error>) -> Result<(), StorageError> {
+    fn unless_failed(&self, act: impl FnOnce(&Db) -> Result<(), rocksdb::Error>) -> Result<(), StorageError> {
         if let Some(error) = self.failed.get() {
             return Err(error.clone());
         }
@@ -328,10 +341,14 @@ impl Database {
     pub(crate) fn memory_usage(&self) -> [(&'static str, u64); 3] {
         let each = |family: &Family, property: &std::ffi::CStr| {
             let handle = self.db.cf_handle(family.name)?;
-            self.db.property_int_value_cf(handle, property).ok().flatten()
+            self.db.property_int_value_cf(&handle, property).ok().flatten()
         };
-        let sum =
-            |property| self.families.iter().filter_map(|family| each(family, property)).fold(0u64, u64::saturating_add);
+        let sum = |property| {
+            self.families
+                .iter()
+                .filter_map(|family| each(family, property))
+                .fold(self.of_generations(property), u64::saturating_add)
+        };
         // The families share one cache.
         let cache = self.families.first().and_then(|family| each(family, rocksdb::properties::BLOCK_CACHE_USAGE));
         [
@@ -346,9 +363,11 @@ impl Database {
         for Family { name, .. } in &self.families {
             let property = rocksdb::properties::TOTAL_SST_FILES_SIZE;
             let handle = self.db.cf_handle(name);
-            let bytes = handle.and_then(|handle| self.db.property_int_value_cf(handle, property).ok().flatten());
+            let bytes = handle.and_then(|handle| self.db.property_int_value_cf(&handle, property).ok().flatten());
             usage.tables.push(TableUsage { name, bytes: bytes.unwrap_or(0) });
         }
+        let sizes = self.of_generations(rocksdb::properties::TOTAL_SST_FILES_SIZE);
+        usage.tables.push(TableUsage { name: generations::KIND.name, bytes: sizes });
         Ok(usage)
     }
 }
@@ -385,7 +404,7 @@ impl Writes {
         key: &T::Key,
         value: &T::Value,
     ) -> Result<(), StorageError> {
-        self.0.put_cf(database.family::<T>()?, T::encode_key(key), T::encode_value(value));
+        self.0.put_cf(&database.family::<T>()?, T::encode_key(key), T::encode_value(value));
         Ok(())
     }
 
@@ -396,7 +415,7 @@ impl Writes {
         key: &[u8],
         value: &[u8],
     ) -> Result<(), StorageError> {
-        self.0.put_cf(database.family::<T>()?, key, value);
+        self.0.put_cf(&database.family::<T>()?, key, value);
         Ok(())
     }
 
@@ -405,7 +424,7 @@ impl Writes {
     }
 
     pub(crate) fn delete_raw<T: Table>(&mut self, database: &Database, key: &[u8]) -> Result<(), StorageError> {
-        self.0.delete_cf(database.family::<T>()?, key);
+        self.0.delete_cf(&database.family::<T>()?, key);
         Ok(())
     }
 
@@ -417,7 +436,7 @@ impl Writes {
         to: &[u8],
     ) -> Result<(), StorageError> {
         const { assert!(T::DELETES_RANGES) };
-        self.0.delete_range_cf(database.family::<T>()?, from, to);
+        self.0.delete_range_cf(&database.family::<T>()?, from, to);
         Ok(())
     }
 

@@ -1,16 +1,15 @@
 //! A table whose file the library deleted, since the disk failed as it was entered in the list of tables.
 
 use crate::engine::error::one_line;
-use rocksdb::DB;
 use std::path::Path;
 
 /// Opens an instance that misses a table with the file from which that was made: the disk failed just as it was entered
 /// ([`crate::engine::database::Database::add_file`]). Nothing if that is not why it does not open.
-pub(crate) fn with_lost_table(
+pub(crate) fn with_lost_table<D>(
     path: &Path,
     error: &rocksdb::Error,
-    open: impl Fn() -> Result<DB, rocksdb::Error>,
-) -> Option<DB> {
+    open: impl Fn() -> Result<D, rocksdb::Error>,
+) -> Option<D> {
     let said = one_line(error.as_ref());
     let is_missing = |name: &&str| name.ends_with(".sst") && !path.join(name).exists();
     let missing = path.join(said.split([' ', '/', ':']).find(is_missing)?);

@@ -34,6 +34,8 @@ pub(crate) enum Reads {
     Points,
     /// The same, but seldom: the state tree has nearly all of it too.
     Seldom,
+    /// By a key that is not there, for every payment: the filters stay in memory.
+    Misses,
     /// By ranges: a filter would only cost memory.
     Ranges,
 }
@@ -97,6 +99,8 @@ const BACKGROUND_JOBS_MAX: i32 = 2;
 const POOL_THREADS: i32 = 5;
 /// Bits of bloom filter for each key: about 1 in 100 lookups of an absent key reads a block for nothing.
 const FILTER_BITS_PER_KEY: f64 = 10.0;
+/// The same for used keys, which are looked for in a dozen files: about 1 in 1,000 for each file.
+const MISSES_BITS_PER_KEY: f64 = 16.0;
 /// The format of table files. RocksDB 9 defaults to 6, which a build with RocksDB 7 cannot read.
 const TABLE_FORMAT: i32 = 5;
 /// Size of a block of a table file. Values are about 100 bytes.
@@ -222,13 +226,16 @@ impl Instance {
         tables.set_format_version(TABLE_FORMAT);
         // In the cache, indexes and filters are bounded. A page of the tree is looked for in a dozen files, so their filters
         // stay whole and with the open file instead: about 1 MB each.
-        let is_cached = self != Self::Tree;
+        let is_cached = self != Self::Tree && reads != Reads::Misses;
         tables.set_cache_index_and_filter_blocks(is_cached);
         // In pieces: the filter of a large file is more than a shard of the cache holds, and would be read whole for each key.
         tables.set_index_type(BlockBasedIndexType::TwoLevelIndexSearch);
         tables.set_pin_top_level_index_and_filter(true);
         if reads != Reads::Ranges {
-            tables.set_bloom_filter(FILTER_BITS_PER_KEY, false);
+            tables.set_bloom_filter(
+                if reads == Reads::Misses { MISSES_BITS_PER_KEY } else { FILTER_BITS_PER_KEY },
+                false,
+            );
             tables.set_partition_filters(is_cached);
         }
         let mut options = Options::default();
@@ -244,7 +251,7 @@ impl Instance {
         options.set_block_based_table_factory(&tables);
         options.set_compression_type(DBCompressionType::Lz4);
         options.set_level_compaction_dynamic_level_bytes(true);
-        if self == Self::Tree {
+        if self == Self::Tree || reads == Reads::Misses {
             // Pages are mostly digests, which do not compress. Each write touches the whole key range, so leveled compaction
             // would rewrite a page about ten times where this does so about four times.
             options.set_compression_type(DBCompressionType::None);
@@ -339,7 +346,7 @@ mod tests {
         let mut writes = Writes::default();
         writes.delete_raw::<BatchBodies>(&database, b"a").unwrap();
         database.write(writes, Durability::Process).unwrap();
-        let family = database.family::<BatchBodies>().unwrap();
+        let family = &database.family::<BatchBodies>().unwrap();
         assert!(database.has_unflushed(family));
         // The library itself flushes only where the keys overlap.
         database.add_file::<BatchBodies>(&[(b"z", Some(b"1"))]).unwrap();

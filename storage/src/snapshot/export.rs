@@ -6,6 +6,7 @@
 //! - nothing of it is synced: its manifest has a checksum over all, by which a later process knows that it is whole.
 
 use crate::chain::store::{ChainStore, Head, encode_head};
+use crate::chain::used_keys;
 use crate::chain::view::StateSnapshot;
 use crate::engine::database::{KeyRange, disk_error};
 use crate::engine::error::StorageError;
@@ -23,7 +24,7 @@ use syndic_types::hash::{self, Context, Digest};
 use syndic_types::numbers::{Height, Timestamp};
 use syndic_types::proof::EPOCH_STEPS_MAX;
 use syndic_types::snapshot::{
-    PART_BLOCKS_MAX, PART_BYTES_MAX, PART_ENTRIES_MAX, PART_IDS_MAX, SUBTREES, SnapshotPart, StateEntry,
+    PART_BLOCKS_MAX, PART_BYTES_MAX, PART_ENTRIES_MAX, PART_IDS_MAX, PART_USED_KEYS, SUBTREES, SnapshotPart, StateEntry,
 };
 use syndic_types::transaction::TransactionId;
 
@@ -51,7 +52,7 @@ pub struct SnapshotFiles {
     pub head: Head,
     /// The roots of the state's subtrees.
     pub subtrees: Vec<Digest>,
-    /// How many parts have ids, or what is too much for a subtree's own part.
+    /// How many parts have ids, used keys, or what is too much for a subtree's own part.
     pub id_parts: u32,
     /// How many parts have blocks.
     pub block_parts: u32,
@@ -133,9 +134,7 @@ impl SubtreeWriter {
     }
 
     fn add(&mut self, key: Vec<u8>, value: Vec<u8>) -> Result<(), StorageError> {
-        let too_long = |_| StorageError::defect("a state entry is too large for a snapshot");
-        let entry: StateEntry = (Bytes::try_from(key).map_err(too_long)?, Bytes::try_from(value).map_err(too_long)?);
-        let entry = codec::encode(&entry);
+        let entry = codec::encode(&state_entry(key, value)?);
         let fits = |(bytes, count): &(usize, u64)| {
             bytes + entry.len() <= PART_CONTENT_BYTES_MAX && *count < PART_ENTRIES_MAX as u64
         };
@@ -263,6 +262,7 @@ impl ChainStore {
             next += 1;
             std::fs::write(&path, codec::encode(&part)).map_err(|error| disk_error(&path, &error))
         };
+        write_used_keys(&snapshot, &mut write)?;
         write_ids(&snapshot, &mut write)?;
         let heights = self.recent_heights(&head)?;
         for part in heights.chunks(PART_BLOCKS) {
@@ -332,6 +332,27 @@ impl ChainStore {
             origin.map_err(|cause| self.database.damaged(format!("the record of the first stored block: {cause}")))?;
         Ok(Some(Origin { height, timestamp, steps: steps.into_vec() }))
     }
+}
+
+fn state_entry(key: Vec<u8>, value: Vec<u8>) -> Result<StateEntry, StorageError> {
+    let too_long = |_| StorageError::defect("a state entry is too large for a snapshot");
+    Ok((Bytes::try_from(key).map_err(too_long)?, Bytes::try_from(value).map_err(too_long)?))
+}
+
+/// Writes the used keys that are retained, ascending.
+fn write_used_keys(
+    snapshot: &StateSnapshot<'_>,
+    mut write: impl FnMut(SnapshotPart) -> Result<(), StorageError>,
+) -> Result<(), StorageError> {
+    let mut entries = snapshot.used_keys(&used_keys::all()).peekable();
+    while entries.peek().is_some() {
+        let part = entries
+            .by_ref()
+            .take(PART_USED_KEYS)
+            .map(|entry| entry.and_then(|(key, value)| state_entry(key.into(), value.into())));
+        write(SnapshotPart::Entries(List::try_from(part.collect::<Result<Vec<_>, _>>()?).unwrap_or_default()))?;
+    }
+    Ok(())
 }
 
 /// Writes the executed ids that are not expired, by minute and in the order of their execution.

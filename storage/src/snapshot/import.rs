@@ -5,6 +5,7 @@
 //! - ids and blocks are written as they come: an hour of them can be many times the state.
 
 use crate::chain::store::{ChainStore, Head, encode_head};
+use crate::chain::used_keys::{KEYS_DIFFER, KeyCheck};
 use crate::engine::database::{Database, Durability, Writes, check_unlocked, disk_error};
 use crate::engine::error::StorageError;
 use crate::engine::metadata::{self, Metadata};
@@ -36,6 +37,7 @@ use syndic_types::numbers::Height;
 use syndic_types::snapshot::{Snapshot, SnapshotPart, StateEntry};
 use syndic_types::state::{StateKey, StateValue};
 use syndic_types::transaction::{TransactionId, VALIDITY_MILLISECONDS_MAX};
+use syndic_types::used_keys::is_used_key;
 
 /// Entries that take so many bytes of memory make a table file.
 const FILE_BYTES: usize = 32 * 1024 * 1024;
@@ -237,6 +239,7 @@ struct Adopted<'a> {
     /// What the state commits to of the executed ids, and what those make that came.
     committed: IdDigests,
     came: IdDigests,
+    used_keys: KeyCheck,
     /// How many ids are still to come.
     ids_left: u64,
     ids: SyncSender<Ids>,
@@ -249,7 +252,21 @@ impl<'a> Adopted<'a> {
         let (waiting, committed, came) = Default::default();
         let tree = StoredTree::builder(&location, STATE_CACHE_BYTES);
         let first = snapshot.block.clone();
-        Self { database, snapshot, location, tree, waiting, waiting_bytes: 0, committed, came, ids_left: 0, ids, first }
+        let used_keys = KeyCheck::at(snapshot.block.timestamp);
+        Self {
+            database,
+            snapshot,
+            location,
+            tree,
+            used_keys,
+            waiting,
+            waiting_bytes: 0,
+            committed,
+            came,
+            ids_left: 0,
+            ids,
+            first,
+        }
     }
 
     /// Writes all parts, and checks them against what a quorum attested.
@@ -270,13 +287,16 @@ impl<'a> Adopted<'a> {
             tell(done);
         }
         self.write_waiting()?;
-        let Self { database, snapshot, location, tree, committed, came, ids, first, .. } = self;
+        let Self { database, snapshot, location, tree, committed, came, used_keys, ids, first, .. } = self;
         // The last ids are written meanwhile.
         drop(ids);
         if StoredTree::build(&location, STATE_CACHE_BYTES, tree)?.tree.root()
             != snapshot.attested.attestation.state_root
         {
             return damaged(database, "its state root differs from the attested root");
+        }
+        if !used_keys.is_complete() {
+            return damaged(database, KEYS_DIFFER);
         }
         if came != committed {
             return damaged(database, "its executed transaction ids do not match its state");
@@ -290,7 +310,12 @@ impl<'a> Adopted<'a> {
 
     fn take_entries(&mut self, entries: Vec<StateEntry>) -> Result<(), StorageError> {
         for (key, value) in entries {
-            self.tree.add(&key, &value)?;
+            if !is_used_key(&key) {
+                self.tree.add(&key, &value)?;
+                self.used_keys.expect(&key, &value);
+            } else if !self.used_keys.take(&key, &value) {
+                return damaged(self.database, KEYS_DIFFER);
+            }
             if let Ok(key @ StateKey::TransactionIds(_)) = crate::tables::decode::<StateKey>(&key)
                 && let Ok(value) = crate::tables::decode::<StateValue>(&value)
             {
@@ -309,6 +334,10 @@ impl<'a> Adopted<'a> {
         changes.sort_by_cached_key(|(key, _)| sort_key(key));
         if !changes.is_sorted_by(|left, right| left.0 < right.0) {
             return damaged(self.database, "its state contains a duplicate key");
+        }
+        let used: Vec<_> = changes.extract_if(.., |(key, _)| is_used_key(key)).collect();
+        if !used.is_empty() {
+            self.database.add_expiring(&used, self.used_keys.last_day(), 0)?;
         }
         self.database.add_file::<State>(&changes)
     }

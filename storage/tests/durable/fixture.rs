@@ -111,7 +111,7 @@ pub(crate) fn transfer(genesis: &Genesis, from: u64, to: u64, now: Timestamp, re
 /// Who signs for every account.
 static PAYERS: LazyLock<List<PublicKey, SIGNERS_MAX>> = LazyLock::new(|| signers_of(&[key(1)]));
 
-fn unsigned_transfer(chain: ChainId, from: u64, to: u64, now: Timestamp, reference: u64) -> Transaction {
+pub(crate) fn unsigned_transfer(chain: ChainId, from: u64, to: u64, now: Timestamp, reference: u64) -> Transaction {
     let mut bytes = [0; 16];
     bytes[..8].copy_from_slice(&reference.to_be_bytes());
     let transfer = Transfer {
@@ -139,10 +139,18 @@ fn unsigned_transfer(chain: ChainId, from: u64, to: u64, now: Timestamp, referen
 pub(crate) fn unsigned_batch(chain: ChainId, accounts: u64, numbers: Range<u64>, created: Timestamp) -> CheckedBatch {
     let sequence = numbers.start;
     let account = |place: u64| place.wrapping_mul(0x9e37_79b9_7f4a_7c15) % accounts + 1;
-    let transactions: Vec<SignedTransaction> = numbers
-        .map(|number| unsigned_transfer(chain, account(2 * number), account(2 * number + 1), created, number))
-        .map(|content| SignedTransaction { content, signatures: List::default() })
-        .collect();
+    let transfer = |number| unsigned_transfer(chain, account(2 * number), account(2 * number + 1), created, number);
+    unsigned_batch_of(chain, numbers.map(transfer).collect(), created, sequence)
+}
+
+pub(crate) fn unsigned_batch_of(
+    chain: ChainId,
+    contents: Vec<Transaction>,
+    created: Timestamp,
+    sequence: u64,
+) -> CheckedBatch {
+    let transactions: Vec<_> =
+        contents.into_iter().map(|content| SignedTransaction { content, signatures: List::default() }).collect();
     let ids = transactions.iter().map(|transaction| transaction.content.id()).collect();
     let (epoch, author, transactions) = (Epoch::ZERO, code(0), list(transactions));
     let content = BatchContent { version: Version, chain, epoch, author, created, sequence, transactions };

@@ -11,3 +11,4 @@ mod journal;
 mod large_state;
 mod pruning;
 mod snapshots;
+mod used_keys;

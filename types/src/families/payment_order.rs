@@ -1,7 +1,7 @@
 //! Payment orders: the record of a paid order key with its details, standing orders with explicit dates, and the record of a
 //! standing order that has ended.
 //!
-//! Two of its values are stored under the keys of older families, in place of their values: see [`State`].
+//! A dated standing order is stored under the key of an older family, in place of its value: see [`State`].
 
 use super::Described;
 use super::declared::{Declared, Purpose, Visibility};
@@ -9,7 +9,7 @@ use super::payment::{ORDER_ID_BYTES_MAX, Order};
 use super::standing_order::{self, StandingOrderId, Terms};
 use crate::account::AccountId;
 use crate::asset::AssetCode;
-use crate::codec::{Decode, Encode, List, Text, Version};
+use crate::codec::{Bytes, Decode, Encode, List, Text, Version};
 use crate::families::refusal::refusals;
 use crate::hash::{self, Context, Digest};
 use crate::ids::PaymentId;
@@ -53,25 +53,52 @@ impl<'a> Declared<'a> for &'a Instruction {
     }
 }
 
-/// The state key of a standing order that has ended. It has the fields of the standing order's own.
+/// The length of the digest of [`UsedKeys`].
+pub const DAY_DIGEST_BYTES: usize = 2048;
+
+/// The state keys.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]
-pub struct Key(pub AccountId, pub Digest);
+pub enum Key {
+    /// A standing order that has ended. It has the fields of the standing order's own key.
+    Ended(AccountId, Digest),
+    /// A paid order, by its owner and its [`slot`]. It is not in the state tree.
+    Paid(AccountId, Digest),
+    /// A claimed idempotency key, whose value is that of its own family. It is not in the state tree.
+    Claimed(Digest),
+    /// The paid orders and claimed keys whose retention ends on one day, counted from 1970.
+    Day(u64),
+}
 
 impl From<standing_order::Key> for Key {
     fn from(key: standing_order::Key) -> Self {
-        Self(key.0, key.1)
+        Self::Ended(key.0, key.1)
     }
 }
 
 /// The state values. A later format is a further variant.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
 pub enum State {
-    /// A paid order, under `StateKey::Order` with its owner and its [`slot`].
+    /// A paid order.
     Paid(Paid),
     /// A standing order with explicit dates, under `StateKey::StandingOrder`.
     Dated(Dated),
-    /// A standing order that ended after paying, under [`Key`].
+    /// A standing order that ended after paying.
     Ended(Ended),
+    /// The commitment to the keys of a day.
+    Day(UsedKeys),
+}
+
+/// The state tree's commitment to the paid orders and claimed keys whose retention ends on one day.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode, Schema)]
+pub struct UsedKeys {
+    /// The format.
+    pub version: Version<1>,
+    /// Their number.
+    pub keys: u64,
+    /// The total length of their encoded keys and values.
+    pub length: u64,
+    /// Their multiset hash.
+    pub digest: Bytes<DAY_DIGEST_BYTES>,
 }
 
 /// The details by which a repeat is told from another payment with the same order key.

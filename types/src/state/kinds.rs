@@ -2,6 +2,7 @@
 
 use super::{StateKey, StateValue};
 use crate::codec::{self, Encode};
+use crate::families::payment_order::Key;
 use crate::with_families;
 
 /// A tag, a second one, and an account.
@@ -59,8 +60,11 @@ macro_rules! kinds {
         impl StateKey {
             /// Whether a value is of the kind that this key holds.
             pub const fn holds_kind_of(&self, value: &StateValue) -> bool {
-                // From protocol 4 these keys can hold a value with more details.
-                if matches!(self, Self::Order(..) | Self::StandingOrder(_)) && matches!(value, StateValue::PaymentOrder(_)) {
+                if matches!(self, Self::PaymentOrder(Key::Claimed(_))) {
+                    return matches!(value, StateValue::Idempotency(_));
+                }
+                // From protocol 4 this key can hold a value with more details.
+                if matches!(self, Self::StandingOrder(_)) && matches!(value, StateValue::PaymentOrder(_)) {
                     return true;
                 }
                 match self {
@@ -85,6 +89,12 @@ with_families! { kinds
 }
 
 impl StateKey {
+    /// Whether its entry is a leaf of the state tree. The order keys and idempotency keys of protocol 4 are not: the tree
+    /// has a digest of those that expire on each day, and a host may delete them once that day is over.
+    pub const fn is_in_tree(&self) -> bool {
+        !matches!(self, Self::PaymentOrder(Key::Paid(..) | Key::Claimed(_)))
+    }
+
     /// Whether release 0.1.0 can decode it.
     pub fn is_of_first_release(&self) -> bool {
         self.kind().as_bytes() < KeyPrefix::LastChange.as_bytes()

@@ -20,6 +20,7 @@ use syndic_types::instruction::Actor;
 use syndic_types::numbers::Timestamp;
 use syndic_types::state::{StateKey, StateValue};
 use syndic_types::transaction::TransactionId;
+use syndic_types::used_keys::find_claim;
 
 /// A reference serves once, so staff append `:2`, `:3` and so on after a rejection.
 const ATTEMPTS_MAX: u8 = 9;
@@ -122,7 +123,7 @@ fn decision(
 
 /// The transaction that claimed an idempotency key.
 fn claim(view: &LedgerView<'_>, owner: Actor, key: &str) -> Result<Option<TransactionId>, Failure> {
-    Ok(match view.snapshot.get(&StateKey::Idempotency(idempotency::Key::of(owner, &text(key)?)))? {
+    Ok(match find_claim(idempotency::Key::of(owner, &text(key)?), |entry| view.snapshot.get(entry))? {
         Some(StateValue::Idempotency(state)) => Some(state.transaction),
         _ => None,
     })

@@ -14,7 +14,8 @@ use syndic_types::families::payment_order::OrderKind;
 use syndic_types::families::{idempotency, payout, restricted_key};
 use syndic_types::instruction::Instruction;
 use syndic_types::receipt::{Refusal, RefusalReason};
-use syndic_types::state::{StateKey, StateValue};
+use syndic_types::state::StateValue;
+use syndic_types::used_keys::find_claim;
 
 const PAYOUT_NEEDS_OWN_KEYS: &str =
     "not authorised: a restricted key cannot open a payout; sign with the account's own keys";
@@ -59,7 +60,7 @@ impl Api {
         orders.0.iter().rev().find_map(|(index, instruction)| {
             let Instruction::Idempotency(claim) = instruction else { return None };
             let idempotency::Instruction::Claim { by, key } = &**claim;
-            let stored = snapshot.get(&StateKey::Idempotency(idempotency::Key::of(*by, key))).ok()??;
+            let stored = find_claim(idempotency::Key::of(*by, key), |entry| snapshot.get(entry)).ok()??;
             let StateValue::Idempotency(first) = stored else { return None };
             if !scope.covers(*by) || first.until <= snapshot.head().timestamp {
                 return None;

@@ -201,7 +201,9 @@ impl Ledger for Memory {
     async fn claims(&self, owner: AccountId, keys: &[String]) -> Result<Vec<Option<TransactionId>>, Fault> {
         let claim = |key: &String| {
             let key = idempotency::Key::of(Actor::Account(owner), &key.parse().unwrap());
-            let StateValue::Idempotency(state) = self.value(StateKey::Idempotency(key))? else { return None };
+            let StateValue::Idempotency(state) = self.value(syndic_types::used_keys::claimed(key))? else {
+                return None;
+            };
             (self.now() < state.until).then_some(state.transaction)
         };
         Ok(keys.iter().map(claim).collect())

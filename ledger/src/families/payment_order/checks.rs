@@ -4,7 +4,7 @@ use crate::checks::{TransactionChange, Violation};
 use crate::families::Audit;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
-use syndic_types::families::payment_order::{Dated, OrderKind, State, slot};
+use syndic_types::families::payment_order::{Dated, Key, OrderKind, State, slot};
 use syndic_types::numbers::Amount;
 use syndic_types::state::{StateKey, StateValue};
 
@@ -38,7 +38,7 @@ impl Audit for Auditor {
     fn take(&mut self, key: &StateKey, value: &StateValue, found: &mut Vec<Violation>) {
         let Some(state) = state_of(Some(value)) else { return };
         let finding = match (key, state) {
-            (StateKey::Order(owner, stored), State::Paid(paid)) => {
+            (StateKey::PaymentOrder(Key::Paid(owner, stored)), State::Paid(paid)) => {
                 let kind = paid.details.collected_for.map_or(OrderKind::Payment, |_| OrderKind::Collection);
                 let (run, id) = (&paid.order.run, &paid.order.id);
                 (*stored != slot(kind, &paid.order))
@@ -51,7 +51,8 @@ impl Audit for Auditor {
                 let (reference, payer) = (&order.id.reference, order.id.payer);
                 (!is_consistent).then(|| format!("the dates of standing order {reference:?} of {payer} are invalid"))
             }
-            (StateKey::PaymentOrder(_), State::Ended(_)) => None,
+            (StateKey::PaymentOrder(Key::Ended(..)), State::Ended(_))
+            | (StateKey::PaymentOrder(Key::Day(_)), State::Day(_)) => None,
             _ => return found.push(Violation::WrongKind(*key)),
         };
         found.extend(finding.map(Violation::Family));

@@ -5,7 +5,7 @@ use crate::execution::listed;
 use crate::testing::{COMBINED, Script, account, actor, after, amount, asset, check_recorded, invariant_holds, option};
 use syndic_types::calendar::Period;
 use syndic_types::families::idempotency;
-use syndic_types::families::payment_order::{Instruction, Paid, State};
+use syndic_types::families::payment_order::{Instruction, Key, Paid, State};
 use syndic_types::families::standing_order::{self, Action, StandingOrderId, Terms};
 use syndic_types::instruction::Instruction as Any;
 use syndic_types::numbers::Timestamp;
@@ -52,7 +52,7 @@ fn entries(script: Script, program: &str) -> Vec<(StateKey, State)> {
 
 fn paid(program: &str) -> (StateKey, Paid) {
     match &entries(SCRIPT, program)[..] {
-        [(key, State::Paid(paid))] => (*key, paid.clone()),
+        [(key, State::Paid(paid)), (_, State::Day(day))] if day.keys == 1 => (*key, paid.clone()),
         other => panic!("{program}: {other:?}"),
     }
 }
@@ -75,7 +75,7 @@ fn a_paid_order_keeps_its_key_and_the_details_of_its_payment() {
     assert_eq!((line.payment.instruction, line.details.end_to_end_id.as_str()), (1, "r"));
 
     let (key, collection) = paid("mandate A B 5CZK grant | mandate A B 5CZK collect 1");
-    assert!(matches!(key, StateKey::Order(owner, _) if owner == account("B")));
+    assert!(matches!(key, StateKey::PaymentOrder(Key::Paid(owner, _)) if owner == account("B")));
     assert_eq!((collection.details.counterparty, collection.details.collected_for), (account("A"), Some(account("B"))));
     assert_eq!(entries(V3, "pay A B 5 CZK order May 007"), []);
 }
@@ -91,18 +91,20 @@ fn a_key_of_either_format_pays_once_and_another_spelling_is_another_key() {
 }
 
 #[test]
-fn a_key_is_free_after_its_retention_and_is_then_deleted() {
+fn a_key_is_free_after_its_retention_and_then_leaves_nothing_in_the_tree() {
     SCRIPT.check(
         "pay A B 5 CZK order r 1 | at +60999 pay A B 5 CZK order r 1 | at +61000 pay A B 5 CZK order r 1",
         "applied | refused 0 order_repeated | applied",
     );
-    for program in [
-        "pay A B 5 CZK order r 1",
-        "payout A B 5CZK each until 50000 | chunk A B 5CZK pay; line A B 5CZK",
-        "dated 0 | due 1 0",
+    let in_tree = |program: &str| entries(SCRIPT, program).iter().filter(|(key, _)| key.is_in_tree()).count();
+    // The digest of a day's keys stays until that day ends. The store drops the keys themselves.
+    for (program, later) in [
+        ("pay A B 5 CZK order r 1", "2d"),
+        ("payout A B 5CZK each until 50000 | chunk A B 5CZK pay; line A B 5CZK", "2d"),
+        ("dated 0 | due 1 0", "7200000"),
     ] {
-        assert_eq!(entries(SCRIPT, program).len(), 1, "{program}");
-        assert_eq!(entries(SCRIPT, &format!("{program} | at +7200000 pay A B 1 CZK")), [], "{program}");
+        assert_eq!(in_tree(program), 1, "{program}");
+        assert_eq!(in_tree(&format!("{program} | at +{later} pay A B 1 CZK")), 0, "{program}");
     }
 }
 
@@ -194,7 +196,7 @@ fn the_invariant_and_the_audits_notice_tampering() {
     let change = tampered(|state| match state {
         State::Dated(dated) => dated.dates = listed([after("2d"), after("1d")]),
         State::Ended(ended) => ended.terms.amount = amount("6"),
-        State::Paid(_) => {}
+        State::Paid(_) | State::Day(_) => {}
     });
     assert!(SCRIPT.play("dated 1d,2d").audit_after(&change).contains("are invalid"));
     for program in ["dated 1d,2d", "dated 0 | due 1 0"] {

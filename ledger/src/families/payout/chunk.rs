@@ -3,10 +3,12 @@
 use super::{refused, stored};
 use crate::execution::authority::keys_digest;
 use crate::execution::expiry::{self, is_over};
+use crate::execution::orders::OrderKey;
 use crate::execution::{Execution, Stop, attempted};
 use syndic_types::account::AccountId;
 use syndic_types::codec::List;
 use syndic_types::families::payment::Failure;
+use syndic_types::families::payment_order::OrderKind;
 use syndic_types::families::payout::{
     CHUNK_LINES, Change, Chunk, Done, Header, Instruction, Key, Line, Mode, Payout, Refusal, Staged, State, Status,
     Step, Totals, leaves,
@@ -117,11 +119,12 @@ impl Execution<'_, '_> {
     fn each_line(
         &mut self,
         lines: &[&Line],
-        mut run: impl FnMut(&mut Self, &Line, Digest) -> Result<(), Stop>,
+        mut run: impl FnMut(&mut Self, &Line, OrderKey<'_>) -> Result<(), Stop>,
     ) -> Result<(), Stop> {
         for (place, line) in (1..u8::MAX).zip(lines) {
             self.instruction = place;
-            run(self, line, line.order.digest())?;
+            let order = self.order_key(OrderKind::Payment, line.payer, &line.order);
+            run(self, line, order)?;
         }
         self.instruction = 0;
         Ok(())
@@ -130,11 +133,11 @@ impl Execution<'_, '_> {
     fn pay_lines(&mut self, mut payout: Payout, chunk: &Chunk, lines: &[&Line], root: Digest) -> Result<(), Stop> {
         let is_last = self.accept_chunk(&mut payout, chunk, lines)?;
         let (mut paid, mut failures) = (Vec::new(), Vec::new());
-        self.each_line(lines, |execution, line, _| {
-            let checked = execution.check_line(line);
+        self.each_line(lines, |execution, line, order| {
+            let checked = execution.check_order(order);
             match attempted(checked.and_then(|()| execution.pay((line.payer, line.payee), line.asset, line.amount)))? {
                 Ok(()) => {
-                    let slot = execution.put_line(line)?;
+                    let slot = execution.put_line(order, line)?;
                     paid.push((execution.instruction, slot));
                 }
                 Err(failure) => {
@@ -150,9 +153,9 @@ impl Execution<'_, '_> {
     fn stage(&mut self, mut payout: Payout, chunk: &Chunk, lines: &[&Line]) -> Result<(), Stop> {
         let is_last = self.accept_chunk(&mut payout, chunk, lines)?;
         self.each_line(lines, |execution, line, order| {
-            execution.check_line(line)?;
+            execution.check_order(order)?;
             execution.parties((line.payer, line.payee), line.asset, line.amount)?;
-            execution.put_payout(Key::Claim(line.payer, order), Some(State::Claim(chunk.payout.opened)))?;
+            execution.put_payout(Key::Claim(line.payer, order.digest), Some(State::Claim(chunk.payout.opened)))?;
             execution.count_staged(line.payee, 1)
         })?;
         // A transaction has no more lines than the list holds.
@@ -172,7 +175,7 @@ impl Execution<'_, '_> {
         let mut paid = Vec::new();
         self.each_line(lines, |execution, line, order| {
             execution.pay_committed((line.payer, line.payee), line.asset, line.amount)?;
-            let slot = execution.put_line(line)?;
+            let slot = execution.put_line(order, line)?;
             paid.push((execution.instruction, slot));
             execution.unstage(chunk, line, order)
         })?;
@@ -186,8 +189,8 @@ impl Execution<'_, '_> {
         self.put_payout(key_of(chunk), None)
     }
 
-    fn unstage(&mut self, chunk: &Chunk, line: &Line, order: Digest) -> Result<(), Stop> {
-        let claim = Key::Claim(line.payer, order);
+    fn unstage(&mut self, chunk: &Chunk, line: &Line, order: OrderKey<'_>) -> Result<(), Stop> {
+        let claim = Key::Claim(line.payer, order.digest);
         // A later payout may have taken over a void claim.
         if self.overlay.payout(claim)? == Some(&State::Claim(chunk.payout.opened)) {
             self.put_payout(claim, None)?;
@@ -202,17 +205,17 @@ impl Execution<'_, '_> {
         self.put_payout(key, (count > 0).then_some(State::Incoming(count)))
     }
 
-    /// Records a chunk that was run, with the instruction and the order key of each paid line.
+    /// Records a chunk that was run, with the instruction of each paid line, and its order key if that is in the state tree.
     fn finish_chunk(
         &mut self,
         mut payout: Payout,
         chunk: &Chunk,
         root: Digest,
-        paid: &[(u8, Digest)],
+        paid: &[(u8, Option<Digest>)],
         failures: Vec<(u8, Failure)>,
         is_last: bool,
     ) -> Result<(), Stop> {
-        let bit = |(place, _): &(u8, Digest)| 1u64.checked_shl(u32::from(place.saturating_sub(1))).unwrap_or(0);
+        let bit = |(place, _): &(u8, Option<Digest>)| 1u64.checked_shl(u32::from(place.saturating_sub(1))).unwrap_or(0);
         let until = self.now.saturating_add(self.parameters.order_retention).max(payout.header.until);
         let done = Done {
             transaction: self.transaction,
@@ -220,7 +223,7 @@ impl Execution<'_, '_> {
             root,
             paid: paid.iter().map(bit).fold(0, |bits, bit| bits | bit),
             payer: chunk.payout.payer,
-            orders: List::try_from(paid.iter().map(|(_, order)| *order).collect::<Vec<_>>()).unwrap_or_default(),
+            orders: List::try_from(paid.iter().filter_map(|(_, order)| *order).collect::<Vec<_>>()).unwrap_or_default(),
             until,
         };
         payout.paid = payout.paid.saturating_add(done.paid.count_ones());

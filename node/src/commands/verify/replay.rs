@@ -1,96 +1,60 @@
-//! Executing a chain again, in memory: each block must have the receipts, roots and next validators that it had.
+//! Executing a chain again, in a temporary store: each block must have the receipts, roots and next validators that it had.
 
 use super::{Progress, Stored, said};
-use std::collections::{BTreeMap, HashSet};
+use std::path::PathBuf;
+use syndic_consensus::recovery;
 use syndic_consensus::turns::Turns;
-use syndic_consensus::{election, recovery};
-use syndic_ledger::{StateRead, Unreadable};
 use syndic_node_core::chain::epochs::{self, EpochInForce};
 use syndic_node_core::context::protocol;
 use syndic_node_core::process::run_error::RunError;
-use syndic_storage::StateTree;
+use syndic_storage::{ChainStore, Commit, StatePrefix};
 use syndic_types::batch::CheckedBatch;
 use syndic_types::block::Block;
-use syndic_types::genesis::{Genesis, Parameters};
+use syndic_types::genesis::Genesis;
 use syndic_types::hash::Digest;
-use syndic_types::numbers::{Height, Timestamp};
-use syndic_types::proof;
+use syndic_types::numbers::Height;
 use syndic_types::recovery::SignedRecovery;
 use syndic_types::state::{StateKey, StateValue};
-use syndic_types::transaction::TransactionId;
 
-/// The state while the chain is executed again.
-struct Replayed {
-    entries: BTreeMap<StateKey, StateValue>,
-    ids: HashSet<TransactionId>,
-}
+/// The directory of the temporary store, which is deleted with this value. The lock on the chain keeps other processes out.
+pub(super) struct Scratch(pub(super) PathBuf);
 
-impl Replayed {
-    fn parameters(&self) -> Result<Parameters, RunError> {
-        match self.entries.get(&StateKey::Parameters) {
-            Some(StateValue::Parameters(state)) => Ok(state.parameters),
-            _ => Err(said("the state has no parameters")),
-        }
+impl Scratch {
+    /// Replaces the directory that an interrupted run may have left.
+    pub(super) fn new(stored: &Stored<'_>) -> Result<Self, RunError> {
+        let path = stored.config.data.join("verifying");
+        let _ = std::fs::remove_dir_all(&path);
+        std::fs::create_dir(&path).map_err(|error| said(format!("{}: {error}", path.display())))?;
+        Ok(Self(path))
     }
 }
 
-impl StateRead for Replayed {
-    fn get(&self, key: &StateKey) -> Result<Option<StateValue>, Unreadable> {
-        Ok(self.entries.get(key).cloned())
-    }
-
-    fn entries(&self) -> u64 {
-        self.entries.len() as u64
-    }
-
-    fn is_executed(&self, id: &TransactionId, _valid_until: Timestamp) -> Result<bool, Unreadable> {
-        Ok(self.ids.contains(id))
+impl Drop for Scratch {
+    fn drop(&mut self) {
+        let _ = std::fs::remove_dir_all(&self.0);
     }
 }
 
 /// A chain that was executed up to a block.
 pub(super) struct Replay {
-    state: Replayed,
-    tree: StateTree,
+    store: ChainStore,
+    /// After the store, so that it is dropped later.
+    _scratch: Scratch,
     epoch: EpochInForce,
     turns: Turns,
-    last: (Height, Digest),
     attested: Option<Height>,
     transactions: u64,
 }
 
 impl Replay {
-    /// Begins with the genesis.
-    pub(super) fn genesis(genesis: &Genesis, epoch: EpochInForce) -> Self {
-        let block = Block::genesis(genesis.chain(), genesis.created);
-        Self::new(syndic_ledger::genesis_state(genesis), HashSet::new(), epoch, &block)
+    /// Begins an epoch with the snapshot that was imported into a directory, or with the genesis if that is empty.
+    pub(super) fn new(scratch: Scratch, genesis: &Genesis, epoch: EpochInForce) -> Result<Self, RunError> {
+        let (store, turns) = (ChainStore::open(&scratch.0, genesis)?.0, Turns::new(&epoch.set));
+        Ok(Self { store, _scratch: scratch, epoch, turns, attested: None, transactions: 0 })
     }
 
-    /// Begins after the last block before an epoch, with the state that it left and the ids that are not expired.
-    pub(super) fn new(
-        entries: BTreeMap<StateKey, StateValue>,
-        ids: HashSet<TransactionId>,
-        epoch: EpochInForce,
-        last: &Block,
-    ) -> Self {
-        let mut tree = StateTree::new();
-        let digests = entries.iter().map(|(key, value)| (proof::key_digest(key), Some(proof::value_digest(value))));
-        tree.install(tree.update(digests));
-        let turns = Turns::new(&epoch.set);
-        Self {
-            state: Replayed { entries, ids },
-            tree,
-            epoch,
-            turns,
-            last: (last.height, last.digest()),
-            attested: None,
-            transactions: 0,
-        }
-    }
-
-    /// The root of the state.
-    pub(super) fn root(&self) -> Digest {
-        self.tree.root()
+    fn root(&self) -> Digest {
+        self.store.head().state_root
     }
 
     /// Executes what follows up to the last block; gives how many transactions that were, and the newest block of them whose
@@ -102,7 +66,7 @@ impl Replay {
     ) -> Result<(u64, Option<Height>), RunError> {
         let head = stored.store.head();
         self.compare_terms(stored)?;
-        while let Some(height) = self.last.0.next().filter(|height| *height <= head.height) {
+        while let Some(height) = self.store.head().height.next().filter(|height| *height <= head.height) {
             self.execute(stored, height)?;
             progress.show(|| format!("executed block {height} of {}", head.height));
         }
@@ -116,7 +80,7 @@ impl Replay {
     }
 
     fn execute(&mut self, stored: &Stored<'_>, height: Height) -> Result<(), RunError> {
-        let found = stored.block(height, Some(self.last.1))?;
+        let found = stored.block(height, Some(self.store.head().block))?;
         let (block, terms) = (&found.block, &self.epoch.terms);
         if block.epoch != terms.epoch() {
             return Err(stored.unreached(height, block.epoch));
@@ -124,27 +88,23 @@ impl Replay {
         let held = load(stored, block)?;
         let borrowed: Vec<&CheckedBatch> = held.iter().collect();
         protocol::check(terms, stored.config.protocol).map_err(said)?;
-        let effects = syndic_ledger::execute(&self.state, block, terms.parameters.protocol, &borrowed).map_err(said)?;
+        let effects =
+            self.store.with_state(|state| syndic_ledger::execute(state, block, terms.parameters.protocol, &borrowed));
+        let mut effects = effects.map_err(said)?;
         if stored.store.receipts(height).map_err(said)?.as_ref() != Some(&effects.receipts) {
             return Err(stored.damaged(format!("block {height}: the stored receipts do not match re-execution")));
         }
-        let changes = effects.changes.iter();
-        let digests = changes.map(|(key, value)| (proof::key_digest(key), value.as_ref().map(proof::value_digest)));
-        self.tree.install(self.tree.update(digests));
+        self.transactions += effects.receipts.len() as u64;
+        // Execution never reads these, so they need no space.
+        effects.receipts.clear();
+        effects.histories.clear();
+        self.store.commit(&Commit { block, finalization: None, effects: &effects })?;
         let roots = (self.root(), effects.receipts_root);
         if found.roots != Some(roots) {
             let root = roots.0;
             return Err(stored.damaged(format!(
                 "block {height}: re-execution gives state root {root}, which differs from the stored root"
             )));
-        }
-        self.transactions += effects.receipts.len() as u64;
-        self.state.ids.extend(effects.entries.iter().map(|entry| entry.id));
-        for (key, value) in effects.changes {
-            match value {
-                Some(value) => self.state.entries.insert(key, value),
-                None => self.state.entries.remove(&key),
-            };
         }
         self.turns.take(block, terms);
         let next = self.elect_after(block)?;
@@ -161,7 +121,6 @@ impl Replay {
             self.epoch = next;
             self.compare_terms(stored)?;
         }
-        self.last = (height, found.digest);
         Ok(())
     }
 
@@ -182,21 +141,22 @@ impl Replay {
         if !epochs::ends(block, terms.ends) {
             return Ok(None);
         }
-        let parameters = self.state.parameters()?;
-        let elector = |(key, value)| epochs::elector(terms.epoch(), key, value);
-        let electors = self.state.entries.iter().filter_map(elector).collect();
-        let next = election::next_terms(terms, block, &parameters, electors, &self.turns);
+        let next = epochs::elect(&self.store, terms, block, &self.turns)?;
         EpochInForce::of(next).map(Some).map_err(said)
     }
 
     /// After a block from which the operators let the consortium go on: who validates then.
     fn recover(&self, recovery: &SignedRecovery, last: &Block) -> Result<EpochInForce, RunError> {
-        let institution = |entry: (&StateKey, &StateValue)| match entry {
-            (StateKey::Institution(code), StateValue::Institution(state)) => Some((*code, (**state).clone())),
-            _ => None,
+        let (snapshot, mut institutions) = (self.store.snapshot()?, Vec::new());
+        for entry in snapshot.scan(StatePrefix::Institutions, None)? {
+            if let (StateKey::Institution(code), StateValue::Institution(state)) = entry? {
+                institutions.push((code, *state));
+            }
+        }
+        let Some(StateValue::Parameters(stored)) = snapshot.get(&StateKey::Parameters)? else {
+            return Err(said("the state has no parameters"));
         };
-        let institutions: Vec<_> = self.state.entries.iter().filter_map(institution).collect();
-        let state = (&self.state.parameters()?, institutions.as_slice());
+        let state = (&stored.parameters, institutions.as_slice());
         let terms = recovery::terms(recovery, &self.epoch.terms, last, state).map_err(said)?;
         EpochInForce::of(terms).map_err(said)
     }

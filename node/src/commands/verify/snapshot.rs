@@ -1,17 +1,14 @@
 //! The state that a chain had earlier, from a snapshot that this node wrote for those who join.
 
-use super::replay::Replay;
+use super::replay::{Replay, Scratch};
 use super::{Stored, said};
-use std::collections::{BTreeMap, HashSet};
 use std::path::Path;
 use syndic_node_core::chain::epochs::EpochInForce;
 use syndic_node_core::process::run_error::RunError;
-use syndic_storage::{IdDigests, part_path};
-use syndic_types::codec::{self, ENCODED_BYTES_MAX};
+use syndic_storage::{ChainStore, StorageError};
+use syndic_types::codec::{self, List, Version};
 use syndic_types::numbers::Height;
-use syndic_types::snapshot::{PART_BYTES_MAX, SnapshotPart};
-use syndic_types::state::{StateKey, StateValue};
-use syndic_types::transaction::TransactionId;
+use syndic_types::snapshot::{PART_BYTES_MAX, Snapshot};
 
 /// The oldest snapshot from which blocks can be executed again, and its height. `begins` is where the chain does.
 ///
@@ -39,33 +36,27 @@ fn read(stored: &Stored<'_>, directory: &Path, height: Height) -> Result<Option<
     let Some(terms) = store.epoch(next.epoch).map_err(said)?.filter(|terms| terms.after == height) else {
         return Ok(None);
     };
-    let Some((entries, ids)) = read_parts(directory) else { return Ok(None) };
-    let replay = Replay::new(entries, ids, EpochInForce::of(terms).map_err(said)?, &block);
-    Ok((replay.root() == attested.attestation.state_root).then_some(replay))
-}
-
-/// The state, and the executed ids that are not expired; nothing if a part is damaged or ids are missing.
-fn read_parts(directory: &Path) -> Option<(BTreeMap<StateKey, StateValue>, HashSet<TransactionId>)> {
-    let (mut entries, mut ids) = (BTreeMap::new(), HashSet::new());
-    let (mut committed, mut found) = (IdDigests::default(), IdDigests::default());
-    let paths = (0u32..).map(|number| part_path(directory, number)).take_while(|path| path.exists());
-    for path in paths {
-        let part: SnapshotPart = codec::decode(&std::fs::read(path).ok()?, PART_BYTES_MAX).ok()?;
-        match part {
-            SnapshotPart::Entries(part) => {
-                for (key, value) in &part {
-                    let key: StateKey = codec::decode(key, ENCODED_BYTES_MAX).ok()?;
-                    let value: StateValue = codec::decode(value, ENCODED_BYTES_MAX).ok()?;
-                    committed.note(&key, &value);
-                    entries.insert(key, value);
-                }
-            }
-            SnapshotPart::Ids(part) => {
-                part.iter().for_each(|(minute, id)| found.add(*minute, id));
-                ids.extend(part.iter().map(|(_, id)| *id));
-            }
-            SnapshotPart::Blocks(_) => {}
-        }
+    let Some(files) = store.exported(directory, height)? else { return Ok(None) };
+    // The import checks the parts against the attested root. It does not need the proof of the validators.
+    let snapshot = Snapshot {
+        version: Version,
+        block,
+        present: terms.clone(),
+        next: terms.clone(),
+        steps: List::new(),
+        attested,
+        subtrees: List::try_from(files.subtrees.clone()).map_err(said)?,
+        id_parts: files.id_parts,
+        block_parts: files.block_parts,
+    };
+    let part = |number| {
+        let bytes = files.part(number)?.unwrap_or_default();
+        codec::decode(&bytes, PART_BYTES_MAX).map_err(|error| store.damaged(error.to_string()))
+    };
+    let scratch = Scratch::new(stored)?;
+    match ChainStore::adopt(&scratch.0, snapshot.block.chain, &snapshot, part, |_| {}) {
+        Ok(()) => Replay::new(scratch, &stored.genesis, EpochInForce::of(terms).map_err(said)?).map(Some),
+        Err(StorageError::Damaged { .. }) => Ok(None),
+        Err(error) => Err(error.into()),
     }
-    (found == committed).then_some((entries, ids))
 }

@@ -2,20 +2,24 @@
 //! are no more than there can be.
 //!
 //! - whether ids and blocks are true shows only when all of them are there: until then a peer could fill the disk with false ones;
-//! - the state counts the ids; nothing counts the blocks, which have a bound that no honest hour reaches;
+//! - the state counts the ids and the used keys; nothing counts the blocks, which have a bound that no honest hour reaches;
 //! - it is the same with entries of subtrees that are too large for a part, which share that bound.
 
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Mutex, PoisonError};
 use syndic_storage::is_subtree;
 use syndic_types::codec::{self, List};
-use syndic_types::snapshot::{PART_BYTES_MAX, Snapshot, SnapshotPart, StateEntry};
+use syndic_types::snapshot::{PART_BYTES_MAX, PART_USED_KEYS, Snapshot, SnapshotPart, StateEntry};
 use syndic_types::state::{STATE_ENTRY_BYTES_MAX, StateKey, StateValue};
+use syndic_types::used_keys;
 
 /// What cannot be checked by itself may have beyond the ids that the state counts, in bytes. An hour of 70 blocks a second with 64
 /// batches each takes half of it.
 pub(crate) const UNCOUNTED_BYTES_MAX: u64 = 1024 * 1024 * 1024;
 /// An entry counts as at least so many bytes: the shortest have two, and take this much of the memory.
 const ENTRY_BYTES_MIN: usize = 64;
+/// The length prefixes of a used key and its value.
+const LENGTHS_BYTES_MAX: u64 = 4;
 /// The longest encoded id with its minute.
 const ID_BYTES_MAX: u64 = 41;
 
@@ -30,12 +34,31 @@ pub(crate) fn is_elsewhere(bytes: &[u8], snapshot: &Snapshot, number: u32) -> bo
 pub(crate) struct Incoming {
     /// How many bytes can still come of what can't be checked by itself.
     room: Mutex<u64>,
+    /// How many used keys the checked parts count.
+    used_keys: AtomicU64,
 }
 
 impl Incoming {
     /// Nothing has come so far.
     pub(crate) fn new(uncounted_bytes_max: u64) -> Self {
-        Self { room: Mutex::new(uncounted_bytes_max) }
+        Self { room: Mutex::new(uncounted_bytes_max), used_keys: AtomicU64::new(0) }
+    }
+
+    /// How many parts the used keys take, once all of the state has come.
+    pub(crate) fn key_parts(&self) -> u64 {
+        self.used_keys.load(Ordering::Relaxed).div_ceil(PART_USED_KEYS as u64)
+    }
+
+    /// Counts the used keys to which some entries commit, and gives the bytes that they take in parts.
+    fn count_keys(&self, entries: &[StateEntry]) -> u64 {
+        let (prefix, mut bytes) = (used_keys::days_prefix(), 0u64);
+        for (_, value) in entries.iter().filter(|(key, _)| key.starts_with(prefix.as_bytes())) {
+            if let Some(day) = codec::decode(value, STATE_ENTRY_BYTES_MAX).ok().as_ref().and_then(used_keys::key_day) {
+                self.used_keys.fetch_add(day.keys, Ordering::Relaxed);
+                bytes = bytes.saturating_add(day.length).saturating_add(day.keys.saturating_mul(LENGTHS_BYTES_MAX));
+            }
+        }
+        bytes
     }
 
     /// Whether bytes are the part of a number, as far as that can be told before all are there.
@@ -55,7 +78,9 @@ impl Incoming {
     /// Parts that are checked by themselves make room for the ids that they count, the others take it.
     fn has_room(&self, part: &SnapshotPart, is_checked: bool, bytes: usize) -> bool {
         let (made, taken) = match part {
-            SnapshotPart::Entries(entries) if is_checked => (ids_counted(entries).saturating_mul(ID_BYTES_MAX), 0),
+            SnapshotPart::Entries(entries) if is_checked => {
+                (ids_counted(entries).saturating_mul(ID_BYTES_MAX).saturating_add(self.count_keys(entries)), 0)
+            }
             SnapshotPart::Entries(entries) => (0, bytes.max(entries.len().saturating_mul(ENTRY_BYTES_MIN)) as u64),
             _ => (0, bytes as u64),
         };

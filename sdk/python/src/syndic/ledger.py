@@ -2692,14 +2692,46 @@ FIRM_QUOTE_KEY: codec.Codec[FirmQuoteKey] = codec.Struct(
 
 
 @dataclass(frozen=True, kw_only=True)
-class PaymentOrderKey:
-    """The state key of a standing order that has ended. It has the fields of the standing order's own."""
+class PaymentOrderKeyEnded:
+    """A standing order that has ended. It has the fields of the standing order's own key."""
 
     account: AccountId
     digest: Digest
 
 
-PAYMENT_ORDER_KEY: codec.Codec[PaymentOrderKey] = codec.Struct(PaymentOrderKey, account=ACCOUNT_ID, digest=DIGEST)
+@dataclass(frozen=True, kw_only=True)
+class PaymentOrderKeyPaid:
+    """A paid order, by its owner and its `slot`. It is not in the state tree."""
+
+    account: AccountId
+    digest: Digest
+
+
+@dataclass(frozen=True)
+class PaymentOrderKeyClaimed:
+    """A claimed idempotency key, whose value is that of its own family. It is not in the state tree."""
+
+    value: Digest
+
+
+@dataclass(frozen=True)
+class PaymentOrderKeyDay:
+    """The paid orders and claimed keys whose retention ends on one day, counted from 1970."""
+
+    value: int
+
+
+#: The state keys.
+PaymentOrderKey: TypeAlias = PaymentOrderKeyEnded | PaymentOrderKeyPaid | PaymentOrderKeyClaimed | PaymentOrderKeyDay
+PAYMENT_ORDER_KEY: codec.Codec[PaymentOrderKey] = codec.Union(
+    "PaymentOrderKey",
+    {
+        0: codec.Struct(PaymentOrderKeyEnded, account=ACCOUNT_ID, digest=DIGEST),
+        1: codec.Struct(PaymentOrderKeyPaid, account=ACCOUNT_ID, digest=DIGEST),
+        2: codec.Struct(PaymentOrderKeyClaimed, value=DIGEST),
+        3: codec.Struct(PaymentOrderKeyDay, value=codec.U64),
+    },
+)
 
 
 #: The state key of an institution's standby.
@@ -8404,9 +8436,30 @@ PAYMENT_ORDER_PAID: codec.Codec[PaymentOrderPaid] = codec.Struct(
 )
 
 
+@dataclass(frozen=True, kw_only=True)
+class PaymentOrderUsedKeys:
+    """The state tree's commitment to the paid orders and claimed keys whose retention ends on one day."""
+
+    #: Their number.
+    keys: int
+    #: The total length of their encoded keys and values.
+    length: int
+    #: Their multiset hash.
+    digest: bytes
+
+
+PAYMENT_ORDER_USED_KEYS: codec.Codec[PaymentOrderUsedKeys] = codec.Struct(
+    PaymentOrderUsedKeys,
+    version=codec.Version(1),
+    keys=codec.U64,
+    length=codec.U64,
+    digest=codec.Bytes(2048),
+)
+
+
 @dataclass(frozen=True)
 class PaymentOrderStatePaid:
-    """A paid order, under `StateKey::Order` with its owner and its `slot`."""
+    """A paid order."""
 
     value: PaymentOrderPaid
 
@@ -8420,19 +8473,29 @@ class PaymentOrderStateDated:
 
 @dataclass(frozen=True)
 class PaymentOrderStateEnded:
-    """A standing order that ended after paying, under `Key`."""
+    """A standing order that ended after paying."""
 
     value: PaymentOrderEnded
 
 
+@dataclass(frozen=True)
+class PaymentOrderStateDay:
+    """The commitment to the keys of a day."""
+
+    value: PaymentOrderUsedKeys
+
+
 #: The state values. A later format is a further variant.
-PaymentOrderState: TypeAlias = PaymentOrderStatePaid | PaymentOrderStateDated | PaymentOrderStateEnded
+PaymentOrderState: TypeAlias = (
+    PaymentOrderStatePaid | PaymentOrderStateDated | PaymentOrderStateEnded | PaymentOrderStateDay
+)
 PAYMENT_ORDER_STATE: codec.Codec[PaymentOrderState] = codec.Union(
     "PaymentOrderState",
     {
         0: codec.Struct(PaymentOrderStatePaid, value=PAYMENT_ORDER_PAID),
         1: codec.Struct(PaymentOrderStateDated, value=PAYMENT_ORDER_DATED),
         2: codec.Struct(PaymentOrderStateEnded, value=PAYMENT_ORDER_ENDED),
+        3: codec.Struct(PaymentOrderStateDay, value=PAYMENT_ORDER_USED_KEYS),
     },
 )
 

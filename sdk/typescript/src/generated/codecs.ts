@@ -2081,7 +2081,12 @@ export const PaymentOrderInstruction: c.Codec<t.PaymentOrderInstruction> = /* @_
 );
 
 export const PaymentOrderKey: c.Codec<t.PaymentOrderKey> = /* @__PURE__ */ c.lazy(() =>
-  c.struct({ account: AccountId, digest: Digest }),
+  c.union({
+    Ended: [0, c.struct({ account: AccountId, digest: Digest })],
+    Paid: [1, c.struct({ account: AccountId, digest: Digest })],
+    Claimed: [2, c.struct({ value: Digest })],
+    Day: [3, c.struct({ value: c.u64 })],
+  }),
 );
 
 export const PaymentOrderPaid: c.Codec<t.PaymentOrderPaid> = /* @__PURE__ */ c.lazy(() =>
@@ -2108,6 +2113,16 @@ export const PaymentOrderState: c.Codec<t.PaymentOrderState> = /* @__PURE__ */ c
     Paid: [0, PaymentOrderPaid],
     Dated: [1, PaymentOrderDated],
     Ended: [2, PaymentOrderEnded],
+    Day: [3, PaymentOrderUsedKeys],
+  }),
+);
+
+export const PaymentOrderUsedKeys: c.Codec<t.PaymentOrderUsedKeys> = /* @__PURE__ */ c.lazy(() =>
+  c.struct({
+    version: c.version(1),
+    keys: c.u64,
+    length: c.u64,
+    digest: c.bytes(2048),
   }),
 );
 
@@ -3383,7 +3398,7 @@ export const StateKey: c.Codec<t.StateKey> = /* @__PURE__ */ c.lazy(() =>
     Entitlement: [49, c.struct({ value: EntitlementKey })],
     FirmQuote: [50, FirmQuoteKey],
     Approvals: [51, ApprovalsKey],
-    PaymentOrder: [52, PaymentOrderKey],
+    PaymentOrder: [52, c.struct({ value: PaymentOrderKey })],
     Standby: [53, c.struct({ value: StandbyKey })],
     Interbank: [54, c.struct({ value: InterbankKey })],
   }),

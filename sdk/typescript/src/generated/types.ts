@@ -4269,11 +4269,30 @@ export type PaymentOrderInstruction =
       dates: readonly Timestamp[];
     };
 
-/** The state key of a standing order that has ended. It has the fields of the standing order's own. */
-export interface PaymentOrderKey {
-  account: AccountId;
-  digest: Digest;
-}
+/** The state keys. */
+export type PaymentOrderKey =
+  /** A standing order that has ended. It has the fields of the standing order's own key. */
+  | {
+      type: 'Ended';
+      account: AccountId;
+      digest: Digest;
+    }
+  /** A paid order, by its owner and its `slot`. It is not in the state tree. */
+  | {
+      type: 'Paid';
+      account: AccountId;
+      digest: Digest;
+    }
+  /** A claimed idempotency key, whose value is that of its own family. It is not in the state tree. */
+  | {
+      type: 'Claimed';
+      value: Digest;
+    }
+  /** The paid orders and claimed keys whose retention ends on one day, counted from 1970. */
+  | {
+      type: 'Day';
+      value: bigint;
+    };
 
 /** An order key that was used. */
 export interface PaymentOrderPaid {
@@ -4306,12 +4325,24 @@ export type PaymentOrderRefusal =
 
 /** The state values. A later format is a further variant. */
 export type PaymentOrderState =
-  /** A paid order, under `StateKey::Order` with its owner and its `slot`. */
+  /** A paid order. */
   | ({ type: 'Paid' } & PaymentOrderPaid)
   /** A standing order with explicit dates, under `StateKey::StandingOrder`. */
   | ({ type: 'Dated' } & PaymentOrderDated)
-  /** A standing order that ended after paying, under `Key`. */
-  | ({ type: 'Ended' } & PaymentOrderEnded);
+  /** A standing order that ended after paying. */
+  | ({ type: 'Ended' } & PaymentOrderEnded)
+  /** The commitment to the keys of a day. */
+  | ({ type: 'Day' } & PaymentOrderUsedKeys);
+
+/** The state tree's commitment to the paid orders and claimed keys whose retention ends on one day. */
+export interface PaymentOrderUsedKeys {
+  /** Their number. */
+  keys: bigint;
+  /** The total length of their encoded keys and values. */
+  length: bigint;
+  /** Their multiset hash. */
+  digest: Uint8Array;
+}
 
 /** What somebody asks for. */
 export interface PaymentRequest {
@@ -7259,7 +7290,10 @@ export type StateKey =
   /** Of `approvals`. */
   | ({ type: 'Approvals' } & ApprovalsKey)
   /** Of `payment_order`. */
-  | ({ type: 'PaymentOrder' } & PaymentOrderKey)
+  | {
+      type: 'PaymentOrder';
+      value: PaymentOrderKey;
+    }
   /** Of `standby`. */
   | {
       type: 'Standby';

@@ -5,7 +5,7 @@
 //!   and duplicated write-ahead logs;
 //! - writes that are lost with a damaged write-ahead log are reported, with the place of the damage.
 
-use super::{DEFAULT_FAMILY, Database, Durability, Family, UNBOUND, Writes, library_error};
+use super::{DEFAULT_FAMILY, Database, Db, Durability, Family, UNBOUND, Writes, generations, library_error};
 use crate::engine::directory::{check_room, create_directory, is_new};
 use crate::engine::error::{CURE_RESYNC, StorageError, one_line};
 use crate::engine::lost_table::with_lost_table;
@@ -13,9 +13,9 @@ use crate::engine::metadata::{self, Metadata};
 use crate::engine::options::{Instance, Reads, enlarge_thread_pools};
 use crate::engine::table::Table;
 use crate::engine::wal_check::{LogsEnd, check_logs};
-use rocksdb::{Cache, ColumnFamilyDescriptor, DB};
+use rocksdb::{Cache, ColumnFamilyDescriptor};
 use std::path::Path;
-use std::sync::{Mutex, OnceLock};
+use std::sync::{Mutex, OnceLock, RwLock};
 use syndic_types::genesis::ChainId;
 
 impl Database {
@@ -28,18 +28,21 @@ impl Database {
         chain: ChainId,
     ) -> Result<(Self, bool), StorageError> {
         let is_new = is_new(path)?;
-        let logs = if is_new {
+        let (generations, logs) = if is_new {
             create_directory(path)?;
-            LogsEnd::Whole
+            (Vec::new(), LogsEnd::Whole)
         } else {
-            check_families(path, instance, tables)?;
-            check_logs(path)?
+            (check_families(path, instance, tables)?, check_logs(path)?)
         };
         check_room(path)?;
         enlarge_thread_pools();
         let (cache, families) = (instance.cache(path)?, with_metadata(tables));
         let open = || {
-            DB::open_cf_descriptors(&instance.database_options(is_new), path, descriptors(instance, &families, &cache))
+            Db::open_cf_descriptors(
+                &instance.database_options(is_new),
+                path,
+                descriptors(instance, &families, &generations, &cache),
+            )
         };
         let db = open()
             .or_else(|error| with_lost_table(path, &error, open).ok_or(error))
@@ -47,8 +50,8 @@ impl Database {
         if let LogsEnd::Damaged { file, cause } = &logs {
             tracing::warn!("{}: {cause}: {}", file.display(), lost_with_log(instance));
         }
-        let (failed, adding) = (OnceLock::new(), Mutex::new(()));
-        let database = Self { db, path: path.to_owned(), instance, cache, families, failed, logs, adding };
+        let (failed, adding, generations) = (OnceLock::new(), Mutex::new(()), RwLock::new(generations));
+        let database = Self { db, path: path.to_owned(), instance, cache, families, generations, failed, logs, adding };
         match database.stored_chain()? {
             None => Ok((database, true)),
             Some(found) if found == chain => Ok((database, false)),
@@ -74,17 +77,22 @@ impl Database {
         if is_new(path)? {
             return Ok(None);
         }
-        check_families(path, instance, tables)?;
+        let generations = check_families(path, instance, tables)?;
         let logs = check_logs(path)?;
         if let LogsEnd::Damaged { file, cause } = logs {
             return Err(StorageError::Damaged { path: file, cause, cure: CURE_RESYNC });
         }
         let (cache, families) = (instance.cache(path)?, with_metadata(tables));
         let options = instance.database_options(false);
-        let db = DB::open_cf_descriptors_read_only(&options, path, descriptors(instance, &families, &cache), false)
-            .map_err(|error| open_error(path, &error))?;
-        let (failed, adding) = (OnceLock::new(), Mutex::new(()));
-        let database = Self { db, path: path.to_owned(), instance, cache, families, failed, logs, adding };
+        let db = Db::open_cf_descriptors_read_only(
+            &options,
+            path,
+            descriptors(instance, &families, &generations, &cache),
+            false,
+        )
+        .map_err(|error| open_error(path, &error))?;
+        let (failed, adding, generations) = (OnceLock::new(), Mutex::new(()), RwLock::new(generations));
+        let database = Self { db, path: path.to_owned(), instance, cache, families, generations, failed, logs, adding };
         match database.stored_chain()? {
             None => Ok(None),
             Some(found) if found == chain => Ok(Some(database)),
@@ -115,11 +123,17 @@ fn with_metadata(tables: &[Family]) -> Vec<Family> {
     families
 }
 
-fn descriptors(instance: Instance, families: &[Family], cache: &Cache) -> Vec<ColumnFamilyDescriptor> {
+fn descriptors(
+    instance: Instance,
+    families: &[Family],
+    generations: &[(u64, String)],
+    cache: &Cache,
+) -> Vec<ColumnFamilyDescriptor> {
     let default = Family { name: DEFAULT_FAMILY, reads: Reads::Ranges };
     let missing = families.iter().all(|family| family.name != DEFAULT_FAMILY).then_some(&default);
-    let all = families.iter().chain(missing);
-    all.map(|family| ColumnFamilyDescriptor::new(family.name, instance.family_options(family.reads, cache))).collect()
+    let all = families.iter().chain(missing).map(|family| (family.name, family.reads));
+    let all = all.chain(generations.iter().map(|(_, name)| (name.as_str(), generations::KIND.reads)));
+    all.map(|(name, reads)| ColumnFamilyDescriptor::new(name, instance.family_options(reads, cache))).collect()
 }
 
 fn open_error(path: &Path, error: &rocksdb::Error) -> StorageError {
@@ -166,14 +180,19 @@ const fn lost_with_log(instance: Instance) -> &'static str {
     }
 }
 
-/// Refuses a directory that holds the tables of another instance, before anything is opened for writing.
-fn check_families(path: &Path, instance: Instance, tables: &[Family]) -> Result<(), StorageError> {
-    let found = DB::list_cf(&instance.database_options(false), path).map_err(|error| open_error(path, &error))?;
+/// Refuses a directory that holds the tables of another instance, before anything is opened for writing. Gives the
+/// generations that it has.
+fn check_families(path: &Path, instance: Instance, tables: &[Family]) -> Result<Vec<(u64, String)>, StorageError> {
+    let found = Db::list_cf(&instance.database_options(false), path).map_err(|error| open_error(path, &error))?;
+    let generations = if instance == Instance::Chain { generations::among(&found) } else { Vec::new() };
     let is_known = |name: &String| {
-        name == DEFAULT_FAMILY || name == Metadata::NAME || tables.iter().any(|family| family.name == name)
+        name == DEFAULT_FAMILY
+            || name == Metadata::NAME
+            || tables.iter().any(|family| family.name == name)
+            || generations.iter().any(|(_, own)| own == name)
     };
     match found.iter().find(|name| !is_known(name)) {
-        None => Ok(()),
+        None => Ok(generations),
         Some(foreign) => Err(StorageError::Damaged {
             path: path.to_owned(),
             cause: format!("it contains the table {foreign}, which belongs to a different store"),

@@ -21,6 +21,10 @@ final class Merkle {
 
     /** Returns the key's value. The bucket lists all its entries, so it also proves that a key is absent. */
     static Optional<Wire.StateValue> verifyState(Wire.StateProof proof, Digest root) {
+        boolean isUsedKey = proof.key() instanceof Wire.StateKey.PaymentOrder family
+                && (family.value() instanceof Wire.PaymentOrderKey.Paid
+                        || family.value() instanceof Wire.PaymentOrderKey.Claimed);
+        ProofException.require(!isUsedKey, "an order key or idempotency key is not in the state tree");
         int depth = proof.siblings().size();
         ProofException.require(depth >= BUCKET_BITS && (depth - BUCKET_BITS) % SPLIT_BITS == 0, WRONG_SHAPE);
         Digest key = Hash.STATE_KEY.of(proof.key());

@@ -13287,23 +13287,75 @@ public final class Wire {
         }
     }
 
-    /** The state key of a standing order that has ended. It has the fields of the standing order's own. */
-    public record PaymentOrderKey(AccountId account, Digest digest) implements Encodable {
-        public static final Codec<PaymentOrderKey> CODEC = Codec.of(PaymentOrderKey::read);
+    /** The state keys. */
+    public sealed interface PaymentOrderKey extends Encodable {
+        Codec<PaymentOrderKey> CODEC = Codec.of(PaymentOrderKey::read);
 
         private static PaymentOrderKey read(Decoder in) {
-            return new PaymentOrderKey(AccountId.CODEC.read(in), Digest.CODEC.read(in));
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> new Ended(AccountId.CODEC.read(in), Digest.CODEC.read(in));
+                case 1 -> new Paid(AccountId.CODEC.read(in), Digest.CODEC.read(in));
+                case 2 -> new Claimed(Digest.CODEC.read(in));
+                case 3 -> new Day(Codecs.U64.read(in));
+                default -> throw Decoder.unknownTag("PaymentOrderKey", tag);
+            };
         }
 
-        public PaymentOrderKey {
-            account = AccountId.CODEC.check("account", account);
-            digest = Digest.CODEC.check("digest", digest);
+        /** A standing order that has ended. It has the fields of the standing order's own key. */
+        record Ended(AccountId account, Digest digest) implements PaymentOrderKey {
+            public Ended {
+                account = AccountId.CODEC.check("account", account);
+                digest = Digest.CODEC.check("digest", digest);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(0);
+                AccountId.CODEC.write(out, this.account);
+                Digest.CODEC.write(out, this.digest);
+            }
         }
 
-        @Override
-        public void write(Encoder out) {
-            AccountId.CODEC.write(out, this.account);
-            Digest.CODEC.write(out, this.digest);
+        /** A paid order, by its owner and its <code>slot</code>. It is not in the state tree. */
+        record Paid(AccountId account, Digest digest) implements PaymentOrderKey {
+            public Paid {
+                account = AccountId.CODEC.check("account", account);
+                digest = Digest.CODEC.check("digest", digest);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(1);
+                AccountId.CODEC.write(out, this.account);
+                Digest.CODEC.write(out, this.digest);
+            }
+        }
+
+        /** A claimed idempotency key, whose value is that of its own family. It is not in the state tree. */
+        record Claimed(Digest value) implements PaymentOrderKey {
+            public Claimed {
+                value = Digest.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(2);
+                Digest.CODEC.write(out, this.value);
+            }
+        }
+
+        /** The paid orders and claimed keys whose retention ends on one day, counted from 1970. */
+        record Day(long value) implements PaymentOrderKey {
+            public Day {
+                value = Codecs.U64.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(3);
+                Codecs.U64.write(out, this.value);
+            }
         }
     }
 
@@ -13411,11 +13463,12 @@ public final class Wire {
                 case 0 -> new Paid(PaymentOrderPaid.CODEC.read(in));
                 case 1 -> new Dated(PaymentOrderDated.CODEC.read(in));
                 case 2 -> new Ended(PaymentOrderEnded.CODEC.read(in));
+                case 3 -> new Day(PaymentOrderUsedKeys.CODEC.read(in));
                 default -> throw Decoder.unknownTag("PaymentOrderState", tag);
             };
         }
 
-        /** A paid order, under <code>StateKey::Order</code> with its owner and its <code>slot</code>. */
+        /** A paid order. */
         record Paid(PaymentOrderPaid value) implements PaymentOrderState {
             public Paid {
                 value = PaymentOrderPaid.CODEC.check("value", value);
@@ -13441,7 +13494,7 @@ public final class Wire {
             }
         }
 
-        /** A standing order that ended after paying, under <code>Key</code>. */
+        /** A standing order that ended after paying. */
         record Ended(PaymentOrderEnded value) implements PaymentOrderState {
             public Ended {
                 value = PaymentOrderEnded.CODEC.check("value", value);
@@ -13452,6 +13505,51 @@ public final class Wire {
                 out.integer(2);
                 PaymentOrderEnded.CODEC.write(out, this.value);
             }
+        }
+
+        /** The commitment to the keys of a day. */
+        record Day(PaymentOrderUsedKeys value) implements PaymentOrderState {
+            public Day {
+                value = PaymentOrderUsedKeys.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(3);
+                PaymentOrderUsedKeys.CODEC.write(out, this.value);
+            }
+        }
+    }
+
+    /**
+     * The state tree's commitment to the paid orders and claimed keys whose retention ends on one day.
+     *
+     * @param keys Their number.
+     * @param length The total length of their encoded keys and values.
+     * @param digest Their multiset hash.
+     */
+    public record PaymentOrderUsedKeys(long keys, long length, Bytes digest) implements Encodable {
+        public static final Codec<PaymentOrderUsedKeys> CODEC = Codec.of(PaymentOrderUsedKeys::read);
+
+        private static PaymentOrderUsedKeys read(Decoder in) {
+            return new PaymentOrderUsedKeys(
+                    Codecs.U64.read(in.version(1)),
+                    Codecs.U64.read(in),
+                    Codecs.bytes(2048).read(in));
+        }
+
+        public PaymentOrderUsedKeys {
+            keys = Codecs.U64.check("keys", keys);
+            length = Codecs.U64.check("length", length);
+            digest = Codecs.bytes(2048).check("digest", digest);
+        }
+
+        @Override
+        public void write(Encoder out) {
+            out.octet(1);
+            Codecs.U64.write(out, this.keys);
+            Codecs.U64.write(out, this.length);
+            Codecs.bytes(2048).write(out, this.digest);
         }
     }
 

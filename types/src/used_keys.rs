@@ -1,0 +1,179 @@
+//! Used keys: the order keys and idempotency keys of protocol 4, which are state entries outside the state tree. Internal to
+//! Syndic's crates.
+//!
+//! - The tree commits to them with one running digest for each day on which some expire.
+//! - That digest is LtHash, a multiset hash, with 1,024 lanes of 16 bits. The keys can be checked against it in any order, and
+//!   a key that is used again after its expiry can be taken out.
+//! - A key is *retained* until the end of that day by chain time. Afterwards it counts as absent, even if it is still stored.
+
+use crate::account::AccountId;
+use crate::codec::{Bytes, Version};
+use crate::families::idempotency;
+use crate::families::payment_order::{DAY_DIGEST_BYTES, Key, State, UsedKeys};
+use crate::hash::{self, Context, Digest};
+use crate::numbers::Timestamp;
+use crate::state::{KeyPrefix, StateKey, StateValue};
+
+const DAY_MILLISECONDS: u64 = 24 * 60 * 60 * 1000;
+const LANES: usize = DAY_DIGEST_BYTES / 2;
+
+/// The tags of [`Key`].
+const PAID: u8 = 1;
+const CLAIMED: u8 = 2;
+const DAY: u8 = 3;
+
+/// The state key of a paid order.
+pub const fn paid(owner: AccountId, slot: Digest) -> StateKey {
+    StateKey::PaymentOrder(Key::Paid(owner, slot))
+}
+
+/// The state key of a claimed idempotency key.
+pub const fn claimed(key: idempotency::Key) -> StateKey {
+    StateKey::PaymentOrder(Key::Claimed(key.0))
+}
+
+/// Looks up an idempotency key of any protocol version. It may have expired.
+///
+/// # Errors
+/// Those of `get`.
+pub fn find_claim<E>(
+    key: idempotency::Key,
+    mut get: impl FnMut(&StateKey) -> Result<Option<StateValue>, E>,
+) -> Result<Option<StateValue>, E> {
+    get(&claimed(key))?.map_or_else(|| get(&StateKey::Idempotency(key)), |found| Ok(Some(found)))
+}
+
+/// The prefix of an account's paid orders.
+pub fn paid_prefix(owner: AccountId) -> KeyPrefix {
+    KeyPrefix::PaymentOrder.then(&PAID).then(&owner)
+}
+
+/// The prefix of the days' digests.
+pub fn days_prefix() -> KeyPrefix {
+    KeyPrefix::PaymentOrder.then(&DAY)
+}
+
+/// Whether an encoded state key, or every key with this prefix, is a used key.
+pub fn is_used_key(encoded: &[u8]) -> bool {
+    matches!(encoded.strip_prefix(KeyPrefix::PaymentOrder.as_bytes()), Some([PAID | CLAIMED, ..]))
+}
+
+/// The day of a time, counted from 1970.
+pub const fn day_of(time: Timestamp) -> u64 {
+    time.get() / DAY_MILLISECONDS
+}
+
+/// The first instant after a day.
+pub const fn end_of(day: u64) -> Timestamp {
+    Timestamp::new(day.saturating_add(1).saturating_mul(DAY_MILLISECONDS))
+}
+
+/// The day on which a used key expires; `None` for the value of another entry.
+pub fn last_day(value: &StateValue) -> Option<u64> {
+    if let StateValue::Idempotency(claim) = value {
+        return Some(day_of(claim.until));
+    }
+    let StateValue::PaymentOrder(state) = value else { return None };
+    if let State::Paid(paid) = &**state { Some(day_of(paid.until)) } else { None }
+}
+
+/// Whether a used key is retained at a time.
+pub fn is_retained(value: &StateValue, now: Timestamp) -> bool {
+    last_day(value).is_some_and(|day| day >= day_of(now))
+}
+
+/// The commitment in a state value, if it is one.
+pub fn key_day(value: &StateValue) -> Option<&UsedKeys> {
+    let StateValue::PaymentOrder(state) = value else { return None };
+    if let State::Day(day) = &**state { Some(day) } else { None }
+}
+
+/// A running digest. All its arithmetic wraps, so it can also be the difference between two.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct KeySum {
+    keys: u64,
+    bytes: u64,
+    lanes: Box<[u16; LANES]>,
+}
+
+impl Default for KeySum {
+    fn default() -> Self {
+        Self { keys: 0, bytes: 0, lanes: Box::new([0; LANES]) }
+    }
+}
+
+impl KeySum {
+    /// Adds an encoded entry.
+    pub fn add(&mut self, key: &[u8], value: &[u8]) {
+        self.add_entry(key, value, 1);
+    }
+
+    /// Takes an encoded entry out.
+    pub fn remove(&mut self, key: &[u8], value: &[u8]) {
+        self.add_entry(key, value, -1);
+    }
+
+    /// Adds all entries of a stored commitment.
+    pub fn add_day(&mut self, day: &UsedKeys) {
+        self.add_times(day.keys, day.length, &day.digest, 1);
+    }
+
+    fn add_entry(&mut self, key: &[u8], value: &[u8], times: i16) {
+        let mut element = [0; DAY_DIGEST_BYTES];
+        let length = (key.len() as u64).to_le_bytes();
+        hash::hasher(Context::UsedKey).update(&length).update(key).update(value).finalize_xof().fill(&mut element);
+        self.add_times(1, key.len().saturating_add(value.len()) as u64, &element, times);
+    }
+
+    fn add_times(&mut self, keys: u64, bytes: u64, digest: &[u8], times: i16) {
+        let wide = i64::from(times).cast_unsigned();
+        self.keys = self.keys.wrapping_add(keys.wrapping_mul(wide));
+        self.bytes = self.bytes.wrapping_add(bytes.wrapping_mul(wide));
+        for (lane, pair) in self.lanes.iter_mut().zip(digest.as_chunks().0) {
+            *lane = lane.wrapping_add(u16::from_le_bytes(*pair).wrapping_mul(times.cast_unsigned()));
+        }
+    }
+
+    /// The state value that commits to these entries.
+    pub fn to_value(&self) -> StateValue {
+        let digest: Vec<u8> = self.lanes.iter().flat_map(|lane| lane.to_le_bytes()).collect();
+        let digest = Bytes::try_from(digest).unwrap_or_default();
+        let day = UsedKeys { version: Version, keys: self.keys, length: self.bytes, digest };
+        StateValue::PaymentOrder(Box::new(State::Day(day)))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::codec::encode;
+
+    fn sum(entries: &[(&str, &str)]) -> KeySum {
+        let mut sum = KeySum::default();
+        entries.iter().for_each(|(key, value)| sum.add(key.as_bytes(), value.as_bytes()));
+        sum
+    }
+
+    #[test]
+    fn a_digest_depends_on_the_entries_but_not_on_their_order() {
+        let both = sum(&[("ab", "1"), ("c", "2")]);
+        assert_eq!(both, sum(&[("c", "2"), ("ab", "1")]));
+        assert_ne!(both, sum(&[("ab", "2"), ("c", "1")]));
+        assert_ne!(both, sum(&[("a", "b1"), ("c", "2")]));
+        let mut rest = KeySum::default();
+        rest.remove(b"ab", b"1");
+        rest.add_day(key_day(&both.to_value()).unwrap());
+        assert_eq!(rest, sum(&[("c", "2")]));
+    }
+
+    #[test]
+    fn the_prefixes_are_those_of_the_encoded_keys() {
+        let (owner, digest) = ("AB42-5002".parse().unwrap(), Digest::ZERO);
+        for key in [Key::Ended(owner, digest), Key::Paid(owner, digest), Key::Claimed(digest), Key::Day(1)] {
+            let encoded = encode(&StateKey::PaymentOrder(key));
+            assert_eq!(is_used_key(&encoded), !StateKey::PaymentOrder(key).is_in_tree());
+            assert_eq!(encoded.starts_with(paid_prefix(owner).as_bytes()), matches!(key, Key::Paid(..)));
+            assert_eq!(encoded.starts_with(days_prefix().as_bytes()), matches!(key, Key::Day(_)));
+        }
+    }
+}
