@@ -9,7 +9,6 @@ use crate::chain::store::ChainStore;
 use crate::engine::database::KeyRange;
 use crate::engine::error::StorageError;
 use crate::snapshot::import::IdDigests;
-use crate::state::page_store::with_cure;
 use crate::tables::block_heights::BlockHeights;
 use crate::tables::executed_ids::{ExecutedIds, minute_of};
 use crate::tables::receipts::Receipts;
@@ -45,7 +44,7 @@ impl ChainStore {
         Recount::new(&self.snapshot()?, &self.location.data_directory)?.check()?;
         let published = self.read_published();
         let Some(pages) = published.state.pages.store() else { return Ok(entries) };
-        let more = pages.database().read_all(|more| tell(entries.saturating_add(more))).map_err(with_cure)?;
+        let more = pages.read_all(|more| tell(entries.saturating_add(more)))?;
         Ok(entries.saturating_add(more))
     }
 

@@ -27,6 +27,14 @@ pub(crate) struct OrderKey<'a> {
     slot: Option<Digest>,
 }
 
+impl OrderKey<'_> {
+    /// The entries that its check reads.
+    pub(crate) fn entries(self) -> impl Iterator<Item = StateKey> + use<> {
+        let in_tree = [StateKey::Order(self.owner, self.digest), StateKey::Payout(Key::Claim(self.owner, self.digest))];
+        in_tree.into_iter().chain(self.slot.map(|slot| used_keys::paid(self.owner, slot)))
+    }
+}
+
 /// The payment and the end of the retention of an order key in either format; none for any other value.
 pub fn order_record(value: &StateValue) -> Option<OrderState> {
     if let StateValue::Order(state) = value {

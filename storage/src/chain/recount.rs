@@ -75,7 +75,7 @@ impl<'a> Recount<'a> {
     /// The disk fails.
     pub fn finish(mut self) -> Result<Recounted, StorageError> {
         while self.next_encoded()?.is_some() {}
-        let tree = self.tree.finish_into(|_| Ok(()))?;
+        let tree = self.tree.finish_into(|_, _| Ok(()))?;
         Ok(Recounted {
             root: tree.root(),
             entries: tree.entries(),

@@ -15,7 +15,7 @@ use crate::engine::metadata::{self, Metadata};
 use crate::engine::options::Instance;
 use crate::engine::table::{DiskUsage, TableUsage};
 use crate::state::cache::Cache;
-use crate::state::page_store::Location;
+use crate::state::page_store::{self, Location};
 use crate::state::stored::{STATE_CACHE_BYTES, StoredTree};
 use crate::state::tree::Change;
 use crate::tables;
@@ -322,9 +322,9 @@ impl ChainStore {
     pub fn disk_usage(&self) -> Result<DiskUsage, StorageError> {
         let mut usage = self.database.disk_usage()?;
         if let Some(pages) = self.read_published().state.pages.store() {
-            let bytes = pages.database().disk_usage()?.total_bytes;
+            let bytes = pages.bytes();
             usage.total_bytes = usage.total_bytes.saturating_add(bytes);
-            usage.tables.push(TableUsage { name: Instance::Tree.directory_name(), bytes });
+            usage.tables.push(TableUsage { name: page_store::DIRECTORY, bytes });
         }
         Ok(usage)
     }

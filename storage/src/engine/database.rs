@@ -265,9 +265,6 @@ impl Database {
         }
         let options = self.instance.family_options(kind.reads, &self.cache);
         table_file::write(&path, &options, changes).map_err(|error| self.error(&error))?;
-        if self.instance == Instance::Tree {
-            table_file::load_into_page_cache(&path);
-        }
         // If the disk fails just as the library enters the file in its list, it deletes the file, though the list may name it by
         // then; the one at this path stays, for the next start (`with_lost_table`).
         let mut moved = IngestExternalFileOptions::default();

@@ -139,7 +139,7 @@ mod tests {
 
     #[test]
     fn a_duplicated_log_is_named_in_every_kind_of_store() {
-        for instance in [Instance::Chain, Instance::Batches, Instance::Journal, Instance::Search, Instance::Tree] {
+        for instance in [Instance::Chain, Instance::Batches, Instance::Journal, Instance::Search] {
             let directory = tempfile::tempdir().unwrap();
             let open = || Database::open(directory.path(), instance, &[Family::of::<BatchBodies>()], UNBOUND);
             open().unwrap().0.finish_creation(Writes::default(), UNBOUND).unwrap();

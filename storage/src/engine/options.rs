@@ -23,8 +23,6 @@ pub(crate) enum Instance {
     Journal,
     /// The search index, which can be rebuilt from the chain.
     Search,
-    /// The pages of a large state tree, which can be rebuilt from the chain.
-    Tree,
 }
 
 /// What a column family is read like.
@@ -50,8 +48,6 @@ const RECOVERY_MODE: DBRecoveryMode = DBRecoveryMode::PointInTime;
 const CHAIN_CACHE_BYTES: usize = 16 * 1024 * 1024;
 /// Read cache of the batches: bodies are read once, so this holds little but indexes.
 const BATCHES_CACHE_BYTES: usize = 4 * 1024 * 1024;
-/// Read cache of the state tree, for its indexes. Pages are cached in `state/stored.rs`.
-const TREE_CACHE_BYTES: usize = 64 * 1024 * 1024;
 /// The journal is read once, at the start.
 const JOURNAL_CACHE_BYTES: usize = 1024 * 1024;
 
@@ -79,7 +75,7 @@ const CHAIN_FILES_MAX: i32 = 256;
 const BATCHES_FILES_MAX: i32 = 96;
 /// The same for the journal.
 const JOURNAL_FILES_MAX: i32 = 32;
-/// The same for the state tree, whose files are larger.
+/// The segments of the state tree's pages.
 const TREE_FILES_MAX: i32 = 96;
 
 /// The files that all instances together can have open: tables, and for each instance the write-ahead log,
@@ -94,9 +90,10 @@ const LIBRARY_LOG_BYTES_MAX: usize = 4 * 1024 * 1024;
 const MANIFEST_BYTES_MAX: usize = 16 * 1024 * 1024;
 /// Concurrent background jobs of an instance: one flush and one compaction.
 const BACKGROUND_JOBS_MAX: i32 = 2;
-/// The size of each of the process's two thread pools, for flushes and for compactions: one thread for each kind of
-/// [`Instance`].
-const POOL_THREADS: i32 = 5;
+/// The chain has up to three compactions, so that a long one of used keys does not stall its writes.
+const CHAIN_JOBS_MAX: i32 = 4;
+/// The size of each of the process's two thread pools, for flushes and for compactions: enough for every [`Instance`] at once.
+const POOL_THREADS: i32 = 6;
 /// Bits of bloom filter for each key: about 1 in 100 lookups of an absent key reads a block for nothing.
 const FILTER_BITS_PER_KEY: f64 = 10.0;
 /// The same for used keys, which are looked for in a dozen files: about 1 in 1,000 for each file.
@@ -105,10 +102,8 @@ const MISSES_BITS_PER_KEY: f64 = 16.0;
 const TABLE_FORMAT: i32 = 5;
 /// Size of a block of a table file. Values are about 100 bytes.
 const BLOCK_BYTES: usize = 8 * 1024;
-/// The same for the state tree: about two pages, since no neighbour of a page is read with it.
-const TREE_BLOCK_BYTES: usize = 2 * 1024;
-/// Size of a table file of the state tree.
-const TREE_FILE_BYTES: u64 = 256 * 1024 * 1024;
+/// Size of a table file of used keys.
+const MISSES_FILE_BYTES: u64 = 256 * 1024 * 1024;
 /// So many new files of a table are merged into the old ones at once. They hold what changed in keys that lie scattered, so
 /// each time the whole table is written again; a scan looks into each.
 const CHAIN_NEW_FILES_MAX: i32 = 12;
@@ -118,7 +113,7 @@ const SELDOM_NEW_FILES_MAX: i32 = 24;
 const BYTES_PER_SYNC: u64 = 1024 * 1024;
 
 /// All instances of a process share RocksDB's thread pools, which by default have one thread each. A long compaction of the
-/// state tree would then stall the writes of the chain and the vote journal.
+/// chain would then stall the writes of the batches and the vote journal.
 pub(crate) fn enlarge_thread_pools() {
     static ENLARGED: Once = Once::new();
     ENLARGED.call_once(|| match Env::new() {
@@ -139,14 +134,12 @@ impl Instance {
             Self::Batches => "batches",
             Self::Journal => "journal",
             Self::Search => "search",
-            Self::Tree => "tree",
         }
     }
 
     const fn cache_bytes(self) -> usize {
         match self {
             Self::Chain => CHAIN_CACHE_BYTES,
-            Self::Tree => TREE_CACHE_BYTES,
             Self::Batches => BATCHES_CACHE_BYTES,
             Self::Journal | Self::Search => JOURNAL_CACHE_BYTES,
         }
@@ -156,7 +149,7 @@ impl Instance {
         match self {
             Self::Chain => CHAIN_MEMTABLES_BYTES,
             Self::Batches | Self::Search => BATCHES_MEMTABLES_BYTES,
-            Self::Journal | Self::Tree => JOURNAL_MEMTABLES_BYTES,
+            Self::Journal => JOURNAL_MEMTABLES_BYTES,
         }
     }
 
@@ -164,7 +157,7 @@ impl Instance {
         match self {
             Self::Chain => CHAIN_LOGS_BYTES,
             Self::Batches => BATCHES_LOGS_BYTES,
-            Self::Journal | Self::Search | Self::Tree => JOURNAL_LOGS_BYTES,
+            Self::Journal | Self::Search => JOURNAL_LOGS_BYTES,
         }
     }
 
@@ -172,7 +165,6 @@ impl Instance {
         match self {
             Self::Chain => CHAIN_FILES_MAX,
             Self::Batches => BATCHES_FILES_MAX,
-            Self::Tree => TREE_FILES_MAX,
             Self::Journal | Self::Search => JOURNAL_FILES_MAX,
         }
     }
@@ -183,7 +175,7 @@ impl Instance {
         match self {
             // Many threads read it at once.
             Self::Chain => 2,
-            Self::Batches | Self::Journal | Self::Search | Self::Tree => 0,
+            Self::Batches | Self::Journal | Self::Search => 0,
         }
     }
 
@@ -201,7 +193,7 @@ impl Instance {
         options.set_keep_log_file_num(LIBRARY_LOG_FILES_MAX);
         options.set_max_log_file_size(LIBRARY_LOG_BYTES_MAX);
         options.set_max_manifest_file_size(MANIFEST_BYTES_MAX);
-        options.set_max_background_jobs(BACKGROUND_JOBS_MAX);
+        options.set_max_background_jobs(if self == Self::Chain { CHAIN_JOBS_MAX } else { BACKGROUND_JOBS_MAX });
         options.set_bytes_per_sync(BYTES_PER_SYNC);
         // The library's own log lies on the same disk, and the library aborts the process when it goes on with a log
         // file of which a write failed: beyond what it says while it opens it only says what is fatal. What fails
@@ -222,11 +214,11 @@ impl Instance {
     pub(crate) fn family_options(self, reads: Reads, cache: &Cache) -> Options {
         let mut tables = BlockBasedOptions::default();
         tables.set_block_cache(cache);
-        tables.set_block_size(if self == Self::Tree { TREE_BLOCK_BYTES } else { BLOCK_BYTES });
+        tables.set_block_size(BLOCK_BYTES);
         tables.set_format_version(TABLE_FORMAT);
-        // In the cache, indexes and filters are bounded. A page of the tree is looked for in a dozen files, so their filters
-        // stay whole and with the open file instead: about 1 MB each.
-        let is_cached = self != Self::Tree && reads != Reads::Misses;
+        // In the cache, indexes and filters are bounded. A used key is looked for in a dozen files, so their filters
+        // stay whole and with the open file instead: 2 bytes for each key.
+        let is_cached = reads != Reads::Misses;
         tables.set_cache_index_and_filter_blocks(is_cached);
         // In pieces: the filter of a large file is more than a shard of the cache holds, and would be read whole for each key.
         tables.set_index_type(BlockBasedIndexType::TwoLevelIndexSearch);
@@ -251,14 +243,13 @@ impl Instance {
         options.set_block_based_table_factory(&tables);
         options.set_compression_type(DBCompressionType::Lz4);
         options.set_level_compaction_dynamic_level_bytes(true);
-        if self == Self::Tree || reads == Reads::Misses {
-            // Pages are mostly digests, which do not compress. Each write touches the whole key range, so leveled compaction
-            // would rewrite a page about ten times where this does so about four times.
+        if reads == Reads::Misses {
+            // Used keys are mostly digests, which do not compress. Each write touches the whole key range, so leveled compaction
+            // would rewrite a key about ten times where this does so about four times.
             options.set_compression_type(DBCompressionType::None);
-            // With this style, ingestion relies on overlapping key ranges: see `PageStore::write`.
+            // With this style, ingestion relies on overlapping key ranges: see `used_keys::write`.
             options.set_compaction_style(DBCompactionStyle::Universal);
-            options.set_level_zero_file_num_compaction_trigger(CHAIN_NEW_FILES_MAX);
-            options.set_target_file_size_base(TREE_FILE_BYTES);
+            options.set_target_file_size_base(MISSES_FILE_BYTES);
         }
         options
     }
@@ -322,9 +313,9 @@ mod tests {
     }
 
     #[test]
-    fn the_state_tree_has_one_table_cache_and_each_store_has_its_threads() {
+    fn a_store_of_few_files_has_one_table_cache_and_each_store_has_its_threads() {
         let directory = tempfile::tempdir().unwrap();
-        let _open = Database::open(directory.path(), Instance::Tree, &[], UNBOUND).unwrap();
+        let _open = Database::open(directory.path(), Instance::Search, &[], UNBOUND).unwrap();
         let read = |directory: &Path, name: &str| -> Vec<String> {
             let paths = std::fs::read_dir(directory).unwrap().map(|file| file.unwrap().path());
             paths

@@ -3,19 +3,20 @@
 //! It has two generations. What is asked for moves to the young one; when that is full, the old one is dropped.
 //! Pinned values stay until they are replaced, and take their room from the generations.
 
+use foldhash::fast::RandomState;
 use std::collections::HashMap;
-use std::hash::{BuildHasher, Hash, RandomState};
+use std::hash::{BuildHasher, Hash};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 /// Readers rarely meet at one of so many locks.
 const SHARDS: usize = 16;
 
 /// Values with their sizes, and the sum of those.
-struct Generation<K, V>(HashMap<K, (V, usize)>, usize);
+struct Generation<K, V>(HashMap<K, (V, usize), RandomState>, usize);
 
 impl<K, V> Default for Generation<K, V> {
     fn default() -> Self {
-        Self(HashMap::new(), 0)
+        Self(HashMap::default(), 0)
     }
 }
 
@@ -54,7 +55,7 @@ impl<K: Hash + Eq + Copy, V: Clone> Cache<K, V> {
         let shard =
             || Shard { pinned: Generation::default(), young: Generation::default(), old: Generation::default() };
         let shards = std::array::from_fn(|_| Mutex::new(shard()));
-        Self { shards, hasher: RandomState::new(), shard_bytes: bytes / SHARDS }
+        Self { shards, hasher: RandomState::default(), shard_bytes: bytes / SHARDS }
     }
 
     fn shard(&self, key: &K) -> Option<MutexGuard<'_, Shard<K, V>>> {

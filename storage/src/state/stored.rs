@@ -7,12 +7,11 @@
 //!   and the runs always give the tree of the last block, and pages need no write-ahead log.
 
 use super::cache::Cache;
-use super::page_store::{Location, PageStore, with_cure};
-use super::tree::{BRANCH_BYTES, Change, Node, Page, PageId, Source, StateTree, TreeBuilder, weight};
+use super::page_store::{Location, PageStore};
+use super::tree::{BRANCH_BYTES, Change, Node, Page, PageId, PageMap, Source, StateTree, TreeBuilder, weight};
 use crate::engine::error::StorageError;
 use rayon::prelude::*;
 use rayon::{ThreadPool, ThreadPoolBuilder};
-use std::collections::HashMap;
 use std::sync::{Arc, LazyLock, OnceLock};
 use syndic_types::hash::Digest;
 use syndic_types::proof::BUCKET_BITS;
@@ -20,7 +19,7 @@ use syndic_types::proof::BUCKET_BITS;
 /// The memory for the state tree's pages, in bytes, unless the operator sets another amount.
 pub const STATE_CACHE_BYTES: usize = 256 * 1024 * 1024;
 
-/// A build makes no smaller table files than this.
+/// A build writes no smaller records than this.
 const FILE_BYTES_MIN: usize = 4 * 1024 * 1024;
 
 /// Waking the readers costs more than it saves for fewer tasks, such as the keys of a single payment.
@@ -52,7 +51,7 @@ pub(crate) struct Pages {
 pub(crate) struct Leaving {
     location: Location,
     store: Arc<OnceLock<PageStore>>,
-    pages: HashMap<PageId, Page>,
+    pages: PageMap,
     buckets: Vec<(u32, Node)>,
 }
 
@@ -127,19 +126,17 @@ impl StoredTree {
             return Ok(Self { tree: builder.finish()?, pages: Pages::new(location, budget, None) });
         }
         let (store, mut waiting, mut bytes) = (PageStore::create(location)?, Vec::new(), 0);
-        let tree = builder.finish_into(|pages| {
+        let tree = builder.finish_into(|pages, buckets| {
             bytes += pages.iter().map(|(_, page)| weight(page)).sum::<usize>();
             waiting.extend(pages);
-            if bytes < (budget / 4).max(FILE_BYTES_MIN) {
+            if bytes < (budget / 8).max(FILE_BYTES_MIN) {
                 return Ok(());
             }
             bytes = 0;
-            store.write(&std::mem::take(&mut waiting), &[])
+            store.write(&std::mem::take(&mut waiting), buckets)
         })?;
-        // The buckets last: without them an interrupted build has the root of the empty state, and is begun again.
-        let buckets = (0..1 << BUCKET_BITS).map(|index| (index, tree.bucket(index)));
-        store.write(&waiting, &[])?;
-        store.write(&[], &buckets.filter(|(_, node)| node.entries > 0).collect::<Vec<_>>())?;
+        // An interrupted build lacks buckets, so it has another root and is begun again.
+        store.write(&waiting, &(0..1 << BUCKET_BITS).map(|index| (index, tree.bucket(index))).collect::<Vec<_>>())?;
         Ok(Self { tree, pages: Pages::new(location, budget, Some(store)) })
     }
 
@@ -147,8 +144,7 @@ impl StoredTree {
     /// of pages: setting a key to its last value again changes nothing.
     pub(crate) fn resume(location: &Location, budget: usize, runs: Vec<Change<'_>>, root: Digest) -> Option<Self> {
         let open = || -> Result<Option<Self>, StorageError> {
-            let Some(store) = PageStore::open(location)? else { return Ok(None) };
-            let buckets = store.buckets()?;
+            let Some((store, buckets)) = PageStore::open(location)? else { return Ok(None) };
             let pages = Pages::new(location, budget, Some(store));
             let mut tree = StateTree::over(&pages, &buckets)?;
             tree.install(tree.update_in(&pages, runs)?);
@@ -158,7 +154,7 @@ impl StoredTree {
             Ok(Some(stored)) if stored.tree.root() == root => return Some(stored),
             Ok(Some(_)) => tracing::warn!("rebuilding the state tree, which does not belong to the last block"),
             Ok(None) => {}
-            Err(error) => tracing::warn!("rebuilding the state tree, which cannot be read: {}", with_cure(error)),
+            Err(error) => tracing::warn!("rebuilding the state tree, which cannot be read: {}", error),
         }
         None
     }
@@ -211,28 +207,62 @@ mod tests {
     use super::*;
     use syndic_types::genesis::ChainId;
 
-    /// See [`PageStore::write`].
+    const BUDGET: usize = 4096;
+    const ENTRIES: u32 = 4000;
+
+    fn built(location: &Location) -> StoredTree {
+        let mut builder = StoredTree::builder(location, BUDGET);
+        (0..ENTRIES).for_each(|number| builder.add(&number.to_be_bytes(), b"first").unwrap());
+        StoredTree::build(location, BUDGET, builder).unwrap()
+    }
+
+    /// Changes, deletes or restores entries of the first half, and writes their pages.
+    fn write_round(stored: &mut StoredTree, round: u32) {
+        let value = [round as u8; 90];
+        let change = |number: u32| Change::of(&number.to_be_bytes(), ((number + round) % 3 != 2).then_some(&value[..]));
+        let update = stored.tree.update_in(&stored.pages, (round..ENTRIES / 2).map(change).collect()).unwrap();
+        stored.tree.install(update);
+        stored.leave().unwrap().write().unwrap();
+        stored.forget();
+    }
+
+    fn values(stored: &StoredTree) -> Vec<Option<Digest>> {
+        let keys = (0..ENTRIES).map(|number| Change::of(&number.to_be_bytes(), None).key);
+        keys.map(|key| stored.tree.read(&stored.pages, &key, |kept| kept.map(|kept| kept.digest())).unwrap()).collect()
+    }
+
     #[test]
-    fn every_update_of_the_stored_pages_has_pages_and_buckets() {
-        const BUDGET: usize = 4096;
+    fn the_log_of_pages_stays_bounded_and_keeps_unchanged_and_deleted_entries_across_restarts() {
         let directory = tempfile::tempdir().unwrap();
         let location = Location::new(directory.path(), ChainId(Digest::ZERO));
-        let mut builder = StoredTree::builder(&location, BUDGET);
-        (0..2000u32).for_each(|number| builder.add(&number.to_be_bytes(), b"first").unwrap());
-        let mut stored = StoredTree::build(&location, BUDGET, builder).unwrap();
-        // Enough files for a compaction, with changed, deleted and restored entries.
-        for round in 0..30u32 {
-            let (key, value) = ((round % 4).to_be_bytes(), round.to_be_bytes());
-            let change = Change::of(&key, (round % 3 != 2).then_some(value.as_slice()));
-            let update = stored.tree.update_in(&stored.pages, vec![change]).unwrap();
-            stored.tree.install(update);
-            let leaving = stored.leave().unwrap();
-            assert!(!leaving.pages.is_empty() && !leaving.buckets.is_empty(), "round {round}");
-            leaving.write().unwrap();
-            stored.forget();
+        let mut stored = built(&location);
+        let unchanged = values(&stored).split_off(ENTRIES as usize / 2);
+        for round in 0..40 {
+            write_round(&mut stored, round);
+            if round % 8 == 7 {
+                let before = values(&stored);
+                stored = StoredTree::resume(&location, BUDGET, Vec::new(), stored.tree.root()).unwrap();
+                assert!(values(&stored) == before && before.ends_with(&unchanged), "round {round}");
+            }
         }
-        let root = stored.tree.root();
-        drop(stored);
-        assert!(StoredTree::resume(&location, BUDGET, Vec::new(), root).is_some());
+        // The rounds wrote over 10 MB.
+        let files = crate::engine::database::files(&directory.path().join("tree")).unwrap();
+        assert!(files.iter().map(|(_, bytes)| bytes).sum::<u64>() < 4 << 20, "{files:?}");
+    }
+
+    #[test]
+    fn a_write_that_a_crash_interrupted_is_ignored_and_replaced() {
+        let directory = tempfile::tempdir().unwrap();
+        let location = Location::new(directory.path(), ChainId(Digest::ZERO));
+        let mut stored = built(&location);
+        let (root, length) = (stored.tree.root(), stored.pages.store().unwrap().bytes());
+        write_round(&mut stored, 0);
+        let path = std::fs::read_dir(directory.path().join("tree")).unwrap().next().unwrap().unwrap().path();
+        let file = std::fs::File::options().write(true).open(path).unwrap();
+        std::os::unix::fs::FileExt::write_all_at(&file, &[0; 24], length).unwrap();
+        let mut stored = StoredTree::resume(&location, BUDGET, Vec::new(), root).unwrap();
+        write_round(&mut stored, 1000);
+        let again = StoredTree::resume(&location, BUDGET, Vec::new(), stored.tree.root()).unwrap();
+        assert!(values(&again) == values(&stored));
     }
 }

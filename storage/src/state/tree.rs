@@ -16,12 +16,11 @@ mod update;
 pub(crate) use builder::TreeBuilder;
 pub use leaf::Entry;
 pub(crate) use leaf::{Change, Kept};
-pub(crate) use page::{BRANCH_BYTES, Node, Page, PageId, weight};
+pub(crate) use page::{BRANCH_BYTES, NODE_BYTES, Node, Page, PageId, PageMap, weight};
 pub use update::TreeUpdate;
 
 use level::{Level, parents};
 use std::borrow::Cow;
-use std::collections::HashMap;
 use std::convert::Infallible;
 use std::sync::LazyLock;
 use syndic_types::hash::Digest;
@@ -61,7 +60,7 @@ impl Source for InMemory {
 #[derive(Debug, Clone)]
 pub struct StateTree {
     /// The pages that changed since it last gave them away.
-    pages: HashMap<PageId, Page>,
+    pages: PageMap,
     page_bytes: usize,
     /// The number of entries of each bucket.
     counts: Vec<u32>,
@@ -88,7 +87,7 @@ impl StateTree {
             empty = node_hash(&empty, &empty);
         }
         let counts = vec![0; 1 << BUCKET_BITS];
-        Self { pages: HashMap::new(), page_bytes: 0, counts, levels, entries: 0, is_deep: false }
+        Self { pages: PageMap::default(), page_bytes: 0, counts, levels, entries: 0, is_deep: false }
     }
 
     /// The tree with these buckets, ascending by index, whose pages are in a source.
@@ -216,7 +215,7 @@ impl StateTree {
     }
 
     /// Gives its pages away: from now on its source must have them. An empty one was deleted.
-    pub(crate) fn take_pages(&mut self) -> HashMap<PageId, Page> {
+    pub(crate) fn take_pages(&mut self) -> PageMap {
         self.page_bytes = 0;
         std::mem::take(&mut self.pages)
     }

@@ -110,13 +110,14 @@ fn a_tree_that_is_missing_stale_ahead_or_damaged_is_rebuilt() {
     };
     let tables = || {
         let files = std::fs::read_dir(&tree).unwrap().map(|entry| entry.unwrap().path());
-        files.filter(|path| path.extension().is_some_and(|ending| ending == "sst"))
+        files.filter(|path| path.extension().is_some_and(|ending| ending == "pages"))
     };
     let faults: [&dyn Fn(); 6] = [
         &|| std::fs::remove_dir_all(&tree).unwrap(),
         &|| replace(&saved.path().join("stale")),
         &|| replace(&ahead.join("tree")),
-        &|| std::fs::remove_file(tree.join("CURRENT")).unwrap(),
+        // Release 0.2.0 has a RocksDB instance there.
+        &|| replace(&ahead.join("chain")),
         &|| std::fs::remove_file(tables().max().unwrap()).unwrap(),
         &|| tables().for_each(|path| std::fs::write(path, "damaged").unwrap()),
     ];
@@ -133,10 +134,10 @@ fn a_damaged_page_that_a_start_does_not_read_is_rebuilt_after_it_was_met() {
     let expected = open(one.path(), &genesis).0;
     drop(open_with(other.path(), &genesis, SMALL_CACHE));
     let files = std::fs::read_dir(other.path().join("tree")).unwrap().map(|entry| entry.unwrap().path());
-    let pages = files.filter(|path| path.extension().is_some_and(|ending| ending == "sst"));
+    let pages = files.filter(|path| path.extension().is_some_and(|ending| ending == "pages"));
     let pages = pages.max_by_key(|path| path.metadata().unwrap().len()).unwrap();
     let mut bytes = std::fs::read(&pages).unwrap();
-    let middle = bytes.len() / 2;
+    let middle = bytes.len() / 4 * 3;
     bytes[middle] ^= 1;
     std::fs::write(&pages, bytes).unwrap();
     let store = open_with(other.path(), &genesis, SMALL_CACHE);

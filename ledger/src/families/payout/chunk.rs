@@ -121,9 +121,13 @@ impl Execution<'_, '_> {
         lines: &[&Line],
         mut run: impl FnMut(&mut Self, &Line, OrderKey<'_>) -> Result<(), Stop>,
     ) -> Result<(), Stop> {
-        for (place, line) in (1..u8::MAX).zip(lines) {
+        let orders: Vec<_> =
+            lines.iter().map(|line| self.order_key(OrderKind::Payment, line.payer, &line.order)).collect();
+        let payees =
+            lines.iter().flat_map(|line| [StateKey::Account(line.payee), StateKey::Holding(line.payee, line.asset)]);
+        self.overlay.read_ahead(payees.chain(orders.iter().flat_map(|order| order.entries())))?;
+        for ((place, line), order) in (1..u8::MAX).zip(lines).zip(orders) {
             self.instruction = place;
-            let order = self.order_key(OrderKind::Payment, line.payer, &line.order);
             run(self, line, order)?;
         }
         self.instruction = 0;

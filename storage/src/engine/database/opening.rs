@@ -166,7 +166,6 @@ fn with_log(error: StorageError, logs: &LogsEnd) -> StorageError {
 /// What becomes of the writes behind a damaged part of a log.
 const fn lost_with_log(instance: Instance) -> &'static str {
     match instance {
-        Instance::Tree => "the state tree is rebuilt if it does not match the chain",
         Instance::Search => "the next search indexes the lost blocks again",
         Instance::Chain => {
             "the blocks after that point are lost on this node, which will fetch and re-execute them if the remaining \

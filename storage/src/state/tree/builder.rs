@@ -4,7 +4,7 @@
 //! - beyond a memory limit they wait in a file without a name, which disappears with the process;
 //! - a key that is added twice is in its leaf twice, so the root is that of no state.
 
-use super::page::{self, Page, PageId};
+use super::page::{self, Node, Page, PageId};
 use super::{DEEP_TREE, Kept, StateTree, leaf};
 use crate::engine::database::disk_error;
 use crate::engine::error::StorageError;
@@ -80,7 +80,7 @@ impl TreeBuilder {
     /// The tree with all its pages in memory.
     pub(crate) fn finish(self) -> Result<StateTree, StorageError> {
         let mut all = Vec::new();
-        let mut tree = self.finish_into(|pages| {
+        let mut tree = self.finish_into(|pages, _| {
             all.extend(pages);
             Ok(())
         })?;
@@ -88,10 +88,10 @@ impl TreeBuilder {
         Ok(tree)
     }
 
-    /// The tree without its pages. `take` gets those, part by part and ascending by id.
+    /// The tree without its pages. `take` gets those, part by part and ascending by id, and all buckets so far.
     pub(crate) fn finish_into(
         self,
-        mut take: impl FnMut(Vec<(PageId, Page)>) -> Result<(), StorageError>,
+        mut take: impl FnMut(Vec<(PageId, Page)>, &[(u32, Node)]) -> Result<(), StorageError>,
     ) -> Result<StateTree, StorageError> {
         let (mut buckets, mut packed) = (Vec::new(), Vec::new());
         for Part { mut pieces, spilled } in self.parts {
@@ -111,7 +111,7 @@ impl TreeBuilder {
                 buckets.push((index, page::put_bucket(index, &packed, self.is_deep, &mut put)));
             }
             pages.sort_unstable_by_key(|(id, _)| *id);
-            take(pages)?;
+            take(pages, &buckets)?;
         }
         let mut tree = StateTree { is_deep: self.is_deep, ..StateTree::new() };
         tree.set_buckets(&buckets);

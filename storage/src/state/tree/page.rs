@@ -12,7 +12,7 @@ use syndic_types::proof::{BRANCH_BITS, BUCKET_BITS, DEPTH_MAX, LEAF_ENTRIES_MAX,
 /// The children of a branch.
 pub(super) const CHILDREN: usize = 1 << BRANCH_BITS;
 /// An encoded [`Node`].
-pub(super) const NODE_BYTES: usize = 36;
+pub(crate) const NODE_BYTES: usize = 36;
 /// The length of every branch, and by chance of a few leaves.
 pub(crate) const BRANCH_BYTES: usize = CHILDREN * NODE_BYTES;
 /// What a page takes in memory beside its bytes: its place in a hash map, and its allocation.
@@ -20,6 +20,9 @@ const OVERHEAD_BYTES: usize = 80;
 
 /// The bytes of a page. A page without entries is empty, and is not stored.
 pub(crate) type Page = Arc<[u8]>;
+
+/// Pages by their ids.
+pub(crate) type PageMap = std::collections::HashMap<PageId, Page, foldhash::fast::RandomState>;
 
 /// The memory that a page takes.
 pub(crate) fn weight(page: &[u8]) -> usize {
@@ -50,6 +53,11 @@ impl PageId {
     /// The index of the bucket, if this is a bucket's own page.
     pub(crate) fn bucket(self) -> Option<u32> {
         (self.depth() == BUCKET_BITS).then(|| self.prefix() as u32)
+    }
+
+    /// The index of the bucket that it belongs to.
+    pub(crate) const fn in_bucket(self) -> usize {
+        (self.0 >> (64 - BUCKET_BITS)) as usize
     }
 
     /// Whether it is a branch when it has so many entries.

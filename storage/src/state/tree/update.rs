@@ -1,10 +1,9 @@
 //! Changing the state tree. Only the pages and the paths of changed keys are computed.
 
 use super::level::parents;
-use super::page::{self, Node, Page, PageId};
+use super::page::{self, Node, Page, PageId, PageMap};
 use super::{Change, DEEP_TREE, InMemory, Kept, Source, StateTree, entries_below, leaf};
 use std::borrow::Cow;
-use std::collections::HashMap;
 use syndic_types::hash::Digest;
 use syndic_types::proof::{BUCKET_BITS, bucket_hash, bucket_of};
 
@@ -15,7 +14,7 @@ const BUCKETS_PER_TASK: usize = 32;
 #[derive(Debug)]
 pub struct TreeUpdate {
     root: Digest,
-    pages: Vec<HashMap<PageId, Page>>,
+    pages: Vec<PageMap>,
     buckets: Vec<(u32, Node)>,
     levels: Vec<Vec<(u32, Digest)>>,
     is_deep: bool,
@@ -61,7 +60,8 @@ impl StateTree {
         }
         let tasks: Vec<_> = groups.chunks(BUCKETS_PER_TASK).collect();
         let results = source.run_each(&tasks, |task| {
-            let mut work = Work { tree: self, source, pages: HashMap::with_capacity(task.len()) };
+            let mut work =
+                Work { tree: self, source, pages: PageMap::with_capacity_and_hasher(task.len(), Default::default()) };
             let buckets = task.iter().map(|(index, group)| Ok((*index, work.bucket(*index, group, is_deep)?)));
             Ok((buckets.collect::<Result<Vec<_>, _>>()?, work.pages))
         });
@@ -95,7 +95,7 @@ impl StateTree {
 struct Work<'a, S> {
     tree: &'a StateTree,
     source: &'a S,
-    pages: HashMap<PageId, Page>,
+    pages: PageMap,
 }
 
 impl<S: Source> Work<'_, S> {
