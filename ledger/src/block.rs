@@ -134,6 +134,19 @@ pub fn execute(
     protocol: u32,
     batches: &[&CheckedBatch],
 ) -> Result<Effects, Unreadable> {
+    execute_counting(state, block, protocol, batches).map(|(effects, _)| effects)
+}
+
+/// Internal: [`execute`], which also gives [`StateRead::entries`] of the state after the block.
+///
+/// # Errors
+/// The state could not be read.
+pub fn execute_counting(
+    state: &impl StateRead,
+    block: &Block,
+    protocol: u32,
+    batches: &[&CheckedBatch],
+) -> Result<(Effects, u64), Unreadable> {
     execute_in(Overlay::new(state), block, protocol, batches)
 }
 
@@ -142,7 +155,7 @@ fn execute_in(
     block: &Block,
     protocol: u32,
     batches: &[&CheckedBatch],
-) -> Result<Effects, Unreadable> {
+) -> Result<(Effects, u64), Unreadable> {
     let listed = block.batches.iter().eq(batches.iter().map(|batch| &batch.digest));
     assert!(listed, "the batches are not those that the block of height {} lists", block.height);
     let transactions: usize = batches.iter().map(|batch| batch.ids.len()).sum();
@@ -202,8 +215,8 @@ fn execute_in(
     }
     let leaves: Vec<Digest> = receipts.iter().map(Receipt::leaf).collect();
     let receipts_root = receipt_tree::receipts_root(&leaves);
-    let changes = overlay.into_changes();
-    Ok(Effects { receipts, receipts_root, entries, skipped, changes, histories, expired_id_minutes })
+    let (count, changes) = (overlay.count(), overlay.into_changes());
+    Ok((Effects { receipts, receipts_root, entries, skipped, changes, histories, expired_id_minutes }, count))
 }
 
 /// The outcome that a transaction would have if it were executed alone, for mempool admission. The result is not final.

@@ -40,6 +40,8 @@ mod testing;
 #[doc(hidden)]
 pub use audit::audit_by_account;
 pub use audit::{AssetAudit, AuditReport, HistoryAudit, VIOLATIONS_LISTED_MAX, audit};
+#[doc(hidden)]
+pub use block::execute_counting;
 pub use block::{
     Effects, Executed, SkipReason, Skipped, dry_run, execute, governs, is_share_used_up, is_share_used_up_under,
     skip_reason,

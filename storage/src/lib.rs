@@ -32,6 +32,7 @@ pub use backup::record::{last_backup, record_backup};
 pub use backup::verification::{BackupContent, verify_backup};
 pub use batches::store::{BatchInfo, BatchStore, StoredBatch};
 pub use chain::commit::{Commit, Committed};
+pub use chain::pending::PendingState;
 pub use chain::reads::TransactionLocation;
 pub use chain::recount::{Recount, Recounted};
 pub use chain::store::{ChainStart, ChainStore, DurableHead, Head};

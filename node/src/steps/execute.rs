@@ -2,6 +2,7 @@
 //! consensus and waiting clients.
 
 mod panic_report;
+mod pipelined;
 mod speculative;
 
 pub use panic_report::RuleFailed;
@@ -12,13 +13,14 @@ pub use speculative::Speculation as Ahead;
 
 use super::consensus::Event;
 use crate::steps::fetch::Wanted;
+use pipelined::Inputs;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
-use std::sync::mpsc::{Receiver, SyncSender, TryRecvError};
+use std::sync::mpsc::{Receiver, SyncSender};
 use std::time::{Duration, Instant};
 use syndic_consensus::agreement::{Fetch, Input};
 use syndic_consensus::turns::Turns;
-use syndic_ledger::{Effects, Unreadable};
+use syndic_ledger::{Effects, StateRead, Unreadable};
 use syndic_node_core::chain::disaster_recovery::{LostQuorumError, Recoveries};
 use syndic_node_core::chain::epochs::{self, EpochInForce, Epochs};
 use syndic_node_core::chain::expiry_index::ExpiryIndex;
@@ -142,7 +144,8 @@ impl Executor {
     /// The disk fails, the state cannot be read, a disaster recovery is invalid, or a ledger rule panics.
     pub fn run(mut self, incoming: &Receiver<ForChain>) -> Result<(), ExecuteError> {
         self.tell_unattested()?;
-        while let Some(next) = self.next(incoming) {
+        let mut incoming = Inputs::new(incoming);
+        while let Some(next) = self.next(&mut incoming) {
             let FinalBlock { block, finalization } = match next {
                 ForChain::Block(block) => *block,
                 ForChain::Voted(block) => {
@@ -163,59 +166,56 @@ impl Executor {
                 continue;
             }
             let Some(batches) = self.gather(&block)? else { return Ok(()) };
-            let effects = match self.ahead.take(&block.digest()) {
-                Some(effects) => effects,
+            let executed = match self.ahead.take_counted(&block.digest()) {
+                Some(executed) => executed,
                 None => self.execute(&block, &batches)?,
             };
-            let begun = Instant::now();
-            let commit = Commit { block: &block, finalization: finalization.as_ref(), effects: &effects };
-            let state_root = self.store.commit(&commit)?.state_root;
-            add(&self.board.tallies.commit_microseconds, begun.elapsed().as_micros() as u64);
-            self.board.latencies.commit.observe(begun.elapsed().as_secs_f64());
-            let age = syndic_node_core::process::clock::now().since(block.timestamp);
-            self.board.latencies.finality.observe(age as f64 / 1000.0);
-            self.overdue.executed(&effects.changes);
-            if effects.changes.keys().any(|key| matches!(key, StateKey::Institution(_) | StateKey::Standby(_))) {
-                self.members.refresh(&self.store)?;
-            }
-            let next = self.elect_after(&block)?;
-            if next.is_some() {
-                self.snapshots.epoch_ended(&self.store);
-            }
-            self.tell(&block, state_root, &effects, next);
-            if let Some(next) = self.recoveries.after(&self.store, &block)? {
-                let _ = self.agreement.send(Event::Recovered(Box::new(next)));
-            }
-            if block.height.get().is_multiple_of(SYNC_EVERY_BLOCKS) {
-                let _ = self.agreement.send(Event::Durable(self.store.sync()?));
-            }
+            let commit = Commit { block: &block, finalization: finalization.as_ref(), effects: &executed.0 };
+            self.commit_and_execute_next(&commit, &executed, &mut incoming)?;
+        }
+        Ok(())
+    }
+
+    /// Stores an executed block, and notifies consensus and the waiting clients.
+    fn commit(&mut self, commit: &Commit<'_>) -> Result<(), ExecuteError> {
+        let Commit { block, effects, .. } = *commit;
+        let begun = Instant::now();
+        let state_root = self.store.commit(commit)?.state_root;
+        add(&self.board.tallies.commit_microseconds, begun.elapsed().as_micros() as u64);
+        self.board.latencies.commit.observe(begun.elapsed().as_secs_f64());
+        let age = syndic_node_core::process::clock::now().since(block.timestamp);
+        self.board.latencies.finality.observe(age as f64 / 1000.0);
+        self.overdue.executed(&effects.changes);
+        if effects.changes.keys().any(|key| matches!(key, StateKey::Institution(_) | StateKey::Standby(_))) {
+            self.members.refresh(&self.store)?;
+        }
+        let next = self.elect_after(block)?;
+        if next.is_some() {
+            self.snapshots.epoch_ended(&self.store);
+        }
+        self.tell(block, state_root, effects, next);
+        if let Some(next) = self.recoveries.after(&self.store, block)? {
+            let _ = self.agreement.send(Event::Recovered(Box::new(next)));
+        }
+        if block.height.get().is_multiple_of(SYNC_EVERY_BLOCKS) {
+            let _ = self.agreement.send(Event::Durable(self.store.sync()?));
         }
         Ok(())
     }
 
     /// The next input, or `None` at shutdown. If the queue is empty, executes speculatively before blocking.
-    fn next(&mut self, incoming: &Receiver<ForChain>) -> Option<ForChain> {
-        match incoming.try_recv() {
-            Ok(next) => Some(next),
-            Err(TryRecvError::Disconnected) => None,
-            Err(TryRecvError::Empty) => {
-                self.execute_ahead();
-                incoming.recv().ok()
-            }
-        }
+    fn next(&mut self, incoming: &mut Inputs<'_>) -> Option<ForChain> {
+        incoming.try_next().or_else(|| {
+            self.execute_ahead();
+            incoming.wait()
+        })
     }
 
-    fn execute(&self, block: &Block, batches: &[Arc<CheckedBatch>]) -> Result<Effects, ExecuteError> {
-        let borrowed: Vec<&CheckedBatch> = batches.iter().map(AsRef::as_ref).collect();
+    /// Gives a block's effects, and the number of state entries after it.
+    fn execute(&self, block: &Block, batches: &[Arc<CheckedBatch>]) -> Result<(Effects, u64), ExecuteError> {
         let protocol = self.epochs.of(&self.store, block.epoch)?.terms.parameters.protocol;
-        let begun = Instant::now();
-        let effects = self
-            .store
-            .with_state(|state| panic_report::execute(state, block, protocol, &borrowed))?
-            .map_err(|reason| self.unreadable(block, reason))?;
-        add(&self.board.tallies.execute_microseconds, begun.elapsed().as_micros() as u64);
-        self.board.latencies.execute.observe(begun.elapsed().as_secs_f64());
-        Ok(effects)
+        let executed = self.store.with_state(|state| execute_on(state, block, protocol, batches, &self.board))?;
+        executed.map_err(|reason| self.unreadable(block, reason))
     }
 
     /// Updates the leader slot statistics with an executed block. After an epoch's last block, elects the next epoch.
@@ -325,4 +325,19 @@ impl Executor {
             None => Ok(self.batches.get(digest)?.map(|stored| Arc::new((*stored).clone()))),
         }
     }
+}
+
+/// Executes a block, and records the time that it took.
+fn execute_on(
+    state: &impl StateRead,
+    block: &Block,
+    protocol: u32,
+    batches: &[Arc<CheckedBatch>],
+    board: &StatusBoard,
+) -> Result<Result<(Effects, u64), Unreadable>, RuleFailed> {
+    let (borrowed, begun): (Vec<&CheckedBatch>, _) = (batches.iter().map(AsRef::as_ref).collect(), Instant::now());
+    let executed = panic_report::execute(state, block, protocol, &borrowed);
+    add(&board.tallies.execute_microseconds, begun.elapsed().as_micros() as u64);
+    board.latencies.execute.observe(begun.elapsed().as_secs_f64());
+    executed
 }

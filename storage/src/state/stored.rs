@@ -26,10 +26,11 @@ const FILE_BYTES_MIN: usize = 4 * 1024 * 1024;
 const PARALLEL_TASKS_MIN: usize = 8;
 const READERS_MAX: usize = 16;
 
-/// The threads that read pages from the disk, one per core. If the system refuses them, the caller reads by itself.
+/// The threads that read and hash pages, one per core. With one core, or if the system refuses them, the caller does the work.
 static READERS: LazyLock<Option<ThreadPool>> = LazyLock::new(|| {
     let threads = std::thread::available_parallelism().map_or(1, usize::from).min(READERS_MAX);
-    ThreadPoolBuilder::new().num_threads(threads).thread_name(|_| "pages".to_owned()).build().ok()
+    (threads > 1)
+        .then(|| ThreadPoolBuilder::new().num_threads(threads).thread_name(|_| "pages".to_owned()).build().ok())?
 });
 
 pub(crate) struct StoredTree {
@@ -105,7 +106,7 @@ impl Source for Pages {
     }
 
     fn run_each<T: Sync, R: Send>(&self, tasks: &[T], run: impl Fn(&T) -> R + Sync) -> Vec<R> {
-        let is_worthwhile = self.store().is_some() && tasks.len() >= PARALLEL_TASKS_MIN;
+        let is_worthwhile = tasks.len() >= PARALLEL_TASKS_MIN;
         match is_worthwhile.then(|| READERS.as_ref()).flatten() {
             Some(pool) => pool.install(|| tasks.par_iter().map(&run).collect()),
             None => tasks.iter().map(run).collect(),

@@ -38,8 +38,7 @@ pub(crate) trait Source: Sync {
     /// A page that has entries.
     fn page(&self, id: PageId) -> Result<Page, Self::Error>;
 
-    /// Runs independent tasks that read pages, and returns their results in order. A source that has to wait for its pages
-    /// runs them in parallel.
+    /// Runs independent tasks that read pages, and returns their results in order. A source may run them in parallel.
     fn run_each<T: Sync, R: Send>(&self, tasks: &[T], run: impl Fn(&T) -> R + Sync) -> Vec<R> {
         tasks.iter().map(run).collect()
     }

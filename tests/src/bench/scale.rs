@@ -10,7 +10,7 @@ use super::accounts::{ASSET, Accounts, found_with};
 use super::cases::{ACCOUNTS, Extent};
 use super::meters;
 use super::report::{Report, rounded};
-use blocks::Node;
+use blocks::{Load, Node};
 use serde_json::{Value, json};
 use std::path::Path;
 use std::process::{Command, Stdio};
@@ -121,10 +121,12 @@ pub fn measure(directory: &Path, Scale { accounts, transfers, orders }: Scale) -
     let genesis = genesis(directory);
     let open = |name: &str, accounts| Node::open(&directory.join(name), &genesis, accounts);
     let peak = || meters::peak_memory_of(std::process::id());
-    let few = open("small", ACCOUNTS).pay(transfers, false);
+    let few = open("small", ACCOUNTS).pay(transfers, Load::Signed);
+    let unsigned = open("small", ACCOUNTS).pay(transfers, Load::Unsigned);
+    eprintln!("  without signatures, {unsigned:.0} transfers a second with {ACCOUNTS} accounts");
     let large = open("large", accounts);
     let first_block = timed(|| large.empty_block()).1;
-    let many = large.pay(transfers, false);
+    let many = large.pay(transfers, Load::Signed);
     eprintln!("  {many:.0} transfers a second, and {few:.0} with {ACCOUNTS} accounts; {} MB at most", peak());
     let (peak_rss_mb, disk_mb) = (peak(), large.store.disk_usage().unwrap().total_bytes >> 20);
     // Not closed, as after a crash.
@@ -138,7 +140,7 @@ pub fn measure(directory: &Path, Scale { accounts, transfers, orders }: Scale) -
     }
     let small = open("small", ACCOUNTS);
     let stretch = |number: u32| {
-        let (made, rate) = (orders / STRETCHES * number, small.pay(orders / STRETCHES, true));
+        let (made, rate) = (orders / STRETCHES * number, small.pay(orders / STRETCHES, Load::Orders));
         let memory = meters::present_memory_of(std::process::id());
         eprintln!("  {made} payments with order ids: {rate:.0} a second, {memory} MB");
         json!({ "payments": made, "per_second": rate.round(), "rss_mb": memory })
@@ -146,6 +148,7 @@ pub fn measure(directory: &Path, Scale { accounts, transfers, orders }: Scale) -
     json!({
         "accounts": accounts, "per_second": many.round(), "per_second_with_few": few.round(), "ratio": rounded(many / few, 2),
         "peak_rss_mb": peak_rss_mb, "disk_mb": disk_mb, "first_block_seconds": first_block, "restart_seconds": restart,
+        "unsigned_per_second_with_few": unsigned.round(),
         "export_seconds": export, "orders": (1..=STRETCHES).map(stretch).collect::<Vec<_>>(),
     })
 }

@@ -69,9 +69,9 @@ pub(super) fn execute(
     block: &Block,
     protocol: u32,
     batches: &[&CheckedBatch],
-) -> Result<Result<Effects, Unreadable>, RuleFailed> {
+) -> Result<Result<(Effects, u64), Unreadable>, RuleFailed> {
     let followed = Followed { state, begun: Cell::new(None) };
-    let run = || syndic_ledger::execute(&followed, block, protocol, batches);
+    let run = || syndic_ledger::execute_counting(&followed, block, protocol, batches);
     catch_unwind(AssertUnwindSafe(run)).map_err(|panic| RuleFailed {
         height: block.height,
         block: block.digest(),
@@ -166,6 +166,6 @@ mod tests {
         );
         assert!(failed.to_string().contains(&format!("at transaction {faulty}")), "{failed}");
         let effects = execute(&Faulty(account(4)), &block, protocol, &[&batch]).unwrap().unwrap();
-        assert_eq!(effects.receipts.len(), 3);
+        assert_eq!(effects.0.receipts.len(), 3);
     }
 }

@@ -17,8 +17,8 @@ const TRANSACTIONS_MAX: usize = 1_000;
 pub struct Speculation {
     /// The newest block that this node voted for, until it is executed.
     voted: Option<Box<Block>>,
-    /// A block's digest and its effects on the state after its parent.
-    effects: Option<(Digest, Effects)>,
+    /// A block's digest, its effects on the state after its parent, and the number of state entries then.
+    pub(super) effects: Option<(Digest, (Effects, u64))>,
 }
 
 impl Speculation {
@@ -29,6 +29,10 @@ impl Speculation {
 
     /// Takes the effects of a finalized block, if they were computed. Effects of any other block are discarded.
     pub fn take(&mut self, block: &Digest) -> Option<Effects> {
+        self.take_counted(block).map(|(effects, _)| effects)
+    }
+
+    pub(super) fn take_counted(&mut self, block: &Digest) -> Option<(Effects, u64)> {
         self.effects.take().filter(|(of, _)| of == block).map(|(_, effects)| effects)
     }
 }

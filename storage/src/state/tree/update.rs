@@ -7,8 +7,10 @@ use std::borrow::Cow;
 use syndic_types::hash::Digest;
 use syndic_types::proof::{BUCKET_BITS, bucket_hash, bucket_of};
 
-/// The number of changed buckets that one task computes.
-const BUCKETS_PER_TASK: usize = 32;
+/// A large update is divided into the subtrees at this depth, which are computed in parallel.
+const TASK_BITS: u32 = 4;
+/// The number of changed buckets from which that pays.
+const PARALLEL_BUCKETS_MIN: usize = 256;
 
 /// What changes would make of a tree.
 #[derive(Debug)]
@@ -58,26 +60,36 @@ impl StateTree {
             groups.sort_by_key(|(index, _)| *index);
             groups.dedup_by_key(|(index, _)| *index);
         }
-        let tasks: Vec<_> = groups.chunks(BUCKETS_PER_TASK).collect();
+        let height = BUCKET_BITS - if groups.len() < PARALLEL_BUCKETS_MIN { 0 } else { TASK_BITS };
+        let tasks: Vec<_> = groups.chunk_by(|left, right| left.0 >> height == right.0 >> height).collect();
         let results = source.run_each(&tasks, |task| {
-            let mut work =
-                Work { tree: self, source, pages: PageMap::with_capacity_and_hasher(task.len(), Default::default()) };
+            let pages = PageMap::with_capacity_and_hasher(task.len(), Default::default());
+            let mut work = Work { tree: self, source, pages };
             let buckets = task.iter().map(|(index, group)| Ok((*index, work.bucket(*index, group, is_deep)?)));
-            Ok((buckets.collect::<Result<Vec<_>, _>>()?, work.pages))
+            let buckets = buckets.collect::<Result<Vec<_>, _>>()?;
+            let mut levels = vec![buckets.iter().map(|(index, node)| (*index, node.hash)).collect()];
+            self.hash_up_to(height, &mut levels);
+            Ok((buckets, work.pages, levels))
         });
         let (mut buckets, mut pages) = (Vec::with_capacity(groups.len()), Vec::with_capacity(tasks.len()));
+        let mut levels = vec![Vec::new(); height as usize + 1];
         for result in results {
-            let (changed_buckets, changed_pages) = result?;
+            let (changed_buckets, changed_pages, changed_levels) = result?;
             buckets.extend(changed_buckets);
             pages.push(changed_pages);
+            levels.iter_mut().zip(changed_levels).for_each(|(all, changed)| all.extend(changed));
         }
-        let mut levels: Vec<Vec<_>> = vec![buckets.iter().map(|(index, node)| (*index, node.hash)).collect()];
-        for level in self.levels.iter().take(BUCKET_BITS as usize) {
+        self.hash_up_to(BUCKET_BITS, &mut levels);
+        let root = levels.last().and_then(|top| top.first()).map_or_else(|| self.root(), |(_, root)| *root);
+        Ok(TreeUpdate { root, pages, buckets, levels, is_deep })
+    }
+
+    /// Extends the changed nodes of the lowest levels by those above them, up to a height.
+    fn hash_up_to(&self, height: u32, levels: &mut Vec<Vec<(u32, Digest)>>) {
+        for level in self.levels.iter().take(height as usize).skip(levels.len().saturating_sub(1)) {
             let above = levels.last().map(|below| parents(level, below)).unwrap_or_default();
             levels.push(above);
         }
-        let root = levels.last().and_then(|top| top.first()).map_or_else(|| self.root(), |(_, root)| *root);
-        Ok(TreeUpdate { root, pages, buckets, levels, is_deep })
     }
 
     /// Puts in an update that was worked out from this tree as it is now.

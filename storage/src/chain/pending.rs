@@ -1,0 +1,62 @@
+//! The state after a block that is still being committed, on which the next block executes meanwhile.
+//!
+//! Whatever the block changes is read from its effects. Everything else is the same before and after its commit, so each read
+//! takes the store's lock by itself, and the commit never waits for the execution.
+
+use crate::chain::store::ChainStore;
+use foldhash::fast::RandomState;
+use std::collections::{HashMap, HashSet};
+use syndic_ledger::{Effects, StateRead, Unreadable};
+use syndic_types::numbers::Timestamp;
+use syndic_types::state::{StateKey, StateValue};
+use syndic_types::transaction::TransactionId;
+
+/// Internal: a store's state with the effects of its next block. No later block may be committed while it is in use.
+#[doc(hidden)]
+pub struct PendingState<'a> {
+    store: &'a ChainStore,
+    changes: HashMap<&'a StateKey, &'a Option<StateValue>, RandomState>,
+    executed: HashSet<&'a TransactionId, RandomState>,
+    entries: u64,
+}
+
+impl<'a> PendingState<'a> {
+    /// Takes the result of [`syndic_ledger::execute_counting`].
+    pub fn new(store: &'a ChainStore, (effects, entries): &'a (Effects, u64)) -> Self {
+        let executed = effects.entries.iter().map(|entry| &entry.id).collect();
+        Self { store, changes: effects.changes.iter().collect(), executed, entries: *entries }
+    }
+}
+
+impl StateRead for PendingState<'_> {
+    fn get(&self, key: &StateKey) -> Result<Option<StateValue>, Unreadable> {
+        match self.changes.get(key) {
+            Some(&value) => Ok(value.clone()),
+            None => self.store.with_state(|state| state.get(key)),
+        }
+    }
+
+    fn get_each(
+        &self,
+        keys: &[StateKey],
+        mut take: impl FnMut(StateKey, Option<StateValue>),
+    ) -> Result<(), Unreadable> {
+        let changed: Vec<_> = keys.iter().map(|key| (*key, self.changes.get(key).copied())).collect();
+        let others: Vec<_> = changed.iter().filter(|(_, value)| value.is_none()).map(|(key, _)| *key).collect();
+        let mut stored = Vec::with_capacity(others.len());
+        self.store.with_state(|state| state.get_each(&others, |_, value| stored.push(value)))?;
+        let mut stored = stored.into_iter();
+        for (key, value) in changed {
+            take(key, value.cloned().or_else(|| stored.next()).ok_or(Unreadable)?);
+        }
+        Ok(())
+    }
+
+    fn entries(&self) -> u64 {
+        self.entries
+    }
+
+    fn is_executed(&self, id: &TransactionId, valid_until: Timestamp) -> Result<bool, Unreadable> {
+        Ok(self.executed.contains(id) || self.store.with_state(|state| state.is_executed(id, valid_until))?)
+    }
+}
