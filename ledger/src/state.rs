@@ -4,7 +4,10 @@
 //! - a transaction that is refused leaves the overlay as it found it;
 //! - a key of one kind holds a value of that kind, or the state is damaged.
 
-use std::collections::{BTreeMap, btree_map};
+mod slots;
+
+use slots::Slots;
+use std::collections::BTreeMap;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::auction::AuctionState;
@@ -100,10 +103,9 @@ pub(crate) struct Overlay<'a> {
     /// All that was read or written in this block; it only grows, so a slot (a place in it) stays valid.
     entries: Vec<Entry>,
     /// The slot of each key.
-    slots: BTreeMap<StateKey, usize>,
-    /// The slots that were looked up last: a transaction asks for the same few keys again and again.
-    recent: [usize; RECENT_SLOTS],
-    recent_next: usize,
+    slots: Slots,
+    /// Set once the host has failed: the slots may then be ahead of the entries.
+    has_failed: bool,
     /// What the keys that the current step wrote had before it, each once.
     journal: Vec<Before>,
     /// The number of the current step, so that the journal takes each key once.
@@ -113,14 +115,17 @@ pub(crate) struct Overlay<'a> {
     savepoint: Option<Savepoint>,
 }
 
-/// Two accounts, two holdings, an asset and an order key, and some to spare.
-const RECENT_SLOTS: usize = 8;
-
 struct Entry {
     key: StateKey,
     value: Option<StateValue>,
     is_written: bool,
     written_by: u64,
+}
+
+impl Entry {
+    const fn read(key: StateKey, value: Option<StateValue>) -> Self {
+        Self { key, value, is_written: false, written_by: 0 }
+    }
 }
 
 /// A point within a step to which the overlay can go back.
@@ -159,18 +164,8 @@ macro_rules! typed {
 
 impl<'a> Overlay<'a> {
     pub(crate) fn new(state: &'a dyn Host) -> Self {
-        let (entries, slots, journal) = (Vec::new(), BTreeMap::new(), Vec::new());
-        Self {
-            state,
-            entries,
-            slots,
-            recent: [0; RECENT_SLOTS],
-            recent_next: 0,
-            journal,
-            step: 0,
-            count: state.count(),
-            savepoint: None,
-        }
+        let (entries, slots, journal) = (Vec::new(), Slots::default(), Vec::new());
+        Self { state, entries, slots, has_failed: false, journal, step: 0, count: state.count(), savepoint: None }
     }
 
     /// Deletes an entry if it is stored, and otherwise writes nothing.
@@ -181,19 +176,24 @@ impl<'a> Overlay<'a> {
     /// Makes room for so many more keys at once.
     pub(crate) fn reserve(&mut self, keys: usize) {
         self.entries.reserve(keys);
+        self.slots.reserve(keys);
     }
 
     /// Reads together what is about to be asked for one by one. After an error the overlay is of no use.
     pub(crate) fn read_ahead(&mut self, keys: impl Iterator<Item = StateKey>) -> Result<(), Unreadable> {
+        self.check_host()?;
         let mut new = Vec::new();
         for key in keys {
-            if let btree_map::Entry::Vacant(slot) = self.slots.entry(key) {
-                slot.insert(self.entries.len().saturating_add(new.len()));
+            if self.slots.of(&key) == self.entries.len().saturating_add(new.len()) {
                 new.push(key);
             }
         }
-        self.state
-            .values(&new, &mut |key, value| self.entries.push(Entry { key, value, is_written: false, written_by: 0 }))
+        let read = self.state.values(&new, &mut |key, value| self.entries.push(Entry::read(key, value)));
+        read.inspect_err(|_| self.has_failed = true)
+    }
+
+    const fn check_host(&self) -> Result<(), Unreadable> {
+        if self.has_failed { Err(Unreadable) } else { Ok(()) }
     }
 
     /// Starts a step (a transaction, or the bookkeeping around them) that can be undone.
@@ -278,9 +278,10 @@ impl<'a> Overlay<'a> {
 
     /// The value after the block of every key that was written.
     pub(crate) fn into_changes(mut self) -> BTreeMap<StateKey, Option<StateValue>> {
-        let slots = std::mem::take(&mut self.slots);
-        let written: Vec<_> = slots.into_iter().filter(|(_, slot)| self.entry(*slot).is_written).collect();
-        written.into_iter().map(|(key, slot)| (key, self.entry_mut(slot).value.take())).collect()
+        // Sorting the references moves less memory than sorting the entries would.
+        let mut written: Vec<_> = self.entries.iter_mut().filter(|entry| entry.is_written).collect();
+        written.sort_unstable_by_key(|entry| entry.key);
+        written.into_iter().map(|entry| (entry.key, entry.value.take())).collect()
     }
 
     /// The host's state, for what is not a key of it.
@@ -306,29 +307,13 @@ impl<'a> Overlay<'a> {
 
     /// The slot of a key, with the host's value if the key was not asked for before.
     fn slot(&mut self, key: StateKey) -> Result<usize, Unreadable> {
-        let is_of_key = |slot: &&usize| self.entries.get(**slot).is_some_and(|entry| entry.key == key);
-        if let Some(slot) = self.recent.iter().find(is_of_key) {
-            return Ok(*slot);
+        self.check_host()?;
+        let slot = self.slots.of(&key);
+        if slot == self.entries.len() {
+            let value = self.state.value(&key).inspect_err(|_| self.has_failed = true)?;
+            self.entries.push(Entry::read(key, value));
         }
-        let slot = match self.slots.get(&key) {
-            Some(slot) => *slot,
-            None => {
-                let value = self.state.value(&key)?;
-                self.add(Entry { key, value, is_written: false, written_by: 0 })
-            }
-        };
-        if let Some(oldest) = self.recent.get_mut(self.recent_next) {
-            *oldest = slot;
-        }
-        self.recent_next = self.recent_next.wrapping_add(1).checked_rem(RECENT_SLOTS).unwrap_or_default();
         Ok(slot)
-    }
-
-    fn add(&mut self, entry: Entry) -> usize {
-        let slot = self.entries.len();
-        self.slots.insert(entry.key, slot);
-        self.entries.push(entry);
-        slot
     }
 
     /// Sets or deletes a value.
@@ -340,11 +325,11 @@ impl<'a> Overlay<'a> {
 
     /// Sets a value whose key is known to be new to the state, without asking the host.
     pub(crate) fn set_new(&mut self, key: StateKey, value: StateValue) {
-        let slot = match self.slots.get(&key) {
-            // The step that wrote it before was undone.
-            Some(slot) => *slot,
-            None => self.add(Entry { key, value: None, is_written: false, written_by: 0 }),
-        };
+        // It has a slot already if the step that wrote it before was undone.
+        let slot = self.slots.of(&key);
+        if slot == self.entries.len() {
+            self.entries.push(Entry::read(key, None));
+        }
         self.write(slot, Some(value));
     }
 

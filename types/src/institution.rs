@@ -16,8 +16,23 @@ pub const CODE_LETTERS_MAX: usize = 8;
 pub const INSTITUTIONS_MAX: usize = 256;
 
 /// The code of an institution: 2 to 8 capital letters, such as `YZ`.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
 pub struct InstitutionCode([u8; CODE_LETTERS_MAX]);
+
+impl Ord for InstitutionCode {
+    /// The order of the letters, compared as one number. Every comparison of two accounts begins with it.
+    #[inline]
+    fn cmp(&self, other: &Self) -> std::cmp::Ordering {
+        u64::from_be_bytes(self.0).cmp(&u64::from_be_bytes(other.0))
+    }
+}
+
+impl PartialOrd for InstitutionCode {
+    #[inline]
+    fn partial_cmp(&self, other: &Self) -> Option<std::cmp::Ordering> {
+        Some(self.cmp(other))
+    }
+}
 
 /// A text is no institution code.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
