@@ -21,6 +21,7 @@ pub(crate) mod recent_payments;
 pub(crate) mod request_queue;
 mod requested_payments;
 pub(crate) mod search;
+mod singles;
 pub(crate) mod stored_files;
 pub(crate) mod top_k;
 pub(crate) mod tracking;
@@ -63,6 +64,7 @@ pub(crate) struct Api {
     pub(crate) scans: ReadQueue,
     pub(crate) batches: Arc<Semaphore>,
     pub(crate) singles: Arc<Semaphore>,
+    backlog: singles::Backlog,
     pub(crate) waits: eviction::Places,
     pub(crate) validities: outcome::Validities,
     pub(crate) executed: block_cache::ExecutedBlocks,
@@ -99,6 +101,7 @@ impl Api {
             scans: ReadQueue::new(processors_shared()),
             batches: Arc::new(Semaphore::new(processors_shared())),
             singles: Arc::new(Semaphore::new(SINGLES_MAX)),
+            backlog: singles::Backlog::default(),
             waits: eviction::Places::default(),
             validities: outcome::Validities::default(),
             executed: block_cache::ExecutedBlocks::default(),

@@ -30,8 +30,8 @@ pub(super) async fn submit(
     caller: &Caller,
     requests: Vec<SubmitRequest>,
 ) -> Result<Vec<Submitted>, Failure> {
-    let places = if requests.len() == 1 { &api.singles } else { &api.batches };
-    let place = Arc::clone(places).acquire_owned().await.ok();
+    let is_lone = requests.len() == 1;
+    let place = Arc::clone(if is_lone { &api.singles } else { &api.batches }).acquire_owned().await.ok();
     let (checker, checked_for) = (Arc::clone(api), caller.clone());
     // The work goes on if the client hangs up, so it keeps its place until it is done.
     let check = move || {
@@ -46,10 +46,16 @@ pub(super) async fn submit(
         }
         (results, accepted, orders, place)
     };
-    let (mut results, accepted, orders, place) = tokio::task::spawn_blocking(check)
+    let (mut results, mut accepted, orders, place) = tokio::task::spawn_blocking(check)
         .await
         .map_err(|_| Failure::failed("the node failed to decode the transactions"))?;
-    let verdicts = api.shared.submitter.submit_all(accepted, place).await;
+    let verdicts = match accepted.pop_if(|_| is_lone) {
+        Some(Ok(signed)) => {
+            drop(place);
+            vec![api.submit_single(signed.content.id(), signed, || Ok::<_, Failure>(())).await?]
+        }
+        _ => api.shared.submitter.submit_all(accepted, place).await,
+    };
     let places = results.iter().enumerate().filter_map(|(place, result)| Some((place, *result.as_ref().ok()?)));
     let errors: Vec<_> =
         places.zip(orders).zip(verdicts).filter_map(|(asked, verdict)| Some((asked, verdict.err()?))).collect();

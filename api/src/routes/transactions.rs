@@ -46,6 +46,9 @@ use syndic_types::signature::PublicKey;
 use syndic_types::transaction::{SIGNERS_MAX, SignedTransaction, TRANSACTION_BYTES_MAX, Transaction, TransactionId};
 use utoipa::IntoParams;
 
+/// A batch request of at most this size is decoded on the spot.
+const LONE_BYTES_MAX: usize = 1024;
+
 /// Submits one transaction.
 ///
 /// Submission is idempotent: the same signed transaction can be resubmitted to any node. It is executed at most once,
@@ -93,24 +96,22 @@ pub(crate) async fn submit_transaction(
     let (id, content) = (signed.content.id(), signed.content.clone());
     let asked = (id, Some(content.valid_until));
     api.note_validity(id, &content);
-    let place = Arc::clone(&api.singles).acquire_owned().await.ok();
     let visitors = api.access.config.public.as_ref().filter(|_| caller.role.is_none());
-    visitors.map_or(Ok(()), |public| api.access.public_transactions.check(public.transaction_limit))?;
-    let verdict = api.shared.submitter.submit_all(vec![Ok(signed)], place).await.pop();
-    if visitors.is_some() && matches!(verdict, Some(Ok(_))) {
+    let admit = || visitors.map_or(Ok(()), |public| api.access.public_transactions.check(public.transaction_limit));
+    let verdict = api.submit_single(id, signed, admit).await?;
+    if visitors.is_some() && verdict.is_ok() {
         api.access.public_transactions.count();
         api.count_payment_codes(&content);
     }
     let answer = match verdict {
-        Some(Ok(_)) => api.await_outcome(&caller.scope, asked, wait_of(query.wait)).await,
-        Some(Err(mut error)) => {
+        Ok(_) => api.await_outcome(&caller.scope, asked, wait_of(query.wait)).await,
+        Err(mut error) => {
             if caller.role.is_some() && lacks_authority(&error) {
                 let (scope, orders) = (caller.scope.clone(), Orders::of(&content.instructions));
                 error = api.long_read(move |api| Ok(api.explain_authority(&scope, error, &orders))).await?;
             }
             api.known_already(&caller.scope, asked, caller.scope.refusal(error), wait_of(query.wait)).await
         }
-        None => return Err(Failure::failed("the submission produced no result: send the same transaction again")),
     };
     // Show the first payment only to a caller with a credential, whose scope covers the payer. An anonymous caller
     // could be anyone who obtained the signed transaction.
@@ -246,25 +247,26 @@ pub(crate) async fn submit_batch(
     let (parts, body) = request.into_parts();
     let media_type = MediaType::of(&parts.headers)?;
     let body = read_body(&parts, body, BATCH_BODY_BYTES_MAX).await?;
-    let place = Arc::clone(&api.batches).acquire_owned().await.ok();
-    // Decoding up to 1,000 transactions is CPU-bound. The task continues if the client disconnects, so it owns the
-    // permit until it finishes.
-    let (checker, scope) = (Arc::clone(&api), caller.scope.clone());
-    let decode = tokio::task::spawn_blocking(move || {
-        let decoded = read_batch(media_type, &body.bytes).and_then(|mut decoded| {
-            let contents = decoded.iter().filter_map(|(_, signed)| Some(&signed.as_ref().ok()?.content));
-            checker.check_scope(&caller, contents)?;
-            let withheld = withhold(&checker, &mut decoded);
-            let mut all = decoded.iter().filter_map(|(_, signed)| signed.as_ref().ok());
-            all.try_for_each(|signed| checker.check_returns(&caller, signed))?;
-            Ok((decoded, withheld))
-        });
+    let scope = caller.scope.clone();
+    // A lone transaction is checked like a single submission. A return needs a long read.
+    let is_lone = |all: &Vec<Decoded>| matches!(&all[..], [(_, Ok(signed))] if returns_of(signed).next().is_none());
+    let lone =
+        (body.bytes.len() <= LONE_BYTES_MAX).then(|| read_batch(media_type, &body.bytes)).transpose()?.filter(is_lone);
+    let (checked, place) = if let Some(lone) = lone {
         drop(body);
-        (decoded, place)
-    });
-    let lost = |_| (Err(Failure::failed("the node failed to decode the batch")), None);
-    let (decoded, place) = decode.await.unwrap_or_else(lost);
-    let (decoded, withheld) = decoded?;
+        (check_batch(&api, &caller, lone), None)
+    } else {
+        let (place, api) = (Arc::clone(&api.batches).acquire_owned().await.ok(), Arc::clone(&api));
+        // Decoding up to 1,000 transactions is CPU-bound. The task continues if the client disconnects, so it owns the
+        // permit until it finishes.
+        let decode = tokio::task::spawn_blocking(move || {
+            let checked = read_batch(media_type, &body.bytes).and_then(|all| check_batch(&api, &caller, all));
+            drop(body);
+            (checked, place)
+        });
+        decode.await.map_err(|_| Failure::failed("the node failed to decode the batch"))?
+    };
+    let (mut decoded, withheld) = checked?;
     let asked: Vec<Option<Asked>> = decoded
         .iter()
         .map(|(id, signed)| Some(((*id)?, signed.as_ref().ok().map(|signed| signed.content.valid_until))))
@@ -276,8 +278,10 @@ pub(crate) async fn submit_batch(
         .iter()
         .map(|(_, signed)| signed.as_ref().map(|signed| Orders::of(&signed.content.instructions)).unwrap_or_default())
         .collect();
-    let signed = decoded.into_iter().map(|(_, signed)| signed).collect();
-    let results = api.shared.submitter.submit_all(signed, place).await;
+    let results = match decoded.pop_if(|(_, signed)| place.is_none() && signed.is_ok()) {
+        Some((Some(id), Ok(signed))) => vec![api.submit_single(id, signed, || Ok::<_, Failure>(())).await?],
+        _ => api.shared.submitter.submit_all(decoded.into_iter().map(|(_, signed)| signed).collect(), place).await,
+    };
     let results: Vec<_> =
         asked.into_iter().zip(results.into_iter().map(|result| result.map_err(|error| scope.refusal(error)))).collect();
     let mut items: Vec<BatchItem> = if results.iter().all(|(_, result)| result.is_ok()) {
@@ -305,8 +309,20 @@ pub(crate) async fn submit_batch(
     Ok(Json(BatchAnswer { items }))
 }
 
-/// Keeps the transactions that misuse a gateway's accounts out of the mempool. Returns the index and problem of each.
-fn withhold(api: &Api, decoded: &mut [Decoded]) -> Vec<(usize, Failure)> {
+/// The index and problem of each transaction that is kept out of the mempool.
+type Withheld = Vec<(usize, Failure)>;
+
+/// Checks the caller's scope, the gateway's accounts and the returns.
+fn check_batch(api: &Api, caller: &Caller, mut decoded: Vec<Decoded>) -> Result<(Vec<Decoded>, Withheld), Failure> {
+    api.check_scope(caller, decoded.iter().filter_map(|(_, signed)| Some(&signed.as_ref().ok()?.content)))?;
+    let withheld = withhold(api, &mut decoded);
+    let mut all = decoded.iter().filter_map(|(_, signed)| signed.as_ref().ok());
+    all.try_for_each(|signed| api.check_returns(caller, signed))?;
+    Ok((decoded, withheld))
+}
+
+/// Keeps the transactions that misuse a gateway's accounts out of the mempool.
+fn withhold(api: &Api, decoded: &mut [Decoded]) -> Withheld {
     let mut withheld = Vec::new();
     for (index, (_, item)) in decoded.iter_mut().enumerate() {
         let failure = item.as_ref().ok().and_then(|signed| api.check_gateway_accounts(&signed.content).err());

@@ -1,9 +1,8 @@
 //! Seals mempool transactions into signed batches.
 //!
-//! A batch is sealed when it is full, or when it holds every accepted transaction. The pause before the next one grows
-//! with the size of the last, so that batches are few and full under load: verifying a signature among hundreds costs
-//! half as much as among a few, and each batch has a fixed cost on every node. A lone payment on an idle node does not
-//! wait.
+//! A batch is sealed when it is full, or when it holds every accepted transaction. As in Nagle's algorithm, a batch that
+//! is not full waits until the previous one is executed. Each batch has a fixed cost on every node, so batches must become
+//! fewer and fuller as the network slows down. A lone payment on an idle node does not wait.
 
 use super::persist::{Keep, Origin};
 use std::sync::Arc;
@@ -30,11 +29,11 @@ const SEAL_BYTES: usize = 96 * 1024;
 const SEAL_TRANSACTIONS: usize = 400;
 /// How long after its first transaction a batch waits for others that are accepted but not in the queue yet.
 const SEAL_AFTER: Duration = Duration::from_millis(1);
-/// The pause after a batch, per transaction in it; a full batch does not wait. Batches therefore grow when this node
-/// receives more than 250 transactions a second, and stay small otherwise.
-const PAUSE_PER_TRANSACTION: Duration = Duration::from_millis(4);
-/// The cap on that pause: about the block time under load.
-const PAUSE_MAX: Duration = Duration::from_millis(40);
+/// The longest wait for the previous batch: about the time to finality on a saturated network.
+const PAUSE_MAX: Duration = Duration::from_millis(150);
+/// The same after a batch of so many transactions that its fixed cost is small.
+const PAUSE_AFTER_LARGE: Duration = Duration::from_millis(40);
+const LARGE_TRANSACTIONS: u32 = 100;
 
 const _: () = assert!(SEAL_TRANSACTIONS <= BATCH_TRANSACTIONS_MAX);
 // Each unit of signature weight counts for more than 64 bytes, so a sealed batch is never too heavy.
@@ -69,7 +68,7 @@ impl Sealer {
         // The clock, in milliseconds, is above every sequence number of an earlier run, so batches never repeat.
         let mut sequence = clock::now().get();
         let mut carried = None;
-        let mut next_at = Instant::now();
+        let (mut next_at, mut previous) = (Instant::now(), None);
         loop {
             let first = match carried.take() {
                 Some(first) => first,
@@ -78,7 +77,12 @@ impl Sealer {
                     None => return Ok(()),
                 },
             };
-            let (collected, next) = collect(first, &mut waiting, next_at, &self.board.waiting_to_seal).await;
+            let pause = async {
+                if let Some(id) = previous.filter(|_| Instant::now() < next_at) {
+                    let _ = tokio::time::timeout_at(next_at, self.pending.forgotten(&id)).await;
+                }
+            };
+            let (collected, next) = collect(first, &mut waiting, pause, &self.board.waiting_to_seal).await;
             carried = next;
             let count = u32::try_from(collected.len()).unwrap_or(u32::MAX);
             self.board.waiting_to_seal.fetch_sub(collected.len() as u64, Ordering::Relaxed);
@@ -104,9 +108,10 @@ impl Sealer {
                 created: clock::now(),
                 sequence,
             };
+            previous = transactions.first().map(|transaction| transaction.id);
             let batch = seal(label, transactions, &node_key)?;
             add(&self.board.tallies.batches_sealed, 1);
-            next_at = Instant::now() + PAUSE_PER_TRANSACTION.saturating_mul(count).min(PAUSE_MAX);
+            next_at = Instant::now() + if count < LARGE_TRANSACTIONS { PAUSE_MAX } else { PAUSE_AFTER_LARGE };
             if self.keep.send(Keep { batch, origin: Origin::Own }).await.is_err() {
                 return Ok(());
             }
@@ -114,26 +119,35 @@ impl Sealer {
     }
 }
 
-/// Collects transactions until the batch is full, or until `earliest` has passed and no more are expected. `taken_in`
+/// Collects transactions until the batch is full, or until `pause` has ended and no more are expected. `taken_in`
 /// counts the accepted transactions. Also returns a transaction that did not fit, for the next batch.
 async fn collect(
     first: Waiting,
     waiting: &mut mpsc::Receiver<Waiting>,
-    earliest: Instant,
+    pause: impl Future<Output = ()>,
     taken_in: &AtomicU64,
 ) -> (Vec<Waiting>, Option<Waiting>) {
-    let latest = earliest.max(Instant::now() + SEAL_AFTER);
+    let (latest, mut pause, mut is_paused) = (Instant::now() + SEAL_AFTER, std::pin::pin!(pause), true);
     let mut bytes = counted_bytes(&first);
     let mut collected = vec![first];
     while bytes < SEAL_BYTES && collected.len() < SEAL_TRANSACTIONS {
-        let is_all = taken_in.load(Ordering::Relaxed) <= collected.len() as u64;
-        // No more transactions are expected, so skip the timer: even the shortest one takes 2 ms.
-        if is_all && Instant::now() >= earliest {
-            break;
-        }
-        // `timeout_at` still returns an already queued transaction after the deadline.
-        let until = if is_all { earliest } else { latest };
-        let Ok(Some(next)) = tokio::time::timeout_at(until, waiting.recv()).await else { break };
+        let next = if is_paused {
+            tokio::select! {
+                biased;
+                () = &mut pause => {
+                    is_paused = false;
+                    continue;
+                }
+                next = waiting.recv() => next,
+            }
+        } else if taken_in.load(Ordering::Relaxed) > collected.len() as u64 {
+            // `timeout_at` still returns an already queued transaction after the deadline.
+            tokio::time::timeout_at(latest, waiting.recv()).await.ok().flatten()
+        } else {
+            // No more transactions are expected, so skip the timer: even the shortest one takes 2 ms.
+            None
+        };
+        let Some(next) = next else { break };
         bytes += counted_bytes(&next);
         if bytes > SEAL_BYTES {
             return (collected, Some(next));
@@ -177,9 +191,24 @@ mod tests {
     async fn who_pays_alone_waits_for_nobody() {
         let (_queue, mut queued) = mpsc::channel(1);
         for (taken_in, is_sealed) in [(1, true), (2, false)] {
-            let collected = collect(waiting(), &mut queued, Instant::now(), &AtomicU64::new(taken_in)).now_or_never();
+            let collected = collect(waiting(), &mut queued, async {}, &AtomicU64::new(taken_in)).now_or_never();
             assert_eq!(collected.is_some(), is_sealed, "of {taken_in} that were taken in one has come");
         }
+    }
+
+    #[tokio::test]
+    async fn payments_gather_in_one_batch_until_the_previous_one_is_executed() {
+        let (pending, previous, taken_in) = (Pending::default(), waiting().transaction.id, AtomicU64::new(3));
+        pending.add(previous, Timestamp::MAX, Epoch::ZERO, Timestamp::ZERO);
+        let (queue, mut queued) = mpsc::channel(1);
+        let mut batch = std::pin::pin!(collect(waiting(), &mut queued, pending.forgotten(&previous), &taken_in));
+        for _ in 0..2 {
+            assert!(queue.try_send(waiting()).is_ok());
+            pending.forget([].iter());
+            assert!((&mut batch).now_or_never().is_none());
+        }
+        pending.forget([previous].iter());
+        assert_eq!(batch.now_or_never().unwrap().0.len(), 3);
     }
 
     #[tokio::test]
@@ -194,7 +223,7 @@ mod tests {
         for _ in 0..SEAL_TRANSACTIONS {
             assert!(queue.try_send(heavy()).is_ok());
         }
-        let later = Instant::now() + Duration::from_secs(60);
+        let later = std::future::pending();
         let (collected, next) = collect(heavy(), &mut queued, later, &AtomicU64::new(u64::MAX)).await;
         assert!(next.is_some());
         assert!((2..=BATCH_WEIGHT_MAX / Scheme::Sm2.weight()).contains(&collected.len()), "{}", collected.len());

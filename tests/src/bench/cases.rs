@@ -33,8 +33,11 @@ pub const FULL: Offer = Offer { per_second: None, in_request: 250, requests: 12,
 /// The same in small requests, as many on their way.
 pub const SMALL: Offer = Offer { in_request: 25, requests: 120, ..FULL };
 
-/// The rates at which single payments are made: up to the one from which nodes seal larger batches.
+/// The rates at which single payments are made.
 const SINGLES_PER_SECOND: [u32; 3] = [100, 300, 900];
+/// Then these shares of the bulk rate are tried, until p99 reaches so many milliseconds.
+const SINGLES_SHARES: [f64; 7] = [0.1, 0.2, 0.25, 0.3, 0.35, 0.4, 0.5];
+const PROMPT_MS: f64 = 250.0;
 
 /// How much is measured.
 #[derive(Debug, Clone)]
@@ -382,7 +385,8 @@ pub fn plain(extent: &Extent, report: &mut Report) {
 /// Many who pay one by one, each through a request of their own: how long they wait, and how many blocks that takes.
 pub fn singles(extent: &Extent, report: &mut Report) {
     let mut running = Running::start(4, ACCOUNTS, Payees::Everybody);
-    let measure = |per_second: u32| {
+    let bulk = running.rate(extent.transfers, Payees::Everybody).per_second;
+    let mut measure = |per_second: u32| {
         let used = meters::Used::by_all(running.nodes()).cpu_seconds;
         let latencies = running.steady(f64::from(per_second), extent.steady_seconds, Offer { in_request: 1, ..SMALL });
         let cores = (meters::Used::by_all(running.nodes()).cpu_seconds - used) / f64::from(extent.steady_seconds);
@@ -393,7 +397,15 @@ pub fn singles(extent: &Extent, report: &mut Report) {
             "cores_used": rounded(cores, 2),
         })
     };
-    report.set("singles", json!(SINGLES_PER_SECOND.map(measure)));
+    report.set("singles", json!(SINGLES_PER_SECOND.map(&mut measure)));
+    let mut is_prompt =
+        |share: &f64| measure((bulk * share) as u32).get("final_p99_ms").and_then(Value::as_f64) < Some(PROMPT_MS);
+    let ratio = SINGLES_SHARES.into_iter().take_while(&mut is_prompt).last().unwrap_or_default();
+    eprintln!("  p99 stays under {PROMPT_MS} ms up to {ratio} of the bulk rate");
+    report.set(
+        "singles_limit",
+        json!({ "bulk_per_second": bulk.round(), "per_second": (bulk * ratio).round(), "ratio": ratio }),
+    );
     running.founded.network.check_logs();
 }
 

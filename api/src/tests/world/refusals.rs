@@ -152,6 +152,52 @@ fn who_hangs_up_again_and_again_leaves_only_so_many_single_transactions_to_be_ve
     });
 }
 
+#[test]
+fn requests_that_are_checked_together_each_get_their_own_answers() {
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().max_blocking_threads(1).build().unwrap();
+    runtime.block_on(async {
+        let mut world = World::new().await;
+        world.submit::<TransactionStatus>(&world.pay_back(500)).await;
+        world.shared.board.waiting_to_execute.store(1, Ordering::Relaxed);
+        let (go_on, told) = std::sync::mpsc::channel::<()>();
+        tokio::task::spawn_blocking(move || told.recv());
+        let [first, mut forged, second, short] = [1, 2, 3, 1400].map(|amount| world.pay(amount, None));
+        forged.signatures = first.signatures.clone();
+        let expected = [Some(&first), None, Some(&second), Some(&short)].map(|signed| Some(signed?.content.id()));
+        let (submitter, places) = (world.shared.submitter.clone(), Arc::new(Semaphore::new(2)));
+        let submit =
+            |both: [_; 2]| submitter.submit_all(both.map(Ok).into(), Arc::clone(&places).try_acquire_owned().ok());
+        let mut answers = std::pin::pin!(futures::future::join_all([[first, forged], [second, short]].map(submit)));
+        assert!(futures::poll!(&mut answers).is_pending());
+        drop(go_on);
+        // All were checked; then the money for the last one comes.
+        drop(places.acquire_many(2).await);
+        world.step();
+        assert_eq!(answers.await.into_iter().flatten().map(Result::ok).collect::<Vec<_>>(), expected);
+    });
+}
+
+#[tokio::test]
+async fn a_node_past_its_capacity_refuses_new_single_payments_but_not_repeats() {
+    let world = World::new().await;
+    let payments: Vec<_> = (1..=512).map(|amount| world.pay(amount, None)).collect();
+    for payment in &payments {
+        assert_eq!(world.submit::<serde_json::Value>(payment).await.0, 202);
+    }
+    tokio::time::sleep(Duration::from_secs(1)).await;
+    let late = world.pay(600, None);
+    assert_eq!(world.submit::<serde_json::Value>(&late).await.0, 429);
+    assert_eq!(world.submit::<serde_json::Value>(&payments[0]).await.0, 202);
+    assert_eq!(world.waiting.len(), payments.len());
+    world
+        .shared
+        .submitter
+        .pending()
+        .forget(payments.iter().map(|payment| payment.content.id()).collect::<Vec<_>>().iter());
+    tokio::time::sleep(Duration::from_millis(10)).await;
+    assert_eq!(world.submit::<serde_json::Value>(&late).await.0, 202);
+}
+
 #[tokio::test]
 async fn a_node_that_is_behind_says_so_instead_of_refusing() {
     let world = World::new().await;

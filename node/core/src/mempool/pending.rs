@@ -5,13 +5,14 @@ use std::collections::HashMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use syndic_types::numbers::{Epoch, Timestamp};
 use syndic_types::transaction::TransactionId;
+use tokio::sync::Notify;
 
 /// The most ids tracked. Beyond that, resubmissions are queued again and the ledger skips them as duplicates.
 const PENDING_MAX: usize = 200_000;
 
 /// The pending transaction ids, each with its `valid_until` and the epoch in which it was accepted.
 #[derive(Default)]
-pub struct Pending(Mutex<HashMap<TransactionId, (Timestamp, Epoch)>>);
+pub struct Pending(Mutex<HashMap<TransactionId, (Timestamp, Epoch)>>, Notify);
 
 impl Pending {
     fn lock(&self) -> MutexGuard<'_, HashMap<TransactionId, (Timestamp, Epoch)>> {
@@ -43,5 +44,19 @@ impl Pending {
         ids.for_each(|id| {
             pending.remove(id);
         });
+        drop(pending);
+        self.1.notify_waiters();
+    }
+
+    /// Internal: waits until a transaction is not pending.
+    #[doc(hidden)]
+    pub async fn forgotten(&self, id: &TransactionId) {
+        loop {
+            let changed = self.1.notified();
+            if !self.lock().contains_key(id) {
+                return;
+            }
+            changed.await;
+        }
     }
 }

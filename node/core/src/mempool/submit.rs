@@ -12,6 +12,7 @@
 //!   skip the transaction without a receipt.
 #![expect(clippy::result_large_err, reason = "the fields of `SubmitError` are public, so its refusal cannot be boxed")]
 
+mod grouped;
 mod open_items;
 mod replica;
 
@@ -113,8 +114,8 @@ pub enum SubmitError {
     /// The mempool is full.
     #[error("the mempool is full: {QUEUE_MAX} transactions are waiting")]
     QueueFull,
-    /// Backpressure: this node's unexecuted batches have filled its quota.
-    #[error("node overloaded: its quota of unfinalized batches is full; retry shortly")]
+    /// Backpressure: this node's unexecuted batches have filled its quota, or single transactions wait too long.
+    #[error("node overloaded: too many of its transactions are not final yet; retry shortly")]
     Backlog,
     /// The institution is suspended or removed, so peers reject its batches.
     #[error(
@@ -234,6 +235,7 @@ pub struct Submitter {
     queue: mpsc::Sender<Waiting>,
     pending: Arc<Pending>,
     references: Arc<References>,
+    groups: Arc<grouped::Groups>,
     judged_again: Arc<Semaphore>,
     /// When this process started after a crash. Cleared once the chain has caught up with that time.
     resumed: Arc<Mutex<Option<Timestamp>>>,
@@ -243,6 +245,7 @@ pub struct Submitter {
     forwarding: Option<Arc<Forwarding>>,
 }
 
+type Decoded = Result<SignedTransaction, DecodeError>;
 type Verdict = Result<TransactionId, SubmitError>;
 
 /// An accepted transaction and its reserved slot in the queue.
@@ -270,8 +273,11 @@ impl Submitter {
     pub fn new(chain: ChainId, view: StateAndWork) -> (Self, mpsc::Receiver<Waiting>) {
         let (queue, waiting) = mpsc::channel(QUEUE_MAX);
         let judged_again = Arc::new(Semaphore::new(JUDGED_AGAIN_MAX));
-        let (pending, references, resumed, share) = Default::default();
-        (Self { chain, view, queue, pending, references, judged_again, resumed, share, forwarding: None }, waiting)
+        let (pending, references, groups, resumed, share) = Default::default();
+        (
+            Self { chain, view, queue, pending, references, groups, judged_again, resumed, share, forwarding: None },
+            waiting,
+        )
     }
 
     /// Notes that the previous process did not shut down cleanly. The last blocks may be missing from the chain store
@@ -306,16 +312,23 @@ impl Submitter {
         if self.view.board.is_resting() {
             return (0..count).map(|_| Err(SubmitError::Resting)).collect();
         }
-        let (this, target) = (self.clone(), self.view.newest_final());
+        let target = self.view.newest_final();
         let to_forward = self.forwarding.as_deref().map(|forwarding| (forwarding, decoded.clone()));
         // Verification is CPU-bound, so it must not run on the async runtime's threads.
-        let work = tokio::task::spawn_blocking(move || {
-            let judged = this.take_all(decoded);
-            drop(place);
-            judged
-        });
+        let judged = match place {
+            Some(place) if grouped::is_small(&decoded) => self.take_grouped(decoded, place).await,
+            place => {
+                let this = self.clone();
+                let work = tokio::task::spawn_blocking(move || {
+                    let judged = this.take_all(decoded);
+                    drop(place);
+                    judged
+                });
+                work.await.ok()
+            }
+        };
         let lost = || ((0..count).map(|_| Err(SubmitError::Unreadable)).collect(), Refused::default());
-        let (mut verdicts, refused) = work.await.unwrap_or_else(|_| lost());
+        let (mut verdicts, refused) = judged.unwrap_or_else(lost);
         self.judge_again(&mut verdicts, refused, target).await;
         if self.may_lack_blocks() {
             for error in
@@ -334,7 +347,7 @@ impl Submitter {
         verdicts
     }
 
-    fn take_all(&self, decoded: Vec<Result<SignedTransaction, DecodeError>>) -> (Vec<Verdict>, Refused) {
+    fn take_all(&self, decoded: Vec<Decoded>) -> (Vec<Verdict>, Refused) {
         let malformed: Vec<Option<DecodeError>> = decoded.iter().map(|result| result.as_ref().err().cloned()).collect();
         let mut verified = verify_all(decoded.into_iter().flatten().collect(), self.chain).into_iter();
         let (mut refused, mut taken, after) = (Vec::new(), Vec::new(), self.view.store.head().height);
