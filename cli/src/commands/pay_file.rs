@@ -8,14 +8,14 @@ mod stored;
 use crate::back_office::names::{PayeeCheckArguments, check_payees};
 use crate::back_office::pay_file::accounts::{Accounts, no_operator, payers_of};
 use crate::back_office::pay_file::columns::Fault;
-use crate::back_office::pay_file::forecast::{Forecast, lacking_funds};
+use crate::back_office::pay_file::forecast::{Forecast, funding_stages, lacking_funds};
 use crate::back_office::pay_file::input::{FileArguments, Input};
 use crate::back_office::pay_file::journal::{Journal, Noted};
 use crate::back_office::pay_file::orders::Order;
 use crate::back_office::pay_file::outcome::Outcome;
 use crate::back_office::pay_file::paid::Payments;
 use crate::back_office::pay_file::report::{self, Summary, beside};
-use crate::back_office::pay_file::sending::{Placed, Sender};
+use crate::back_office::pay_file::sending::{CHUNK_ORDERS, Placed, Sender};
 use crate::back_office::pay_file::status_report::Results;
 use crate::back_office::pay_file::{other_banks, outputs, payouts};
 use crate::context::{AssetBook, GlobalArguments};
@@ -267,8 +267,9 @@ fn answer(global: &GlobalArguments, summary: &Summary, verdict: Result<(), Failu
 
 fn verdict(summary: &Summary, result: &Path) -> Result<(), Failure> {
     if summary.unknown > 0 {
-        return Err(Failure::new(Exit::Unknown, format!("the outcome of {} orders is unknown", summary.unknown))
-            .hint("run the same command again; no order is paid twice"));
+        return Err(Failure::new(Exit::Unknown, format!("the outcome of {} orders is unknown", summary.unknown)).hint(
+            "run the same command again; no order is paid twice. If this node lacks history, use an archive node",
+        ));
     }
     if summary.in_transit > 0 {
         return Err(Failure::new(
@@ -307,15 +308,20 @@ impl PayFile {
         accounts: &Accounts,
         protocol: u32,
     ) -> Result<BTreeMap<usize, Outcome>, Failure> {
+        // A row may pass on what an earlier one received, and then the file's order matters.
+        let payers = payers_of(orders.iter().map(|(_, order)| *order));
+        if orders.iter().any(|(_, order)| payers.contains(&order.payee)) {
+            match funding_stages(sender.client, accounts, orders).await {
+                Ok(Some(stages)) => return sender.send_stages(&stages).await,
+                // With one request at a time, transfers keep the file's order, which an asset's policy may need too.
+                Ok(None) if orders.len().min(sender.in_flight) > CHUNK_ORDERS => {}
+                _ => return sender.send(orders).await,
+            }
+        }
         if protocol < checking::PAYOUTS_SINCE {
             return sender.send(orders).await;
         }
         let mode = if self.all_or_nothing { Mode::AllOrNothing } else { Mode::LineByLine };
-        // A row may pass on what an earlier one received, and then the file's order matters.
-        let payers = payers_of(orders.iter().map(|(_, order)| *order));
-        if orders.iter().any(|(_, order)| payers.contains(&order.payee)) {
-            return sender.send(orders).await;
-        }
         orders.sort_unstable_by_key(|(place, order)| (order.payer, *place));
         let (groups, mut singles) = payouts::divide(orders, mode, |payer| !accounts.delegated.contains_key(payer));
         if self.all_or_nothing && !singles.is_empty() {

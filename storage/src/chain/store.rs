@@ -297,8 +297,7 @@ impl ChainStore {
     /// The disk fails.
     pub fn snapshot(&self) -> Result<StateSnapshot<'_>, StorageError> {
         // A commit writes only runs before it publishes them, so the tables are as this head left them.
-        let published = self.read_published();
-        StateSnapshot::new(&self.database, published.head, published.runs.clone())
+        StateSnapshot::of(self, &self.read_published())
     }
 
     /// Why the last read through a [`StateView`] failed, if one did since this was asked last.
@@ -340,6 +339,11 @@ impl ChainStore {
     // A reader that panics leaves what is published whole; a commit only moves values in.
     pub(crate) fn read_published(&self) -> RwLockReadGuard<'_, Published> {
         self.published.read().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Never waits, so the caller may hold the lock already.
+    pub(crate) fn try_read_published(&self) -> Option<RwLockReadGuard<'_, Published>> {
+        self.published.try_read().ok()
     }
 
     pub(crate) fn write_published(&self) -> RwLockWriteGuard<'_, Published> {

@@ -200,13 +200,26 @@ pub struct StateSnapshot<'a> {
     database: &'a Database,
     snapshot: SnapshotWithThreadMode<'a, Db>,
     generations: Vec<Generation<'a>>,
+    /// Until its next commit, the store answers lookups faster, from the state tree and its filters.
+    store: Option<&'a ChainStore>,
     head: Head,
     runs: Runs,
 }
 
 impl<'a> StateSnapshot<'a> {
     pub(crate) fn new(database: &'a Database, head: Head, runs: Runs) -> Result<Self, StorageError> {
-        Ok(Self { database, snapshot: database.library().snapshot(), generations: database.generations()?, head, runs })
+        Ok(Self {
+            database,
+            snapshot: database.library().snapshot(),
+            generations: database.generations()?,
+            store: None,
+            head,
+            runs,
+        })
+    }
+
+    pub(crate) fn of(store: &'a ChainStore, published: &Published) -> Result<Self, StorageError> {
+        Ok(Self { store: Some(store), ..Self::new(&store.database, published.head, published.runs.clone())? })
     }
 
     /// The block.
@@ -263,6 +276,11 @@ impl<'a> StateSnapshot<'a> {
     /// # Errors
     /// The disk fails.
     pub fn get(&self, key: &StateKey) -> Result<Option<StateValue>, StorageError> {
+        if let Some(store) = self.store
+            && let Some(published) = store.try_read_published().filter(|now| now.head.height == self.head.height)
+        {
+            return StateView::new(store, &published).value(key);
+        }
         let key = State::encode_key(key);
         if is_used_key(&key) {
             return self.used_key(&key);

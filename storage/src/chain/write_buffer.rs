@@ -116,8 +116,7 @@ impl Runs {
     /// What became of a key, if a run says so.
     pub(crate) fn get<T: Scattered>(&self, key: &[u8]) -> Option<Option<&[u8]>> {
         let key = [&[T::TAG], key].concat();
-        let after = [key.as_slice(), &[0]].concat();
-        self.runs.iter().rev().find_map(|run| run.range(&key, &after).next()).map(|(_, value)| value)
+        self.runs.iter().rev().find_map(|run| run.get(&key))
     }
 
     /// The newest changes of a part of a table, ascending by key.

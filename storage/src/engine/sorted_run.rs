@@ -84,6 +84,12 @@ impl Run {
         Some(Self { bytes, starts }.sorted())
     }
 
+    /// The change of a tagged key.
+    pub(crate) fn get(&self, key: &[u8]) -> Option<Option<&[u8]>> {
+        let place = self.starts.binary_search_by(|start| at(&self.bytes, *start).0.cmp(key)).ok()?;
+        Some(at(&self.bytes, *self.starts.get(place)?).1)
+    }
+
     /// The changes from one tagged key (inclusive) to another (exclusive).
     pub(crate) fn range(&self, from: &[u8], to: &[u8]) -> impl ExactSizeIterator<Item = Change<'_>> {
         let place = |key: &[u8]| self.starts.partition_point(|start| at(&self.bytes, *start).0 < key);

@@ -39,7 +39,8 @@ struct Measured {
     peak_megabytes: u64,
 }
 
-/// Pays a file of one payer beside single transfers, then a large one, which is also reconciled, and then a file of many payers.
+/// Pays a file of one payer beside single transfers, one of many payers, and a large one, which is also reconciled. Then
+/// many payers pay again, and their duplicate check reads all those payments.
 ///
 /// # Panics
 /// An order is not paid, or the books do not match the ledger.
@@ -55,6 +56,10 @@ pub fn pay(extent: &Extent, report: &mut Report) {
     let signed = pay_file(network, accounts, "signed", extent.orders, payroll(0));
     let cpu = meters::Used::by_all(&network.nodes).cpu_seconds - used;
     let per_second = f64::from(extent.orders) / signed.seconds;
+
+    let first_many = pay_file(network, accounts, "ring", extent.orders, |number| {
+        (2 + number % (ACCOUNTS - 2), 2 + (number + 2) % (ACCOUNTS - 2))
+    });
 
     let count = extent.orders * LARGE_FACTOR;
     let large = pay_file(network, accounts, "large", count, payroll(1));
@@ -77,6 +82,7 @@ pub fn pay(extent: &Extent, report: &mut Report) {
             "ceiling_ratio": rounded(per_second / running.ceiling.per_second, 3),
             "cpu_seconds_per_thousand": rounded(cpu * 1000.0 / f64::from(extent.orders), 3),
             "many_payers_per_second": (f64::from(extent.orders) / many.seconds).round(),
+            "many_payers_first_per_second": (f64::from(extent.orders) / first_many.seconds).round(),
             "large": {
                 "orders": count,
                 "pay_seconds": rounded(large.seconds, 1),

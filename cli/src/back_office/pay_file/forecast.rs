@@ -115,6 +115,41 @@ pub(crate) async fn lacking_funds(
     Ok(lacking)
 }
 
+/// Divides orders into stages, so that none needs money that arrives in its own stage. Returns `None` if every payer
+/// who is also a payee can pay without the money from these orders.
+pub(crate) async fn funding_stages<'a, 'b>(
+    client: &Client,
+    accounts: &Accounts,
+    orders: &'a [(usize, &'b Order)],
+) -> Result<Option<Vec<&'a [(usize, &'b Order)]>>, Failure> {
+    let received: BTreeSet<_> = orders.iter().map(|(_, order)| (order.payee, order.asset)).collect();
+    let both: BTreeSet<_> =
+        orders.iter().map(|(_, order)| (order.payer, order.asset)).filter(|key| received.contains(key)).collect();
+    let holdings = read_holdings(client, accounts, both.iter().copied()).await?;
+    let mut funds: BTreeMap<_, u64> =
+        both.into_iter().map(|key| (key, holdings.get(&key).map_or(0, |holding| holding.available))).collect();
+    let (mut arriving, mut stages, mut first, mut is_funded) = (BTreeMap::<_, u64>::new(), Vec::new(), 0, true);
+    for (index, (_, order)) in orders.iter().enumerate().filter(|(_, (_, order))| order.debit.is_none()) {
+        let (payer, amount) = ((order.payer, order.asset), order.amount.get());
+        if let Some(missing) = funds.get(&payer).filter(|has| **has < amount).map(|has| amount - has) {
+            is_funded = false;
+            if arriving.get(&payer).is_none_or(|sum| *sum < missing) {
+                continue;
+            }
+            stages.extend(orders.get(first..index));
+            first = index;
+            for (key, sum) in std::mem::take(&mut arriving) {
+                funds.entry(key).and_modify(|has| *has = has.saturating_add(sum));
+            }
+        }
+        funds.entry(payer).and_modify(|has| *has = has.saturating_sub(amount));
+        let sum = arriving.entry((order.payee, order.asset)).or_default();
+        *sum = sum.saturating_add(amount);
+    }
+    stages.extend(orders.get(first..));
+    Ok((!is_funded).then_some(stages))
+}
+
 type Holdings = BTreeMap<(AccountId, AssetCode), Holding>;
 
 async fn read_holdings(

@@ -74,6 +74,9 @@ fn only_lacks_texts(order: &Order, paid: &KnownPayment, differs: &[String]) -> b
 impl Payments<'_> {
     /// Looks the keys of some orders up.
     pub(crate) async fn find(&self, orders: &[(usize, &Order)]) -> Result<Found, Failure> {
+        // The node reads the stored files and approval requests of each payer once for each request that names it.
+        let mut orders = orders.to_vec();
+        orders.sort_unstable_by_key(|(place, order)| (order.payer, *place));
         let ask = async |chunk: &[(usize, &Order)]| {
             let keys: Vec<KeyToCheck> = chunk.iter().map(|(_, order)| self.key_of(order)).collect();
             self.client.check_keys(&keys, false).await
@@ -93,6 +96,8 @@ impl Payments<'_> {
                 _ => undecided.extend_from_slice(chunk),
             }
         }
+        found.payments.sort_unstable();
+        undecided.sort_unstable_by_key(|(place, _)| *place);
         found.outcomes.append(&mut self.find_in_history(&undecided).await?);
         Ok(found)
     }

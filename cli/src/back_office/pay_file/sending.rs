@@ -135,6 +135,23 @@ impl Sender<'_> {
         Ok(outcomes)
     }
 
+    /// Sends each stage when the one before it is final. Stops at an unknown outcome, on which later orders may depend.
+    pub(crate) async fn send_stages(&self, stages: &[&[Placed<'_>]]) -> Result<BTreeMap<usize, Outcome>, Failure> {
+        let (mut outcomes, mut stages) = (BTreeMap::new(), stages.iter());
+        for stage in stages.by_ref() {
+            let own = self.send(stage).await?;
+            let is_open = own.values().any(|outcome| matches!(outcome, Outcome::Unknown { .. }));
+            outcomes.extend(own);
+            if is_open {
+                break;
+            }
+        }
+        let detail = "not sent: the outcome of an earlier order is unknown".to_owned();
+        let unsent = Outcome::Unknown { transaction: None, detail };
+        outcomes.extend(stages.copied().flatten().map(|(place, _)| (*place, unsent.clone())));
+        Ok(outcomes)
+    }
+
     /// Sends parcels, so many in one request, and gives `take` what became of each, with its place among them.
     pub(crate) async fn deliver(
         &self,

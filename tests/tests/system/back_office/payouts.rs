@@ -1,7 +1,7 @@
 //! Files that are signed once: each line is paid at most once, and can be found, proven and returned.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't run a command has failed")]
 
-use super::office::{EMPLOYER, Office, STAFF};
+use super::office::{EMPLOYER, HEADINGS, Office, STAFF};
 
 #[test]
 fn each_line_has_its_own_outcome_and_proof_and_is_paid_once_on_either_path() {
@@ -37,6 +37,31 @@ fn each_line_has_its_own_outcome_and_proof_and_is_paid_once_on_either_path() {
     assert_eq!((said.status, &said.json()["paid"], &said.json()["refused"]), (1, &150.into(), &150.into()));
     assert_eq!(office.read("status.xml").matches("<Cd>AC06</Cd>").count(), 150);
     assert_eq!(office.available(EMPLOYER), 100_000 - 4500);
+    office.audit();
+}
+
+#[test]
+fn payers_who_pay_each_other_use_payouts_only_if_none_needs_money_from_the_file() {
+    let office = Office::open();
+    let branch = "AB42-5002";
+    office.run(&format!("syndic account open {branch} --holder $(cat net/keys/alice.public) $AB")).done();
+    for (run, is_payout) in [("empty", false), ("funded", true)] {
+        let rows = (0..220).map(|row| match row {
+            0 => format!("{run}-0,{EMPLOYER},{branch},50.00,EUR,,{run}-0\n"),
+            1..200 => format!("{run}-{row},{branch},{},0.10,EUR,,{run}-{row}\n", STAFF[0]),
+            _ => format!("{run}-{row},{EMPLOYER},{},0.10,EUR,,{run}-{row}\n", STAFF[1]),
+        });
+        office.write(&format!("{run}.csv"), &format!("{HEADINGS}{}", rows.collect::<String>()));
+        assert_eq!(office.json(&format!("$PAY {run}.csv --run {run} --allow-similar"))["paid"], 220);
+        let found = office.json(&format!("syndic payments --end-to-end-id {run}-1 --json"));
+        assert_eq!(found.to_string().contains("payout"), is_payout, "{found}");
+    }
+    assert_eq!((office.available(branch), office.received()), (10_000 - 3980, [3980, 400]));
+
+    let ring = [(EMPLOYER, branch), (branch, EMPLOYER)].into_iter().cycle().zip(0..24);
+    let ring = ring.map(|((payer, payee), row)| format!("R{row},{payer},{payee},800.00,EUR,,R-{row}\n"));
+    office.write("ring.csv", &format!("{HEADINGS}{}", ring.collect::<String>()));
+    assert_eq!(office.json("$PAY ring.csv --run ring")["paid"], 24, "each row needs the one before it");
     office.audit();
 }
 
