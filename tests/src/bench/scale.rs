@@ -5,6 +5,7 @@
 #![allow(clippy::unwrap_used, reason = "what this can't do ends the measurement that asked for it")]
 
 mod blocks;
+mod join;
 
 use super::accounts::{ASSET, Accounts, found_with};
 use super::cases::{ACCOUNTS, Extent};
@@ -16,14 +17,15 @@ use std::path::Path;
 use std::process::{Command, Stdio};
 use std::time::Instant;
 use syndic_client::genesis_file;
-use syndic_storage::{ChainStore, StateTree};
+use syndic_storage::{ChainStore, StateTree, VoteJournal};
 use syndic_types::certificate::AttestationCertificate;
 use syndic_types::codec::{self, Bytes, List, Version};
 use syndic_types::genesis::Genesis;
 use syndic_types::hash::{Context, hash};
+use syndic_types::signature::SecretKey;
 use syndic_types::snapshot::{PART_BYTES_MAX, SUBTREES, Snapshot, SnapshotPart, StateEntry};
 use syndic_types::state::StateKey;
-use syndic_types::vote::Attestation;
+use syndic_types::vote::{Attestation, AttestationVote};
 
 /// The sizes of the measurement.
 #[derive(Debug, Clone, Copy)]
@@ -42,15 +44,24 @@ const STRETCHES: u32 = 10;
 /// Measures it.
 pub fn scale(extent: &Extent, report: &mut Report) {
     let Scale { accounts, transfers, orders } = extent.scale;
-    let founded = found_with(4, ACCOUNTS, |genesis| genesis.parameters.state_entries_max = 1 << 32);
+    let mut founded = found_with(4, ACCOUNTS, |genesis| {
+        genesis.parameters.state_entries_max = 1 << 32;
+        join::prepare(genesis);
+    });
     let directory = founded.network.path("");
-    let import_seconds = import(&directory, accounts);
+    let journals =
+        founded.network.nodes.iter().map(|node| VoteJournal::open(&node.directory.join("data"), founded.chain));
+    let vote_keys: Vec<_> = journals.map(|journal| journal.unwrap().0.vote_key().clone()).collect();
+    let import_seconds = import(&directory, accounts, &vote_keys);
     let mut child = Command::new(std::env::current_exe().unwrap());
     child.arg("--scale-in").arg(&directory).stderr(Stdio::inherit());
     let output = child.args(["--scale", &format!("{accounts},{transfers},{orders}")]).output().unwrap();
     assert!(output.status.success(), "the measured process failed");
     let mut measured: serde_json::Map<String, Value> = serde_json::from_slice(&output.stdout).unwrap();
     measured.insert("import_seconds".to_owned(), json!(rounded(import_seconds, 1)));
+    let joined = join::measure(&mut founded.network, &directory.join("large"));
+    measured.insert("export_seconds".to_owned(), json!(joined.get("export_seconds")));
+    measured.insert("join".to_owned(), joined);
     report.set("scale", measured.into());
 }
 
@@ -60,7 +71,7 @@ fn genesis(directory: &Path) -> Genesis {
 
 /// Makes `small` and `large` in a directory; gives the seconds that importing the large state took. Each added account is a
 /// copy of one in the genesis.
-fn import(directory: &Path, count: u32) -> f64 {
+fn import(directory: &Path, count: u32, vote_keys: &[SecretKey]) -> f64 {
     let genesis = genesis(directory);
     let small = Node::open(&directory.join("small"), &genesis, ACCOUNTS);
     small.empty_block();
@@ -93,15 +104,16 @@ fn import(directory: &Path, count: u32) -> f64 {
         next_terms: None,
     };
     let terms = syndic_consensus::election::genesis_terms(&genesis).unwrap();
-    // The store checks the parts against the root, and leaves the signatures to its caller.
-    let signatures = codec::decode(&codec::encode(&(0u64, 0u64)), PART_BYTES_MAX).unwrap();
+    let set = terms.set().unwrap();
+    let votes: Vec<_> =
+        set.indices().zip(vote_keys).map(|(index, key)| AttestationVote::sign(attestation, index, &set, key)).collect();
     let snapshot = Snapshot {
         version: Version,
         block: small.store.block(head.height).unwrap().unwrap(),
         present: terms.clone(),
         next: terms,
         steps: List::new(),
-        attested: AttestationCertificate { attestation, signatures },
+        attested: AttestationCertificate::collect(&set, &votes).unwrap().into_inner(),
         subtrees: List::try_from(files.subtrees.clone()).unwrap(),
         id_parts: 0,
         block_parts: 0,
@@ -132,12 +144,10 @@ pub fn measure(directory: &Path, Scale { accounts, transfers, orders }: Scale) -
     // Not closed, as after a crash.
     drop(large);
     let (large, restart) = timed(|| open("large", accounts));
-    let export = timed(|| large.store.export(&directory.join("snapshot"), || {}, || true).unwrap()).1;
-    eprintln!("  opened again in {restart} s; a snapshot takes {export} s; {} MB at most", peak());
+    eprintln!("  opened again in {restart} s");
+    // A node replays a shorter chain instead of taking its snapshot.
+    (large.store.head().height.get()..256).for_each(|_| large.empty_block());
     drop(large);
-    for name in ["large", "snapshot"] {
-        std::fs::remove_dir_all(directory.join(name)).unwrap();
-    }
     let small = open("small", ACCOUNTS);
     let stretch = |number: u32| {
         let (made, rate) = (orders / STRETCHES * number, small.pay(orders / STRETCHES, Load::Orders));
@@ -149,7 +159,7 @@ pub fn measure(directory: &Path, Scale { accounts, transfers, orders }: Scale) -
         "accounts": accounts, "per_second": many.round(), "per_second_with_few": few.round(), "ratio": rounded(many / few, 2),
         "peak_rss_mb": peak_rss_mb, "disk_mb": disk_mb, "first_block_seconds": first_block, "restart_seconds": restart,
         "unsigned_per_second_with_few": unsigned.round(),
-        "export_seconds": export, "orders": (1..=STRETCHES).map(stretch).collect::<Vec<_>>(),
+        "orders": (1..=STRETCHES).map(stretch).collect::<Vec<_>>(),
     })
 }
 
