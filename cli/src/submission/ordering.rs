@@ -9,10 +9,10 @@ use std::time::Duration;
 use syndic_client::api::instruction::InstructionFields;
 use syndic_client::api::number::Whole;
 use syndic_client::api::order::{OrderQuery, OrderState, OrdersRequest};
-use syndic_client::api::payment_check::{KeyStatus, KeyToCheck, OrderDetails};
+use syndic_client::api::payment_check::{KeyCheck, KeyStatus, KeyToCheck, OrderDetails};
 use syndic_client::api::refusal::ORDER_REPEATED;
 use syndic_client::api::text::{AccountText, AssetText, IdText, RemittanceText, RunText};
-use syndic_client::api::transaction::{Direction, Posting, TransactionStatus};
+use syndic_client::api::transaction::{Direction, Posting, TransactionState, TransactionStatus};
 use syndic_client::client::Client;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
@@ -57,22 +57,27 @@ pub(crate) async fn state_of(client: &Client, transfer: &Transfer) -> Option<Ord
     client.orders(&OrdersRequest { orders: vec![query] }).await.ok()?.orders.into_iter().next()
 }
 
-/// Whether the ledger keeps this transfer's details with its order key; none if the node cannot tell.
-async fn is_same_by_key(client: &Client, transfer: &Transfer) -> Option<bool> {
-    let (Some(order), TransferAmount::Exact(amount)) = (&transfer.order, transfer.amount) else { return None };
+/// Compares a transfer with the details that the ledger keeps with its order key; none if the node cannot tell.
+async fn check_key(client: &Client, transfer: &Transfer) -> Option<KeyCheck> {
+    let order = transfer.order.as_ref()?;
+    let amount = if let TransferAmount::Exact(amount) = transfer.amount { amount.get() } else { 1 };
     let details = OrderDetails {
         counterparty: AccountText(transfer.to),
         asset: AssetText(transfer.asset),
-        amount: Whole(amount.get()),
+        amount: Whole(amount),
         end_to_end_id: transfer.end_to_end_id.clone().map(IdText),
         remittance: transfer.remittance.clone().map(RemittanceText),
     };
     let (payer, run, id) = (AccountText(transfer.from), RunText(order.run.clone()), IdText(order.id.clone()));
-    match client.check_keys(&[KeyToCheck::Order { payer, run, id, details }], false).await.ok()?.pop()?.status {
-        KeyStatus::Same => Some(true),
-        KeyStatus::Different => Some(false),
-        KeyStatus::New | KeyStatus::DetailsUnknown | KeyStatus::Pending => None,
+    let mut check = client.check_keys(&[KeyToCheck::Order { payer, run, id, details }], false).await.ok()?.pop()?;
+    // An amount that the ledger chooses cannot differ.
+    if check.status == KeyStatus::Different
+        && check.differs == ["amount"]
+        && !matches!(transfer.amount, TransferAmount::Exact(_))
+    {
+        check.status = KeyStatus::Same;
     }
+    matches!(check.status, KeyStatus::Same | KeyStatus::Different).then_some(check)
 }
 
 /// An order that was paid before.
@@ -90,16 +95,32 @@ pub(crate) struct Repeated {
 }
 
 impl Repeated {
-    /// Asks whether a transfer's order was paid before; none if it was not, or nobody says.
-    pub(crate) async fn find(client: &Client, transfer: &Transfer) -> Option<Self> {
-        let state = state_of(client, transfer).await.filter(|state| state.is_paid)?;
+    /// Asks whether a transfer's order was paid before; none if it was not, or nobody says. Fails if it was paid, but the
+    /// node cannot tell with which details.
+    pub(crate) async fn find(client: &Client, transfer: &Transfer) -> Result<Option<Self>, Failure> {
+        let Some(state) = state_of(client, transfer).await.filter(|state| state.is_paid) else { return Ok(None) };
+        let payment_transaction = state.transaction.clone();
+        Self::read(client, transfer, state).await.map(Some).ok_or_else(|| {
+            let error = "the order was already paid, but this node cannot compare its details; no new payment was made";
+            let hint = "run the same command with the --node of an archive node";
+            Failure { payment_transaction, ..Failure::new(Exit::Unknown, error).hint(hint).code(ORDER_REPEATED) }
+        })
+    }
+
+    async fn read(client: &Client, transfer: &Transfer, state: OrderState) -> Option<Self> {
         let place = state.instruction.unwrap_or_default();
         let status = client.transaction(state.transaction?.parse().ok()?, None, Duration::ZERO).await.ok()?;
-        let payment = Payment::of(&status, place)?;
         let paid = status.content.as_ref().and_then(|content| content.instructions.get(usize::from(place)).cloned());
         let is_transfer =
             paid.as_ref().is_some_and(|paid| matches!(Instruction::try_from(paid), Ok(Instruction::Transfer(_))));
-        let is_same_by_key = if is_transfer { None } else { is_same_by_key(client, transfer).await };
+        let check = if is_transfer { None } else { check_key(client, transfer).await };
+        let is_same_by_key = check.as_ref().map(|check| check.status == KeyStatus::Same);
+        // A node without the receipt still has the key.
+        let payment = Payment::of(&status, place).or_else(|| {
+            let first = check?.first?;
+            Some(Payment { payee: first.counterparty.0, asset: first.asset.0, amount: Amount::new(first.amount.0) })
+        })?;
+        let status = TransactionStatus { state: TransactionState::Applied, ..status };
         Some(Self { status, instruction: place, payment, paid, is_same_by_key })
     }
 
@@ -145,7 +166,7 @@ impl Repeated {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use syndic_client::api::transaction::{TransactionContent, TransactionState};
+    use syndic_client::api::transaction::TransactionContent;
     use syndic_types::instruction::Order;
     use syndic_types::numbers::Timestamp;
 

@@ -87,7 +87,7 @@ async fn apply(
             // A node that has pruned the receipt still knows that the key was applied.
             (TransactionStatus { state: TransactionState::Applied, ..status }, Some(REPEATED))
         }
-        (Err(error), None) => match paid_before(client, order, &error).await {
+        (Err(error), None) => match paid_before(client, order, &error).await? {
             Some((transfer, before)) => {
                 before.compare(transfer, assets)?;
                 proxies.move_to(before.instruction);
@@ -143,18 +143,13 @@ pub(crate) async fn submit(
         // A repeat with an idempotency key has the same instructions, and so the same secret.
         secret: secret.filter(|_| repeat != Some(ORDER_REPEATED)),
     };
+    let block = status.height.map(|height| format!(" in block {height}")).unwrap_or_default();
     let headline = || match (outbound.unsettled(), repeat) {
-        (Some(state), _) => format!(
-            "{state}: {}; debited in block {}, transaction {}",
-            meanings.join("; "),
-            status.height.unwrap_or_default(),
-            status.id
-        ),
+        (Some(state), _) => format!("{state}: {}; debited{block}, transaction {}", meanings.join("; "), status.id),
         (None, Some(code)) => format!(
-            "{}: {}; final in block {}, transaction {}",
+            "{}: {}; final{block}, transaction {}",
             if code == REPEATED { "already done, not done again" } else { "already paid, not paid again" },
             meanings.join("; "),
-            status.height.unwrap_or_default(),
             status.id
         ),
         (None, None) => {
@@ -195,12 +190,12 @@ async fn paid_before<'a>(
     client: &Client,
     order: Option<&'a Transfer>,
     error: &SubmitError,
-) -> Option<(&'a Transfer, Repeated)> {
-    match error {
-        SubmitError::RefusedBeforeSending(_) | SubmitError::Refused(_) => {
-            Some((order?, Repeated::find(client, order?).await?))
+) -> Result<Option<(&'a Transfer, Repeated)>, Failure> {
+    match (error, order) {
+        (SubmitError::RefusedBeforeSending(_) | SubmitError::Refused(_), Some(order)) => {
+            Ok(Repeated::find(client, order).await?.map(|before| (order, before)))
         }
-        _ => None,
+        _ => Ok(None),
     }
 }
 

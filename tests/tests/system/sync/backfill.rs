@@ -23,6 +23,18 @@ fn a_state_synced_node_backfills_across_a_restart_and_gives_the_statement_of_an_
     network.nodes.iter().for_each(|node| node.configure("snapshot_every = \"4\""));
     network.start_all();
     let payer = Payer::begin(&network, &Load::of_orders(7, Duration::from_millis(20)).light());
+    let (holder, operator) = (network.new_key("holder.key"), network.argument("AB.key"));
+    let (from, to) = (network.open("AB", 990_001, &holder), network.open("CD", 990_002, &holder));
+    network.syndic_at_head(&["asset", "create", "OLD", "--issuer", "AB", "--name", "Old", "--key", &operator]).done();
+    network.syndic_at_head(&["asset", "mint", "OLD", "9", "--to", &from, "--key", &operator]).done();
+    network.wait_height(network.height());
+    let holder = network.argument("holder.key");
+    let pay_order = |node: &Node, amount: &str| {
+        let mut command = Command::new(programs().join("syndic"));
+        command.args(["--node", &node.url(), "transfer", amount, "OLD", "--from", &from, "--to", &to]);
+        Said::of(command.args(["--run", "r", "--order", "1", "--key", &holder]))
+    };
+    pay_order(&network.nodes[0], "3").done();
     // In steps, because a slow machine needs long for all of them.
     for height in (0..=260).step_by(20) {
         network.wait("the chain grows", || (network.nodes[0].height() > height).then_some(()));
@@ -47,6 +59,10 @@ fn a_state_synced_node_backfills_across_a_restart_and_gives_the_statement_of_an_
     network.nodes[joined].start();
     let before = network.wait("JK has a chain", || history(&network.nodes[joined]));
     assert!(before["is_complete"] == false && before["backfill"]["state"] == "off", "{before}");
+    network.wait("JK is ready", || network.nodes[joined].is_ready().then_some(()));
+    let (repeat, other) = (pay_order(&network.nodes[joined], "3").done(), pay_order(&network.nodes[joined], "4"));
+    assert!(repeat.out.starts_with("already paid") && !repeat.out.contains("in block"), "{repeat:?}");
+    assert!(other.status == 1 && other.err.contains("different details: 3.00 OLD"), "{other:?}");
 
     network.nodes[joined].configure("backfill = \"genesis\"");
     network.nodes[joined].reload();
