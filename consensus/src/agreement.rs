@@ -20,6 +20,7 @@
 //! What always holds: every vote passes [`journal::Journal::permits`]; the certificate by which a view was left comes
 //! out before any later promise; heights come out as final once each, in order.
 
+mod gathering;
 mod interface;
 
 mod attesting;
@@ -119,7 +120,7 @@ impl Simplex {
             Input::StartRecord(record) => self.on_start_record(now, &record),
             // Rule 2: what a quorum holds can be listed.
             Input::Announced { epoch: _, from, batches } => self.on_announced(now, from, batches),
-            Input::BatchHeld(info) => self.on_batch_held(info),
+            Input::BatchHeld(info) => self.on_batch_held(now, info),
             Input::Block(block) => self.on_block(block),
             Input::FinalBlocks { blocks, finality } => self.on_final_blocks(now, blocks, finality),
             Input::Executed { height, block, state_root, receipts_root, next_terms } => {

@@ -175,6 +175,7 @@ impl Simplex {
             self.timing.pause(now);
         }
         if let Subject::Notarize(digest) = certificate.subject {
+            self.timing.gathering = self.gathering_after(now, &digest);
             self.vote(now, view, Subject::Finalize(digest));
         }
     }

@@ -72,6 +72,11 @@ impl BatchPool {
         self.entries.get(digest)?.info.as_ref()
     }
 
+    /// The authors of the batches that are held and not final.
+    pub(super) fn authors(&self) -> impl ExactSizeIterator<Item = InstitutionCode> {
+        self.held.keys().copied()
+    }
+
     /// Whether somebody honest holds a batch that this node does not.
     pub(super) fn is_lacking(&self, digest: &Digest) -> bool {
         self.lacking.contains(digest)

@@ -165,8 +165,15 @@ impl Simplex {
             || self.chain.time_before(&branch.parent).is_some_and(|before| is_slow(branch.timestamp, before));
         let is_small = |digest| self.pool.held(digest).is_some_and(|batch| batch.bytes <= SMALL_BATCH_BYTES);
         let backlog = self.chain.last_final().height.since(self.attestations.newest_height());
-        // Within the shortest time that any validator gives a leader.
-        let long = (self.config.parameters.leader_timeout_short.saturating_mul(3) / 4).min(SLOW_AFTER);
+        let long = self.longest_pause();
+        if let Some(gathering) = self.timing.gathering.as_ref().filter(|_| backlog <= BACKLOG_BLOCKS && !branch.is_over)
+        {
+            let authors = batches.iter().filter_map(|digest| self.pool.held(digest)).map(|batch| batch.author);
+            let until = gathering.waits_until(now, authors);
+            if until.is_some() || !batches.is_empty() {
+                return until;
+            }
+        }
         let (pause, at_most) = match batches {
             _ if backlog > BACKLOG_BLOCKS && long > PAUSE && !branch.is_over => (long, long.max(FILLED_AFTER)),
             // The last block is to become final first.

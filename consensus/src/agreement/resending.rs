@@ -225,10 +225,14 @@ impl Simplex {
         }
     }
 
-    pub(super) fn on_batch_held(&mut self, info: BatchInfo) {
-        let own = self.own_index();
+    pub(super) fn on_batch_held(&mut self, now: Timestamp, info: BatchInfo) {
+        let (own, was_expecting) = (self.own_index(), self.expects_batch(now));
         if !self.chain.has_ordered(&info.digest) && self.pool.hold(info, own, &self.config.set) {
             self.resending.unannounced.push(info.digest);
+            // The batches that the leader waits for share one announcement, which goes with the last of them.
+            if was_expecting {
+                self.resending.announced = self.expects_batch(now).then(|| self.resending.announced.unwrap_or(now));
+            }
         }
     }
 

@@ -7,6 +7,7 @@
 //! nothing since it was waited for in vain.
 
 use super::chain::Branch;
+use super::gathering::Gathering;
 use super::{Output, Simplex, Timer};
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_types::numbers::{Timestamp, Weight};
@@ -39,6 +40,8 @@ pub(super) const SLOW_AFTER: u64 = 200;
 pub(super) struct Timing {
     /// When the last view ended, if with a block.
     paused_since: Option<Timestamp>,
+    /// The batches that the present view waits for.
+    pub(super) gathering: Option<Gathering>,
     /// When the present view's leader has had its time; none while the timer does not run.
     deadline: Option<Timestamp>,
     idle_set: bool,
@@ -57,6 +60,7 @@ pub(super) struct Timing {
 impl Timing {
     pub(super) fn enter(&mut self) {
         self.paused_since = None;
+        self.gathering = None;
         self.deadline = None;
         self.idle_set = false;
     }
@@ -116,6 +120,11 @@ impl Timing {
 }
 
 impl Simplex {
+    /// The longest that a leader waits, in milliseconds: within the shortest time that any validator gives it.
+    pub(super) fn longest_pause(&self) -> u64 {
+        (self.config.parameters.leader_timeout_short.saturating_mul(3) / 4).min(SLOW_AFTER)
+    }
+
     /// How long the leader of the present view has, in milliseconds.
     fn leader_timeout(&self, now: Timestamp) -> u64 {
         let (timing, parameters) = (&self.timing, &self.config.parameters);

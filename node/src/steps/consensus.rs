@@ -48,6 +48,8 @@ pub const EVENTS_MAX: usize = 8192;
 const GROUP_MAX: usize = 128;
 /// The longest that deferred output waits for the next vote.
 const WAIT_MAX: Duration = Duration::from_millis(20);
+/// The same while a proposal is expected: a flush would cost a write and a message to every peer.
+const WAIT_MAX_BUSY: Duration = Duration::from_millis(100);
 /// How often the thread publishes its status to the `StatusBoard`.
 const REPORT_EVERY: Duration = Duration::from_millis(100);
 
@@ -394,7 +396,8 @@ impl Host {
             }
         }
         if self.later.due.is_none() && !(self.later.records.is_empty() && self.later.departures.is_empty()) {
-            self.later.due = Some(Instant::now() + WAIT_MAX);
+            let wait = if self.core.expects_proposal(clock::now()) { WAIT_MAX_BUSY } else { WAIT_MAX };
+            self.later.due = Some(Instant::now() + wait);
         }
         Ok(())
     }

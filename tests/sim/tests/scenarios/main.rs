@@ -3,6 +3,7 @@
 mod batches;
 mod epochs;
 mod exhaustive;
+mod gathering;
 mod liveness;
 mod refusals;
 mod safety;
