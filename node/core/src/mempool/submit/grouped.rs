@@ -1,17 +1,22 @@
 //! Group commit for admission: small requests that wait at the same time are verified, dry-run and queued together.
 //!
-//! A request never waits for company. A group forms while the one before it is being checked.
+//! A group forms while the one before it is being checked. After a group of several, the next one also lingers briefly to fill
+//! up. A client that has the node to itself never waits.
 
 use super::{Decoded, Refused, Submitter, Verdict};
 use std::collections::VecDeque;
 use std::panic::{AssertUnwindSafe, catch_unwind};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
 use syndic_types::instruction::Instruction;
 use syndic_types::transaction::Transaction;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, oneshot};
 
 /// The most requests of a group. Verifying more signatures together saves little.
 const GROUP_MAX: usize = 64;
+/// How long a group lingers, unless it has so many requests. Under such load its batch waits longer anyway.
+const LINGER: Duration = Duration::from_millis(12);
+const GROUP_ENOUGH: usize = 8;
 /// The most transactions of a small request, and the most signers and instructions of each.
 const SMALL_MAX: usize = 4;
 
@@ -25,9 +30,13 @@ struct Request {
 /// A queue for each semaphore of permits, which exists while a thread works on it. Each listener has its own semaphore, so
 /// that no request waits behind those of the public listener, whose threads have a low priority.
 #[derive(Default)]
-pub(super) struct Groups(Mutex<Vec<Queue>>);
+pub(super) struct Groups(Mutex<Vec<Queue>>, Condvar);
 
 type Queue = (Arc<Semaphore>, VecDeque<Request>);
+
+fn is_enough((permits, requests): &Queue) -> bool {
+    requests.len() >= GROUP_ENOUGH || permits.available_permits() == 0
+}
 
 impl Groups {
     fn lock(&self) -> MutexGuard<'_, Vec<Queue>> {
@@ -37,12 +46,22 @@ impl Groups {
     /// Queues a request. Returns whether a thread has to be started for its queue.
     fn join(&self, request: Request) -> bool {
         let mut queues = self.lock();
-        if let Some((_, queue)) = queues.iter_mut().find(|(own, _)| Arc::ptr_eq(own, request.place.semaphore())) {
-            queue.push_back(request);
+        if let Some(queue) = queues.iter_mut().find(|(own, _)| Arc::ptr_eq(own, request.place.semaphore())) {
+            queue.1.push_back(request);
+            if is_enough(queue) {
+                self.1.notify_all();
+            }
             return false;
         }
         queues.push((Arc::clone(request.place.semaphore()), VecDeque::from([request])));
         true
+    }
+
+    /// Waits until a queue has enough requests, for at most `timeout`.
+    fn linger(&self, permits: &Arc<Semaphore>, timeout: Duration) {
+        let is_short =
+            |queues: &mut Vec<Queue>| queues.iter().any(|queue| Arc::ptr_eq(&queue.0, permits) && !is_enough(queue));
+        drop(self.1.wait_timeout_while(self.lock(), timeout, is_short));
     }
 
     /// The next group; `None` if the queue is empty, which ends it.
@@ -79,8 +98,12 @@ impl Submitter {
             let this = self.clone();
             tokio::task::spawn_blocking(move || {
                 while let Some(group) = this.groups.next(&permits) {
+                    let is_busy = group.len() > 1;
                     // A panic must not leave the queue without its thread.
                     let _ = catch_unwind(AssertUnwindSafe(|| this.take_group(group)));
+                    if is_busy {
+                        this.groups.linger(&permits, LINGER);
+                    }
                 }
             });
         }
@@ -99,6 +122,34 @@ impl Submitter {
             // The send fails only if the client has disconnected.
             let _ = answer.send((verdicts.by_ref().take(count).collect(), Refused { transactions, after }));
             first += count;
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_group_lingers_until_it_has_enough_requests_or_no_more_can_come() {
+        for (places, expected) in [(3, 3), (100, GROUP_ENOUGH)] {
+            let (groups, permits) = (Arc::new(Groups::default()), Arc::new(Semaphore::new(places)));
+            let join = || {
+                let place = Arc::clone(&permits).try_acquire_owned().unwrap();
+                groups.join(Request { decoded: Vec::new(), place, answer: oneshot::channel().0 })
+            };
+            assert!(join());
+            (2..expected).for_each(|_| assert!(!join()));
+            let ((done, ended), (own, queue)) =
+                (std::sync::mpsc::channel(), (Arc::clone(&groups), Arc::clone(&permits)));
+            std::thread::spawn(move || {
+                own.linger(&queue, Duration::from_secs(3600));
+                done.send(())
+            });
+            assert!(ended.recv_timeout(Duration::from_millis(20)).is_err());
+            join();
+            ended.recv_timeout(Duration::from_secs(60)).unwrap();
+            assert_eq!(groups.next(&permits).unwrap().len(), expected);
         }
     }
 }
