@@ -5,8 +5,10 @@
 //! - what is set aside, asked for and redeemed keeps to its terms.
 
 mod history;
+mod partition;
 
-pub use history::HistoryAudit;
+pub use history::{HistoryAudit, Redemptions};
+pub use partition::Partition;
 
 use crate::checks::Violation;
 use crate::families::{self, Audits};
@@ -51,27 +53,17 @@ pub struct AssetAudit {
 
 /// Audits a state, given as all its entries in any order, each once.
 pub fn audit(entries: impl Iterator<Item = (StateKey, StateValue)>) -> AuditReport {
-    let mut audit = Audit::default();
+    let mut audit = StateAudit::default();
     for (key, value) in entries {
         audit.take(key, &value);
     }
     audit.finish()
 }
 
-/// Internal: [`audit`] for entries in which each account comes after all its holdings. It needs no memory for each account.
-pub fn audit_by_account(entries: impl Iterator<Item = (StateKey, StateValue)>) -> AuditReport {
-    let mut audit = Audit::default();
-    for (key, value) in entries {
-        audit.take(key, &value);
-        if matches!(key, StateKey::Account(_)) {
-            audit.finish_accounts();
-        }
-    }
-    audit.finish()
-}
-
+/// Internal: an [`audit`] that takes one entry at a time.
 #[derive(Default)]
-struct Audit {
+pub struct StateAudit {
+    partition: Partition,
     report: AuditReport,
     assets: BTreeMap<AssetCode, AssetFinding>,
     accounts: BTreeMap<AccountId, AccountFinding>,
@@ -93,7 +85,25 @@ struct AccountFinding {
     found: u64,
 }
 
-impl Audit {
+impl StateAudit {
+    /// An audit that matches entries with each other only within a partition. Its totals are those of the whole state.
+    pub fn of_partition(partition: Partition) -> Self {
+        Self { partition, families: Audits::of_partition(partition), ..Self::default() }
+    }
+
+    /// Takes the next entry. Each account must come after all its holdings, and then needs no memory.
+    pub fn take_in_order(&mut self, key: StateKey, value: &StateValue) {
+        self.take(key, value);
+        if matches!(key, StateKey::Account(_)) {
+            self.finish_accounts();
+        }
+    }
+
+    /// How many items of its partition it holds in memory.
+    pub fn items(&self) -> usize {
+        self.reserved.len().saturating_add(self.families.items())
+    }
+
     fn violation(&mut self, violation: Violation) {
         if self.report.violations.len() < VIOLATIONS_LISTED_MAX {
             self.report.violations.push(violation);
@@ -124,7 +134,7 @@ impl Audit {
 
     /// What a holding has reserved counts up, what its open entries reserve counts down: in the end nothing may remain.
     fn reserve(&mut self, account: AccountId, asset: AssetCode, units: i128) {
-        if units != 0 {
+        if units != 0 && self.partition.contains(&account) {
             let sum = self.reserved.entry((account, asset)).or_default();
             *sum = sum.saturating_add(units);
             if *sum == 0 {
@@ -149,7 +159,8 @@ impl Audit {
         of_account.found = of_account.found.saturating_add(one);
     }
 
-    fn finish(mut self) -> AuditReport {
+    /// The result, after the last entry.
+    pub fn finish(mut self) -> AuditReport {
         for (account, asset) in std::mem::take(&mut self.reserved).into_keys() {
             self.violation(Violation::ReservedDiffers { account, asset });
         }

@@ -43,6 +43,7 @@ pub(crate) mod standing_order;
 mod validator;
 pub(crate) mod voucher;
 
+use crate::audit::Partition;
 use crate::checks::{HistoryViolation, Rule, Violation};
 use crate::execution::expiry::Reservation;
 use crate::execution::restricted::Need;
@@ -130,6 +131,16 @@ pub(crate) trait Expiry {
 
 /// A family's part of the audit of a state. It calls nothing that execution uses, and sees all entries, in any order.
 pub(crate) trait Audit: Default {
+    /// One that keeps only the items of a partition. Override this and `items` if its memory grows with the state.
+    fn of_partition(_: Partition) -> Self {
+        Self::default()
+    }
+
+    /// How many items of its partition it holds in memory.
+    fn items(&self) -> usize {
+        0
+    }
+
     /// Gives each amount that an entry keeps reserved in a holding.
     fn reserved(value: &StateValue, each: &mut impl FnMut(AccountId, AssetCode, Amount));
 
@@ -150,6 +161,16 @@ pub(crate) struct Clock {
 
 /// A family's part of the audit of the history: it rebuilds its entries from the instructions that were applied.
 pub(crate) trait History: Default + std::fmt::Debug {
+    /// One that keeps only the items of a partition. Override this and `items` if its memory grows with the state.
+    fn of_partition(_: Partition) -> Self {
+        Self::default()
+    }
+
+    /// How many items of its partition it holds in memory.
+    fn items(&self) -> usize {
+        0
+    }
+
     /// Forgets what no instruction can name any more.
     fn begin_block(&mut self, clock: Clock);
 
@@ -286,6 +307,14 @@ macro_rules! dispatch {
         }
 
         impl Audits {
+            pub(crate) fn of_partition(partition: Partition) -> Self {
+                Self { $($name: Audit::of_partition(partition),)* }
+            }
+
+            pub(crate) fn items(&self) -> usize {
+                [$(Audit::items(&self.$name)),*].iter().sum()
+            }
+
             pub(crate) fn take(&mut self, key: &StateKey, value: &StateValue, found: &mut Vec<Violation>) {
                 $(self.$name.take(key, value, found);)*
             }
@@ -302,6 +331,14 @@ macro_rules! dispatch {
         }
 
         impl Histories {
+            pub(crate) fn of_partition(partition: Partition) -> Self {
+                Self { $($name: History::of_partition(partition),)* }
+            }
+
+            pub(crate) fn items(&self) -> usize {
+                [$(History::items(&self.$name)),*].iter().sum()
+            }
+
             pub(crate) fn begin_block(&mut self, clock: Clock) {
                 $(self.$name.begin_block(clock);)*
             }

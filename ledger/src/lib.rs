@@ -37,9 +37,9 @@ mod combinations;
 #[cfg(test)]
 mod testing;
 
-#[doc(hidden)]
-pub use audit::audit_by_account;
 pub use audit::{AssetAudit, AuditReport, HistoryAudit, VIOLATIONS_LISTED_MAX, audit};
+#[doc(hidden)]
+pub use audit::{Partition, Redemptions, StateAudit};
 #[doc(hidden)]
 pub use block::execute_counting;
 pub use block::{

@@ -8,15 +8,16 @@ use crate::server::error::Failure;
 use crate::server::extract::Arguments;
 use axum::Json;
 use axum::extract::State;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
-use syndic_api_schema::audit::{AssetAudit, Audit, AuditQuery, InstitutionTotal};
+use syndic_api_schema::audit::{AssetAudit, Audit, AuditQuery, HistoryTotals, InstitutionTotal};
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::problem::ProblemKind;
 use syndic_api_schema::routes;
-use syndic_ledger::AuditReport;
-use syndic_storage::{Recount, Recounted, StorageError};
+use syndic_ledger::{AuditReport, Partition, Redemptions, StateAudit};
+use syndic_storage::{Recount, Recounted, StateSnapshot, StorageError};
 use syndic_types::asset::AssetCode;
+use syndic_types::genesis::Genesis;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::state::{StateKey, StateValue};
 use tokio_util::sync::CancellationToken;
@@ -51,27 +52,61 @@ pub(crate) async fn get_audit(
 
 type Sums = BTreeMap<AssetCode, BTreeMap<InstitutionCode, u128>>;
 
-/// What is gathered beside the ledger's audit, entry by entry.
-#[derive(Default)]
-struct Gathered {
-    sums: Sums,
-    fault: Option<StorageError>,
+/// About the memory of one item that an audit holds, in bytes. Its budget is the size of `state_cache`.
+const ITEM_BYTES: usize = 256;
+/// A very small `state_cache` must not cause hundreds of passes.
+const ITEMS_MIN: usize = 100_000;
+/// Memory is checked after every so many state entries.
+const CHECK_EVERY: usize = 64;
+
+/// One reading of the state, and of the history if it is audited.
+pub(super) struct Pass<'a> {
+    pub(super) api: &'a Api,
+    pub(super) snapshot: &'a StateSnapshot<'a>,
+    pub(super) partition: Partition,
+    items_max: usize,
+    is_gone: &'a CancellationToken,
 }
 
-impl Gathered {
-    fn take(&mut self, entry: Result<(StateKey, StateValue), StorageError>) -> Option<(StateKey, StateValue)> {
-        let (key, value) = match entry {
-            Ok(entry) => entry,
-            Err(error) => {
-                self.fault = Some(error);
-                return None;
-            }
+/// The result of a pass.
+struct Passed {
+    report: AuditReport,
+    sums: Sums,
+    history: Option<(HistoryTotals, Vec<String>)>,
+}
+
+impl Pass<'_> {
+    /// Whether the pass may go on with so many items in memory. Fails once nobody waits for the audit.
+    pub(super) fn has_room(&self, items: usize) -> Result<bool, Failure> {
+        self.api.check_wanted(self.is_gone)?;
+        Ok(items <= self.items_max || self.partition.split().is_none())
+    }
+
+    /// Returns `None` if the partition is too large.
+    fn run(
+        &self,
+        entries: &mut dyn Iterator<Item = Result<(StateKey, StateValue), StorageError>>,
+        genesis: Option<&Genesis>,
+        redemptions: &mut Redemptions,
+    ) -> Result<Option<Passed>, Failure> {
+        let mut history = match genesis.map(|genesis| HistoryReading::new(self, genesis)).transpose()? {
+            Some(None) => return Ok(None),
+            read => read.flatten(),
         };
-        if let (StateKey::Holding(account, asset), StateValue::Holding(holding)) = (&key, &value) {
-            let sum = self.sums.entry(*asset).or_default().entry(account.institution).or_default();
-            *sum = sum.saturating_add(u128::from(holding.available.get()) + u128::from(holding.held.get()));
+        let (mut state, mut sums) = (StateAudit::of_partition(self.partition), Sums::new());
+        for (number, entry) in entries.enumerate() {
+            if number % CHECK_EVERY == 0 && !self.has_room(state.items())? {
+                return Ok(None);
+            }
+            let (key, value) = entry?;
+            if let (StateKey::Holding(account, asset), StateValue::Holding(holding)) = (&key, &value) {
+                let sum = sums.entry(*asset).or_default().entry(account.institution).or_default();
+                *sum = sum.saturating_add(u128::from(holding.available.get()) + u128::from(holding.held.get()));
+            }
+            history.iter_mut().for_each(|history| history.compare(&key, &value));
+            state.take_in_order(key, &value);
         }
-        Some((key, value))
+        Ok(Some(Passed { report: state.finish(), sums, history: history.map(|history| history.finish(redemptions)) }))
     }
 }
 
@@ -85,28 +120,52 @@ impl Api {
     }
 
     pub(crate) fn audit(&self, with_history: bool, is_gone: &CancellationToken) -> Result<Audit, Failure> {
+        self.audit_within((self.shared.store.state_cache() / ITEM_BYTES).max(ITEMS_MIN), with_history, is_gone)
+    }
+
+    /// A pass that would hold more than `items_max` items is abandoned for one over each half of its partition.
+    pub(crate) fn audit_within(
+        &self,
+        items_max: usize,
+        with_history: bool,
+        is_gone: &CancellationToken,
+    ) -> Result<Audit, Failure> {
         let genesis = with_history.then(|| self.shared.whole_genesis()).transpose().map_err(Failure::failed)?;
         let snapshot = self.shared.store.snapshot()?;
         let (height, state_root) = (snapshot.head().height, snapshot.head().state_root);
-        let mut gathered = Gathered::default();
-        let history = genesis.as_ref().map(|genesis| HistoryReading::new(self, &snapshot, genesis, is_gone));
-        let mut history = history.transpose()?;
-        // The first entry that can't be read ends the scan.
-        let mut recount = Recount::new(&snapshot, &self.shared.data)?;
-        let entries = recount.by_ref().take_while(|_| self.check_wanted(is_gone).is_ok());
-        let entries = entries.map_while(|entry| gathered.take(entry));
-        let report = syndic_ledger::audit_by_account(entries.inspect(|(key, value)| {
-            history.iter_mut().for_each(|history| history.compare(key, value));
-        }));
-        self.check_wanted(is_gone)?;
-        if let Some(error) = gathered.fault {
-            return Err(error.into());
+        let (mut partitions, mut redemptions) = (vec![Partition::default()], Redemptions::default());
+        let (mut first, mut findings) = (None, Vec::new());
+        while let Some(partition) = partitions.pop() {
+            let pass = Pass { api: self, snapshot: &snapshot, partition, items_max, is_gone };
+            let mut recount = Recount::new(&snapshot, &self.shared.data)?;
+            let (passed, recount) = if partition.is_first() {
+                (pass.run(&mut recount, genesis.as_ref(), &mut redemptions)?, Some(recount))
+            } else {
+                (pass.run(&mut recount.only_entries(), genesis.as_ref(), &mut redemptions)?, None)
+            };
+            let Some(Passed { report, sums, history }) = passed else {
+                if partition == Partition::default() {
+                    tracing::info!("the audit takes several passes to stay within the size of `state_cache`");
+                }
+                partitions.extend(partition.split().into_iter().flatten());
+                continue;
+            };
+            let (totals, of_history) = history.unzip();
+            findings.extend(report.violations.iter().map(ToString::to_string));
+            if report.violations_omitted > 0 {
+                findings.push(format!("and {} more", report.violations_omitted));
+            }
+            findings.extend(of_history.unwrap_or_default());
+            if let Some(recount) = recount {
+                first = Some((report, sums, totals, recount.finish()?));
+            }
         }
-        let Recounted { root: recomputed, entries, keys_match } = recount.finish()?;
-        let mut findings: Vec<String> = report.violations.iter().map(ToString::to_string).collect();
-        if report.violations_omitted > 0 {
-            findings.push(format!("and {} more", report.violations_omitted));
-        }
+        findings.extend(redemptions.finish().iter().map(ToString::to_string));
+        // Every pass finds what is wrong with a single entry.
+        let mut seen = BTreeSet::new();
+        findings.retain(|finding| seen.insert(finding.clone()));
+        let (report, sums, history, Recounted { root: recomputed, entries, keys_match }) =
+            first.ok_or_else(|| Failure::failed("the audit failed unexpectedly"))?;
         if recomputed != state_root {
             findings.push(format!("state root mismatch: recorded {state_root}, recomputed {recomputed}"));
         }
@@ -114,8 +173,6 @@ impl Api {
             findings
                 .push("the stored order keys and idempotency keys do not match their digests in the state".to_owned());
         }
-        let (history, of_history) = history.map(HistoryReading::finish).unzip();
-        findings.extend(of_history.unwrap_or_default());
         Ok(Audit {
             history,
             height: Whole(height.get()),
@@ -124,7 +181,7 @@ impl Api {
             is_sound: findings.is_empty(),
             accounts: Whole(report.accounts),
             entries: Whole(entries),
-            assets: assets(&report, &gathered.sums),
+            assets: assets(&report, &sums),
             findings,
         })
     }

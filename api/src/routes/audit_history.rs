@@ -7,6 +7,7 @@
 //! - the postings give the holdings and supplies of the state, and the instructions the entries of all families (the
 //!   ledger's own audit of the history).
 
+use super::audit::Pass;
 use crate::query::Api;
 use crate::query::content::BatchReader;
 use crate::query::history::missing_history;
@@ -17,7 +18,7 @@ use syndic_api_schema::audit::HistoryTotals;
 use syndic_api_schema::coverage::MISSING_HISTORY_HINT;
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::problem::ProblemKind;
-use syndic_ledger::{HistoryAudit, VIOLATIONS_LISTED_MAX};
+use syndic_ledger::{HistoryAudit, Redemptions, VIOLATIONS_LISTED_MAX};
 use syndic_storage::StateSnapshot;
 use syndic_types::account::AccountId;
 use syndic_types::block::Block;
@@ -32,7 +33,6 @@ use syndic_types::receipt::{Outcome, Receipt};
 use syndic_types::receipt_tree::receipts_root;
 use syndic_types::state::{StateKey, StateValue};
 use syndic_types::transaction::TransactionId;
-use tokio_util::sync::CancellationToken;
 
 /// An audit of the history that is under way.
 pub(crate) struct HistoryReading<'a> {
@@ -42,31 +42,32 @@ pub(crate) struct HistoryReading<'a> {
     /// The time of the audited height.
     now: Timestamp,
     pub(crate) replay: HistoryAudit<'a>,
+    checks_orders: bool,
     totals: HistoryTotals,
     findings: Vec<String>,
 }
 
 impl<'a> HistoryReading<'a> {
     /// Reads everything up to the snapshot's height, from a genesis with its accounts, as long as somebody waits for it.
-    pub(crate) fn new(
-        api: &'a Api,
-        snapshot: &'a StateSnapshot<'a>,
-        genesis: &'a Genesis,
-        is_gone: &CancellationToken,
-    ) -> Result<Self, Failure> {
+    /// Returns `None` if the partition is too large.
+    pub(super) fn new(pass: &Pass<'a>, genesis: &'a Genesis) -> Result<Option<Self>, Failure> {
+        let Pass { api, snapshot, partition, .. } = *pass;
         let mut reading = Self {
             api,
             snapshot,
             batches: BatchReader::new(api),
             now: snapshot.head().timestamp,
-            replay: HistoryAudit::new(genesis),
+            replay: HistoryAudit::of_partition(genesis, partition),
+            checks_orders: partition.is_first(),
             totals: HistoryTotals::default(),
             findings: Vec::new(),
         };
         check_whole(api)?;
         let mut parent: Option<Block> = None;
         for height in 0..=snapshot.head().height.get() {
-            api.check_wanted(is_gone)?;
+            if !pass.has_room(reading.replay.items())? {
+                return Ok(None);
+            }
             let height = Height::new(height);
             match api.shared.store.block(height)? {
                 Some(block) => {
@@ -81,7 +82,7 @@ impl<'a> HistoryReading<'a> {
         }
         // What the node has begun to prune meanwhile is no finding.
         check_whole(api)?;
-        Ok(reading)
+        Ok(Some(reading))
     }
 
     fn find(&mut self, finding: String) {
@@ -139,7 +140,7 @@ impl<'a> HistoryReading<'a> {
         let Some(signed) = signed else {
             let batch = location.batch;
             let finding = format!(
-                "batch {batch} of block {height} is missing or damaged on this node, so its orders, payment \
+                "batch {batch} of block {height} is missing or damaged on this node, so its orders and \
                  the entries of the families were not checked; audit another node"
             );
             if self.findings.last() != Some(&finding) {
@@ -148,7 +149,9 @@ impl<'a> HistoryReading<'a> {
             return Ok(());
         };
         let instructions = &signed.content.instructions;
-        if instructions.iter().filter_map(Instruction::purpose).all(|purpose| purpose.order.is_none()) {
+        if !self.checks_orders
+            || instructions.iter().filter_map(Instruction::purpose).all(|purpose| purpose.order.is_none())
+        {
             return Ok(());
         }
         let payments = Payment::all_of(id, postings_of(receipt), instructions, &mut |_| None);
@@ -172,7 +175,7 @@ impl<'a> HistoryReading<'a> {
     /// The state names one payment of an order; another that was applied while it is remembered is one too many.
     fn order(&mut self, block: &Block, kind: OrderKind, payer: AccountId, payment: &Payment) -> Result<(), Failure> {
         let Some(order) = &payment.references.order else { return Ok(()) };
-        self.totals.orders.0 += u64::from(payment.kind == PaymentKind::Transfer);
+        self.totals.orders.0 += u64::from(matches!(payment.kind, PaymentKind::Transfer | PaymentKind::Payout));
         let retention = self.api.shared.genesis.parameters.order_retention;
         let until = block.timestamp.saturating_add(retention);
         if until <= self.now {
@@ -203,10 +206,10 @@ impl<'a> HistoryReading<'a> {
     }
 
     /// What was read, and what does not fit.
-    pub(crate) fn finish(self) -> (HistoryTotals, Vec<String>) {
+    pub(crate) fn finish(self, redemptions: &mut Redemptions) -> (HistoryTotals, Vec<String>) {
         let Self { replay, mut totals, mut findings, .. } = self;
         totals.postings = Whole(replay.postings());
-        findings.extend(replay.finish().iter().map(ToString::to_string));
+        findings.extend(replay.finish_partition(redemptions).iter().map(ToString::to_string));
         (totals, findings)
     }
 }
@@ -215,7 +218,7 @@ impl<'a> HistoryReading<'a> {
 fn check_whole(api: &Api) -> Result<(), Failure> {
     if let Some(missing) = missing_history(&api.shared.store)? {
         return Err(Failure::new(ProblemKind::NotReady, format!("the history cannot be audited: {missing}"))
-            .with_hint(format!("audit only the state, or {MISSING_HISTORY_HINT}")));
+            .with_hint(format!("audit only the state (`syndic audit --state-only`), or {MISSING_HISTORY_HINT}")));
     }
     Ok(())
 }

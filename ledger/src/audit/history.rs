@@ -9,6 +9,7 @@
 //! What the history does not give for certain is not compared, such as the outcome of a proposal or a contract's storage. The
 //! `history` module of a family says what it rebuilds.
 
+use crate::audit::Partition;
 use crate::checks::HistoryViolation;
 use crate::families::{Clock, Histories};
 use std::collections::BTreeMap;
@@ -27,6 +28,7 @@ use syndic_types::state::{StateKey, StateValue};
 #[derive(Debug)]
 pub struct HistoryAudit<'a> {
     genesis: &'a Genesis,
+    partition: Partition,
     /// What the accounts of the genesis hold of each asset.
     supplies: BTreeMap<AssetCode, i128>,
     touched: BTreeMap<(Place, AssetCode), i128>,
@@ -39,9 +41,30 @@ pub struct HistoryAudit<'a> {
     is_incomplete: bool,
 }
 
+/// Internal: for each kind of voucher, the redemptions that the partitions so far have not explained.
+#[derive(Debug, Default)]
+pub struct Redemptions(BTreeMap<AssetCode, i128>);
+
+impl Redemptions {
+    /// What is wrong after the last partition.
+    pub fn finish(self) -> Vec<HistoryViolation> {
+        self.0
+            .into_iter()
+            .filter(|(_, left)| *left != 0)
+            .map(|(asset, _)| HistoryViolation::VouchersDiffer(asset))
+            .collect()
+    }
+}
+
 impl<'a> HistoryAudit<'a> {
     /// Begins at the genesis.
     pub fn new(genesis: &'a Genesis) -> Self {
+        Self::of_partition(genesis, Partition::default())
+    }
+
+    /// Internal: an audit of the accounts and entries of one partition. It must end with [`Self::finish_partition`].
+    #[doc(hidden)]
+    pub fn of_partition(genesis: &'a Genesis, partition: Partition) -> Self {
         let mut supplies: BTreeMap<AssetCode, i128> = BTreeMap::new();
         for (asset, amount) in genesis.accounts.iter().flat_map(|founding| &founding.holdings) {
             let supply = supplies.entry(*asset).or_default();
@@ -49,12 +72,13 @@ impl<'a> HistoryAudit<'a> {
         }
         let clock = Clock { now: Timestamp::ZERO, retention: genesis.parameters.order_retention };
         // The accounts can be millions, so each is taken only when it is needed.
-        let mut families = Histories::default();
+        let mut families = Histories::of_partition(partition);
         genesis.assets.iter().for_each(|founding| families.asset.found(founding));
         families.governance.found(genesis);
         families.validator.found(genesis);
         Self {
             genesis,
+            partition,
             supplies,
             touched: BTreeMap::new(),
             postings: 0,
@@ -63,6 +87,12 @@ impl<'a> HistoryAudit<'a> {
             clock,
             is_incomplete: false,
         }
+    }
+
+    /// Internal: how many items of its partition it holds in memory.
+    #[doc(hidden)]
+    pub fn items(&self) -> usize {
+        self.touched.len().saturating_add(self.families.items())
     }
 
     /// The next block begins, at this time.
@@ -86,6 +116,10 @@ impl<'a> HistoryAudit<'a> {
             let balance = balances.entry(posting.asset).or_default();
             *balance = balance.saturating_add(change);
             let (place, asset, after) = (posting.place, posting.asset, posting.after);
+            self.postings = self.postings.saturating_add(1);
+            if !self.partition.contains(&(place, asset)) {
+                continue;
+            }
             // What is debited from the issue is added to the supply.
             let signed = if place == Place::Issue { change.saturating_neg() } else { change };
             let replayed = self.at(place, asset).saturating_add(signed);
@@ -94,7 +128,6 @@ impl<'a> HistoryAudit<'a> {
             } else {
                 self.touched.insert((place, asset), replayed);
             }
-            self.postings = self.postings.saturating_add(1);
             if replayed != i128::from(after.get()) {
                 violations.push(HistoryViolation::Discontinuous { height, position, place, asset, after, replayed });
             }
@@ -166,7 +199,9 @@ impl<'a> HistoryAudit<'a> {
 
     fn compare_units(&mut self, key: &StateKey, value: &StateValue) -> Option<HistoryViolation> {
         match (key, value) {
-            (StateKey::Holding(account, asset), StateValue::Holding(state)) => {
+            (StateKey::Holding(account, asset), StateValue::Holding(state))
+                if self.partition.contains(&(Place::Account(*account), *asset)) =>
+            {
                 let (account, asset) = (*account, *asset);
                 let held = u128::from(state.available.get()).saturating_add(u128::from(state.held.get()));
                 let place = Place::Account(account);
@@ -176,13 +211,23 @@ impl<'a> HistoryAudit<'a> {
                 let differs = i128::try_from(held) != Ok(replayed);
                 differs.then_some(HistoryViolation::HoldingDiffers { account, asset, held, replayed })
             }
-            (StateKey::Asset(asset), StateValue::Asset(state)) => {
+            (StateKey::Asset(asset), StateValue::Asset(state)) if self.partition.contains(&(Place::Issue, *asset)) => {
                 let (asset, supply, replayed) = (*asset, state.supply, self.at(Place::Issue, *asset));
                 let differs = i128::from(supply.get()) != replayed;
                 differs.then_some(HistoryViolation::SupplyDiffers { asset, supply, replayed })
             }
             _ => None,
         }
+    }
+
+    /// Internal: [`Self::finish`] for one partition.
+    #[doc(hidden)]
+    pub fn finish_partition(self, redemptions: &mut Redemptions) -> Vec<HistoryViolation> {
+        for (asset, stored, replayed) in self.families.voucher.partial.iter().filter(|_| !self.is_incomplete) {
+            let left = redemptions.0.entry(*asset).or_insert(i128::from(*stored));
+            *left = left.saturating_sub(i128::from(*replayed));
+        }
+        self.finish()
     }
 
     /// What the receipts leave somewhere, but the state does not have at all.

@@ -4,6 +4,7 @@
 //! the stored entry. Both must agree. Neither way calls anything that execution uses.
 
 use super::{Clock, History};
+use crate::audit::Partition;
 use crate::checks::HistoryViolation;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Debug;
@@ -34,6 +35,16 @@ pub(crate) trait Rebuild: Debug + PartialEq + Sized {
     /// Whether the history shows for certain that the state has the entry until then.
     fn is_required(&self) -> bool {
         true
+    }
+
+    /// Whether a partition of the audit has the entry. An entry that is rebuilt from another must be in the same partition.
+    fn is_in(&self, key: &StateKey, partition: Partition) -> bool {
+        partition.contains(key)
+    }
+
+    /// Whether every partition needs the entry.
+    fn is_shared(&self) -> bool {
+        false
     }
 
     /// What a finding calls the entry.
@@ -153,11 +164,20 @@ pub(crate) struct Entries<F> {
     /// When each is forgotten, if ever.
     ends: BTreeSet<(Timestamp, StateKey)>,
     clock: Clock,
+    partition: Partition,
+    /// How many entries are not shared.
+    items: usize,
 }
 
 impl<F> Default for Entries<F> {
     fn default() -> Self {
-        Self { entries: BTreeMap::new(), ends: BTreeSet::new(), clock: Clock { now: Timestamp::ZERO, retention: 0 } }
+        Self {
+            entries: BTreeMap::new(),
+            ends: BTreeSet::new(),
+            clock: Clock { now: Timestamp::ZERO, retention: 0 },
+            partition: Partition::default(),
+            items: 0,
+        }
     }
 }
 
@@ -166,9 +186,17 @@ impl<F: Rebuild> Entries<F> {
         self.entries.get(&key)
     }
 
+    fn covers(&self, key: &StateKey, facts: &F) -> bool {
+        facts.is_shared() || facts.is_in(key, self.partition)
+    }
+
     /// Adds an entry, or replaces it.
     pub(crate) fn put(&mut self, key: StateKey, facts: F) {
         self.remove(key);
+        if !self.covers(&key, &facts) {
+            return;
+        }
+        self.items = self.items.saturating_add(usize::from(!facts.is_shared()));
         let until = facts.until(self.clock.retention);
         if until < Timestamp::MAX {
             self.ends.insert((until, key));
@@ -201,18 +229,27 @@ impl<F: Rebuild> Entries<F> {
 
     pub(crate) fn remove(&mut self, key: StateKey) -> Option<F> {
         let facts = self.entries.remove(&key)?;
+        self.items = self.items.saturating_sub(usize::from(!facts.is_shared()));
         self.ends.remove(&(facts.until(self.clock.retention), key));
         Some(facts)
     }
 }
 
 impl<F: Rebuild> History for Entries<F> {
+    fn of_partition(partition: Partition) -> Self {
+        Self { partition, ..Self::default() }
+    }
+
+    fn items(&self) -> usize {
+        self.items
+    }
+
     fn begin_block(&mut self, clock: Clock) {
         self.clock = clock;
         while self.ends.first().is_some_and(|(end, _)| *end <= clock.now)
             && let Some((_, key)) = self.ends.pop_first()
         {
-            self.entries.remove(&key);
+            self.remove(key);
         }
     }
 
@@ -227,7 +264,7 @@ impl<F: Rebuild> History for Entries<F> {
         let is_right = match self.remove(*key) {
             Some(replayed) => replayed == stored,
             // The state deletes an entry a while after it is forgotten.
-            None => stored.until(clock.retention) <= clock.now,
+            None => stored.until(clock.retention) <= clock.now || !self.covers(key, &stored),
         };
         (!is_right).then(|| HistoryViolation::EntryDiffers(stored.name(key)))
     }

@@ -1,8 +1,8 @@
 //! The ways to run a program of the test language.
 
 use super::World;
-use crate::audit::{HistoryAudit, audit};
-use std::collections::BTreeMap;
+use crate::audit::{HistoryAudit, Partition, Redemptions, audit};
+use std::collections::{BTreeMap, BTreeSet};
 use syndic_types::codec;
 use syndic_types::hash::{self, Context, Digest};
 use syndic_types::instruction::Instruction;
@@ -38,19 +38,29 @@ impl Script {
         assert_eq!(audit(world.values.clone().into_iter()).violations, [], "{program}");
     }
 
-    /// What the audit of the history finds after a program, if its final state is changed like this.
+    /// What the audit of the history finds after a program, if its final state is changed like this. In partitions it
+    /// must find the same.
     pub(crate) fn audit_history(self, program: &str, change: impl Fn(&mut StateValue)) -> Vec<String> {
         let (mut world, genesis) = (self.run(program, false).0, super::genesis());
-        let mut audit = HistoryAudit::new(&genesis);
-        for (receipt, transaction) in world.receipts.iter().zip(&world.sent) {
-            assert_eq!(audit.take(Height::ZERO, 0, receipt), []);
-            if matches!(receipt.outcome, Outcome::Applied { .. }) {
-                audit.take_instructions(receipt, Some(&transaction.instructions));
-            }
-        }
         world.values.values_mut().for_each(change);
-        let found: Vec<_> = world.values.iter().filter_map(|(key, value)| audit.compare(key, value)).collect();
-        found.into_iter().chain(audit.finish()).map(|violation| violation.to_string()).collect()
+        let find = |partitions: &[Partition]| -> Vec<String> {
+            let (mut found, mut redemptions) = (Vec::new(), Redemptions::default());
+            for partition in partitions {
+                let mut audit = HistoryAudit::of_partition(&genesis, *partition);
+                for (receipt, transaction) in world.receipts.iter().zip(&world.sent) {
+                    assert_eq!(audit.take(Height::ZERO, 0, receipt), []);
+                    if matches!(receipt.outcome, Outcome::Applied { .. }) {
+                        audit.take_instructions(receipt, Some(&transaction.instructions));
+                    }
+                }
+                found.extend(world.values.iter().filter_map(|(key, value)| audit.compare(key, value)));
+                found.extend(audit.finish_partition(&mut redemptions));
+            }
+            found.iter().chain(&redemptions.finish()).map(ToString::to_string).collect()
+        };
+        let (whole, parts) = (find(&[Partition::default()]), find(&Partition::uneven()));
+        assert_eq!(BTreeSet::from_iter(&whole), BTreeSet::from_iter(&parts), "{program}");
+        whole
     }
 
     /// What the last step of a program prints if one key in its instructions is replaced. A batch must accept that step.

@@ -58,6 +58,12 @@ impl<'a> Recount<'a> {
         Ok(Self { snapshot, entries: Box::new(entries), tree, keys, has_foreign_key: false })
     }
 
+    /// The remaining entries, without the cost of computing anything.
+    pub fn only_entries(self) -> impl Iterator<Item = Result<(StateKey, StateValue), StorageError>> + 'a {
+        let snapshot = self.snapshot;
+        self.entries.map(move |entry| snapshot.decode(&entry?))
+    }
+
     fn next_encoded(&mut self) -> Result<Option<RawEntry>, StorageError> {
         let Some((key, value)) = self.entries.next().transpose()? else { return Ok(None) };
         if is_used_key(&key) {

@@ -281,6 +281,11 @@ impl ChainStore {
         self.read_published().state.is_on_disk()
     }
 
+    /// The memory that the pages of the state tree may take, in bytes.
+    pub fn state_cache(&self) -> usize {
+        self.read_published().state.budget()
+    }
+
     /// The memory that the pages of the state tree take, in bytes.
     pub fn state_memory(&self) -> u64 {
         self.read_published().state.memory() as u64

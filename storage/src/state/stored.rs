@@ -106,8 +106,9 @@ impl Source for Pages {
     }
 
     fn run_each<T: Sync, R: Send>(&self, tasks: &[T], run: impl Fn(&T) -> R + Sync) -> Vec<R> {
-        let is_worthwhile = tasks.len() >= PARALLEL_TASKS_MIN;
-        match is_worthwhile.then(|| READERS.as_ref()).flatten() {
+        // Two cores are already busy with the pipeline, so sharing them pays only while waiting for the disk.
+        let has_spare_cores = |pool: &&ThreadPool| self.store().is_some() || pool.current_num_threads() > 2;
+        match (tasks.len() >= PARALLEL_TASKS_MIN).then(|| READERS.as_ref()).flatten().filter(has_spare_cores) {
             Some(pool) => pool.install(|| tasks.par_iter().map(&run).collect()),
             None => tasks.iter().map(run).collect(),
         }
@@ -194,6 +195,10 @@ impl StoredTree {
         for (id, page) in self.pages.leaving.take().iter().flat_map(|left| &left.pages) {
             self.pages.remember(*id, page);
         }
+    }
+
+    pub(crate) const fn budget(&self) -> usize {
+        self.pages.budget
     }
 
     /// The memory that all its pages take, in bytes.

@@ -5,7 +5,7 @@ use crate::snapshots::{adopt, described, part};
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::path::Path;
-use syndic_ledger::{audit, audit_by_account, execute_counting};
+use syndic_ledger::{StateAudit, audit, execute_counting};
 use syndic_storage::{BatchStore, ChainStore, PendingState, Recount, StatePrefix, verify_backup};
 use syndic_types::batch::CheckedBatch;
 use syndic_types::codec::List;
@@ -110,7 +110,9 @@ fn keys_add_nothing_to_the_tree_and_a_long_read_outlives_their_files() {
     let all = || Recount::new(&snapshot, directory.path()).unwrap().map(Result::unwrap);
     assert_eq!(all().filter(|(key, _)| !key.is_in_tree()).count(), 200);
     assert!(all().all(|(key, value)| snapshot.get(&key).unwrap() == Some(value)));
-    assert_eq!((audit_by_account(all()), audit(all()).violations), (audit(all()), Vec::new()));
+    let mut in_order = StateAudit::default();
+    all().for_each(|(key, value)| in_order.take_in_order(key, &value));
+    assert_eq!((in_order.finish(), audit(all()).violations), (audit(all()), Vec::new()));
 }
 
 #[test]

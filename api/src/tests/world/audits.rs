@@ -38,3 +38,17 @@ async fn the_state_is_not_added_up_for_somebody_who_is_gone() {
     is_gone.cancel();
     assert!(api.audit(false, &is_gone).unwrap_err().0.detail.contains("was cancelled"));
 }
+
+#[tokio::test]
+async fn an_audit_in_several_passes_gives_the_answer_of_a_single_pass() {
+    let mut world = World::new().await;
+    let (api, is_gone) = (Api::new(Arc::clone(&world.shared), Default::default()), Default::default());
+    for (amount, loses_batches) in [(10, false), (20, false), (30, true)] {
+        world.submit::<TransactionStatus>(&world.pay(amount, None)).await;
+        world.loses_batches = loses_batches;
+        world.step();
+        let whole = api.audit(true, &is_gone).unwrap();
+        assert_eq!(whole.is_sound, !loses_batches);
+        assert_eq!(api.audit_within(1, true, &is_gone).unwrap(), whole);
+    }
+}

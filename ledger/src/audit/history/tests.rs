@@ -1,4 +1,5 @@
 use super::*;
+use crate::families::History;
 use crate::testing;
 use syndic_types::account::AccountId;
 
@@ -137,7 +138,7 @@ fn what_the_state_forgets_the_audit_forgets_too() {
         assert_eq!(audited_after(&program, |_, _| {}), Vec::<String>::new(), "{rest}");
         let (audit, _) = replayed(&genesis, &program, &receipts);
         let points = audit.touched.keys().filter(|(_, asset)| asset.to_string() == "PTS").count();
-        (audit.families.request.remembered() + audit.families.voucher.remembered(), points)
+        (audit.families.request.items() + audit.families.voucher.items(), points)
     };
     // Of the points the supply and C's holding; request and code for a minute after their time.
     assert_eq!(kept("at +109999 require A active"), (2, 2));

@@ -1,5 +1,6 @@
 //! The invariant and the audit of agreements. They call nothing that execution uses.
 
+use crate::audit::Partition;
 use crate::checks::{TransactionChange, Violation};
 use crate::families::Audit;
 use std::collections::{BTreeMap, BTreeSet};
@@ -61,11 +62,20 @@ pub(super) fn clauses_are_decided_once(change: &TransactionChange<'_>) -> bool {
 
 #[derive(Default)]
 pub(crate) struct Auditor {
+    partition: Partition,
     /// For each account, its stored count less the agreements and contracts that count it.
     parties: BTreeMap<AccountId, i128>,
 }
 
 impl Audit for Auditor {
+    fn of_partition(partition: Partition) -> Self {
+        Self { partition, ..Self::default() }
+    }
+
+    fn items(&self) -> usize {
+        self.parties.len()
+    }
+
     fn reserved(value: &StateValue, each: &mut impl FnMut(AccountId, AssetCode, Amount)) {
         let Some(state) = agreement_of(Some(value)).filter(|state| state.status == Status::Active) else { return };
         for (clause, _) in
@@ -85,8 +95,10 @@ impl Audit for Auditor {
 
     fn take(&mut self, key: &StateKey, value: &StateValue, found: &mut Vec<Violation>) {
         let mut add = |party: &AccountId, count: i128| {
-            let surplus = self.parties.entry(*party).or_default();
-            *surplus = surplus.saturating_add(count);
+            if self.partition.contains(party) {
+                let surplus = self.parties.entry(*party).or_default();
+                *surplus = surplus.saturating_add(count);
+            }
         };
         if let (StateKey::Agreement(key), StateValue::Agreement(state)) = (key, value) {
             match (key, &**state) {

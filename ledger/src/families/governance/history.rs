@@ -79,6 +79,10 @@ impl Rebuild for Facts {
         }
     }
 
+    fn is_shared(&self) -> bool {
+        true
+    }
+
     fn stored(_: &StateKey, value: &StateValue) -> Option<Self> {
         match value {
             StateValue::Roster(state) => Some(Self::Roster(state.proposals)),

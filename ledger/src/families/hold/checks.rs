@@ -1,6 +1,7 @@
 //! The invariant and the audits of holds. They call nothing that execution uses.
 #![allow(clippy::arithmetic_side_effects, reason = "128 bits hold the sum of far more amounts than a receipt has")]
 
+use crate::audit::Partition;
 use crate::checks::{TransactionChange, Violation};
 use crate::families::Audit;
 use std::collections::BTreeMap;
@@ -26,12 +27,17 @@ fn name(id: &HoldId) -> String {
 
 /// Counts open holds down and stored counts up, for each payee: nothing may remain.
 fn count(payees: &mut BTreeMap<AccountId, i128>, key: &StateKey, state: Option<&State>, sign: i128) {
-    let (payee, units) = match (key, state) {
-        (StateKey::Hold(Key::Incoming(payee)), Some(State::Incoming(count))) => (*payee, i128::from(*count)),
-        (_, Some(State::Hold(hold))) if hold.status == Status::Open => (hold.id.payee, -1),
-        _ => return,
-    };
-    *payees.entry(payee).or_default() += sign * units;
+    if let Some((payee, units)) = counted(key, state) {
+        *payees.entry(payee).or_default() += sign * units;
+    }
+}
+
+fn counted(key: &StateKey, state: Option<&State>) -> Option<(AccountId, i128)> {
+    match (key, state) {
+        (StateKey::Hold(Key::Incoming(payee)), Some(State::Incoming(count))) => Some((*payee, i128::from(*count))),
+        (_, Some(State::Hold(hold))) if hold.status == Status::Open => Some((hold.id.payee, -1)),
+        _ => None,
+    }
 }
 
 fn is_consistent(hold: &Hold) -> bool {
@@ -100,10 +106,19 @@ pub(super) fn holds_keep_their_terms(change: &TransactionChange<'_>) -> bool {
 /// The audit of a state.
 #[derive(Default)]
 pub(crate) struct Auditor {
+    partition: Partition,
     payees: BTreeMap<AccountId, i128>,
 }
 
 impl Audit for Auditor {
+    fn of_partition(partition: Partition) -> Self {
+        Self { partition, ..Self::default() }
+    }
+
+    fn items(&self) -> usize {
+        self.payees.len()
+    }
+
     fn reserved(value: &StateValue, each: &mut impl FnMut(AccountId, AssetCode, Amount)) {
         if let Some(State::Hold(hold @ Hold { status: Status::Open, .. })) = state_of(Some(value)) {
             each(hold.id.payer, hold.terms.asset, Amount::new(hold.total.get().saturating_sub(hold.captured.get())));
@@ -112,7 +127,9 @@ impl Audit for Auditor {
 
     fn take(&mut self, key: &StateKey, value: &StateValue, found: &mut Vec<Violation>) {
         let state = state_of(Some(value));
-        count(&mut self.payees, key, state, 1);
+        if let Some((payee, units)) = counted(key, state).filter(|(payee, _)| self.partition.contains(payee)) {
+            *self.payees.entry(payee).or_default() += units;
+        }
         if let Some(State::Hold(hold)) = state
             && !is_consistent(hold)
         {

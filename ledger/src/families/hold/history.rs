@@ -1,5 +1,6 @@
 //! The replay of holds: their terms, totals and captures, and whether they are open; and of fences and deferred captures.
 
+use crate::audit::Partition;
 use crate::families::replay::Fact::Known;
 use crate::families::replay::{Applied, Entries, Fact, Rebuild, TWO_HOURS};
 use syndic_types::families::hold::{Action, Change, HoldId, State, Status, Terms};
@@ -88,6 +89,10 @@ impl Rebuild for Facts {
                 Change::Reserved(..) | Change::Increased(..) | Change::Captured(..) => {}
             }
         }
+    }
+
+    fn is_in(&self, _: &StateKey, partition: Partition) -> bool {
+        partition.contains(&self.id)
     }
 
     fn stored(_: &StateKey, value: &StateValue) -> Option<Self> {

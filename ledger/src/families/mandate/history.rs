@@ -1,5 +1,6 @@
 //! The replay of mandates: their terms, limits and status; and of refundable collections, ceilings and guarantees.
 
+use crate::audit::Partition;
 use crate::families::replay::Fact::Known;
 use crate::families::replay::{Applied, Entries, Fact, Note, Rebuild, TWO_HOURS, digest};
 use syndic_types::account::AccountId;
@@ -19,7 +20,7 @@ pub(crate) type Replay = Entries<Facts>;
 pub(crate) enum Facts {
     Mandate(Mandate),
     /// Its mandate, payee, asset and amount, and until when it can be refunded; and whether an agreement may have made it final.
-    Collection(Digest, Fact<Timestamp>, Note<bool>),
+    Collection((Digest, Digest), Fact<Timestamp>, Note<bool>),
     /// A payment that an agreement may expect. The replay of agreements compares it with the state.
     Expected,
     /// The limit and the UTC offset.
@@ -77,7 +78,7 @@ fn act(entries: &mut Replay, id: &MandateId, action: &Action, applied: Applied<'
                 (mandate.is_used, is_refundable) = (true, mandate.scheme != Scheme::Business)
             });
             if is_refundable {
-                let terms = digest(&(id.digest(), collect.payee, collect.asset, collect.amount));
+                let terms = (id.digest(), digest(&(collect.payee, collect.asset, collect.amount)));
                 let until = applied.now.map(|now| now.saturating_add(REFUND_WINDOW));
                 let reference = collect.end_to_end_id.as_ref().unwrap_or(&collect.order.id);
                 let expected = agreement::Key::expected(id.payer, collect.payee, collect.asset, reference.as_str());
@@ -135,6 +136,19 @@ impl Rebuild for Facts {
         }
     }
 
+    fn is_in(&self, key: &StateKey, partition: Partition) -> bool {
+        match (self, key) {
+            (Self::Collection((mandate, _), ..), _) | (_, StateKey::Mandate(Key::Mandate(_, mandate))) => {
+                partition.contains(mandate)
+            }
+            _ => partition.contains(key),
+        }
+    }
+
+    fn is_shared(&self) -> bool {
+        matches!(self, Self::Expected)
+    }
+
     fn stored(_: &StateKey, value: &StateValue) -> Option<Self> {
         let StateValue::Mandate(state) = value else { return None };
         Some(match &**state {
@@ -149,7 +163,7 @@ impl Rebuild for Facts {
                 })
             }
             State::Collection(own) => Self::Collection(
-                digest(&(own.mandate, own.payee, own.asset, own.amount)),
+                (own.mandate, digest(&(own.payee, own.asset, own.amount))),
                 Known(own.until),
                 Note(false),
             ),

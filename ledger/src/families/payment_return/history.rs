@@ -1,5 +1,6 @@
 //! The replay of what was given back of each payment, by returns, refunds and the refunds of collections.
 
+use crate::audit::Partition;
 use crate::families::replay::Fact::{Known, Unknown};
 use crate::families::replay::{Applied, Entries, Fact, Note, Rebuild};
 use syndic_types::families::mandate::{self, REFUND_WINDOW};
@@ -90,6 +91,13 @@ impl Rebuild for Facts {
                 _ => {}
             },
             _ => {}
+        }
+    }
+
+    fn is_in(&self, key: &StateKey, partition: Partition) -> bool {
+        match self {
+            Self::Refundable(returned, _) => partition.contains(&StateKey::PaymentReturn(*returned)),
+            Self::Returned(_) => partition.contains(key),
         }
     }
 

@@ -1,6 +1,7 @@
 //! The invariant and the audit of payouts. They call nothing that execution uses.
 #![allow(clippy::arithmetic_side_effects, reason = "128 bits hold the sum of far more amounts than a state has")]
 
+use crate::audit::Partition;
 use crate::checks::{TransactionChange, Violation};
 use crate::families::Audit;
 use std::collections::{BTreeMap, BTreeSet};
@@ -85,6 +86,7 @@ fn debits_are_covered(change: &TransactionChange<'_>, before: &Payout, after: &P
 /// The audit of a state.
 #[derive(Default)]
 pub(crate) struct Auditor {
+    partition: Partition,
     /// For each payee, its stored count less its staged lines.
     payees: BTreeMap<AccountId, i128>,
     /// For each payout and asset, what its staged lines add up to.
@@ -104,6 +106,14 @@ struct Chunks {
 }
 
 impl Audit for Auditor {
+    fn of_partition(partition: Partition) -> Self {
+        Self { partition, ..Self::default() }
+    }
+
+    fn items(&self) -> usize {
+        [self.payees.len(), self.staged.len(), self.committed.len(), self.files.len(), self.chunks.len()].iter().sum()
+    }
+
     fn reserved(value: &StateValue, each: &mut impl FnMut(AccountId, AssetCode, Amount)) {
         if let Some(State::Payout(payout)) = state_of(Some(value)) {
             payout.reserved.iter().for_each(|(asset, amount)| each(payout.header.payer, *asset, *amount));
@@ -112,24 +122,32 @@ impl Audit for Auditor {
 
     fn take(&mut self, key: &StateKey, value: &StateValue, _: &mut Vec<Violation>) {
         match (key, state_of(Some(value))) {
-            (StateKey::Payout(Key::Incoming(payee)), Some(State::Incoming(count))) => {
+            (StateKey::Payout(Key::Incoming(payee)), Some(State::Incoming(count)))
+                if self.partition.contains(payee) =>
+            {
                 *self.payees.entry(*payee).or_default() += i128::from(*count);
             }
-            (StateKey::Payout(Key::Payout(id)), Some(State::Payout(payout))) if payout.status == Status::Committed => {
+            (StateKey::Payout(Key::Payout(id)), Some(State::Payout(payout)))
+                if payout.status == Status::Committed && self.partition.contains(&id.opened) =>
+            {
                 self.committed.push((id.opened, payout.reserved.clone()));
             }
-            (StateKey::Payout(Key::File(id)), Some(State::File(file))) => {
+            (StateKey::Payout(Key::File(id)), Some(State::File(file))) if self.partition.contains(&id.opened) => {
                 let chunks = Chunks { count: file.stored.into(), due: file.due.iter().copied().collect() };
                 self.files.push((id.opened, chunks));
             }
-            (StateKey::Payout(Key::Stored(opened, index)), Some(State::Stored(stored))) => {
+            (StateKey::Payout(Key::Stored(opened, index)), Some(State::Stored(stored)))
+                if self.partition.contains(opened) =>
+            {
                 let chunks = self.chunks.entry(*opened).or_default();
                 chunks.count += 1;
                 chunks.due.extend(matches!(stored.progress, Progress::Due { .. }).then_some(*index));
             }
             (_, Some(State::Staged(staged))) => {
-                for line in &staged.lines {
+                for line in staged.lines.iter().filter(|line| self.partition.contains(&line.payee)) {
                     *self.payees.entry(line.payee).or_default() -= 1;
+                }
+                for line in staged.lines.iter().filter(|_| self.partition.contains(&staged.chunk.payout.opened)) {
                     *self.staged.entry((staged.chunk.payout.opened, line.asset)).or_default() +=
                         i128::from(line.amount.get());
                 }

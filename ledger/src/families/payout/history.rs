@@ -1,5 +1,6 @@
 //! The replay of payouts: their headers and status, the transaction that staged or paid each chunk, and stored files.
 
+use crate::audit::Partition;
 use crate::families::replay::Fact::Known;
 use crate::families::replay::{Applied, Entries, Fact, Rebuild, TWO_HOURS, digest};
 use syndic_types::calendar::DAY;
@@ -115,6 +116,14 @@ impl Rebuild for Facts {
             {
                 change(entries, event.payout, |payout| payout.status = status);
             }
+        }
+    }
+
+    fn is_in(&self, key: &StateKey, partition: Partition) -> bool {
+        match key {
+            StateKey::Payout(Key::File(id)) => partition.contains(&id.opened),
+            StateKey::Payout(Key::Stored(opened, _)) => partition.contains(opened),
+            _ => partition.contains(key),
         }
     }
 

@@ -1,6 +1,7 @@
 //! The invariant and the audit of asset policies. They call nothing that execution uses.
 #![allow(clippy::arithmetic_side_effects, reason = "128 bits hold the sum of far more amounts than a state has")]
 
+use crate::audit::Partition;
 use crate::checks::{TransactionChange, Violation};
 use crate::families::Audit;
 use std::collections::{BTreeMap, BTreeSet};
@@ -54,15 +55,25 @@ pub(super) fn powers_are_never_gained(change: &TransactionChange<'_>) -> bool {
 /// A security's register lists each registered holder once, and the lots of expiring points add up to their holdings.
 #[derive(Default)]
 pub(crate) struct Auditor {
+    partition: Partition,
     policies: BTreeMap<AssetCode, Policy>,
     /// What each asset's holdings add up to, less its lots.
     unexplained: BTreeMap<AssetCode, i128>,
-    /// The accounts that count as registered, and those that the register lists.
-    holders: BTreeMap<AssetCode, Vec<AccountId>>,
-    registered: BTreeMap<AssetCode, Vec<AccountId>>,
+    /// For each holder, whether it counts as registered, less how often the register lists it.
+    registered: BTreeMap<(AssetCode, AccountId), i128>,
+    /// The length of each register.
+    listed: BTreeMap<AssetCode, usize>,
 }
 
 impl Audit for Auditor {
+    fn of_partition(partition: Partition) -> Self {
+        Self { partition, ..Self::default() }
+    }
+
+    fn items(&self) -> usize {
+        self.registered.len()
+    }
+
     fn reserved(_: &StateValue, _: &mut impl FnMut(AccountId, AssetCode, Amount)) {}
 
     fn take(&mut self, key: &StateKey, value: &StateValue, _: &mut Vec<Violation>) {
@@ -73,26 +84,30 @@ impl Audit for Auditor {
             }
             (StateKey::Policy(Key::Holder(asset, account)), Some(State::Holder(holder))) => {
                 *self.unexplained.entry(asset).or_default() -= lots(Some(value));
-                self.holders.entry(asset).or_default().extend(holder.is_registered.then_some(account));
+                if holder.is_registered && self.partition.contains(&account) {
+                    *self.registered.entry((asset, account)).or_default() += 1;
+                }
             }
             (StateKey::Policy(Key::Page(asset, _)), Some(State::Page(accounts))) => {
-                self.registered.entry(asset).or_default().extend(accounts)
+                *self.listed.entry(asset).or_default() += accounts.len();
+                for account in accounts.iter().filter(|account| self.partition.contains(*account)) {
+                    *self.registered.entry((asset, *account)).or_default() -= 1;
+                }
             }
             _ => {}
         }
     }
 
-    fn finish(mut self) -> Vec<Violation> {
+    fn finish(self) -> Vec<Violation> {
+        let wrong = self.registered.iter().filter(|(_, surplus)| **surplus != 0);
+        let wrong: BTreeSet<_> = wrong.map(|((asset, _), _)| *asset).collect();
         let mut found = Vec::new();
         for (asset, policy) in self.policies {
             if policy.terms.validity.is_some() && self.unexplained.get(&asset).is_some_and(|units| *units != 0) {
                 found.push(Violation::Family(format!("the expiry dates of {asset} do not add up to its balances")));
             }
-            let listed = self.registered.remove(&asset).unwrap_or_default();
-            let holders: BTreeSet<_> = self.holders.remove(&asset).unwrap_or_default().into_iter().collect();
-            if listed.len() != policy.registered as usize
-                || listed.len() != holders.len()
-                || holders != listed.into_iter().collect()
+            if self.listed.get(&asset).copied().unwrap_or_default() != policy.registered as usize
+                || wrong.contains(&asset)
             {
                 found.push(Violation::Family(format!("the register of {asset} does not list each holder once")));
             }

@@ -1,6 +1,7 @@
 //! The invariant and the audits of payment requests.
 #![allow(clippy::arithmetic_side_effects, reason = "128 bits hold the sum of far more amounts than a receipt has")]
 
+use crate::audit::Partition;
 use crate::checks::{HistoryViolation, TransactionChange, Violation};
 use crate::families::{Audit, Clock, History};
 use std::collections::{BTreeMap, BTreeSet};
@@ -58,6 +59,7 @@ impl Audit for Auditor {
 /// The requests that the ledger still knows, as the instructions made them.
 #[derive(Debug, Default)]
 pub(crate) struct Replay {
+    partition: Partition,
     /// What was asked for, how often it was paid, and whether it was cancelled.
     requests: BTreeMap<PaymentId, (PaymentRequest, u32, bool)>,
     /// When each is forgotten.
@@ -65,6 +67,14 @@ pub(crate) struct Replay {
 }
 
 impl History for Replay {
+    fn of_partition(partition: Partition) -> Self {
+        Self { partition, ..Self::default() }
+    }
+
+    fn items(&self) -> usize {
+        self.requests.len()
+    }
+
     fn begin_block(&mut self, clock: Clock) {
         while let Some((end, id)) = self.ends.first().copied()
             && end <= clock.now
@@ -76,7 +86,7 @@ impl History for Replay {
 
     fn replay(&mut self, id: PaymentId, instruction: &Instruction, _: &[Event], clock: Clock) {
         match instruction {
-            Instruction::RequestCreate(request) => {
+            Instruction::RequestCreate(request) if self.partition.contains(&id) => {
                 self.requests.insert(id, (PaymentRequest::clone(request), 0, false));
                 self.ends.insert((request.until.saturating_add(clock.retention), id));
             }
@@ -92,6 +102,9 @@ impl History for Replay {
 
     fn compare(&mut self, key: &StateKey, value: &StateValue, clock: Clock) -> Option<HistoryViolation> {
         let (StateKey::Request(id), StateValue::Request(state)) = (key, value) else { return None };
+        if !self.partition.contains(id) {
+            return None;
+        }
         // The state deletes it a while after it is forgotten.
         let is_forgotten = state.request.until.saturating_add(clock.retention) <= clock.now;
         let is_same = |replayed| replayed == (state.request.clone(), state.paid, state.is_cancelled);
@@ -100,12 +113,5 @@ impl History for Replay {
 
     fn missing(self) -> Vec<HistoryViolation> {
         self.requests.into_keys().map(HistoryViolation::RequestDiffers).collect()
-    }
-}
-
-#[cfg(test)]
-impl Replay {
-    pub(crate) fn remembered(&self) -> usize {
-        self.requests.len()
     }
 }

@@ -1,5 +1,6 @@
 //! The replay of standing orders: their terms and dates, the next date, how many dates have failed, and those that have ended.
 
+use crate::audit::Partition;
 use crate::families::replay::Fact::Known;
 use crate::families::replay::{Applied, Entries, Fact, Rebuild, digest};
 use syndic_types::families::payment_order::{self, Dates, dates_digest};
@@ -66,6 +67,13 @@ impl Rebuild for Facts {
                     }
                 }
             }
+        }
+    }
+
+    fn is_in(&self, key: &StateKey, partition: Partition) -> bool {
+        match key {
+            StateKey::StandingOrder(open) => partition.contains(&StateKey::PaymentOrder((*open).into())),
+            _ => partition.contains(key),
         }
     }
 

@@ -54,6 +54,10 @@ impl Rebuild for Facts {
         }
     }
 
+    fn is_shared(&self) -> bool {
+        true
+    }
+
     fn stored(_: &StateKey, value: &StateValue) -> Option<Self> {
         if let StateValue::Standby(state) = value {
             return Some(standing(Some(state.candidate)));

@@ -4,6 +4,7 @@
 //! - codes are forgotten a while after their end, and still count: so there may be fewer than were counted, never more;
 //! - once the terms are over nothing is counted of a holder any more.
 
+use crate::audit::Partition;
 use crate::checks::Violation;
 use crate::families::Audit;
 use std::collections::BTreeMap;
@@ -22,6 +23,7 @@ use syndic_types::voucher::{
 /// What was found of vouchers so far.
 #[derive(Default)]
 pub(crate) struct Vouchers {
+    partition: Partition,
     /// The time of the last block.
     now: Timestamp,
     /// The assets that are known to be no vouchers.
@@ -57,6 +59,14 @@ struct Sale {
 }
 
 impl Audit for Vouchers {
+    fn of_partition(partition: Partition) -> Self {
+        Self { partition, ..Self::default() }
+    }
+
+    fn items(&self) -> usize {
+        [self.holders.len(), self.sales.len(), self.units.len()].iter().sum()
+    }
+
     fn reserved(value: &StateValue, each: &mut impl FnMut(AccountId, AssetCode, Amount)) {
         if let StateValue::Shown(state @ ShownState { shown: Shown::Open, .. }) = value {
             each(state.from, state.asset, state.amount);
@@ -70,7 +80,9 @@ impl Audit for Vouchers {
                 self.others.insert(asset);
             }
             // Entries may come in any order: what is not known yet may be a voucher.
-            (StateKey::Holding(account, asset), StateValue::Holding(state)) if !self.others.contains(&asset) => {
+            (StateKey::Holding(account, asset), StateValue::Holding(state))
+                if !self.others.contains(&asset) && self.partition.contains(&account) =>
+            {
                 self.take_units(
                     account,
                     asset,
@@ -78,10 +90,14 @@ impl Audit for Vouchers {
                 );
             }
             (StateKey::VoucherTerms(asset), StateValue::VoucherTerms(state)) => self.take_terms(asset, state),
-            (StateKey::VoucherHolder(account, asset), StateValue::VoucherHolder(state)) => {
+            (StateKey::VoucherHolder(account, asset), StateValue::VoucherHolder(state))
+                if self.partition.contains(&account) =>
+            {
                 self.take_holder(account, asset, state)
             }
-            (StateKey::Sale(by, number), StateValue::Sale(state)) => self.take_sale(by, number, state),
+            (StateKey::Sale(by, number), StateValue::Sale(state)) if self.partition.contains(&(by, number)) => {
+                self.take_sale(by, number, state)
+            }
             (StateKey::Shown(_), StateValue::Shown(state)) => self.take_code(state),
             _ => {}
         }
@@ -128,15 +144,21 @@ impl Vouchers {
 
     fn take_code(&mut self, code: &ShownState) {
         let kind = self.kinds.entry(code.asset).or_default();
-        let holder = self.holders.entry((code.from, code.asset)).or_default();
+        let mut ignored = Holder::default();
+        let holder = if self.partition.contains(&code.from) {
+            self.holders.entry((code.from, code.asset)).or_default()
+        } else {
+            &mut ignored
+        };
         match &code.shown {
             Shown::Open => holder.shown = holder.shown.saturating_add(u128::from(code.amount.get())),
             Shown::Redeemed(redemption) => {
                 kind.redeemed = kind.redeemed.saturating_add(1);
                 kind.paid = kind.paid.saturating_add(u128::from(redemption.paid.get()));
                 holder.redeemed = holder.redeemed.saturating_add(1);
-                if !redemption.sale.as_str().is_empty() {
-                    let sale = self.sales.entry((redemption.by, sale_digest(&redemption.sale))).or_default();
+                let key = (redemption.by, sale_digest(&redemption.sale));
+                if !redemption.sale.as_str().is_empty() && self.partition.contains(&key) {
+                    let sale = self.sales.entry(key).or_default();
                     sale.accepted.push((redemption.at, redemption.paid));
                 }
             }

@@ -1,6 +1,7 @@
 //! The replay of voucher terms and redemptions for the audit of the history, and that codes stay in the state.
 #![allow(clippy::arithmetic_side_effects, reason = "128 bits hold the sum of far more amounts than a receipt has")]
 
+use crate::audit::Partition;
 use crate::checks::{HistoryViolation, TransactionChange};
 use crate::families::{Clock, History};
 use std::collections::{BTreeMap, BTreeSet};
@@ -20,12 +21,15 @@ pub(super) fn codes_stay(change: &TransactionChange<'_>) -> bool {
 /// The vouchers as the instructions made them.
 #[derive(Debug, Default)]
 pub(crate) struct Replay {
+    partition: Partition,
     /// The terms, and how many were redeemed, less what was reversed.
     kinds: BTreeMap<AssetCode, (VoucherTerms, u64)>,
     /// What each code presented last.
     codes: BTreeMap<ShownCode, AssetCode>,
     /// When each code is forgotten.
     ends: BTreeSet<(Timestamp, ShownCode)>,
+    /// The stored number of redemptions of each kind, and how many of them the codes of this partition explain.
+    pub(crate) partial: Vec<(AssetCode, u64, u64)>,
 }
 
 impl Replay {
@@ -34,14 +38,17 @@ impl Replay {
             *redeemed = redeemed.saturating_add_signed(by);
         }
     }
-
-    #[cfg(test)]
-    pub(crate) fn remembered(&self) -> usize {
-        self.codes.len()
-    }
 }
 
 impl History for Replay {
+    fn of_partition(partition: Partition) -> Self {
+        Self { partition, ..Self::default() }
+    }
+
+    fn items(&self) -> usize {
+        self.codes.len()
+    }
+
     fn begin_block(&mut self, clock: Clock) {
         while let Some((end, code)) = self.ends.first().copied()
             && end <= clock.now
@@ -56,7 +63,7 @@ impl History for Replay {
             Instruction::VoucherTerms { asset, terms } => {
                 self.kinds.insert(*asset, (VoucherTerms::clone(terms), 0));
             }
-            Instruction::VoucherShow { asset, code, until, .. } => {
+            Instruction::VoucherShow { asset, code, until, .. } if self.partition.contains(code) => {
                 self.codes.insert(*code, *asset);
                 self.ends.insert((until.saturating_add(clock.retention), *code));
             }
@@ -68,7 +75,12 @@ impl History for Replay {
 
     fn compare(&mut self, key: &StateKey, value: &StateValue, _: Clock) -> Option<HistoryViolation> {
         let (StateKey::VoucherTerms(asset), StateValue::VoucherTerms(state)) = (key, value) else { return None };
-        let is_same = self.kinds.remove(asset) == Some((state.terms.clone(), state.redeemed));
+        let is_same = self.kinds.remove(asset).is_some_and(|(terms, redeemed)| {
+            if !self.partition.is_whole() {
+                self.partial.push((*asset, state.redeemed, redeemed));
+            }
+            terms == state.terms && (redeemed == state.redeemed || !self.partition.is_whole())
+        });
         (!is_same).then_some(HistoryViolation::VouchersDiffer(*asset))
     }
 

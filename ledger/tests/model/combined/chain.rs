@@ -3,7 +3,9 @@
 use super::kinds::Tally;
 use super::*;
 use crate::world::Store;
-use syndic_ledger::{HistoryAudit, Reservation, audit, execute, genesis_state, reservation};
+use syndic_ledger::{
+    HistoryAudit, Partition, Redemptions, Reservation, StateAudit, audit, execute, genesis_state, reservation,
+};
 use syndic_types::asset::{Power, Powers};
 use syndic_types::batch::{Batch, BatchContent, CheckedBatch};
 use syndic_types::block::Block;
@@ -66,7 +68,8 @@ pub(super) struct Chain<'a> {
     pub(super) model: Model,
     store: Store,
     block: Block,
-    history: HistoryAudit<'a>,
+    /// In two partitions, as on a large chain.
+    history: [HistoryAudit<'a>; 2],
     tally: &'a mut Tally,
     /// The time, the instructions and the ledger's outcome of each transaction, for the report of a failure.
     log: Vec<(u64, Transaction, &'static str)>,
@@ -78,7 +81,7 @@ impl<'a> Chain<'a> {
             model: model_of(genesis),
             store: Store { values: genesis_state(genesis), executed: BTreeMap::new() },
             block: Block::genesis(genesis.chain(), genesis.created),
-            history: HistoryAudit::new(genesis),
+            history: history_audits(genesis),
             tally,
             log: Vec::new(),
         }
@@ -130,10 +133,12 @@ impl<'a> Chain<'a> {
         assert_eq!(outcome, expected, "the outcomes of the ledger and of the model differ: {receipt:?}");
         self.tally.count(&content.instructions, refusal);
 
-        self.history.begin_block(now);
-        assert_eq!(self.history.take(height, 0, receipt), []);
-        if refusal.is_none() {
-            self.history.take_instructions(receipt, Some(&content.instructions));
+        for history in &mut self.history {
+            history.begin_block(now);
+            assert_eq!(history.take(height, 0, receipt), []);
+            if refusal.is_none() {
+                history.take_instructions(receipt, Some(&content.instructions));
+            }
         }
         self.compare_balances();
         if height.get() % AUDIT_BLOCKS == 0 {
@@ -162,10 +167,39 @@ impl<'a> Chain<'a> {
 
     pub(super) fn audit_all(&mut self, genesis: &'a Genesis) {
         self.audit_state();
-        let mut history = std::mem::replace(&mut self.history, HistoryAudit::new(genesis));
-        assert_eq!(self.store.values.iter().find_map(|(key, value)| history.compare(key, value)), None);
-        assert_eq!(history.finish(), []);
+        self.audit_damaged_state_in_partitions();
+        let mut redemptions = Redemptions::default();
+        for mut history in std::mem::replace(&mut self.history, history_audits(genesis)) {
+            assert_eq!(self.store.values.iter().find_map(|(key, value)| history.compare(key, value)), None);
+            assert_eq!(history.finish_partition(&mut redemptions), []);
+        }
+        assert_eq!(redemptions.finish(), []);
     }
+
+    /// Every fourth entry is lost. Two partitions share the memory of one pass, and find the same.
+    fn audit_damaged_state_in_partitions(&self) {
+        let mut entries: Vec<_> = self.store.values.iter().zip(0..).filter(|(_, place)| place % 4 != 3).collect();
+        entries.sort_by_key(|((key, _), _)| match key {
+            StateKey::Holding(account, _) => Some((*account, false)),
+            StateKey::Account(account) => Some((*account, true)),
+            _ => None,
+        });
+        let run = |partitions: &[Partition]| {
+            let (mut items, mut found) = (0, std::collections::BTreeSet::new());
+            for partition in partitions {
+                let mut audit = StateAudit::of_partition(*partition);
+                entries.iter().for_each(|((key, value), _)| audit.take_in_order(**key, value));
+                items += audit.items();
+                found.extend(audit.finish().violations.iter().map(ToString::to_string));
+            }
+            (items, found)
+        };
+        assert_eq!(run(&Partition::default().split().unwrap()), run(&[Partition::default()]));
+    }
+}
+
+fn history_audits(genesis: &Genesis) -> [HistoryAudit<'_>; 2] {
+    Partition::default().split().unwrap().map(|half| HistoryAudit::of_partition(genesis, half))
 }
 
 impl Drop for Chain<'_> {
