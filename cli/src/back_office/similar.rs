@@ -6,6 +6,7 @@
 //! cannot be made stops too.
 
 mod earlier;
+mod expired;
 mod matching;
 pub(crate) mod requested;
 pub(crate) mod single;
@@ -17,6 +18,7 @@ pub(crate) use spelling::{is_rounded, unicode_forms};
 
 use crate::back_office::pay_file::orders::Order;
 use crate::back_office::pay_file::outcome::Outcome;
+use crate::back_office::pay_file::paid::Found;
 use crate::context::AssetBook;
 use crate::submission::ordering::Payment;
 use crate::terminal::failure::Failure;
@@ -72,6 +74,8 @@ pub(crate) struct Findings {
     pub(crate) general_warnings: Vec<String>,
     /// By the row's place.
     pub(crate) resolutions: Vec<(usize, Resolution)>,
+    /// The rows that were paid under keys that have expired.
+    pub(crate) expired: Found,
     /// Whether a paid row now stands under the id of another paid row, or another row under its id.
     is_shifted: bool,
     /// The first row that differs from the payment that is pending for it under another run or in a request.
@@ -134,10 +138,12 @@ impl Comparison<'_> {
         };
         let mut history = question.read(client, &is_relevant).await?;
         self.align_texts(&mut history);
+        let (states, expired) = self.with_expired_keys(&mut history, assets);
+        let file = Comparison { states: &states, ..*self };
         let (mut asked, mut replaced) = (BTreeSet::new(), Vec::new());
         // Without a returned payment, its row may match another one: an earlier replacement.
         loop {
-            let mut matched = self.replaceable(&history);
+            let mut matched = file.replaceable(&history);
             matched.retain(|payment| asked.insert(*payment));
             let returned = history.take_returned(client, matched).await;
             if returned.is_empty() {
@@ -145,7 +151,7 @@ impl Comparison<'_> {
             }
             replaced.extend(returned.iter().map(|payment| returned_text(payment, assets)));
         }
-        let mut findings = self.judge(&history, assets);
+        let mut findings = Findings { expired, ..file.judge(&history, assets) };
         findings.general_warnings.append(&mut replaced);
         Ok(findings)
     }

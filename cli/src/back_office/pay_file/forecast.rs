@@ -116,7 +116,7 @@ pub(crate) async fn lacking_funds(
 }
 
 /// Divides orders into stages, so that none needs money that arrives in its own stage. Returns `None` if every payer
-/// who is also a payee can pay without the money from these orders.
+/// that is also a payee can pay without the money from these orders.
 pub(crate) async fn funding_stages<'a, 'b>(
     client: &Client,
     accounts: &Accounts,

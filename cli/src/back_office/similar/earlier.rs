@@ -39,6 +39,8 @@ use syndic_types::transaction::TransactionId;
 const ACCOUNTS_AT_ONCE: usize = 16;
 /// The pause between two questions for a node that is up to date.
 const PAUSE: Duration = Duration::from_millis(250);
+/// A key counts as expired this many milliseconds early, or after half of a shorter retention: sending takes time.
+const EXPIRY_MARGIN: u64 = 60 * 60 * 1000;
 
 /// Counterparty, asset and amount: the details that a spreadsheet leaves alone.
 pub(super) type Money = (AccountId, AssetCode, u64);
@@ -55,6 +57,8 @@ pub(super) struct Earlier {
     pub(super) id: Option<String>,
     /// Whether `run` is the run in question, in any spelling.
     pub(super) is_of_run: bool,
+    /// For an order of the run: whether the ledger has forgotten its key, or is about to, and would then pay it again.
+    pub(super) is_key_expired: bool,
     pub(super) end_to_end_id: Option<String>,
     pub(super) remittance: Option<Digest>,
     pub(super) transaction: TransactionId,
@@ -117,6 +121,7 @@ impl Earlier {
             run: known.run,
             id: known.id,
             is_of_run: false,
+            is_key_expired: false,
             end_to_end_id: known.end_to_end_id,
             remittance: known.remittance_digest.map(|digest| digest.0),
             transaction: known.payment.0.transaction,
@@ -136,6 +141,7 @@ impl Earlier {
             run: Some(paid.run),
             id: Some(paid.id),
             is_of_run: false,
+            is_key_expired: false,
             end_to_end_id: paid.end_to_end_id,
             remittance: remittance_digest(paid.remittance.as_deref()),
             transaction: paid.transaction.parse().ok()?,
@@ -155,6 +161,7 @@ impl Earlier {
             run: booking.run,
             id: booking.order,
             is_of_run: false,
+            is_key_expired: false,
             end_to_end_id: booking.end_to_end_id,
             remittance: remittance_digest(booking.remittance.as_deref()),
             transaction: booking.payment.0.transaction,
@@ -178,6 +185,13 @@ pub(super) struct History {
 }
 
 impl History {
+    pub(super) fn mark_expired_keys(&mut self, retention: u64, now: Timestamp) {
+        let protected = retention - EXPIRY_MARGIN.min(retention / 2);
+        for payment in &mut self.payments {
+            payment.is_key_expired = payment.time.is_some_and(|time| now.since(time) >= protected);
+        }
+    }
+
     /// Takes out those of some payments that were returned in full, because paying them again is no duplicate. If the
     /// node cannot tell, they all stay.
     pub(super) async fn take_returned(&mut self, client: &Client, payments: Vec<PaymentId>) -> Vec<Earlier> {
@@ -266,6 +280,9 @@ impl Question<'_> {
                 history.payments.dedup_by(|next, one| {
                     one.id.is_some() && (one.account, &one.run, &one.id) == (next.account, &next.run, &next.id)
                 });
+                if history.payments.iter().any(|payment| payment.is_of_run && payment.time.is_some()) {
+                    history.mark_expired_keys(client.parameters().await?.order_retention.0, now());
+                }
                 return Ok(history);
             }
             client.use_next_node();

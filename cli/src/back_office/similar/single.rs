@@ -76,7 +76,11 @@ impl Single<'_> {
         let question = Question { accounts: BTreeSet::from([self.payer]), credited, run };
         let is_relevant = |earlier: &Earlier| self.has_key_of(earlier) || self.repeats(earlier) || self.equals(earlier);
         let mut history = question.read(client, &is_relevant).await?;
-        if history.payments.iter().any(|earlier| self.has_key_of(earlier) && earlier.time.is_some()) {
+        if history
+            .payments
+            .iter()
+            .any(|earlier| self.has_key_of(earlier) && earlier.time.is_some() && !earlier.is_key_expired)
+        {
             return Ok(());
         }
         for earlier in history.payments.iter().filter(|earlier| self.repeats(earlier)) {
@@ -93,7 +97,7 @@ impl Single<'_> {
         for returned in history.take_returned(client, replaced).await {
             output::note(format_args!("warning: {}", returned_text(&returned, assets)));
         }
-        // A payment that has this key is pending here.
+        // A payment that has this key is pending here, or its key has expired.
         if let Some(earlier) = history.payments.iter().find(|earlier| self.repeats(earlier) || self.has_key_of(earlier))
         {
             // A node of an older release cannot look an idempotency key up.

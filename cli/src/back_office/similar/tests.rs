@@ -43,6 +43,7 @@ fn earlier(text: &str) -> Earlier {
     let paid = order(0, row);
     Earlier {
         is_split: false,
+        is_key_expired: false,
         account: paid.payer,
         counterparty: paid.payee,
         asset: paid.asset,
@@ -275,4 +276,30 @@ fn a_single_payment_stops_for_its_key_or_reference_and_otherwise_only_warns() {
     assert_eq!(single("Jan-26,1,5", "Feb-26,1,5"), (false, true));
     assert_eq!(single("Nov:A1,1,5", "A1,1,5"), (false, true));
     assert_eq!(single("A1,1,5,INV-1", "A1,1,5,INV-1"), (false, false));
+}
+
+#[test]
+fn rows_whose_keys_the_ledger_has_forgotten_are_judged_as_before() {
+    const DAY: u64 = 86_400_000;
+    let paid = "1,2,20 | 2,3,30,E2";
+    let after = |age: u64, file: &str| {
+        let mut history = History { payments: paid.split(" | ").map(earlier).collect(), ..History::default() };
+        history.mark_expired_keys(DAY, Timestamp::new(1 + age));
+        let orders: Vec<_> = file.split(" | ").zip(2..).map(|(text, line)| order(line, text)).collect();
+        let (run, states, missing) = (&RUN.parse().unwrap(), &vec![KeyState::Free; orders.len()], &BTreeSet::new());
+        let (free, assets) =
+            (Comparison { run, is_run_chosen: true, orders: &orders, states, missing }, AssetBook::default());
+        let (states, found) = free.with_expired_keys(&mut history, &assets);
+        let findings = Comparison { states: &states, ..free }.judge(&history, &assets);
+        ((found.outcomes.len(), found.payments.len()), findings.resolutions)
+    };
+    assert_eq!(after(1000, paid).0, (0, 0));
+    // With each file: how many of its keys are used, and how many of those were paid as it says.
+    let files =
+        [(paid, (2, 2)), ("1,1,10 | 2,2,20 | 3,3,30", (2, 0)), ("1,2,20 | 9,3,35", (1, 1)), ("2,3,30,E3", (1, 0))];
+    for (file, counts) in files {
+        for age in [DAY - 1000, 2 * DAY] {
+            assert_eq!(after(age, file), (counts, compare(paid, file).resolutions), "{file}");
+        }
+    }
 }

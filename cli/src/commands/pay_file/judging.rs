@@ -59,6 +59,8 @@ impl PayFile {
         let mut found = payments.find(&orders.iter().enumerate().collect::<Vec<_>>()).await?;
         self.check_compared(&found)?;
         let mut findings = self.compare(payments, orders, accounts, &found).await?;
+        found.outcomes.append(&mut findings.expired.outcomes);
+        found.payments.append(&mut findings.expired.payments);
         if is_stored {
             found.outcomes.retain(|_, outcome| !matches!(outcome, Outcome::Pending { .. }));
         }
