@@ -16,6 +16,7 @@ mod sync;
 pub mod steps;
 
 mod logging;
+mod output;
 mod systemd;
 
 // The paths of release 0.1.0.

@@ -4,6 +4,7 @@
 use super::backup_source;
 use super::copying::{self, STORES, at};
 use super::encrypted_backup;
+use crate::output::say;
 use crate::tasks::backup::manifest::{self, Manifest};
 use crate::tasks::backup::{self, Request};
 use age::x25519::Recipient;
@@ -140,13 +141,13 @@ fn verify_copy(data: &Path, copy: &Path) -> Result<Manifest, RunError> {
 
 fn report(data: &Path, directory: &Path, manifest: &Manifest, is_on_same_disk: bool, restore_options: &str) {
     let place = directory.display();
-    println!("backed up the chain and its batches up to block {} to {place}", manifest.height);
-    println!("{}", manifest.history_text());
+    say!("backed up the chain and its batches up to block {} to {place}", manifest.height);
+    say!("{}", manifest.history_text());
     if is_on_same_disk {
-        println!("the backup is on the same disk as the node's data: copy it to another disk");
+        say!("the backup is on the same disk as the node's data: copy it to another disk");
     }
-    println!("the backup contains neither the keys nor the vote journal; an old vote journal must never be restored");
-    println!(
+    say!("the backup contains neither the keys nor the vote journal; an old vote journal must never be restored");
+    say!(
         "to restore the backup, stop the node, move {0}/chain and {0}/batches aside, and run\n  syndic-node restore \
          {place}{restore_options} --config node.toml",
         data.display()

@@ -5,6 +5,7 @@
 
 use super::copying::{self, at};
 use super::token::{self, Grant};
+use crate::output::say;
 use rcgen::{
     BasicConstraints, CertificateParams, DistinguishedName, DnType, ExtendedKeyUsagePurpose, IsCa, Issuer, KeyPair,
     KeyUsagePurpose,
@@ -65,7 +66,7 @@ pub fn execute(config: &Config, command: &Certificate) -> Result<(), RunError> {
     match command {
         Certificate::New { hosts, expires } => {
             create(config, hosts, *expires)?;
-            println!("a running node uses it after SIGHUP: systemctl reload syndic-node");
+            say!("a running node uses it after SIGHUP: systemctl reload syndic-node");
             Ok(())
         }
         Certificate::Client { grant, out } => {
@@ -82,10 +83,7 @@ pub fn execute(config: &Config, command: &Certificate) -> Result<(), RunError> {
             write(out, &(certificate.pem() + &key.serialize_pem()), 0o600)?;
             token::register(config, grant, Proof::CertificateName(name))
                 .inspect_err(|_| drop(std::fs::remove_file(out)))?;
-            println!(
-                "wrote the certificate and its private key to {}; use it with --client-certificate",
-                out.display()
-            );
+            say!("wrote the certificate and its private key to {}; use it with --client-certificate", out.display());
             Ok(())
         }
     }
@@ -105,8 +103,8 @@ pub(super) fn create(config: &Config, hosts: &[String], validity: u64) -> Result
     parameters.extended_key_usages = vec![ExtendedKeyUsagePurpose::ServerAuth];
     write(&files.chain, &parameters.signed_by(&key, &issuer).map_err(said)?.pem(), 0o644)?;
     let until = utc(real_time().saturating_add(validity));
-    println!("created the TLS certificate {} for {}, valid until {until}", files.chain.display(), hosts.join(", "));
-    println!("clients trust it with --ca {}", beside(config, "ca.pem").display());
+    say!("created the TLS certificate {} for {}, valid until {until}", files.chain.display(), hosts.join(", "));
+    say!("clients trust it with --ca {}", beside(config, "ca.pem").display());
     Ok(())
 }
 
@@ -137,8 +135,8 @@ pub fn renew_authority(config: &Config) -> Result<(), RunError> {
     let renewed = authority_parameters(config)?.self_signed(&key_at(&key_file)?).map_err(said)?;
     write(&certificate, &renewed.pem(), 0o644)?;
     let until = utc(real_time().saturating_add(AUTHORITY_VALIDITY));
-    println!("renewed {}, valid until {until}; the certificates that it has issued stay valid", certificate.display());
-    println!("reload the node, and give the file to every client before its present copy expires");
+    say!("renewed {}, valid until {until}; the certificates that it has issued stay valid", certificate.display());
+    say!("reload the node, and give the file to every client before its present copy expires");
     Ok(())
 }
 

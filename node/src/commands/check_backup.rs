@@ -4,6 +4,7 @@
 use super::backup_source::{self, Source};
 use super::copying::at;
 use super::encrypted_backup;
+use crate::output::say;
 use crate::tasks::backup;
 use crate::tasks::backup::manifest::Manifest;
 use std::fs::DirBuilder;
@@ -36,12 +37,12 @@ pub fn execute(path: &Path, identity: Option<&Path>, scratch: Option<&Path>) -> 
             checked?
         }
     };
-    println!(
+    say!(
         "the backup is intact: chain {} up to block {}, made at {}",
         manifest.chain(source.name)?,
         manifest.height,
         manifest.made
     );
-    println!("{}", manifest.history_text());
+    say!("{}", manifest.history_text());
     Ok(())
 }

@@ -1,5 +1,6 @@
 //! `syndic-node check-config`: says what is in force, where it comes from, and what is wrong.
 
+use crate::output::say;
 use crate::tasks::pruning;
 use syndic_node_core::config::{Config, KEYS};
 use syndic_node_core::keys::identity::Identity;
@@ -10,9 +11,9 @@ use syndic_node_core::process::run_error::{RunError, said};
 pub fn print_keys() {
     for key in KEYS {
         let default = key.default.map_or("must be given".to_owned(), |default| format!("default {default:?}"));
-        println!("{:<22} {} ({default})", key.name, key.meaning);
+        say!("{:<22} {} ({default})", key.name, key.meaning);
     }
-    println!("\nThe environment variable SYNDIC_NODE_<KEY> overrides the file, and --set KEY=VALUE overrides both.");
+    say!("\nThe environment variable SYNDIC_NODE_<KEY> overrides the file, and --set KEY=VALUE overrides both.");
 }
 
 /// Prints what is in force, and checks all that a start checks before it opens the data.
@@ -21,7 +22,7 @@ pub fn print_keys() {
 /// What would keep the node from starting, or a certificate that clients would refuse.
 pub fn execute(config: &Config) -> Result<(), RunError> {
     for (key, value, source) in &config.effective {
-        println!("{key:<22} {value:<40} {source}");
+        say!("{key:<22} {value:<40} {source}");
     }
     let access = syndic_api::access::Access::load_for(config)?;
     access.load_names(config)?;
@@ -35,14 +36,14 @@ pub fn execute(config: &Config) -> Result<(), RunError> {
     journal::check_present(config, &identity)?;
     // The accounts too, which later starts need not check.
     syndic_node_core::keys::identity::read_genesis(config)?;
-    println!("\nchain        {}", identity.set.chain());
+    say!("\nchain        {}", identity.set.chain());
     if let Some(institution) = identity.genesis.institution(config.institution) {
-        println!("institution  {} ({})", institution.code, institution.name);
+        say!("institution  {} ({})", institution.code, institution.name);
     }
     for warning in warnings(config, &identity) {
-        println!("warning      {warning}");
+        say!("warning      {warning}");
     }
-    println!("the configuration is valid");
+    say!("the configuration is valid");
     Ok(())
 }
 

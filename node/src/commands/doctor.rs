@@ -3,6 +3,7 @@
 mod key_files;
 pub(super) mod running;
 
+use crate::output::say;
 use serde::Serialize;
 use std::io::Write;
 use std::net::{SocketAddr, TcpListener, TcpStream, ToSocketAddrs};
@@ -81,7 +82,7 @@ pub fn execute(config: &Config, is_json: bool) -> Result<(), RunError> {
     let count = |verdict| doctor.findings.iter().filter(|finding| finding.result == verdict).count();
     let (failed, warnings) = (count(Verdict::Failed), count(Verdict::Warning));
     if is_json {
-        println!("{}", serde_json::json!({"is_healthy": failed == 0, "checks": doctor.findings}));
+        say!("{}", serde_json::json!({"is_healthy": failed == 0, "checks": doctor.findings}));
     } else {
         for Finding { check, result, detail } in &doctor.findings {
             let result = match result {
@@ -89,9 +90,9 @@ pub fn execute(config: &Config, is_json: bool) -> Result<(), RunError> {
                 Verdict::Warning => "warning",
                 Verdict::Failed => "FAILED",
             };
-            println!("{result:<8} {check:<20} {detail}");
+            say!("{result:<8} {check:<20} {detail}");
         }
-        println!("\n{} checks: {failed} failed, {warnings} with a warning", doctor.findings.len());
+        say!("\n{} checks: {failed} failed, {warnings} with a warning", doctor.findings.len());
     }
     if failed == 0 { Ok(()) } else { Err(said(format!("{failed} check(s) failed"))) }
 }

@@ -6,6 +6,7 @@ mod machine;
 pub use machine::Machine;
 
 use super::new_vote_key::make_vote_key;
+use crate::output::say;
 use std::path::{Path, PathBuf};
 use syndic_api_schema::account::WeightedKey;
 use syndic_api_schema::genesis_file::{self, InstitutionEntry, KeysEntry};
@@ -148,7 +149,7 @@ pub fn execute_for(init: &Init, listening: &Listening, machine: &Machine) -> Res
     if let Some(wrap) = KeyWrap::of(&config)
         && wrap.generate_if_absent().map_err(|error| refused(&error))?
     {
-        println!("generated the wrapping key in the token; without it, the node's keys are lost");
+        say!("generated the wrapping key in the token; without it, the node's keys are lost");
     }
 
     std::fs::create_dir_all(&init.dir).map_err(|error| said(format!("{}: {error}", init.dir.display())))?;
@@ -165,28 +166,28 @@ pub fn execute_for(init: &Init, listening: &Listening, machine: &Machine) -> Res
         None
     };
     write_new(&configuration, &text)?;
-    println!("created {} and the keys for the node of {}", configuration.display(), init.institution);
+    say!("created {} and the keys for the node of {}", configuration.display(), init.institution);
     if !listening.tls_hosts.is_empty() {
         super::certificate::create(&config, &listening.tls_hosts, super::certificate::VALIDITY_DEFAULT)?;
     }
     if config.access.is_protected() {
-        println!("the API needs a credential before the node can start: syndic-node token create NAME --role ROLE");
+        say!("the API needs a credential before the node can start: syndic-node token create NAME --role ROLE");
     }
     let run = format!("syndic-node run --config {}", configuration.display());
     let Some((text, joined)) = joined else {
-        println!(
+        say!(
             "send {} to the genesis members, who create the genesis with `syndic genesis new --founder FILE`",
             founding.display()
         );
-        println!("then put the genesis file next to node.toml and start the node: {run}");
+        say!("then put the genesis file next to node.toml and start the node: {run}");
         return Ok(());
     };
     if !has_genesis {
         write_new(&genesis, &text)?;
     }
     match steps {
-        Some(steps) => println!("{steps}\nthen start the node: {run}"),
-        None => println!("{}: {run}", how_to_join(&entry, &founding, &joined)),
+        Some(steps) => say!("{steps}\nthen start the node: {run}"),
+        None => say!("{}: {run}", how_to_join(&entry, &founding, &joined)),
     }
     Ok(())
 }

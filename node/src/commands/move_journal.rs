@@ -1,5 +1,6 @@
 //! `syndic-node move-journal`: moves the vote journal to the directory that the `journal` setting names.
 
+use crate::output::say;
 use std::path::Path;
 use syndic_node_core::config::Config;
 use syndic_node_core::keys::journal;
@@ -28,13 +29,13 @@ pub fn execute(config: &Config, from: Option<&Path>) -> Result<(), RunError> {
     }
     match VoteJournal::relocate(from, &to) {
         Ok(true) => {
-            println!("moved the vote journal from {from_text} to {to_text}");
-            println!(
+            say!("moved the vote journal from {from_text} to {to_text}");
+            say!(
                 "earlier snapshots of {from_text} still contain the vote key: delete them, or start the node and rotate \
                  the key with `syndic-node new-vote-key --while-running`"
             );
         }
-        Ok(false) if VoteJournal::is_expected(&to) => println!("the vote journal is already in {to_text}"),
+        Ok(false) if VoteJournal::is_expected(&to) => say!("the vote journal is already in {to_text}"),
         Ok(false) => return Err(said(format!("{from_text} has no vote journal: name its directory with --from"))),
         Err(JournalError::Exists { path }) => {
             return Err(said(format!(

@@ -3,6 +3,7 @@
 
 use super::doctor::running::ask_locally;
 use super::init;
+use crate::output::say;
 use std::path::{Path, PathBuf};
 use syndic_api_schema::genesis_file::{CandidateEntry, InstitutionEntry, KeysEntry};
 use syndic_api_schema::node::NodeRole;
@@ -59,19 +60,13 @@ pub fn execute(config: &Config, is_running: bool) -> Result<(), RunError> {
     let text = serde_json::to_string_pretty(&entry).map_err(said)?;
     std::fs::write(&file, format!("{text}\n")).map_err(|error| said(format!("{}: {error}", file.display())))?;
     if let Some(retired) = retired {
-        println!(
-            "the old vote journal was moved to {}: delete it, because it must never be used again",
-            retired.display()
-        );
+        say!("the old vote journal was moved to {}: delete it, because it must never be used again", retired.display());
     }
-    println!("created the vote key {vote_key}");
+    say!("created the vote key {vote_key}");
     let role = if is_running { ask_locally(config).and_then(|(_, info)| info).map(|info| info.role) } else { None };
-    println!(
-        "{}",
-        next_steps(&format!("{} --file {} --key FILE", config.institution, file.display()), is_running, role)
-    );
+    say!("{}", next_steps(&format!("{} --file {} --key FILE", config.institution, file.display()), is_running, role));
     if !is_running {
-        println!(
+        say!(
             "registering needs a chain that makes blocks; if validators with a third or more of the weight lost their \
              vote keys, use disaster recovery instead: see docs/operate/disaster-recovery.md"
         );

@@ -1,5 +1,6 @@
 //! `syndic-node recover`: follow a recovery, by which the consortium goes on though a quorum of its validators is lost for good.
 
+use crate::output::say;
 use crate::sync::state_sync;
 use std::path::Path;
 use syndic_api_schema::recovery_file::RecoveryFile;
@@ -30,8 +31,7 @@ pub fn execute(config: &Config, file: &Path) -> Result<(), RunError> {
     state_sync::end_aside(config)?;
     let (store, start) = ChainStore::open(&config.data, &genesis).map_err(said)?;
     let result = if is_earlier_and_missing(config, &recovery)? {
-        put_back(config, &store, &recovery)
-            .map(|()| println!("restored the file of recovery {}", recovery.content.number))
+        put_back(config, &store, &recovery).map(|()| say!("restored the file of recovery {}", recovery.content.number))
     } else {
         open_journal(config, &recovery).and_then(|journal| {
             let is_checked = follow(config, &store, &recovery)?;
@@ -106,10 +106,12 @@ fn follow(config: &Config, store: &ChainStore, recovery: &SignedRecovery) -> Res
     if head.height < content.height {
         check_ahead(config, store, recovery)?;
         Recoveries::keep(&config.data, recovery).map_err(said)?;
-        println!(
+        say!(
             "saved recovery {}. This node's chain ends at block {}. Start the node: it will fetch the missing blocks \
              up to block {}, verify the recovery's signatures and continue from there",
-            content.number, head.height, content.height
+            content.number,
+            head.height,
+            content.height
         );
         return Ok(false);
     }
@@ -117,25 +119,21 @@ fn follow(config: &Config, store: &ChainStore, recovery: &SignedRecovery) -> Res
         if newest != Some((content.number, content.digest())) {
             put_back(config, store, recovery)?;
         }
-        println!("this node has already applied recovery {}: its chain is at block {}", content.number, head.height);
+        say!("this node has already applied recovery {}: its chain is at block {}", content.number, head.height);
         return Ok(true);
     }
     let last = store.block(head.height).map_err(said)?.ok_or_else(|| said("this chain has no blocks yet"))?;
     let next: EpochInForce =
         disaster_recovery::follow(store, recovery, &last).map_err(|error: LostQuorumError| said(error))?;
     Recoveries::keep(&config.data, recovery).map_err(said)?;
-    println!(
-        "the chain continues after block {} in epoch {}, with this validator set:",
-        head.height,
-        next.terms.epoch()
-    );
+    say!("the chain continues after block {} in epoch {}, with this validator set:", head.height, next.terms.epoch());
     for validator in next.set.validators() {
-        println!("  {:<8} weight {} of {}", validator.institution, validator.weight, next.set.total());
+        say!("  {:<8} weight {} of {}", validator.institution, validator.weight, next.set.total());
     }
     let checkpoint = config.data.with_file_name("checkpoint.json");
     std::fs::write(&checkpoint, Checkpoint::of(&next.set).to_text())
         .map_err(|error| said(format!("{}: {error}", checkpoint.display())))?;
-    println!(
+    say!(
         "this validator set cannot be proven from the genesis: to verify proofs of later blocks, clients need the \
          checkpoint {} (fingerprint {})",
         checkpoint.display(),
@@ -147,7 +145,7 @@ fn follow(config: &Config, store: &ChainStore, recovery: &SignedRecovery) -> Res
              or restore a backup, so make sure that at least one member keeps the full history"
         );
     }
-    println!(
+    say!(
         "start the node: it will vote if its vote key is in this set, and will no longer sign messages for earlier \
          epochs"
     );

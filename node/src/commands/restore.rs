@@ -4,6 +4,7 @@
 use super::backup_source::{self, Source};
 use super::copying::{self, STORES, at};
 use super::encrypted_backup;
+use crate::output::say;
 use crate::tasks::backup;
 use crate::tasks::backup::manifest::Manifest;
 use std::path::Path;
@@ -68,19 +69,19 @@ pub fn execute_with(config: &Config, directory: &Path, identity: Option<&Path>) 
     }
     copying::sync(data)?;
     backup::remove(&unfinished).map_err(at(&unfinished))?;
-    println!(
+    say!(
         "{} now has the chain up to block {}: start the node, and it will fetch the later blocks",
         data.display(),
         manifest.height
     );
-    println!("{}", manifest.history_text());
+    say!("{}", manifest.history_text());
     if config.is_replica() {
         return Ok(());
     }
     if VoteJournal::is_expected(&config.journal_directory()) {
-        println!("the existing vote journal is unchanged: the node keeps its vote key");
+        say!("the existing vote journal is unchanged: the node keeps its vote key");
     } else if !config.observe {
-        println!(
+        say!(
             "there is no vote journal, because backups never include it; to vote, create a new vote key before you \
              start the node:\n  syndic-node new-vote-key --config node.toml"
         );

@@ -1,5 +1,6 @@
 //! `syndic-node take-over`: makes the running standby its institution's candidate, for maintenance of the other machine.
 
+use crate::output::say;
 use crate::tasks::duties::take_over::request;
 use syndic_node_core::config::Config;
 use syndic_node_core::process::run_error::{RunError, said};
@@ -19,6 +20,6 @@ pub fn execute(config: &Config) -> Result<(), RunError> {
             config.data.display()
         )));
     }
-    println!("{}", request::ask(&config.data)?);
+    say!("{}", request::ask(&config.data)?);
     Ok(())
 }

@@ -1,5 +1,6 @@
 //! `syndic-node token`: the credentials of the API. A running node uses a change at once.
 
+use crate::output::say;
 use serde_json::json;
 use std::collections::BTreeSet;
 use syndic_api::access::credentials::{self, Credential, Proof, TOKEN_PREFIX};
@@ -82,7 +83,9 @@ pub fn execute(config: &Config, command: &Token) -> Result<(), RunError> {
             let token = format!("{TOKEN_PREFIX}{}", hex::encode(entropy::bytes::<32>().map_err(said)?));
             register(config, grant, Proof::of_token(&token))?;
             eprintln!("store the token now: it cannot be shown again");
-            println!("{token}");
+            std::io::Write::write_all(&mut std::io::stdout(), format!("{token}\n").as_bytes()).map_err(|error| {
+                RunError::Said(format!("the token could not be printed: {error}; revoke it and create another"))
+            })?;
             Ok(())
         }
         Token::List { json } => list(config, *json),
@@ -95,7 +98,7 @@ pub fn execute(config: &Config, command: &Token) -> Result<(), RunError> {
                 Ok(())
             };
             credentials::update(&config.access.credentials, revoke).map_err(said)?;
-            println!("revoked {name}");
+            say!("revoked {name}");
             Ok(())
         }
     }
@@ -183,17 +186,17 @@ fn list(config: &Config, is_json: bool) -> Result<(), RunError> {
                 "rate_limit": rate_limit, "certificate_name": certificate_name(each),
             })
         });
-        println!("{}", json!({"credentials": shown.collect::<Vec<_>>()}));
+        say!("{}", json!({"credentials": shown.collect::<Vec<_>>()}));
     } else if all.is_empty() {
-        println!("no credentials; create one with `syndic-node token create`");
+        say!("no credentials; create one with `syndic-node token create`");
     } else {
         let width = all.iter().map(|each| each.name.len()).max().unwrap_or_default().max(4);
-        println!("{:<width$}  {:<11}  {:<9}  {:<30}  SCOPE", "NAME", "KIND", "ROLE", "EXPIRES");
+        say!("{:<width$}  {:<11}  {:<9}  {:<30}  SCOPE", "NAME", "KIND", "ROLE", "EXPIRES");
         for each in &all {
             let kind = if certificate_name(each).is_some() { "certificate" } else { "token" };
             let until = Timestamp::new(each.expires.0);
             let expires = format!("{}{}", utc(until), if until <= real_time() { " (expired)" } else { "" });
-            println!("{:<width$}  {kind:<11}  {:<9}  {expires:<30}  {}", each.name, each.role, each.scope);
+            say!("{:<width$}  {kind:<11}  {:<9}  {expires:<30}  {}", each.name, each.role, each.scope);
         }
     }
     Ok(())

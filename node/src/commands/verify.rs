@@ -9,6 +9,7 @@ mod kept;
 mod replay;
 mod snapshot;
 
+use crate::output::say;
 use crate::sync::state_sync;
 use kept::Kept;
 use replay::{Replay, Scratch};
@@ -37,7 +38,7 @@ const ENTRIES_BETWEEN_LOOKS: u64 = 1024;
 /// # Errors
 /// The first difference, or why it can't be looked for.
 pub fn execute(config: &Config) -> Result<(), RunError> {
-    println!("{}", verify(config)?);
+    say!("{}", verify(config)?);
     Ok(())
 }
 

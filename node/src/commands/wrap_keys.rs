@@ -3,6 +3,7 @@
 //! Each file is converted atomically, and running the command again completes an interrupted conversion.
 
 use super::copying::at;
+use crate::output::say;
 use std::path::{Path, PathBuf};
 use syndic_node_core::config::Config;
 use syndic_node_core::keys::journal;
@@ -27,7 +28,7 @@ pub fn execute(config: &Config, to_wrapped: bool) -> Result<(), RunError> {
         refuse_leftovers(&config.data)?;
         // Once keys are wrapped, a missing wrapping key is a fault that a new one would only hide.
         if !KeyFile::new(config, &config.node_key).is_wrapped()? && wrap.generate_if_absent().map_err(said)? {
-            println!("generated the wrapping key in the token; without it, the node's keys are lost");
+            say!("generated the wrapping key in the token; without it, the node's keys are lost");
         }
     }
     let done = if to_wrapped { "wrapped" } else { "unwrapped" };
@@ -35,19 +36,19 @@ pub fn execute(config: &Config, to_wrapped: bool) -> Result<(), RunError> {
     for place in [directory.clone(), next_journal_directory(&directory)] {
         if VoteJournal::is_expected(&place) {
             journal::convert(&place, &wrap, to_wrapped)?;
-            println!("{done} the vote key in {}", place.display());
+            say!("{done} the vote key in {}", place.display());
         }
     }
     for path in [Some(config.node_key.clone()), config.link_key()].into_iter().flatten() {
         KeyFile::new(config, &path).convert(to_wrapped)?;
-        println!("{done} the keys in {}", path.display());
+        say!("{done} the keys in {}", path.display());
     }
     if to_wrapped {
-        println!(
+        say!(
             "backups, snapshots and free disk blocks may still contain the plain keys: rotate the keys to retire them"
         );
     } else {
-        println!("remove `key_wrap` from node.toml, or set it to another key and run `syndic-node wrap-keys`");
+        say!("remove `key_wrap` from node.toml, or set it to another key and run `syndic-node wrap-keys`");
     }
     Ok(())
 }
