@@ -10,7 +10,7 @@ mod join;
 use super::accounts::{ASSET, Accounts, found_with};
 use super::cases::{ACCOUNTS, Extent};
 use super::meters;
-use super::report::{Report, rounded};
+use super::report::{Report, quantile, rounded};
 use blocks::{Load, Node};
 use serde_json::{Value, json};
 use std::path::Path;
@@ -40,6 +40,8 @@ pub struct Scale {
 
 /// Memory is reported so many times during the payments with order ids.
 const STRETCHES: u32 = 10;
+/// The store with all order ids and a new one take so many turns, because a machine's speed drifts.
+const PAIRS: u32 = 7;
 
 /// Measures it.
 pub fn scale(extent: &Extent, report: &mut Report) {
@@ -155,11 +157,19 @@ pub fn measure(directory: &Path, Scale { accounts, transfers, orders }: Scale) -
         eprintln!("  {made} payments with order ids: {rate:.0} a second, {memory} MB");
         json!({ "payments": made, "per_second": rate.round(), "rss_mb": memory })
     };
+    let stretches: Vec<_> = (1..=STRETCHES).map(stretch).collect();
+    // Only one store is open at a time, so that its compactions do not slow the other.
+    drop(small);
+    let turn = |name| open(name, ACCOUNTS).pay(orders / 100, Load::Orders);
+    let mut ratios: Vec<_> = (0..PAIRS).map(|_| turn("small") / turn("new")).collect();
+    ratios.sort_by(f64::total_cmp);
+    let orders_ratio = rounded(quantile(&ratios, 0.5), 2);
+    eprintln!("  then {orders_ratio} of the rate of a new store, the median of {ratios:.2?}");
     json!({
         "accounts": accounts, "per_second": many.round(), "per_second_with_few": few.round(), "ratio": rounded(many / few, 2),
         "peak_rss_mb": peak_rss_mb, "disk_mb": disk_mb, "first_block_seconds": first_block, "restart_seconds": restart,
         "unsigned_per_second_with_few": unsigned.round(),
-        "orders": (1..=STRETCHES).map(stretch).collect::<Vec<_>>(),
+        "orders": stretches, "orders_ratio": orders_ratio,
     })
 }
 
