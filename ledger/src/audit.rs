@@ -5,13 +5,12 @@
 //! - what is set aside, asked for and redeemed keeps to its terms.
 
 mod history;
-mod partition;
 
 pub use history::{HistoryAudit, Redemptions};
-pub use partition::Partition;
 
 use crate::checks::Violation;
 use crate::families::{self, Audits};
+use crate::partition::Partition;
 use std::collections::BTreeMap;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;

@@ -43,12 +43,12 @@ pub(crate) mod standing_order;
 mod validator;
 pub(crate) mod voucher;
 
-use crate::audit::Partition;
 use crate::checks::{HistoryViolation, Rule, Violation};
 use crate::execution::expiry::Reservation;
 use crate::execution::restricted::Need;
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop};
+use crate::partition::Partition;
 use crate::state::{Overlay, Unreadable};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;

@@ -30,6 +30,7 @@ mod execution;
 mod context;
 mod growth;
 pub mod netting;
+mod partition;
 mod state;
 
 #[cfg(test)]
@@ -39,7 +40,7 @@ mod testing;
 
 pub use audit::{AssetAudit, AuditReport, HistoryAudit, VIOLATIONS_LISTED_MAX, audit};
 #[doc(hidden)]
-pub use audit::{Partition, Redemptions, StateAudit};
+pub use audit::{Redemptions, StateAudit};
 #[doc(hidden)]
 pub use block::execute_counting;
 pub use block::{
@@ -63,6 +64,8 @@ pub use families::settlement::cycle::{Forecast, settlement_preview};
 pub use families::standing_order::standing_order_of;
 pub use families::{reservation, reservation_prefixes};
 pub use genesis::{found, genesis_state};
+#[doc(hidden)]
+pub use partition::Partition;
 pub use preview::{is_void, preview};
 #[doc(hidden)]
 pub use queries::{

@@ -9,9 +9,9 @@
 //! What the history does not give for certain is not compared, such as the outcome of a proposal or a contract's storage. The
 //! `history` module of a family says what it rebuilds.
 
-use crate::audit::Partition;
 use crate::checks::HistoryViolation;
 use crate::families::{Clock, Histories};
+use crate::partition::Partition;
 use std::collections::BTreeMap;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;

@@ -4,8 +4,8 @@
 //! the stored entry. Both must agree. Neither way calls anything that execution uses.
 
 use super::{Clock, History};
-use crate::audit::Partition;
 use crate::checks::HistoryViolation;
+use crate::partition::Partition;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Debug;
 use syndic_types::codec::{self, Encode};

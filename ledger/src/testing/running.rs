@@ -1,7 +1,8 @@
 //! The ways to run a program of the test language.
 
 use super::World;
-use crate::audit::{HistoryAudit, Partition, Redemptions, audit};
+use crate::audit::{HistoryAudit, Redemptions, audit};
+use crate::partition::Partition;
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_types::codec;
 use syndic_types::hash::{self, Context, Digest};

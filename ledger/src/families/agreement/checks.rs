@@ -1,8 +1,8 @@
 //! The invariant and the audit of agreements. They call nothing that execution uses.
 
-use crate::audit::Partition;
 use crate::checks::{TransactionChange, Violation};
 use crate::families::Audit;
+use crate::partition::Partition;
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;

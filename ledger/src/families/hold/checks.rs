@@ -1,9 +1,9 @@
 //! The invariant and the audits of holds. They call nothing that execution uses.
 #![allow(clippy::arithmetic_side_effects, reason = "128 bits hold the sum of far more amounts than a receipt has")]
 
-use crate::audit::Partition;
 use crate::checks::{TransactionChange, Violation};
 use crate::families::Audit;
+use crate::partition::Partition;
 use std::collections::BTreeMap;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;

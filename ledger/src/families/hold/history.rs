@@ -1,8 +1,8 @@
 //! The replay of holds: their terms, totals and captures, and whether they are open; and of fences and deferred captures.
 
-use crate::audit::Partition;
 use crate::families::replay::Fact::Known;
 use crate::families::replay::{Applied, Entries, Fact, Rebuild, TWO_HOURS};
+use crate::partition::Partition;
 use syndic_types::families::hold::{Action, Change, HoldId, State, Status, Terms};
 use syndic_types::instruction::Instruction;
 use syndic_types::numbers::{Amount, Timestamp};

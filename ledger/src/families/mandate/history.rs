@@ -1,8 +1,8 @@
 //! The replay of mandates: their terms, limits and status; and of refundable collections, ceilings and guarantees.
 
-use crate::audit::Partition;
 use crate::families::replay::Fact::Known;
 use crate::families::replay::{Applied, Entries, Fact, Note, Rebuild, TWO_HOURS, digest};
+use crate::partition::Partition;
 use syndic_types::account::AccountId;
 use syndic_types::families::agreement::{self, Condition};
 use syndic_types::families::mandate::{

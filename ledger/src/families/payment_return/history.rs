@@ -1,8 +1,8 @@
 //! The replay of what was given back of each payment, by returns, refunds and the refunds of collections.
 
-use crate::audit::Partition;
 use crate::families::replay::Fact::{Known, Unknown};
 use crate::families::replay::{Applied, Entries, Fact, Note, Rebuild};
+use crate::partition::Partition;
 use syndic_types::families::mandate::{self, REFUND_WINDOW};
 use syndic_types::families::payment_return::{Action, Key};
 use syndic_types::instruction::{Instruction, PaymentId};

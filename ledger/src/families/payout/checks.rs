@@ -1,9 +1,9 @@
 //! The invariant and the audit of payouts. They call nothing that execution uses.
 #![allow(clippy::arithmetic_side_effects, reason = "128 bits hold the sum of far more amounts than a state has")]
 
-use crate::audit::Partition;
 use crate::checks::{TransactionChange, Violation};
 use crate::families::Audit;
+use crate::partition::Partition;
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;

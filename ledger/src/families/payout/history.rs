@@ -1,8 +1,8 @@
 //! The replay of payouts: their headers and status, the transaction that staged or paid each chunk, and stored files.
 
-use crate::audit::Partition;
 use crate::families::replay::Fact::Known;
 use crate::families::replay::{Applied, Entries, Fact, Rebuild, TWO_HOURS, digest};
+use crate::partition::Partition;
 use syndic_types::calendar::DAY;
 use syndic_types::families::payout::{
     Change, Chunk, FileChunk, Header, Instruction, Key, Mode, PayoutId, STORED_RETENTION, State, Status, Step,

@@ -1,8 +1,8 @@
 //! The replay of standing orders: their terms and dates, the next date, how many dates have failed, and those that have ended.
 
-use crate::audit::Partition;
 use crate::families::replay::Fact::Known;
 use crate::families::replay::{Applied, Entries, Fact, Rebuild, digest};
+use crate::partition::Partition;
 use syndic_types::families::payment_order::{self, Dates, dates_digest};
 use syndic_types::families::standing_order::{Action, Change, StandingOrderId, State, Terms};
 use syndic_types::hash::Digest;

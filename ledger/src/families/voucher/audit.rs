@@ -4,9 +4,9 @@
 //! - codes are forgotten a while after their end, and still count: so there may be fewer than were counted, never more;
 //! - once the terms are over nothing is counted of a holder any more.
 
-use crate::audit::Partition;
 use crate::checks::Violation;
 use crate::families::Audit;
+use crate::partition::Partition;
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 use syndic_types::account::AccountId;

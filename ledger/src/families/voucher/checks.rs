@@ -1,9 +1,9 @@
 //! The replay of voucher terms and redemptions for the audit of the history, and that codes stay in the state.
 #![allow(clippy::arithmetic_side_effects, reason = "128 bits hold the sum of far more amounts than a receipt has")]
 
-use crate::audit::Partition;
 use crate::checks::{HistoryViolation, TransactionChange};
 use crate::families::{Clock, History};
+use crate::partition::Partition;
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_types::asset::AssetCode;
 use syndic_types::instruction::{Instruction, PaymentId};
