@@ -37,11 +37,12 @@ pub(crate) type Handle<'a> = Arc<BoundColumnFamily<'a>>;
 pub(crate) struct Family {
     pub(crate) name: &'static str,
     pub(crate) reads: Reads,
+    pub(crate) is_index: bool,
 }
 
 impl Family {
     pub(crate) const fn of<T: Table>() -> Self {
-        Self { name: T::NAME, reads: T::READS }
+        Self { name: T::NAME, reads: T::READS, is_index: T::IS_INDEX }
     }
 }
 
@@ -263,7 +264,7 @@ impl Database {
         {
             return Err(disk_error(&path, &error));
         }
-        let options = self.instance.family_options(kind.reads, &self.cache);
+        let options = self.instance.family_options(kind, &self.cache);
         table_file::write(&path, &options, changes).map_err(|error| self.error(&error))?;
         // If the disk fails just as the library enters the file in its list, it deletes the file, though the list may name it by
         // then; the one at this path stays, for the next start (`with_lost_table`).

@@ -4,6 +4,7 @@
 //! - nothing is repaired and nothing is created unless the caller says that the instance is new;
 //! - memory, open files, write-ahead logs and the library's own log files are bounded for each instance.
 
+use crate::engine::database::Family;
 use crate::engine::error::StorageError;
 use rocksdb::{
     BlockBasedIndexType, BlockBasedOptions, Cache, DBCompactionStyle, DBCompressionType, DBRecoveryMode, Env, LogLevel,
@@ -104,11 +105,17 @@ const TABLE_FORMAT: i32 = 5;
 const BLOCK_BYTES: usize = 8 * 1024;
 /// Size of a table file of used keys.
 const MISSES_FILE_BYTES: u64 = 256 * 1024 * 1024;
-/// So many new files of a table are merged into the old ones at once. They hold what changed in keys that lie scattered, so
-/// each time the whole table is written again; a scan looks into each.
+/// So many new files of a table are merged into its base level at once. Their keys lie scattered, so each time that whole level
+/// is written again; a scan looks into each.
 const CHAIN_NEW_FILES_MAX: i32 = 12;
 /// The same for the state. With a million accounts, writing it again after twelve took a twentieth of a node's time.
 const SELDOM_NEW_FILES_MAX: i32 = 24;
+/// The base level of an index is about as large as the new files that are merged into it. With RocksDB's default of 256 MiB, the
+/// histories of the first 20 million payments would be one level, and each entry would be rewritten 28 times instead of 7.
+const INDEX_BASE_LEVEL_BYTES: u64 = 16 * 1024 * 1024;
+/// Each level of an index is so many times the one above it.
+const INDEX_LEVEL_FACTOR: f64 = 4.0;
+const INDEX_FILE_BYTES: u64 = 32 * 1024 * 1024;
 /// Table files are written back in steps of this size, so that the disk never gets a burst that delays a vote.
 const BYTES_PER_SYNC: u64 = 1024 * 1024;
 
@@ -211,7 +218,7 @@ impl Instance {
     }
 
     /// Options of one column family.
-    pub(crate) fn family_options(self, reads: Reads, cache: &Cache) -> Options {
+    pub(crate) fn family_options(self, Family { reads, is_index, .. }: Family, cache: &Cache) -> Options {
         let mut tables = BlockBasedOptions::default();
         tables.set_block_cache(cache);
         tables.set_block_size(BLOCK_BYTES);
@@ -231,7 +238,7 @@ impl Instance {
             tables.set_partition_filters(is_cached);
         }
         let mut options = Options::default();
-        if self == Self::Chain {
+        if self == Self::Chain || is_index {
             options.set_level_zero_file_num_compaction_trigger(CHAIN_NEW_FILES_MAX);
         }
         if reads == Reads::Seldom {
@@ -243,6 +250,11 @@ impl Instance {
         options.set_block_based_table_factory(&tables);
         options.set_compression_type(DBCompressionType::Lz4);
         options.set_level_compaction_dynamic_level_bytes(true);
+        if is_index {
+            options.set_max_bytes_for_level_base(INDEX_BASE_LEVEL_BYTES);
+            options.set_max_bytes_for_level_multiplier(INDEX_LEVEL_FACTOR);
+            options.set_target_file_size_base(INDEX_FILE_BYTES);
+        }
         if reads == Reads::Misses {
             // Used keys are mostly digests, which do not compress. Each write touches the whole key range, so leveled compaction
             // would rewrite a key about ten times where this does so about four times.

@@ -10,6 +10,8 @@ pub(crate) trait Table {
     /// Whether whole ranges of its keys are deleted at once. Scans of other tables are told not to look for such deletions:
     /// where one does, RocksDB before 8.5.1 takes the next table file for the end if it can't read it.
     const DELETES_RANGES: bool = false;
+    /// Whether it grows with every payment, by keys that fall between all older ones. Compaction then decides what it costs.
+    const IS_INDEX: bool = false;
     type Key;
     type Value;
 

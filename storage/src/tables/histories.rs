@@ -13,6 +13,7 @@ pub(crate) struct Histories;
 impl Table for Histories {
     const NAME: &'static str = "histories";
     const READS: Reads = Reads::Ranges;
+    const IS_INDEX: bool = true;
     type Key = (AccountId, Height);
     type Value = Vec<u32>;
 

@@ -18,6 +18,7 @@ pub(crate) const ELSEWHERE: (Height, u32, u16, u16) = (Height::ZERO, u32::MAX, u
 impl Table for Transactions {
     const NAME: &'static str = "transactions";
     const READS: Reads = Reads::Points;
+    const IS_INDEX: bool = true;
     type Key = TransactionId;
     type Value = (Height, u32, u16, u16);
 

@@ -10,7 +10,7 @@ use std::ffi::CStr;
 use std::sync::PoisonError;
 
 /// A generation's name is this one, a hyphen, and its last day.
-pub(super) const KIND: Family = Family { name: "used_keys", reads: Reads::Misses };
+pub(super) const KIND: Family = Family { name: "used_keys", reads: Reads::Misses, is_index: false };
 
 pub(crate) struct Generation<'a> {
     pub(crate) last_day: u64,
@@ -51,7 +51,7 @@ impl Database {
             None => {
                 let last_day = last_day.saturating_add(spare_days);
                 let name = format!("{}-{last_day}", KIND.name);
-                self.unless_failed(|db| db.create_cf(&name, &self.instance.family_options(KIND.reads, &self.cache)))?;
+                self.unless_failed(|db| db.create_cf(&name, &self.instance.family_options(KIND, &self.cache)))?;
                 self.generations.write().unwrap_or_else(PoisonError::into_inner).push((last_day, name.clone()));
                 self.generation(last_day, &name)?
             }

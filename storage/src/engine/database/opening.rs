@@ -129,11 +129,11 @@ fn descriptors(
     generations: &[(u64, String)],
     cache: &Cache,
 ) -> Vec<ColumnFamilyDescriptor> {
-    let default = Family { name: DEFAULT_FAMILY, reads: Reads::Ranges };
+    let default = Family { name: DEFAULT_FAMILY, reads: Reads::Ranges, is_index: false };
     let missing = families.iter().all(|family| family.name != DEFAULT_FAMILY).then_some(&default);
-    let all = families.iter().chain(missing).map(|family| (family.name, family.reads));
-    let all = all.chain(generations.iter().map(|(_, name)| (name.as_str(), generations::KIND.reads)));
-    all.map(|(name, reads)| ColumnFamilyDescriptor::new(name, instance.family_options(reads, cache))).collect()
+    let all = families.iter().chain(missing).map(|family| (family.name, *family));
+    let all = all.chain(generations.iter().map(|(_, name)| (name.as_str(), generations::KIND)));
+    all.map(|(name, kind)| ColumnFamilyDescriptor::new(name, instance.family_options(kind, cache))).collect()
 }
 
 fn open_error(path: &Path, error: &rocksdb::Error) -> StorageError {
