@@ -20,6 +20,9 @@ use syndic_types::numbers::Height;
 /// The start of the hash of something to search for.
 pub type Term = [u8; 12];
 
+/// So many terms become a table file at once. That is several times faster than inserting them into the memtable.
+const FILE_TERMS_MIN: usize = 20_000;
+
 /// How many entries one step of pruning reads.
 const PRUNING_READS_MAX: usize = 20_000;
 
@@ -36,6 +39,7 @@ struct Terms;
 impl Table for Terms {
     const NAME: &'static str = "terms";
     const READS: Reads = Reads::Ranges;
+    const IS_INDEX: bool = true;
     type Key = (Term, Height);
     type Value = Vec<u32>;
 
@@ -125,7 +129,16 @@ impl SearchIndex {
     /// # Errors
     /// The disk fails.
     pub fn add(&self, height: Height, block: Digest, terms: Vec<(Term, u32)>) -> Result<(), StorageError> {
-        self.write(LAST, (height, block), terms)
+        self.add_blocks(height, block, at_height(height, terms))
+    }
+
+    /// Adds the blocks up to `last`: each term with the height and position of a transaction. Internal to Syndic's crates.
+    ///
+    /// # Errors
+    /// The disk fails.
+    #[doc(hidden)]
+    pub fn add_blocks(&self, last: Height, block: Digest, terms: Vec<(Term, Height, u32)>) -> Result<(), StorageError> {
+        self.write(LAST, (last, block), terms)
     }
 
     /// Whether a data directory has an index. Internal to Syndic's crates.
@@ -149,7 +162,7 @@ impl SearchIndex {
     /// The disk fails.
     #[doc(hidden)]
     pub fn begin_at(&self, height: Height, terms: Vec<(Term, u32)>) -> Result<(), StorageError> {
-        self.write(FIRST, (height, Digest::ZERO), terms)
+        self.write(FIRST, (height, Digest::ZERO), at_height(height, terms))
     }
 
     /// The lowest height that may still have entries. Internal to Syndic's crates.
@@ -194,23 +207,29 @@ impl SearchIndex {
         Ok(next)
     }
 
-    /// Writes the terms of a block together with the bound that it becomes.
+    /// Writes the terms of some blocks, and then the new bound. After a crash between the two, the blocks are indexed again.
     fn write(
         &self,
         bound: u8,
         (height, block): (Height, Digest),
-        mut terms: Vec<(Term, u32)>,
+        mut terms: Vec<(Term, Height, u32)>,
     ) -> Result<(), StorageError> {
         terms.sort_unstable();
         terms.dedup();
+        let entries = terms.chunk_by(|one, next| (one.0, one.1) == (next.0, next.1)).filter_map(|same| {
+            let (&(term, height, _), positions) = (same.first()?, same.iter().map(|(.., position)| *position));
+            Some(((term, height), positions.collect::<Vec<u32>>()))
+        });
         let mut writes = Writes::default();
-        for same in terms.chunk_by(|one, next| one.0 == next.0) {
-            let Some((term, _)) = same.first() else { continue };
-            writes.put::<Terms>(
-                &self.database,
-                &(*term, height),
-                &same.iter().map(|(_, position)| *position).collect(),
-            )?;
+        if terms.len() >= FILE_TERMS_MIN {
+            let encoded: Vec<_> =
+                entries.map(|(key, positions)| (Terms::encode_key(&key), Terms::encode_value(&positions))).collect();
+            let changes: Vec<_> = encoded.iter().map(|(key, value)| (key.as_slice(), Some(value.as_slice()))).collect();
+            self.database.add_file::<Terms>(&changes)?;
+        } else {
+            for (key, positions) in entries {
+                writes.put::<Terms>(&self.database, &key, &positions)?;
+            }
         }
         writes.put::<Indexed>(&self.database, &bound, &(height, block))?;
         self.database.write(writes, Durability::Process)
@@ -244,9 +263,30 @@ impl SearchIndex {
     }
 }
 
+fn at_height(height: Height, terms: Vec<(Term, u32)>) -> Vec<(Term, Height, u32)> {
+    terms.into_iter().map(|(term, position)| (term, height, position)).collect()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn blocks_that_are_added_as_a_table_file_are_found_among_the_others_after_a_restart() {
+        let (directory, height) = (tempfile::tempdir().unwrap(), Height::new);
+        let open = || SearchIndex::open(directory.path(), ChainId(Digest::from_bytes([1; 32]))).unwrap();
+        let many = (0..FILE_TERMS_MIN as u32).map(|number| ([2; 12], height(2 + u64::from(number % 300)), number));
+        let few = [([1; 12], height(256), 1), ([1; 12], height(2), 9), ([1; 12], height(2), 4)];
+        let index = open();
+        index.add(height(1), Digest::ZERO, vec![([1; 12], 0)]).unwrap();
+        index.add_blocks(height(301), Digest::ZERO, many.chain(few).collect()).unwrap();
+        assert_eq!(index.indexed().unwrap(), Some((height(301), Digest::ZERO)));
+        index.add(height(302), Digest::ZERO, vec![([1; 12], 5)]).unwrap();
+        drop(index);
+        let find = |term: Term| open().find(term, height(0)..height(400), false, usize::MAX).unwrap();
+        assert_eq!(find([1; 12]), [(1, 0), (2, 4), (2, 9), (256, 1), (302, 5)].map(|(at, place)| (height(at), place)));
+        assert_eq!(find([2; 12]).len(), FILE_TERMS_MIN);
+    }
 
     #[test]
     fn terms_are_found_in_both_orders_after_a_restart_and_a_damaged_index_begins_again() {

@@ -29,6 +29,9 @@ use syndic_types::transaction::TransactionId;
 /// For how long one request indexes before it asks to be repeated.
 const INDEXING_MAX: Duration = Duration::from_secs(3);
 
+/// The terms of several blocks are written together, once there are so many.
+const STEP_TERMS: usize = 150_000;
+
 /// How often the index is compared with the history, and the pause between two steps of pruning.
 const PRUNING_INTERVAL: Duration = Duration::from_secs(60);
 const PRUNING_PAUSE: Duration = Duration::from_millis(10);
@@ -230,10 +233,16 @@ impl Api {
         let (mut reader, start) = (BookingReader::new(self), wanted.start.max(kept.start));
         // A bank is recorded before its first proxy account is opened, so this has the banks of all these blocks.
         let gateway = if next < wanted.end || first > start { other_banks(self)? } else { None };
-        while next < wanted.end && started.elapsed() < INDEXING_MAX {
-            let terms = self.block_terms(&mut reader, next, gateway.as_ref())?;
-            index.add(next, mark_of(reader.block(next)?.digest), terms).map_err(unavailable)?;
+        let (mut terms, mut is_done) = (Vec::new(), next >= wanted.end);
+        while !is_done {
+            let (height, own) = (next, self.block_terms(&mut reader, next, gateway.as_ref())?);
+            terms.extend(own.into_iter().map(|(term, position)| (term, height, position)));
             next = next.saturating_add(1);
+            is_done = next >= wanted.end || started.elapsed() >= INDEXING_MAX;
+            if is_done || terms.len() >= STEP_TERMS {
+                let mark = mark_of(reader.block(height)?.digest);
+                index.add_blocks(height, mark, std::mem::take(&mut terms)).map_err(unavailable)?;
+            }
         }
         while first > start && started.elapsed() < INDEXING_MAX {
             first = first.saturating_sub(1);
