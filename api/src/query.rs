@@ -12,6 +12,7 @@ pub(crate) mod incidents;
 pub(crate) mod key_checks;
 pub(crate) mod leaders;
 pub(crate) mod ledger_view;
+mod merged_history;
 pub(crate) mod order_keys;
 pub(crate) mod other_banks;
 pub(crate) mod outcome;

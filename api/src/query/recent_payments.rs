@@ -1,17 +1,16 @@
 //! The payments that a new one may duplicate: the pending payments of some accounts, and those of the last five days.
 //!
-//! Accounts are taken in groups whose transactions are read in the order of the history, so a block that pays for thousands of
-//! accounts is decoded once for the group.
+//! The accounts' histories are merged, so a block that pays for thousands of them is decoded once.
 
 use super::Api;
 use super::bookings::BookingReader;
+use super::merged_history::MergedHistory;
 use super::order_keys::known_order;
 use super::outcome::postings_of;
 use super::requested_payments::requested_payments;
 use super::stored_files::{ledger_time, pending_lines};
 use crate::server::error::Failure;
-use std::collections::{BTreeMap, BTreeSet};
-use std::ops::Range;
+use std::collections::BTreeSet;
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::payment_check::{KnownPayment, RECENT_PERIOD, RecentPaymentPage};
 use syndic_api_schema::payment_record::PaymentRecordKind;
@@ -28,10 +27,10 @@ use syndic_types::receipt::{Change, Place, Posting};
 use syndic_types::state::{KeyPrefix, StateKey, StateValue};
 use syndic_types::transaction::TransactionId;
 
-/// A group ends after about so many transactions.
-const GROUP_TRANSACTIONS: usize = 20_000;
-/// A page ends after about so many payments.
+/// A page ends after about so many payments, transactions or history entries.
 const PAGE_PAYMENTS: usize = 20_000;
+const PAGE_TRANSACTIONS: usize = 20_000;
+const PAGE_ENTRIES: usize = 200_000;
 
 /// Where a page begins.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -48,11 +47,8 @@ pub(crate) struct Position {
     /// The start of the period, and the height before which it ends. Both are fixed on the first page of the history.
     since: Timestamp,
     end: Height,
-    /// The index of the group's first account, and the height from which that account is read.
-    account: usize,
-    from: Height,
-    /// How many of the group's transactions earlier pages have read.
-    done: usize,
+    /// The height and position of the first transaction that no earlier page has read.
+    next: (Height, u32),
 }
 
 impl Cursor {
@@ -60,12 +56,10 @@ impl Cursor {
         let numbers: Vec<u64> = text.split('.').map(|number| number.parse().ok()).collect::<Option<_>>()?;
         match numbers[..] {
             [account] => Some(Self::Pending(account.try_into().ok()?)),
-            [since, end, account, from, done] => Some(Self::History(Position {
+            [since, end, height, position] => Some(Self::History(Position {
                 since: Timestamp::new(since),
                 end: Height::new(end),
-                account: account.try_into().ok()?,
-                from: Height::new(from),
-                done: done.try_into().ok()?,
+                next: (Height::new(height), position.try_into().ok()?),
             })),
             _ => None,
         }
@@ -74,20 +68,11 @@ impl Cursor {
     fn text(self) -> String {
         match self {
             Self::Pending(account) => account.to_string(),
-            Self::History(Position { since, end, account, from, done }) => {
-                format!("{}.{}.{account}.{}.{done}", since.get(), end.get(), from.get())
+            Self::History(Position { since, end, next: (height, position) }) => {
+                format!("{}.{}.{}.{position}", since.get(), end.get(), height.get())
             }
         }
     }
-}
-
-/// The transactions of some accounts, each account within its own heights.
-#[derive(Default)]
-struct Group {
-    heights: BTreeMap<AccountId, Range<Height>>,
-    places: BTreeSet<(Height, u32)>,
-    /// The account and the height with which the next group begins.
-    next: Option<(usize, Height)>,
 }
 
 impl Api {
@@ -122,12 +107,12 @@ impl Api {
                 }
                 let head = snapshot.head();
                 let (since, end) = (head.timestamp.saturating_sub(RECENT_PERIOD), head.height.saturating_add(1));
-                Position { since, end, account: 0, from: Height::ZERO, done: 0 }
+                Position { since, end, next: (Height::ZERO, 0) }
             }
         };
-        // A backfill may close the gap before the group is read to its end.
+        // A backfill may close the gap while the page is read.
         let gap = self.recent_gap(accounts, position.since)?;
-        let next = self.read_recent_group(accounts, collections, position, &mut page)?;
+        let next = self.read_recent(accounts, collections, position, &mut page)?;
         page.next = next.map(|position| Cursor::History(position).text());
         // Last, because the node may have pruned its history meanwhile.
         page.missing_through = page.missing_through.max(gap).max(self.recent_gap(accounts, position.since)?);
@@ -135,19 +120,31 @@ impl Api {
     }
 
     /// Adds payments to a page, and gives the position of the next page.
-    fn read_recent_group(
+    fn read_recent(
         &self,
         accounts: &[AccountId],
         collections: bool,
         position: Position,
         page: &mut RecentPaymentPage,
     ) -> Result<Option<Position>, Failure> {
-        let (group, mut reader) = (self.recent_group(accounts, position)?, BookingReader::new(self));
-        for (done, &(height, place)) in group.places.iter().enumerate().skip(position.done) {
-            if page.payments.len() >= PAGE_PAYMENTS {
-                return Ok(Some(Position { done, ..position }));
+        let first = position.next.max((self.first_height_from(position.since, &self.heights_kept()?)?, 0));
+        let read = |account: &AccountId, from, limit| self.shared.store.history_from(account, from, limit);
+        let (mut history, mut reader) = (MergedHistory::new(accounts, first.0, read)?, BookingReader::new(self));
+        let (wanted, mut transactions) = (accounts.iter().collect::<BTreeSet<_>>(), 0);
+        let is_wanted = |account: AccountId| wanted.contains(&account);
+        while let Some((height, place)) = history.next_place()?.filter(|(height, _)| *height < position.end) {
+            // Earlier pages have read these, so they do not count against this one.
+            if (height, place) < first {
+                history.taken = 0;
+                continue;
             }
-            let is_wanted = |account: AccountId| group.heights.get(&account).is_some_and(|own| own.contains(&height));
+            if page.payments.len() >= PAGE_PAYMENTS
+                || transactions >= PAGE_TRANSACTIONS
+                || history.taken >= PAGE_ENTRIES
+            {
+                return Ok(Some(Position { next: (height, place), ..position }));
+            }
+            transactions += 1;
             let is_own_side = |posting: &Posting| {
                 matches!(posting.change, Change::Credit(_)) == collections
                     && matches!(posting.place, Place::Account(account) if is_wanted(account))
@@ -164,30 +161,7 @@ impl Api {
             let known = payments.into_iter().filter_map(|payment| known_payment(payment, collections, time));
             page.payments.extend(known.filter(|payment| is_wanted(payment.account.0)));
         }
-        Ok(group.next.map(|(account, from)| Position { account, from, done: 0, ..position }))
-    }
-
-    /// The group at a position. Later blocks do not change it.
-    fn recent_group(&self, accounts: &[AccountId], position: Position) -> Result<Group, Failure> {
-        let (start, end) = (self.first_height_from(position.since, &self.heights_kept()?)?, position.end);
-        let (mut group, mut from, mut reads) = (Group::default(), start.max(position.from), 0);
-        for (index, account) in accounts.iter().enumerate().skip(position.account) {
-            if reads >= GROUP_TRANSACTIONS {
-                return Ok(Group { next: Some((index, start)), ..group });
-            }
-            let mut places = self.shared.store.history_from(account, from, GROUP_TRANSACTIONS)?;
-            places.retain(|(height, _)| *height < end);
-            let last = places.last().filter(|_| places.len() >= GROUP_TRANSACTIONS);
-            let cut = last.map(|(height, _)| height.saturating_add(1));
-            reads += places.len();
-            group.places.extend(places);
-            group.heights.insert(*account, from..cut.unwrap_or(end));
-            if let Some(cut) = cut {
-                return Ok(Group { next: Some((index, cut)), ..group });
-            }
-            from = start;
-        }
-        Ok(group)
+        Ok(None)
     }
 
     /// The last block that this node lacks, if one of the accounts can have paid in it within the period.
