@@ -11,6 +11,7 @@ use syndic_node_core::keys::identity::Identity;
 use syndic_node_core::keys::identity::read_genesis;
 use syndic_node_core::keys::journal;
 use syndic_node_core::keys::next_vote_key::NextKey;
+use syndic_node_core::process::entropy;
 use syndic_node_core::process::run_error::RunError;
 use syndic_node_core::process::run_error::said;
 use syndic_storage::{BatchStore, ChainStart, ChainStore, JournalContent, VoteJournal};
@@ -44,7 +45,9 @@ impl Stores {
         let (chain, start) = ChainStore::open_with_cache(&config.data, chain_id, config.state_cache, || {
             founding.map_or_else(|| read_genesis(config), Ok)
         })?;
-        let chain = chain.with_runs_of(config.table_every);
+        // Up to a quarter less, so that the nodes do not all write their tables after the same block.
+        let [jitter] = entropy::bytes().unwrap_or([0_u8]);
+        let chain = chain.with_runs_of(config.table_every - config.table_every / 1024 * usize::from(jitter));
         let has_executed = super::startup_log::report(&chain, &start)?;
         let (batches, is_new) = BatchStore::open_or_begin(&config.data, chain_id).map_err(said)?;
         if is_new && has_executed {

@@ -10,6 +10,7 @@ use rocksdb::{
     BlockBasedIndexType, BlockBasedOptions, Cache, DBCompactionStyle, DBCompressionType, DBRecoveryMode, Env, LogLevel,
     Options,
 };
+use std::hash::{BuildHasher, RandomState};
 use std::path::Path;
 use std::sync::Once;
 
@@ -133,6 +134,12 @@ pub(crate) fn enlarge_thread_pools() {
     });
 }
 
+/// A size less up to a quarter, at random. All nodes store the same bytes, so with equal write buffers they would all flush at the
+/// same moment, and no quorum could go on at full speed.
+fn with_jitter(bytes: usize) -> usize {
+    bytes - RandomState::new().hash_one(bytes) as usize % (bytes / 4).max(1)
+}
+
 impl Instance {
     /// The directory of the instance below the data directory.
     pub(crate) const fn directory_name(self) -> &'static str {
@@ -193,7 +200,7 @@ impl Instance {
         options.create_missing_column_families(is_new);
         options.set_paranoid_checks(true);
         options.set_wal_recovery_mode(RECOVERY_MODE);
-        options.set_db_write_buffer_size(self.memtables_bytes());
+        options.set_db_write_buffer_size(with_jitter(self.memtables_bytes()));
         options.set_max_total_wal_size(self.logs_bytes());
         options.set_max_open_files(self.files_max());
         options.set_table_cache_num_shard_bits(self.table_cache_shard_bits());
