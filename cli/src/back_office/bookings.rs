@@ -325,8 +325,15 @@ impl<'a> Export<'a> {
                 Some((partial, path)) => std::fs::rename(partial, path),
                 None => output::print(&String::from_utf8_lossy(&self.shown)).map(drop),
             });
-        finished
-            .or_else(|error| if error.kind() == io::ErrorKind::BrokenPipe { Ok(()) } else { Err(self.fault(error)) })
+        finished.or_else(|error| if is_closed_pipe(&error) { Ok(()) } else { Err(self.fault(error)) })
+    }
+}
+
+/// Whether the reader has gone, as `head` does. A CSV writer wraps that error in one of its own.
+fn is_closed_pipe(error: &io::Error) -> bool {
+    match error.get_ref().and_then(|inner| inner.downcast_ref::<csv::Error>()).map(csv::Error::kind) {
+        Some(csv::ErrorKind::Io(inner)) => is_closed_pipe(inner),
+        _ => error.kind() == io::ErrorKind::BrokenPipe,
     }
 }
 
@@ -334,5 +341,20 @@ impl Drop for Export<'_> {
     fn drop(&mut self) {
         // It is gone already if the export is whole.
         let _ = self.partial.as_ref().map(std::fs::remove_file);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_export_ends_quietly_only_if_its_reader_has_gone() {
+        for (kind, is_quiet) in [(io::ErrorKind::BrokenPipe, true), (io::ErrorKind::StorageFull, false)] {
+            for error in [io::Error::from(kind), csv::Error::from(io::Error::from(kind)).into()] {
+                let export = Export { path: None, partial: None, writer: None, shown: Vec::new() };
+                assert_eq!(export.end(Err(error)).is_ok(), is_quiet, "{kind}");
+            }
+        }
     }
 }
