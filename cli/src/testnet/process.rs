@@ -151,7 +151,9 @@ pub(crate) fn check_ports(node: &Node) -> Result<(), Failure> {
 }
 
 pub(super) fn check_port(address: SocketAddr, user: &str) -> Result<(), Failure> {
-    if TcpListener::bind(address).is_err_and(|error| error.kind() == std::io::ErrorKind::AddrInUse) {
+    let is_in_use = || TcpListener::bind(address).is_err_and(|error| error.kind() == std::io::ErrorKind::AddrInUse);
+    // A node that was just killed keeps its ports until it has exited.
+    if !poll(Duration::from_secs(2), || Ok(!is_in_use()))? {
         let port = address.port();
         let owner = listener(port).unwrap_or_else(|| "another process".to_owned());
         let error = format!("port {port}, which {user} needs, is in use by {owner}");
