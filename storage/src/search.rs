@@ -20,7 +20,7 @@ use syndic_types::numbers::Height;
 /// The start of the hash of something to search for.
 pub type Term = [u8; 12];
 
-/// So many terms become a table file at once. That is several times faster than inserting them into the memtable.
+/// So many terms become a table file at once. Inserting them into the memtable would take most of the time.
 const FILE_TERMS_MIN: usize = 20_000;
 
 /// How many entries one step of pruning reads.
