@@ -9,6 +9,7 @@ mod debtors;
 pub(crate) mod due_work;
 pub(crate) mod history;
 pub(crate) mod incidents;
+pub(crate) mod indexes;
 pub(crate) mod key_checks;
 pub(crate) mod leaders;
 pub(crate) mod ledger_view;

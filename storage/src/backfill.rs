@@ -56,7 +56,7 @@ impl ChainStore {
     #[doc(hidden)]
     pub fn stage(&self, height: Height, effects: &Effects) -> Result<(), StorageError> {
         let mut writes = Writes::default();
-        writes.put::<StagedIndexes>(&self.database, &height, &run_of(effects, height, &[]))?;
+        writes.put::<StagedIndexes>(&self.database, &height, &run_of(effects, height, &[], true))?;
         self.database.write(writes, Durability::Process)
     }
 
@@ -134,7 +134,9 @@ impl ChainStore {
         }
         let mut indexes = Runs::default();
         indexes.push(staged);
-        self.copy_index::<Histories>(&indexes, writes)?;
+        if self.has_indexes() {
+            self.copy_index::<Histories>(&indexes, writes)?;
+        }
         self.copy_index::<Transactions>(&indexes, writes)?;
         Ok(true)
     }

@@ -123,8 +123,11 @@ impl ChainStore {
         let mut blocks = 0u64;
         for entry in self.database.scan::<Blocks>(&range, Direction::Forward)? {
             let (height, block) = entry?;
-            for receipt in self.receipts(height)?.unwrap_or_default() {
-                deleting.delete::<Transactions>(&receipt.transaction)?;
+            // Without indexes, compaction discards the ids.
+            if self.has_indexes() {
+                for receipt in self.receipts(height)?.unwrap_or_default() {
+                    deleting.delete::<Transactions>(&receipt.transaction)?;
+                }
             }
             deleting.delete::<BlockHeights>(&block.digest())?;
             deleting.delete::<Finalizations>(&height)?;

@@ -15,6 +15,7 @@ pub mod goals;
 pub mod grpc;
 pub mod interbank;
 pub mod join;
+pub mod lean;
 pub mod links;
 pub mod load;
 pub mod members;

@@ -11,6 +11,9 @@ pub const MISSING_HISTORY_HEADER: &str = "syndic-history-missing";
 /// On every answer that the credential's scope narrows: a [`Filter`].
 pub const FILTERED_HEADER: &str = "syndic-filtered";
 
+/// The HTTP status with which a node without indexes refuses a request that needs them. Another node may answer it.
+pub const NO_INDEXES_STATUS: u16 = 421;
+
 /// What to do about missing history.
 pub const MISSING_HISTORY_HINT: &str = "use a node that retains the full history (an archive), or have this node's operator \
                                         fetch it with the `backfill` setting, and raise `keep` if the node prunes";

@@ -2,6 +2,7 @@
 
 use crate::server::error::Failure;
 use syndic_api_schema::booking::Booking;
+use syndic_api_schema::coverage::NO_INDEXES_STATUS;
 use syndic_api_schema::event::{Event, EventKind};
 use syndic_api_schema::problem::ProblemKind;
 use syndic_api_schema::refusal::Direction;
@@ -17,6 +18,7 @@ impl From<Failure> for Status {
         let code = match problem.code {
             ProblemKind::NotAllowed if problem.status == 401 => Code::Unauthenticated,
             ProblemKind::NotAllowed => Code::PermissionDenied,
+            ProblemKind::Malformed if problem.status == NO_INDEXES_STATUS => Code::FailedPrecondition,
             ProblemKind::Malformed | ProblemKind::TooFarAhead => Code::InvalidArgument,
             ProblemKind::RefusedDryRun | ProblemKind::Expired => Code::FailedPrecondition,
             ProblemKind::Duplicate => Code::AlreadyExists,

@@ -71,7 +71,7 @@ impl<'a> BookingReader<'a> {
     ) -> Result<Option<T>, Failure> {
         let executed = self.api.executed_after(&mut self.block, height)?;
         let Ok(receipt) = executed.receipt(position) else { return Ok(None) };
-        let location = self.api.shared.store.transaction_location(&receipt.transaction)?;
+        let location = self.api.locate(&receipt.transaction)?;
         let signed = location.and_then(|at| self.batches.transaction(&receipt.transaction, &at));
         let instructions = signed.map(|signed| &*signed.content.instructions);
         Ok(Some(self.api.looking_up(|state| read(&Posted { block: &executed.block, receipt, instructions, state }))))

@@ -179,7 +179,7 @@ impl Api {
             // Any key can send a transaction in another's name. It enters the account's history only if the account signed.
             let is_signed_kind = matches!(payment.kind, PaymentRecordKind::Transfer | PaymentRecordKind::DirectDebit);
             let Some((sender, _)) = payment.sides().next().filter(|_| is_signed_kind) else { continue };
-            if !self.shared.store.positions(sender, posted.block.height)?.contains(&position) {
+            if !self.indexed_store()?.positions(sender, posted.block.height)?.contains(&position) {
                 continue;
             }
             let (code, reason) = if payment.instruction().is_some_and(|id| id.instruction == refusal.instruction) {

@@ -128,17 +128,21 @@ impl Api {
         // The head is read first, as in `find`.
         let now = self.shared.store.head().timestamp;
         let is_over = self.validities.get(&asked.0).or(asked.1).is_some_and(|until| now >= until);
-        if is_over && matches!(self.find(asked)?, Found::Nothing) {
-            missing_history(&self.shared.store)
-        } else {
-            Ok(None)
-        }
+        if is_over && matches!(self.find(asked)?, Found::Nothing) { self.unsearchable_history() } else { Ok(None) }
     }
 
-    /// Whether every block that could execute a transaction with this end of validity was executed here, if it is over.
+    /// The blocks whose transactions this node cannot find: those that it lacks, or no longer indexes.
+    fn unsearchable_history(&self) -> Result<Option<MissingHistory>, Failure> {
+        let store = &self.shared.store;
+        let unindexed = store.last_unindexed()?.map(|block| MissingHistory::new(block.height, Some(block.timestamp)));
+        Ok(unindexed.into_iter().chain(missing_history(store)?).max_by_key(|missing| missing.through))
+    }
+
+    /// Whether every block that could execute a transaction with this end of validity can be searched here. The lookup
+    /// must come first, because the bound moves on.
     fn has_seen_all_of(&self, valid_until: Timestamp) -> Result<bool, Failure> {
-        let origin = self.shared.store.origin()?;
-        Ok(origin.is_none_or(|origin| valid_until.saturating_sub(VALIDITY_MILLISECONDS_MAX) > origin.timestamp))
+        let first = Some(valid_until.saturating_sub(VALIDITY_MILLISECONDS_MAX));
+        Ok(self.unsearchable_history()?.is_none_or(|missing| first > missing.time))
     }
 
     /// An outcome without the postings, events and balances of those outside a scope.

@@ -83,6 +83,7 @@ impl Api {
         collections: bool,
         cursor: Cursor,
     ) -> Result<RecentPaymentPage, Failure> {
+        self.indexed_store()?;
         let mut page = RecentPaymentPage::default();
         let position = match cursor {
             Cursor::History(position) => position,

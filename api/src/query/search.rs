@@ -206,6 +206,7 @@ impl Api {
 
     /// The index with all of these blocks that the node has.
     pub(crate) fn indexed(&self, heights: &Range<Height>) -> Result<Arc<SearchIndex>, Failure> {
+        self.indexed_store()?;
         let (index, left) = self.with_index(|index| Ok((Arc::clone(index), self.extend_index(index, heights)?)))?;
         if left > 0 {
             let detail = format!("the search index is being built: {left} blocks are left");

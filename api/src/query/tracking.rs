@@ -253,7 +253,7 @@ impl<'a> Tracker<'a> {
 
     /// The place of a transaction, if this node has its block.
     pub(crate) fn place_of(&self, transaction: TransactionId) -> Result<Option<Place>, Failure> {
-        let location = self.api.shared.store.transaction_location(&transaction)?;
+        let location = self.api.locate(&transaction)?;
         Ok(location.map(|at| (at.height, at.position)).filter(|(height, _)| *height >= self.kept.start))
     }
 

@@ -264,7 +264,7 @@ impl Api {
         size_max: usize,
     ) -> Result<HistoryPage, Failure> {
         self.account_state(account)?;
-        let store = &self.shared.store;
+        let store = self.indexed_store()?;
         // A backfill may add blocks that this page has not read, and pruning may take some.
         let missing = || store.origin().map(|origin| origin.map(|origin| Whole(origin.height.get())));
         let missing_before = missing()?;

@@ -214,8 +214,10 @@ impl<'a> HistoryReading<'a> {
     }
 }
 
-/// Fails unless the node has its chain from the genesis on.
+/// Fails unless the node has its chain from the genesis on, with its indexes.
 fn check_whole(api: &Api) -> Result<(), Failure> {
+    let hint = "audit only the state (`syndic audit --state-only`), or use a node that has indexes";
+    api.indexed_store().map_err(|failure| failure.with_hint(hint))?;
     if let Some(missing) = missing_history(&api.shared.store)? {
         return Err(Failure::new(ProblemKind::NotReady, format!("the history cannot be audited: {missing}"))
             .with_hint(format!("audit only the state (`syndic audit --state-only`), or {MISSING_HISTORY_HINT}")));

@@ -227,7 +227,7 @@ impl Search {
         reader: &mut BookingReader<'_>,
         heights: Range<Height>,
     ) -> Result<(Vec<Place>, Option<Height>), Failure> {
-        let (query, store) = (&self.query, &api.shared.store);
+        let query = &self.query;
         let [account, other] =
             [&query.account, &query.counterparty].map(|given| given.as_ref().map(|account| account.0));
         let id = query.end_to_end_id.as_deref().or(query.order.as_deref()).map(id_term);
@@ -236,12 +236,12 @@ impl Search {
             .or(query.amount.map(|units| amount_term(units.0)));
         let mut places = match (&query.transaction, term, account.or(other)) {
             _ if heights.is_empty() => Vec::new(),
-            (Some(id), ..) => {
-                Vec::from_iter(store.transaction_location(&TransactionId(id.0))?.map(|at| (at.height, at.position)))
-            }
+            (Some(id), ..) => Vec::from_iter(api.locate(&TransactionId(id.0))?.map(|at| (at.height, at.position))),
             (_, Some(term), _) => api.indexed(&heights)?.find(term, heights.clone(), self.is_newest_first, READ_MAX)?,
-            (.., Some(account)) if self.is_newest_first => store.history(&account, Some(heights.end), READ_MAX)?,
-            (.., Some(account)) => store.history_from(&account, heights.start, READ_MAX)?,
+            (.., Some(account)) if self.is_newest_first => {
+                api.indexed_store()?.history(&account, Some(heights.end), READ_MAX)?
+            }
+            (.., Some(account)) => api.indexed_store()?.history_from(&account, heights.start, READ_MAX)?,
             (None, None, None) => return self.every_place(reader, heights),
         };
         places.retain(|(height, _)| heights.contains(height));

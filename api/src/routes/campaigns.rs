@@ -97,7 +97,7 @@ pub(crate) async fn list_redemptions(
 
 /// A page ends at a block boundary.
 fn redemptions(api: &Api, query: &RedemptionsQuery, before: Option<Height>) -> Result<RedemptionPage, Failure> {
-    let (store, from) = (&api.shared.store, Timestamp::new(query.from.unwrap_or_default().0));
+    let (store, from) = (api.indexed_store()?, Timestamp::new(query.from.unwrap_or_default().0));
     let places = store.history(&query.account.0, before, READ_MAX)?;
     let (mut batches, mut redemptions, mut next) = (BatchReader::new(api), Vec::new(), None);
     for in_block in places.chunk_by(|one, other| one.0 == other.0) {

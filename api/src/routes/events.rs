@@ -150,6 +150,9 @@ impl Feed {
             query.account.as_deref().map(|account| parsed("account", account)).transpose()?;
         account.map_or(Ok(()), |account| caller.scope.check(Actor::Account(account)))?;
         // A stream that ends can't say why, and its client would come back for ever.
+        if account.is_some() {
+            api.indexed_store()?;
+        }
         if api.shared.store.origin()?.is_some_and(|origin| next.0 <= origin.height.get()) {
             api.long_read(move |api| api.executed_block(Height::new(next.0))).await?;
         }

@@ -85,6 +85,7 @@ const PROBLEMS: &[(u16, &str)] = &[
     (410, "`expired`: the transaction was not executed and never will be."),
     (413, "`malformed`: the body is too large."),
     (415, "`malformed`: the media type is not supported."),
+    (421, "`malformed`: the request needs indexes that this node has switched off; use another node."),
     (422, "`refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued."),
     (429, "`try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later."),
     (500, "`failed`: an internal error occurred."),

@@ -87,7 +87,7 @@ fn collection_of(instruction: &Instruction) -> Option<(&MandateId, &Collect)> {
 impl Api {
     fn paid_orders(&self, payer: AccountId, before: Option<Height>, limit: usize) -> Result<PaidOrderPage, Failure> {
         self.account_state(payer)?;
-        let store = &self.shared.store;
+        let store = self.indexed_store()?;
         let since = store.head().timestamp.saturating_sub(parameters(&self.shared).order_retention);
         // A backfill may add blocks that this page has not read, and pruning may take some.
         let origin_before = store.origin()?;

@@ -94,8 +94,7 @@ pub(crate) fn own(instruction: &AnyInstruction) -> Option<&Instruction> {
 impl Api {
     /// The key of the chunk that ran a line, and the line with its salt and its path.
     fn line_of(&self, payment: PaymentId) -> Result<Option<(StateKey, Line, Digest, ReceiptPath)>, Failure> {
-        let (location, mut batches) =
-            (self.shared.store.transaction_location(&payment.transaction)?, BatchReader::new(self));
+        let (location, mut batches) = (self.locate(&payment.transaction)?, BatchReader::new(self));
         let signed = location.and_then(|at| batches.transaction(&payment.transaction, &at));
         let mut instructions = signed.iter().flat_map(|signed| &signed.content.instructions).filter_map(own);
         let Some(Instruction::Chunk(chunk)) = instructions.next() else { return Ok(None) };

@@ -156,7 +156,7 @@ async fn receipt_proof(
                 .with_instance(id);
             unless_missing(store, &format!("transaction {id}"), absent)
         };
-        let location = store.transaction_location(&id)?.ok_or_else(missing)?;
+        let location = api.locate(&id)?.ok_or_else(missing)?;
         let receipt = store.receipt(location.height, location.position)?.ok_or_else(missing)?;
         if !scope.sees_receipt(&receipt) {
             return Err(forbidden("the receipt shows the balances of accounts outside the scope of this credential")

@@ -184,7 +184,7 @@ impl Api {
     }
 
     fn made(&self, original: &Original, signer: AccountId) -> Result<Made, Failure> {
-        let Some(at) = self.shared.store.transaction_location(&original.id.transaction)? else {
+        let Some(at) = self.locate(&original.id.transaction)? else {
             return Ok(Made::default());
         };
         let mut reader = BookingReader::new(self);

@@ -400,6 +400,7 @@ mod audits;
 mod authority;
 mod interbank;
 mod itself;
+mod lean;
 mod lists;
 mod outcomes;
 mod payments;

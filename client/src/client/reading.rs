@@ -4,6 +4,7 @@ use super::transport::Answer;
 use super::{Body, Client, ClientError, TIMED_OUT};
 use std::sync::atomic::Ordering;
 use std::time::Duration;
+use syndic_api_schema::coverage::NO_INDEXES_STATUS;
 use syndic_api_schema::problem::ProblemKind;
 
 /// How often a lost answer is asked for again. If three answers in ten are lost, one read in 500,000 fails.
@@ -44,7 +45,8 @@ impl Client {
             match &result {
                 Err(ClientError::Interrupted { reason, .. }) => lost = Some(reason.clone()),
                 Err(ClientError::Unreachable { .. }) => {}
-                Err(ClientError::Problem(problem)) if problem.code == ProblemKind::NotReady => {}
+                Err(ClientError::Problem(problem))
+                    if problem.code == ProblemKind::NotReady || problem.status == NO_INDEXES_STATUS => {}
                 // A rate limit: this node will answer in a moment.
                 Err(ClientError::Problem(problem)) if problem.status == 429 => lost = Some(problem.detail.clone()),
                 _ => return result,

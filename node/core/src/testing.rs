@@ -155,7 +155,16 @@ impl TestNode {
     }
 
     pub async fn of(genesis: Genesis) -> Self {
-        let directory = tempfile::tempdir().unwrap();
+        Self::in_directory(tempfile::tempdir().unwrap(), genesis).await
+    }
+
+    pub async fn without_indexes() -> Self {
+        let (directory, genesis) = (tempfile::tempdir().unwrap(), genesis());
+        ChainStore::switch_off_indexes(directory.path(), genesis.chain()).unwrap();
+        Self::in_directory(directory, genesis).await
+    }
+
+    async fn in_directory(directory: tempfile::TempDir, genesis: Genesis) -> Self {
         let (chain, identity) = (genesis.chain(), key(50 + b'A'));
         let store = Arc::new(ChainStore::open(directory.path(), &genesis).unwrap().0);
         let network = NetworkConfig::new(identity, chain, vec!["127.0.0.1:0".parse().unwrap()], Vec::new());

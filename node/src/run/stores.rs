@@ -15,6 +15,7 @@ use syndic_node_core::process::entropy;
 use syndic_node_core::process::run_error::RunError;
 use syndic_node_core::process::run_error::said;
 use syndic_storage::{BatchStore, ChainStart, ChainStore, JournalContent, VoteJournal};
+use syndic_types::genesis::ChainId;
 
 /// The stores of a node.
 pub(super) struct Stores {
@@ -30,6 +31,23 @@ pub(super) struct Stores {
     pub(super) has_crashed: bool,
 }
 
+/// Switches the chain's indexes off if the configuration says so. They cannot be switched on again.
+fn apply_indexes(config: &Config, chain: ChainId) -> Result<(), RunError> {
+    match (config.has_indexes(), ChainStore::lacks_indexes(&config.data)?) {
+        (true, true) => Err(said(format!(
+            "{} has no indexes, because it was written with `indexes = false`: set that again, or move the directory \
+             aside and restart the node, which will fetch the chain from its peers; leave the vote journal in place",
+            config.data.join("chain").display()
+        ))),
+        (false, false) => {
+            ChainStore::switch_off_indexes(&config.data, chain)?;
+            tracing::info!("the indexes are now off: clients need another node for histories and old transactions");
+            Ok(())
+        }
+        _ => Ok(()),
+    }
+}
+
 impl Stores {
     pub(super) fn open(config: &Config, identity: &Identity) -> Result<Self, RunError> {
         let chain_id = identity.set.chain();
@@ -42,6 +60,7 @@ impl Stores {
         journal::check_role(config, identity)?;
         let may_vote = identity.me.is_some() || VoteJournal::is_expected(&config.journal_directory());
         let journal = if may_vote && !config.observe { Some(journal::open(config, chain_id)?) } else { None };
+        apply_indexes(config, chain_id)?;
         let (chain, start) = ChainStore::open_with_cache(&config.data, chain_id, config.state_cache, || {
             founding.map_or_else(|| read_genesis(config), Ok)
         })?;

@@ -85,7 +85,7 @@ impl ChainStore {
         };
         let head = Head::after(block, update.root(), effects.receipts_root);
         let ids = ids_by_minute(effects);
-        let run = run_of(effects, block.height, &changes);
+        let run = run_of(effects, block.height, &changes, self.has_indexes());
         let mut writes = self.write_batch(commit, &head, &ids)?;
         writes.put_raw::<Runs>(&self.database, &Runs::encode_key(&block.height), run.bytes())?;
         let is_full = {
@@ -159,7 +159,7 @@ impl ChainStore {
 }
 
 /// What a block changes in the tables whose keys lie scattered.
-pub(crate) fn run_of(effects: &Effects, height: Height, changes: &[EncodedChange]) -> Run {
+pub(crate) fn run_of(effects: &Effects, height: Height, changes: &[EncodedChange], with_histories: bool) -> Run {
     let mut run = Run::default();
     for (key, value) in changes {
         if is_used_key(key) {
@@ -168,7 +168,7 @@ pub(crate) fn run_of(effects: &Effects, height: Height, changes: &[EncodedChange
             run.put::<State>(key, value.as_deref());
         }
     }
-    for (account, positions) in &effects.histories {
+    for (account, positions) in effects.histories.iter().filter(|_| with_histories) {
         run.put::<Histories>(&Histories::encode_key(&(*account, height)), Some(&Histories::encode_value(positions)));
     }
     for entry in &effects.entries {

@@ -4,6 +4,7 @@
 //! - a finalization is that of the block at its height; ranges of blocks end with one, or with the attested last block of an
 //!   epoch, so that whoever receives them can check them.
 
+use crate::chain::lean;
 use crate::chain::store::{ChainStore, Head};
 use crate::engine::database::{Durability, KeyRange, Writes};
 use crate::engine::error::StorageError;
@@ -208,7 +209,7 @@ impl ChainStore {
         Ok(receipts.and_then(|receipts| ReceiptPath::new(&receipts.leaves(), position)))
     }
 
-    /// Where an executed transaction is.
+    /// Where an executed transaction is. A chain without indexes finds only recent ones.
     ///
     /// # Errors
     /// The disk fails.
@@ -217,6 +218,9 @@ impl ChainStore {
         let found = runs.value::<Transactions>(&self.database, id)?.filter(|place| *place != ELSEWHERE);
         let Some((height, position, batch, place)) = found else { return Ok(None) };
         let block = self.block(height)?;
+        if !self.has_indexes() && !block.as_ref().is_some_and(|block| lean::is_recent(block, &self.head())) {
+            return Ok(None);
+        }
         let batch = block.and_then(|block| block.batches.get(usize::from(batch)).copied());
         let batch = batch
             .ok_or_else(|| self.database.damaged(format!("the block of transaction {id} does not list its batch")))?;
@@ -234,6 +238,7 @@ impl ChainStore {
         before: Option<Height>,
         limit: usize,
     ) -> Result<Vec<(Height, u32)>, StorageError> {
+        self.check_histories()?;
         let mut range = KeyRange::prefix(&codec::encode(account));
         if let Some(before) = before {
             range.to = Some(Histories::encode_key(&(*account, before)));
@@ -266,6 +271,7 @@ impl ChainStore {
         from: Height,
         limit: usize,
     ) -> Result<Vec<(Height, u32)>, StorageError> {
+        self.check_histories()?;
         let mut range = KeyRange::prefix(&codec::encode(account));
         range.from = Some(Histories::encode_key(&(*account, from)));
         let runs = self.read_published().runs.clone();
@@ -287,6 +293,7 @@ impl ChainStore {
     /// # Errors
     /// The disk fails.
     pub fn positions(&self, account: AccountId, height: Height) -> Result<Vec<u32>, StorageError> {
+        self.check_histories()?;
         let runs = self.read_published().runs.clone();
         Ok(runs.value::<Histories>(&self.database, &(account, height))?.into_iter().flatten().collect())
     }

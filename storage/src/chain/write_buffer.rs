@@ -9,6 +9,7 @@
 //!   a run, in a table, or in both with the same meaning;
 //! - a table file has only what the log has durably, so that no table is ahead of the last block after a power cut.
 
+use crate::chain::lean;
 use crate::chain::store::{ChainStore, Head, Writer};
 use crate::chain::used_keys::{self, UsedKeys};
 use crate::engine::database::{Database, Durability, KeyRange, RawEntry, Writes};
@@ -24,7 +25,7 @@ use std::cmp::Reverse;
 use std::collections::binary_heap::{BinaryHeap, PeekMut};
 use std::sync::Arc;
 use std::thread::JoinHandle;
-use syndic_types::numbers::{Height, Timestamp};
+use syndic_types::numbers::Height;
 
 /// Unless told otherwise, runs of so many bytes become table files: about 50,000 transfers.
 pub(crate) const RUNS_BYTES: usize = 8 * 1024 * 1024;
@@ -175,7 +176,7 @@ impl Runs {
         found
     }
 
-    /// Makes table files of all that the runs say, and of the pages that they changed. `now` is the time of their last block.
+    /// Makes table files of all that the runs say, and of the pages that they changed. `head` is their last block.
     ///
     /// # Errors
     /// The disk fails. What is in place by then does no harm.
@@ -183,13 +184,19 @@ impl Runs {
         &self,
         database: &Database,
         pages: Option<&Leaving>,
-        now: Timestamp,
+        head: &Head,
     ) -> Result<(), StorageError> {
         database.sync()?;
+        // Only a durable block may make index entries expire.
+        if database.is_lean()
+            && let Some(expired) = lean::last_expired(database, head)?
+        {
+            database.raise_floor(expired.height.get().saturating_add(1));
+        }
         pages.map_or(Ok(()), Leaving::write)?;
         let all = KeyRange::default();
         database.add_file::<State>(&self.range::<State>(&all))?;
-        used_keys::write(database, &self.range::<UsedKeys>(&all), now)?;
+        used_keys::write(database, &self.range::<UsedKeys>(&all), head.timestamp)?;
         database.add_file::<Histories>(&self.range::<Histories>(&all))?;
         database.add_file::<Transactions>(&self.range::<Transactions>(&all))
     }
@@ -212,7 +219,7 @@ impl TablesThread {
         let own = Arc::clone(database);
         let thread = std::thread::Builder::new()
             .name("tables".to_owned())
-            .spawn(move || runs.write_to_tables(&own, pages.as_deref(), until.timestamp));
+            .spawn(move || runs.write_to_tables(&own, pages.as_deref(), &until));
         Some(Self { until: until.height, thread: thread.ok()? })
     }
 }
@@ -244,7 +251,7 @@ impl ChainStore {
         writer.in_tables(true)?;
         let runs = self.read_published().runs.clone();
         let pages = self.write_published().state.leave();
-        runs.write_to_tables(&self.database, pages.as_deref(), self.head().timestamp)?;
+        runs.write_to_tables(&self.database, pages.as_deref(), &self.head())?;
         let mut writes = Writes::default();
         writes.delete_range::<tables::runs::Runs>(&self.database, &[], &[u8::MAX])?;
         self.database.write(writes, Durability::Process)?;

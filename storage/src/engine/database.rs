@@ -6,6 +6,7 @@
 //! - this file, `options.rs`, `lost_table.rs` and the snapshot in `state_view.rs` are the only ones that name the library.
 
 mod generations;
+mod lean;
 mod opening;
 
 pub(crate) use crate::engine::directory::{check_unlocked, create_directory, files, is_new, is_write_ahead_log};
@@ -13,7 +14,7 @@ use crate::engine::error::{CURE_RESYNC, StorageError, one_line};
 use crate::engine::metadata::{self, Metadata};
 use crate::engine::options::{Instance, Reads};
 use crate::engine::sorted_run::Change;
-use crate::engine::table::{DiskUsage, Table, TableUsage};
+use crate::engine::table::{DiskUsage, IsBelow, Table, TableUsage};
 use crate::engine::table_file;
 use crate::engine::wal_check::LogsEnd;
 pub(crate) use generations::Generation;
@@ -38,11 +39,17 @@ pub(crate) struct Family {
     pub(crate) name: &'static str,
     pub(crate) reads: Reads,
     pub(crate) is_index: bool,
+    pub(crate) is_below: Option<IsBelow>,
 }
 
 impl Family {
     pub(crate) const fn of<T: Table>() -> Self {
-        Self { name: T::NAME, reads: T::READS, is_index: T::IS_INDEX }
+        Self { name: T::NAME, reads: T::READS, is_index: T::IS_INDEX, is_below: T::IS_BELOW }
+    }
+
+    /// A family that is no [`Table`].
+    const fn plain(name: &'static str, reads: Reads) -> Self {
+        Self { name, reads, is_index: false, is_below: None }
     }
 }
 
@@ -55,6 +62,8 @@ pub(crate) struct Database {
     families: Vec<Family>,
     /// The last day and the name of each [`Generation`], oldest first.
     generations: RwLock<Vec<(u64, String)>>,
+    /// Only a lean instance has one.
+    floor: Option<lean::Floor>,
     /// Why the first write failed.
     failed: OnceLock<StorageError>,
     /// How the write-ahead logs ended that the start replayed.

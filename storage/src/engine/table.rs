@@ -3,6 +3,9 @@
 use crate::engine::options::Reads;
 use syndic_types::codec::{self, Decode, ENCODED_BYTES_MAX, Encode};
 
+/// Whether an encoded value belongs to a block below a height.
+pub(crate) type IsBelow = fn(&[u8], u64) -> bool;
+
 /// A column family's name, use, and the form of its entries.
 pub(crate) trait Table {
     const NAME: &'static str;
@@ -12,6 +15,8 @@ pub(crate) trait Table {
     const DELETES_RANGES: bool = false;
     /// Whether it grows with every payment, by keys that fall between all older ones. Compaction then decides what it costs.
     const IS_INDEX: bool = false;
+    /// Set if a lean instance discards its old entries.
+    const IS_BELOW: Option<IsBelow> = None;
     type Key;
     type Value;
 

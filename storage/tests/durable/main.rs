@@ -9,6 +9,7 @@ mod fixture;
 mod inspection;
 mod journal;
 mod large_state;
+mod lean;
 mod pruning;
 mod snapshots;
 mod used_keys;

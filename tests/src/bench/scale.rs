@@ -4,13 +4,14 @@
 //! - a child process is measured, so that its memory is only that of the node's store.
 #![allow(clippy::unwrap_used, reason = "what this can't do ends the measurement that asked for it")]
 
+mod ageing;
 mod blocks;
 mod join;
 
 use super::accounts::{ASSET, Accounts, found_with};
 use super::cases::{ACCOUNTS, Extent};
 use super::meters;
-use super::report::{Report, quantile, rounded};
+use super::report::{Report, rounded};
 use blocks::{Load, Node};
 use serde_json::{Value, json};
 use std::path::Path;
@@ -37,11 +38,6 @@ pub struct Scale {
     /// Payments with order ids.
     pub orders: u32,
 }
-
-/// Memory is reported so many times during the payments with order ids.
-const STRETCHES: u32 = 10;
-/// The store with all order ids and a new one take so many turns, because a machine's speed drifts.
-const PAIRS: u32 = 7;
 
 /// Measures it.
 pub fn scale(extent: &Extent, report: &mut Report) {
@@ -150,27 +146,13 @@ pub fn measure(directory: &Path, Scale { accounts, transfers, orders }: Scale) -
     // A node replays a shorter chain instead of taking its snapshot.
     (large.store.head().height.get()..256).for_each(|_| large.empty_block());
     drop(large);
-    let small = open("small", ACCOUNTS);
-    let stretch = |number: u32| {
-        let (made, rate) = (orders / STRETCHES * number, small.pay(orders / STRETCHES, Load::Orders));
-        let memory = meters::present_memory_of(std::process::id());
-        eprintln!("  {made} payments with order ids: {rate:.0} a second, {memory} MB");
-        json!({ "payments": made, "per_second": rate.round(), "rss_mb": memory })
-    };
-    let stretches: Vec<_> = (1..=STRETCHES).map(stretch).collect();
-    // Only one store is open at a time, so that its compactions do not slow the other.
-    drop(small);
-    let turn = |name| open(name, ACCOUNTS).pay(orders / 100, Load::Orders);
-    let mut ratios: Vec<_> = (0..PAIRS).map(|_| turn("small") / turn("new")).collect();
-    ratios.sort_by(f64::total_cmp);
-    let orders_ratio = rounded(quantile(&ratios, 0.5), 2);
-    eprintln!("  then {orders_ratio} of the rate of a new store, the median of {ratios:.2?}");
-    json!({
+    let mut measured = json!({
         "accounts": accounts, "per_second": many.round(), "per_second_with_few": few.round(), "ratio": rounded(many / few, 2),
         "peak_rss_mb": peak_rss_mb, "disk_mb": disk_mb, "first_block_seconds": first_block, "restart_seconds": restart,
         "unsigned_per_second_with_few": unsigned.round(),
-        "orders": stretches, "orders_ratio": orders_ratio,
-    })
+    });
+    measured.as_object_mut().unwrap().extend(ageing::measure(directory, &genesis, orders));
+    measured
 }
 
 /// A result, and the seconds that it took.

@@ -9,7 +9,7 @@ use syndic_tests::bench::cases::Extent;
 use syndic_tests::bench::goals;
 use syndic_tests::bench::report::Report;
 use syndic_tests::bench::{
-    bulk, contracts, file, grpc, interbank, join, links, members, mirror, replica, scale, sustained,
+    bulk, contracts, file, grpc, interbank, join, lean, links, members, mirror, replica, scale, sustained,
 };
 
 /// The node's allocator, because `scale` measures the memory of a store in this program.
@@ -21,6 +21,8 @@ static ALLOCATOR: tikv_jemallocator::Jemalloc = tikv_jemallocator::Jemalloc;
 enum Case {
     /// Rate, latency at half of it, lone payments
     Plain,
+    /// Without indexes, beside the default configuration
+    Lean,
     /// Over TLS with tokens, beside the plain rate
     Tls,
     /// Over gRPC, beside the rate over HTTP
@@ -161,6 +163,7 @@ fn main() -> ExitCode {
         rustix::fs::sync();
         match case {
             Case::Plain => cases::plain(&extent, &mut report),
+            Case::Lean => lean::lean(&extent, &mut report),
             Case::Tls => syndic_tests::bench::tls::tls(&extent, &mut report),
             Case::Grpc => grpc::grpc(&extent, &mut report),
             Case::Mirror => mirror::mirror(&extent, &mut report),

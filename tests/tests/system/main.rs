@@ -99,6 +99,7 @@ mod repo {
 mod sync {
     mod backfill;
     mod divergence;
+    mod lean;
     mod replicas;
     mod restore;
     mod resync;

@@ -1,10 +1,11 @@
 //! The status of one transaction, with the reason why this node cannot learn its outcome.
 
 use crate::query::Api;
+use crate::query::indexes::NO_INDEXES_HINT;
 use crate::query::outcome::Asked;
 use crate::server::error::Failure;
 use serde::Serialize;
-use syndic_api_schema::coverage::MISSING_HISTORY_HINT;
+use syndic_api_schema::coverage::{MISSING_HISTORY_HINT, MissingHistory};
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::transaction::{TransactionState, TransactionStatus};
 
@@ -24,11 +25,18 @@ pub(crate) struct StatusAnswer {
 impl StatusAnswer {
     pub(crate) fn of(api: &Api, asked: Asked, status: TransactionStatus) -> Result<Self, Failure> {
         let missing = if status.state == TransactionState::Unknown { api.history_hiding(asked)? } else { None };
+        let hint = |missing: MissingHistory| match api.shared.store.has_indexes() {
+            true => format!("the transaction may be in a missing block: {missing}; {MISSING_HISTORY_HINT}"),
+            false => format!(
+                "the transaction may be in a block up to {}, which this node cannot search because it runs with \
+                 `indexes = false`; {NO_INDEXES_HINT}",
+                missing.through
+            ),
+        };
         Ok(Self {
             status,
             missing_through: missing.map(|missing| Whole(missing.through.get())),
-            hint: missing
-                .map(|missing| format!("the transaction may be in a missing block: {missing}; {MISSING_HISTORY_HINT}")),
+            hint: missing.map(hint),
         })
     }
 }

@@ -16,6 +16,7 @@ use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::time::{Duration, Instant};
 use syndic_client::api::booking::{Booking, BookingKind, BookingsQuery};
+use syndic_client::api::coverage::NO_INDEXES_STATUS;
 use syndic_client::api::number::Whole;
 use syndic_client::api::order::PaidOrder;
 use syndic_client::api::page::{BeforeQuery, PAGE_LIMIT_MAX};
@@ -363,6 +364,7 @@ impl Reader<'_> {
             Err(error) if is_unavailable(&error) => {
                 self.read_each(accounts, Some(Whole(now().get().saturating_sub(RECENT_PERIOD)))).await?;
             }
+            Err(ClientError::Problem(problem)) if problem.status == NO_INDEXES_STATUS => self.note_gap(problem.detail),
             listed => self.note_missing(listed?),
         }
         Ok(())

@@ -1,6 +1,7 @@
 //! Settings that are no fields of [`Config`]. Each feature reads its own through methods that its module defines.
 
 mod backfill;
+mod indexes;
 mod member_urls;
 pub(crate) mod secrets;
 mod standby;
@@ -15,8 +16,15 @@ use std::path::{Path, PathBuf};
 type Check = fn(&Config) -> Result<(), ConfigError>;
 
 /// These run whenever a configuration is loaded or reloaded.
-const CHECKS: &[Check] =
-    &[replicas::check, backfill::check, secrets::check, standby::check, gateways::check, member_urls::check];
+const CHECKS: &[Check] = &[
+    replicas::check,
+    backfill::check,
+    indexes::check,
+    secrets::check,
+    standby::check,
+    gateways::check,
+    member_urls::check,
+];
 
 impl Config {
     /// The effective value of a key; empty if it is not set. Internal to Syndic's crates.

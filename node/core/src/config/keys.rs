@@ -238,6 +238,12 @@ pub const KEYS: &[Key] = &[
         meaning: "retention of blocks, receipts and batches in seconds, at least 10800; 0 keeps the full history",
     },
     Key {
+        name: "indexes",
+        default: Some("true"),
+        meaning: "if false, the node writes no account histories, finds only the transactions of the last three hours, and \
+                  refuses requests that need more; only a resync or a restore brings the indexes back",
+    },
+    Key {
         name: "begin",
         default: Some("snapshot"),
         meaning: "how a node without a chain starts: `snapshot` uses state sync; `genesis` executes every block and so \

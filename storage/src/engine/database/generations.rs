@@ -10,7 +10,7 @@ use std::ffi::CStr;
 use std::sync::PoisonError;
 
 /// A generation's name is this one, a hyphen, and its last day.
-pub(super) const KIND: Family = Family { name: "used_keys", reads: Reads::Misses, is_index: false };
+pub(super) const KIND: Family = Family::plain("used_keys", Reads::Misses);
 
 pub(crate) struct Generation<'a> {
     pub(crate) last_day: u64,

@@ -5,6 +5,7 @@
 //!   and duplicated write-ahead logs;
 //! - writes that are lost with a damaged write-ahead log are reported, with the place of the damage.
 
+use super::lean::{self, Floor};
 use super::{DEFAULT_FAMILY, Database, Db, Durability, Family, UNBOUND, Writes, generations, library_error};
 use crate::engine::directory::{check_room, create_directory, is_new};
 use crate::engine::error::{CURE_RESYNC, StorageError, one_line};
@@ -18,6 +19,13 @@ use std::path::Path;
 use std::sync::{Mutex, OnceLock, RwLock};
 use syndic_types::genesis::ChainId;
 
+/// What the column families that not every chain has say about it.
+#[derive(Default)]
+struct Optional {
+    generations: Vec<(u64, String)>,
+    floor: Option<Floor>,
+}
+
 impl Database {
     /// Opens an instance below the data directory. The second value tells whether it is new, or its creation was
     /// interrupted: then the caller fills it and ends with [`Database::finish_creation`].
@@ -28,9 +36,9 @@ impl Database {
         chain: ChainId,
     ) -> Result<(Self, bool), StorageError> {
         let is_new = is_new(path)?;
-        let (generations, logs) = if is_new {
+        let (optional, logs) = if is_new {
             create_directory(path)?;
-            (Vec::new(), LogsEnd::Whole)
+            (Optional::default(), LogsEnd::Whole)
         } else {
             (check_families(path, instance, tables)?, check_logs(path)?)
         };
@@ -41,7 +49,7 @@ impl Database {
             Db::open_cf_descriptors(
                 &instance.database_options(is_new),
                 path,
-                descriptors(instance, &families, &generations, &cache),
+                descriptors(instance, &families, &optional, &cache),
             )
         };
         let db = open()
@@ -50,8 +58,7 @@ impl Database {
         if let LogsEnd::Damaged { file, cause } = &logs {
             tracing::warn!("{}: {cause}: {}", file.display(), lost_with_log(instance));
         }
-        let (failed, adding, generations) = (OnceLock::new(), Mutex::new(()), RwLock::new(generations));
-        let database = Self { db, path: path.to_owned(), instance, cache, families, generations, failed, logs, adding };
+        let database = Self::with(db, path, instance, cache, families, optional, logs);
         match database.stored_chain()? {
             None => Ok((database, true)),
             Some(found) if found == chain => Ok((database, false)),
@@ -77,7 +84,7 @@ impl Database {
         if is_new(path)? {
             return Ok(None);
         }
-        let generations = check_families(path, instance, tables)?;
+        let optional = check_families(path, instance, tables)?;
         let logs = check_logs(path)?;
         if let LogsEnd::Damaged { file, cause } = logs {
             return Err(StorageError::Damaged { path: file, cause, cure: CURE_RESYNC });
@@ -87,17 +94,34 @@ impl Database {
         let db = Db::open_cf_descriptors_read_only(
             &options,
             path,
-            descriptors(instance, &families, &generations, &cache),
+            descriptors(instance, &families, &optional, &cache),
             false,
         )
         .map_err(|error| open_error(path, &error))?;
-        let (failed, adding, generations) = (OnceLock::new(), Mutex::new(()), RwLock::new(generations));
-        let database = Self { db, path: path.to_owned(), instance, cache, families, generations, failed, logs, adding };
+        let database = Self::with(db, path, instance, cache, families, optional, logs);
         match database.stored_chain()? {
             None => Ok(None),
             Some(found) if found == chain => Ok(Some(database)),
             Some(found) => Err(StorageError::WrongChain { path: path.to_owned(), found, expected: chain }),
         }
+    }
+
+    fn with(
+        db: Db,
+        path: &Path,
+        instance: Instance,
+        cache: Cache,
+        families: Vec<Family>,
+        Optional { generations, floor }: Optional,
+        logs: LogsEnd,
+    ) -> Self {
+        let (failed, adding, generations) = (OnceLock::new(), Mutex::new(()), RwLock::new(generations));
+        Self { db, path: path.to_owned(), instance, cache, families, generations, floor, failed, logs, adding }
+    }
+
+    /// Whether an instance exists and is lean, without opening it.
+    pub(crate) fn is_lean_at(path: &Path, instance: Instance, tables: &[Family]) -> Result<bool, StorageError> {
+        Ok(!is_new(path)? && check_families(path, instance, tables)?.floor.is_some())
     }
 
     /// The chain that the instance belongs to; `None` if its creation is unfinished. Another data format is an error.
@@ -126,14 +150,22 @@ fn with_metadata(tables: &[Family]) -> Vec<Family> {
 fn descriptors(
     instance: Instance,
     families: &[Family],
-    generations: &[(u64, String)],
+    Optional { generations, floor }: &Optional,
     cache: &Cache,
 ) -> Vec<ColumnFamilyDescriptor> {
-    let default = Family { name: DEFAULT_FAMILY, reads: Reads::Ranges, is_index: false };
+    let default = Family::plain(DEFAULT_FAMILY, Reads::Ranges);
     let missing = families.iter().all(|family| family.name != DEFAULT_FAMILY).then_some(&default);
     let all = families.iter().chain(missing).map(|family| (family.name, *family));
     let all = all.chain(generations.iter().map(|(_, name)| (name.as_str(), generations::KIND)));
-    all.map(|(name, kind)| ColumnFamilyDescriptor::new(name, instance.family_options(kind, cache))).collect()
+    let all = all.chain(floor.iter().map(|_| (lean::MARKER.name, lean::MARKER)));
+    let descriptor = |(name, kind): (&str, Family)| {
+        let mut options = instance.family_options(kind, cache);
+        if let Some(floor) = floor {
+            floor.apply(kind, &mut options);
+        }
+        ColumnFamilyDescriptor::new(name, options)
+    };
+    all.map(descriptor).collect()
 }
 
 fn open_error(path: &Path, error: &rocksdb::Error) -> StorageError {
@@ -179,19 +211,20 @@ const fn lost_with_log(instance: Instance) -> &'static str {
     }
 }
 
-/// Refuses a directory that holds the tables of another instance, before anything is opened for writing. Gives the
-/// generations that it has.
-fn check_families(path: &Path, instance: Instance, tables: &[Family]) -> Result<Vec<(u64, String)>, StorageError> {
+/// Refuses a directory that holds the tables of another instance, before anything is opened for writing.
+fn check_families(path: &Path, instance: Instance, tables: &[Family]) -> Result<Optional, StorageError> {
     let found = Db::list_cf(&instance.database_options(false), path).map_err(|error| open_error(path, &error))?;
     let generations = if instance == Instance::Chain { generations::among(&found) } else { Vec::new() };
+    let is_marker = |name: &String| instance == Instance::Chain && name == lean::MARKER.name;
     let is_known = |name: &String| {
         name == DEFAULT_FAMILY
             || name == Metadata::NAME
+            || is_marker(name)
             || tables.iter().any(|family| family.name == name)
             || generations.iter().any(|(_, own)| own == name)
     };
     match found.iter().find(|name| !is_known(name)) {
-        None => Ok(generations),
+        None => Ok(Optional { generations, floor: found.iter().any(is_marker).then(Floor::default) }),
         Some(foreign) => Err(StorageError::Damaged {
             path: path.to_owned(),
             cause: format!("it contains the table {foreign}, which belongs to a different store"),

@@ -29,7 +29,9 @@ fn a_quick_measurement_has_every_figure() {
     for name in ["final_p50_ms", "final_p99_ms", "lone_p50_ms", "stored_bytes_per_thousand"] {
         positive(&said, name);
     }
-    ["tls", "grpc", "mirror", "replica"].iter().for_each(|case| _ = positive(said.get(*case).unwrap(), "ratio"));
+    ["lean", "tls", "grpc", "mirror", "replica"]
+        .iter()
+        .for_each(|case| _ = positive(said.get(*case).unwrap(), "ratio"));
     check_rate(said.get("merchant").unwrap());
     let small = said.get("small_requests").unwrap();
     check_rate(small);
