@@ -3,6 +3,7 @@
 use crate::client::{Client, ClientError, chain_of, with_query};
 use std::collections::VecDeque;
 use std::time::Duration;
+use syndic_api_schema::coverage::NO_INDEXES_STATUS;
 use syndic_api_schema::event::{CHAIN_HEADER, CURSOR_HEADER, Event, EventsQuery};
 use syndic_api_schema::routes;
 
@@ -16,6 +17,8 @@ const SILENCE_MAX: Duration = Duration::from_secs(60);
 pub struct Events<'a> {
     client: &'a Client,
     node: String,
+    /// The nodes to try if that one has no indexes.
+    others: Vec<String>,
     url: String,
     last: Option<String>,
     /// The chain of the first connection, if the node named it.
@@ -25,9 +28,11 @@ pub struct Events<'a> {
 }
 
 impl Client {
-    /// The events of the present node. Nothing is asked until the first [`Events::next`].
+    /// The events of the present node, or of another if it lacks the indexes that the query needs. Nothing is asked until the
+    /// first [`Events::next`].
     pub fn events(&self, query: &EventsQuery) -> Events<'_> {
-        self.events_of(self.node(), query)
+        let events = self.events_of(self.node(), query);
+        Events { others: self.nodes().iter().rev().filter(|node| **node != events.node).cloned().collect(), ..events }
     }
 
     /// The events of a node of the list by its address.
@@ -42,6 +47,7 @@ impl Client {
         Events {
             client: self,
             node: node.to_owned(),
+            others: Vec::new(),
             url: with_query(routes::EVENTS, &pairs),
             last: None,
             chain: None,
@@ -75,7 +81,7 @@ impl Events<'_> {
     pub async fn connect(&mut self) -> Result<(), ClientError> {
         if self.response.is_none() {
             self.parser = Parser::default();
-            let response = self.client.open_stream(&self.node, &self.url, self.last.as_deref()).await?;
+            let response = self.open().await?;
             let header = |name: &str| Some(response.headers().get(name)?.to_str().ok()?.to_owned());
             if let Some(chain) = header(CHAIN_HEADER)
                 && *self.chain.get_or_insert_with(|| chain.clone()) != chain
@@ -86,6 +92,18 @@ impl Events<'_> {
             self.response = Some(response);
         }
         Ok(())
+    }
+
+    async fn open(&mut self) -> Result<reqwest::Response, ClientError> {
+        loop {
+            let opened = self.client.open_stream(&self.node, &self.url, self.last.as_deref()).await;
+            let lacks_indexes =
+                matches!(&opened, Err(ClientError::Problem(problem)) if problem.status == NO_INDEXES_STATUS);
+            match self.others.pop_if(|_| lacks_indexes) {
+                Some(other) => self.node = other,
+                None => return opened,
+            }
+        }
     }
 
     async fn receive(&mut self) -> Result<(), ClientError> {

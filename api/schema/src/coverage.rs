@@ -14,6 +14,9 @@ pub const FILTERED_HEADER: &str = "syndic-filtered";
 /// The HTTP status with which a node without indexes refuses a request that needs them. Another node may answer it.
 pub const NO_INDEXES_STATUS: u16 = 421;
 
+/// What to do about that status.
+pub const NO_INDEXES_HINT: &str = "use a replica, or another node that has indexes";
+
 /// What to do about missing history.
 pub const MISSING_HISTORY_HINT: &str = "use a node that retains the full history (an archive), or have this node's operator \
                                         fetch it with the `backfill` setting, and raise `keep` if the node prunes";

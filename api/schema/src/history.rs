@@ -13,6 +13,8 @@ pub struct HistoryRange {
     pub is_complete: bool,
     /// The last block whose transactions the node lacks; it holds all later ones. Absent if the history is complete.
     pub missing_through: Option<HistoryPoint>,
+    /// Whether the node has account histories and finds old transactions. False if it runs with `indexes = false`.
+    pub has_indexes: bool,
     /// The latest executed block.
     pub head: HistoryPoint,
     /// The backfill of missing history.

@@ -4,10 +4,13 @@ use crate::history::HistoryRange;
 use syndic_types::numbers::Timestamp;
 use syndic_types::time_text::utc;
 
+const NO_INDEXES_TEXT: &str =
+    "no account histories, and only the transactions of three hours by id (`indexes = false`)";
+
 impl HistoryRange {
     /// The range that the node holds.
     pub fn held_text(&self) -> String {
-        match &self.missing_through {
+        let blocks = match &self.missing_through {
             None => format!("complete, from the genesis to block {}", self.head.height),
             Some(last) => format!(
                 "after block {} ({}) to block {}; earlier blocks are missing",
@@ -15,7 +18,8 @@ impl HistoryRange {
                 utc(Timestamp::new(last.time.0)),
                 self.head.height
             ),
-        }
+        };
+        if self.has_indexes { blocks } else { format!("{NO_INDEXES_TEXT}; blocks: {blocks}") }
     }
 
     /// The progress of the backfill; `None` if the history is complete.
@@ -48,11 +52,13 @@ mod tests {
             reason: None,
             is_limited_by_keep: false,
         };
-        let range = HistoryRange { is_complete: false, missing_through: Some(point(80)), head: point(99), backfill };
+        let missing_through = Some(point(80));
+        let range = HistoryRange { is_complete: false, missing_through, has_indexes: true, head: point(99), backfill };
         assert!(range.held_text().starts_with("after block 80 (1970-01-01"), "{}", range.held_text());
         assert_eq!(range.backfill_text().unwrap(), "to genesis: executed 30 of 80 blocks");
         let complete = HistoryRange { is_complete: true, missing_through: None, ..range };
         assert_eq!(complete.held_text(), "complete, from the genesis to block 99");
         assert_eq!(complete.backfill_text(), None);
+        assert!(HistoryRange { has_indexes: false, ..complete }.held_text().starts_with("no account histories"));
     }
 }

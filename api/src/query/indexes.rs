@@ -3,11 +3,9 @@
 use super::Api;
 use crate::server::error::Failure;
 use axum::http::StatusCode;
-use syndic_api_schema::coverage::NO_INDEXES_STATUS;
+use syndic_api_schema::coverage::{NO_INDEXES_HINT, NO_INDEXES_STATUS};
 use syndic_storage::{ChainStore, TransactionLocation};
 use syndic_types::transaction::TransactionId;
-
-pub(crate) const NO_INDEXES_HINT: &str = "use a replica, or another node that has indexes";
 
 fn refusal(detail: &str) -> Failure {
     Failure::malformed(format!("this node runs with `indexes = false`, so it {detail}"))

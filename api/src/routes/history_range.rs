@@ -25,6 +25,7 @@ pub(crate) async fn get_history_range(State(api): State<Arc<Api>>) -> Result<Jso
         Ok(HistoryRange {
             is_complete: origin.is_none(),
             missing_through: origin.map(|origin| point(origin.height, origin.timestamp)),
+            has_indexes: api.shared.store.has_indexes(),
             head: point(head.height, head.timestamp),
             backfill: BackfillProgress {
                 target: report.target.to_string(),

@@ -27,7 +27,7 @@ use matching::{File, Matched, money_of, remittance_of};
 use spelling::{fold, is_mangled, reference};
 use std::collections::{BTreeSet, HashMap, HashSet};
 use std::hash::{BuildHasher, Hash, RandomState};
-use syndic_client::api::coverage::MISSING_HISTORY_HINT;
+use syndic_client::api::coverage::{MISSING_HISTORY_HINT, NO_INDEXES_HINT};
 use syndic_client::client::Client;
 use syndic_types::account::AccountId;
 use syndic_types::codec::Text;
@@ -102,10 +102,11 @@ fn refusal(finding: &str, hint: &str) -> Failure {
 
 /// The failure of a check that cannot be made.
 fn incomplete(gap: &str) -> Failure {
+    let remedy = if gap.ends_with(earlier::NO_INDEXES) { NO_INDEXES_HINT } else { MISSING_HISTORY_HINT };
     refusal(
         &format!("the check for duplicate payments cannot be made: {gap}"),
         &format!(
-            "{MISSING_HISTORY_HINT}. The credential must be allowed to read the payer's payments. Add --allow-similar only if \
+            "{remedy}. The credential must be allowed to read the payer's payments. Add --allow-similar only if \
              you have made sure that none of this was paid before"
         ),
     )

@@ -10,7 +10,8 @@ use crate::terminal::output;
 use clap::Args;
 use serde::Serialize;
 use std::time::Duration;
-use syndic_client::api::coverage::MISSING_HISTORY_HINT;
+use syndic_client::api::coverage::{MISSING_HISTORY_HINT, NO_INDEXES_HINT};
+use syndic_client::api::history::{HISTORY_RANGE, HistoryRange};
 use syndic_client::api::payment_status::PaymentStatus;
 use syndic_client::api::transaction::{TransactionState, TransactionStatus};
 use syndic_client::client::Client;
@@ -46,12 +47,20 @@ pub(crate) async fn run(global: &GlobalArguments, tx: &Tx) -> Result<(), Failure
     let status = client.transaction(id, None, wait).await?;
     let book = AssetBook::load(&client).await?;
     let missing = client.coverage().missing_history.filter(|_| status.state == TransactionState::Unknown);
+    // Nodes of earlier releases lack this route, and always have indexes.
+    let lacks_indexes = status.state == TransactionState::Unknown
+        && client.fetch(HISTORY_RANGE, &()).await.is_ok_and(|range: HistoryRange| !range.has_indexes);
+    let lacks_history = missing.is_some() || lacks_indexes;
     let outbound = Outbound::of(&client, id, &status, wait).await?;
     let answer = Answer { status: &status, outbound: outbound.listed() };
     let returns = later_returns(&client, &outbound, &book).await;
-    global
-        .answer(&answer, || describe(&status, &book, missing.is_some()) + outbound.text().as_str() + returns.as_str());
-    if let Some(missing) = missing {
+    global.answer(&answer, || describe(&status, &book, lacks_history) + outbound.text().as_str() + returns.as_str());
+    if lacks_indexes {
+        output::note(format_args!(
+            "note:  this node runs with `indexes = false`, and finds a transaction for three hours"
+        ));
+        output::note(format_args!("hint:  if the transaction may be older, {NO_INDEXES_HINT}"));
+    } else if let Some(missing) = missing {
         output::note(format_args!("note:  {missing}"));
         output::note(format_args!("hint:  if the transaction may be older, {MISSING_HISTORY_HINT}"));
     }

@@ -76,6 +76,7 @@ pub fn execute(config: &Config, is_json: bool) -> Result<(), RunError> {
     doctor.ports();
     doctor.clock(identity.as_ref().ok());
     doctor.disks();
+    doctor.indexes();
     doctor.certificates();
     doctor.key_files();
     doctor.links(identity.as_ref().ok());
@@ -176,6 +177,19 @@ impl Doctor<'_> {
                 Ok(()) => self.disk(JOURNAL_DISK, &journal),
                 Err(error) => self.add(JOURNAL_DISK, Verdict::Failed, error.to_string()),
             }
+        }
+    }
+
+    fn indexes(&mut self) {
+        match (self.config.has_indexes(), ChainStore::lacks_indexes(&self.config.data)) {
+            (true, Ok(true)) => {
+                let detail =
+                    "the chain has none, so the node refuses to start: set `indexes = false`, or fetch the chain again";
+                self.add("indexes", Verdict::Failed, detail);
+            }
+            (false, Ok(true)) => self.add("indexes", Verdict::Ok, "off; clients need another node for histories"),
+            (false, Ok(false)) => self.add("indexes", Verdict::Warning, "the next start switches them off for good"),
+            _ => {}
         }
     }
 

@@ -61,7 +61,15 @@ pub fn execute_with(config: &Config, directory: &Path, identity: Option<&Path>) 
             None => copying::copy(directory, &unfinished, &parts_in(directory)).and_then(|()| manifest_in(directory)),
         }?;
         let advice = "use another backup, or start the node without one to fetch the chain from its peers";
-        backup_source::verify(&unfinished, &manifest, &unfinished, |cause| source.unusable(cause, advice))
+        let verified =
+            backup_source::verify(&unfinished, &manifest, &unfinished, |cause| source.unusable(cause, advice))?;
+        if verified.lacks_indexes() && config.has_indexes() {
+            return Err(said(format!(
+                "{} has no indexes, and this node needs them: set `indexes = false`, or {advice}",
+                source.name.display()
+            )));
+        }
+        Ok(verified)
     };
     let manifest = prepare().inspect_err(|_| drop(backup::remove(&unfinished)))?;
     for part in parts_in(&unfinished) {
@@ -128,6 +136,21 @@ mod tests {
         let error = execute(config, backup).unwrap_err().to_string();
         assert!(error.contains(expected) && error.lines().count() == 1, "{error}");
         assert_eq!(names(&config.data), before);
+    }
+
+    #[test]
+    fn a_backup_without_indexes_is_restored_only_to_a_node_without_them() {
+        let directory = tempfile::tempdir().unwrap();
+        let (config, _, _) = backed_up(directory.path());
+        let chain = syndic_node_core::keys::identity::read_chain(&config).unwrap();
+        ChainStore::switch_off_indexes(&config.data, chain).unwrap();
+        let backup = directory.path().join("backups/lean");
+        crate::commands::backup::execute(&config, &backup).unwrap();
+        assert!(Manifest::read(&backup).unwrap().history_text().contains("it has no indexes"));
+        lose_chain(&config);
+        check_refused(&config, &backup, "has no indexes, and this node needs them");
+        let flags = [("indexes".to_owned(), "false".to_owned())];
+        execute(&Config::load(config.file.as_ref().unwrap(), std::iter::empty(), &flags).unwrap(), &backup).unwrap();
     }
 
     #[test]

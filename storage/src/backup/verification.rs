@@ -31,6 +31,8 @@ pub struct BackupContent {
     pub head: Head,
     /// The height and time of the block after which the history begins; `None` if it is complete.
     pub begins_after: Option<(Height, Timestamp)>,
+    /// Whether it has account histories, and all its transactions by id.
+    pub has_indexes: bool,
 }
 
 /// Internal: compares all entries of a backup's stores with their checksums, and the state with the root of the last block.
@@ -61,7 +63,11 @@ pub fn verify_backup(
     let origin = origin
         .transpose()
         .map_err(|cause| database.damaged(format!("the record of the first stored block: {cause}")))?;
-    Ok(BackupContent { head, begins_after: origin.map(|(height, time, _)| (height, time)) })
+    Ok(BackupContent {
+        head,
+        begins_after: origin.map(|(height, time, _)| (height, time)),
+        has_indexes: !database.is_lean(),
+    })
 }
 
 /// The block that the head record names.

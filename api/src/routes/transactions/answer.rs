@@ -1,11 +1,10 @@
 //! The status of one transaction, with the reason why this node cannot learn its outcome.
 
 use crate::query::Api;
-use crate::query::indexes::NO_INDEXES_HINT;
 use crate::query::outcome::Asked;
 use crate::server::error::Failure;
 use serde::Serialize;
-use syndic_api_schema::coverage::{MISSING_HISTORY_HINT, MissingHistory};
+use syndic_api_schema::coverage::{MISSING_HISTORY_HINT, MissingHistory, NO_INDEXES_HINT};
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::transaction::{TransactionState, TransactionStatus};
 

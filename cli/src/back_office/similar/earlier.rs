@@ -36,6 +36,8 @@ use syndic_types::instruction::{PaymentId, RUN_LABEL_BYTES_MAX};
 use syndic_types::numbers::Timestamp;
 use syndic_types::transaction::TransactionId;
 
+/// The end of the gap of a node without indexes.
+pub(super) const NO_INDEXES: &str = "runs with `indexes = false`, so it cannot list earlier payments";
 /// How many accounts' histories are read at once.
 const ACCOUNTS_AT_ONCE: usize = 16;
 /// The pause between two questions for a node that is up to date.
@@ -364,7 +366,9 @@ impl Reader<'_> {
             Err(error) if is_unavailable(&error) => {
                 self.read_each(accounts, Some(Whole(now().get().saturating_sub(RECENT_PERIOD)))).await?;
             }
-            Err(ClientError::Problem(problem)) if problem.status == NO_INDEXES_STATUS => self.note_gap(problem.detail),
+            Err(ClientError::Problem(problem)) if problem.status == NO_INDEXES_STATUS => {
+                self.note_gap(format!("{} {NO_INDEXES}", self.client.node()))
+            }
             listed => self.note_missing(listed?),
         }
         Ok(())

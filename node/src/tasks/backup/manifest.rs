@@ -45,6 +45,9 @@ struct History {
     /// The time of that block, in UTC.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     after_time: Option<String>,
+    /// Whether it is from a node with `indexes = false`.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    lacks_indexes: bool,
 }
 
 impl Manifest {
@@ -137,6 +140,7 @@ impl Manifest {
             complete: content.begins_after.is_none(),
             after_height: content.begins_after.map(|(height, _)| Whole(height.get())),
             after_time: content.begins_after.map(|(_, time)| utc(time)),
+            lacks_indexes: !content.has_indexes,
         };
         if self.history.as_ref().is_some_and(|stated| *stated != history) {
             return Err("its history does not match its manifest".to_owned());
@@ -144,15 +148,25 @@ impl Manifest {
         Ok(Self { history: Some(history), ..self.clone() })
     }
 
+    /// Whether a verified backup is from a node with `indexes = false`.
+    pub(crate) fn lacks_indexes(&self) -> bool {
+        self.history.as_ref().is_some_and(|history| history.lacks_indexes)
+    }
+
     /// One line about the history of a verified backup.
     pub(crate) fn history_text(&self) -> String {
-        match &self.history {
+        let text = match &self.history {
             Some(History { after_height: Some(height), after_time: Some(time), .. }) => format!(
                 "history: partial; it begins after block {} ({time}), and earlier payments are not in this backup",
                 height.0
             ),
             Some(History { complete: true, .. }) => "history: complete, from the genesis".to_owned(),
             _ => "history: unknown".to_owned(),
+        };
+        if self.lacks_indexes() {
+            text + "; it has no indexes, so only a node with `indexes = false` can use it"
+        } else {
+            text
         }
     }
 

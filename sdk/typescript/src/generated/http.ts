@@ -5433,6 +5433,8 @@ export interface components {
         HistoryRange: {
             /** @description The backfill of missing history. */
             backfill: components["schemas"]["BackfillProgress"];
+            /** @description Whether the node has account histories and finds old transactions. False if it runs with `indexes = false`. */
+            has_indexes: boolean;
             /** @description The latest executed block. */
             head: components["schemas"]["HistoryPoint"];
             /** @description Whether the node holds every block since the genesis. */

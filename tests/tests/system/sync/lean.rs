@@ -4,6 +4,10 @@
 use std::process::Command;
 use syndic_tests::network::processes::{Network, Said, programs};
 
+fn syndic(nodes: &str, arguments: &[&str]) -> Said {
+    Said::of(Command::new(programs().join("syndic")).args(["--node", nodes]).args(arguments))
+}
+
 #[test]
 fn a_lean_validator_leaves_histories_to_its_replica_and_gets_them_back_by_a_resync() {
     let mut network = Network::found_with(&["AB", "CD", "EF", "GH"], "idle_interval = 1000");
@@ -24,13 +28,15 @@ fn a_lean_validator_leaves_histories_to_its_replica_and_gets_them_back_by_a_resy
 
     let (lean, both) = (network.nodes[3].url(), [3, replica.place].map(|place| network.nodes[place].url()).join(","));
     let pay = |nodes: &str, options: &[&str]| {
-        let mut command = Command::new(programs().join("syndic"));
-        command.args(["--node", nodes, "transfer", "1", "PTS", "--from", &payer, "--to", &payee, "--key", &key]);
-        Said::of(command.args(options))
+        syndic(nodes, &[&["transfer", "1", "PTS", "--from", &payer, "--to", &payee, "--key", &key], options].concat())
     };
     let unchecked = pay(&lean, &["--run", "rent", "--order", "1"]);
     assert!(unchecked.status == 2 && unchecked.err.contains("`indexes = false`"), "{unchecked:?}");
+    assert!(unchecked.err.contains("use a replica") && !unchecked.err.contains("backfill"), "{unchecked:?}");
     pay(&both, &["--run", "rent", "--order", "1"]).done();
+    syndic(&both, &["watch", "--account", &payee, "--after", "1:0", "--count", "2"]).done();
+    assert!(syndic(&lean, &["status"]).out.contains("no account histories"));
+    assert!(syndic(&lean, &["tx", &"0".repeat(64)]).err.contains("three hours"));
     network.nodes[3].kill();
     network.nodes[3].start();
     network.wait("the validator votes again", || network.nodes[3].is_ready().then_some(()));
@@ -44,6 +50,7 @@ fn a_lean_validator_leaves_histories_to_its_replica_and_gets_them_back_by_a_resy
 
     assert!(network.nodes[3].stop().success());
     network.nodes[3].configure("indexes = true");
+    assert!(network.nodes[3].maintain(&["doctor"]).out.contains("the node refuses to start"));
     let refused = Said::of(&mut network.nodes[3].command());
     assert!(refused.status != 0 && refused.err.contains("has no indexes"), "{refused:?}");
     let data = network.nodes[3].directory.join("data");
