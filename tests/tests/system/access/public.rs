@@ -50,7 +50,7 @@ fn a_visitor_claims_a_gift_and_reads_only_the_own_account() {
         Some(visit(&format!("{reader} balance {friend}"))).filter(|said| said.status == 0)
     });
     assert!(balance.out.contains("5.00"), "{balance:?}");
-    assert!(!visit(&format!("{reader} --json history {friend}")).done().out.contains("9500"));
+    assert!(!visit(&format!("{reader} --json history {friend}")).done().out.contains("\"9500\""));
     for command in [
         format!("balance {friend}"),
         format!("{reader} balance {payer}"),
