@@ -215,7 +215,9 @@ fn no_way() -> Failure {
 
 fn not_attested(height: Height) -> Failure {
     Failure::new(ProblemKind::NotReady, format!("this node has no quorum attestation for height {height} yet"))
-        .with_hint("retry shortly, or use another node")
+        .with_hint(
+            "retry if the block is new; otherwise use another node, because one that has resynced may never get it",
+        )
 }
 
 impl Api {
