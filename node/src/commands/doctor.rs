@@ -188,7 +188,7 @@ impl Doctor<'_> {
                 self.add("indexes", Verdict::Failed, detail);
             }
             (false, Ok(true)) => self.add("indexes", Verdict::Ok, "off; clients need another node for histories"),
-            (false, Ok(false)) => self.add("indexes", Verdict::Warning, "the next start switches them off for good"),
+            (false, Ok(false)) => self.add("indexes", Verdict::Warning, "the next start disables them permanently"),
             _ => {}
         }
     }

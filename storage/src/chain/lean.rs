@@ -46,7 +46,7 @@ impl ChainStore {
         Database::is_lean_at(&data_directory.join(Instance::Chain.directory_name()), Instance::Chain, &TABLES)
     }
 
-    /// Switches the indexes of a chain off for good. The chain must have them and be closed, or not exist yet. Internal to
+    /// Permanently disables the indexes of a chain. The chain must have them and be closed, or not exist yet. Internal to
     /// Syndic's crates.
     ///
     /// # Errors

@@ -37,7 +37,7 @@ impl Database {
 
     /// Marks the instance durably, and closes it: the compaction filter can only be set when it is opened.
     pub(crate) fn make_lean(self, chain: ChainId) -> Result<(), StorageError> {
-        // An instance without any data is created anew, and its marker would be overlooked.
+        // Write a record first: opening treats an empty database as new, and would not look for the marker.
         let mut writes = Writes::default();
         writes.put::<Metadata>(&self, &metadata::CHAIN, &metadata::encode_chain(chain))?;
         self.write(writes, Durability::Disk)?;
