@@ -8,29 +8,62 @@ import tempfile
 import time
 import traceback
 import unittest
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
 
-from gate import client, data, digests, old_clients, resume_bridge, sdks, surface, upgrade
+from gate import (
+    client,
+    data,
+    digests,
+    interbank,
+    old_clients,
+    resume_bridge,
+    sdks,
+    semver,
+    statuses,
+    surface,
+    upgrade,
+    wrapped_keys,
+)
 from gate.binaries import Binaries
 from gate.expect import GateError, require
 from gate.network import API_PORT_OFFSET
 from gate.release import PROJECT, Context, Release, all_releases
 
-# Each check with its offset from the base port, so that different checks can share a base port at the same time.
-CHECKS: dict[str, tuple[Callable[[Context], str], int]] = {
-    "digests": (digests.check, 0),
-    "surface": (surface.check, 0),
-    "client": (client.check, 10),
-    "data": (data.check, 20),
-    "upgrade": (upgrade.check, 30),
-    "bridge": (resume_bridge.check, 40),
-    "sdks": (sdks.check, 50),
-    "old-clients": (old_clients.check, 60),
+
+@dataclass(frozen=True)
+class Check:
+    # Checks `context.release`, or all of the given releases at once if `is_shared`.
+    run: Callable[[Context, Sequence[Release]], str]
+    # From the base port, so that different checks can share a base port at the same time.
+    port_offset: int
+    # The check applies only to a release that has this file.
+    needed_file: str = "commit"
+    is_shared: bool = False
+
+
+def each(check: Callable[[Context], str]) -> Callable[[Context, Sequence[Release]], str]:
+    return lambda context, _: check(context)
+
+
+CHECKS = {
+    "digests": Check(each(digests.check), 0),
+    "surface": Check(surface.check, 0, is_shared=True),
+    # There is one client, and it uses none of the recorded files.
+    "client": Check(each(client.check), 10, is_shared=True),
+    "data": Check(each(data.check), 20),
+    "upgrade": Check(each(upgrade.check), 30),
+    "bridge": Check(each(resume_bridge.check), 40, "bridge.json"),
+    "sdks": Check(sdks.check, 50, "sdk", is_shared=True),
+    "old-clients": Check(each(old_clients.check), 60, "bridge.json"),
+    # Its private ledger has the offset 90.
+    "gateway": Check(each(interbank.check), 70, interbank.ARCHIVE),
+    "statuses": Check(each(statuses.check), 80, statuses.FILE),
+    "wrapped-keys": Check(each(wrapped_keys.check), 85, wrapped_keys.ARCHIVE),
+    "semver": Check(semver.check, 0, is_shared=True),
 }
-# These checks apply only to a release that has the file: 0.1.0 had neither a bridge nor SDKs.
-NEEDED_FILES = {"bridge": "bridge.json", "sdks": "sdk", "old-clients": "bridge.json"}
 
 
 def main() -> int:
@@ -42,6 +75,7 @@ def main() -> int:
     parser.add_argument("--release")
     parser.add_argument("--old-bin", type=lambda path: Path(path).resolve())
     parser.add_argument("--sdk-dir", type=lambda path: Path(path).resolve(), default=PROJECT / "sdk")
+    parser.add_argument("--package")
     options = parser.parse_args()
     releases = [release for release in all_releases() if options.release in (None, release.version)]
     if not releases:
@@ -54,23 +88,27 @@ def main() -> int:
         if name == "selftest":
             results.append(report(name, selftest))
             continue
-        covered = [release for release in releases if release.has(NEEDED_FILES.get(name, "commit"))]
+        check = CHECKS[name]
+        covered = [release for release in releases if release.has(check.needed_file)]
         if not covered:
             print(f"gate: {name}: does not apply to release {options.release}")
-        # There is one client, and it uses none of the recorded files.
-        for release in covered[:1] if name == "client" else covered:
-            results.append(report(f"{name} {release.version}", partial(run_check, name, release, options)))
+            continue
+        for group in [covered] if check.is_shared else [[release] for release in covered]:
+            title = f"{name} {', '.join(release.version for release in group)}"
+            results.append(report(title, partial(run_check, check, group, options)))
     return 0 if all(results) else 1
 
 
-def run_check(name: str, release: Release, options: argparse.Namespace) -> str:
-    check, offset = CHECKS[name]
-    base_port = options.base_port + offset
+def run_check(check: Check, releases: Sequence[Release], options: argparse.Namespace) -> str:
+    base_port = options.base_port + check.port_offset
     with tempfile.TemporaryDirectory(prefix="syndic-gate-") as workdir:
         # SYNDIC_NODE keeps every command away from a node that runs on the default port.
         variables = {"SYNDIC_NODE": f"http://127.0.0.1:{base_port + API_PORT_OFFSET}"}
         binaries = Binaries(options.bin.resolve(), Path(workdir).resolve(), variables)
-        return check(Context(release, binaries, base_port, options.days_ahead, options.old_bin, options.sdk_dir))
+        context = Context(
+            releases[0], binaries, base_port, options.days_ahead, options.old_bin, options.sdk_dir, options.package
+        )
+        return check.run(context, releases)
 
 
 def selftest() -> str:

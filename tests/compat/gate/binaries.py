@@ -4,11 +4,14 @@ import json
 import os
 import shutil
 import subprocess
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 
-from gate.expect import DEADLINE_SECONDS, FatalError, Json, require
+from gate.expect import DEADLINE_SECONDS, FatalError, GateError, Json, expect, require
+
+LOG_BYTES_SHOWN = 2000
 
 
 @dataclass(frozen=True)
@@ -56,6 +59,21 @@ class Binaries:
                 stdout=output,
                 stderr=output,
             )
+
+    @contextmanager
+    def serving(self, words: Sequence[str], log_name: str) -> Iterator[subprocess.Popen[bytes]]:
+        """Runs a server, and requires that SIGTERM ends it cleanly. A failure shows its log."""
+        log = self.workdir / log_name
+        process = self.start(words, log)
+        try:
+            yield process
+            process.terminate()
+            expect(f"exit status of {words[0]}", process.wait(DEADLINE_SECONDS), 0)
+        except GateError as error:
+            raise GateError(f"{error}\n{log.read_text(errors='replace')[-LOG_BYTES_SHOWN:]}") from None
+        finally:
+            process.kill()
+            process.wait()
 
     def run(self, *words: str, status: int = 0) -> str:
         """Runs a command that must exit with `status`, and returns its standard output."""

@@ -13,32 +13,39 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from gate import metrics
 from gate.api import Api
 from gate.binaries import Binaries
-from gate.expect import DEADLINE_SECONDS, FatalError, GateError, Json, eventually, expect, require
+from gate.expect import FatalError, Json, eventually, expect, require
 from gate.network import BRIDGE_METRICS_PORT_OFFSET, POSTGRES_PORT_OFFSET, TLS_API_PORT_OFFSET, WEBHOOK_PORT_OFFSET
 
 CONFIG, SECRET = "bridge/bridge.toml", "bridge/webhook.secret"
 # The recorded webhook sink, and the schema of the recorded mirror.
 WEBHOOK, SCHEMA = "shop", "syndic"
-LOG_BYTES_SHOWN = 2000
 
 
 def configuration(base_port: int) -> str:
+    return source(base_port, "data") + sinks(base_port, WEBHOOK, SCHEMA)
+
+
+def source(base_port: int, data: str) -> str:
     """Follows the first node over TLS, with a token."""
     return f"""nodes = ["https://127.0.0.1:{base_port + TLS_API_PORT_OFFSET}"]
 token_file = "../files/bridge.token"
 ca = "../node-1/tls/ca.pem"
-data = "data"
+data = "{data}"
 metrics = "127.0.0.1:{base_port + BRIDGE_METRICS_PORT_OFFSET}"
-{sinks(base_port, WEBHOOK, SCHEMA)}"""
+"""
 
 
-def sinks(base_port: int, webhook: str, schema: str) -> str:
+def webhook(base_port: int, name: str) -> str:
     return f"""
 [[webhook]]
-name = "{webhook}"
-url = "http://127.0.0.1:{base_port + WEBHOOK_PORT_OFFSET}/{webhook}"
+name = "{name}"
+url = "http://127.0.0.1:{base_port + WEBHOOK_PORT_OFFSET}/{name}"
 secret_file = "webhook.secret"
+"""
 
+
+def sinks(base_port: int, name: str, schema: str) -> str:
+    return f"""{webhook(base_port, name)}
 [[postgres]]
 name = "{schema}"
 url = "postgresql://syndic@127.0.0.1:{base_port + POSTGRES_PORT_OFFSET}/postgres"
@@ -76,20 +83,11 @@ class Bridge:
 
     @contextmanager
     def running(self) -> Iterator[None]:
-        """Requires that no attempt fails, and that SIGTERM ends the bridge cleanly. A failure shows its log."""
-        log = self.binaries.workdir / "bridge.log"
-        with self._receiving():
-            self._process = process = self.binaries.start(["syndic-bridge", "run", "--config", CONFIG], log)
-            try:
-                yield
-                self._read_metrics()
-                process.terminate()
-                expect("exit status of the bridge", process.wait(DEADLINE_SECONDS), 0)
-            except GateError as error:
-                raise GateError(f"{error}\n{log.read_text(errors='replace')[-LOG_BYTES_SHOWN:]}") from None
-            finally:
-                process.kill()
-                process.wait()
+        """Requires that no attempt fails."""
+        command = ["syndic-bridge", "run", "--config", CONFIG]
+        with self.receiving(), self.binaries.serving(command, "bridge.log") as self._process:
+            yield
+            self._read_metrics()
 
     def wait_for(self, height: int) -> None:
         """Waits until every sink has passed `height`: a cursor can lie within a block."""
@@ -119,7 +117,7 @@ class Bridge:
         return text
 
     @contextmanager
-    def _receiving(self) -> Iterator[None]:
+    def receiving(self, status: int = 204) -> Iterator[None]:
         deliveries = self.deliveries
 
         class Handler(BaseHTTPRequestHandler):
@@ -128,7 +126,8 @@ class Bridge:
             def do_POST(self) -> None:
                 headers = {name.lower(): value for name, value in self.headers.items()}
                 deliveries.append(Delivery(self.path[1:], headers, self.rfile.read(int(headers["content-length"]))))
-                self.send_response_only(204)
+                self.send_response_only(status)
+                self.send_header("Content-Length", "0")
                 self.end_headers()
 
         class Server(ThreadingHTTPServer):

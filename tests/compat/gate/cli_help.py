@@ -8,7 +8,7 @@ from typing import TypedDict
 # Runs a command line; `Binaries.attempt` outside the unit tests.
 Runner = Callable[[Sequence[str]], subprocess.CompletedProcess[str]]
 
-BINARY_NAMES = ("syndic", "syndic-node", "syndic-bridge")
+BINARY_NAMES = ("syndic", "syndic-node", "syndic-bridge", "syndic-gateway")
 
 
 class Flag(TypedDict):

@@ -66,9 +66,11 @@ class RecordedNetwork(StoredNetwork):
         run("syndic", "verify", "forged.json", "--genesis", "genesis.json", status=1)
         for action in self.actions.get("offline", []):
             self.run_action(action)
+        for command in self.actions.get("node_files", []):
+            run("syndic-node", *command.split())
 
     def submit_transaction_files(self) -> None:
-        """A transaction file is valid for an hour, so the network first runs at the time of the recording."""
+        """Transaction files and payment codes soon expire, so the network first runs at the time of the recording."""
         if actions := self.actions.get("transaction_files"):
             with self.network.running(self.binaries):
                 for action in actions:
@@ -142,7 +144,16 @@ class RecordedNetwork(StoredNetwork):
             path = f"/v1/accounts/{accounts[actions['unchanged_account']]}/balances"
             expect("balances after repeating old orders", self.api.get(path), self.expected["lasting"][path])
         expect("amount received", self.api.available(payee, asset) - before, actions["received"])
-        return self.apply_all(actions["open_objects"]) if self.has_open_objects else height
+        return self.complete_open_objects() if self.has_open_objects else height
+
+    def complete_open_objects(self) -> int:
+        for action in self.actions.get("approvals", []):
+            self.run_action(action)
+        height = self.apply_all(self.actions["open_objects"])
+        for name, amount in self.actions.get("balances", {}).items():
+            payment = {"name": name, "payee": self.expected["accounts"][name], "asset": self.actions["asset"]}
+            self.network.eventually(partial(self.expect_available, payment, amount))
+        return height
 
     def apply_all(self, actions: Sequence[Json]) -> int:
         height = 0

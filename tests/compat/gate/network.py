@@ -19,6 +19,8 @@ API_PORT_OFFSET = 100
 # A check has ten ports from its base port, and ten from the API ports. The nodes take the first four of each.
 POSTGRES_PORT_OFFSET, WEBHOOK_PORT_OFFSET, BRIDGE_METRICS_PORT_OFFSET, TLS_API_PORT_OFFSET = 5, 6, 7, 104
 LOG_LINES_SHOWN = 8
+# With the default, each `init` and each start in the first epoch computes four million hashes.
+REVEAL_LINKS = 65_536
 
 
 class Node:
@@ -85,6 +87,7 @@ class Network:
             binaries.run(
                 *("syndic-node", "init", "--institution", code, "--operator-key", public_key, "--dir", node.name),
                 *("--listen", f"127.0.0.1:{node.port}", "--api", f"127.0.0.1:{node.api.port}", "--peers", peers),
+                *("--reveal-links", str(REVEAL_LINKS)),
             )
         parameters = f'name = "Release gate"\n[parameters]\nepoch_length = {epoch_seconds * 1000}\n'
         (self.workdir / "genesis.toml").write_text(parameters)
@@ -92,6 +95,15 @@ class Network:
         binaries.run("syndic", "genesis", "new", "genesis.toml", *founders, "--out", "genesis.json")
         for node in self.nodes:
             shutil.copy(self.workdir / "genesis.json", node.directory)
+
+    def create_testnet(self, binaries: Binaries, epoch_seconds: int, *flags: str) -> None:
+        """With `syndic testnet`, so that the directory is one that users have."""
+        directory = ("--dir", str(self.workdir))
+        settings = {"SYNDIC_TESTNET_BASE_PORT": str(self.nodes[0].port), "SYNDIC_TESTNET_EPOCH": str(epoch_seconds)}
+        try:
+            binaries.with_variables(settings).run("syndic", "testnet", "up", "--no-payment", *directory, *flags)
+        finally:
+            binaries.attempt(["syndic", "testnet", "down", *directory])
 
     @contextmanager
     def running(self, binaries: Binaries) -> Iterator[None]:

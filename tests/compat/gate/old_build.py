@@ -10,10 +10,15 @@ from pathlib import Path
 
 from gate.binaries import Binaries
 from gate.expect import require
-from gate.release import PROJECT, Context, Release
+from gate.release import CACHE, PROJECT, Context, Release
 
 # Packages keep their names in every release, wherever their folders are.
-PACKAGES = {"syndic": "syndic-cli", "syndic-node": "syndic-node", "syndic-bridge": "syndic-bridge"}
+PACKAGES = {
+    "syndic": "syndic-cli",
+    "syndic-node": "syndic-node",
+    "syndic-bridge": "syndic-bridge",
+    "syndic-gateway": "syndic-gateway",
+}
 
 
 def binaries(context: Context) -> Binaries:
@@ -27,7 +32,7 @@ def binaries(context: Context) -> Binaries:
 
 def build(release: Release) -> Path:
     """Returns the directory of the binaries. It appears atomically, so an interrupted build is resumed."""
-    cache = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "syndic" / "releases" / release.commit
+    cache = CACHE / "releases" / release.commit
     cache.mkdir(parents=True, exist_ok=True)
     finished = cache / "bin"
     with (cache / "lock").open("w") as lock:

@@ -12,7 +12,7 @@ from gate.scenario import Scenario
 from gate.scenario.session import Session
 from gate.stored import run_action
 
-ACTION_GROUPS = ("offline", "transaction_files", "payments", "repetitions", "reads", "open_objects")
+ACTION_GROUPS = ("offline", "transaction_files", "payments", "repetitions", "reads", "approvals", "open_objects")
 READS = """
     status; validators; candidates; proposal list; audit; asset list; asset show BOND; asset holder STARS {alice};
     account list; account show {alice}; balance {alice}; history {alice} --limit 100; payments --account {bob};
@@ -23,24 +23,31 @@ READS = """
     sealing-key list; gift show {gift}; verify files/proof-balance.json --genesis genesis.json;
     verify files/proof-from-checkpoint.json --checkpoint files/checkpoint.json
 """
+READS_OF_PROTOCOL_4 = """
+    approval list --owner {firm}; approval show {firm} executed; scheduled list {employer}; exceptions {firm};
+    account consents {robbed}; distribution claims {dealer}; staff list AB; institution standby list; interbank status
+"""
 
 
 def check(context: Context) -> str:
     workdir = context.binaries.workdir / "network"
     workdir.mkdir()
     current, old = (replace(each, workdir=workdir) for each in (context.binaries, old_build.binaries(context)))
-    scenario = Scenario(current, old, context.base_port)
+    scenario = Scenario(current, old, context.base_port, context.release.protocol)
     scenario.play()
     session, actions = scenario.session, context.release.load("actions.json")
     with scenario.network.running(scenario.servers):
-        protocol = session.api.get("/v1/status")["protocol"]["in_force"]
+        protocol = session.api.get("/v1/status")["protocol"]["known"]
+        expect("protocol of a new network", session.api.get("/v1/status")["protocol"], {"in_force": protocol})
         stream = events.read(session.api, "details=true", scenario.height)
         bookings = sum(len(event.get("bookings", [])) for event in stream)
         delivered = [each for each in scenario.bridge.events(bridge.WEBHOOK) if ".booking." in each["type"]]
         require(bookings > 0, "the node's events have no bookings")
         expect("bookings as CloudEvents and rows", [len(delivered), len(scenario.rows["postings"])], [bookings] * 2)
-        for action in (action for group in ACTION_GROUPS for action in actions[group]):
+        for action in (action for group in ACTION_GROUPS for action in actions.get(group, [])):
             run_action(session.binaries, action, session.words(action["command"]))
+        for command in READS_OF_PROTOCOL_4.split(";") if scenario.has_protocol_4 else []:
+            session.text(command)
         transactions = read_everything(session)
     return f"protocol {protocol}: {transactions} transactions made and read, {bookings} bookings delivered and mirrored"
 

@@ -9,8 +9,8 @@ from pathlib import Path
 
 from gate.expect import GateError
 
-# Where users find the definition in a checkout.
-PATH = Path("grpc/proto/syndic/v1/ledger.proto")
+# Where users find the definitions in a checkout.
+FOLDER = Path("grpc/proto/syndic/v1")
 TOKEN = re.compile(r'//[^\n]*|/\*.*?\*/|"[^"]*"|[\w.]+|\S', re.DOTALL)
 BLOCKS = ("service", "message", "enum", "oneof", "rpc")
 

@@ -11,12 +11,24 @@ import tempfile
 from collections.abc import Callable, Mapping
 from pathlib import Path
 
-from gate import cli_help, config_keys, digests, metrics, old_build, proto, record_network, sdks
+from gate import (
+    cli_help,
+    config_keys,
+    digests,
+    interbank,
+    metrics,
+    old_build,
+    proto,
+    record_network,
+    sdks,
+    statuses,
+    wrapped_keys,
+)
+from gate.archive import RECORDED_BASE_PORT
 from gate.binaries import Binaries, output
 from gate.expect import Json, require
 from gate.network import API_PORT_OFFSET, Network
 from gate.release import PROJECT, RELEASES, Release
-from gate.stored import RECORDED_BASE_PORT
 
 # The last metrics to appear after a node starts.
 LATE_METRICS = {"syndic_last_vote_view", "syndic_clock_offset_seconds", "syndic_peer_round_trip_seconds"}
@@ -51,8 +63,12 @@ def main() -> None:
         # Each part under the name of one of its files.
         parts: dict[str, Callable[[], Files]] = {
             "openapi.json": lambda: read_interface(binaries("interface"), source),
-            "expected.json": lambda: record_network.record(binaries("network"), source),
-            "sdk/python.names": lambda: sdks.record(source / "sdk", scratch),
+            "expected.json": lambda: record_network.record(binaries("network"), source, release.protocol),
+            "sdk/python.names": lambda: sdks.record_names(source / "sdk", scratch),
+            "dev.json": lambda: sdks.record_tasks(release, source / "sdk", binaries("tasks")),
+            interbank.ARCHIVE: lambda: interbank.record(binaries("interbank")),
+            wrapped_keys.ARCHIVE: lambda: wrapped_keys.record(binaries("wrapped-keys")),
+            statuses.FILE: lambda: statuses.record(binaries("statuses")),
         }
         for marker, part in parts.items():
             if release.has(marker):
@@ -88,12 +104,12 @@ def read_interface(binaries: Binaries, source: Path) -> Files:
                 "protocol": api.get("/v1/status")["protocol"]["known"],
                 "reported_version": binaries.run("syndic-node", "--version").split()[1],
             },
-            "openapi.json": api.get("/openapi.json"),
+            "openapi.json.gz": api.get("/openapi.json"),
             "metrics.json": network.eventually(all_metrics),
-            "cli-help.json": cli_help.read_all(binaries.attempt),
+            "cli-help.json.gz": cli_help.read_all(binaries.attempt),
             "config-keys.json": config_keys.read_defaults(binaries),
             "digests.json": digests.rows(pages),
-            proto.PATH.name: (source / proto.PATH).read_bytes(),
+            **{path.name: path.read_bytes() for path in (source / proto.FOLDER).glob("*.proto")},
         }
 
 

@@ -1,15 +1,13 @@
 """Plays the scenario with a release's binaries, and records its network, answers and events."""
 
-import io
-import lzma
 import re
-import tarfile
 from collections.abc import Iterator
 from datetime import datetime
-from pathlib import Path, PurePath
+from pathlib import Path
 
-from gate import bridge, bridge_config, events
+from gate import archive, bridge, dead_letters, events, table_keys
 from gate.api import Api
+from gate.archive import RECORDED_BASE_PORT
 from gate.binaries import Binaries
 from gate.clock import DAY_MILLISECONDS
 from gate.data import HISTORY_PAGE_SIZE
@@ -19,14 +17,13 @@ from gate.scenario import Scenario
 from gate.scenario.actions import ACTIONS
 from gate.scenario.last_day import EXPIRING_HOLD
 from gate.scenario.session import Session
-from gate.stored import RECORDED_BASE_PORT
 
 # For this long after the recording, none of its open objects ends and none of its answers changes.
-LASTING_DAYS = 20
+LASTING_DAYS = 13
 # Wording may improve, and attestations depend on what reached a node when.
-UNRECORDED_FIELDS = ("meaning", "message", "is_attested", "attested_by")
+UNRECORDED_FIELDS = ("meaning", "message", "description", "is_attested", "attested_by")
 # The accounts that change after the recording: by the clock, or by a transaction file.
-GROWING = ("tenant", "landlord", "builder", "joint", "vendor", "desk_ab", "desk_cd")
+GROWING = ("tenant", "landlord", "builder", "joint", "vendor", "desk_ab", "desk_cd", "employer", "employee", "cleaner")
 LASTING_PATHS = """
     /v1/accounts/{still_lost}/key-recovery /v1/agreements?account={alice} /v1/aliases?owner={bob} /v1/aliases?owner=CD
     /v1/assets /v1/attestations?institution=EF&topic=delivery-1 /v1/bookings?account={alice}
@@ -36,34 +33,42 @@ LASTING_PATHS = """
     /v1/orders?payer={alice}&run=salaries&id=1 /v1/payouts?payer={alice} /v1/quotes /v1/reservations?account={alice}
     /v1/restricted-keys?owner={alice} /v1/sealing-keys /v1/settlement/obligations?currency=DEM&debtor=AB
     /v1/settlement/reports?currency=DEM&cycle=1 /v1/standing-orders?payer={alice}
+    /v1/approval?owner={firm}&reference=open /v1/attesters?asset=CHECKED /v1/claims?account={claimant}
+    /v1/consents?account={robbed} /v1/payments?account={firm} /v1/payments?account={alice} /v1/restricted-keys?owner=AB
+    /v1/quote-status?from_asset=DEM&to_asset=CHF&provider={dealer} /v1/returned-payments?account={firm} /v1/standbys
+    /v1/stored-files?payer={firm}&run=tools
 """
 EVENT_QUERIES = ("transactions=true", "details=true")
-# Logs contain absolute paths.
-UNARCHIVED = re.compile(r"LOG(\.old.*)?|(node|step|bridge|access)\.log.*|pid|postgres|search|unknown-key\.toml")
 
 
-def record(binaries: Binaries, source: Path) -> dict[str, Json | bytes]:
+def record(binaries: Binaries, source: Path, protocol: int) -> dict[str, Json | bytes]:
     """The files by name. `source` is the release's source tree."""
-    scenario = Scenario(binaries, binaries, RECORDED_BASE_PORT)
+    scenario = Scenario(binaries, binaries, RECORDED_BASE_PORT, protocol)
     scenario.play()
     session, network, height = scenario.session, scenario.network, scenario.height
     with network.running(scenario.servers):
         expected = expected_answers(session, height)
         stream = {query: essence(events.read(session.api, query, height)) for query in EVENT_QUERIES}
         scenario.servers.run("syndic-node", "backup", "backup", "--config", str(network.nodes[-1].config))
+        dead_letters.store(scenario.bridge, session.accounts["still_lost"])
         expected["made"] = session.now()
-    used = expected["instruction_kinds"]
+    # `gate.interbank` records the bundles on a network of their own.
+    used = [*expected["instruction_kinds"], "interbank-send"]
     unused = [prefix for prefix in added_families(source) if not any(kind.startswith(prefix) for kind in used)]
     require(not unused, f"the scenario uses no instruction of the families {unused}")
     scenario.rows["transactions"] = [row for row in scenario.rows["transactions"] if row["height"] <= height]
-    keys = bridge_config.read_keys(binaries)
+    keys = table_keys.read(binaries, "bridge")
     return {
-        "network.tar.xz": archive(binaries.workdir),
+        "network.tar.xz": archive.pack(binaries.workdir),
         "expected.json.gz": expected,
         "actions.json": ACTIONS,
         "events.json.gz": stream,
         "bridge.json": {"config_keys": keys, "metrics": scenario.metrics, "columns": scenario.columns},
-        "bridge-output.json.gz": {"events": scenario.bridge.events(bridge.WEBHOOK), "rows": scenario.rows},
+        "bridge-output.json.gz": {
+            "events": scenario.bridge.events(bridge.WEBHOOK),
+            "dead_letters": scenario.bridge.events(dead_letters.SINK),
+            "rows": scenario.rows,
+        },
     }
 
 
@@ -109,6 +114,8 @@ def expected_answers(session: Session, height: int) -> Json:
         "scheduled": [
             {"name": "the standing order", "due": due, "payee": accounts["landlord"], "asset": "DEM", "amount": 50_00},
             {"name": "the escrow", "due": due, "payee": accounts["builder"], "asset": "DEM", "amount": 60_00},
+            {"name": "the stored file", "due": due, "payee": accounts["employee"], "asset": "DEM", "amount": 83_00},
+            {"name": "the dated order", "due": due, "payee": accounts["cleaner"], "asset": "DEM", "amount": 17_00},
         ],
     }
 
@@ -126,7 +133,8 @@ def essence(value: Json) -> Json:
 def instruction_kinds(outcomes: dict[str, Json]) -> Iterator[str]:
     for outcome in outcomes.values():
         if outcome["state"] == "applied":
-            yield from (instruction["kind"] for instruction in outcome["content"]["instructions"])
+            content = outcome["content"]
+            yield from (each["kind"] for each in content.get("all_instructions", content["instructions"]))
 
 
 def added_families(source: Path) -> list[str]:
@@ -134,18 +142,3 @@ def added_families(source: Path) -> list[str]:
     macro = (source / "types/src/families.rs").read_text(encoding="utf-8").partition("macro_rules! with_families")[2]
     added = re.findall(r"\[([\w\s,]+)\]", macro)[1]
     return [entry.split()[1].replace("_", "-") + "-" for entry in added.split(",") if entry.strip()]
-
-
-def archive(directory: Path) -> bytes:
-    def member(info: tarfile.TarInfo) -> tarfile.TarInfo | None:
-        if UNARCHIVED.fullmatch(PurePath(info.name).name):
-            return None
-        info.uid, info.gid, info.uname, info.gname = 0, 0, "", ""
-        return info
-
-    packed = io.BytesIO()
-    with tarfile.open(fileobj=packed, mode="w") as tar:
-        tar.add(directory, ".", filter=member)
-    require(str(directory.parent).encode() not in packed.getvalue(), f"a file of the network names {directory.parent}")
-    # The nodes' data is nearly the same, and xz's window is large enough to notice.
-    return lzma.compress(packed.getvalue())

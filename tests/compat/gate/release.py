@@ -2,6 +2,7 @@
 
 import gzip
 import json
+import os
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -11,6 +12,7 @@ from gate.expect import Json
 
 PROJECT = Path(__file__).resolve().parents[3]
 RELEASES = PROJECT / "tests" / "compat" / "releases"
+CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "syndic"
 
 
 @dataclass(frozen=True)
@@ -68,3 +70,5 @@ class Context:
     old_bin: Path | None
     # The folder of the SDKs under test.
     sdk_dir: Path
+    # The only Rust package to compare, if any.
+    package: str | None

@@ -6,7 +6,7 @@ every recorded CloudEvent and row is compared. The clock stays at the end of the
 
 import json
 
-from gate import bridge, events, metrics, mirror
+from gate import bridge, dead_letters, events, metrics, mirror
 from gate.bridge import Bridge
 from gate.expect import expect, expect_no_faults, require
 from gate.network import POSTGRES_PORT_OFFSET
@@ -43,6 +43,8 @@ def check(context: Context) -> str:
                 # A correction does not rewrite the rows that the release has mirrored.
                 source = recorded if schema == NEW_SCHEMA else release.load("bridge-output.json")
                 faults += mirror.row_faults(schema, source["rows"], rows)
+            if "dead_letters" in recorded:
+                faults += events.faults("dead letter", recorded["dead_letters"], dead_letters.replay(sinks), "id")
             expect_no_faults(faults)
 
             payment = stored.run_action(release.load("actions.json")["payments"][0])

@@ -3,43 +3,19 @@
 Usage: python -m gate.rust_api VERSION CHECKOUT
 
 CHECKOUT is a checkout of the release. Items that are marked #[doc(hidden)] are internal and are left out.
+So are those that an earlier release names, which need not be compiled twice.
 """
 
 import json
-import os
-import subprocess
 import sys
-import tempfile
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
+from gate import rustdoc
+from gate.release import RELEASES, all_releases
+
 Item = dict[str, Any]
-
-RELEASES = Path(__file__).resolve().parents[1] / "releases"
-# The project's own test tools and macros.
-NOT_PROMISED = {"syndic-tests", "syndic-sim", "syndic-testkit"}
-
-
-def documentation(checkout: Path) -> list[Item]:
-    """rustdoc's JSON for each library of the workspace."""
-    listed = subprocess.check_output(["cargo", "metadata", "--no-deps", "--format-version", "1"], cwd=checkout)
-    metadata = json.loads(listed)
-    libraries = [
-        target["name"]
-        for package in metadata["packages"]
-        for target in package["targets"]
-        if target["kind"] == ["lib"] and package["name"] not in NOT_PROMISED
-    ]
-    with tempfile.TemporaryDirectory() as scratch:
-        # The JSON output is unstable. Only rustdoc may see RUSTC_BOOTSTRAP, or Cargo would build everything again.
-        rustdoc = Path(scratch) / "rustdoc"
-        rustdoc.write_text('#!/bin/sh\nRUSTC_BOOTSTRAP=1 exec rustdoc -Zunstable-options --output-format json "$@"\n')
-        rustdoc.chmod(0o755)
-        command = ["cargo", "doc", "--locked", "--workspace", "--lib", "--no-deps"]
-        subprocess.run(command, cwd=checkout, env={**os.environ, "RUSTDOC": str(rustdoc)}, check=True)
-    folder = Path(metadata["target_directory"]) / "doc"
-    return [json.loads((folder / f"{name}.json").read_text()) for name in sorted(libraries)]
 
 
 def kind_of(item: Item) -> str:
@@ -121,10 +97,12 @@ def main() -> int:
         print(__doc__, file=sys.stderr)
         return 2
     version, checkout = sys.argv[1], Path(sys.argv[2])
-    lines = [f"// The public items of release {version}, recorded by gate/rust_api.py. Do not edit."]
-    for library in map(Library, documentation(checkout)):
+    lines = [f"// The public items that release {version} added, recorded by gate/rust_api.py. Do not edit."]
+    earlier = [each for each in all_releases() if each.version < version and each.has("rust-api.rs")]
+    known = {line.strip() for each in earlier for line in each.text("rust-api.rs").splitlines()}
+    for library in (Library(json.loads(path.read_bytes())) for path in rustdoc.describe(checkout)):
         name = library.root["name"]
-        statements = sorted(set(library.module(library.root, name)))
+        statements = sorted(set(library.module(library.root, name)) - known)
         lines += [f"fn {name}() {{", *(f"    {statement}" for statement in statements), "}"]
         print(f"{name}: {len(statements)} statements; {len(library.generic)} generic members are not checked")
     (RELEASES / version / "rust-api.rs").write_text("\n".join(lines) + "\n")

@@ -1,21 +1,15 @@
 """Unpacks the network that a release wrote, and runs recorded commands against it."""
 
 import json
-import lzma
-import re
 import shlex
-import subprocess
 from collections.abc import Sequence
 
+from gate import archive
 from gate.binaries import Binaries
 from gate.clock import Clock
 from gate.expect import Json, expect, require
 from gate.network import Network
 from gate.release import Context
-
-# Networks are recorded with this base port.
-RECORDED_BASE_PORT = 21000
-FILES_WITH_PORTS = ("members", "node-*/node.toml", "bridge/*.toml", "files/profiles.toml")
 
 
 class StoredNetwork:
@@ -30,26 +24,14 @@ class StoredNetwork:
         self.clock = Clock(self.workdir)
         self.clock.set(self.expected["made"])
         self.binaries = context.binaries.with_variables(self.clock.variables)
-        self._unpack()
+        (packed,) = context.release.directory.glob("network.tar.*")
+        archive.unpack(packed, self.workdir, context.base_port)
 
     def run_action(self, action: Json, *flags: str) -> Json:
         names = {**self.expected["accounts"], **self.expected["objects"]}
-        words = [self._with_own_ports(word.format(**names)) for word in shlex.split(action["command"])]
+        words = [word.format(**names) for word in shlex.split(action["command"])]
+        words = [archive.with_ports(word, self.context.base_port) for word in words]
         return run_action(self.binaries, action, [*words, *flags])
-
-    def _unpack(self) -> None:
-        (archive,) = self.context.release.directory.glob("network.tar.*")
-        # tar would need the xz program.
-        packed, flags = archive.read_bytes(), "-xzpf"
-        if archive.suffix == ".xz":
-            packed, flags = lzma.decompress(packed), "-xpf"
-        subprocess.run(["tar", flags, "-", "--no-same-owner"], input=packed, cwd=self.workdir, check=True)
-        for path in (path for pattern in FILES_WITH_PORTS for path in self.workdir.glob(pattern)):
-            path.write_text(self._with_own_ports(path.read_text(encoding="utf-8")), encoding="utf-8")
-
-    def _with_own_ports(self, text: str) -> str:
-        shift = self.context.base_port - RECORDED_BASE_PORT
-        return re.sub(r"(?<=127\.0\.0\.1:)\d+", lambda port: str(int(port[0]) + shift), text)
 
 
 def run_action(binaries: Binaries, action: Json, words: Sequence[str]) -> Json:

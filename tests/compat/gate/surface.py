@@ -1,58 +1,74 @@
-"""The `surface` check: every released route, field, gRPC message, command, flag, metric and setting is still there."""
+"""The `surface` check: every released route, field, gRPC message, command, flag, metric and setting is still there.
 
-from collections.abc import Sequence
+All releases are compared with one network and one reading of the help pages.
+"""
+
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
-from subprocess import CompletedProcess
+from functools import cache
+from pathlib import Path
 
-from gate import bridge_config, cli_help, commands, config_keys, metrics, openapi, proto, strict_answers
-from gate.expect import GateError, expect_no_faults
+from gate import cli_help, commands, config_keys, metrics, openapi, proto, strict_answers, table_keys
+from gate.binaries import Binaries
+from gate.expect import GateError, Json, expect_no_faults
 from gate.network import Network
-from gate.release import PROJECT, Context
+from gate.release import PROJECT, Context, Release
 
 # Some metrics appear only after the first vote or the first probe of a peer. A removed metric costs this whole wait.
 METRICS_WAIT_SECONDS = 120
-# The help pages that were read so far. Releases share most of their commands, and each page costs a process.
-HELP_PAGES: dict[tuple[str, ...], CompletedProcess[str]] = {}
 
 
-def check(context: Context) -> str:
-    release, binaries = context.release, context.binaries
-    old_api, old_commands = release.load("openapi.json"), release.load("cli-help.json")
-    old_metrics, old_keys = release.load("metrics.json"), release.load("config-keys.json")
-
-    def read_help(words: Sequence[str]) -> CompletedProcess[str]:
-        key = (str(binaries.directory), *words)
-        if key not in HELP_PAGES:
-            HELP_PAGES[key] = binaries.attempt(words)
-        return HELP_PAGES[key]
-
-    # Creating a network uses released commands, so a fault in them is reported first.
-    expect_no_faults(commands.faults(old_commands, cli_help.read_released(read_help, old_commands)))
-
+def check(context: Context, releases: Sequence[Release]) -> str:
+    binaries = context.binaries
     network = Network(binaries.workdir, context.base_port)
-    network.create(binaries)
-    node = network.nodes[0]
-    faults = config_keys.faults(binaries, old_keys, node.config)
-    if release.has("bridge.json"):
-        faults += bridge_config.faults(release.load("bridge.json")["config_keys"], bridge_config.read_keys(binaries))
-    if release.has(proto.PATH.name):
-        faults += proto.faults(release.text(proto.PATH.name), (PROJECT / proto.PATH).read_text(encoding="utf-8"))
+    node, read_help = network.nodes[0], cache(binaries.attempt)
+
+    def of_each(compare: Callable[[Release], Iterable[str]]) -> list[str]:
+        return [f"{release.version}: {fault}" for release in releases for fault in compare(release)]
+
+    def command_faults(release: Release) -> list[str]:
+        released = release.load("cli-help.json")
+        return commands.faults(released, cli_help.read_released(lambda words: read_help(tuple(words)), released))
 
     def metric_faults() -> list[str]:
-        return metrics.faults(old_metrics, metrics.families(metrics.scrape(node.api)))
+        current = metrics.families(metrics.scrape(node.api))
+        return of_each(lambda release: metrics.faults(release.load("metrics.json"), current))
 
+    # Creating a network uses released commands, so a fault in them is reported first.
+    expect_no_faults(of_each(command_faults))
+    network.create(binaries)
+    faults = of_each(lambda release: setting_faults(release, binaries, node.config))
     with network.running(binaries):
-        new_api = node.api.get("/openapi.json")
-        faults += openapi.faults(old_api, new_api)
-        if rules := strict_answers.rules(release):
-            faults += strict_answers.faults(old_api, new_api, rules)
+        description = node.api.get("/openapi.json")
+        faults += of_each(lambda release: api_faults(release, description))
         with suppress(GateError):
             network.eventually(lambda: expect_no_faults(metric_faults()), METRICS_WAIT_SECONDS)
         faults += network.eventually(metric_faults)
     expect_no_faults(faults)
+    return "; ".join(map(summary, releases))
 
-    flags = sum(len(command["flags"]) for command in old_commands.values())
+
+def setting_faults(release: Release, binaries: Binaries, config: Path) -> Iterator[str]:
+    yield from config_keys.faults(binaries, release.load("config-keys.json"), config)
+    for program in table_keys.TABLES:
+        if release.has(f"{program}.json"):
+            released = release.load(f"{program}.json")["config_keys"]
+            yield from table_keys.faults(program, released, table_keys.read(binaries, program))
+
+
+def api_faults(release: Release, description: Json) -> Iterator[str]:
+    released = release.load("openapi.json")
+    yield from openapi.faults(released, description)
+    if rules := strict_answers.rules(release):
+        yield from strict_answers.faults(released, description, rules)
+    for name in sorted(path.name for path in release.directory.glob("*.proto")):
+        yield from proto.faults(release.text(name), (PROJECT / proto.FOLDER / name).read_text(encoding="utf-8"))
+
+
+def summary(release: Release) -> str:
+    released = release.load("cli-help.json")
+    flags = sum(len(command["flags"]) for command in released.values())
     return (
-        f"{len(old_api['paths'])} paths, {len(old_commands)} commands, {flags} flags, {len(old_metrics)} metrics, "
-        f"{len(old_keys)} configuration keys"
+        f"{len(release.load('openapi.json')['paths'])} paths, {len(released)} commands, {flags} flags, "
+        f"{len(release.load('metrics.json'))} metrics, {len(release.load('config-keys.json'))} configuration keys"
     )

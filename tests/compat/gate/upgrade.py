@@ -45,7 +45,8 @@ def check(context: Context) -> str:
     customer: Customer = (
         protocol_3.Customer(network, current) if protocol == protocol_3.PROTOCOL else OpenHold(network, old)
     )
-    objects = OpenObjects(network, old, context.base_port) if protocol == open_objects.PROTOCOL else None
+    has_stories = release.protocol >= min(open_objects.STORIES)
+    objects = OpenObjects(network, old, context.base_port, release.protocol) if has_stories else None
     with network.running(old):
         # Releases 0.1.0 and 0.2.0 report the same version number, so only this tells them apart.
         released = {"known": release.protocol, "in_force": release.protocol}

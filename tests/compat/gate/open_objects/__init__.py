@@ -1,4 +1,4 @@
-"""Objects of every family that release 0.2.0 opens under protocol 3, and that must end rightly under protocol 4."""
+"""Objects of every family that a release opens under its protocol, and that must end rightly under the next."""
 
 import traceback
 from collections.abc import Callable
@@ -9,22 +9,23 @@ from gate import transactions
 from gate.binaries import Binaries
 from gate.expect import GateError, require
 from gate.network import Network
-from gate.open_objects import accounts, agreements, payments, securities
+from gate.open_objects import accounts, agreements, payments, protocol_4, securities
 from gate.open_objects.case import MONEY, Case
 
-PROTOCOL = 4
 # Long enough for a key recovery. Whatever else should fall due does so after two days.
 PAUSE_DAYS = 4
-STORIES = (*payments.STORIES, *agreements.STORIES, *securities.STORIES, *accounts.STORIES)
+# By the first protocol that can open their objects.
+STORIES = {3: (*payments.STORIES, *agreements.STORIES, *securities.STORIES, *accounts.STORIES), 4: protocol_4.STORIES}
 THREADS = 8
 
 
 class OpenObjects:
     """Plays all stories part by part. A story that fails is left out of the later parts, and the others go on."""
 
-    def __init__(self, network: Network, old: Binaries, base_port: int) -> None:
+    def __init__(self, network: Network, old: Binaries, base_port: int, protocol: int) -> None:
+        stories = [story for since, listed in STORIES.items() if since <= protocol for story in listed]
         self.network = network
-        self.cases = [Case(story, index, old, base_port) for index, story in enumerate(STORIES)]
+        self.cases = [Case(story, index, old, base_port) for index, story in enumerate(stories)]
         self.faults: dict[str, str] = {}
 
     def open(self) -> None:
@@ -36,7 +37,7 @@ class OpenObjects:
         self.expect_no_faults()
 
     def use(self, current: Binaries) -> None:
-        """Once protocol 4 is active."""
+        """Once the next protocol is active."""
         self._play("after the activation", partial(Case.advance, binaries=current))
 
     def end(self, current: Binaries) -> None:

@@ -14,7 +14,7 @@ from gate.bridge import Bridge
 from gate.clock import DAY_MILLISECONDS, Clock
 from gate.expect import Json
 from gate.network import POSTGRES_PORT_OFFSET
-from gate.scenario import credentials, endings, files, first_day, last_day
+from gate.scenario import credentials, endings, files, first_day, last_day, machines, protocol_4
 from gate.scenario.session import Session
 
 EPOCH_SECONDS = 20
@@ -25,7 +25,9 @@ PAUSE_DAYS = 4
 class Scenario:
     """`servers` create and run the network; `clients` are the CLI and the bridge. Both work in the same directory."""
 
-    def __init__(self, servers: Binaries, clients: Binaries, base_port: int) -> None:
+    def __init__(self, servers: Binaries, clients: Binaries, base_port: int, protocol: int) -> None:
+        """`protocol` is the newest one that the clients know."""
+        self.has_protocol_4 = protocol >= protocol_4.PROTOCOL
         self.base_port, self.workdir = base_port, servers.workdir
         self.clock = Clock(self.workdir.parent)
         self.servers = servers.with_variables(self.clock.variables)
@@ -41,13 +43,17 @@ class Scenario:
     def play(self) -> None:
         """Leaves a stopped network, with the bridge's cursor and a dump of its mirror as of the first day."""
         self.clock.set(int(time.time() * 1000) - PAUSE_DAYS * DAY_MILLISECONDS)
-        self._create_network()
-        credentials.issue(self.servers, self.session, self.base_port)
+        self.network.create_testnet(self.servers, EPOCH_SECONDS)
+        credentials.issue(self.servers, self.session, self.base_port, has_dead_letters=self.has_protocol_4)
+        if self.has_protocol_4:
+            machines.create(self.servers, self.network, self.base_port)
         cursors, saved = self.workdir / "bridge/data", self.workdir.parent / "cursors"
         with mirror.postgres(self.workdir / "postgres", self.base_port + POSTGRES_PORT_OFFSET) as database:
             with self.network.running(self.servers), self.bridge.running():
                 first_day.play(self.session)
                 endings.play(self.session)
+                if self.has_protocol_4:
+                    protocol_4.first_day(self.session)
                 self.bridge.wait_for(self.session.height)
             (self.workdir / "bridge/mirror.sql").write_text(database.dump(bridge.SCHEMA), encoding="utf-8")
             shutil.copytree(cursors, saved)
@@ -55,6 +61,8 @@ class Scenario:
             self.clock.set(int(time.time() * 1000))
             with self.network.running(self.servers), self.bridge.running():
                 last_day.play(self.session)
+                if self.has_protocol_4:
+                    protocol_4.last_day(self.session)
                 files.write(self.session)
                 self.height = self.session.height
                 self.bridge.wait_for(self.height)
@@ -62,12 +70,3 @@ class Scenario:
                 self.metrics, self.columns = self.bridge.metric_families(), database.columns(bridge.SCHEMA)
                 self.rows = database.rows(bridge.SCHEMA)
         shutil.copytree(saved, cursors, dirs_exist_ok=True)
-
-    def _create_network(self) -> None:
-        """With `syndic testnet`, so that the directory is one that users have."""
-        directory = ("--dir", str(self.workdir))
-        settings = {"SYNDIC_TESTNET_BASE_PORT": str(self.base_port), "SYNDIC_TESTNET_EPOCH": str(EPOCH_SECONDS)}
-        try:
-            self.servers.with_variables(settings).run("syndic", "testnet", "up", "--no-payment", *directory)
-        finally:
-            self.servers.attempt(["syndic", "testnet", "down", *directory])

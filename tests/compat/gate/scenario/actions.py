@@ -2,6 +2,7 @@
 
 from gate.expect import Json
 from gate.scenario.first_day import MANDATE, PAY
+from gate.scenario.protocol_4 import BILL, OFFICERS, pay_file
 from gate.scenario.session import with_key_flags
 
 GENESIS = "--genesis genesis.json"
@@ -26,7 +27,16 @@ ACTIONS = {
         action("contract check files/card", output=""),
         action("contract test files/card", output=""),
     ],
+    # Commands of `syndic-node`, which must succeed.
+    "node_files": [
+        "check-backup backup",
+        "check-backup files/backup.age --identity files/backup.key",
+        "check-config --config standby/node.toml",
+        "check-config --config replica/node.toml",
+    ],
     "transaction_files": [
+        refused("transfer 4 DEM --from {employer} --to {tenant} @used_code", "payment_code_used"),
+        action("transfer 4 DEM --from {employer} --to {tenant} @code", answer={"state": "applied"}),
         action(f"sign files/unsigned.json {GENESIS} --out files/other-half.json --yes @second", output=""),
         action("submit files/half-signed.json files/other-half.json", answer={"state": "applied"}),
         action("submit files/half-signed.json files/other-half.json", answer={"state": "applied"}),
@@ -53,6 +63,8 @@ ACTIONS = {
         refused(f"transfer 1 DEM {PAY} @former_till", "unauthorised"),
         refused("transfer 1 DEM --from {lost} --to {bob} @lost", "unauthorised"),
         refused("gift claim {gift} --to {bob}", "campaign_paused"),
+        action(f"{pay_file('parts')} {OFFICERS}", answer={"orders": 2, "paid": 0, "paid_before": 2}),
+        refused("fx withdraw DEM CHF --provider {dealer} @dealer", "quote_is_firm"),
     ],
     "reads": [
         action(f"balance {{alice}} {TLS} --token-file files/shop.token", output="DEM"),
@@ -90,5 +102,15 @@ ACTIONS = {
         action(f"fx pay 5 USD --paying DEM {PAY} @alice"),
         action("kyc rely {alice_cd} --on {alice} --dossier received/dossier.json @CD"),
         action(f"transfer 1 DEM {PAY} --seal --remittance again @alice"),
+        action("standing-order resume SUSPENDED --from {robbed} @replaced"),
+        action(f"fx pay 8 CHF --paying DEM {BILL} {OFFICERS}"),
+        action("account unfreeze {claimant} @GH"),
+        action("account freeze {carol} @teller"),
     ],
+    "approvals": [
+        action("approval approve {firm} open --yes @sm2"),
+        action(f"approval approve {{firm}} {{file_request}} --count 2 --total '63.00 DEM' --yes {OFFICERS}"),
+    ],
+    # The balances in `asset` once the nodes have paid the approved requests and the claim.
+    "balances": {"supplier": 57_00 + 13_00 + 63_00, "claimant": 8_00},
 }

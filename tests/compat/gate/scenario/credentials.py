@@ -2,7 +2,7 @@
 
 import re
 
-from gate import bridge, bridge_config
+from gate import bridge, table_keys
 from gate.binaries import Binaries
 from gate.expect import expect_no_faults
 from gate.network import TLS_API_PORT_OFFSET
@@ -50,7 +50,7 @@ types = [
 kinds = ["transfer"]"""
 
 
-def issue(servers: Binaries, session: Session, base_port: int) -> None:
+def issue(servers: Binaries, session: Session, base_port: int, has_dead_letters: bool) -> None:
     """The nodes must be stopped."""
     workdir, url = servers.workdir, f"https://127.0.0.1:{base_port + TLS_API_PORT_OFFSET}"
     for folder in ("files", "bridge"):
@@ -70,10 +70,11 @@ def issue(servers: Binaries, session: Session, base_port: int) -> None:
 
     session.write(bridge.SECRET, session.binaries.run("syndic-bridge", "secret"))
     session.write(bridge.CONFIG, bridge.configuration(base_port))
-    every_key = EVERY_BRIDGE_KEY.format(url=url, metrics_port=base_port + 8, selection=SELECTION)
+    selection = SELECTION + ("\ndead_letter_after = 5" if has_dead_letters else "")
+    every_key = EVERY_BRIDGE_KEY.format(url=url, metrics_port=base_port + 8, selection=selection)
     (workdir / "bridge/every-key.toml").write_text(every_key, encoding="utf-8")
     headings = ["", *re.findall(r"(?m)^\[\[\w+\]\]$", every_key)]
     tables = zip(headings, re.split(r"(?m)^\[\[\w+\]\]$", every_key), strict=True)
     used = {heading: re.findall(r"(?m)^(\w+) =", table) for heading, table in tables}
     used[""] += [heading.strip("[]") for heading in headings[1:]]
-    expect_no_faults(bridge_config.faults(bridge_config.read_keys(session.binaries), used))
+    expect_no_faults(table_keys.faults("bridge", table_keys.read(session.binaries, "bridge"), used))

@@ -38,9 +38,9 @@ class Session:
             self.height = max(self.height, int(outcome["height"]))
         return outcome
 
-    def new_key(self, name: str) -> str:
+    def new_key(self, name: str, flags: str = "") -> str:
         """Its public key becomes the object `NAME_key`."""
-        self.objects[f"{name}_key"] = self.text(f"keys new --unprotected --out keys/{name}.key").strip()
+        self.objects[f"{name}_key"] = self.text(f"keys new --unprotected --out keys/{name}.key {flags}").strip()
         return self.objects[f"{name}_key"]
 
     def open_account(self, name: str, institution: str, number: int, flags: str = "") -> None:

@@ -3,42 +3,49 @@
 from collections.abc import Collection, Sequence
 from pathlib import Path
 
-from gate import transactions
-from gate.binaries import output
-from gate.expect import GateError, expect_no_faults, require
-from gate.network import Network
-from gate.release import Context
+from gate import dev, transactions
+from gate.binaries import Binaries
+from gate.expect import GateError, Json, expect_no_faults, require
+from gate.release import Context, Release
+from gate.sdks import stored_tasks
 from gate.sdks.languages import Go, Java, Python, Sdk, TypeScript
 
 LANGUAGES: tuple[type[Sdk], ...] = (Python, TypeScript, Go, Java)
 
 
-def check(context: Context) -> str:
-    release, workdir = context.release, context.binaries.workdir
-    commands: dict[str, Sequence[str | Path]] = {}
+def check(context: Context, releases: Sequence[Release]) -> str:
+    """All releases share one build and one listing of each SDK, and one new network."""
+    binaries, workdir = context.binaries, context.binaries.workdir
+    programs: dict[Release, dict[str, Sequence[str | Path]]] = {release: {} for release in releases}
     faults: list[str] = []
-    names = 0
+    names: set[str] = set()
     for language in LANGUAGES:
         sdk = language(context.sdk_dir, workdir)
-        released = release.text(f"sdk/{sdk.name}.names").splitlines()
-        names += len(released)
         try:
+            released = {name for each in releases for name in each.text(f"sdk/{sdk.name}.names").splitlines()}
+            names |= released
             faults += name_faults(sdk.name, released, sdk.public_names())
-            commands[sdk.name] = sdk.compile(release.directory / "sdk")
+            for release in releases:
+                programs[release][sdk.name] = compile_program(sdk, release)
         except GateError as error:
             faults.append(f"{sdk.name}: {error}")
     expect_no_faults(faults)
 
-    network = Network(workdir, context.base_port)
-    network.create(context.binaries)
-    with network.running(context.binaries):
-        api = network.nodes[0].api
-        operator = transactions.read_key(workdir / "keys" / "AB.key")
+    with dev.running(binaries, context.base_port, "new") as api:
+        operator = transactions.read_key(workdir / "new/keys/AB.key")
         transactions.apply(api, operator, transactions.create_currency("GATE", "AB"))
-        for name, command in commands.items():
-            said = output([*command, api.url, workdir])
-            require(said.splitlines()[-1:] == ["ok"], f"the {name} program did not end with ok: {said[-1000:]}")
-    return f"{names} public names, {len(commands)} programs"
+        for release in releases:
+            stored_tasks.run(programs[release], api, workdir / "new", "done")
+    for release in releases:
+        if release.has(stored_tasks.ARCHIVE):
+            stored_tasks.repeat(release, binaries, context.base_port, programs[release])
+    return f"{len(names)} public names, {len(releases) * len(LANGUAGES)} programs"
+
+
+def compile_program(sdk: Sdk, release: Release) -> Sequence[str | Path]:
+    built = sdk.workdir / release.version
+    built.mkdir(exist_ok=True)
+    return sdk.compile(release.directory / "sdk", built)
 
 
 def name_faults(language: str, old: Collection[str], new: Collection[str]) -> list[str]:
@@ -46,7 +53,13 @@ def name_faults(language: str, old: Collection[str], new: Collection[str]) -> li
     return [f"removed or changed in the {language} SDK: {name}" for name in sorted(set(old) - set(new))]
 
 
-def record(directory: Path, workdir: Path) -> dict[str, bytes]:
+def record_tasks(release: Release, directory: Path, binaries: Binaries) -> dict[str, Json]:
+    sdks = (language(directory, binaries.workdir) for language in LANGUAGES)
+    programs = {sdk.name: compile_program(sdk, release) for sdk in sdks}
+    return stored_tasks.record(binaries, programs, Python(directory, binaries.workdir))
+
+
+def record_names(directory: Path, workdir: Path) -> dict[str, bytes]:
     sdks = (language(directory, workdir) for language in LANGUAGES)
     lists = {sdk.name: sorted(set(sdk.public_names())) for sdk in sdks}
     return {f"sdk/{name}.names.gz": "".join(f"{each}\n" for each in names).encode() for name, names in lists.items()}

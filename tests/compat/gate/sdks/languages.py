@@ -11,9 +11,9 @@ from pathlib import Path
 
 from gate.binaries import output
 from gate.expect import require
+from gate.release import CACHE
 
 HERE = Path(__file__).parent
-CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "syndic"
 # These make short runs start faster.
 JAVA_OPTIONS = ("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC")
 
@@ -28,25 +28,25 @@ class Sdk(ABC):
     def public_names(self) -> list[str]: ...
 
     @abstractmethod
-    def compile(self, programs: Path) -> list[str | Path]:
-        """Compiles or type-checks this language's program in `programs`, and returns the command that runs it."""
+    def compile(self, programs: Path, built: Path) -> list[str | Path]:
+        """Compiles or type-checks this language's program in `programs` into `built`, and returns its command."""
 
 
 class Python(Sdk):
     name = "python"
 
     def public_names(self) -> list[str]:
-        return output([*self._python, HERE / "python_names.py", "syndic"]).splitlines()
+        return output([*self.interpreter, HERE / "python_names.py", "syndic"]).splitlines()
 
-    def compile(self, programs: Path) -> list[str | Path]:
+    def compile(self, programs: Path, built: Path) -> list[str | Path]:
         # The SDK's own linter reports errors inside it.
         flags = ["--strict", "--config-file=", "--follow-imports=silent", f"--cache-dir={CACHE / 'mypy-gate'}"]
         variables = {"MYPYPATH": str(self.directory / "src")}
         output([self._tools / "mypy", *flags, programs / "program.py"], variables=variables)
-        return [*self._python, programs / "program.py"]
+        return [*self.interpreter, programs / "program.py"]
 
     @property
-    def _python(self) -> list[str | Path]:
+    def interpreter(self) -> list[str | Path]:
         return ["env", f"PYTHONPATH={self.directory / 'src'}", self._tools / "python", "-B"]
 
     @cached_property
@@ -59,13 +59,17 @@ class TypeScript(Sdk):
     name = "typescript"
 
     def public_names(self) -> list[str]:
-        output([self.directory / "check", "install"])
-        return output(["node", HERE / "typescript.mjs", "names", self.directory]).splitlines()
+        return output(["node", HERE / "typescript.mjs", "names", self._installed]).splitlines()
 
-    def compile(self, programs: Path) -> list[str | Path]:
-        bundle = self.workdir / "program.mjs"
-        output(["node", HERE / "typescript.mjs", "compile", self.directory, programs / "program.mts", bundle])
+    def compile(self, programs: Path, built: Path) -> list[str | Path]:
+        bundle = built / "program.mjs"
+        output(["node", HERE / "typescript.mjs", "compile", self._installed, programs / "program.mts", bundle])
         return ["node", bundle]
+
+    @cached_property
+    def _installed(self) -> Path:
+        output([self.directory / "check", "install"])
+        return self.directory
 
 
 class Go(Sdk):
@@ -74,10 +78,10 @@ class Go(Sdk):
     def public_names(self) -> list[str]:
         return output(["go", "-C", self.directory, "run", HERE / "go_names.go"]).splitlines()
 
-    def compile(self, programs: Path) -> list[str | Path]:
+    def compile(self, programs: Path, built: Path) -> list[str | Path]:
         # A file outside the module is compiled with the module of the working directory.
-        output(["go", "-C", self.directory, "build", "-o", self.workdir / "go-program", programs / "program.go"])
-        return [self.workdir / "go-program"]
+        output(["go", "-C", self.directory, "build", "-o", built / "go-program", programs / "program.go"])
+        return [built / "go-program"]
 
 
 class Java(Sdk):
@@ -86,8 +90,8 @@ class Java(Sdk):
     def public_names(self) -> list[str]:
         return [name for jar in self._jars for name in java_names(javap(jar))]
 
-    def compile(self, programs: Path) -> list[str | Path]:
-        classes, libraries = self.workdir / "classes", (self._built / "classpath").read_text(encoding="utf-8").strip()
+    def compile(self, programs: Path, built: Path) -> list[str | Path]:
+        classes, libraries = built / "classes", (self._built / "classpath").read_text(encoding="utf-8").strip()
         path = os.pathsep.join([str(classes), *map(str, self._jars), libraries])
         options = [f"-J{option}" for option in JAVA_OPTIONS]
         output([jdk("javac"), *options, "-proc:none", "-cp", path, "-d", classes, programs / "Program.java"])

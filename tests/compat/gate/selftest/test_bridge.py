@@ -2,7 +2,7 @@ import base64
 import hmac
 import unittest
 
-from gate import bridge, bridge_config, mirror
+from gate import bridge, mirror, table_keys
 from gate.expect import GateError
 
 COLUMNS = {"postings": ["height bigint NOT NULL", "run text"]}
@@ -28,8 +28,8 @@ class MirrorTest(unittest.TestCase):
 class BridgeTest(unittest.TestCase):
     def test_a_removed_configuration_key_fails(self) -> None:
         released = {"[[kafka]]": ["topic"]}
-        self.assertEqual(bridge_config.faults(released, {"[[kafka]]": ["new", "topic"]}), [])
-        found = bridge_config.faults(released, {"[[kafka]]": ["new"], "": ["topic"]})
+        self.assertEqual(table_keys.faults("bridge", released, {"[[kafka]]": ["new", "topic"]}), [])
+        found = table_keys.faults("bridge", released, {"[[kafka]]": ["new"], "": ["topic"]})
         self.assertEqual(found, ["removed: the bridge's configuration key [[kafka]] topic"])
 
     def test_cursors_are_compared_as_numbers(self) -> None:

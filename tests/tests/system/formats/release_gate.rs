@@ -46,3 +46,21 @@ fn a_released_network_replays_from_genesis_and_takes_payments() {
 fn the_bridge_resumes_a_released_cursor_and_mirror() {
     gate(&["bridge"]);
 }
+
+#[test]
+#[ignore = "needs python"]
+fn the_gateways_continue_released_payments_between_banks() {
+    gate(&["gateway"]);
+}
+
+#[test]
+#[ignore = "needs python"]
+fn commands_exit_with_their_released_statuses() {
+    gate(&["statuses"]);
+}
+
+#[test]
+#[ignore = "needs python"]
+fn keys_that_a_release_wrapped_are_unwrapped() {
+    gate(&["wrapped-keys"]);
+}

@@ -1,0 +1,114 @@
+"""The `gateway` check: the current gateways and nodes continue the payments between two banks of a release.
+
+The recording ends with one payment that waits for its gateway, and one in a bundle that nobody has answered.
+"""
+
+from gate import archive, metrics, table_keys, transactions
+from gate.archive import RECORDED_BASE_PORT
+from gate.binaries import Binaries
+from gate.clock import Clock
+from gate.expect import Json, eventually, expect, expect_no_faults, require
+from gate.interbank.banks import DUMP, SCHEMA, Banks
+from gate.interbank.core_system import ALICE, BOB
+from gate.protocol_3 import transaction_ids
+from gate.record_network import answers, essence
+from gate.release import Context
+
+ARCHIVE = "interbank.tar.xz"
+NOBODY = transactions.account_id("CD", 404)
+# Alice's payments and Bob's, in whole DEM. No two sets of them have the same sum.
+SETTLED, REJECTED, WAITING, NEW = 1, 2, 4, 8
+RECEIVED, UNANSWERED, NEWLY_RECEIVED = 16, 32, 64
+OPENING_BALANCE = 1000
+
+
+def record(binaries: Binaries) -> dict[str, Json]:
+    banks = Banks(binaries, RECORDED_BASE_PORT)
+    banks.create()
+    session, operator = banks.session, "--key private-AB/keys/AB.key"
+    with banks.running() as database:
+        banks.at_ab(f"account open {ALICE} --holder {session.new_key('alice')} --label Alice {operator}")
+        banks.at_ab(f"asset mint DEM {OPENING_BALANCE} --to {ALICE} {operator}")
+        session.apply("settlement limit DEM --by AB --counterparty CD --net-debit 999 --credit-line 999 @AB-settlement")
+        with banks.gateway("CD"):
+            banks.core.report_accounts()
+            with banks.gateway("AB"):
+                banks.at_ab(f"payee add {BOB} --from {ALICE} --name Bob")
+                ended = [each["transaction"] for each in (banks.pay(SETTLED), banks.pay(REJECTED, NOBODY, status=1))]
+                banks.core.pay(RECEIVED)
+                banks.wait_for(OPENING_BALANCE - SETTLED + RECEIVED, [str(SETTLED), "ACSC"])
+                proof = session.text(f"interbank proof {ended[0]}:0 --node {banks.books.url}")
+                (binaries.workdir / "payment-proof.json").write_text(proof, encoding="utf-8")
+                outbound = answers(banks.books, [f"/v1/outbound/{each}:0" for each in ended])
+                reads = [f"payments --run gate --order {order}" for order in (SETTLED, REJECTED)]
+                payments = {command: essence(banks.at_ab(command)["payments"]) for command in reads}
+                families = banks.metric_families()
+            expect("a payment without a gateway", banks.pay(WAITING, status=4, timeout=10), {"state": "pending"})
+            banks.core.pay(UNANSWERED)
+            session.wait_for("/v1/interbank/bundles?from=CD", {"bundles": [{"total": str(UNANSWERED * 100)}]})
+            outbox = banks.core.outbox()
+        # The first epoch has a long reveal chain, which each node would compute at each start.
+        eventually(lambda: require(int(banks.books.get("/v1/status")["block_epoch"]) > 1, "too few epochs have ended"))
+        (binaries.workdir / DUMP).write_text(database.dump(SCHEMA), encoding="utf-8")
+        shared = answers(session.api, [f"/v1/transactions/{each}" for each in transaction_ids(session.api)])
+        made = session.now()
+    return {
+        ARCHIVE: archive.pack(binaries.workdir),
+        "interbank.json.gz": {
+            "made": made,
+            "shared": shared,
+            "outbound": outbound,
+            "payments": payments,
+            "outbox": outbox,
+        },
+        "gateway.json": {"config_keys": table_keys.read(binaries, "gateway"), "metrics": families},
+    }
+
+
+def check(context: Context) -> str:
+    release, workdir = context.release, context.binaries.workdir
+    recorded = release.load_answers("interbank.json")
+    archive.unpack(release.directory / ARCHIVE, workdir, context.base_port)
+    clock = Clock(workdir)
+    # A little later, because the nodes made further blocks while they were stopped one by one.
+    clock.set(recorded["made"] + 60_000)
+    banks = Banks(context.binaries.with_variables(clock.variables), context.base_port)
+    verdict = banks.session.json("verify payment-proof.json --genesis genesis.json")
+    expect("the payment proof", verdict, {"is_true": True, "proven": {"outcome": "settled"}})
+    for ledger in (banks.shared, banks.private):
+        ledger.nodes[0].verify(banks.binaries)
+    with banks.running() as database:
+        database.execute((workdir / DUMP).read_text(encoding="utf-8"))
+        with banks.gateway("CD"), banks.gateway("AB"):
+            continue_payments(banks, recorded["outbox"]["next"])
+            compared = compare_answers(banks, recorded)
+            expect_no_faults(metrics.faults(release.load("gateway.json")["metrics"], banks.metric_families()))
+            for bank in (f"AB --private-node {banks.books.url}", "CD"):
+                banks.session.text(f"interbank audit {bank} --sealing-key keys/auditor.key")
+    return f"2 ledgers replayed, 2 open payments ended, 5 repeats paid nothing, {compared} answers compared"
+
+
+def continue_payments(banks: Banks, cursor: str) -> None:
+    balance = OPENING_BALANCE - SETTLED + RECEIVED - WAITING + UNANSWERED
+    messages = [str(WAITING), "ACSC"]
+    banks.wait_for(balance, messages, cursor)
+    for amount in (SETTLED, WAITING):
+        banks.pay(amount)
+    banks.pay(REJECTED, NOBODY, status=1)
+    expect("repeats of the core system", [banks.core.pay(each) for each in (RECEIVED, UNANSWERED)], ["ACSC"] * 2)
+    # A channel keeps the order, so a repeat that was paid would arrive before these.
+    banks.core.pay(NEWLY_RECEIVED)
+    banks.pay(NEW)
+    banks.wait_for(balance - NEW + NEWLY_RECEIVED, [*messages, str(NEW), "ACSC"], cursor)
+
+
+def compare_answers(banks: Banks, recorded: Json) -> int:
+    messages = recorded["outbox"]["messages"]
+    expect("the old outbox", banks.core.outbox()["messages"][: len(messages)], messages)
+    for api, part in ((banks.session.api, "shared"), (banks.books, "outbound")):
+        for path, wanted in recorded[part].items():
+            expect(path, api.get(path), wanted)
+    # The node derives these statuses from the texts of the gateway's bookings.
+    for command, wanted in recorded["payments"].items():
+        expect(command, banks.at_ab(command)["payments"], wanted)
+    return len(messages) + sum(len(recorded[part]) for part in ("shared", "outbound", "payments"))

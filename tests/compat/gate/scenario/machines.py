@@ -1,0 +1,28 @@
+"""The files of release 0.3.0 that an operator keeps beside a validator: a standby, a replica, an encrypted backup."""
+
+import json
+
+from gate.binaries import Binaries
+from gate.network import API_PORT_OFFSET, Network
+
+# The age key whose 32 bytes are all 0x42.
+IDENTITY = "AGE-SECRET-KEY-1GFPYYSJZGFPYYSJZGFPYYSJZGFPYYSJZGFPYYSJZGFPYYSJZGFPQ4EGAEX"
+RECIPIENT = "age1zvkyg2lqzraa2lnjvqej32nkuu0ues2s82hzrye869xeexvn73equnujwj"
+
+
+def create(servers: Binaries, network: Network, base_port: int) -> None:
+    """Call this while the chain is short: an encrypted backup cannot be compressed."""
+    node = network.nodes[2]
+    node_key = json.loads((node.directory / "institution.json").read_text(encoding="utf-8"))["node_key"]
+    peers = ",".join(f"{peer.institution}=127.0.0.1:{peer.port}" for peer in network.nodes)
+    roles = {
+        "standby": ("--node-key", f"{node.name}/node.key", "--peers", peers),
+        "replica": ("--upstream", f"{node_key}@127.0.0.1:{node.port}"),
+    }
+    for port, (role, flags) in enumerate(roles.items(), start=base_port + 8):
+        servers.run(
+            *("syndic-node", "init", f"--{role}", "--institution", node.institution, "--join", "genesis.json", *flags),
+            *("--dir", role, "--listen", f"127.0.0.1:{port}", "--api", f"127.0.0.1:{port + API_PORT_OFFSET}"),
+        )
+    (servers.workdir / "files/backup.key").write_text(f"{IDENTITY}\n", encoding="utf-8")
+    servers.run("syndic-node", "backup", "files/backup.age", "--encrypt-to", RECIPIENT, "--config", str(node.config))

@@ -1,0 +1,70 @@
+"""A directory of `syndic-node dev` in which a release's SDKs did every task.
+
+A task's fingerprint and defaults are stored data: if a later SDK changed them, a repeat would be a conflict.
+"""
+
+import json
+import secrets
+from collections.abc import Mapping, Sequence
+from pathlib import Path
+
+from gate import archive, dev, transactions
+from gate.api import Api
+from gate.archive import RECORDED_BASE_PORT
+from gate.binaries import Binaries, output
+from gate.clock import DAY_MILLISECONDS, Clock
+from gate.expect import Json, expect, require
+from gate.release import Release
+from gate.sdks.languages import Python
+
+ARCHIVE = "dev.tar.xz"
+ALICE = "AB11-1001"
+SIGNED_HASH = """import blake3, sys
+print(blake3.blake3(sys.stdin.buffer.read(), derive_key_context="syndic 2026 signed read v1").hexdigest())"""
+# The command of each language's program.
+Programs = Mapping[str, Sequence[str | Path]]
+
+
+def run(programs: Programs, api: Api, directory: Path, outcome: str) -> None:
+    for name, command in programs.items():
+        said = output([*command, api.url, directory, outcome])
+        require(said.splitlines()[-1:] == ["ok"], f"the {name} program did not end with ok: {said[-1000:]}")
+
+
+def record(binaries: Binaries, programs: Programs, python: Python) -> dict[str, Json]:
+    directory = binaries.workdir / "dev"
+    with dev.running(binaries, RECORDED_BASE_PORT, directory.name) as api:
+        api.post("/dev/clock/advance", {"by": "1d"})
+        run(programs, api, directory, "done")
+        request_top_up(api, transactions.read_key(directory / "keys/alice.key"), python)
+        clock = api.get("/dev/clock")
+        recorded = {
+            "/dev/clock": {"ahead": clock["ahead"]},
+            "/v1/bank-requests": {"requests": api.get("/v1/bank-requests")["requests"]},
+            f"/v1/accounts/{ALICE}/balances": {"balances": api.balances(ALICE)},
+        }
+    made = int(clock["now"]) - int(clock["ahead"])
+    return {ARCHIVE: archive.pack(directory), "dev.json": {"made": made, "answers": recorded}}
+
+
+def request_top_up(api: Api, key: transactions.Key, python: Python) -> None:
+    """A request to the bank, which the node stores off the chain. The Python SDK's environment has BLAKE3."""
+    status, public = api.get("/v1/status"), transactions.public_key(key)
+    heading = {"kind": "top-up", "bank": "AB", "created": status["node_time"], "nonce": secrets.token_hex(16)}
+    content = json.dumps({**heading, "account": ALICE, "asset": "DEM", "amount": "5000", "name": "Alice"})
+    signed = "\n".join(["POST", "/v1/bank-requests", status["chain"], public, content])
+    signature = key.sign(bytes.fromhex(output([*python.interpreter, "-c", SIGNED_HASH], signed)))
+    api.post("/v1/bank-requests", {"content": content, "key": public, "signature": f"ed25519:{signature.hex()}"})
+
+
+def repeat(release: Release, binaries: Binaries, base_port: int, programs: Programs) -> None:
+    """A day after the recording, the current SDKs must find every task done."""
+    recorded, directory = release.load_answers("dev.json"), binaries.workdir / f"dev-{release.version}"
+    directory.mkdir()
+    archive.unpack(release.directory / ARCHIVE, directory, base_port)
+    clock = Clock(binaries.workdir)
+    clock.set(recorded["made"] + DAY_MILLISECONDS)
+    with dev.running(binaries.with_variables(clock.variables), base_port, directory.name) as api:
+        run(programs, api, directory, "already_done")
+        for path, wanted in recorded["answers"].items():
+            expect(path, api.get(path), wanted)

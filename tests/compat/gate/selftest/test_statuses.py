@@ -1,0 +1,41 @@
+import tempfile
+import unittest
+from pathlib import Path
+
+from gate import statuses
+from gate.archive import RECORDED_BASE_PORT
+from gate.binaries import Binaries
+from gate.release import all_releases
+
+
+def faults(*rows: tuple[int, int]) -> list[str]:
+    """Each row has the status with which `syndic` exits, and the recorded one."""
+    with tempfile.TemporaryDirectory(prefix="syndic-gate-") as name:
+        directory = Path(name)
+        (directory / "syndic").write_text('#!/bin/sh\necho why >&2; exit "$1"\n')
+        (directory / "syndic").chmod(0o755)
+        steps = [{"command": f"syndic {found}", "status": recorded} for found, recorded in rows]
+        return statuses.faults(Binaries(directory, directory), RECORDED_BASE_PORT, steps)
+
+
+class StatusesTest(unittest.TestCase):
+    def test_the_recorded_statuses_pass(self) -> None:
+        self.assertEqual(faults((0, 0), (4, 4)), [])
+
+    def test_every_other_status_is_reported(self) -> None:
+        self.assertEqual(
+            faults((2, 0), (3, 3), (4, 1), (0, 5)),
+            [
+                "changed: syndic 2 exits with 2, not 0: why",
+                "changed: syndic 4 exits with 4, not 1: why",
+                "changed: syndic 0 exits with 0, not 5: why",
+            ],
+        )
+
+    def test_the_newest_release_has_every_documented_status(self) -> None:
+        found: dict[str, set[int]] = {}
+        for step in all_releases()[-1].load(statuses.FILE):
+            if "command" in step:
+                found.setdefault(step["command"].split()[0], set()).add(step["status"])
+        servers = {f"syndic-{name}": {0, 1, 2} for name in ("node", "bridge", "gateway")}
+        self.assertEqual(found, {"syndic": {0, 1, 2, 3, 4, 5}, **servers})

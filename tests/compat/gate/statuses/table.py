@@ -1,0 +1,144 @@
+"""Commands for each documented exit status: the contents of `exit-statuses.json`. They run in order."""
+
+import re
+
+from gate.archive import RECORDED_BASE_PORT
+from gate.expect import Json
+from gate.scenario.first_day import PAYOUT_LAYOUT
+from gate.transactions import account_id
+
+ALICE, BOB, CAROL, NOBODY = "AB11-1001", "CD23-2002", "EF35-3003", account_id("CD", 404)
+PAY, MANDATE = f"--from {ALICE} --to {BOB}", f"--payer {ALICE} --creditor {BOB}"
+GENESIS = "--genesis dev/genesis.json"
+# One of the check's own ports, on which nothing listens.
+CLOSED = f"http://127.0.0.1:{RECORDED_BASE_PORT + 1}"
+RECONCILE = f"--account {CAROL} --asset DEM"
+GATEWAY = f"""bank = "AB"
+other_banks = ["CD"]
+currencies = {{ DEM = 2 }}
+[shared]
+nodes = ["{CLOSED}"]
+settlement_account = "{ALICE}"
+key_file = "dev/keys/alice.key"
+sealing_key_files = ["dev/keys/bob.key"]
+[private]
+nodes = ["{CLOSED}"]
+key_file = "dev/keys/carol.key"
+[api]
+listen = "127.0.0.1:{RECORDED_BASE_PORT + 2}"
+token_file = "secret"
+"""
+
+
+def exits(status: int, *commands: str, **fields: str) -> list[Json]:
+    """The program is `syndic` unless the command names another. `@name` is a key of the network."""
+    whole = (each if each.startswith("syndic-") else f"syndic {each}" for each in commands)
+    return [
+        {"command": re.sub(r"@(\w+)", r"--key dev/keys/\1.key", each), "status": status, **fields} for each in whole
+    ]
+
+
+def file(name: str, text: str) -> Json:
+    return {"file": name, "text": text}
+
+
+def control(route: str, **body: str) -> Json:
+    return {"control": f"/dev/{route}", "body": body}
+
+
+def orders(run: str, *rows: tuple[str, str]) -> Json:
+    lines = "".join(f"{run}-{index},{ALICE},{payee},{amount}\n" for index, (payee, amount) in enumerate(rows))
+    return file(f"{run}.csv", f"id,from,to,amount\n{lines}")
+
+
+def pay_file(run: str, flags: str = "") -> str:
+    return f"pay-file {run}.csv --layout layout.toml --run {run} @alice {flags}".strip()
+
+
+SUCCESS = [
+    *exits(0, "--version", "--help", "status", f"balance {ALICE}", f"history {ALICE}", "audit", "asset list"),
+    *exits(0, "genesis check dev/genesis.json", "keys new --unprotected --out new.key"),
+    # A repeat succeeds too.
+    *exits(0, *[f"transfer 1 DEM {PAY} --run gate --order 1 @alice"] * 2),
+    *exits(0, *[f"transfer 2 DEM {PAY} --idempotency-key {ALICE}/invoice @alice"] * 2),
+    *exits(0, f"mandate grant GYM {MANDATE} --asset DEM --max-each 40 @alice"),
+    *exits(0, f"mandate collect GYM 3 {MANDATE} --run first @bob"),
+    *exits(0, f"transfer 4 DEM {PAY} --for-approval waiting @alice", f"exceptions {ALICE}"),
+    *exits(0, "payments --end-to-end-id none"),
+]
+REFUSED_BY_THE_LEDGER = exits(
+    1,
+    f"transfer 5 DEM {PAY} --run gate --order 1 @alice",
+    f"mandate collect GYM 5 {MANDATE} --run first @bob",
+)
+REFUSED_BEFORE_SENDING = exits(
+    2,
+    *("no-such-command", "status --no-such-flag", "transfer", "balance AB12-1001", f"balance {NOBODY}"),
+    *("asset show NONE", "keys new --unprotected --out new.key", "genesis check missing.json", "submit missing.json"),
+    f"transfer 5 DEM {PAY} --idempotency-key {ALICE}/invoice @alice",
+    f"transfer 1.001 DEM {PAY} @alice",
+    f"transfer 6 NONE {PAY} @alice",
+    f"transfer 6 DEM {PAY} @missing",
+    f"transfer 6 DEM {PAY} @bob",
+    f"transfer 9000000 DEM {PAY} @alice",
+    f"transfer 9000000 DEM {PAY} --json @alice",
+    f"transfer 6 DEM --from {ALICE} --to {NOBODY} @alice",
+    f"mandate collect GYM 41 {MANDATE} --run second @bob",
+    f"hold capture none {PAY} @bob",
+    "interbank status --institution ZZ",
+)
+UNREACHABLE = exits(
+    3,
+    f"status --node {CLOSED}",
+    f"balance {ALICE} --json --node {CLOSED}",
+    f"transfer 7 DEM {PAY} --timeout 1 --node {CLOSED} @alice",
+)
+PAYMENT_FILES = [
+    file("layout.toml", PAYOUT_LAYOUT),
+    orders("good", (CAROL, "11.00")),
+    orders("short", (BOB, "12.00"), (BOB, "9000000.00")),
+    orders("bad", (BOB, "13.00"), (BOB, "thirteen")),
+    *exits(3, pay_file("good", f"--timeout 1 --node {CLOSED}")),
+    *exits(0, pay_file("good", "--dry-run"), pay_file("good"), pay_file("good")),
+    *exits(1, pay_file("short", "--dry-run"), pay_file("short")),
+    orders("good", (CAROL, "14.00")),
+    *exits(2, pay_file("good"), pay_file("bad"), pay_file("missing"), "file inspect bad.csv --layout layout.toml"),
+]
+VERDICTS = [
+    *exits(0, f"proof balance {ALICE} DEM", save="proof.json"),
+    *exits(0, f"verify proof.json {GENESIS}", f"checkpoint checkpoint.json {GENESIS}"),
+    file("damaged.json", "{}"),
+    *exits(1, f"verify damaged.json {GENESIS}"),
+    *exits(2, f"verify missing.json {GENESIS}"),
+    *exits(0, f"statement {CAROL} --asset DEM --from 2020-01-01 --format csv --output books.csv"),
+    *exits(0, f"reconcile books.csv {RECONCILE}"),
+    *exits(0, f"transfer 15 DEM --from {ALICE} --to {CAROL} @alice"),
+    *exits(1, f"reconcile books.csv {RECONCILE} --from 2020-01-01 --to 2100-01-01"),
+    *exits(2, f"reconcile missing.csv {RECONCILE}"),
+]
+SERVERS = [
+    file("unknown.toml", "no_such_key = 1\n"),
+    file("gateway.toml", GATEWAY),
+    *exits(0, "syndic-bridge secret", save="secret"),
+    *exits(0, "syndic-node version", "syndic-node check-config --keys", "syndic-gateway check --config gateway.toml"),
+    *exits(1, "syndic-node check-config --config unknown.toml", "syndic-node check-backup missing"),
+    *exits(1, *(f"syndic-{program} run --config unknown.toml" for program in ("node", "bridge", "gateway"))),
+    *exits(2, *(f"syndic-{program} no-such-command" for program in ("node", "bridge", "gateway"))),
+]
+# These come last, because they leave the network's clock ahead of the client's.
+UNKNOWN_AND_EXPIRED = [
+    orders("late", (BOB, "16.00")),
+    *exits(0, f"transfer 17 DEM {PAY} --unsigned unsigned.json --valid-for 900 @alice"),
+    *exits(0, f"sign unsigned.json {GENESIS} --out signed.json --yes @alice"),
+    *exits(4, f"tx {'0' * 64}"),
+    control("blocks/pause"),
+    *exits(4, f"transfer 18 DEM {PAY} --timeout 1 @alice", "submit signed.json --timeout 1"),
+    *exits(4, pay_file("late", "--timeout 1")),
+    control("clock/advance", by="20m"),
+    control("blocks/resume"),
+    *exits(5, "submit signed.json"),
+]
+STEPS = [
+    *(*SUCCESS, *REFUSED_BY_THE_LEDGER, *REFUSED_BEFORE_SENDING, *UNREACHABLE),
+    *(*PAYMENT_FILES, *VERDICTS, *SERVERS, *UNKNOWN_AND_EXPIRED),
+]
