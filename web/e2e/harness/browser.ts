@@ -61,12 +61,40 @@ function chromiumPath(): string {
   return process.env.CHROMIUM ?? candidates.find(existsSync) ?? assert.fail('install Chromium, or set CHROMIUM');
 }
 
+const DISABLED_FEATURES = [
+  // Each context would load the address bar's pop-ups in another renderer, which takes about a CPU-second.
+  'WebUIOmniboxPopup',
+  'WebUIOmniboxAimPopup',
+  'WebUIOmniboxFullPopup',
+  // Playwright disables these, but Chromium reads only the last list.
+  'AvoidUnnecessaryBeforeUnloadCheckSync',
+  'DestroyProfileOnBrowserClose',
+  'HttpsUpgrades',
+  'HttpsFirstBalancedModeAutoEnable',
+  'LensOverlay',
+  'MediaRouter',
+  'PaintHolding',
+  'SuppressFullscreenFromUnfocusedView',
+  'ThirdPartyStoragePartitioning',
+  'AvoidCorsURLLoaderRestartOnRedirect',
+  'OptimizationHints',
+  'NetworkTimeServiceQuerying',
+  'AimEnabled',
+  'PreconnectToSearch',
+];
+
 let launching: Promise<Browser> | undefined;
 
 const browser = (): Promise<Browser> =>
   (launching ??= chromium.launch({
     executablePath: chromiumPath(),
-    args: ['--disable-gpu', '--disable-quic', '--disable-background-networking', '--disable-component-update'],
+    args: [
+      '--disable-gpu',
+      '--disable-quic',
+      '--disable-background-networking',
+      '--disable-component-update',
+      `--disable-features=${DISABLED_FEATURES.join(',')}`,
+    ],
   }));
 
 after(async () => (await launching)?.close());
