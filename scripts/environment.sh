@@ -13,6 +13,10 @@ syndic_root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 # Build products live outside the checkout, so that a fresh clone reuses them.
 export CARGO_TARGET_DIR="${CARGO_TARGET_DIR:-${XDG_CACHE_HOME:-$HOME/.cache}/syndic/target}"
 
+# Cargo's arguments for a dev build, and those to add where it needs neither OpenSSL nor librdkafka.
+syndic_workspace=(--workspace --no-default-features)
+syndic_without_servers=(--exclude syndic-bridge --exclude syndic-gateway --exclude syndic-bench)
+
 syndic_rust_minimum=1.89
 unset syndic_apt_obstacle syndic_apt_updated syndic_built_into
 

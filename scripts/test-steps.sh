@@ -3,29 +3,41 @@
 # scripts/test-tools.sh, in the root of the checkout. tests/setup/run tests it.
 
 passed=0 failed=0 skipped=0 notes=() left_out=() durations=() failed_logs=() started_names=() started_pids=()
+earlier_seconds=0
 logs=target/test-logs
-# nextest writes its report into the checkout, whatever CARGO_TARGET_DIR is.
-report=target/nextest/default/junit.xml
 # The data sets that tests read and that are not in the repository.
 data_sets=(bank-exports berka berka-loans coupons iso20022 points vectors)
 
 # Prints the path of the log of a step or a test.
 log_of() { printf '%s/%s.log\n' "$logs" "${1//[^[:alnum:]_]/-}"; }
 
-# logged NAME COMMAND...: runs a command, shows its output, and keeps its log and its duration. Returns its status.
+# timed LOG COMMAND...: appends a command's output to LOG, and writes its elapsed, user and system seconds to LOG.time.
+timed() {
+  local TIMEFORMAT='%0R %0U %0S'
+  { time { ("${@:2}") >> "$1" 2>&1; }; } 2> "$1.time"
+}
+
+# conclude NAME STATUS: reports the end of a timed step, and keeps its times for the closing report. Returns STATUS.
+conclude() {
+  local seconds=0 user=0 system=0 verdict=ok
+  read -r seconds user system < <(tail -n 1 "$(log_of "$1").time") || true
+  rm -f "$(log_of "$1").time"
+  [ "$2" = 0 ] || verdict=FAILED
+  printf '<== %s: %s, %s s\n\n' "$verdict" "$1" "$seconds"
+  durations+=("$(printf '%6d s %6d s  %-6s  %s' "$seconds" $((user + system)) "$verdict" "$1")")
+  return "$2"
+}
+
+# logged NAME COMMAND...: runs a command, shows its output, and keeps its log and its times. Returns its status.
 logged() {
-  local name=$1 started=$SECONDS log pid status=0
+  local name=$1 log pid status=0
   shift
   log=$(log_of "$name")
   mkdir -p "$logs" && : > "$log"
   printf '==> %s\n' "$name"
   # Not `tee`, which would wait for any background process that the command leaves behind.
-  { echo "$BASHPID" && "$@" >> "$log" 2>&1; } | { read -r pid && tail -n +1 -f -s 0.1 --pid="$pid" "$log"; } || status=$?
-  local seconds=$((SECONDS - started)) verdict=ok
-  [ "$status" = 0 ] || verdict=FAILED
-  printf '<== %s: %s, %s s\n\n' "$verdict" "$name" "$seconds"
-  durations+=("$(printf '%6d s  %-6s  %s' "$seconds" "$verdict" "$name")")
-  return "$status"
+  { echo "$BASHPID" && timed "$log" "$@"; } | { read -r pid && tail -n +1 -f -s 0.1 --pid="$pid" "$log"; } || status=$?
+  conclude "$name" "$status"
 }
 
 # count_failure NAME: counts a failed step or test. The closing report shows an excerpt of its log.
@@ -36,29 +48,38 @@ step() {
   if logged "$@"; then passed=$((passed + 1)); else count_failure "$1"; return 1; fi
 }
 
-# start_step NAME COMMAND...: starts a step in the background, at the lowest priority, so that it takes only the CPU time
-# that the following steps leave. finish_steps waits for all such steps and counts them.
+# start_step QUEUE NAME COMMAND...: starts a step in the background. The steps of one queue run one at a time, in any
+# order. A queue named idle-* has the lowest priority, so it takes only the CPU time that other steps leave.
 start_step() {
-  local name=$1 output
-  shift
-  output=$(log_of "$name").running
-  mkdir -p "$logs"
-  (renice -n 19 -p "$BASHPID" > /dev/null && "$@") > "$output" 2>&1 < /dev/null &
+  local queue=$1 name=$2 log
+  shift 2
+  log=$(log_of "$name")
+  mkdir -p "$logs" && : > "$log"
+  (
+    # A background job would ignore Ctrl-C.
+    trap 'exit 130' INT
+    [[ "$queue" != idle-* ]] || renice -n 19 -p "$BASHPID" > /dev/null
+    flock 6
+    status=0
+    timed "$log" "$@" || status=$?
+    flock --unlock 6
+    exit "$status"
+  ) 6> "$logs/.$queue" < /dev/null &
   started_names+=("$name") started_pids+=($!)
 }
 
+# Waits for the background steps, shows their output and counts them.
 finish_steps() {
   local place name status
   for place in "${!started_pids[@]}"; do
     name=${started_names[place]} status=0
+    printf '==> %s\n' "$name"
     wait "${started_pids[place]}" || status=$?
-    step "$name" show_output "$(log_of "$name").running" "$status" || true
+    cat "$(log_of "$name")"
+    if conclude "$name" "$status"; then passed=$((passed + 1)); else count_failure "$name"; fi
   done
   started_names=() started_pids=()
 }
-
-# show_output FILE STATUS: prints and removes a file, and returns STATUS.
-show_output() { cat "$1" && rm "$1" && return "$2"; }
 
 # cannot_run COUNT WHAT REASON: reports tests or a step that this machine cannot run.
 cannot_run() {
@@ -91,9 +112,6 @@ check_data() {
   [ "${#missing[@]}" -eq 0 ] || lacks data "${missing[*]} not found; set SYNDIC_DATA (see docs/internals/testing.md)"
 }
 
-# Prints `seconds binary name` for each test in the report.
-test_times() { sed -nE 's/.*<testcase name="([^"]*)" classname="([^"]*)".* time="([0-9.]*)".*/\3 \2 \1/p' "$report"; }
-
 # Prints `binary name` for each failed test in the report.
 failed_tests() {
   awk -F '"' '/^ *<testcase / { test = $4 " " $2 } /^ *<(failure|error)[ \/>]/ { print test }' "$report"
@@ -109,25 +127,63 @@ test_output() {
     sed "s/&quot;/\"/g; s/&apos;/'/g; s/&lt;/</g; s/&gt;/>/g; s/&amp;/\&/g"
 }
 
-# test_step COMMAND...: runs nextest, counts each test, and keeps a log of each one that fails.
+# logged_tests NAME COMMAND...: `logged` for tests that scripts/test-runner measures into the file `times`. It adds a row
+# to the closing report for each group of tests: a package, or a module of the system tests.
+logged_tests() {
+  local status=0
+  times=$PWD/$(log_of "$1").tests
+  mkdir -p "$logs" && : > "$times"
+  SYNDIC_TEST_TIMES=$times logged "$@" || status=$?
+  printf 'The ten slowest tests (elapsed, CPU):\n'
+  LC_ALL=C sort -k 2rn "$times" | awk 'NR <= 10 { printf "%6d s %6d s  %s %s\n", $2, $3 + $4, $5, $6 } END { print "" }'
+  mapfile -t -O "${#durations[@]}" durations < <(LC_ALL=C awk '{ group = $5 }
+    $5 == "syndic-tests" && match($6, /^(process::[^:]*|dev|cluster|repo|formats)::/) { group = substr($6, 1, RLENGTH - 2) }
+    { count[group]++; elapsed[group] += $2; cpu[group] += $3 + $4 }
+    END { for (group in count) printf "%6d s %6d s            %s (%d)\n", elapsed[group], cpu[group], group, count[group] }
+    ' "$times" | sort -rn)
+  return "$status"
+}
+
+# test_step PROFILE COMMAND...: runs nextest, counts each test, and keeps a log of each one that fails.
 test_step() {
-  local status=0 test broken=()
+  # nextest writes its report into the checkout, whatever CARGO_TARGET_DIR is.
+  local name="tests: $1" report=target/nextest/$1/junit.xml status=0 test broken=()
   rm -f "$report"
-  logged tests "$@" || status=$?
+  logged_tests "$name" "${@:2}" || status=$?
   if [ -f "$report" ]; then
     mapfile -t broken < <(failed_tests)
-    passed=$((passed + $(test_times | wc -l) - ${#broken[@]}))
-    printf 'The ten slowest tests:\n'
-    test_times | sort -rn | awk 'NR <= 10 { printf "%7.1f s  %s %s\n", $1, $2, $3 } END { print "" }'
+    passed=$((passed + $(sed -n '/^ *<testcase /p' "$report" | wc -l) - ${#broken[@]}))
   elif [ "$status" = 0 ]; then
-    echo "error: nextest wrote no report to $report" >> "$(log_of tests)"
+    echo "error: nextest wrote no report to $report" >> "$(log_of "$name")"
     status=1
   fi
   for test in "${broken[@]}"; do
     test_output "$test" > "$(log_of "$test")"
     count_failure "$test"
   done
-  [ "$status" = 0 ] || [ "${#broken[@]}" -gt 0 ] || count_failure tests
+  [ "$status" = 0 ] || [ "${#broken[@]}" -gt 0 ] || count_failure "$name"
+}
+
+# cargo_test_step COMMAND...: the same for `cargo test`, where scripts/test-runner keeps the results and the logs.
+cargo_test_step() {
+  local name='tests: default' status=0 result test before=$failed
+  logged_tests "$name" "$@" || status=$?
+  while read -r result _ _ _ test; do
+    if [ "$result" = 0 ]; then passed=$((passed + 1)); else count_failure "$test"; fi
+  done < "$times"
+  [[ "$status" = 0 && -s "$times" ]] || [ "$failed" != "$before" ] || count_failure "$name"
+}
+
+# without_extra_tools COMMAND...: runs a command for which the tools that a newcomer may lack fail, on every machine.
+without_extra_tools() {
+  local tool directory=$PWD/$logs/.absent
+  mkdir -p "$directory"
+  for tool in curl go java jq node openssl python3; do
+    printf '#!/bin/sh\necho "error: the default tier may not run %s: see .config/nextest.toml" >&2\nexit 127\n' "$tool" \
+      > "$directory/$tool"
+  done
+  chmod +x "$directory"/*
+  PATH=$directory:$PATH "$@"
 }
 
 # excerpt FILE LINES: prints at most that many lines of a log: its end, and what follows its first sign of a failure.
@@ -148,17 +204,32 @@ excerpt() {
     }' "$1"
 }
 
-# Ends the run. A CI system may keep only the end of the output, so the causes of failures are repeated here: up to
-# 200 lines for each of the first 20, and about 600 in all. Returns 1 if anything failed.
+# Takes over the results of the previous run, so that one closing report covers both.
+continue_report() {
+  if [ -f "$logs/.results" ]; then
+    # shellcheck source=/dev/null
+    . "$logs/.results"
+  else
+    failed=1 notes=('FAILED: the previous run ended without a report')
+  fi
+}
+
+# closing_report [LINE...]: ends the run, with these lines before the counts. A CI system may keep only the end of the
+# output, so the causes of failures are repeated here: up to 200 lines for each of the first 20, and about 600 in all.
+# Returns 1 if anything failed.
 closing_report() {
   local log shown=("${failed_logs[@]:0:20}")
-  printf 'Steps (their logs are in %s):\n' "$logs"
+  earlier_seconds=$((earlier_seconds + SECONDS))
+  mkdir -p "$logs"
+  declare -p passed failed skipped notes durations failed_logs earlier_seconds | sed 's/^declare /&-g /' > "$logs/.results"
+  printf ' Elapsed      CPU          Step (logs are in %s), or sum of a group of tests\n' "$logs"
   printf '%s\n' "${durations[@]}"
   for log in "${shown[@]}"; do
     printf '\n---- %s\n' "$log"
     excerpt "$log" $((${#shown[@]} > 3 ? 600 / ${#shown[@]} : 200))
   done
-  printf '\nfinished in %s min %s s\n' $((SECONDS / 60)) $((SECONDS % 60))
+  printf '\nfinished in %s min %s s\n' $((earlier_seconds / 60)) $((earlier_seconds % 60))
+  notes+=("$@")
   [ "${#notes[@]}" -eq 0 ] || printf '%s\n' "${notes[@]}"
   printf '%s passed, %s failed, %s skipped\n' "$passed" "$failed" "$skipped"
   [ "$failed" = 0 ]

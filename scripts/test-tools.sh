@@ -3,23 +3,35 @@
 # scripts/environment.sh, in the root of the checkout.
 
 syndic_tools=${XDG_CACHE_HOME:-$HOME/.cache}/syndic/tools
+syndic_nextest=(cargo-nextest 0.9.128)
 
-# syndic_cargo_tool NAME VERSION: puts a cargo subcommand on the PATH. It takes conda-forge's build if micromamba is
-# installed, and otherwise compiles VERSION, which builds with the oldest Rust that Syndic supports.
-syndic_cargo_tool() {
+# syndic_prebuilt_tool NAME VERSION: puts a program on the PATH without compiling it. It takes conda-forge's build if
+# micromamba is installed. Returns 1 if there is none.
+syndic_prebuilt_tool() {
   local name=$1 version=$2 prefix=$syndic_tools/$1
   PATH=$PATH:$prefix/bin
   if command -v "$name" > /dev/null; then return 0; fi
-  if command -v micromamba > /dev/null; then
-    syndic_say "installing $name from conda-forge into $prefix"
-    if micromamba create -y -q -p "$prefix" -c conda-forge "$name>=$version" >&2; then return 0; fi
-    rm -rf "$prefix"
-  fi
-  syndic_say "compiling $name $version into $prefix, once"
-  (unset CARGO_TARGET_DIR && cargo install --locked --root "$prefix" "$name@$version" >&2)
+  command -v micromamba > /dev/null || return 1
+  syndic_say "installing $name from conda-forge into $prefix"
+  micromamba create -y -q -p "$prefix" -c conda-forge "$name>=$version" >&2 || { rm -rf "$prefix"; return 1; }
 }
 
-syndic_need_nextest() { syndic_cargo_tool cargo-nextest 0.9.128; }
+# syndic_cargo_tool NAME VERSION: the same, but otherwise compiles VERSION, which builds with the oldest Rust that Syndic
+# supports.
+syndic_cargo_tool() {
+  if syndic_prebuilt_tool "$1" "$2"; then return 0; fi
+  syndic_say "compiling $1 $2 into $syndic_tools/$1, once"
+  (unset CARGO_TARGET_DIR && cargo install --locked --root "$syndic_tools/$1" "$1@$2" >&2)
+}
+
+syndic_need_nextest() { syndic_cargo_tool "${syndic_nextest[@]}"; }
+
+# syndic_missing_test_packages TIER: prints the Debian packages of the tools that a tier runs and that are not installed.
+syndic_missing_test_packages() {
+  local tool tools=(openssl softhsm2-util:softhsm2)
+  [ "$1" = clients ] || tools+=(curl jq shellcheck xmllint:libxml2-utils)
+  for tool in "${tools[@]}"; do command -v "${tool%:*}" > /dev/null || echo "${tool#*:}"; done
+}
 
 # syndic_ignored_tests REASON: prints the names of the tests that are marked #[ignore = "REASON"], one a line.
 syndic_ignored_tests() {

@@ -3,6 +3,7 @@
 
 # Runs commands as scripts/test does, and then its closing report.
 run_steps() {
+  with_flock
   cp "$checkout"/scripts/test-{steps,tools}.sh "$machine/checkout/scripts/"
   run 'cd "$MACHINE/checkout"; . scripts/test-tools.sh; . scripts/test-steps.sh'$'\n'"$1"$'\necho CLOSING; closing_report'
   sed '0,/^CLOSING$/d' "$machine/out" > "$machine/closing"
@@ -83,13 +84,13 @@ test_the_excerpts_of_many_failures_are_bounded_together() {
 test_a_step_does_not_wait_for_a_process_that_it_leaves_behind() {
   run_steps 'leave() { sleep 60 & echo $! > "$MACHINE/pid"; }; step leaving leave; kill "$(< "$MACHINE/pid")"'
   exits 0
-  [ "$(awk '$3 == "ok" { print $1 }' "$machine/closing")" -lt 60 ] || failed 'it waited'
+  [ "$(awk '$5 == "ok" { print $1 }' "$machine/closing")" -lt 60 ] || failed 'it waited'
 }
 
 # junit.xml is a report in nextest's format: one test passes, one fails an assertion, and one times out.
 test_failed_tests_end_the_run_with_their_output() {
   cp "$here/junit.xml" "$machine/"
-  run_steps 'nextest() { mkdir -p "${report%/*}"; cp "$MACHINE/junit.xml" "$report"; return 100; }; test_step nextest'
+  run_steps 'nextest() { mkdir -p "${report%/*}"; cp "$MACHINE/junit.xml" "$report"; return 100; }; test_step default nextest'
   exits 1
   is last '1 passed, 2 failed, 0 skipped'
   for text in 'FAILED: sample fails' '<node> said "no" & left' 'the totals differ' '(test timeout)' 'still waiting'; do
@@ -99,10 +100,10 @@ test_failed_tests_end_the_run_with_their_output() {
 }
 
 test_nextest_without_a_report_is_a_failure() {
-  run_steps 'test_step true'
+  run_steps 'test_step default true'
   is last '0 passed, 1 failed, 0 skipped'
   has closing 'nextest wrote no report'
-  run_steps 'test_step bash -c "echo error: no such filter; exit 94"'
+  run_steps 'test_step default bash -c "echo error: no such filter; exit 94"'
   is last '0 passed, 1 failed, 0 skipped'
   has closing 'no such filter'
 }
@@ -121,4 +122,29 @@ test_a_crate_that_two_builds_compile_differently_is_named() {
   : > "$machine/part"
   run_steps "$compare"
   exits 1
+}
+
+test_a_continued_run_repeats_the_earlier_failures_and_adds_up_the_counts() {
+  run_steps continue_report
+  has closing 'FAILED: the previous run ended without a report'
+  run_steps 'step first bash -c "echo the cause; exit 1" || true; step second true'
+  run_steps 'continue_report; step third true'
+  exits 1
+  is last '2 passed, 1 failed, 0 skipped'
+  has closing 'the cause'
+}
+
+test_queues_run_side_by_side_and_their_steps_one_at_a_time() {
+  run_steps 'alone() { mkdir busy && sleep 0.2 && rm -r busy; }
+    meet() { touch "$1"; until [ -e "$2" ]; do [ "$SECONDS" -lt 60 ] || return 1; sleep 0.05; done; }
+    start_step one a alone; start_step one b alone; start_step one c meet c d; start_step two d meet d c
+    start_step two e bash -c "echo the cause; exit 3"; finish_steps'
+  is last '4 passed, 1 failed, 0 skipped'
+  has closing 'the cause'
+}
+
+test_a_step_reports_cpu_time_apart_from_elapsed_time() {
+  run_steps 'start_step one waits sleep 2; step works bash -c "ulimit -t 2; while :; do :; done" || true; finish_steps'
+  awk '$6 == "waits" && $1 >= 2 && $3 == 0 || $6 == "works" && $3 >= 1 { rows++ } END { exit rows != 2 }' \
+    "$machine/closing" || failed 'wrong times'
 }
