@@ -1,4 +1,4 @@
-"""What protocol 4 and release 0.3.0 added, on accounts of its own. `gate.interbank` has the bundles."""
+"""What protocol 4 and release 0.3.0 added. `gate.interbank` has the bundles."""
 
 from gate import transactions
 from gate.scenario.first_day import PAYOUT_LAYOUT, date
@@ -117,6 +117,8 @@ def parts(session: Session) -> None:
         f"agreement refund {escrow['agreement']} --as {{supplier}} @supplier",
         "asset create CHECKED --issuer EF --name Checked --kyc-level 1 --allow-list @EF",
         "asset trust CHECKED AB CD @EF",
+        "asset allow CHECKED {alice} @EF",
+        "asset mint CHECKED 1 --to {alice} @EF",
         "asset create GRAIN --issuer EF --name Grain --decimals 0 --can-pause --can-claw-back @EF",
         "asset mint GRAIN 10 --to {dealer} @EF",
         f"hold reserve seized 10 GRAIN {parked} @dealer",

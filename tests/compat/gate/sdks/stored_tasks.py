@@ -12,7 +12,7 @@ from gate import archive, dev, transactions
 from gate.api import Api
 from gate.archive import RECORDED_BASE_PORT
 from gate.binaries import Binaries, output
-from gate.clock import DAY_MILLISECONDS, Clock
+from gate.clock import DAY_MILLISECONDS, HOUR_MILLISECONDS, Clock
 from gate.expect import Json, expect, require
 from gate.release import Release
 from gate.sdks.languages import Python
@@ -39,7 +39,6 @@ def record(binaries: Binaries, programs: Programs, python: Python) -> dict[str, 
         request_top_up(api, transactions.read_key(directory / "keys/alice.key"), python)
         clock = api.get("/dev/clock")
         recorded = {
-            "/dev/clock": {"ahead": clock["ahead"]},
             "/v1/bank-requests": {"requests": api.get("/v1/bank-requests")["requests"]},
             f"/v1/accounts/{ALICE}/balances": {"balances": api.balances(ALICE)},
         }
@@ -58,13 +57,15 @@ def request_top_up(api: Api, key: transactions.Key, python: Python) -> None:
 
 
 def repeat(release: Release, binaries: Binaries, base_port: int, programs: Programs) -> None:
-    """A day after the recording, the current SDKs must find every task done."""
+    """The current SDKs must find every task done."""
     recorded, directory = release.load_answers("dev.json"), binaries.workdir / f"dev-{release.version}"
     directory.mkdir()
     archive.unpack(release.directory / ARCHIVE, directory, base_port)
     clock = Clock(binaries.workdir)
-    clock.set(recorded["made"] + DAY_MILLISECONDS)
+    clock.set(recorded["made"])
     with dev.running(binaries.with_variables(clock.variables), base_port, directory.name) as api:
+        ahead = int(api.get("/dev/clock")["ahead"])
+        require(ahead > DAY_MILLISECONDS - HOUR_MILLISECONDS, f"the advanced clock went back: it is {ahead} ms ahead")
         run(programs, api, directory, "already_done")
         for path, wanted in recorded["answers"].items():
             expect(path, api.get(path), wanted)
