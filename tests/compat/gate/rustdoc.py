@@ -9,7 +9,7 @@ from pathlib import Path
 from gate.expect import require
 
 # The project's own test tools and macros.
-NOT_PROMISED = {"syndic-tests", "syndic-sim", "syndic-testkit"}
+NOT_PROMISED = {"syndic-tests", "syndic-bench", "syndic-grpc-generate", "syndic-sim", "syndic-testkit"}
 
 
 def describe(checkout: Path, flags: str = "", target: Path | None = None, package: str | None = None) -> list[Path]:

@@ -6,3 +6,7 @@
 mod release_0_2_0 {
     include!("../../../compat/releases/0.2.0/rust-api.rs");
 }
+
+mod release_0_3_0 {
+    include!("../../../compat/releases/0.3.0/rust-api.rs");
+}
