@@ -35,6 +35,7 @@ type Keys = Arc<Vec<(Option<String>, DecodingKey)>>;
 #[derive(Default)]
 pub(super) struct Options {
     default_scope: Option<Scope>,
+    splits_operator: bool,
     proxy: Option<reqwest::Proxy>,
     key_file: Option<PathBuf>,
 }
@@ -45,13 +46,22 @@ impl Options {
         let default_scope = optional("oidc_default_scope").map(str::parse::<Scope>).transpose();
         let default_scope =
             default_scope.map_err(|reason| config.bad_setting("oidc_default_scope", reason).to_string())?;
+        let splits_operator = config
+            .setting("oidc_split_operator")
+            .parse::<bool>()
+            .map_err(|_| config.bad_setting("oidc_split_operator", "expected true or false").to_string())?;
         // Only requests with TLS: a plain one is for loopback, and must not leave the machine. The URL may have a password.
         let proxy = optional("oidc_proxy").map(|url| {
             let is_http = url.starts_with("http://") || url.starts_with("https://");
             let proxy = reqwest::Proxy::https(url).ok().filter(|_| is_http);
             proxy.ok_or("`oidc_proxy`: expected a URL such as http://proxy.example:3128")
         });
-        Ok(Self { default_scope, proxy: proxy.transpose()?, key_file: config.setting_path("oidc_keys") })
+        Ok(Self {
+            default_scope,
+            splits_operator,
+            proxy: proxy.transpose()?,
+            key_file: config.setting_path("oidc_keys"),
+        })
     }
 }
 
@@ -131,8 +141,7 @@ impl Provider {
         for (_, key) in keys.iter().filter(|(id, _)| header.kid.is_none() || *id == header.kid) {
             match jsonwebtoken::decode::<Value>(token, key, &validation) {
                 Ok(token) => {
-                    return claims::grant(&self.config, self.options.default_scope.as_ref(), &token.claims)
-                        .map_err(forbidden);
+                    return claims::grant(&self.config, &self.options, &token.claims).map_err(forbidden);
                 }
                 Err(error) => match error.kind() {
                     ErrorKind::ExpiredSignature => reason = "it has expired",

@@ -164,6 +164,11 @@ pub const KEYS: &[Key] = &[
         meaning: "claim of a JWT that holds its role; dots lead into nested objects",
     },
     Key {
+        name: "oidc_split_operator",
+        default: Some("false"),
+        meaning: "if true, the word `operator` grants that role in any role claim that is a string of several words",
+    },
+    Key {
         name: "oidc_scope_claim",
         default: Some("syndic_scope"),
         meaning: "claim of a JWT that holds its scope; dots lead into nested objects",
