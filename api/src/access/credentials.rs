@@ -1,7 +1,8 @@
 //! The credentials file: API tokens by their SHA-256 hashes, and the names of client certificates.
 //!
 //! - the file is replaced as a whole, so a reader never sees half of it. Only on a full disk is it shortened in place;
-//! - a running node notices a change at the next request. While the file is damaged or missing, it keeps what it last read.
+//! - a running node notices a change at the next request. While the file is damaged, it keeps what it last read;
+//! - deleting the file revokes every credential.
 
 use super::caller::{Role, Scope};
 use serde::{Deserialize, Serialize};
@@ -168,11 +169,10 @@ impl CredentialStore {
 
     fn read_into(&self, known: &mut Known) -> Result<(), CredentialsError> {
         let stamp = self.stamp();
-        let all = read(&self.path).and_then(|all| {
-            let is_lost = all.is_empty() && !known.credentials.is_empty() && !self.path.exists();
-            if is_lost { Err(fault(&self.path, format!("the file is missing; {REPAIR}"))) } else { Ok(all) }
-        });
-        let all = all.inspect_err(|error| known.fault = Some(error.to_string()))?;
+        let all = read(&self.path).inspect_err(|error| known.fault = Some(error.to_string()))?;
+        if stamp.is_none() && !known.credentials.is_empty() {
+            tracing::warn!("{} was deleted, which revokes all its credentials", self.path.display());
+        }
         let credentials = all.into_iter().map(|credential| (credential.proof.clone(), Arc::new(credential))).collect();
         *known = Known { stamp, credentials, fault: None };
         Ok(())
@@ -247,13 +247,13 @@ mod tests {
     }
 
     #[test]
-    fn a_damaged_or_missing_file_is_reported_and_locks_nobody_out_but_a_revocation_does() {
+    fn a_damaged_file_is_reported_and_locks_nobody_out_but_a_revocation_does() {
         let directory = tempfile::tempdir().unwrap();
         let path = directory.path().join("credentials.json");
         let store = store_with_two_tokens(&path);
         let good = std::fs::read_to_string(&path).unwrap();
-        for damaged in [Some(""), good.get(..40), None] {
-            damaged.map_or_else(|| std::fs::remove_file(&path), |text| std::fs::write(&path, text)).unwrap();
+        for damaged in ["", good.get(..40).unwrap()] {
+            std::fs::write(&path, damaged).unwrap();
             assert_eq!(accepted(&store), [true; 2]);
             assert!(store.fault().is_some() && store.reload().is_err());
         }
@@ -280,5 +280,20 @@ mod tests {
         };
         assert!(update(&path, grow).unwrap_err().to_string().contains("free some space"));
         assert_eq!(read(&path).unwrap().len(), 1);
+    }
+
+    #[test]
+    fn deleting_the_file_revokes_every_credential_even_after_damage() {
+        let directory = tempfile::tempdir().unwrap();
+        let path = directory.path().join("credentials.json");
+        for is_damaged in [false, true] {
+            let store = store_with_two_tokens(&path);
+            if is_damaged {
+                std::fs::write(&path, "").unwrap();
+            }
+            assert_eq!(accepted(&store), [true; 2]);
+            std::fs::remove_file(&path).unwrap();
+            assert_eq!((accepted(&store), store.fault()), ([false; 2], None));
+        }
     }
 }
