@@ -1,7 +1,7 @@
 //! Names that people compare by eye: of a network, an institution, an asset, an account or a key.
 //!
 //! - a new name is stored in Unicode normalisation form C, with single plain spaces;
-//! - invisible and bidirectional characters, and words that mix similar alphabets, are refused;
+//! - invisible and bidirectional characters, and words that mix look-alike letters of several alphabets, are refused;
 //! - a name that looks like another one (Unicode Technical Standard 39) gets a note;
 //! - names that a chain already has are never checked, so every chain keeps opening.
 
@@ -69,6 +69,23 @@ mod tests {
     }
 
     #[test]
+    fn a_name_keeps_the_joiners_of_its_script_and_letters_that_resemble_no_latin_one() {
+        for name in [
+            "\u{6a9}\u{62a}\u{627}\u{628}\u{200c}\u{641}\u{631}\u{648}\u{634}\u{6cc}",
+            "\u{628}\u{650}\u{200c}\u{627}",
+            "\u{647}\u{200d}.\u{634}",
+            "\u{dc1}\u{dca}\u{200d}\u{dbb}\u{dd3}",
+            "\u{daf}\u{200d}\u{dca}\u{db0}",
+            "\u{915}\u{94d}\u{200c}\u{937}",
+            "Cafe \u{2615}\u{fe0f} \u{1f469}\u{1f3fd}\u{200d}\u{1f373}",
+            "\u{3bc}Tech GmbH",
+            "\u{42f}ndex",
+        ] {
+            assert_eq!(normalised("name", name).unwrap(), name);
+        }
+    }
+
+    #[test]
     fn a_name_that_hides_something_is_refused_with_the_character() {
         for (given, expected) in [
             ("Bank Net ", "ends with a space"),
@@ -76,6 +93,17 @@ mod tests {
             ("Bank \u{202e}teN", "U+202E"),
             ("Bank\u{3164}", "U+3164"),
             ("B\u{430}nk Net", "mixes Latin and Cyrillic letters (U+0430)"),
+            ("Ba\u{200c}nk", "U+200C"),
+            ("Ba\u{200d}nk", "U+200D"),
+            ("Bank\u{fe0f}", "U+FE0F"),
+            ("\u{628}\u{200c}", "U+200C"),
+            ("\u{627}\u{200c}\u{628}", "U+200C"),
+            ("\u{628}\u{200c}\u{200c}\u{628}", "U+200C"),
+            ("\u{628}\u{200d}\u{628}", "U+200D"),
+            ("\u{3bc}\u{3a4}ech", "mixes Latin and Greek"),
+            ("\u{3bc}T\u{435}ch", "mixes Latin and Cyrillic"),
+            ("\u{41b}a\u{434}a", "mixes Latin and Cyrillic"),
+            ("\u{3a0}\u{43b}\u{44f}\u{436}", "mixes Cyrillic and Greek"),
         ] {
             let error = normalised("name", given).unwrap_err().error;
             assert!(error.contains(expected), "{error}");
