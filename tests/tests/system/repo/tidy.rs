@@ -190,6 +190,29 @@ fn nothing_is_left_unfinished() {
     }
 }
 
+/// The one exception serves `syndic statement` of release 0.2.0, which nothing else identifies.
+#[test]
+fn no_further_answer_depends_on_the_user_agent() {
+    let mut found = Vec::new();
+    for (name, text) in sources() {
+        if name.split('/').any(|part| part == "tests" || part == "tests.rs") {
+            continue;
+        }
+        for line in text.lines().map(str::trim).filter(|line| !line.starts_with("//")) {
+            // This method of reqwest sets the header of an outgoing request.
+            let letters = line.replace(".user_agent(", "").replace(['-', '_'], "").to_lowercase();
+            if letters.contains("useragent") || line.contains("= is_released_statement(") {
+                found.push(format!("{name}: {line}"));
+            }
+        }
+    }
+    let expected = [
+        "api/src/routes/bookings.rs: let names_providers = is_released_statement(&headers, &query);",
+        "api/src/routes/bookings.rs: !headers.contains_key(header::USER_AGENT)",
+    ];
+    assert_eq!(found, expected, "proxies change the User-Agent: let the client ask with a query parameter");
+}
+
 #[test]
 fn every_test_file_beside_the_code_is_part_of_it() {
     let sources = sources();
