@@ -154,11 +154,10 @@ pub(crate) fn run(global: &GlobalArguments, command: &FileCommand) -> Result<(),
     if let Some(message) = message {
         let read = message.found.borrow();
         let initiation = &read.initiation;
-        found.warnings.extend(
-            read.objection(arguments.book_separately)
-                .map(|objection| format!("{}, so pay-file refuses the file", objection.reason)),
-        );
-        found.warnings.extend(read.warnings());
+        found
+            .warnings
+            .extend(read.objection().map(|objection| format!("{}, so pay-file refuses the file", objection.reason)));
+        found.warnings.extend(read.warnings(arguments.book_separately));
         wrong.extend(initiation.control_faults().iter().map(|fault| format!("{fault}, so pay-file refuses the file")));
         (has_control, found.message_id) = (initiation.control.declared_count.is_some(), Some(initiation.id.clone()));
     }

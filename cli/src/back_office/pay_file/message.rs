@@ -95,20 +95,17 @@ impl Objection {
 
 impl Found {
     /// Why the message is refused as a whole, if it is.
-    pub(crate) fn objection(&self, may_book_separately: bool) -> Option<Objection> {
-        self.objection.clone().or_else(|| {
-            let line = self.batch_booking.filter(|_| !may_book_separately)?;
-            Some(Objection {
-                code: "batch_booking",
-                reason: format!("line {line}: the payment block asks for one booking (BtchBookg), but the ledger books each payment separately"),
-                hint: "add --book-separately to accept one statement entry for each payment, or export the file without batch booking",
-            })
-        })
+    pub(crate) const fn objection(&self) -> Option<&Objection> {
+        self.objection.as_ref()
     }
 
     /// What the message asks for that makes no difference to its payments, and is not done.
-    pub(crate) fn warnings(&self) -> Vec<String> {
+    pub(crate) fn warnings(&self, may_book_separately: bool) -> Vec<String> {
         let all = [
+            (
+                self.batch_booking.filter(|_| !may_book_separately),
+                "the payment block asks for one booking (BtchBookg), but the ledger books each payment separately; --book-separately turns this warning off",
+            ),
             (
                 self.cut,
                 "the remittance text of this transaction, and perhaps of later ones, is cut to 140 characters; structured references are kept whole",

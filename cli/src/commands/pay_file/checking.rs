@@ -225,11 +225,11 @@ impl PayFile {
                 .hint("export the file again")
                 .code("control_totals_differ"));
         }
-        if let Some(objection) = found.objection(self.input.book_separately) {
+        if let Some(objection) = found.objection() {
             let failure = self.input.fault(format!("{}; nothing was paid", objection.reason));
             return Err(failure.hint(objection.hint).code(objection.code));
         }
-        warnings.extend(found.warnings());
+        warnings.extend(found.warnings(self.input.book_separately));
         Ok(())
     }
 

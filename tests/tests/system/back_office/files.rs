@@ -79,13 +79,13 @@ fn a_unit_in_a_heading_is_proposed_and_an_endless_file_is_refused() {
 }
 
 #[test]
-fn batch_booking_of_several_payments_needs_consent_to_separate_entries() {
+fn batch_booking_of_several_payments_gets_a_warning() {
     let shell = Shell::installed();
     let one = MESSAGE.replace("</PmtInfId>", "</PmtInfId><BtchBookg>true</BtchBookg>");
     assert_eq!(inspect(&shell, &one).done().json()["warnings"], json!([]));
     let second = "<CdtTrfTxInf><Amt><InstdAmt Ccy=\"EUR\">0</InstdAmt></Amt></CdtTrfTxInf></PmtInf>";
     let said = inspect(&shell, one.replace("</PmtInf>", second).replace("<NbOfTxs>1", "<NbOfTxs>2")).done();
-    assert!(said.err.contains("(BtchBookg)") && said.err.contains("pay-file refuses the file"), "{said:?}");
+    assert!(said.err.contains("(BtchBookg)") && !said.err.contains("pay-file refuses the file"), "{said:?}");
     assert_eq!(shell.run("syndic file inspect orders --book-separately --json").done().json()["warnings"], json!([]));
 }
 
