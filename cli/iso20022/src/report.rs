@@ -267,7 +267,11 @@ fn references(writer: &mut Writer<impl Write>, entry: &Entry<'_>) -> io::Result<
     let is_derived = order == end_to_end_id || (end_to_end_id.is_empty() && (is_hash || order.contains('/')));
     writer.open("Refs")?;
     writer.id("MsgId", entry.run)?;
-    writer.id("InstrId", if is_derived { "" } else { order })?;
+    if !is_derived {
+        // No pain.001 made this order, so these cannot contradict the sender's own ids.
+        writer.id("PmtInfId", entry.run)?;
+        writer.id("InstrId", order)?;
+    }
     writer.id("EndToEndId", if end_to_end_id.is_empty() { "NOTPROVIDED" } else { end_to_end_id })?;
     writer.id("MndtId", entry.mandate)?;
     if !order.is_empty() {

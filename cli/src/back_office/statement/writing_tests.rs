@@ -119,15 +119,23 @@ fn camt_has_the_senders_ids_and_closes_only_a_period_that_is_over() {
     for (text, count) in [
         ("<ElctrncSeqNb>2026336<", 1),
         (r#"ITAV</Cd></CdOrPrtry></Tp><Amt Ccy="EUR">80.00<"#, 1),
-        ("<MsgId>2026-12</MsgId><InstrId>S2</InstrId>", 2),
+        ("<MsgId>2026-12</MsgId><PmtInfId>2026-12</PmtInfId><InstrId>S2</InstrId>", 2),
         ("<Ref>RF18539007547034</Ref>", 2),
         ("<Cdtr><Pty><Nm>Ben Nov<", 1),
         (r#"<InstdAmt><Amt Ccy="USD">11.00<"#, 1),
         ("<XchgRate>1.1<", 1),
-        ("PmtInfId", 0),
     ] {
         assert_eq!(closed.matches(text).count(), count, "{text}");
     }
+}
+
+#[test]
+fn camt_invents_no_block_id_for_an_order_of_a_pain_001() {
+    let (mut statement, background) = example(2, true);
+    statement.assets[0].entries.truncate(1);
+    statement.assets[0].entries[0].end_to_end_id = "S2".to_owned();
+    let text = written((statement, background), camt);
+    assert!(text.contains("<MsgId>2026-12</MsgId><EndToEndId>S2<"), "{text}");
 }
 
 #[test]
