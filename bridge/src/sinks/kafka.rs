@@ -89,7 +89,7 @@ impl Kafka {
             return Err(wrong(&format!("remove the property {name}: the bridge sets it, so that no event is lost")));
         }
         if config.properties.get("partitioner").is_some_and(|name| name.eq_ignore_ascii_case("random")) {
-            return Err(wrong("remove the property partitioner: `random` would reorder an account's events"));
+            tracing::warn!("{}: with the partitioner `random`, an account's events are not in order", config.name);
         }
         let mut properties = ClientConfig::new();
         // Java's partitioner, so that other producers and stream processors agree on an account's partition.

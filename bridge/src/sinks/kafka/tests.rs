@@ -80,10 +80,11 @@ fn a_property_that_breaks_a_guarantee_or_is_not_built_in_is_refused() {
         sink(data.path(), &cluster.bootstrap_servers(), &format!("properties.'{name}' = '{value}'"))
     };
     let missing = [("compression.type", "gzip"), ("compression.type", "zstd"), ("sasl.oauthbearer.method", "oidc")];
-    for (name, value) in [("acks", "1"), ("partitioner", "random")].into_iter().chain(missing) {
+    for (name, value) in std::iter::once(("acks", "1")).chain(missing) {
         let error = with(name, value).err().unwrap().to_string();
         assert!(error.contains(name), "{error}");
     }
     assert!(with("compression.type", "lz4").is_ok() && with("compression.type", "snappy").is_ok());
     assert_eq!(with("retries", "1").unwrap().properties.get("retries"), None);
+    assert_eq!(with("partitioner", "random").unwrap().properties.get("partitioner"), Some("random"));
 }
