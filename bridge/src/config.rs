@@ -80,7 +80,10 @@ macro_rules! filtered_sink {
                         self.name
                     );
                 }
-                kinds::check(&self.filter())
+                for warning in kinds::check(&self.filter())? {
+                    tracing::warn!("{}: {warning}", self.name);
+                }
+                Ok(())
             }
         }
     };

@@ -33,34 +33,38 @@ pub(crate) fn of_instructions() -> BTreeSet<String> {
     mapping.into_iter().flat_map(|mapping| mapping.keys().cloned()).collect()
 }
 
-/// Refuses an unknown kind, and kinds that no event of the filter's types can have.
-pub(crate) fn check(filter: &Filter) -> Result<(), Error> {
+/// Refuses kinds of which none can match an event of the filter's types. Otherwise gives a warning for each unknown one.
+pub(crate) fn check(filter: &Filter) -> Result<Vec<String>, Error> {
     if filter.kinds.is_empty() {
-        return Ok(());
+        return Ok(Vec::new());
     }
     let instructions = of_instructions();
     let known: BTreeSet<&str> = instructions.iter().map(String::as_str).chain(OF_BOOKINGS).collect();
-    if let Some(kind) = filter.kinds.iter().find(|kind| !known.contains(kind.as_str())) {
+    let mut unknown = Vec::new();
+    for kind in filter.kinds.iter().filter(|kind| !known.contains(kind.as_str())) {
         let typed = kind.to_lowercase();
         let closest = known.iter().map(|each| (strsim::levenshtein(&typed, each), *each)).min();
         let hint = match closest {
             Some((distance, closest)) if distance <= TYPO_DISTANCE_MAX => format!("did you mean {closest:?}? "),
             _ => String::new(),
         };
-        return Err(Error::new(format!(
-            "`kinds` has the unknown kind {kind:?}: {hint}`syndic-bridge kinds` lists the valid ones"
-        )));
+        unknown
+            .push(format!("`kinds` has the unknown kind {kind:?}: {hint}`syndic-bridge kinds` lists the valid ones"));
     }
     let is_booking = |each: &EventType| matches!(each, EventType::Debit | EventType::Credit);
     let allows_bookings = filter.types.is_empty() || filter.types.iter().any(is_booking);
-    if !allows_bookings && !filter.kinds.iter().any(|kind| instructions.contains(kind)) {
-        return Err(Error::new(format!(
-            "the filter can match no event: only bookings have the kinds {:?}, and `types` excludes bookings. Add \
-             org.syndic.booking.debit or org.syndic.booking.credit to `types`, or an instruction's kind to `kinds`",
-            filter.kinds
-        )));
+    if filter.kinds.iter().any(|kind| instructions.contains(kind) || (allows_bookings && known.contains(kind.as_str())))
+    {
+        return Ok(unknown);
     }
-    Ok(())
+    if !unknown.is_empty() {
+        return Err(Error::new(unknown.join("; ")));
+    }
+    Err(Error::new(format!(
+        "the filter can match no event: only bookings have the kinds {:?}, and `types` excludes bookings. Add \
+         org.syndic.booking.debit or org.syndic.booking.credit to `types`, or an instruction's kind to `kinds`",
+        filter.kinds
+    )))
 }
 
 #[cfg(test)]
@@ -68,7 +72,7 @@ mod tests {
     use super::*;
     use syndic_client::api::booking::BookingKind;
 
-    fn checked(types: &[EventType], kinds: &[&str]) -> Result<(), String> {
+    fn checked(types: &[EventType], kinds: &[&str]) -> Result<Vec<String>, String> {
         let kinds = kinds.iter().map(ToString::to_string).collect();
         check(&Filter { types: types.to_vec(), kinds, ..Filter::default() }).map_err(|error| error.to_string())
     }
@@ -82,10 +86,11 @@ mod tests {
 
     #[test]
     fn a_filter_that_can_match_nothing_is_refused() {
-        assert_eq!(checked(&[], &["direct-debit", "hold-capture", "account-open"]), Ok(()));
-        assert_eq!(checked(&[EventType::Refused], &["direct-debit", "transfer"]), Ok(()));
-        let typo = checked(&[], &["transfer", "direct_debit"]).unwrap_err();
+        assert_eq!(checked(&[], &["direct-debit", "hold-capture", "account-open"]), Ok(Vec::new()));
+        assert_eq!(checked(&[EventType::Refused], &["direct-debit", "transfer"]), Ok(Vec::new()));
+        let typo = checked(&[], &["direct_debit"]).unwrap_err();
         assert!(typo.contains("\"direct_debit\": did you mean \"direct-debit\"?"), "{typo}");
+        assert_eq!(checked(&[], &["transfer", "direct_debit"]), Ok(vec![typo]));
         let disjoint = checked(&[EventType::Applied, EventType::Refused], &["direct-debit"]).unwrap_err();
         assert!(disjoint.contains("can match no event"), "{disjoint}");
     }
