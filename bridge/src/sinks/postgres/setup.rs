@@ -24,17 +24,21 @@ pub(super) async fn prepare(database: &Client, schema: &str) -> Result<(), Error
         Ok((row.try_get(0)?, row.try_get(1)?, row.try_get(2)?))
     })
     .await?;
-    check(&name, &encoding, is_read_only)?;
-    in_time(database.batch_execute(&format!("SET search_path = \"{schema}\"; {SETTINGS}"))).await
+    in_time(database.batch_execute(&format!("SET search_path = \"{schema}\"; {SETTINGS}"))).await?;
+    check(&name, &encoding, is_read_only, has_tables(database).await?)
 }
 
-fn check(name: &str, encoding: &str, is_read_only: bool) -> Result<(), Error> {
+fn check(name: &str, encoding: &str, is_read_only: bool, has_mirror: bool) -> Result<(), Error> {
     // SQL_ASCII stores any bytes unchanged.
     if !["UTF8", "SQL_ASCII"].contains(&encoding) {
-        return Err(Error::permanent(format!(
+        let risk = format!(
             "the database {name} has the encoding {encoding}, so one payment with other characters would stop the \
              mirror. Set `url` to a database made with CREATE DATABASE … ENCODING 'UTF8' TEMPLATE template0"
-        )));
+        );
+        if !has_mirror {
+            return Err(Error::permanent(risk));
+        }
+        tracing::warn!("{risk}");
     }
     // A failover can end this, so the sink keeps trying.
     if is_read_only {
@@ -98,9 +102,15 @@ mod tests {
     #[test]
     fn a_database_must_store_every_text_and_accept_writes() {
         let remedy =
-            |encoding, is_read_only| check("reports", encoding, is_read_only).err().map(|error| error.remedy());
+            |encoding, is_read_only| check("reports", encoding, is_read_only, false).err().map(|error| error.remedy());
         assert_eq!([remedy("UTF8", false), remedy("SQL_ASCII", false)], [None; 2]);
         assert_eq!([remedy("LATIN1", false), remedy("WIN1250", true)], [Some(Remedy::Stop); 2]);
         assert_eq!(remedy("UTF8", true), Some(Remedy::Retry));
+    }
+
+    #[test]
+    fn an_existing_mirror_continues_in_any_encoding() {
+        assert!(check("reports", "LATIN1", false, true).is_ok());
+        assert_eq!(check("reports", "LATIN1", true, true).err().map(|error| error.remedy()), Some(Remedy::Retry));
     }
 }
