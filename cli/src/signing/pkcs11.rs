@@ -53,7 +53,7 @@ struct Present<S> {
     slot: S,
     label: String,
     /// Its values of [`uri::TOKEN_SELECTORS`].
-    values: [String; 4],
+    values: [String; uri::TOKEN_SELECTORS.len()],
 }
 
 fn explain(error: Error) -> String {
@@ -77,10 +77,24 @@ const fn is_unsupported(error: &Error) -> bool {
 
 fn present_tokens(library: &Pkcs11) -> Result<Vec<Present<Slot>>, String> {
     let slots = library.get_slots_with_initialized_token().map_err(explain)?;
+    let module = library.get_library_info().ok();
+    let version = module.as_ref().map(|info| info.library_version().to_string()).unwrap_or_default();
     let describe = |slot: Slot| {
         let token = library.get_token_info(slot).ok()?;
         let number = slot.id().to_string();
-        let values = [token.serial_number(), token.model(), token.manufacturer_id(), number.as_str()].map(String::from);
+        let reader = library.get_slot_info(slot).ok();
+        let values = [
+            token.serial_number(),
+            token.model(),
+            token.manufacturer_id(),
+            number.as_str(),
+            reader.as_ref().map_or("", |info| info.slot_description()),
+            reader.as_ref().map_or("", |info| info.manufacturer_id()),
+            module.as_ref().map_or("", |info| info.library_description()),
+            module.as_ref().map_or("", |info| info.manufacturer_id()),
+            version.as_str(),
+        ]
+        .map(String::from);
         Some(Present { slot, label: token.label().to_owned(), values })
     };
     Ok(slots.into_iter().filter_map(describe).collect())
@@ -95,7 +109,7 @@ fn select<S: Copy>(wanted: &Uri, present: &[Present<S>]) -> Result<S, String> {
         token.label == wanted.token && wanted.selectors.iter().all(has)
     };
     let name = |token: &Present<S>| {
-        let [serial, _, _, slot] = &token.values;
+        let [serial, _, _, slot, ..] = &token.values;
         format!("token={};serial={};slot-id={slot}", uri::escaped(&token.label), uri::escaped(serial))
     };
     let all: Vec<String> = present.iter().map(name).collect();
@@ -286,7 +300,8 @@ mod tests {
             [(1u8, "bank", "a1"), (2, "bank", "b2"), (3, "shop", "c3")].map(|(slot, label, serial)| Present {
                 slot,
                 label: label.to_owned(),
-                values: [serial.to_owned(), "HSM 2".to_owned(), "maker".to_owned(), slot.to_string()],
+                values: [serial, "HSM 2", "maker", slot.to_string().as_str(), "USB", "hub", "driver", "vendor", "2.0"]
+                    .map(String::from),
             });
         let selected = |token: &str| {
             let uri: Uri = format!("pkcs11:{token};object=k?module-path=p").parse().unwrap();
@@ -295,11 +310,14 @@ mod tests {
         assert_eq!(selected("token=shop"), Ok(3));
         assert_eq!(selected("token=bank;serial=b2;model=HSM%202;manufacturer=maker"), Ok(2));
         assert_eq!(selected("token=bank;slot-id=1"), Ok(1));
+        assert_eq!(selected("token=shop;slot-description=USB;slot-manufacturer=hub;library-version=2"), Ok(3));
+        assert_eq!(selected("token=shop;library-description=driver;library-manufacturer=vendor"), Ok(3));
         for (token, expected) in [
             ("token=bank", "several tokens match"),
             ("token=bank;serial=c3", "no token matches"),
             ("token=bank;serial=", "no token matches"),
             ("token=shop;model=maker", "no token matches"),
+            ("token=shop;library-version=2.1", "no token matches"),
             ("token=other", "no token is labelled"),
         ] {
             let error = selected(token).unwrap_err();

@@ -7,7 +7,17 @@ use std::str::FromStr;
 
 const EXPECTED: &str = "expected pkcs11:token=LABEL;object=LABEL?module-path=/path/to/library.so";
 /// The attributes that select a token besides its label.
-pub(super) const TOKEN_SELECTORS: [&str; 4] = ["serial", "model", "manufacturer", "slot-id"];
+pub(super) const TOKEN_SELECTORS: [&str; 9] = [
+    "serial",
+    "model",
+    "manufacturer",
+    "slot-id",
+    "slot-description",
+    "slot-manufacturer",
+    "library-description",
+    "library-manufacturer",
+    "library-version",
+];
 /// The first number of a vendor's mechanism (`CKM_VENDOR_DEFINED`).
 const VENDOR_DEFINED: c_ulong = 0x8000_0000;
 
@@ -65,6 +75,10 @@ impl FromStr for Uri {
     fn from_str(text: &str) -> Result<Self, String> {
         let mut attributes = Attributes::of(text.strip_prefix("pkcs11:").ok_or(EXPECTED)?)?;
         let (token, module) = (attributes.required("token")?, attributes.required("module-path")?);
+        // Version 2 means 2.0.
+        if let Some(version) = attributes.0.get_mut("library-version").filter(|version| !version.contains(&b'.')) {
+            version.extend_from_slice(b".0");
+        }
         let mut selectors = Vec::new();
         for name in TOKEN_SELECTORS {
             selectors.extend(attributes.optional(name)?.map(|value| (name, value)));
@@ -79,6 +93,11 @@ impl FromStr for Uri {
             return Err("`type` must be private or public".to_owned());
         }
         attributes.0.remove("module-name");
+        // Other programs' attributes in the query select nothing.
+        let (_, query) = text.split_once('?').unwrap_or_default();
+        for (name, _) in query.split('&').filter_map(|pair| pair.split_once('=')) {
+            attributes.0.remove(name);
+        }
         if let Some(name) = attributes.0.keys().next() {
             return Err(format!(
                 "the URI attribute `{name}` is not supported: select the token with token, {}, and the key with \
@@ -147,7 +166,8 @@ mod tests {
         ] {
             assert_eq!(text.parse::<Uri>().unwrap().to_string(), text);
         }
-        let uri: Uri = "pkcs11:model=x;token=Bank%20AB;object=a%3Bb;type=private?module-path=p".parse().unwrap();
+        let uri: Uri =
+            "pkcs11:model=x;token=Bank%20AB;object=a%3Bb;type=private?module-path=p&max-sessions=1".parse().unwrap();
         assert_eq!((uri.token.as_str(), uri.object.as_deref()), ("Bank AB", Some("a;b")));
     }
 
