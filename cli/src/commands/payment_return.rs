@@ -2,6 +2,7 @@
 
 use super::payments::records;
 use crate::back_office::bookings;
+use crate::back_office::statuses::is_unknown_route;
 use crate::context::{AssetBook, GlobalArguments, amount_text};
 use crate::coverage;
 use crate::signing::signing_key::SigningKey;
@@ -10,7 +11,7 @@ use crate::submission::retrying::{first_use, instructions_of};
 use crate::terminal::failure::Failure;
 use crate::terminal::output;
 use clap::Args;
-use syndic_client::api::booking::{Booking, BookingsQuery};
+use syndic_client::api::booking::{Booking, BookingKind, BookingsQuery};
 use syndic_client::api::number::Whole;
 use syndic_client::api::payment_record::{PAYMENTS, PaymentPage};
 use syndic_client::api::text::{AccountText, DigestText};
@@ -71,7 +72,7 @@ fn reason_code(text: &str) -> Result<String, &'static str> {
 #[derive(Clone)]
 struct Candidate {
     original: Original,
-    /// Its part; none if the node lacks the transaction's content.
+    /// Its part; none if the node has no payment record of it.
     part: Option<u16>,
     is_repeat: bool,
 }
@@ -116,6 +117,31 @@ fn only_one_of<'a>(found: &'a [Candidate], amount: &str, book: &AssetBook) -> Op
     (whole.next().is_none() && found.iter().all(|each| each.original.key() == first.key())).then_some(one)
 }
 
+/// The named payments at a node of release 0.2.0, which has bookings only. They tell who paid only for a direct payment:
+/// the counterparty of a conversion, for example, is its provider.
+fn from_bookings(
+    payment: &str,
+    booked: &[Booking],
+    is_named: impl Fn(&Original) -> bool,
+) -> Result<Vec<Candidate>, Failure> {
+    const DIRECT: [BookingKind; 4] =
+        [BookingKind::Transfer, BookingKind::Payout, BookingKind::StandingOrder, BookingKind::DirectDebit];
+    let mut meant = Vec::new();
+    for booking in booked {
+        let Some(original) = booking.original().filter(&is_named) else { continue };
+        if !DIRECT.contains(&booking.kind) {
+            return Err(Failure::usage(format!("this node cannot tell who paid {}; nothing was sent", original.id))
+                .hint("use --node to choose a node of release 0.3.0 or later"));
+        }
+        meant.push(Candidate { original, part: None, is_repeat: false });
+    }
+    if meant.is_empty() {
+        return Err(Failure::usage(format!("this node knows no payment {payment}"))
+            .hint("`syndic payments` finds a payment's id"));
+    }
+    Ok(meant)
+}
+
 impl Reasoned {
     /// The payments of the transaction that can be returned, and those of them that the arguments may mean.
     async fn candidates(&self, client: &Client) -> Result<(Vec<Candidate>, Vec<Candidate>), Failure> {
@@ -132,7 +158,19 @@ impl Reasoned {
         };
         let query = BookingsQuery { transaction: Some(DigestText(id.transaction.0)), ..BookingsQuery::default() };
         // A page never ends within a transaction.
-        let page: PaymentPage = client.fetch(PAYMENTS, &query).await?;
+        let page: PaymentPage = match client.fetch(PAYMENTS, &query).await {
+            Err(error) if is_unknown_route(&error) => {
+                let mut booked = Vec::new();
+                let take = |booking: Booking| {
+                    booked.push(booking);
+                    true
+                };
+                bookings::each(client, query, take).await?;
+                let meant = from_bookings(&self.payment, &booked, |each| is_named(each.id, None, Some(each.payee)))?;
+                return Ok((meant.clone(), meant));
+            }
+            page => page?,
+        };
         let (mut all, mut is_any_named) = (Vec::<Candidate>::new(), false);
         for record in &page.payments {
             let Some(own) = record.record_id() else { continue };
@@ -363,5 +401,24 @@ mod tests {
         );
         assert!(!hint(Some((0, 2))).contains("--sequence"));
         assert!(hint(None).ends_with("the next number with --sequence"));
+    }
+
+    #[test]
+    fn without_payment_records_only_a_direct_payment_is_returned() {
+        let booked = [(0, "transfer"), (1, "fx")].map(|(index, kind): (u8, &str)| {
+            let booking = serde_json::json!({
+                "payment": format!("{}:{index}", "aa".repeat(32)), "height": "1", "time": "1", "account": "AB11-1001",
+                "direction": "debit", "asset": "EUR", "amount": "5", "balance": "0", "kind": kind, "counterparty": "CD23-2002"
+            });
+            serde_json::from_value::<Booking>(booking).unwrap()
+        });
+        let payers = |indexes: &[u8]| -> Result<Vec<String>, Failure> {
+            let meant = from_bookings("p", &booked, |each| indexes.contains(&each.id.instruction))?;
+            Ok(meant.iter().map(|each| each.original.payer.to_string()).collect())
+        };
+        assert_eq!(payers(&[0]).unwrap(), ["AB11-1001"]);
+        assert!(payers(&[1]).unwrap_err().error.contains("cannot tell who paid"));
+        assert!(payers(&[0, 1]).unwrap_err().error.contains("cannot tell who paid"));
+        assert!(payers(&[2]).unwrap_err().error.contains("knows no payment"));
     }
 }
