@@ -117,3 +117,18 @@ fn an_idempotency_key_tells_a_repeat_from_another_command() {
     scene.refused(collect, "order_repeated");
     scene.refused(&pay.replace("$A/pay", "$A/new"), "unauthorised");
 }
+
+#[test]
+fn a_weekly_order_without_a_count_has_no_end_unless_it_repeats_one_with_dates() {
+    let scene = Scene::start();
+    let weekly = "1 DEM --from $A --to $B --every week --timezone Europe/Berlin $ALICE";
+    scene.twice(&format!("standing-order create endless {weekly} --idempotency-key $A/endless"));
+    let listed = scene.done("standing-order list $A");
+    let terms = &listed["standing_orders"][0]["terms"];
+    assert!(terms["period"] == "week" && terms["count"].is_null(), "{listed}");
+
+    // Release 0.3.0 made this instruction without --count.
+    let dated = format!("standing-order create dated {weekly} --idempotency-key $A/dated");
+    let first = scene.done(&format!("{dated} --count 520"));
+    assert_eq!(scene.done(&dated)["transaction"], first["transaction"]);
+}
