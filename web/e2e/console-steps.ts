@@ -18,14 +18,8 @@ import { fill, press } from './wallet-steps.ts';
 
 export const PIN = '246813';
 
-export function addStaff(bank: string, key: string, role: string, label: string): Promise<string> {
-  const add = () => cli('staff', 'add', bank, key, '--role', role, '--label', label, '--key', operatorKeyFile(bank));
-  // Of two first enrolments at the same moment, only one can open the cash account.
-  return add().catch((error: unknown) => {
-    if (!/exists/.test(String(error))) throw error;
-    return add();
-  });
-}
+export const addStaff = (bank: string, key: string, role: string, label: string): Promise<string> =>
+  cli('staff', 'add', bank, key, '--role', role, '--label', label, '--key', operatorKeyFile(bank));
 
 interface Enrolment extends OpenOptions {
   role: 'teller' | 'officer';

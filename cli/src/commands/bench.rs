@@ -149,8 +149,11 @@ async fn prepare_asset(client: &Client, issuer: InstitutionCode, operator: &Sign
         supply_max: None,
         powers: Powers { freeze: Power::Never },
     };
-    act(client, operator, vec![instruction]).await?;
-    Ok(asset)
+    match act(client, operator, vec![instruction]).await {
+        // Another measurement has created it since it was looked up.
+        Err(failure) if failure.has_code("asset_exists") => Ok(asset),
+        outcome => outcome.map(|()| asset),
+    }
 }
 
 impl Bench {

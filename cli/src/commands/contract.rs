@@ -188,16 +188,24 @@ async fn with_node(global: &GlobalArguments, command: &ContractCommand) -> Resul
         ContractCommand::Deploy { ref project, by, ref signing } => {
             let code = project.code()?;
             let module = code_hash(&code);
-            if let Ok(found) =
-                client.fetch::<ContractModule>(MODULES, &ModuleQuery { module: DigestText(module) }).await
-            {
-                let answer = json!({"state": "applied", "code": "contract_code_exists", "module": module.to_string()});
-                global.answer_done(&answer, || {
-                    format!("already done, not done again: {} has uploaded the module {module}", found.uploaded_by.0)
-                });
-                return Ok(());
+            let query = ModuleQuery { module: DigestText(module) };
+            let mut found = client.fetch::<ContractModule>(MODULES, &query).await;
+            if found.is_err() {
+                let signing = SigningArguments { is_idempotent: true, ..signing.clone() };
+                match act(global, client, &signing, book, vec![Instruction::Upload { by, code }.into()]).await {
+                    // It was uploaded since it was looked up.
+                    Err(failure) if failure.has_code("contract_code_exists") => {
+                        found = client.fetch(MODULES, &query).await
+                    }
+                    outcome => return outcome,
+                }
             }
-            (signing, Instruction::Upload { by, code })
+            let uploader = found?.uploaded_by.0;
+            let answer = json!({"state": "applied", "code": "contract_code_exists", "module": module.to_string()});
+            global.answer_done(&answer, || {
+                format!("already done, not done again: {uploader} has uploaded the module {module}")
+            });
+            return Ok(());
         }
         ContractCommand::Call(ref own) => {
             let deposit = own.deposit.as_ref().map(|money| names.money(money)).transpose().map_err(Failure::usage)?;

@@ -86,8 +86,17 @@ pub(crate) async fn run(global: &GlobalArguments, command: &StaffCommand) -> Res
     match command {
         StaffCommand::Add(add) => {
             let signing = with_reference(&client, &add.signing).await?;
-            let instructions = enrolment(&client, add, signing.begun().saturating_add(add.lasts)).await?;
-            act(global, &client, &signing, &book, instructions).await
+            let until = signing.begun().saturating_add(add.lasts);
+            let instructions = enrolment(&client, add, until).await?;
+            match act(global, &client, &signing, &book, instructions).await {
+                // The cash account was opened since it was looked up. The refusal has freed the reference, and the
+                // enrolment now checks that account's keys instead of opening it.
+                Err(failure) if failure.has_code("account_exists") => {
+                    let instructions = enrolment(&client, add, until).await?;
+                    act(global, &client, &signing, &book, instructions).await
+                }
+                outcome => outcome,
+            }
         }
         StaffCommand::Remove { member, signing } => {
             let instructions = removal(&client, member).await?;

@@ -124,9 +124,14 @@ impl Failure {
         self.exit == Exit::Usage && self.code.as_deref().is_some_and(|code| codes.contains(&code))
     }
 
+    /// Whether this is the name of its reason.
+    pub(crate) fn has_code(&self, code: &str) -> bool {
+        self.code.as_deref() == Some(code)
+    }
+
     /// The same, with a hint if this is its reason.
     pub(crate) fn hint_for(self, code: &str, hint: impl fmt::Display) -> Self {
-        if self.code.as_deref() == Some(code) { self.hint(hint) } else { self }
+        if self.has_code(code) { self.hint(hint) } else { self }
     }
 
     /// It as an object.

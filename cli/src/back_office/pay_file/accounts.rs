@@ -238,7 +238,37 @@ pub(crate) fn no_operator(account: AccountId) -> Failure {
     ))
 }
 
+/// Opens accounts. One that was opened since it was looked up counts only if it has the intended keys: with others, it
+/// may be a stranger's.
 async fn open_some(client: &Client, operator: &SigningKey, accounts: &[(AccountId, KeySet)]) -> Result<(), Failure> {
+    let mut missing = accounts.to_vec();
+    while !missing.is_empty() {
+        let failure = match submit_opening(client, operator, &missing).await {
+            Err(failure) if failure.has_code("account_exists") => failure,
+            outcome => return outcome,
+        };
+        let count = missing.len();
+        for (account, keys) in std::mem::take(&mut missing) {
+            match client.account(&account.to_string()).await {
+                Ok(found) if key_set(&found)? == keys => {}
+                Err(ClientError::Problem(problem)) if problem.code == ProblemKind::NotFound => {
+                    missing.push((account, keys))
+                }
+                _ => return Err(failure),
+            }
+        }
+        if missing.len() == count {
+            return Err(failure);
+        }
+    }
+    Ok(())
+}
+
+async fn submit_opening(
+    client: &Client,
+    operator: &SigningKey,
+    accounts: &[(AccountId, KeySet)],
+) -> Result<(), Failure> {
     let instructions = accounts
         .iter()
         .map(|(account, keys)| Instruction::AccountOpen {

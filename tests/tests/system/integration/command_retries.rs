@@ -5,6 +5,7 @@ use serde_json::Value;
 use syndic_client::test_network::TestNetwork;
 use syndic_tests::network::processes::{Said, programs, text};
 use syndic_tests::network::shell::Shell;
+use syndic_types::account::AccountId;
 
 const NAMES: &str = "A=AB11-1001 B=CD23-2002 S=AB83-3003 ALICE='--key net/keys/alice.key' \
                      BOB='--key net/keys/bob.key'";
@@ -46,6 +47,27 @@ impl Scene {
             assert_eq!(first[field], again[field], "{command}");
         }
         again
+    }
+
+    /// The exit statuses of two commands that both submit, in this order, before either's transaction is executed.
+    fn race(&self, first: &str, second: &str) -> String {
+        let node = self.network.client().node();
+        let script = format!(
+            "export SYNDIC_NODE={node} no_proxy='*'; {NAMES}
+            queued() {{
+                until curl -fsS {node}/metrics | grep \"waiting_to_seal $1$\" >&2; do kill -0 $2 || exit 1; sleep 0.1; done
+            }}
+            curl -fsS -X POST {node}/dev/blocks/pause >&2
+            syndic {first} >&2 & first=$!
+            queued 1 $first
+            syndic {second} >&2 & second=$!
+            queued 2 $second
+            curl -fsS -X POST {node}/dev/blocks/resume >&2
+            for each in $first $second; do wait $each && echo 0 || echo $?; done"
+        );
+        let said = self.shell.run(&script).done();
+        eprintln!("{}", said.err);
+        said.out.trim().replace('\n', " ")
     }
 
     /// Gives Alice's account the keys `m.key`, `p.key` and `q.key`, of which two must sign.
@@ -131,4 +153,36 @@ fn a_weekly_order_without_a_count_has_no_end_unless_it_repeats_one_with_dates() 
     let dated = format!("standing-order create dated {weekly} --idempotency-key $A/dated");
     let first = scene.done(&format!("{dated} --count 520"));
     assert_eq!(scene.done(&dated)["transaction"], first["transaction"]);
+}
+
+#[test]
+fn two_first_enrolments_at_once_both_succeed() {
+    let scene = Scene::start();
+    let add = |name: &str| format!("staff add AB net/keys/{name}.key --role officer --key net/keys/AB.key");
+    assert_eq!(scene.race(&add("bob"), &add("carol")), "0 0");
+    assert_eq!(scene.done("staff list AB")["keys"].as_array().unwrap().len(), 2);
+}
+
+#[test]
+fn two_uploads_of_a_module_at_once_both_succeed() {
+    let module = concat!(env!("CARGO_MANIFEST_DIR"), "/../sdk/contracts/compiled/stamp-card.wasm");
+    let deploy = format!("contract deploy '{module}' --by AB --key net/keys/AB.key");
+    assert_eq!(Scene::start().race(&deploy, &deploy), "0 0");
+}
+
+#[test]
+fn a_file_pays_an_account_that_was_opened_meanwhile_only_if_it_has_the_intended_keys() {
+    let scene = Scene::start();
+    let [own, foreign] = ["AB", "CD"].map(|code| scene.network.operator(code).unwrap().public());
+    for (number, holder, statuses) in [(7000u64, own, "0 0"), (8000, foreign, "0 1")] {
+        let [contested, other] =
+            [number, number + 1].map(|number| AccountId { institution: "AB".parse().unwrap(), number: number.into() });
+        let rows = format!("Reference,Account,Amount\nR{number},{contested},1.00\nS{number},{other},2.00\n");
+        std::fs::write(scene.shell.path(&format!("{number}.csv")), rows).unwrap();
+        scene.done(&format!("file inspect {number}.csv --payer $A --asset DEM --save-layout {number}.toml"));
+        let open = format!("account open {contested} --holder {holder} --key net/keys/AB.key");
+        let keys = "--payer-key net/keys/alice.key --operator-key AB=net/keys/AB.key";
+        let pay = format!("pay-file {number}.csv --layout {number}.toml --run r{number} --open-accounts {keys}");
+        assert_eq!(scene.race(&open, &pay), statuses);
+    }
 }
