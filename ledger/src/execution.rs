@@ -30,6 +30,7 @@ use syndic_types::codec::List;
 use syndic_types::families::payment::Failure;
 use syndic_types::families::payout;
 use syndic_types::genesis::Parameters;
+use syndic_types::instruction::Actor;
 use syndic_types::instruction::{Instruction, PaymentId};
 use syndic_types::numbers::Amount;
 use syndic_types::numbers::Timestamp;
@@ -80,6 +81,8 @@ pub(crate) struct Execution<'o, 'a> {
     pub(crate) concerned: Vec<AccountId>,
     /// Expiring points that were debited and are not credited yet, with their expiry.
     in_transit: Vec<(AssetCode, Timestamp, Amount)>,
+    /// The actors whose keys the transaction has replaced.
+    rekeyed: Vec<Actor>,
     /// What agreements, contracts, cycles and distributions have computed, in steps of about one transfer.
     pub(crate) work: u64,
     /// What the signer of the present instruction gave up of a reservation in its favour.
@@ -145,6 +148,7 @@ impl<'o, 'a> Execution<'o, 'a> {
             events: Vec::new(),
             concerned: Vec::new(),
             in_transit: Vec::new(),
+            rekeyed: Vec::new(),
             work: 0,
             forgone: None,
             promised: None,

@@ -86,6 +86,9 @@ pub struct ProtocolConfig {
     pub ended_standing_orders_are_kept: bool,
     /// Whether account, restricted and operator keys can be P-256 or SM2 keys.
     pub keys_can_be_p256_or_sm2: bool,
+    /// Whether a transaction that has replaced an actor's keys is refused if it then creates a restricted key, a payout or an
+    /// approval request of that actor. The old keys signed it, so it must not bind the new ones.
+    pub replaced_keys_cannot_delegate: bool,
 }
 
 const V1: ProtocolConfig = ProtocolConfig {
@@ -125,6 +128,7 @@ const V1: ProtocolConfig = ProtocolConfig {
     idempotency_keys_compare_details: false,
     ended_standing_orders_are_kept: false,
     keys_can_be_p256_or_sm2: false,
+    replaced_keys_cannot_delegate: false,
 };
 
 const V2: ProtocolConfig = ProtocolConfig { version: 2, proposal_retention: Some(30 * DAY), ..V1 };
@@ -149,7 +153,6 @@ const V3: ProtocolConfig = ProtocolConfig {
     ..V2
 };
 
-/// Not released: every new or corrected rule belongs here.
 const V4: ProtocolConfig = ProtocolConfig {
     version: 4,
     // Fewer entries than it takes to overfill one bucket, which would disable the proofs of its holdings.
@@ -174,11 +177,14 @@ const V4: ProtocolConfig = ProtocolConfig {
     ..V3
 };
 
-const NEWEST: ProtocolConfig = V4;
+/// Not released: every new or corrected rule belongs here.
+const V5: ProtocolConfig = ProtocolConfig { version: 5, replaced_keys_cannot_delegate: true, ..V4 };
+
+const NEWEST: ProtocolConfig = V5;
 
 impl ProtocolConfig {
     /// Every known version, in ascending order.
-    pub const ALL: &'static [Self] = &[V1, V2, V3, V4];
+    pub const ALL: &'static [Self] = &[V1, V2, V3, V4, V5];
 
     /// The rules of a version; the newest for one that is unknown, before which a node stops.
     pub fn for_version(version: u32) -> &'static Self {

@@ -95,7 +95,17 @@ pub(crate) fn forget_consent(
 impl Execution<'_, '_> {
     /// Records that an actor has other keys now.
     pub(crate) fn note_key_change(&mut self, actor: Actor) -> Result<(), Unreadable> {
+        self.rekeyed.push(actor);
         if self.config.key_changes_are_final { increment(self.overlay, Key::KeyChanges(actor)) } else { Ok(()) }
+    }
+
+    /// The [`keys_digest`] to which a new restricted key, payout or approval request is bound. Signatures are checked against
+    /// the keys at the start of the transaction, so those must still be the actor's keys.
+    pub(crate) fn delegating_keys(&mut self, actor: Actor) -> Result<Option<Digest>, Stop> {
+        if self.config.replaced_keys_cannot_delegate && self.rekeyed.contains(&actor) {
+            return Err(RefusalReason::Unauthorised(actor).into());
+        }
+        Ok(keys_digest(self.overlay, actor)?)
     }
 
     /// Records that an account gives or confirms a consent.

@@ -230,7 +230,7 @@ fn submit(execution: &mut Execution<'_, '_>, terms: &Terms, by: PublicKey) -> Re
     Ok(State {
         version: Version,
         terms: terms.clone(),
-        keys: keys_digest(execution.overlay, terms.owner)?.ok_or(RefusalReason::Unauthorised(terms.owner))?,
+        keys: execution.delegating_keys(terms.owner)?.ok_or(RefusalReason::Unauthorised(terms.owner))?,
         submitted_by: by,
         transaction: execution.transaction,
         submitted: now,

@@ -13,7 +13,6 @@ mod history;
 
 use super::{Class, Expiry, Family, HoldingKey, Profile};
 use crate::checks::Rule;
-use crate::execution::authority::keys_digest;
 use crate::execution::expiry::{self, Expires, Reservation, is_over};
 use crate::execution::orders::is_order_over;
 use crate::execution::restricted::Need;
@@ -211,7 +210,7 @@ impl Execution<'_, '_> {
         let payout = Payout {
             version: Version,
             header: header.clone(),
-            keys: keys_digest(self.overlay, Actor::Account(*payer))?.ok_or(Unreadable)?,
+            keys: self.delegating_keys(Actor::Account(*payer))?.ok_or(Unreadable)?,
             left: totals.clone(),
             reserved: if reserves { totals.clone() } else { List::new() },
             chunks: 0,

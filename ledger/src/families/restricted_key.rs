@@ -8,7 +8,6 @@ mod history;
 
 use super::{Class, Expiry, Family, HoldingKey, Nothing, Profile};
 use crate::checks::{Rule, TransactionChange};
-use crate::execution::authority::keys_digest;
 use crate::execution::expiry::{self, Reservation, is_over};
 use crate::execution::payment_code::{is_payment_code, is_used_code};
 use crate::execution::restricted::{Need, stored};
@@ -89,7 +88,7 @@ fn grant(execution: &mut Execution<'_, '_>, key: Key, terms: &Terms) -> Result<(
     }
     execution.check_deadline(terms.until)?;
     // The signers were checked, so the owner exists.
-    let granted_by = keys_digest(execution.overlay, key.owner)?.ok_or(RefusalReason::Unauthorised(key.owner))?;
+    let granted_by = execution.delegating_keys(key.owner)?.ok_or(RefusalReason::Unauthorised(key.owner))?;
     let state = State { version: Version, granted_by, terms: terms.clone(), day: 0, spent: List::new() };
     let key = StateKey::RestrictedKey(key);
     execution.overlay.set(key, Some(StateValue::RestrictedKey(Box::new(state))))?;

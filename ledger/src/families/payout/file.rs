@@ -112,7 +112,7 @@ impl Execution<'_, '_> {
         let file = File {
             version: Version,
             header: header.clone(),
-            keys: keys_digest(self.overlay, Actor::Account(header.payer))?.ok_or(Unreadable)?,
+            keys: self.delegating_keys(Actor::Account(header.payer))?.ok_or(Unreadable)?,
             prepared_by: by,
             prepared: self.now,
             left: header.totals.clone(),
