@@ -4,7 +4,7 @@
 //! Each file in `combined/` has the reference model of a family and the generator of its instructions. The model reads
 //! the fields of instructions, and uses hashes only as names. It calls no rule of the ledger or of its types.
 //!
-//! The model has the rules of protocol 3. `guarantees` runs the same generators under protocol 4.
+//! The model has the rules of protocol 3. `guarantees` runs the same generators under the newest protocol.
 //!
 //! `SYNDIC_INSTRUCTIONS` sets the length of the run, and `PROPTEST_RNG_SEED` its seed, which is otherwise random.
 

@@ -2,6 +2,9 @@
 //!
 //! Each of the seven guarantees has a checker. A checker sees transactions, payments and the state before and after,
 //! and tries further transactions on a copy. It knows what an instruction shows its signer, not how a family decides.
+//! Guarantee 1 has four parts: `bounded_authority`, `signatures`, `schedules` and `payouts`.
+//!
+//! `coverage` derives from the wire schema what a run must apply, so a new instruction or permission needs a generator.
 //!
 //! `SYNDIC_GUARANTEE_PROGRAMS` sets the length of a run, and `PROPTEST_RNG_SEED` its seed, which is otherwise random.
 
@@ -25,30 +28,42 @@ mod bounded_authority;
 mod bundles;
 mod completion;
 mod coverage;
+mod delegation;
 mod exchanges;
+mod faults;
 mod findings;
 mod generators;
 mod ledger;
+mod members;
 mod names;
+mod orders;
+mod payouts;
+mod permissions;
 mod record;
 mod remedies;
 mod restrictions;
+mod retail;
 mod returns;
 mod run;
 mod scenes;
+mod schedules;
+mod signatures;
 mod stranding;
 
 use super::*;
 use coverage::Coverage;
 use findings::{Findings, Guarantee};
-use ledger::{Ledger, Step};
+use ledger::{Ledger, Sent, Step};
+use syndic_types::families::restricted_key::Permission;
 use syndic_types::families::{
-    agreement, alias, approval, authority, contract, distribution, entitlement, firm_quote, fx, hold, interbank,
-    mandate, payment_return, payout, policy, restricted_key, settlement, standing_order,
+    agreement, alias, approval, approvals, authority, contract, distribution, entitlement, firm_quote, fx, hold,
+    interbank, key_recovery, mandate, payment_order, payment_return, payout, policy, restricted_key, settlement,
+    standing_order,
 };
 use syndic_types::governance::Change;
-use syndic_types::instruction::FamilyInstruction as Family;
+use syndic_types::instruction::{FamilyInstruction as Family, Transfer, TransferAmount};
 use syndic_types::payment_record::{Payment, PaymentKind};
+use syndic_types::protocol::PROTOCOL_NEWEST;
 use syndic_types::state::{StateKey, StateValue};
 
 fn pay(from: AccountId, to: AccountId, asset: AssetCode, amount: Amount) -> Any {
@@ -75,17 +90,17 @@ fn seeds() -> Dice {
 }
 
 #[test]
-fn protocol_4_keeps_every_guarantee() {
+fn the_newest_protocol_keeps_every_guarantee() {
     let (wanted, seeds) = (setting("SYNDIC_GUARANTEE_PROGRAMS", 20), seeds());
     let (findings, mut coverage, mut programs) = (Rc::new(Findings::default()), Coverage::default(), 0);
     // A short run can miss a rare instruction by chance, so it goes on for a while until it has seen all.
-    while programs < wanted || programs < 100 && !coverage.gaps().is_empty() {
-        run::program(seeds.below(u64::MAX), [4, 4], &findings, &mut coverage);
+    while programs < wanted || programs < 400 && !coverage.gaps().is_empty() {
+        run::program(seeds.below(u64::MAX), [PROTOCOL_NEWEST; 2], &findings, &mut coverage);
         programs += 1;
     }
-    println!("{programs} programs applied these instructions of protocol 4:\n{coverage}");
+    println!("{programs} programs applied these kinds:\n{coverage}");
     findings.assert_none(|_| true);
-    assert_eq!(coverage.gaps(), Vec::<&str>::new(), "these were never applied");
+    assert_eq!(coverage.gaps(), Vec::<&str>::new(), "these were never applied: each needs a generator");
 }
 
 #[test]
@@ -107,7 +122,7 @@ fn nothing_of_protocol_3_is_stranded_after_the_upgrade() {
     let (wanted, seeds) = (setting("SYNDIC_GUARANTEE_PROGRAMS", 20).div_ceil(2), seeds());
     let findings = Rc::new(Findings::default());
     for _ in 0..wanted {
-        run::program(seeds.below(u64::MAX), [3, 4], &findings, &mut Coverage::default());
+        run::program(seeds.below(u64::MAX), [3, PROTOCOL_NEWEST], &findings, &mut Coverage::default());
     }
     findings.assert_none(|guarantee| matches!(guarantee, Guarantee::SoundBooks | Guarantee::NothingIsStranded));
 }

@@ -20,7 +20,7 @@ macro_rules! kinds {
                 Family::Campaign(_) => None,
                 // It has a model of its own.
                 Family::Standby(_) => None,
-                // Scenario tests and the combinations cover these.
+                // The checkers of the guarantees, scenario tests and the combinations cover these.
                 Family::Approvals(_) | Family::PaymentOrder(_)
                 | Family::Payout(
                     payout::Instruction::Prepare { .. }

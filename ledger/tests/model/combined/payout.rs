@@ -20,7 +20,7 @@ pub(super) struct Payout {
     done: BTreeSet<usize>,
 }
 
-fn lines_of(payer: AccountId, salt: [u8; 16], count: u32) -> Vec<Line> {
+pub(super) fn lines_of(payer: AccountId, salt: [u8; 16], count: u32) -> Vec<Line> {
     let dice = Dice::new(u128::from_le_bytes(salt) as u64);
     let (is_long, first) = (count > 10, dice.below(400));
     let line = |place: u64| Line {
@@ -206,14 +206,14 @@ impl Model {
     }
 }
 
-fn chunk_roots(salt: &[u8; 16], lines: &[Line]) -> Vec<Digest> {
+pub(super) fn chunk_roots(salt: &[u8; 16], lines: &[Line]) -> Vec<Digest> {
     (0..)
         .zip(lines.chunks(CHUNK_LINES))
         .map(|(number, lines)| receipts_root(&leaves(salt, number, lines.iter())))
         .collect()
 }
 
-fn any_header(dice: &Dice, now: u64) -> Header {
+pub(super) fn any_header(dice: &Dice, now: u64) -> Header {
     let (payer, salt) = (dice.account(), u128::from(dice.below(u64::MAX)).to_le_bytes());
     let count = dice.mostly(1 + dice.below(4) as u32, 30, 63 + dice.below(3) as u32);
     let lines = lines_of(payer, salt, count);

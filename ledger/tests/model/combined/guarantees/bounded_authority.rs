@@ -3,8 +3,8 @@
 //! on request suspend mandates, standing orders and quotes, but never reservations.
 
 use super::*;
-use syndic_types::instruction::TransferAmount;
-use syndic_types::voucher::Worth;
+use syndic_types::auction::{AuctionKind, sealed};
+use syndic_types::voucher::{self, Worth};
 
 const GUARANTEE: Guarantee = Guarantee::BoundedAuthority;
 
@@ -45,6 +45,8 @@ type Promise = (Subject, AccountId, AssetCode, Shown);
 #[derive(Default)]
 pub(super) struct Checker {
     consents: BTreeMap<(Subject, AccountId, AssetCode), Consent>,
+    /// The sealed bids that their bidders signed.
+    seals: BTreeSet<Digest>,
     /// Every restricted key that an account ever granted.
     restricted: BTreeSet<(AccountId, PublicKey)>,
 }
@@ -60,7 +62,10 @@ fn shown(Step { before, after, .. }: Step<'_>, id: PaymentId, any: &Any) -> Vec<
             TransferAmount::Exact(max) | TransferAmount::UpTo { max, .. } => {
                 total(own, transfer.from, transfer.asset, max)
             }
-            TransferAmount::AllBut(_) => total(own, transfer.from, transfer.asset, Amount::MAX),
+            TransferAmount::AllBut(kept) => {
+                let available = before.holding(transfer.from, transfer.asset).available;
+                total(own, transfer.from, transfer.asset, available.saturating_sub(kept.get()))
+            }
         },
         Any::Split { from, asset, amount, .. } | Any::AssetBurn { from, asset, amount } => {
             total(own, *from, *asset, *amount)
@@ -75,13 +80,27 @@ fn shown(Step { before, after, .. }: Step<'_>, id: PaymentId, any: &Any) -> Vec<
             return state.offer.want.iter().map(|leg| total(own, *by, leg.asset, pay.unwrap_or(leg.amount))).collect();
         }
         Any::AuctionCreate(auction) => total(own, auction.from, auction.lot.asset, auction.lot.amount),
-        Any::AuctionBid { auction, by, amount } => {
+        Any::AuctionSeal { auction, by, .. } => {
+            let Some(StateValue::Auction(state)) = before.value(StateKey::Auction(*auction)) else { return vec![] };
+            let AuctionKind::Sealed { deposit, .. } = state.auction.kind else { return vec![] };
+            total(Subject::Instruction(*auction), *by, state.auction.least.asset, deposit)
+        }
+        Any::AuctionBid { auction, by, amount } | Any::AuctionReveal { auction, by, amount, .. } => {
             let Some(StateValue::Auction(state)) = before.value(StateKey::Auction(*auction)) else { return vec![] };
             total(Subject::Instruction(*auction), *by, state.auction.least.asset, *amount)
         }
         Any::RequestPay { request, by, amount } => {
             let Some(StateValue::Request(state)) = before.value(StateKey::Request(*request)) else { return vec![] };
             total(own, *by, state.request.asset, *amount)
+        }
+        Any::Refund { payment, amount, .. } => {
+            let Some(StateValue::Payment(state)) = before.value(StateKey::Payment(*payment)) else { return vec![] };
+            total(own, state.to, state.asset, *amount)
+        }
+        Any::VoucherReverse { code } => {
+            let Some(StateValue::Shown(state)) = before.value(StateKey::Shown(*code)) else { return vec![] };
+            let voucher::Shown::Redeemed(sale) = &state.shown else { return vec![] };
+            total(own, sale.by, before.voucher(state.asset).unwrap().currency, sale.paid)
         }
         _ => return shown_by_added_family(before, after, own, any),
     };
@@ -109,13 +128,18 @@ fn shown_by_added_family(before: &Ledger, after: &Ledger, own: Subject, any: &An
         Family::Payout(payout::Instruction::Open(header)) => {
             return header.totals.iter().map(|(asset, amount)| (own, header.payer, *asset, total(amount))).collect();
         }
+        Family::Payout(payout::Instruction::Release { payout: id, header }) => {
+            let file = Subject::Instruction(id.opened);
+            return header.totals.iter().map(|(asset, amount)| (file, header.payer, *asset, total(amount))).collect();
+        }
         Family::Mandate(mandate::Instruction::Mandate(id, action)) => {
             let (mandate::Action::Grant(_, limits) | mandate::Action::Amend(limits)) = action else { return vec![] };
             let subject = Subject::Entry(StateKey::Mandate(id.key()));
             return select!(after, Mandate, (_, mandate::State::Mandate(state)) if state.id == *id =>
                 (subject, id.payer, state.terms.asset, Shown::Each(limits.each.get())));
         }
-        Family::StandingOrder(standing_order::Instruction { order, action: standing_order::Action::Create(terms) }) => {
+        Family::StandingOrder(standing_order::Instruction { order, action: standing_order::Action::Create(terms) })
+        | Family::PaymentOrder(payment_order::Instruction::CreateDated { order, terms, .. }) => {
             let subject = Subject::Entry(StateKey::StandingOrder(order.key()));
             (subject, order.payer, terms.asset, Shown::Each(terms.amount.get()))
         }
@@ -217,12 +241,16 @@ fn invoked(id: PaymentId, up_to: &[Any]) -> Vec<Subject> {
 /// Whether a declared issuer power, a refund right, or a published obligation covers a debit.
 fn is_declared(Step { before, after, .. }: Step<'_>, any: &Any, from: AccountId, asset: AssetCode, sum: u64) -> bool {
     let terms = before.policy(asset).map(|policy| policy.terms);
-    if let Any::VoucherAccept { code, .. } = any {
-        // The fund and the settlement accounts signed for the face value of each voucher.
+    if let Any::VoucherAccept { code, spend, .. } = any {
+        // The fund and the settlement accounts signed for the value of each voucher.
         let Some(StateValue::Shown(shown)) = after.value(StateKey::Shown(*code)) else { return false };
         return after.voucher(shown.asset).is_some_and(|voucher| {
-            let is_within = matches!(voucher.worth, Worth::Face(face) if sum <= face.get() * shown.amount.get());
-            voucher.currency == asset && is_within
+            let most = match voucher.worth {
+                Worth::Face(face) => face.get() * shown.amount.get(),
+                Worth::Share { basis_points, most } => most.get().min(spend.get() * u64::from(basis_points) / 10_000),
+                Worth::Balance => shown.amount.get(),
+            };
+            voucher.currency == asset && sum <= most
         });
     }
     match any.family() {
@@ -239,22 +267,31 @@ fn is_declared(Step { before, after, .. }: Step<'_>, any: &Any, from: AccountId,
 }
 
 impl Checker {
-    pub(super) fn observe(&mut self, step: Step<'_>) {
+    pub(super) fn observe(&mut self, step: Step<'_>, signatures: &signatures::Checker) {
         for (place, any) in (0u8..).zip(&step.sent.all) {
             let id = PaymentId { transaction: step.sent.receipt.transaction, instruction: place };
-            self.note_consents(step, id, any);
+            self.note_consents(step, signatures, id, any);
             self.charge(step, id, any);
             check_withdrawal(step.after, any);
         }
         self.check_restricted_keys(step);
     }
 
-    fn note_consents(&mut self, step: Step<'_>, id: PaymentId, any: &Any) {
-        let is_standing = matches!(any, Any::Mandate(_) | Any::StandingOrder(_))
+    fn note_consents(&mut self, step: Step<'_>, signatures: &signatures::Checker, id: PaymentId, any: &Any) {
+        let is_standing = matches!(any, Any::Mandate(_) | Any::StandingOrder(_) | Any::PaymentOrder(_))
             || matches!(any.family(), Family::Fx(fx::Instruction::Quote { .. }));
         for (subject, account, asset, maximum) in shown(step, id, any) {
-            if !step.before.keys(account).iter().any(|key| step.sent.signers.contains(key)) {
+            let is_signed = match any {
+                Any::AuctionReveal { auction, by, amount, salt } => {
+                    self.seals.contains(&sealed(auction, by, *amount, salt))
+                }
+                _ => signatures.basis(step, Actor::Account(account), any).is_some(),
+            };
+            if !is_signed {
                 continue;
+            }
+            if let Any::AuctionSeal { seal, .. } = any {
+                self.seals.insert(*seal);
             }
             let consent = self.consents.entry((subject, account, asset)).or_default();
             let left = match maximum {
@@ -336,7 +373,7 @@ impl Checker {
     }
 }
 
-/// Tries to take back a consent that has no expiry of its own.
+/// Tries to take back a consent that has not been used.
 fn check_withdrawal(after: &Ledger, any: &Any) {
     let (what, withdrawal): (&str, Any) = match any.family() {
         Family::Agreement(&agreement::Instruction::Cancel { agreement: id, by })
@@ -352,9 +389,20 @@ fn check_withdrawal(after: &Ledger, any: &Any) {
         Family::Mandate(mandate::Instruction::Mandate(id, mandate::Action::Grant(..))) => {
             ("a mandate", mandate::Instruction::Mandate(id.clone(), mandate::Action::Revoke).into())
         }
-        Family::StandingOrder(standing_order::Instruction { order, action: standing_order::Action::Create(_) }) => {
+        Family::StandingOrder(standing_order::Instruction { order, action: standing_order::Action::Create(_) })
+        | Family::PaymentOrder(payment_order::Instruction::CreateDated { order, .. }) => {
             let action = standing_order::Action::Cancel;
             ("a standing order", standing_order::Instruction { order: order.clone(), action }.into())
+        }
+        Family::RestrictedKey(restricted_key::Instruction::Grant(granted, _)) => {
+            ("a restricted key", restricted_key::Instruction::Revoke(*granted).into())
+        }
+        Family::Approvals(approvals::Instruction::Approve { terms, .. }) => {
+            let (owner, reference) = (terms.owner, terms.reference.clone());
+            ("an approval", approvals::Instruction::Reject { owner, reference, by: after.members(owner)[0] }.into())
+        }
+        Family::Payout(payout::Instruction::Release { payout: id, .. }) => {
+            ("a released file", payout::Instruction::Cancel(*id).into())
         }
         _ => return,
     };

@@ -131,7 +131,7 @@ pub(super) fn scene(dice: &Dice, ledger: &Ledger) -> Vec<Cue> {
 }
 
 pub(super) fn observe(step: Step<'_>) {
-    if let [Any::Interbank(instruction)] = &step.sent.all[..] {
+    if let [Any::Interbank(instruction)] = step.sent.acts() {
         check_value(step, instruction);
     }
     check_giving_up(step.after);

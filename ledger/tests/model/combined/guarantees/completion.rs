@@ -38,6 +38,9 @@ pub(super) fn observe(step: Step<'_>) {
                 }
             }
             Family::Agreement(agreement::Instruction::Run { agreement: id }) => check_paused_clause(step, *id),
+            Family::Payout(payout::Instruction::Chunk(payout::Chunk { step: payout::Step::Stage, .. })) => {
+                check_staged(step)
+            }
             // The receiver has accepted nothing yet, so it may still close its account.
             Family::Interbank(&interbank::Instruction::Send {
                 channel, total, mode: interbank::Mode::Gross, ..
@@ -48,6 +51,18 @@ pub(super) fn observe(step: Step<'_>) {
             }
             _ => {}
         }
+    }
+}
+
+/// The payees of staged lines can be paid now, and stay open.
+fn check_staged(Step { before, after, sent }: Step<'_>) {
+    let payees: BTreeSet<_> = sent.lines().into_iter().map(|line| (line.payee, line.asset)).collect();
+    for (payee, asset) in payees {
+        let grades = [before.account_freeze(payee), before.holding(payee, asset).frozen];
+        if !before.is_open(payee) || grades.contains(&Some(FreezeGrade::HoldAll)) {
+            after.report(GUARANTEE, "a line was staged whose payee cannot be paid", &format!("{asset} to {payee}"));
+        }
+        check_closing(after, "a staged line", payee);
     }
 }
 

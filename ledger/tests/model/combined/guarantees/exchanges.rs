@@ -4,8 +4,8 @@ use super::*;
 
 const GUARANTEE: Guarantee = Guarantee::AnExchangeDelivers;
 
-/// What each side of an exchange gives; nothing if the instruction is no exchange. An auction's buyer is left open.
-fn sides(Step { before, after, .. }: Step<'_>, any: &Any) -> Vec<(Option<AccountId>, AssetCode)> {
+/// What each side of an exchange gives; nothing if the instruction is no exchange.
+fn sides(Step { before, after, sent }: Step<'_>, any: &Any) -> Vec<(Option<AccountId>, AssetCode)> {
     match (any, any.family()) {
         (Any::OfferTake { offer, by, .. }, _) => {
             let Some(StateValue::Offer(state)) = before.value(StateKey::Offer(*offer)) else { return vec![] };
@@ -14,7 +14,14 @@ fn sides(Step { before, after, .. }: Step<'_>, any: &Any) -> Vec<(Option<Account
         }
         (Any::AuctionBid { auction, .. } | Any::AuctionSettle { auction }, _) => {
             let Some(StateValue::Auction(state)) = before.value(StateKey::Auction(*auction)) else { return vec![] };
-            vec![(Some(state.auction.from), state.auction.lot.asset), (None, state.auction.least.asset)]
+            let buyer = if let Any::AuctionBid { by, .. } = any { Some(*by) } else { state.best.map(|best| best.by) };
+            let is_forfeit = |payment: &Payment| {
+                state.sealed.iter().any(|bid| bid.revealed.is_none() && payment.originator == Some(bid.by))
+            };
+            if buyer.is_none() && sent.payments.iter().all(is_forfeit) {
+                return vec![];
+            }
+            vec![(Some(state.auction.from), state.auction.lot.asset), (buyer, state.auction.least.asset)]
         }
         (_, Family::Fx(fx::Instruction::Pay { from, asset, route, .. })) => {
             [(Some(*from), *asset)].into_iter().chain(route.last().map(|hop| (None, hop.asset))).collect()

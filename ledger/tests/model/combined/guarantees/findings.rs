@@ -67,6 +67,10 @@ impl Findings {
         self.examples.borrow().iter().find(|(key, _)| key.0 == wanted).map(|(_, example)| example.clone())
     }
 
+    pub(super) fn kinds(&self) -> Vec<String> {
+        self.examples.borrow().keys().map(|key| key.1.clone()).collect()
+    }
+
     /// Fails with all kinds of violations of some guarantees at once.
     pub(super) fn assert_none(&self, counts: impl Fn(Guarantee) -> bool) {
         let examples = self.examples.borrow();

@@ -238,7 +238,7 @@ fn any_closing(dice: &Dice, ledger: &Ledger) -> Vec<Any> {
 /// Suspends, confirms or withdraws a consent, or refunds an agreement.
 fn any_consent(dice: &Dice, ledger: &Ledger) -> Vec<Any> {
     let mut choices: Vec<Any> = vec![authority::Instruction::Suspend { account: dice.account() }.into()];
-    for order in select!(ledger, StandingOrder, (_, own) => own.id.clone()) {
+    for order in ledger.standing_orders() {
         choices.push(standing_order::Instruction { order, action: standing_order::Action::Resume }.into());
     }
     for account in select!(ledger, Mandate, (_, mandate::State::Mandate(own)) => own.id.payer) {

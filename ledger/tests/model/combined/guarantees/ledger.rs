@@ -40,6 +40,12 @@ pub(super) struct Step<'a> {
     pub(super) sent: &'a Sent,
 }
 
+impl Step<'_> {
+    pub(super) fn changes_keys_of(self, owner: Actor) -> bool {
+        self.before.own_keys(owner).is_some_and(|keys| self.after.own_keys(owner) != Some(keys))
+    }
+}
+
 fn refusal_of(receipt: &Receipt) -> Option<&'static str> {
     match &receipt.outcome {
         Outcome::Refused(refusal) => Some(refusal.reason.code()),
@@ -54,6 +60,27 @@ impl Sent {
 
     pub(super) fn is_applied(&self) -> bool {
         self.refusal().is_none()
+    }
+
+    /// The approval request that it executes.
+    pub(super) fn executed(&self) -> Option<approvals::Key> {
+        let Family::Approvals(first @ approvals::Instruction::Execute { .. }) = self.all[0].family() else {
+            return None;
+        };
+        Some(first.key())
+    }
+
+    /// Its instructions, without the one that executes a request.
+    pub(super) fn acts(&self) -> &[Any] {
+        &self.all[usize::from(self.executed().is_some())..]
+    }
+
+    pub(super) fn lines(&self) -> Vec<&payout::Line> {
+        let lines = self.all.iter().filter_map(|any| match any.family() {
+            Family::Payout(payout::Instruction::Line(line)) => Some(line),
+            _ => None,
+        });
+        lines.collect()
     }
 
     pub(super) fn instruction_of(&self, payment: &Payment) -> &Any {
@@ -110,27 +137,34 @@ impl Ledger {
         }
     }
 
+    /// The accounts and institutions for which some instructions act.
+    pub(super) fn actors(&self, all: &[Any], signers: &[PublicKey]) -> BTreeSet<Actor> {
+        actors(self, Timestamp::new(self.now), &self.transaction(all, signers)).unwrap().into_iter().collect()
+    }
+
     /// All active institutions, the accounts that the ledger asks for, and the keys that the instructions name.
-    fn signers(&self, all: &[Any]) -> Vec<PublicKey> {
-        let members = |keys: &KeySet| keys.keys.iter().map(|each| each.key).collect::<Vec<_>>();
+    pub(super) fn signers(&self, all: &[Any]) -> Vec<PublicKey> {
         let active = (0..3).map(institution).filter(|code| self.standing(*code) == InstitutionStatus::Active);
-        let mut signers: BTreeSet<_> = active.flat_map(|code| members(&operator_keys(code))).collect();
-        for actor in actors(self, Timestamp::new(self.now), &self.transaction(all, &[])).unwrap() {
-            if let Actor::Account(account) = actor {
-                signers.extend(self.keys(account));
-            }
-        }
+        let accounts = self.actors(all, &[]).into_iter().filter(|actor| matches!(actor, Actor::Account(_)));
+        let own = active.map(Actor::Institution).chain(accounts).flat_map(|actor| self.members(actor));
+        let signers: BTreeSet<_> = own.chain(self.named_keys(all)).collect();
+        signers.into_iter().take(SIGNERS_MAX).collect()
+    }
+
+    /// The keys of gift links, redemption codes and key recoveries.
+    pub(super) fn named_keys(&self, all: &[Any]) -> Vec<PublicKey> {
+        let mut signers = Vec::new();
         for any in all {
             match any {
-                Any::GiftClaim { gift: link, .. } | Any::VoucherAccept { code: link, .. } => signers.extend([*link]),
-                Any::KeyRecovery(own) if matches!(own.action, families::key_recovery::Action::Complete) => {
+                Any::GiftClaim { gift: link, .. } | Any::VoucherAccept { code: link, .. } => signers.push(*link),
+                Any::KeyRecovery(own) if matches!(own.action, key_recovery::Action::Complete) => {
                     let pending = select!(self, KeyRecovery, (at, state) if at.0 == own.account => &state.keys);
-                    signers.extend(pending.into_iter().flat_map(members));
+                    signers.extend(pending.into_iter().flat_map(|keys| keys.keys.iter().map(|each| each.key)));
                 }
                 _ => {}
             }
         }
-        signers.into_iter().take(SIGNERS_MAX).collect()
+        signers
     }
 
     fn run_block(&self, all: &[Any], signers: &[PublicKey]) -> (Block, Effects) {
@@ -172,6 +206,10 @@ impl Ledger {
 
     pub(super) fn send(&mut self, all: Vec<Any>) -> Sent {
         let signers = self.signers(&all);
+        self.send_signed(all, signers)
+    }
+
+    pub(super) fn send_signed(&mut self, all: Vec<Any>, signers: Vec<PublicKey>) -> Sent {
         let (block, mut effects) = self.run_block(&all, &signers);
         let receipt = effects.receipts.remove(0);
         for (key, value) in effects.changes {
@@ -191,6 +229,11 @@ impl Ledger {
 
     pub(super) fn apply(&mut self, any: impl Into<Any>) -> bool {
         self.send(vec![any.into()]).is_applied()
+    }
+
+    /// Plants a fault: changes the entries without a transaction, and keeps those for which `change` says so.
+    pub(super) fn tamper(&mut self, change: impl Fn(StateKey, &mut StateValue) -> bool) {
+        self.values.retain(|key, value| change(*key, Rc::make_mut(value)));
     }
 
     pub(super) fn audit_state(&self) {
@@ -228,7 +271,21 @@ impl Ledger {
     }
 
     pub(super) fn keys(&self, account: AccountId) -> Vec<PublicKey> {
-        self.account(account).map_or(Vec::new(), |state| state.keys.keys.iter().map(|each| each.key).collect())
+        self.members(Actor::Account(account))
+    }
+
+    pub(super) fn members(&self, owner: Actor) -> Vec<PublicKey> {
+        self.own_keys(owner).map_or(Vec::new(), |own| own.keys.iter().map(|each| each.key).collect())
+    }
+
+    pub(super) fn own_keys(&self, owner: Actor) -> Option<&KeySet> {
+        match owner {
+            Actor::Account(account) => self.key_set(account),
+            Actor::Institution(code) => match self.value(StateKey::Institution(code))? {
+                StateValue::Institution(state) => Some(&state.operator),
+                _ => None,
+            },
+        }
     }
 
     pub(super) fn key_set(&self, account: AccountId) -> Option<&KeySet> {
@@ -272,6 +329,15 @@ impl Ledger {
             Some(StateValue::Holding(state)) => *state,
             _ => HoldingState { version: Version, available: Amount::ZERO, held: Amount::ZERO, frozen: None },
         }
+    }
+
+    /// The assets of which an account has less available in a later state, and how much less.
+    pub(super) fn falls(&self, later: &Self, account: AccountId) -> Vec<(AssetCode, u64)> {
+        let own = self.holdings().into_iter().filter(|each| each.0 == account);
+        let falls = own.map(|(_, asset, holding)| {
+            (asset, holding.available.get().saturating_sub(later.holding(account, asset).available.get()))
+        });
+        falls.filter(|each| each.1 > 0).collect()
     }
 
     pub(super) fn owned(&self, account: AccountId, asset: AssetCode) -> u64 {
@@ -321,6 +387,21 @@ impl Ledger {
         let StateValue::Contract(state) = self.value(key)? else { return None };
         let contract::State::Contract(own) = &**state else { return None };
         (own.status == approval::Status::Active).then_some(&**own)
+    }
+
+    /// A stored file that is not released yet.
+    pub(super) fn prepared_file(&self, id: payout::PayoutId) -> Option<&payout::File> {
+        let StateValue::Payout(state) = self.value(StateKey::Payout(payout::Key::File(id)))? else { return None };
+        let payout::State::File(file) = &**state else { return None };
+        (file.status == payout::FileStatus::Prepared).then_some(&**file)
+    }
+
+    /// The standing orders, periodic and dated.
+    pub(super) fn standing_orders(&self) -> Vec<standing_order::StandingOrderId> {
+        self.stored()
+            .filter_map(|(_, value)| syndic_ledger::standing_order_of(value))
+            .map(|own| own.0.id.clone())
+            .collect()
     }
 
     pub(super) fn open_holds(&self) -> Vec<&hold::Hold> {

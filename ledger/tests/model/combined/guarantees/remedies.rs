@@ -1,7 +1,7 @@
 //! How parties and nodes phrase what ends a restriction, a reservation or a queue. A remedy may be refused.
 
 use super::*;
-use families::kyc;
+use families::{campaign, kyc};
 use syndic_types::codec;
 use syndic_types::state::InstitutionStatus;
 
@@ -42,6 +42,8 @@ pub(super) fn thaws(ledger: &Ledger) -> Vec<Any> {
     let frozen = ledger.holdings().into_iter().filter(|each| each.2.frozen.is_some() && ledger.is_open(each.0));
     all.extend(frozen.map(|(account, asset, _)| Any::AssetFreezeHolder { asset, account, grade: None }));
     all.extend(ledger.policies().into_iter().filter(|each| each.1.is_paused).map(|each| pause(each.0, false)));
+    let paused = select!(ledger, Campaign, (campaign::Key(by, asset), _) if ledger.is_open(by) => (by, asset));
+    all.extend(paused.into_iter().map(|(by, asset)| Any::from(campaign::Instruction::Resume { by, asset })));
     all
 }
 
@@ -129,7 +131,7 @@ pub(super) fn collect_claims(ledger: &mut Ledger) -> Vec<Payment> {
 
 /// Ends what would go on for ever: standing orders and the remaining dates of distributions.
 pub(super) fn cancel_schedules(ledger: &mut Ledger) {
-    for order in select!(ledger, StandingOrder, (_, state) => state.id.clone()) {
+    for order in ledger.standing_orders() {
         ledger.apply(standing_order::Instruction { order, action: standing_order::Action::Cancel });
     }
     for asset in select!(ledger, Distribution, (distribution::Key(asset), _) => asset) {

@@ -4,8 +4,13 @@ use super::generators::{Generator, hold_id, reserve};
 use super::*;
 use syndic_types::voucher::VoucherTerms;
 
+#[derive(Clone)]
 pub(super) enum Cue {
     Send(Vec<Any>),
+    /// Sends with exactly these signers.
+    Signed(Vec<Any>, Vec<PublicKey>),
+    /// Sends with a restricted key, and with the parties' own keys if that is refused.
+    Delegate(Vec<Any>),
     Generate(Generator),
     /// Lets the clock reach a time.
     Until(u64),
@@ -17,10 +22,31 @@ pub(super) enum Cue {
     ReturnTwin,
 }
 
-type Scene = fn(&Dice, &Ledger) -> Vec<Cue>;
+pub(super) type Scene = fn(&Dice, &Ledger) -> Vec<Cue>;
 
 const SCENES: [Scene; 10] =
     [dividend, dividend, pledged_redemption, long_pause, new_keys, escrow, escrow, stale_offer, departure, bank_codes];
+
+/// These bring their own [`interference`], so their cues are played without a break.
+pub(super) const UNBROKEN: [Scene; 17] = [
+    delegation::recovery,
+    delegation::teller,
+    delegation::till,
+    delegation::till,
+    delegation::waiting_request,
+    delegation::waiting_request,
+    members::admission,
+    members::candidacy,
+    orders::dated_order,
+    orders::dated_order,
+    orders::stored_file,
+    orders::stored_file,
+    orders::stored_file,
+    retail::sealed_auction,
+    retail::sponsored_gift,
+    retail::voucher_sale,
+    retail::voucher_sale,
+];
 
 pub(super) fn any(dice: &Dice, ledger: &Ledger) -> Vec<Cue> {
     if ledger.protocol >= 4 && dice.chance(12) {
@@ -29,14 +55,36 @@ pub(super) fn any(dice: &Dice, ledger: &Ledger) -> Vec<Cue> {
     dice.pick(&SCENES)(dice, ledger)
 }
 
-fn send(any: impl Into<Any>) -> Cue {
+pub(super) fn send(any: impl Into<Any>) -> Cue {
     Cue::Send(vec![any.into()])
 }
 
 /// The numbers of three different accounts that start with funds.
-fn cast(dice: &Dice) -> [u64; 3] {
+pub(super) fn cast(dice: &Dice) -> [u64; 3] {
     let mut numbers = vec![0, 1, 3, 4, 6, 7];
     [(); 3].map(|()| numbers.swap_remove(dice.below(numbers.len() as u64) as usize))
+}
+
+/// What may happen while an owner's consent waits: new keys, a freeze, its expiry or its ending. The second cue undoes
+/// what can be undone.
+pub(super) fn interference(dice: &Dice, ledger: &Ledger, owner: Actor, expires: Timestamp, ending: Cue) -> (Cue, Cue) {
+    let nothing = || Cue::Send(Vec::new());
+    let set_keys = |keys: KeySet| match owner {
+        Actor::Account(account) => send(Any::AccountSetKeys { account, keys }),
+        Actor::Institution(institution) => send(decide(vec![Change::SetOperatorKeys { institution, operator: keys }])),
+    };
+    match (dice.below(10), owner, ledger.own_keys(owner)) {
+        (0..=1, _, Some(keys)) | (2..=3, Actor::Institution(_), Some(keys)) => {
+            (set_keys(key_set(1, &[96])), set_keys(keys.clone()))
+        }
+        (2..=3, Actor::Account(account), _) => {
+            let freeze = Any::AccountFreeze { account, grade: dice.grade(), reason: text("") };
+            (send(freeze), send(Any::AccountUnfreeze { account }))
+        }
+        (4, ..) => (Cue::Until(expires.get() - dice.below(2)), nothing()),
+        (5..=6, ..) => (ending, nothing()),
+        _ => (nothing(), nothing()),
+    }
 }
 
 fn coupon(dice: &Dice, payer: AccountId, currency: AssetCode, first: u64) -> distribution::Terms {

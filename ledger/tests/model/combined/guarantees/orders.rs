@@ -1,0 +1,98 @@
+//! Generators of stored files and of standing orders with explicit dates. The lines of a file follow from its salt.
+
+use super::super::payout::{any_header, chunk_roots, lines_of};
+use super::scenes::{Cue, cast, interference, send};
+use super::*;
+use payout::{Chunk, FileChunk, Header, Instruction, PayoutId};
+use syndic_types::receipt_tree::ReceiptPath;
+
+/// The file that was prepared last.
+fn newest(ledger: &Ledger) -> Option<(PayoutId, Header)> {
+    let files = select!(ledger, Payout, (payout::Key::File(id), payout::State::File(file)) => (id, file));
+    files.into_iter().max_by_key(|(_, file)| file.prepared).map(|(id, file)| (id, file.header.clone()))
+}
+
+fn chunks(id: PayoutId, header: &Header) -> Vec<FileChunk> {
+    let lines = lines_of(header.payer, header.salt, header.count);
+    let paths = ReceiptPath::all(&chunk_roots(&header.salt, &lines));
+    let parts = paths.into_iter().zip(lines.chunks(payout::CHUNK_LINES));
+    parts.map(|(path, lines)| FileChunk { payout: id, path, lines: list(lines.iter().cloned()) }).collect()
+}
+
+pub(super) fn store(_: &Dice, ledger: &Ledger) -> Vec<Any> {
+    let all = newest(ledger).into_iter().flat_map(|(id, header)| chunks(id, &header));
+    all.map(|chunk| Any::from(Instruction::Store(chunk))).collect()
+}
+
+pub(super) fn release(_: &Dice, ledger: &Ledger) -> Vec<Any> {
+    newest(ledger).into_iter().map(|(id, header)| Any::from(Instruction::Release { payout: id, header })).collect()
+}
+
+pub(super) fn cancel(_: &Dice, ledger: &Ledger) -> Vec<Any> {
+    newest(ledger).into_iter().map(|(id, _)| Any::from(Instruction::Cancel(id))).collect()
+}
+
+/// Pays or stages a chunk, whether or not it is due.
+pub(super) fn run_chunk(dice: &Dice, ledger: &Ledger) -> Vec<Any> {
+    let Some((id, header)) = newest(ledger) else { return vec![] };
+    let FileChunk { path, lines, .. } = dice.pick(&chunks(id, &header));
+    let step = if header.mode == payout::Mode::LineByLine { payout::Step::Pay } else { payout::Step::Stage };
+    let first = Instruction::Chunk(Chunk { payout: id, path, step });
+    [first].into_iter().chain(lines.into_vec().into_iter().map(Instruction::Line)).map(Any::from).collect()
+}
+
+/// One key prepares a file. Something happens before or after its release, and its chunks are tried at every stage.
+pub(super) fn stored_file(dice: &Dice, ledger: &Ledger) -> Vec<Cue> {
+    let header = any_header(dice, ledger.now);
+    let (owner, until) = (Actor::Account(header.payer), header.until);
+    let clerk = restricted_key::Key { owner, key: delegation::key_for(Permission::Transfer) };
+    let by = dice.mostly(dice.among(ledger.members(owner)), 40, None).unwrap_or(clerk.key);
+    let (event, undo) = interference(dice, ledger, owner, until, Cue::Generate(cancel));
+    let mut cues = vec![
+        send(delegation::grant(clerk, Permission::Transfer, &[], "", until)),
+        Cue::Signed(vec![Instruction::Prepare { header, by }.into()], vec![by]),
+        Cue::Generate(store),
+        Cue::Generate(run_chunk),
+        Cue::Generate(release),
+        Cue::Generate(run_chunk),
+        Cue::Nodes,
+        undo,
+        Cue::Generate(release),
+        Cue::Generate(run_chunk),
+    ];
+    cues.insert(dice.pick(&[4, 5, 6]), event);
+    cues
+}
+
+/// The terms of a standing order of 3 minor units on some dates.
+pub(super) fn dated_terms(payee: AccountId, asset: AssetCode, dates: &[Timestamp]) -> standing_order::Terms {
+    standing_order::Terms {
+        payee,
+        asset,
+        amount: Amount::new(3),
+        first: dates[0],
+        period: Period::Day,
+        utc_offset: 0,
+        count: Some(dates.len() as u32),
+        remittance: text(""),
+    }
+}
+
+/// The dates of a standing order are tried early, twice, and after its cancellation or suspension.
+pub(super) fn dated_order(dice: &Dice, ledger: &Ledger) -> Vec<Cue> {
+    use Period::{Fortnight, HalfYear, Quarter, Year};
+    use standing_order::Action::{Cancel, Resume, Run};
+    let ([payer, payee, _], now) = (cast(dice).map(account), ledger.now);
+    let dates = [0, 2_000, dice.pick(&[9_000, DAY, 90 * DAY])].map(|wait| dice.deadline(now + wait));
+    // The periodic orders of the model have the other periods.
+    let period = dice.pick(&[Fortnight, Quarter, HalfYear, Year]);
+    let terms = standing_order::Terms { period, ..dated_terms(payee, dice.asset(), &dates) };
+    let order = standing_order::StandingOrderId { payer, reference: dice.reference() };
+    let cue = |action: standing_order::Action| send(standing_order::Instruction { order: order.clone(), action });
+    let run = |number: u32| cue(Run(number, terms.clone()));
+    let ending = dice.mostly(cue(Cancel), 50, send(authority::Instruction::Suspend { account: payer }));
+    let (event, undo) = interference(dice, ledger, Actor::Account(payer), dates[1], ending);
+    let create =
+        payment_order::Instruction::CreateDated { order: order.clone(), terms: terms.clone(), dates: list(dates) };
+    vec![send(create), run(1), run(1), run(2), event, Cue::Until(now + 2_000), run(2), undo, cue(Resume)]
+}
