@@ -72,6 +72,8 @@ pub(super) fn observe(step: Step<'_>) {
             if let Some(StateValue::VoucherHolder(holder)) = before.value(StateKey::VoucherHolder(to, leg.asset))
                 && terms.per_holder.is_some_and(|most| holder.redeemed >= most)
                 && chooses_now
+                // The fund buys back its own liability.
+                && to != terms.fund
             {
                 report("a voucher was delivered that its receiver cannot redeem");
             }

@@ -54,10 +54,23 @@ impl Checker {
         remedies::lift_restrictions(&mut copy);
         let payments = remedies::collect_claims(&mut copy);
         unpaid.retain(|holder| !payments.iter().any(|payment| payment.beneficiary == Some(*holder)));
+        unpaid.retain(|holder| !is_rounded_away(after, asset, *holder, rate) || copy.owned(*holder, asset) > 0);
         if !unpaid.is_empty() {
             after.report(GUARANTEE, "an unpaid coupon or principal cannot be claimed", &format!("{unpaid:?}, {asset}"));
         }
     }
+}
+
+/// Whether a holder's share of a waiting principal is below one minor unit. The principal itself may lack less than one minor
+/// unit for each holder.
+fn is_rounded_away(ledger: &Ledger, asset: AssetCode, holder: AccountId, rate: u64) -> bool {
+    let waiting = select!(ledger, Entitlement, (entitlement::Key::Principal(of), entitlement::State::Principal(own))
+        if of == asset => (own.reserved.get(), own.units.get()));
+    let holders = ledger.holdings().into_iter().filter(|each| each.1 == asset && ledger.owned(each.0, asset) > 0);
+    let (slack, owned) = (holders.count() as u64, ledger.owned(holder, asset));
+    waiting.into_iter().any(|(reserved, units)| {
+        owned > 0 && reserved * owned < units && (reserved + slack) * ledger.unit(asset) > units * rate
+    })
 }
 
 /// On a copy, lets all parties do what they can and all deadlines pass, and reports what is left.
