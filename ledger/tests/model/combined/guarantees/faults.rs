@@ -116,15 +116,17 @@ fn approved(owner: Actor, any: Any, by: &[PublicKey]) -> (Vec<Cue>, Cue, approva
     (cues, Cue::Send(execution(&terms)), terms)
 }
 
-/// A stored file of 11 lines in favour of account 0.
-fn file(mode: payout::Mode) -> Vec<Cue> {
+/// A payout of 11 lines in favour of account 0.
+fn header(mode: payout::Mode) -> payout::Header {
     use super::super::payout::{chunk_roots, lines_of};
     let (salt, count, from) = ([0; 16], 11, Timestamp::new(START));
     let root = syndic_types::receipt_tree::receipts_root(&chunk_roots(&salt, &lines_of(payer(), salt, count)));
     let totals = list([(asset(EUR), Amount::new(11))]);
-    let header =
-        payout::Header { payer: payer(), run: text("run"), root, salt, count, totals, from, until: UNTIL, mode };
-    vec![send(payout::Instruction::Prepare { header, by: key(9) }), Cue::Generate(orders::store)]
+    payout::Header { payer: payer(), run: text("run"), root, salt, count, totals, from, until: UNTIL, mode }
+}
+
+fn file(mode: payout::Mode) -> Vec<Cue> {
+    vec![send(payout::Instruction::Prepare { header: header(mode), by: key(9) }), Cue::Generate(orders::store)]
 }
 
 fn released(mode: payout::Mode) -> Vec<Cue> {
@@ -279,4 +281,55 @@ fn a_request_that_takes_the_code_of_another_bank_is_found() {
     let (mut cues, last, _) = approved(second, add(second), &[key(100)]);
     cues.push(send(add(first)));
     check(&cues, &last, forgets(|key| matches!(key, StateKey::Alias(_))), "a bank code was registered by a second");
+}
+
+/// Plays a program that delegates while it replaces keys. The delegation outlives the keys in protocol 4, and no longer.
+#[track_caller]
+fn check_ended(cues: &[Cue]) {
+    let found = |protocol: u32| {
+        let (dice, findings, mut coverage) = (Dice::new(0), Rc::new(Findings::default()), Coverage::default());
+        let genesis = run::genesis(DAY, protocol);
+        let mut run = Run::new(&genesis, &findings, &mut coverage);
+        for cue in cues {
+            let (before, sent) = (run.ledger.clone(), transact(&dice, &mut run.ledger, cue));
+            run.observe(&before, &sent);
+        }
+        findings.kinds()
+    };
+    assert!(found(4).iter().any(|kind| kind == UNAUTHORISED));
+    assert_eq!(found(PROTOCOL_NEWEST), Vec::<String>::new());
+}
+
+#[test]
+fn replaced_keys_of_an_account_grant_nothing_that_lasts() {
+    let Cue::Send(mut all) = granted(Permission::Transfer, 10, UNTIL) else { unreachable!() };
+    all.insert(0, Any::AccountSetKeys { account: payer(), keys: account_keys(1, 3) });
+    check_ended(&[Cue::Send(all), by_key(5)]);
+}
+
+#[test]
+fn replaced_operator_keys_appoint_no_officers() {
+    let by = institution(0);
+    let changes = list([Change::SetOperatorKeys { institution: by, operator: key_set(1, &[96]) }]);
+    let (mut cues, execute, _) = approved(Actor::Institution(by), mint(payer(), asset(EUR), 5), &officers());
+    let Cue::Send(grants) = &mut cues[0] else { unreachable!() };
+    grants.insert(0, Any::Vote { by, proposal: syndic_types::governance::ProposalNumber(1), approves: true });
+    cues.insert(0, send(Any::Propose { by: institution(1), changes, reason: text("") }));
+    cues.push(execute);
+    check_ended(&cues);
+}
+
+#[test]
+fn replaced_keys_begin_no_payout_file_or_request() {
+    let (header, by) = (header(payout::Mode::LineByLine), key(9));
+    let terms = request(Actor::Account(payer()), 1, &[payment(5)], UNTIL).unwrap();
+    for any in [
+        Any::from(payout::Instruction::Open(header.clone())),
+        Any::from(payout::Instruction::Prepare { header, by }),
+        Any::from(approvals::Instruction::Submit { terms, by }),
+    ] {
+        let all = [Any::AccountSetKeys { account: payer(), keys: account_keys(1, 3) }, any];
+        let refusal = |protocol: u32| Ledger::new(&run::genesis(DAY, protocol), protocol, &Rc::default()).refusal(&all);
+        assert_eq!([4, PROTOCOL_NEWEST].map(refusal), [None, Some("unauthorised")], "{all:?}");
+    }
 }
