@@ -376,8 +376,9 @@ impl Checker {
 /// Tries to take back a consent that has not been used.
 fn check_withdrawal(after: &Ledger, any: &Any) {
     let (what, withdrawal): (&str, Any) = match any.family() {
+        // The consent lapses at once if the same instruction finds a clause blocked.
         Family::Agreement(&agreement::Instruction::Cancel { agreement: id, by })
-            if after.active_agreement(id).is_some() && after.is_open(by) =>
+            if after.active_agreement(id).is_some_and(|own| own.cancelled_by.contains(&by)) && after.is_open(by) =>
         {
             ("consent to cancel an agreement", agreement::Instruction::Withdraw { agreement: id, party: by }.into())
         }
