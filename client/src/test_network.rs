@@ -2,6 +2,9 @@
 //!
 //! `docs/integrate/test-network.md` describes the network and its control routes.
 
+#[doc(hidden)]
+pub mod first_payment;
+
 use crate::client::Client;
 use rustix::process::{Pid, Signal, kill_process};
 use serde_json::{Value, json};

@@ -7,6 +7,7 @@ use super::programs::{Programs, run};
 use super::{failed, file_error};
 use crate::terminal::failure::Failure;
 use std::path::{Path, PathBuf};
+use syndic_client::test_network::first_payment::{ASSET, ASSET_NAME, MINTED, ORDER, PAID, PAYEE, PAYER, RUN};
 use syndic_types::account::AccountId;
 
 /// The payment that was made.
@@ -49,7 +50,7 @@ impl<'a> Steps<'a> {
     }
 
     pub(super) fn create_currency(&self, issuer: &str, key: &Path) -> Result<(), Failure> {
-        let create = ["asset", "create", "DEM", "--issuer", issuer, "--name", "Demonstration money"];
+        let create = ["asset", "create", ASSET, "--issuer", issuer, "--name", ASSET_NAME];
         self.once("currency", &[key], &create).map(drop)
     }
 
@@ -65,9 +66,8 @@ impl<'a> Steps<'a> {
         bob: AccountId,
     ) -> Result<FirstPayment, Failure> {
         let (from, to) = (alice.to_string(), bob.to_string());
-        self.once("mint", &[issuer], &["asset", "mint", "DEM", "1000", "--to", &from])?;
-        let transfer =
-            ["transfer", "12.50", "DEM", "--from", &from, "--to", &to, "--run", "demonstration", "--order", "1"];
+        self.once("mint", &[issuer], &["asset", "mint", ASSET, MINTED, "--to", &from])?;
+        let transfer = ["transfer", PAID, ASSET, "--from", &from, "--to", &to, "--run", RUN, "--order", ORDER];
         let output = self.once("transfer", &[payer], &transfer)?;
         Ok(FirstPayment { alice, bob, description: output.trim_start_matches("done: ").trim_end().to_owned() })
     }
@@ -76,13 +76,13 @@ impl<'a> Steps<'a> {
 pub(crate) fn make(testnet: &Testnet, programs: &Programs, members: &Members) -> Result<FirstPayment, Failure> {
     let steps = Steps::of(testnet, programs, members)?;
     let (issuer, other) = (&members.first().code, &members.second().code);
-    let (alice, bob) = (account(issuer, 1001)?, account(other, 2002)?);
+    let (alice, bob) = (account(issuer, PAYER.2)?, account(other, PAYEE.2)?);
     steps.create_currency(issuer, &testnet.key(issuer))?;
-    for (name, label, account, bank) in [("alice", "Alice", alice, issuer), ("bob", "Bob", bob, other)] {
+    for ((name, label, _), account, bank) in [(PAYER, alice, issuer), (PAYEE, bob, other)] {
         let holder = public_key(testnet, programs, name)?;
         steps.open(name, &testnet.key(bank), [&account.to_string(), &holder, label])?;
     }
-    steps.pay([&testnet.key(issuer), &testnet.key("alice")], alice, bob)
+    steps.pay([&testnet.key(issuer), &testnet.key(PAYER.0)], alice, bob)
 }
 
 pub(super) fn account(institution: &str, number: u64) -> Result<AccountId, Failure> {

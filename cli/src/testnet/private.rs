@@ -19,6 +19,7 @@ use std::io::Write as _;
 use std::os::unix::fs::OpenOptionsExt;
 use std::path::Path;
 use syndic_client::interbank::private_ledger::{position_account, suspense_account};
+use syndic_client::test_network::first_payment::{PAYEE, PAYER};
 
 const DIRECTORY_PREFIX: &str = "private-";
 /// The first private ledger's ports begin this far above those of the shared network.
@@ -157,8 +158,8 @@ pub(crate) fn first_payment(
     programs: &Programs,
     [payer, payee]: [&PrivateLedger; 2],
 ) -> Result<FirstPayment, Failure> {
-    let (alice, bob) = (account(&payer.bank, 1001)?, account(&payee.bank, 2002)?);
-    for (name, label, account, ledger) in [("alice", "Alice", alice, payer), ("bob", "Bob", bob, payee)] {
+    let (alice, bob) = (account(&payer.bank, PAYER.2)?, account(&payee.bank, PAYEE.2)?);
+    for ((name, label, _), account, ledger) in [(PAYER, alice, payer), (PAYEE, bob, payee)] {
         let (network, holder) = (&ledger.network, public_key(testnet, programs, name)?);
         let steps = Steps::of(network, programs, &network.members()?)?;
         steps.open(name, &network.key(&ledger.bank), [&account.to_string(), &holder, label])?;
@@ -168,7 +169,7 @@ pub(crate) fn first_payment(
         }
     }
     let steps = Steps::of(&payer.network, programs, &payer.network.members()?)?;
-    steps.pay([&payer.network.key(&payer.bank), &testnet.key("alice")], alice, bob)
+    steps.pay([&payer.network.key(&payer.bank), &testnet.key(PAYER.0)], alice, bob)
 }
 
 /// Gives every member with a node what a gateway needs on the shared ledger.

@@ -43,6 +43,9 @@ pub struct Dev {
     /// The protocol version of a new chain. Defaults to the newest.
     #[arg(long, value_name = "VERSION", value_parser = clap::value_parser!(u32).range(1..=i64::from(PROTOCOL_NEWEST)))]
     protocol: Option<u32>,
+    /// Give a new chain the accounts and the first payment of `syndic testnet up`, which the manual's examples use.
+    #[arg(long)]
+    testnet_accounts: bool,
     /// Keep running when the parent process ends.
     #[arg(long)]
     outlive_parent: bool,
@@ -72,7 +75,7 @@ pub fn execute(dev: &Dev) -> Result<(), RunError> {
         .map_err(|error| said(format!("cannot install signal handlers: {error}")))?;
     let sockets = Sockets::bind(dev.port, dev.grpc_port)?;
     let directory = Directory::open(dev.dir.as_deref())?;
-    let genesis = genesis::read_or_create(&directory, dev.protocol)?;
+    let genesis = genesis::read_or_create(&directory, dev.protocol, dev.testnet_accounts)?;
     let result = runtime.block_on(wiring::run(&directory, genesis, sockets, board.clone(), &stopper, stopping));
     runtime.shutdown_timeout(READS_PATIENCE);
     board.fault().map_or(result, |fault| Err(RunError::Said(fault.report)))

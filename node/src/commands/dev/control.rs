@@ -3,7 +3,7 @@
 
 use super::blocks::BlockMaker;
 use super::directory::Keys;
-use super::genesis::{ASSETS, HOST, INSTITUTIONS, describe_account, parse};
+use super::genesis::{ALICE, BOB, HOST, INSTITUTIONS, MONEY, Preset, account_id, describe_account, parse};
 use crate::tasks::expiry;
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
@@ -11,14 +11,15 @@ use std::fmt::Display;
 use std::time::Duration;
 use syndic_api::dev::{Command, NewAccount};
 use syndic_api_schema::problem::{Problem, ProblemKind};
+use syndic_client::test_network::first_payment::{MINTED, ORDER, PAID, PAYER, RUN};
 use syndic_node_core::mempool::submit::Waiting;
-use syndic_node_core::process::run_error::RunError;
+use syndic_node_core::process::run_error::{RunError, said};
 use syndic_node_core::process::{clock, entropy};
 use syndic_types::account::{AccountId, KeySet, Label};
 use syndic_types::asset::AssetCode;
 use syndic_types::calendar::DAY;
 use syndic_types::codec::{List, Version};
-use syndic_types::instruction::Instruction;
+use syndic_types::instruction::{Instruction, Order, Transfer, TransferAmount};
 use syndic_types::numbers::Amount;
 use syndic_types::receipt::Outcome;
 use syndic_types::signature::SecretKey;
@@ -34,7 +35,7 @@ const AHEAD_MAX: u64 = 36_525 * DAY;
 const ROUNDS_MAX: usize = 10_000;
 /// The number of a new account is this plus the height of the chain.
 const NEW_ACCOUNTS_FROM: u64 = 9_000_000_000;
-/// How long the transaction that opens an account is valid, in milliseconds.
+/// How long a transaction of the driver is valid, in milliseconds.
 const VALIDITY: u64 = 60_000;
 
 pub(super) struct Driver {
@@ -108,8 +109,12 @@ impl Driver {
                 _ = reply.send(Ok(()));
             }
             Command::Resume(reply) => {
+                let is_new = self.maker.shared.store.head().height.get() == 0;
                 self.is_paused = false;
                 self.settle()?;
+                if is_new && Preset::of(&self.maker.shared.genesis) == Preset::Testnet {
+                    self.make_first_payment()?;
+                }
                 _ = reply.send(Ok(()));
             }
             Command::Open(account, reply) => _ = reply.send(self.open(&account)),
@@ -157,6 +162,24 @@ impl Driver {
         is_any_accepted
     }
 
+    fn make_first_payment(&mut self) -> Result<(), RunError> {
+        let amount = |text: &str| Amount::from_decimal(text, MONEY.decimals, '.').map_err(said);
+        let (asset, from) = (parse::<AssetCode>(MONEY.code)?, account_id(ALICE)?);
+        let (issuer, payer) = (self.keys.read(HOST)?, self.keys.read(PAYER.0)?);
+        self.apply(vec![Instruction::AssetMint { asset, to: from, amount: amount(MINTED)? }], &[issuer])?;
+        let transfer = Transfer {
+            from,
+            to: account_id(BOB)?,
+            asset,
+            amount: TransferAmount::Exact(amount(PAID)?),
+            order: Some(Order { run: parse(RUN)?, id: parse(ORDER)? }),
+            end_to_end_id: None,
+            remittance: None,
+            refundable_until: None,
+        };
+        self.apply(vec![Instruction::Transfer(transfer)], &[payer])
+    }
+
     /// Opens and funds an account with an ordinary transaction of the operators.
     fn open(&mut self, request: &NewAccount) -> Answer<Value> {
         let code = request.institution.as_deref().unwrap_or(HOST);
@@ -165,7 +188,7 @@ impl Driver {
         }
         let label = request.label.as_deref().unwrap_or_default();
         let label: Label = parse(label).map_err(|reason| malformed("label", reason))?;
-        let funds = funds(request.balances.as_ref())?;
+        let funds = funds(Preset::of(&self.maker.shared.genesis), request.balances.as_ref())?;
         if self.is_paused {
             let problem = Problem::new(ProblemKind::TryLater, "no account can be opened while blocks are paused");
             return Err(Box::new(problem.with_hint("call POST /dev/blocks/resume first")));
@@ -182,46 +205,46 @@ impl Driver {
             to: account,
             amount,
         }));
-        self.apply(instructions, &operators.map_err(failed)?)?;
+        self.apply(instructions, &operators.map_err(failed)?).map_err(failed)?;
         Ok(describe_account(&self.keys, &name, account, &key))
     }
 
-    fn apply(&mut self, instructions: Vec<Instruction>, keys: &[SecretKey]) -> Answer<()> {
+    fn apply(&mut self, instructions: Vec<Instruction>, keys: &[SecretKey]) -> Result<(), RunError> {
         let shared = self.maker.shared.clone();
         let transaction = Transaction {
             version: Version,
             chain: shared.chain,
             valid_until: clock::now().saturating_add(VALIDITY),
-            reference: entropy::bytes().map_err(failed)?,
+            reference: entropy::bytes().map_err(said)?,
             signers: signers_of(keys),
-            instructions: List::try_from(instructions).map_err(failed)?,
+            instructions: List::try_from(instructions).map_err(said)?,
         };
         let id = transaction.id();
         let verdicts = self.runtime.block_on(shared.submitter.submit_all(vec![Ok(transaction.sign(keys))], None));
         if let Some(error) = verdicts.into_iter().find_map(Result::err) {
-            return Err(failed(error));
+            return Err(said(error));
         }
-        self.maker.make_all().map_err(failed)?;
-        let receipt = match shared.store.transaction_location(&id).map_err(failed)? {
-            Some(location) => shared.store.receipt(location.height, location.position).map_err(failed)?,
+        self.maker.make_all()?;
+        let receipt = match shared.store.transaction_location(&id).map_err(said)? {
+            Some(location) => shared.store.receipt(location.height, location.position).map_err(said)?,
             None => None,
         };
         if receipt.is_some_and(|receipt| matches!(receipt.outcome, Outcome::Applied { .. })) {
             Ok(())
         } else {
-            Err(failed(format!("transaction {id} was not applied")))
+            Err(said(format!("transaction {id} was not applied")))
         }
     }
 }
 
 /// The amounts to mint for a new account.
-fn funds(balances: Option<&BTreeMap<String, String>>) -> Answer<Vec<(AssetCode, Amount)>> {
-    let known = ASSETS.map(|asset| asset.code);
+fn funds(preset: Preset, balances: Option<&BTreeMap<String, String>>) -> Answer<Vec<(AssetCode, Amount)>> {
+    let known: Vec<&str> = preset.assets().iter().map(|asset| asset.code).collect();
     if balances.is_some_and(|balances| balances.keys().any(|code| !known.contains(&code.as_str()))) {
         return Err(malformed("balances", format!("expected only the assets {}", known.join(" and "))));
     }
     let mut funds = Vec::new();
-    for asset in ASSETS {
+    for asset in preset.assets() {
         let amount = match balances.map(|balances| balances.get(asset.code)) {
             None => asset.funds,
             Some(None) => Amount::ZERO,
@@ -244,7 +267,7 @@ mod tests {
         let amounts = |asked: Option<&[(&str, &str)]>| {
             let pair = |(code, amount): &(&str, &str)| ((*code).to_owned(), (*amount).to_owned());
             let balances = asked.map(|asked| asked.iter().map(pair).collect::<BTreeMap<_, _>>());
-            let minted = funds(balances.as_ref()).map_err(|problem| problem.field.clone().unwrap());
+            let minted = funds(Preset::Funded, balances.as_ref()).map_err(|problem| problem.field.clone().unwrap());
             minted.map(|minted| minted.iter().map(|(_, amount)| amount.get()).collect::<Vec<_>>())
         };
         assert_eq!(amounts(None), Ok(vec![100_000_000, 1_000_000]));

@@ -107,6 +107,12 @@ impl Keys {
         Ok(key)
     }
 
+    /// Writes `NAME.public` beside a key, as `syndic testnet up` does.
+    pub(super) fn write_public(&self, name: &str) -> Result<(), RunError> {
+        let (path, public) = (self.0.join(format!("{name}.public")), self.read(name)?.public());
+        std::fs::write(&path, format!("{public}\n")).map_err(at(&path))
+    }
+
     pub(super) fn read(&self, name: &str) -> Result<SecretKey, RunError> {
         let path = self.path(name);
         let lost = |reason: String| {
