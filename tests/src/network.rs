@@ -1,5 +1,6 @@
 //! Networks of real processes, and what a test does with them as a user would.
 
+pub mod dev;
 pub mod fixture;
 mod http;
 pub mod market;

@@ -21,7 +21,11 @@ impl Market {
     /// # Panics
     /// It can't be.
     pub fn new(vouchers: &str) -> Self {
-        let network = Network::running(&["AB", "CD", "EF", "GH"]);
+        Self::on(Network::running(&["AB", "CD", "EF", "GH"]), vouchers)
+    }
+
+    /// Sets it up on a running network.
+    pub fn on(network: Network, vouchers: &str) -> Self {
         let operator = network.argument("AB.key");
         network.syndic(&["asset", "create", "EUR", "--issuer", "AB", "--name", "Euro", "--key", &operator]).done();
         let alice = network.open("EF", 1, &network.new_key("alice.key"));

@@ -188,6 +188,11 @@ impl Network {
         self.nodes.len() - 1
     }
 
+    /// A network of one process that runs already.
+    pub(super) fn of_process(directory: tempfile::TempDir, plan: NodePlan, process: std::process::Child) -> Self {
+        Self { directory, nodes: vec![Node { process: Some(process), ..Node::from(plan) }] }
+    }
+
     /// Founds a network and starts it.
     pub fn running(codes: &[&str]) -> Self {
         let mut network = Self::found(codes);
@@ -301,6 +306,7 @@ impl Network {
     pub fn command(&self, arguments: &[&str]) -> Command {
         let mut command = Command::new(programs().join("syndic"));
         command.args(["--node", &self.urls()]).args(arguments).env_remove("SYNDIC_KEY");
+        command.envs(super::dev::chain_time(self));
         command
     }
 

@@ -4,21 +4,13 @@ mod access {
     mod filtered_views;
     mod oidc;
     mod public;
-    mod signing;
     mod tls;
     mod wrapped_keys;
 }
 
 mod back_office {
-    mod approvals;
     mod contracts;
-    mod corrections;
-    mod debits;
-    mod files;
     mod names;
-    mod office;
-    mod payouts;
-    mod statements;
 }
 
 mod byzantine {
@@ -29,6 +21,29 @@ mod byzantine {
     mod peer;
     mod steps;
     mod strangers;
+}
+
+/// Tests that need no consensus: they run on `syndic-node dev`, or without a node.
+mod dev {
+    mod approvals;
+    mod auctions;
+    mod command_retries;
+    mod corrections;
+    mod debits;
+    mod dev_network;
+    mod events;
+    mod files;
+    pub(crate) mod guides;
+    mod holds;
+    mod key_types;
+    mod offers;
+    pub(crate) mod office;
+    pub(crate) mod paying_twice;
+    mod payouts;
+    mod proofs;
+    mod signing;
+    mod simulations;
+    mod statements;
 }
 
 mod faults {
@@ -42,7 +57,6 @@ mod faults {
 
 mod formats {
     mod fuzzing;
-    mod key_types;
     mod release_gate;
     mod released_api;
     mod second_codec;
@@ -53,13 +67,10 @@ mod integration {
     mod bridge;
     mod bridge_rig;
     mod bridge_sinks;
-    mod command_retries;
-    mod dev_network;
     mod interbank;
 }
 
 mod market {
-    mod auctions;
     mod gifts;
     mod vouchers;
 }
@@ -77,13 +88,11 @@ mod membership {
 }
 
 mod payments {
-    mod events;
     mod expiry;
-    mod holds;
     mod light_client;
     mod lost_answers;
-    mod paying_twice;
     mod races;
+    mod references;
     mod transfers;
 }
 

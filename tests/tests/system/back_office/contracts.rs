@@ -1,11 +1,9 @@
-//! Contracts and clearing from the command line. The demonstrations show what succeeds; here is what must fail alone.
+//! Contracts from the command line. The demonstrations show what succeeds; here is what must fail alone.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't run a command has failed")]
 
-use super::office::{EMPLOYER, Office, STAFF};
-use serde_json::json;
+use crate::dev::office::{EMPLOYER, Office, STAFF};
 use std::time::Duration;
 use syndic_tests::network::processes::{text, until};
-use syndic_tests::network::shell::{Shell, checkout};
 
 /// Loops on a call of `loop`, recurses on any other, and finishes when an input changes.
 const MODULE: &str = r#"(module
@@ -21,8 +19,8 @@ const MODULE: &str = r#"(module
 
 #[test]
 fn a_failing_contract_fails_alone_and_alike_on_every_node_and_after_a_restart() {
-    let office = Office::open();
-    let install = |source: &str| std::fs::write(office.0.path("m.wasm"), wat::parse_str(source).unwrap()).unwrap();
+    let office = Office::on_four_nodes();
+    let install = |source: &str| std::fs::write(office.shell.path("m.wasm"), wat::parse_str(source).unwrap()).unwrap();
     install(&MODULE.replace("call $deeper)\n", "f32.const 1 drop)\n"));
     office.refused("syndic contract deploy m.wasm --by AB $AB", "float");
     install(MODULE);
@@ -69,32 +67,4 @@ fn a_failing_contract_fails_alone_and_alike_on_every_node_and_after_a_restart() 
     office.run("syndic attestation publish done --by CD $CD").done();
     until(Duration::from_secs(60), || (office.available(EMPLOYER) == 99_900).then_some(())).unwrap();
     office.audit();
-}
-
-#[test]
-fn a_gridlock_is_resolved_offline_as_far_as_the_liquidity_allows() {
-    let shell = Shell::installed();
-    std::fs::write(shell.path("ring.csv"), "debtor,creditor,amount\nA,B,10\nB,C,9\nC,A,8\nA,C,5\n").unwrap();
-    let settled = |liquidity: &str| {
-        shell.run(&format!("syndic settlement simulate ring.csv --liquidity {liquidity} --json")).done().json()["settled"].clone()
-    };
-    assert_eq!([settled("A=1"), settled("A=2"), settled("A=7")], [json!([]), json!([1, 2, 3]), json!([1, 2, 3, 4])]);
-}
-
-#[test]
-fn every_template_and_example_passes_its_own_simulation() {
-    let (shell, root) = (Shell::installed(), checkout().display());
-    let said = shell.run(&format!(
-        "set -e; for file in '{root}'/examples/agreements/*.toml; do syndic agreement simulate $file; done"
-    ));
-    assert_eq!(said.done().out.matches("If nobody acts after signing").count(), 5);
-    for example in ["stamp-card", "group-purchase"] {
-        assert!(
-            shell
-                .run(&format!("syndic contract test '{root}/sdk/contracts/{example}'"))
-                .done()
-                .out
-                .contains("2 passed")
-        );
-    }
 }

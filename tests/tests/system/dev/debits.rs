@@ -2,7 +2,6 @@
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't run a command has failed")]
 
 use super::office::{EMPLOYER, HEADINGS, Office, STAFF};
-use syndic_tests::network::processes::until;
 
 const IBANS: [&str; 2] = ["DE89370400440532013000", "DE87200500001234567890"];
 
@@ -75,7 +74,8 @@ fn an_invoice_that_was_paid_by_transfer_is_not_collected(office: &Office, partie
 fn nodes_run_a_standing_order_when_it_is_due() {
     let office = Office::open();
     office.run(&format!("syndic standing-order create rent 7 EUR --from $EMPLOYER --to {} $ALICE", STAFF[1])).done();
-    until(std::time::Duration::from_secs(60), || (office.received() == [0, 700]).then_some(())).unwrap();
+    office.finish_due_work();
+    assert_eq!(office.received(), [0, 700]);
     let list = "syndic standing-order list $EMPLOYER --json";
     assert_eq!(office.json(list)["standing_orders"][0]["next_sequence"], 2);
     office.run("syndic standing-order cancel rent --from $EMPLOYER $ALICE").done();

@@ -1,6 +1,7 @@
-//! Dutch and sealed auctions on a network, at the command line.
+//! Open, Dutch and sealed auctions on a network, at the command line.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't reach its network has failed")]
 
+use syndic_tests::network::dev;
 use syndic_tests::network::market::Market;
 use syndic_tests::network::processes::{Said, text};
 
@@ -10,7 +11,7 @@ fn key(market: &Market, name: &str) -> String {
 
 /// A market on which the shop has money of its own: 40 of the fund's 100 EUR.
 fn with_two_buyers() -> Market {
-    let market = Market::new("10");
+    let market = Market::on(dev::network(&[]), "10");
     let pay = ["transfer", "40", "EUR", "--from", &market.fund, "--to", &market.shop];
     market.network.syndic(&[&pay[..], &["--key", &key(&market, "fund")]].concat()).done();
     market
@@ -32,13 +33,12 @@ fn a_price_falls_until_somebody_buys_and_a_sealed_bid_pays_what_the_second_was()
     let (network, fund, shop) = (&market.network, &market.fund, &market.shop);
     let has = |account: &str, asset: &str| market.has(account, asset);
     let fell =
-        ["--lot", "1 TEA", "--least", "5 EUR", "--kind", "dutch", "--start", "20", "--step", "5", "--every", "2s"];
+        ["--lot", "1 TEA", "--least", "5 EUR", "--kind", "dutch", "--start", "20", "--step", "5", "--every", "10m"];
     let dutch = auction(&market, &fell);
     assert!(bid(&market, &["bid", &dutch, "4"], fund, "fund").err.contains("the current price is"));
-    network.wait("the price has fallen", || {
-        let said = network.syndic(&["auction", "show", &dutch]).done().out;
-        said.contains("TEA: current price 5.00 EUR").then_some(())
-    });
+    dev::advance(network, "31m");
+    let shown = network.syndic(&["auction", "show", &dutch]).done().out;
+    assert!(shown.contains("TEA: current price 5.00 EUR"), "{shown}");
     bid(&market, &["bid", &dutch, "20"], fund, "fund").done();
     assert_eq!((has(fund, "TEA"), has(fund, "EUR"), has(&market.alice, "EUR")), (1, 5_500, 500));
 
@@ -53,9 +53,9 @@ fn a_price_falls_until_somebody_buys_and_a_sealed_bid_pays_what_the_second_was()
         "2",
         "--second-price",
         "--for",
-        "6s",
+        "1h",
         "--reveal",
-        "8s",
+        "1h",
     ];
     let id = auction(&market, &sealed);
     let salts: Vec<String> = [(fund, "fund", "30"), (shop, "shop", "12.50")]
@@ -71,9 +71,8 @@ fn a_price_falls_until_somebody_buys_and_a_sealed_bid_pays_what_the_second_was()
     // Nobody sees more than the deposits.
     assert_eq!((has(fund, "EUR"), has(shop, "EUR")), (5_300, 3_800));
     assert!(bid(&market, &["bid", &id, "40"], shop, "shop").err.contains("sealed bids"));
-    network.wait("bids are revealed", || {
-        network.syndic(&["auction", "show", &id]).done().out.contains("sealed bids revealed").then_some(())
-    });
+    dev::advance(network, "61m");
+    assert!(network.syndic(&["auction", "show", &id]).done().out.contains("sealed bids revealed"));
     let reveal = |amount: &str, salt: &str, by: &str, name: &str| {
         bid(&market, &["reveal", &id, amount, "--salt", salt], by, name)
     };
@@ -82,7 +81,8 @@ fn a_price_falls_until_somebody_buys_and_a_sealed_bid_pays_what_the_second_was()
     reveal("30", &salts[0], fund, "fund").done();
     // Whoever has the salt can do it.
     reveal("12.50", &salts[1], shop, "fund").done();
-    network.wait("the lot is the fund's", || (has(fund, "TEA") == 3).then_some(()));
+    dev::advance(network, "1h");
+    assert_eq!(has(fund, "TEA"), 3, "the lot is the fund's");
     assert_eq!((has(fund, "EUR"), has(shop, "EUR")), (4_250, 4_000));
     assert!(network.syndic(&["auction", "show", &id]).done().out.contains("sold for 12.50 EUR"));
     network.syndic(&["audit"]).done();
@@ -95,7 +95,33 @@ fn the_price_of_a_dutch_auction_stops_falling_when_it_is_sold() {
         ["--lot", "1 TEA", "--least", "1 EUR", "--kind", "dutch", "--start", "50", "--step", "0.01", "--every", "1s"];
     let id = auction(&market, &falling);
     bid(&market, &["bid", &id, "50"], &market.fund, "fund").done();
-    std::thread::sleep(std::time::Duration::from_millis(2_500));
+    dev::advance(&market.network, "1m");
     let shown = market.network.syndic(&["auction", "show", &id, "--json"]).done().json();
     assert!(shown["price"].is_string() && shown["least"]["amount"] == shown["price"], "{shown}");
+}
+
+#[test]
+fn the_highest_bid_has_the_lot_when_the_time_is_over_and_nobody_has_to_ask_for_it() {
+    let market = Market::on(dev::network(&[]), "10");
+    let (network, alice, fund, shop) = (&market.network, &market.alice, &market.fund, &market.shop);
+    let key = |name: &str| network.argument(&format!("{name}.key"));
+    network.syndic(&["transfer", "40", "EUR", "--from", fund, "--to", shop, "--key", &key("fund")]).done();
+    let create = ["auction", "create", "--from", alice, "--lot", "4 TEA", "--least", "10 EUR", "--step", "0.50"];
+    let lasts = ["--for", "1h", "--extension", "2m", "--key", &key("alice"), "--json"];
+    let id = text(&network.syndic(&[&create[..], &lasts].concat()).done().json(), "transaction");
+    let bid = |by: &str, name: &str, amount: &str| {
+        network.syndic(&["auction", "bid", &id, amount, "--by", by, "--key", &key(name)])
+    };
+    assert!(network.syndic(&["auction", "list"]).done().out.contains("10.00 EUR"));
+    bid(fund, "fund", "10").done();
+    assert!(bid(shop, "shop", "10.49").err.contains("the minimum is 10.50 EUR"));
+    bid(shop, "shop", "10.50").done();
+    // Whoever is outbid has everything back at once.
+    assert_eq!((market.has(fund, "EUR"), market.has(shop, "EUR"), market.has(alice, "TEA")), (6_000, 2_950, 6));
+    dev::advance(network, "61m");
+    assert_eq!(market.has(shop, "TEA"), 4, "the lot is the shop's");
+    assert_eq!((market.has(alice, "EUR"), market.has(shop, "EUR")), (1_050, 2_950));
+    assert!(network.syndic(&["auction", "show", &id]).done().out.contains("sold for 10.50 EUR"));
+    assert!(bid(fund, "fund", "20").err.contains("takes no more bids"));
+    network.syndic(&["audit"]).done();
 }

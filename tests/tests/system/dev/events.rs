@@ -3,7 +3,8 @@
 
 use std::io::{Read, Write};
 use syndic_tests::byzantine::payments::Payments;
-use syndic_tests::network::processes::{Network, Node};
+use syndic_tests::network::dev;
+use syndic_tests::network::processes::Node;
 
 /// Reads a stream up to the end of the first message that contains a text.
 fn read_until(node: &Node, query: &str, wanted: &str) -> String {
@@ -20,9 +21,8 @@ fn read_until(node: &Node, query: &str, wanted: &str) -> String {
 
 #[test]
 fn a_stream_has_a_cursor_at_once_and_refuses_one_that_is_not_of_this_chain() {
-    let network = Network::running(&["AB", "CD", "EF", "GH"]);
+    let network = dev::network(&[]);
     let (node, mut payments) = (&network.nodes[0], Payments::prepare(&network));
-    network.wait_height(network.height());
     let opened = read_until(node, "transactions=true", "id: ");
     assert!(opened.contains("x-accel-buffering: no") && !opened.contains("data:"), "{opened}");
     let cursor = opened.trim_end().rsplit("id: ").next().unwrap();

@@ -19,9 +19,10 @@ fn payments_wait_for_their_dates_and_their_approvers_and_a_repeat_adds_nothing()
     office.audit();
 }
 
-/// Waits until a condition in Bash holds.
-fn wait(office: &Office, condition: &str) {
-    office.run(&format!("for _ in $(seq 300); do if {condition}; then exit 0; fi; sleep 0.2; done; exit 1")).done();
+/// Checks that a condition in Bash holds once the node has done its due work.
+fn check_after_due_work(office: &Office, condition: &str) {
+    office.finish_due_work();
+    office.run(condition).done();
 }
 
 fn a_file_with_several_dates_pays_each_row_on_its_own(office: &Office) {
@@ -63,7 +64,7 @@ fn a_standing_order_with_one_date_is_paid_once(office: &Office) {
         today.trim()
     );
     office.run(&create).done();
-    wait(office, "syndic payments --end-to-end-id TAX-1 --json | grep -q standing");
+    check_after_due_work(office, "syndic payments --end-to-end-id TAX-1 --json | grep -q standing");
     assert!(office.run(&create).done().out.starts_with("already paid, not set up again"));
     office.refused(&format!("{} --allow-similar --json", create.replace("9.00", "8.00")), "standing_order_conflict");
     assert_eq!(office.received(), [100, 900]);
@@ -111,7 +112,7 @@ fn a_request_needs_every_approval_and_one_key_rejects_it(office: &Office) {
     );
     assert_eq!(office.received(), [100, 900]);
     office.run(&format!("{approve} $BOB --yes")).done();
-    wait(office, "syndic approval show $EMPLOYER invoice | grep -q 'executed in'");
+    check_after_due_work(office, "syndic approval show $EMPLOYER invoice | grep -q 'executed in'");
     assert_eq!(office.json(&submit("20.00", "invoice"))["status"], "executed");
 
     office.run(&submit("30.00", "mistake")).done();
@@ -157,7 +158,7 @@ fn a_rejected_file_is_cancelled_and_can_be_corrected(office: &Office) {
 
     let request = submit();
     office.run(&format!("syndic approval approve {request} --count 68 --total '6.80 EUR' $ALICE $BOB --yes")).done();
-    wait(office, &format!("syndic approval show {request} | grep -q '68 paid'"));
+    check_after_due_work(office, &format!("syndic approval show {request} | grep -q '68 paid'"));
     assert_eq!(office.json("$PAY salaries.csv --run salaries --for-approval")["paid_before"], 68);
     assert_eq!(office.received(), [2440, 1240]);
 }

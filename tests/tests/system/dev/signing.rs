@@ -2,15 +2,16 @@
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't run a command has failed")]
 
 use syndic_client::test_network::TestNetwork;
+use syndic_tests::network::dev::DevNode;
 use syndic_tests::network::processes::{Said, programs, text};
 use syndic_tests::network::shell::Shell;
 
 /// A network with the asset EUR, and 100.00 of it in AB83-3003, whose keys the script chooses in `$holders`.
-fn bank(before: &str) -> Shell {
+fn bank(before: &str) -> (Shell, DevNode) {
     let shell = Shell::installed();
+    let node = DevNode::start(&shell, "net");
     let script = format!(
         "set -eu
-         syndic testnet up --dir net > /dev/null
          operator=net/keys/AB.key
          {before}
          syndic asset create EUR --issuer AB --name Euro --key $operator
@@ -19,7 +20,7 @@ fn bank(before: &str) -> Shell {
          syndic asset mint EUR 100 --to AB83-3003 --key $operator"
     );
     shell.run(&script).done();
-    shell
+    (shell, node)
 }
 
 #[track_caller]
@@ -31,7 +32,7 @@ const PAY: &str = "syndic transfer 12.50 EUR --from AB83-3003 --to CD23-2002";
 
 #[test]
 fn two_officers_sign_copies_without_a_network_and_the_payment_is_made_once() {
-    let shell = bank(
+    let (shell, _node) = bank(
         "holders=\"--threshold 2 $(for name in a b; do echo --holder $(syndic keys new --unprotected --out $name.key); done)\"",
     );
     shell
@@ -68,7 +69,7 @@ fn two_officers_sign_copies_without_a_network_and_the_payment_is_made_once() {
 fn account_and_operator_keys_sign_in_a_pkcs11_token() {
     const TOKEN: &str = "export SOFTHSM2_CONF=$PWD/softhsm.conf SYNDIC_PIN_FILE=pin
         uri() { echo \"pkcs11:token=Bank%20AB;object=$1?module-path=/usr/lib/softhsm/libsofthsm2.so\"; }\n";
-    let shell = bank(&format!(
+    let (shell, _node) = bank(&format!(
         "{TOKEN} mkdir tokens; echo \"directories.tokendir = $PWD/tokens\" > softhsm.conf; echo 123456 > pin
          softhsm2-util --init-token --free --label 'Bank AB' --pin 123456 --so-pin 654321
          holders=\"--threshold 2 --holder $(syndic keys new --pkcs11 $(uri a) --out a.key) --holder $(syndic keys new --scheme p256 --pkcs11 $(uri b) --out b.key)\""
@@ -184,7 +185,7 @@ fn p256_and_sm2_keys_sign_online_and_offline_from_protocol_4() {
 
 #[test]
 fn a_merchant_runs_a_campaign_and_its_till_redeems_but_does_not_spend() {
-    let shell = bank("holders=\"--holder $(syndic keys new --unprotected --out shop.key)\"");
+    let (shell, _node) = bank("holders=\"--holder $(syndic keys new --unprotected --out shop.key)\"");
     let run = |script: &str| shell.run(&format!("set -e; {script}"));
     run("syndic restricted-key grant AB shop.key --allow campaign --asset-prefix CAFE --key net/keys/AB.key
          syndic account open AB-7 --holder $(syndic keys show shop.key) --key net/keys/AB.key

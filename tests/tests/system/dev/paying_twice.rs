@@ -1,9 +1,8 @@
 //! What a back office does by mistake: files that a spreadsheet saved again, reused references, and text that is no text.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't reach its network has failed")]
 
-use serde_json::{Value, json};
-use syndic_tests::byzantine::payments::Payments;
-use syndic_tests::network::processes::{Network, Node, Said};
+use syndic_tests::network::dev;
+use syndic_tests::network::processes::{Network, Said};
 
 const HEADINGS: &str = "id,payer,account,amount,text";
 const LAYOUT: &str = "delimiter = \",\"\ndecimal = \".\"\n[payer]\ninstitution = \"AB\"\naccount_column = \"payer\"\n\
@@ -11,16 +10,15 @@ const LAYOUT: &str = "delimiter = \",\"\ndecimal = \".\"\n[payer]\ninstitution =
                       asset = \"EUR\"\n[order]\ncolumn = \"id\"\n[remittance]\ncolumn = \"text\"\n";
 
 /// AB-1 has 100.00 EUR; CD-2 is paid.
-struct Office {
-    network: Network,
+pub(crate) struct Office {
+    pub(crate) network: Network,
     holder: String,
     payer: String,
     payee: String,
 }
 
 impl Office {
-    fn open() -> Self {
-        let network = Network::running(&["AB", "CD", "EF", "GH"]);
+    pub(crate) fn on(network: Network) -> Self {
         let holder = network.new_key("alice.key");
         let (payer, payee) = (network.open("AB", 1, &holder), network.open("CD", 2, &holder));
         let office = Self { network, holder, payer, payee };
@@ -47,25 +45,25 @@ impl Office {
         self.pay_file(&format!("{HEADINGS}\n{rows}"), run, options)
     }
 
-    fn transfer(&self, amount: &str, options: &[&str]) -> Said {
+    pub(crate) fn transfer(&self, amount: &str, options: &[&str]) -> Said {
         self.by("alice", &[&["transfer", amount, "EUR", "--from", &self.payer, "--to", &self.payee], options].concat())
     }
 
-    fn received(&self) -> u64 {
+    pub(crate) fn received(&self) -> u64 {
         self.network.wait_height(self.network.height());
         self.network.available(&self.network.nodes[0], &self.payee, "EUR")
     }
 }
 
 #[track_caller]
-fn check(said: &Said, status: i32, parts: &[&str]) {
+pub(crate) fn check(said: &Said, status: i32, parts: &[&str]) {
     let all = format!("{}{}", said.out, said.err);
     assert!(said.status == status && parts.iter().all(|part| all.contains(part)), "{said:?}");
 }
 
 #[test]
 fn another_spelling_of_a_paid_order_stops_and_equal_rows_only_warn() {
-    let office = Office::open();
+    let office = Office::on(dev::network(&[]));
     let rows = "0001,1,2,1.00,a\nM\u{e4}rz,1,2,2.00,b\n";
     office.pay(rows, "Dec-2026", &[]).done();
     check(&office.pay(rows, "Dec-2026", &[]), 0, &["0 paid, 2 paid before"]);
@@ -93,7 +91,6 @@ fn another_spelling_of_a_paid_order_stops_and_equal_rows_only_warn() {
     // An invoice that was paid by hand is paid in no other way, but a retry is answered as before.
     let invoice = ["--end-to-end-id", "INV-77"];
     let first = office.transfer("7", &[&invoice[..], &["--json"]].concat()).done().json();
-    office.received();
     check(&office.transfer("7", &invoice), 2, &["end-to-end id \"INV-77\"", "--allow-similar"]);
     office.transfer("7", &[&invoice[..], &["--reference", first["reference"].as_str().unwrap()]].concat()).done();
     check(&office.pay("INV-77,1,2,7.00,x\n", "invoices", &[]), 2, &["looks like the payment"]);
@@ -107,7 +104,6 @@ fn another_spelling_of_a_paid_order_stops_and_equal_rows_only_warn() {
     let clerk = office.network.new_key("clerk.key");
     let grant = ["restricted-key", "grant", &office.payer, &clerk, "--allow", "transfer", "--daily-limit", "4 EUR"];
     office.by("alice", &grant).done();
-    office.received();
     let (file, layout) = (office.network.argument("clerk.csv"), office.network.argument("layout.toml"));
     let rows = [1, 2, 3, 4, 5].map(|id| format!("{id},1,2,1.00,fee {id}\n")).concat();
     std::fs::write(&file, format!("{HEADINGS}\n{rows}")).unwrap();
@@ -117,7 +113,7 @@ fn another_spelling_of_a_paid_order_stops_and_equal_rows_only_warn() {
 
 #[test]
 fn a_dry_run_predicts_the_real_one() {
-    let office = Office::open();
+    let office = Office::on(dev::network(&[]));
     let [frozen, closed] = [3, 4].map(|number| office.network.open("CD", number, &office.holder));
     office.by("CD", &["account", "freeze", &frozen, "--grade", "hold-all"]).done();
     office.by("CD", &["account", "close", &closed]).done();
@@ -135,7 +131,7 @@ fn a_dry_run_predicts_the_real_one() {
 
 #[test]
 fn no_hint_leads_to_a_wrong_payment_and_text_stays_text() {
-    let office = Office::open();
+    let office = Office::on(dev::network(&[]));
     let typo = office.pay("1,1,20,1.00,a\n", "r", &[]);
     check(&typo, 2, &["check the number"]);
     assert!(!typo.err.contains("--open-accounts"), "{typo:?}");
@@ -178,64 +174,4 @@ fn no_hint_leads_to_a_wrong_payment_and_text_stays_text() {
     office.by("alice", &refund).done();
     let again = office.by("alice", &refund);
     assert!(again.status == 2 && again.err.contains("was used before") && !again.err.contains("number 2"), "{again:?}");
-}
-
-fn post(node: &Node, path: &str, body: &Value) -> (u16, Value) {
-    let (status, answer) = node.post(path, "application/json", body.to_string().as_bytes()).unwrap();
-    (status, serde_json::from_str(&answer).unwrap())
-}
-
-#[test]
-fn a_reference_pays_once_at_every_node_whatever_else_differs() {
-    let mut office = Office::open();
-    let first = office.transfer("1", &["--remittance", "Invoice 1", "--json"]).done().json();
-    let reference = first["reference"].as_str().unwrap();
-    office.transfer("1", &["--remittance", "Invoice 1", "--reference", reference]).done();
-    office.network.wait_height(office.network.height());
-    assert!(office.network.nodes[3].stop().success());
-    office.network.nodes[3].start();
-    office.network.wait_ready();
-    for _ in 0..4 {
-        let other = office.transfer("1", &["--remittance", "Invoice  1", "--reference", reference, "--json"]);
-        check(&other, 2, &["reference_reused", first["transaction"].as_str().unwrap()]);
-        office.network.nodes.rotate_left(1);
-    }
-    assert_eq!(office.received(), 100);
-}
-
-#[test]
-fn prepare_can_be_repeated_and_a_repeated_order_names_the_first_payment() {
-    let network = Network::running(&["AB", "CD", "EF", "GH"]);
-    let payments = Payments::prepare(&network);
-    let (node, key) = (&network.nodes[0], payments.key.public().to_string());
-    let request = |reference: &str, amount: &str| {
-        let mut instruction =
-            syndic_client::api::instruction::InstructionFields::from(&payments.transfer(amount.parse().unwrap()));
-        (instruction.run, instruction.order) = (Some("r".to_owned()), Some("7".to_owned()));
-        json!({ "instructions": [instruction], "signers": [key], "reference": reference.repeat(32) })
-    };
-    let prepare = |node: &Node, request: &Value| post(node, "/v1/transactions/prepare", request);
-    let submit = |prepared: &Value| {
-        let signature = payments.key.sign(&hex::decode(prepared["signing_bytes"].as_str().unwrap()).unwrap());
-        let signatures = [json!({ "key": key, "signature": signature.to_string() })];
-        post(node, "/v1/transactions?wait=30000", &json!({ "content": prepared["content"], "signatures": signatures }))
-    };
-    let (_, prepared) = prepare(node, &request("a", "1"));
-    let mut repeated = request("a", "1");
-    repeated["valid_until"] = prepared["valid_until"].clone();
-    assert_eq!(prepare(&network.nodes[1], &repeated).1["id"], prepared["id"]);
-    assert_eq!(submit(&prepared).1["state"], "applied");
-    assert_eq!(prepare(node, &request("a", "1")).1["id"], prepared["id"]);
-    assert_eq!(prepare(node, &request("a", "2")).1["refusal"]["code"], "reference_reused");
-    let (status, problem) = submit(&prepare(node, &request("b", "999")).1);
-    let refusal = &problem["refusal"];
-    assert_eq!(
-        (status, &refusal["code"], &refusal["differs"]),
-        (422, &json!("order_repeated"), &json!(["amount"])),
-        "{problem}"
-    );
-    assert_eq!(
-        (&refusal["first_payment"]["amount"], &refusal["first_payment"]["transaction"]),
-        (&json!("1"), &prepared["id"])
-    );
 }

@@ -2,6 +2,7 @@
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't reach its network has failed")]
 
 use serde_json::{Value, json};
+use syndic_tests::network::dev;
 use syndic_tests::network::processes::{Network, Said, text};
 
 /// A payer with 100.00 EUR at one bank and a payee at another.
@@ -12,9 +13,8 @@ struct Shop {
 }
 
 impl Shop {
-    fn open(parameters: &str) -> Self {
-        let mut network = Network::found_with(&["AB", "CD", "EF", "GH"], parameters);
-        network.start_all();
+    fn open(options: &[&str]) -> Self {
+        let network = dev::network(options);
         let operator = network.argument("AB.key");
         let create = ["asset", "create", "EUR", "--issuer", "AB", "--name", "Euro", "--decimals", "2"];
         network.syndic(&[&create[..], &["--key", &operator]].concat()).done();
@@ -57,7 +57,7 @@ impl Shop {
 
 #[test]
 fn a_hold_is_captured_in_parts_fenced_and_released_when_it_expires() {
-    let shop = Shop::open("");
+    let shop = Shop::open(&[]);
     let reserved = shop.run("payer", "hold reserve stay 30 EUR --multiple-captures --allow-increase").done().json();
     shop.refused("payer", "hold reserve stay 31 EUR", "hold_exists");
     shop.run("payer", "hold increase stay 40").done();
@@ -79,8 +79,9 @@ fn a_hold_is_captured_in_parts_fenced_and_released_when_it_expires() {
     assert!(shop.run("payee", "hold release late").done().err.contains("no funds were returned"));
     shop.refused("payer", "hold reserve late 1 EUR", "released_before");
 
-    shop.run("payer", "hold reserve forgotten 7 EUR --for 10s").done();
-    shop.network.wait("the hold expires", || (shop.hold("forgotten")["status"] == "expired").then_some(()));
+    shop.run("payer", "hold reserve forgotten 7 EUR --for 1h").done();
+    dev::advance(&shop.network, "61m");
+    assert_eq!(shop.hold("forgotten")["status"], "expired");
     assert_eq!(shop.balances(), [8000, 2000]);
     assert_eq!(shop.network.syndic(&["hold", "list", "--json"]).done().json()["holds"], json!([]));
 
@@ -91,7 +92,7 @@ fn a_hold_is_captured_in_parts_fenced_and_released_when_it_expires() {
 
 #[test]
 fn an_idempotency_key_pays_once_and_the_history_has_the_payment_as_fields() {
-    let shop = Shop::open("");
+    let shop = Shop::open(&[]);
     let (uuid, remittance) = ("123e4567-e89b-12d3-a456-426614174000", "\u{20ac}".repeat(140));
     let key = format!("--idempotency-key {}/invoice-17", shop.payer);
     let pay = format!("transfer 12.50 EUR {key} --end-to-end-id {uuid} --remittance {remittance}");
@@ -110,7 +111,7 @@ fn an_idempotency_key_pays_once_and_the_history_has_the_payment_as_fields() {
 
 #[test]
 fn a_network_of_protocol_2_refuses_what_needs_protocol_3_before_it_reaches_a_block() {
-    let shop = Shop::open("protocol = 2");
+    let shop = Shop::open(&["--protocol", "2"]);
     let key = format!("transfer 1 EUR --idempotency-key {}/k", shop.payer);
     let uuid = "transfer 1 EUR --run r --order 123e4567-e89b-12d3-a456-426614174000";
     for command in ["hold reserve stay 30 EUR", &key, uuid] {

@@ -78,7 +78,7 @@ fn exported_statements_reconcile_and_each_kind_of_break_is_found() {
     let planted =
         json!([["different_amount", "E-3"], ["duplicate", "E-2"], ["only_in_books", "E-X"], ["only_on_ledger", "E-1"]]);
     assert_eq!((said.status, json!(breaks)), (1, planted));
-    assert!(office.0.path("breaks.xlsx").exists());
+    assert!(office.shell.path("breaks.xlsx").exists());
 }
 
 #[test]
