@@ -9,11 +9,20 @@ use std::path::PathBuf;
 /// The file is not there.
 #[track_caller]
 pub fn data(file: &str) -> PathBuf {
-    let beside = || concat!(env!("CARGO_MANIFEST_DIR"), "/../../../shared/data").into();
-    let path = std::env::var_os("SYNDIC_DATA").filter(|value| !value.is_empty()).map_or_else(beside, PathBuf::from);
-    let path = path.join(file);
+    let path = data_path(file);
     assert!(path.exists(), "{} is missing: set SYNDIC_DATA (see docs/internals/testing.md)", path.display());
     path
+}
+
+/// Whether [`data`] finds a file.
+pub fn has_data(file: &str) -> bool {
+    data_path(file).exists()
+}
+
+fn data_path(file: &str) -> PathBuf {
+    let beside = || concat!(env!("CARGO_MANIFEST_DIR"), "/../../../shared/data").into();
+    let path = std::env::var_os("SYNDIC_DATA").filter(|value| !value.is_empty()).map_or_else(beside, PathBuf::from);
+    path.join(file)
 }
 
 /// Whether the test has the machine to itself, as in `scripts/soak`, which sets `SYNDIC_QUIET_MACHINE`. Only then does a

@@ -1,15 +1,39 @@
-//! The demonstrations of `scripts/demo`, on the real data sets and on the files that they generate without them.
+//! The demonstrations of `scripts/demo`, each once: on outside data if it is present, and otherwise on the files that
+//! they generate. The soak runs them on both.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't run a command has failed")]
 
 use std::collections::BTreeMap;
+use syndic_testkit::{data, has_data, suite_or_soak};
 use syndic_tests::network::processes::Said;
 use syndic_tests::network::shell::{Shell, checkout};
 
-/// Makes a demonstration generate its files.
-const WITHOUT_DATA: &str = "SYNDIC_DATA=/nonexistent";
+const ORDERS: &str = "berka/order.csv";
+const SCHEMAS: &str = "iso20022/schemas";
 
-fn with_data() -> String {
-    format!("SYNDIC_DATA='{}'", syndic_testkit::data("").display())
+/// Where a demonstration's files come from.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Input {
+    Outside,
+    Generated,
+}
+
+impl Input {
+    /// The inputs on which to run a demonstration that reads these files.
+    fn choose(files: &[&str]) -> Vec<Self> {
+        let available = if files.iter().copied().all(has_data) { Self::Outside } else { Self::Generated };
+        suite_or_soak(vec![available], vec![Self::Outside, Self::Generated])
+    }
+
+    fn environment(self) -> String {
+        match self {
+            Self::Outside => format!("SYNDIC_DATA='{}'", data("").display()),
+            Self::Generated => "SYNDIC_DATA=/nonexistent".to_owned(),
+        }
+    }
+
+    fn outside_or_generated<T>(self, outside: T, generated: T) -> T {
+        if self == Self::Outside { outside } else { generated }
+    }
 }
 
 fn demo(shell: &Shell, environment: &str, arguments: &str) -> Said {
@@ -67,23 +91,22 @@ fn check_orders(shell: &Shell, environment: &str, orders: &str) -> Said {
 }
 
 #[test]
-#[ignore = "needs data"]
-fn a_real_banks_orders_are_paid_once_and_the_totals_are_those_of_the_file() {
-    let orders = std::fs::read_to_string(syndic_testkit::data("berka/order.csv")).unwrap();
-    let said = check_orders(&Shell::in_checkout(), &with_data(), &orders);
-    assert!(!said.err.contains("using generated data"), "{}", said.err);
-}
-
-#[test]
-fn without_the_data_generated_orders_are_paid_and_the_suggested_commands_work() {
-    let shell = Shell::in_checkout();
-    let orders = shell.run("scripts/sample-data berka sample >&2 && cat sample/berka/order.csv").done().out;
-    let said = check_orders(&shell, WITHOUT_DATA, &orders);
-    assert!(said.err.contains("using generated data"), "{}", said.err);
-    let (_, next) = said.err.split_once("What to type next:\n").unwrap();
-    let commands: Vec<&str> = next.lines().take_while(|line| line.starts_with("  ")).collect();
-    let typed = shell.run(&format!("set -e\n{}", commands.join("\n"))).done();
-    assert!(typed.out.contains("true: "), "{typed:?}");
+fn a_banks_orders_are_paid_once_with_the_totals_of_the_file_and_the_suggested_commands_work() {
+    for input in Input::choose(&[ORDERS]) {
+        let shell = Shell::in_checkout();
+        let orders = match input {
+            Input::Outside => std::fs::read_to_string(data(ORDERS)).unwrap(),
+            Input::Generated => {
+                shell.run("scripts/sample-data berka sample >&2 && cat sample/berka/order.csv").done().out
+            }
+        };
+        let said = check_orders(&shell, &input.environment(), &orders);
+        assert_eq!(said.err.contains("using generated data"), input == Input::Generated, "{}", said.err);
+        let (_, next) = said.err.split_once("What to type next:\n").unwrap();
+        let commands: Vec<&str> = next.lines().take_while(|line| line.starts_with("  ")).collect();
+        let typed = shell.run(&format!("set -e\n{}", commands.join("\n"))).done();
+        assert!(typed.out.contains("true: "), "{typed:?}");
+    }
 }
 
 #[test]
@@ -104,14 +127,10 @@ fn check_coupons(environment: &str, campaigns: u32) {
 }
 
 #[test]
-fn generated_coupons_are_redeemed_as_the_files_say_and_what_must_be_is_refused() {
-    check_coupons(WITHOUT_DATA, 4);
-}
-
-#[test]
-#[ignore = "soak"]
-fn a_year_of_coupons_is_redeemed_as_the_files_say_and_what_must_be_is_refused() {
-    check_coupons(&with_data(), 27);
+fn coupons_are_redeemed_as_the_files_say_and_what_must_be_is_refused() {
+    for input in Input::choose(&["coupons", "points/members.csv"]) {
+        check_coupons(&input.environment(), input.outside_or_generated(27, 4));
+    }
 }
 
 #[test]
@@ -140,13 +159,9 @@ fn check_payroll(environment: &str) {
 
 #[test]
 fn an_outside_librarys_payroll_is_paid_and_its_reports_match_the_schemas() {
-    check_payroll(WITHOUT_DATA);
-}
-
-#[test]
-#[ignore = "soak"]
-fn the_payroll_reports_match_the_published_schemas() {
-    check_payroll(&with_data());
+    for input in Input::choose(&[SCHEMAS]) {
+        check_payroll(&input.environment());
+    }
 }
 
 fn check_debits(environment: &str, loans: u32) {
@@ -162,14 +177,10 @@ fn check_debits(environment: &str, loans: u32) {
 }
 
 #[test]
-fn generated_loans_are_collected_by_mandate() {
-    check_debits(WITHOUT_DATA, 100);
-}
-
-#[test]
-#[ignore = "soak"]
-fn a_real_banks_loans_are_collected_by_mandate() {
-    check_debits(&with_data(), 512);
+fn loans_are_collected_by_mandate() {
+    for input in Input::choose(&["berka-loans/loan.csv"]) {
+        check_debits(&input.environment(), input.outside_or_generated(512, 100));
+    }
 }
 
 fn check_reconciliation(environment: &str, orders: u32) {
@@ -179,14 +190,10 @@ fn check_reconciliation(environment: &str, orders: u32) {
 }
 
 #[test]
-fn exactly_the_breaks_planted_in_generated_books_are_found() {
-    check_reconciliation(WITHOUT_DATA, 1000);
-}
-
-#[test]
-#[ignore = "soak"]
-fn exactly_the_breaks_planted_in_a_real_banks_books_are_found() {
-    check_reconciliation(&with_data(), 5177);
+fn exactly_the_breaks_planted_in_a_banks_books_are_found() {
+    for input in Input::choose(&[ORDERS]) {
+        check_reconciliation(&input.environment(), input.outside_or_generated(5177, 1000));
+    }
 }
 
 #[test]
@@ -216,14 +223,10 @@ fn check_settlement(environment: &str, orders: u32) {
 }
 
 #[test]
-fn generated_orders_are_netted_and_a_bond_and_a_cross_border_payment_settle() {
-    check_settlement(WITHOUT_DATA, 1000);
-}
-
-#[test]
-#[ignore = "soak"]
-fn a_real_banks_orders_are_netted_with_return_flows() {
-    check_settlement(&with_data(), 5177);
+fn orders_are_netted_and_a_bond_and_a_cross_border_payment_settle() {
+    for input in Input::choose(&[ORDERS]) {
+        check_settlement(&input.environment(), input.outside_or_generated(5177, 1000));
+    }
 }
 
 #[test]
@@ -268,20 +271,12 @@ fn check_interbank(environment: &str, arguments: &str, orders: u64) -> serde_jso
 }
 
 #[test]
-#[ignore = "needs data"]
-fn real_orders_cross_between_banks_exactly_once_through_outages_and_stay_private() {
-    let report = check_interbank(&with_data(), "--orders 240", 240);
-    assert!(report["messages"]["validated_by_xmllint"].as_u64().unwrap() > 0, "{report}");
-}
-
-#[test]
-#[ignore = "soak"]
-fn all_real_orders_cross_between_banks_exactly_once() {
-    check_interbank(&with_data(), "", 5177);
-}
-
-#[test]
-#[ignore = "soak"]
-fn generated_orders_cross_between_banks_exactly_once() {
-    check_interbank(WITHOUT_DATA, "", 1000);
+fn orders_cross_between_banks_exactly_once_through_outages_and_stay_private() {
+    for input in Input::choose(&[ORDERS, SCHEMAS]) {
+        let (arguments, orders) = suite_or_soak(("--orders 240", 240), ("", input.outside_or_generated(5177, 1000)));
+        let report = check_interbank(&input.environment(), arguments, orders);
+        if input == Input::Outside {
+            assert!(report["messages"]["validated_by_xmllint"].as_u64().unwrap() > 0, "{report}");
+        }
+    }
 }
