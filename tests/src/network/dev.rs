@@ -69,9 +69,10 @@ impl DevNode {
         node
     }
 
-    /// Returns once the work that is due now has been executed.
-    pub fn finish_due_work(&self) {
-        advance_clock(self.api, &json!({ "milliseconds": 0 }));
+    /// Advances the clock, and executes the work that is then due. The shell's commands keep the real time, so the total
+    /// must stay well below the five minutes for which their transactions are valid.
+    pub fn advance(&self, seconds: u64) {
+        advance_clock(self.api, &json!({ "milliseconds": seconds * 1000 }));
     }
 }
 

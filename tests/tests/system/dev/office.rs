@@ -42,7 +42,11 @@ impl Office {
     }
 
     pub(crate) fn finish_due_work(&self) {
-        self.dev.as_ref().unwrap().finish_due_work();
+        self.advance(0);
+    }
+
+    pub(crate) fn advance(&self, seconds: u64) {
+        self.dev.as_ref().unwrap().advance(seconds);
     }
 
     /// Runs a script that stops at its first failure. `$ALICE`, `$BOB`, `$AB` and `$CD` are `--key` options.

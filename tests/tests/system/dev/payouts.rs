@@ -93,9 +93,11 @@ fn an_all_or_nothing_file_is_paid_whole_or_not_at_all() {
     // The payer goes away after the first line was paid, and the nodes pay the others.
     let interrupted = "$PAY a.csv --run dec --all-or-nothing --in-flight 63 & payer=$!
         until syndic payments --end-to-end-id E-0 --json | grep -q payout; do kill -0 $payer; done
-        kill -9 $payer || true
-        timeout 120 bash -c 'until syndic payments --end-to-end-id E-1999 --json | grep -q payout; do sleep 1; done'";
+        kill -9 $payer || true";
     office.run(interrupted).done();
+    // Nodes leave a staged chunk to the payer for 20 s.
+    office.advance(21);
+    office.run("syndic payments --end-to-end-id E-1999 --json | grep -q payout").done();
     assert_eq!(office.json("$PAY a.csv --run dec --all-or-nothing")["paid_before"], 2000);
     assert_eq!((office.available(EMPLOYER), office.received()), (80_000, [10_000, 10_000]));
     office.audit();
