@@ -3,16 +3,16 @@
 pub(crate) mod replicas;
 
 use crate::bounds::COMMANDS_QUEUED_MAX;
-use crate::config::Peer;
+use crate::config::{NetworkConfig, Peer};
 use crate::error::{PublishError, RequestError, RespondError};
 use crate::outbox::Frame;
 use crate::peers::{PeerState, PeerTable, Tally};
 use crate::quota::Charge;
 use crate::replication::{CallToken, Reply, Role, Roster, Service};
+use crate::sync::ReplyTo;
 use crate::violation::Violation;
 use libp2p::PeerId;
 use libp2p::gossipsub::MessageId;
-use libp2p::request_response::ResponseChannel;
 use replicas::ReplicaQueues;
 use std::future::Future;
 use std::net::SocketAddr;
@@ -53,6 +53,20 @@ pub(crate) struct Queues {
     pub(crate) replicas: Option<ReplicaQueues>,
     /// The upstream nodes and replicas, which stay the same when the node changes its key.
     pub(crate) roster: watch::Receiver<Roster>,
+    /// The transport of each key of the node; `None` for libp2p.
+    pub(crate) transport: Option<Transport>,
+}
+
+type Begin = dyn Fn(&NetworkConfig, Queues, Arc<Shared>) -> Link + Send + Sync;
+
+/// Starts the task that owns the connections of one key.
+#[derive(Clone)]
+pub(crate) struct Transport(pub(crate) Arc<Begin>);
+
+impl std::fmt::Debug for Transport {
+    fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        formatter.write_str("Transport")
+    }
 }
 
 /// Answers above this size are decoded off the asynchronous threads.
@@ -126,7 +140,7 @@ pub struct BatchToken {
 #[derive(Debug)]
 pub struct ResponseToken {
     pub(crate) asker: PeerId,
-    pub(crate) channel: ResponseChannel<Vec<u8>>,
+    pub(crate) channel: ReplyTo,
 }
 
 /// What the node found of a batch.
@@ -416,6 +430,12 @@ impl NetworkHandle {
     /// The address from which a second process with a peer's key was turned away in the last minute.
     pub fn duplicate_of(&self, key: &PublicKey) -> Option<String> {
         self.link().shared.peers.get(key)?.duplicate()
+    }
+
+    /// How long a peer has been connected, by the monotonic clock. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub fn connected_for(&self, key: &PublicKey) -> Option<Duration> {
+        self.link().shared.peers.get(key)?.connected_for()
     }
 
     /// What a peer is called on the list.

@@ -12,6 +12,8 @@ mod error;
 mod handle;
 
 mod behaviour;
+#[doc(hidden)]
+pub mod memory;
 mod succession;
 mod swarm;
 

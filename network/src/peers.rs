@@ -8,8 +8,9 @@ use crate::quota::{Charge, Quotas};
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, RwLock};
-use std::time::{Duration, Instant, SystemTime};
+use std::time::{Duration, SystemTime};
 use syndic_types::signature::PublicKey;
+use tokio::time::Instant;
 
 /// What is known of a peer.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -66,7 +67,7 @@ pub(crate) struct PeerRecord {
 #[derive(Debug)]
 struct Link {
     name: String,
-    connected: bool,
+    connected: Option<Instant>,
     address: Option<String>,
     since: Option<SystemTime>,
     round_trip: Option<Duration>,
@@ -84,10 +85,10 @@ impl PeerRecord {
             outbox: Outbox::default(),
             bytes_in: Tally::default(),
             bytes_out: Tally::default(),
-            quotas: Mutex::new(Quotas::new(Instant::now())),
+            quotas: Mutex::new(Quotas::new(Instant::now().into_std())),
             link: Mutex::new(Link {
                 name,
-                connected: false,
+                connected: None,
                 address: None,
                 since: None,
                 round_trip: None,
@@ -107,16 +108,19 @@ impl PeerRecord {
 
     pub(crate) fn connected(&self, address: String) {
         let mut link = self.link();
-        if !link.connected {
-            link.since = Some(SystemTime::now());
+        if link.connected.is_none() {
+            (link.connected, link.since) = (Some(Instant::now()), Some(SystemTime::now()));
         }
-        link.connected = true;
         link.address = Some(address);
+    }
+
+    pub(crate) fn connected_for(&self) -> Option<Duration> {
+        self.link().connected.map(|since| since.elapsed())
     }
 
     pub(crate) fn disconnected(&self) {
         let mut link = self.link();
-        link.connected = false;
+        link.connected = None;
         link.since = Some(SystemTime::now());
         link.round_trip = None;
         link.presence = None;
@@ -145,7 +149,7 @@ impl PeerRecord {
     /// Charges one of the peer's quotas with one thing of so many bytes.
     pub(crate) fn charge(&self, quota: impl Fn(&mut Quotas) -> &mut crate::quota::Quota, bytes: usize) -> Charge {
         let mut quotas = self.quotas.lock().unwrap_or_else(PoisonError::into_inner);
-        quota(&mut quotas).charge(Instant::now(), bytes)
+        quota(&mut quotas).charge(Instant::now().into_std(), bytes)
     }
 
     pub(crate) fn state(&self) -> PeerState {
@@ -153,7 +157,7 @@ impl PeerRecord {
         PeerState {
             key: self.key,
             name: link.name.clone(),
-            connected: link.connected,
+            connected: link.connected.is_some(),
             address: link.address.clone(),
             since: link.since,
             round_trip: link.round_trip,

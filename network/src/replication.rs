@@ -4,10 +4,12 @@
 //! - The link carries no consensus messages, gossip or presence.
 //! - A replica is not among its upstream's peers, and its requests have their own queues.
 
+use crate::bounds::{PEERS_MAX, REPLICAS_MAX};
 use crate::config::Peer;
 use crate::error::RequestError;
+use crate::sync::ReplyTo;
 use libp2p::PeerId;
-use libp2p::request_response::ResponseChannel;
+use std::collections::BTreeMap;
 use syndic_types::signature::PublicKey;
 use tokio::sync::OwnedSemaphorePermit;
 
@@ -27,6 +29,20 @@ pub(crate) enum Role {
 pub(crate) struct Roster {
     pub(crate) upstreams: Vec<Peer>,
     pub(crate) replicas: Vec<PublicKey>,
+}
+
+impl Roster {
+    /// Every key that may connect. A member's key is never taken for a replica's, whatever the configuration says.
+    pub(crate) fn with_members(&self, members: &[Peer], own_key: PublicKey) -> BTreeMap<PublicKey, (Role, Peer)> {
+        let replica = |&key| (Role::Replica, Peer { key, name: format!("replica {key}"), addresses: Vec::new() });
+        let replicas = self.replicas.iter().take(REPLICAS_MAX).map(replica);
+        let upstreams = self.upstreams.iter().take(PEERS_MAX).map(|peer| (Role::Upstream, peer.clone()));
+        let members = members.iter().map(|peer| (Role::Member, peer.clone()));
+        let mut listed = BTreeMap::new();
+        listed.extend(replicas.chain(upstreams).chain(members).map(|(role, peer)| (peer.key, (role, peer))));
+        listed.remove(&own_key);
+        listed
+    }
 }
 
 /// A protocol by which a replica calls its upstream. The network does not read the bytes.
@@ -55,7 +71,7 @@ pub struct InboundCall {
 pub struct CallToken {
     pub(crate) service: Service,
     pub(crate) caller: PeerId,
-    pub(crate) channel: ResponseChannel<Vec<u8>>,
+    pub(crate) channel: ReplyTo,
     /// One of the replica's open calls.
     pub(crate) _open: OwnedSemaphorePermit,
 }

@@ -12,9 +12,10 @@ use crate::handle::{Link, NetworkHandle};
 use crate::swarm;
 use std::collections::BTreeSet;
 use std::sync::{Arc, PoisonError};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 use syndic_types::signature::PublicKey;
 use tokio::sync::oneshot;
+use tokio::time::Instant;
 
 /// Between two looks at who has let this node in.
 const LOOK_AGAIN: Duration = Duration::from_millis(20);

@@ -17,8 +17,7 @@ use crate::bounds::{BATCHES_QUEUED_MAX, CHANGES_QUEUED_MAX, MESSAGES_QUEUED_MAX,
 use crate::config::{NetworkConfig, Peer};
 use crate::dial::{self, Connection};
 use crate::error::{NetworkError, RequestError};
-use crate::gossip;
-use crate::handle::{Answer, Command, Queues};
+use crate::handle::{Answer, Command, Queues, Transport};
 use crate::handle::{Link, LiveCounters, NetworkEvents, NetworkHandle, PeerChange, Shared, command_queue};
 use crate::quiet::LogLimit;
 use crate::quota::Charge;
@@ -26,6 +25,7 @@ use crate::replication::{Reply, Role, Roster, Service};
 use crate::slot::{Outbound, Slot};
 use crate::streams::{self, Opened, StreamEvent};
 use crate::violation::Violation;
+use crate::{gossip, memory};
 use futures::StreamExt;
 use libp2p::core::ConnectedPoint;
 use libp2p::gossipsub::IdentTopic;
@@ -70,12 +70,29 @@ impl Network {
             };
             drop(std::net::TcpListener::bind(address).map_err(taken)?);
         }
+        Self::start_on(config, None).await
+    }
+
+    /// The same on an in-memory transport. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub async fn start_in_memory(
+        config: NetworkConfig,
+        interface: memory::Interface,
+    ) -> Result<(NetworkHandle, NetworkEvents), NetworkError> {
+        let begin = move |config: &NetworkConfig, queues, shared| memory::begin(&interface, config, queues, shared);
+        Self::start_on(config, Some(Transport(Arc::new(begin)))).await
+    }
+
+    async fn start_on(
+        config: NetworkConfig,
+        transport: Option<Transport>,
+    ) -> Result<(NetworkHandle, NetworkEvents), NetworkError> {
         let (messages, messages_in) = mpsc::channel(MESSAGES_QUEUED_MAX);
         let (batches, batches_in) = mpsc::channel(BATCHES_QUEUED_MAX);
         let (requests, requests_in) = mpsc::channel(REQUESTS_QUEUED_MAX);
         let (changes, changes_in) = mpsc::channel(CHANGES_QUEUED_MAX);
         let (roster, listed) = watch::channel(Roster::default());
-        let queues = Queues { messages, batches, requests, changes, replicas: None, roster: listed };
+        let queues = Queues { messages, batches, requests, changes, replicas: None, roster: listed, transport };
         let link = begin(&config, queues, Arc::default()).await?;
         let (link, leaving) = (Arc::new(RwLock::new(link)), Arc::default());
         let handle = NetworkHandle { link, leaving, request_timeout: config.request_timeout, roster: Arc::new(roster) };
@@ -94,8 +111,11 @@ pub(crate) async fn begin(
     if config.peers.len() > PEERS_MAX {
         return Err(NetworkError::TooManyPeers { count: config.peers.len(), max: PEERS_MAX });
     }
-    let mut swarm = behaviour::swarm(config)?;
     let shared = Arc::new(Shared { counters, ..Shared::default() });
+    if let Some(Transport(begin)) = queues.transport.clone() {
+        return Ok(begin(config, queues, shared));
+    }
+    let mut swarm = behaviour::swarm(config)?;
     listen(&mut swarm, config, &shared).await?;
     let (commands, orders) = command_queue();
     let mut driver = Driver {
@@ -221,8 +241,7 @@ impl Driver {
                     // What is over is noticed at the next question.
                     slot.record.charge(|quotas| &mut quotas.answers, bytes.len());
                 }
-                // The asker may be gone; its connection's end is reported elsewhere.
-                let _ = self.swarm.behaviour_mut().sync.send_response(token.channel, bytes);
+                token.channel.send(Some(&mut self.swarm.behaviour_mut().sync), bytes);
             }
             Command::Violation { by, violation } => {
                 if let Ok(peer) = behaviour::peer_id(&by) {

@@ -84,6 +84,23 @@ impl Codec for SyncCodec {
     }
 }
 
+/// Where the response to a request goes.
+#[derive(Debug)]
+pub(crate) enum ReplyTo {
+    Stream(libp2p::request_response::ResponseChannel<Vec<u8>>),
+    Memory(futures::channel::oneshot::Sender<Vec<u8>>),
+}
+
+impl ReplyTo {
+    /// Sends the response, unless the requester is gone. A stream needs the protocol by which the request came.
+    pub(crate) fn send(self, protocol: Option<&mut Sync>, bytes: Vec<u8>) {
+        match self {
+            Self::Stream(channel) => drop(protocol.map(|protocol| protocol.send_response(channel, bytes))),
+            Self::Memory(channel) => drop(channel.send(bytes)),
+        }
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

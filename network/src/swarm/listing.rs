@@ -2,9 +2,9 @@
 
 use super::Driver;
 use crate::behaviour;
-use crate::bounds::{PEERS_MAX, REPLICAS_MAX};
+use crate::bounds::PEERS_MAX;
 use crate::config::Peer;
-use crate::replication::{Role, Roster};
+use crate::replication::Role;
 use crate::slot::Slot;
 use libp2p::PeerId;
 use std::collections::HashMap;
@@ -44,15 +44,11 @@ impl Driver {
         }
     }
 
-    /// A member's key is never taken for a replica's, whatever the configuration says.
     fn listed(&mut self) -> HashMap<PeerId, (Role, Peer)> {
-        let Roster { upstreams, replicas } = self.queues.roster.borrow_and_update().clone();
-        let replica = |key| (Role::Replica, Peer { key, name: format!("replica {key}"), addresses: Vec::new() });
-        let replicas = replicas.into_iter().take(REPLICAS_MAX).map(replica);
-        let upstreams = upstreams.into_iter().take(PEERS_MAX).map(|peer| (Role::Upstream, peer));
-        let members = self.members.iter().map(|peer| (Role::Member, peer.clone()));
         let mut listed = HashMap::new();
-        for (role, peer) in replicas.chain(upstreams).chain(members).filter(|(_, peer)| peer.key != self.own_key) {
+        for (role, peer) in
+            self.queues.roster.borrow_and_update().with_members(&self.members, self.own_key).into_values()
+        {
             match behaviour::peer_id(&peer.key) {
                 Ok(id) => drop(listed.insert(id, (role, peer))),
                 Err(error) => tracing::warn!(peer = %peer.name, %error, "ignoring a peer with an unusable node key"),

@@ -49,8 +49,7 @@ impl Driver {
             slot.record.charge(|quotas| &mut quotas.replies, bytes.len());
             slot.record.bytes_out.add_bytes(bytes.len());
         }
-        // The caller may be gone.
-        let _ = self.protocol_of(token.service).send_response(token.channel, bytes);
+        token.channel.send(Some(self.protocol_of(token.service)), bytes);
     }
 
     pub(super) fn on_service(&mut self, service: Service, event: SyncEvent) {
@@ -94,7 +93,7 @@ impl Driver {
             Service::Forward => queues.map(|queues| &queues.forward),
         };
         let is_taken = queue.zip(Arc::clone(&slot.calls).try_acquire_owned().ok()).is_some_and(|(queue, open)| {
-            let token = CallToken { service, caller: peer, channel, _open: open };
+            let token = CallToken { service, caller: peer, channel: sync::ReplyTo::Stream(channel), _open: open };
             queue.try_send(InboundCall { token, from: slot.record.key, bytes }).is_ok()
         });
         self.shared.counters.requests_refused.add(u64::from(!is_taken));
@@ -129,7 +128,7 @@ impl Driver {
                 }
                 (Charge::Within, Some(request)) => {
                     let inbound = InboundRequest {
-                        token: ResponseToken { asker: peer, channel },
+                        token: ResponseToken { asker: peer, channel: sync::ReplyTo::Stream(channel) },
                         from: slot.record.key,
                         request,
                     };

@@ -116,7 +116,12 @@ impl Driver {
     pub(super) fn on_sync(&mut self, event: SyncEvent) {
         match event {
             SyncEvent::Message { peer, message: Message::Request { request_id, request, channel }, .. } => {
-                self.on_request(peer, request_id, &request, ResponseToken { asker: peer, channel });
+                self.on_request(
+                    peer,
+                    request_id,
+                    &request,
+                    ResponseToken { asker: peer, channel: sync::ReplyTo::Stream(channel) },
+                );
             }
             SyncEvent::Message { peer, message: Message::Response { request_id, response }, .. } => {
                 if let Some(slot) = self.slots.get(&peer) {
