@@ -323,6 +323,6 @@ fn load_tls(config: &AccessConfig, listeners: &[Listener]) -> Result<Vec<(Listen
 
 /// The system's time. Credentials expire by it, also while the chain's time is ahead.
 pub fn real_time() -> Timestamp {
-    let since = SystemTime::now().duration_since(SystemTime::UNIX_EPOCH).unwrap_or_default();
+    let since = syndic_node_core::process::clock::system().duration_since(SystemTime::UNIX_EPOCH).unwrap_or_default();
     Timestamp::new(u64::try_from(since.as_millis()).unwrap_or(u64::MAX))
 }

@@ -33,11 +33,11 @@ use crate::server::error::Failure;
 use crate::server::eviction;
 use crate::server::read_queue::{self, ReadQueue};
 use std::sync::{Arc, Mutex};
-use std::time::Instant;
 use syndic_api_schema::status::DiskPart;
 use syndic_node_core::chain::epoch_proofs::LastWay;
 use syndic_node_core::context::NodeContext;
 use tokio::sync::Semaphore;
+use tokio::time::Instant;
 
 /// Long reads (pages of history and blocks) that run at a time: they compete with execution for the disk.
 pub(crate) const LONG_READS_MAX: usize = 8;

@@ -1,9 +1,13 @@
 //! The log of the process, whose level can change while it runs.
 
+use std::io::Write;
 use std::sync::OnceLock;
 use syndic_node_core::config::{Config, LogFormat};
+use syndic_node_core::process::clock;
+use syndic_node_core::process::host::VirtualHost;
 use tracing_subscriber::filter::{LevelFilter, Targets};
 use tracing_subscriber::fmt::MakeWriter;
+use tracing_subscriber::fmt::format::Writer;
 use tracing_subscriber::layer::SubscriberExt;
 use tracing_subscriber::util::SubscriberInitExt;
 use tracing_subscriber::{Registry, reload};
@@ -20,6 +24,23 @@ pub(crate) fn start(config: &Config, writer: impl for<'a> MakeWriter<'a> + Send 
         LogFormat::Text => registry.with(lines.with_ansi(false)).init(),
         LogFormat::Json => registry.with(lines.json()).init(),
     }
+}
+
+/// Sends each line to the log of the virtual host whose thread writes it. Later calls do nothing.
+pub(crate) fn start_for_virtual_hosts() {
+    struct HostLog;
+    impl Write for HostLog {
+        fn write(&mut self, line: &[u8]) -> std::io::Result<usize> {
+            VirtualHost::current().map_or(Ok(line.len()), |host| host.log().write(line))
+        }
+
+        fn flush(&mut self) -> std::io::Result<()> {
+            Ok(())
+        }
+    }
+    let time: fn(&mut Writer<'_>) -> std::fmt::Result = |line| write!(line, "{}", clock::real().get());
+    let lines = tracing_subscriber::fmt::layer().with_writer(|| HostLog).with_ansi(false).with_timer(time);
+    let _ = tracing_subscriber::registry().with(filter(tracing::Level::INFO)).with(lines).try_init();
 }
 
 pub(crate) fn set_level(level: tracing::Level) {

@@ -9,7 +9,7 @@
 //! The `Supervisor` runs the steps, and shuts the node down if one panics.
 
 use crate::steps::consensus::{Event, Host};
-use crate::steps::execute::{ExecuteError, Executor, ForChain};
+use crate::steps::execute::{Executor, ForChain};
 use crate::steps::fetch::{Fetcher, Wanted};
 use crate::steps::inbound;
 use crate::steps::persist::{BatchWriter, Keep};
@@ -98,13 +98,7 @@ pub fn execute(
     blocks: Receiver<ForChain>,
     stopper: &Supervisor,
 ) -> std::io::Result<JoinHandle<()>> {
-    stopper.thread("execute", move |stopper| match executor.run(&blocks) {
-        Ok(()) => {}
-        Err(ExecuteError::Storage(error)) => stopper.meet(&error),
-        Err(error @ (ExecuteError::Unreadable { .. } | ExecuteError::Recovery(_) | ExecuteError::RuleFailed(_))) => {
-            stopper.fail(error);
-        }
-    })
+    stopper.thread("execute", move |stopper| executor.run(&blocks).unwrap_or_else(|error| error.report(stopper)))
 }
 
 /// Fetch: batches and blocks that gossip and the consensus streams did not deliver are requested from peers.

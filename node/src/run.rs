@@ -1,31 +1,32 @@
 //! A running node: everything is opened, recovered and wired, in the order of the pipeline, and closed in order.
 
+mod drivers;
 mod promises;
 mod reload;
+mod signals;
 mod startup_log;
-mod stop_signals;
 mod stores;
 mod wiring;
 
 use crate::sync::state_sync;
 use crate::systemd;
 use crate::tasks::peer_admission;
+use futures::future::LocalBoxFuture;
+use signals::Signals;
 use std::sync::Arc;
-use stop_signals::StopSignals;
 use stores::Stores;
 use syndic_api::Listeners;
 use syndic_api::access::Access;
-use syndic_network::Network;
 use syndic_node_core::chain::members;
 use syndic_node_core::config::Config;
 use syndic_node_core::keys::identity::Identity;
 pub use syndic_node_core::keys::identity::read_genesis;
 use syndic_node_core::keys::node_key_rotation::OwnKey;
-use syndic_node_core::process::fd_limit;
 pub use syndic_node_core::process::run_error::RunError;
 use syndic_node_core::process::run_error::said;
 use syndic_node_core::process::status::StatusBoard;
 use syndic_node_core::process::supervisor::Supervisor;
+use syndic_node_core::process::{clock, fd_limit, host};
 use tokio::sync::watch;
 use wiring::wire;
 
@@ -46,9 +47,37 @@ pub enum Ended {
 /// # Errors
 /// It can't start, or it met a fault after which it must not go on.
 pub async fn run(config: Config, api_workers: &tokio::runtime::Handle) -> Result<Ended, RunError> {
-    // Once SIGHUP is registered, it no longer ends the process. One that comes during the start is acted on afterwards.
-    let hangups = tokio::signal::unix::signal(tokio::signal::unix::SignalKind::hangup()).map_err(said)?;
-    let mut stop_signals = StopSignals::listen().map_err(said)?;
+    let reloads = signals::reloads().map_err(said)?;
+    run_with(config, api_workers.clone(), signals::stops().map_err(said)?, reloads).await
+}
+
+/// Runs a node on the calling thread's `VirtualHost` and runtime, with streams in place of signals. Internal to Syndic's
+/// crates.
+#[doc(hidden)]
+pub fn run_virtual(
+    config: Config,
+    stops: Signals,
+    reloads: Signals,
+) -> LocalBoxFuture<'static, Result<Ended, RunError>> {
+    crate::logging::start_for_virtual_hosts();
+    set_clock(&config);
+    Box::pin(run_with(config, tokio::runtime::Handle::current(), stops, reloads))
+}
+
+/// Applies the configuration's `chain_time` and `clock_jumps`.
+pub(crate) fn set_clock(config: &Config) {
+    config.chain_time.into_iter().for_each(clock::follow);
+    if !config.follows_clock_jumps {
+        clock::trust();
+    }
+}
+
+async fn run_with(
+    config: Config,
+    api_workers: tokio::runtime::Handle,
+    mut stops: Signals,
+    reloads: Signals,
+) -> Result<Ended, RunError> {
     let watchdog = systemd::Watchdog::start();
     let identity = Identity::read(&config)?;
     let access = Arc::new(Access::open_for(&config)?);
@@ -58,7 +87,7 @@ pub async fn run(config: Config, api_workers: &tokio::runtime::Handle) -> Result
     tokio::select! {
         joined = state_sync::join(&config, &identity, &access) => joined?,
         // The next start continues an interrupted state sync, as after a crash.
-        () = stop_signals.received() => return Ok(Ended::Stopped),
+        () = signals::stop_requested(&mut stops) => return Ok(Ended::Stopped),
     }
     let stores = Stores::open(&config, &identity)?;
     let listeners = Listeners::bind(&access).await.inspect_err(|_| stores.close_unused())?;
@@ -73,7 +102,7 @@ pub async fn run(config: Config, api_workers: &tokio::runtime::Handle) -> Result
     } else {
         members::allowed(&list, &epoch, &config.institution, &config.peers, &named_keys)
     };
-    let (network, events) = Network::start(own_key.network(allowed)).await.map_err(|error| {
+    let (network, events) = host::start_network(own_key.network(allowed)).await.map_err(|error| {
         stores.close_unused();
         said(error)
     })?;
@@ -81,14 +110,14 @@ pub async fn run(config: Config, api_workers: &tokio::runtime::Handle) -> Result
     network.set_replicas(config.replicas());
     let board = Arc::new(StatusBoard::default());
     let (stopper, stopping) = Supervisor::new(board.clone());
-    tokio::spawn(stop_on_signal(stop_signals, stopper.clone()));
+    tokio::spawn(stop_on_signal(stops, StopOnDrop(stopper.clone())));
     let running = wire(&config, identity, stores, network.clone(), events, board.clone(), &stopper, stopping.clone())?;
     let (peers, reloaded_peers) = watch::channel((config.peers.clone(), named_keys));
     if !config.is_replica() {
         tokio::spawn(peer_admission::admit(running.shared.clone(), own_key, reloaded_peers));
     }
     let reloader = reload::Reloader { started_with: config.clone(), shared: running.shared.clone(), access, peers };
-    tokio::spawn(reloader.on(hangups));
+    tokio::spawn(reloader.on(reloads));
     for endpoint in config
         .access
         .api
@@ -103,7 +132,7 @@ pub async fn run(config: Config, api_workers: &tokio::runtime::Handle) -> Result
     watchdog.follow(&running.shared);
     systemd::ready("running");
     tracing::info!(api = %config.api, listen = %config.listen, institution = %config.institution, chain = %running.shared.chain, "running");
-    let served = listeners.serve(api_workers, running.shared.clone(), stopping.clone()).await;
+    let served = listeners.serve(&api_workers, running.shared.clone(), stopping.clone()).await;
     if let Err(error) = served {
         stopper.fail(format!("the API server stopped: {error}"));
     }
@@ -123,9 +152,17 @@ fn machines_max(founders: usize, config: &Config) -> usize {
     2 * (founders + ADMITTED_MAX) + config.replicas().len() + config.upstreams().len()
 }
 
-async fn stop_on_signal(mut signals: StopSignals, stopper: Supervisor) {
-    signals.received().await;
-    stopper.stop();
+/// Stops the node's threads when it is dropped: after a signal, or with the runtime.
+struct StopOnDrop(Supervisor);
+
+impl Drop for StopOnDrop {
+    fn drop(&mut self) {
+        self.0.stop();
+    }
+}
+
+async fn stop_on_signal(mut stops: Signals, _node: StopOnDrop) {
+    signals::stop_requested(&mut stops).await;
 }
 
 #[cfg(test)]

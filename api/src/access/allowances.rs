@@ -3,8 +3,9 @@
 use crate::server::error::Failure;
 use std::collections::HashMap;
 use std::sync::{Mutex, PoisonError};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 use syndic_api_schema::problem::ProblemKind;
+use tokio::time::Instant;
 
 /// The callers that one limit remembers.
 const CALLERS_MAX: usize = 50_000;

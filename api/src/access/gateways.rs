@@ -11,12 +11,13 @@ use serde_json::Value;
 use std::error::Error;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Mutex, PoisonError};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 use syndic_api_schema::access::MIN_HEIGHT_HEADER;
 use syndic_api_schema::problem::{Problem, ProblemKind};
 use syndic_node_core::config::Config;
 use syndic_node_core::config::features::gateways::GatewaySettings;
 use tokio::sync::Semaphore;
+use tokio::time::Instant;
 
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(2);
 /// How long a gateway may take beyond the wait that it was asked for.

@@ -9,12 +9,13 @@ use std::fs::File;
 use std::io::Read;
 use std::path::Path;
 use std::sync::{Arc, Mutex, PoisonError};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 use syndic_api_schema::name::{NAME_CHARACTERS_MAX, NameMatch};
 use syndic_api_schema::name_matching;
 use syndic_api_schema::problem::ProblemKind;
 use syndic_types::account::AccountId;
 use syndic_types::institution::InstitutionCode;
+use tokio::time::Instant;
 
 /// The largest file of records: about five million accounts.
 const FILE_BYTES_MAX: u64 = 256 << 20;

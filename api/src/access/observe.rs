@@ -13,9 +13,9 @@ use prometheus::{HistogramOpts, HistogramVec, IntCounterVec, Opts};
 use serde::Serialize;
 use std::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
-use std::time::Instant;
 use syndic_node_core::process::latencies::BUCKETS;
 use syndic_types::time_text::utc;
+use tokio::time::Instant;
 
 pub(crate) struct RequestMetrics {
     requests: IntCounterVec,

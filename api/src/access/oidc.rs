@@ -15,9 +15,10 @@ use jsonwebtoken::{AlgorithmFamily, DecodingKey, Validation};
 use serde_json::Value;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 use syndic_api_schema::problem::ProblemKind;
 use syndic_node_core::config::{Config, OidcConfig, is_secure_url};
+use tokio::time::Instant;
 
 /// The least time between two requests for the keys, whatever key ids callers make up.
 const FETCH_PAUSE: Duration = Duration::from_secs(5);

@@ -1,27 +1,43 @@
 //! Rate limits for each credential and visitor. A caller may use up one second's requests at once.
 
 use crate::server::error::Failure;
-use governor::{DefaultKeyedRateLimiter, Quota};
+use governor::middleware::NoOpMiddleware;
+use governor::state::keyed::HashMapStateStore;
+use governor::{Quota, RateLimiter};
 use std::collections::HashMap;
 use std::num::NonZeroU32;
 use std::sync::{Arc, Mutex, PoisonError};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 use syndic_api_schema::problem::ProblemKind;
+use tokio::time::Instant;
 
 /// After so many requests, the callers are forgotten that have been idle long enough: that bounds the memory.
 const SWEEP_EVERY: u32 = 4096;
 
+type Limiter = RateLimiter<String, HashMapStateStore<String>, TokioClock, NoOpMiddleware<std::time::Instant>>;
+
+struct TokioClock;
+
+impl governor::clock::Clock for TokioClock {
+    type Instant = std::time::Instant;
+
+    fn now(&self) -> Self::Instant {
+        Instant::now().into_std()
+    }
+}
+
 /// A limiter for each rate that is in use, and the requests since its last sweep.
 #[derive(Default)]
-pub(super) struct Limits(Mutex<HashMap<NonZeroU32, (DefaultKeyedRateLimiter<String>, u32)>>);
+pub(super) struct Limits(Mutex<HashMap<NonZeroU32, (Limiter, u32)>>);
 
 impl Limits {
     /// Counts a request of a caller who may make so many a second; 0 means any number.
     pub(super) fn check(&self, caller: String, per_second: u32) -> Result<(), Failure> {
         let Some(rate) = NonZeroU32::new(per_second) else { return Ok(()) };
         let mut limiters = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        let (limiter, requests) =
-            limiters.entry(rate).or_insert_with(|| (DefaultKeyedRateLimiter::keyed(Quota::per_second(rate)), 0));
+        let (limiter, requests) = limiters
+            .entry(rate)
+            .or_insert_with(|| (Limiter::hashmap_with_clock(Quota::per_second(rate), TokioClock), 0));
         *requests = (*requests + 1) % SWEEP_EVERY;
         if *requests == 0 {
             limiter.retain_recent();

@@ -15,8 +15,9 @@ use axum::response::IntoResponse;
 use axum::routing::get;
 use std::sync::Arc;
 use std::sync::{Mutex, PoisonError};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 use syndic_api_schema::problem::ProblemKind;
+use tokio::time::Instant;
 
 /// What a node that joins does, or waits for.
 pub struct Progress(Mutex<Said>);

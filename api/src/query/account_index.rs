@@ -6,11 +6,12 @@
 
 use crate::server::error::Failure;
 use std::sync::{Arc, Mutex};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 use syndic_storage::{ChainStore, StatePrefix};
 use syndic_types::account::AccountId;
 use syndic_types::numbers::Height;
 use syndic_types::state::StateKey;
+use tokio::time::Instant;
 
 /// The share of the time that may go into making indexes, as a divisor.
 const REST_FACTOR: u32 = 20;

@@ -11,7 +11,7 @@ use crate::server::error::Failure;
 use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::{Arc, Mutex, PoisonError, Weak};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 use syndic_api_schema::bank::suspense_account;
 use syndic_api_schema::gateway::GatewayInfo;
 use syndic_api_schema::payment_record::Conversion;
@@ -25,6 +25,7 @@ use syndic_types::instruction::Actor;
 use syndic_types::numbers::Height;
 use syndic_types::payment_record::Leg;
 use syndic_types::transaction::TransactionId;
+use tokio::time::Instant;
 
 /// For how long one request indexes before it asks to be repeated.
 const INDEXING_MAX: Duration = Duration::from_secs(3);

@@ -6,10 +6,11 @@
 use super::Api;
 use std::collections::VecDeque;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 use syndic_node_core::mempool::submit::SubmitError;
 use syndic_node_core::process::status::add;
 use syndic_types::transaction::{SignedTransaction, TransactionId};
+use tokio::time::Instant;
 
 /// So many unexecuted transactions are always accepted.
 const BACKLOG_MIN: usize = 512;

@@ -16,7 +16,6 @@ use axum::extract::State;
 use axum::{Extension, Json};
 use std::cmp::Reverse;
 use std::sync::Arc;
-use std::time::Instant;
 use syndic_api_schema::bank::{
     BANK_REQUEST, BANK_REQUESTS, BankRequest, BankRequestPage, BankRequestsQuery, SignedBankRequest,
 };
@@ -24,6 +23,7 @@ use syndic_api_schema::problem::ProblemKind;
 use syndic_node_core::process::clock;
 use syndic_types::hash::Digest;
 use syndic_types::instruction::Actor;
+use tokio::time::Instant;
 
 const PAGE_LENGTH: usize = 100;
 

@@ -18,7 +18,7 @@ use futures::StreamExt;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::convert::Infallible;
 use std::sync::Arc;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 use syndic_api_schema::booking::Booking;
 use syndic_api_schema::event::{CHAIN_HEADER, CURSOR_HEADER, Event, EventKind, EventsQuery};
 use syndic_api_schema::number::Whole;
@@ -35,6 +35,7 @@ use syndic_types::numbers::Height;
 use syndic_types::receipt::{Outcome, Receipt};
 use syndic_types::transaction::Transaction;
 use tokio::sync::{OwnedSemaphorePermit, watch};
+use tokio::time::Instant;
 
 /// How often a stream without events shows that it lives; clients give up after a minute.
 const KEEP_ALIVE: Duration = Duration::from_secs(15);

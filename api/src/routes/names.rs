@@ -9,11 +9,11 @@ use crate::server::extract::JsonBody;
 use axum::extract::State;
 use axum::{Extension, Json};
 use std::sync::Arc;
-use std::time::Instant;
 use syndic_api_schema::name::{
     AccountName, NAME_CHARACTERS_MAX, NAMES_CHECK, NAMES_PER_REQUEST_MAX, NAMES_QUERY, NameCheckAnswer,
     NameCheckRequest, NameMatch, NamesAnswer, NamesRequest,
 };
+use tokio::time::Instant;
 
 /// Checks payee names against the records of this node's institution.
 ///

@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 use std::path::Path;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 use syndic_api_schema::node::{Membership, NodeRole};
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::routes;
@@ -34,6 +34,7 @@ use syndic_storage::{DiskUsage, Head};
 use syndic_types::institution::InstitutionCode;
 use syndic_types::numbers::View;
 use syndic_types::signature::PublicKey;
+use tokio::time::Instant;
 
 /// How long a measurement of the disk serves.
 const DISK_MEASURED_FOR: Duration = Duration::from_secs(10);

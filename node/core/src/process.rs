@@ -8,6 +8,8 @@ pub mod entropy;
 pub mod fd_limit;
 pub mod file_error;
 pub mod free_space;
+#[doc(hidden)]
+pub mod host;
 pub mod latencies;
 pub mod log_queue;
 #[doc(hidden)]

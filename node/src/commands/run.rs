@@ -20,10 +20,7 @@ const READS_PATIENCE: Duration = Duration::from_secs(15);
 pub fn execute(config: Config) -> Result<(), RunError> {
     let queue = LogQueue::start().map_err(|error| RunError::Said(error.to_string()))?;
     logging::start(&config, move || queue.clone());
-    config.chain_time.into_iter().for_each(clock::follow);
-    if !config.follows_clock_jumps {
-        clock::trust();
-    }
+    run::set_clock(&config);
     // Clients have workers of their own: however many requests wait, no vote waits behind them.
     let (work, api) = (runtime("work")?, runtime("api")?);
     let result = work.block_on(run::run(config, api.handle()));

@@ -8,12 +8,13 @@ use super::wire;
 use futures::StreamExt;
 use std::collections::VecDeque;
 use std::sync::Arc;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 use syndic_ledger::SkipReason;
 use syndic_network::Service;
 use syndic_node_core::mempool::forwarding::{Answer, Encoded, Forwarding, Offer};
 use syndic_types::signature::PublicKey;
 use tokio::sync::mpsc;
+use tokio::time::Instant;
 
 /// The most requests under way, besides one that resends.
 const REQUESTS_MAX: usize = 8;
@@ -50,7 +51,7 @@ impl Groups {
             self.waiting.push_back(self.offers.recv().await?);
         }
         if Instant::now() < self.next_at {
-            tokio::time::sleep_until(self.next_at.into()).await;
+            tokio::time::sleep_until(self.next_at).await;
         }
         while self.waiting.len() < GROUP_MAX {
             let Ok(offer) = self.offers.try_recv() else { break };
@@ -93,7 +94,7 @@ fn settle(forwarding: &Forwarding, offer: Offer, answer: Answer, may_be_taken: b
     let is_executed = answer == Answer::Skipped(SkipReason::Duplicate);
     let answer = if may_be_taken && !is_executed { Answer::Accepted } else { answer };
     if answer == Answer::Accepted {
-        forwarding.keep(offer.transaction, Instant::now());
+        forwarding.keep(offer.transaction, Instant::now().into_std());
     }
     // The client may be gone.
     let _ = offer.done.send(answer);
@@ -126,7 +127,7 @@ async fn resend(links: &Links, forwarding: &Arc<Forwarding>) {
         }
         let available = links.available();
         let Some(key) = available.get(turn % available.len().max(1)) else { continue };
-        let overdue = forwarding.overdue(Instant::now(), GROUP_MAX);
+        let overdue = forwarding.overdue(Instant::now().into_std(), GROUP_MAX);
         turn = turn.wrapping_add(usize::from(!overdue.is_empty()));
         let mut rest = overdue.as_slice();
         while let Some((some, others)) = rest.split_at_checked(wire::fitting(rest.iter())) {

@@ -2,12 +2,13 @@
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 use syndic_network::{Peer, PeerState};
 use syndic_node_core::context::NodeContext;
 use syndic_node_core::process::machines::MachineLink;
 use syndic_types::numbers::Height;
 use syndic_types::signature::PublicKey;
+use tokio::time::Instant;
 
 /// A poll is answered within a second, so a machine that has been silent for this long is frozen or cut off.
 const SILENCE_MAX: Duration = Duration::from_secs(5);

@@ -1,7 +1,9 @@
 //! SIGHUP: the node reads its peers, replicas, backfill target, log level, certificates, credentials and customer names
 //! again. If a file is invalid, it keeps what it had, and its status warns until a reload succeeds.
 
+use super::signals::Signals;
 use crate::logging;
+use futures::StreamExt;
 use std::sync::Arc;
 use std::time::Duration;
 use syndic_api::access::Access;
@@ -9,7 +11,6 @@ use syndic_node_core::chain::members::{self, Addresses, NamedKeys};
 use syndic_node_core::config::Config;
 use syndic_node_core::context::NodeContext;
 use syndic_node_core::process::run_error::{RunError, said};
-use tokio::signal::unix::Signal;
 use tokio::sync::watch;
 
 /// The keys that take effect without a restart.
@@ -39,7 +40,7 @@ pub(super) struct Reloader {
 }
 
 impl Reloader {
-    pub(super) async fn on(self, mut hangups: Signal) {
+    pub(super) async fn on(self, mut hangups: Signals) {
         let (mut stopping, this) = (self.shared.stopping.clone(), Arc::new(self));
         let mut pending: Option<String> = None;
         loop {
@@ -49,7 +50,7 @@ impl Reloader {
                 this.shared.board.post_access_warnings(warnings);
             }
             tokio::select! {
-                Some(()) = hangups.recv() => {}
+                Some(()) = hangups.next() => {}
                 () = tokio::time::sleep(REVIEW_EVERY) => continue,
                 _ = stopping.wait_for(|stops| *stops) => return,
             }

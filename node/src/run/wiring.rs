@@ -1,5 +1,6 @@
 //! Connects the steps of the pipeline, starts the background tasks, and ends them in order.
 
+use super::drivers::BlockingSteps;
 use super::promises::read_promises;
 use super::stores::Stores;
 use crate::steps::consensus::{EVENTS_MAX, Event, Host, Wiring};
@@ -15,6 +16,7 @@ use crate::tasks::expiry;
 use crate::tasks::{backup, batch_gc, disk_monitor, duties, pruning};
 use crate::{pipeline, replica};
 use std::sync::Arc;
+use std::sync::mpsc::TrySendError;
 use std::time::Duration;
 use syndic_network::{NetworkEvents, NetworkHandle};
 use syndic_node_core::chain::expiry_index::ExpiryIndex;
@@ -31,6 +33,7 @@ use syndic_node_core::mempool::submit::StateAndWork;
 use syndic_node_core::mempool::waiters::Waiters;
 use syndic_node_core::process::alarm::Alarm;
 use syndic_node_core::process::clock;
+use syndic_node_core::process::host::VirtualHost;
 use syndic_node_core::process::run_error::RunError;
 use syndic_node_core::process::run_error::said;
 use syndic_node_core::process::status::StatusBoard;
@@ -42,6 +45,7 @@ use tokio::sync::{mpsc, watch};
 const STATUS_EVERY: Duration = Duration::from_secs(1);
 /// How long the threads get to end.
 const END_PATIENCE: Duration = Duration::from_secs(20);
+const END_POLL: Duration = Duration::from_millis(2);
 
 /// The parts of a running node that a shutdown must stop.
 pub(super) struct Running {
@@ -190,13 +194,18 @@ pub(super) fn wire(
         pipeline::seal(sealer, waiting, stopper);
     }
     pipeline::gossip(shared.clone(), incoming.batches, keep, stopper);
-    let mut threads = vec![
-        backfill::start(shared.clone(), config, identity.terms.clone(), stopper).map_err(said)?,
-        pipeline::keep(keeper, keep_queue, stopper).map_err(said)?,
-        pipeline::listen(shared.clone(), incoming.messages, events.clone(), wanted, stopper).map_err(said)?,
-        pipeline::agree(host, first, event_queue, stopper).map_err(said)?,
-        pipeline::execute(executor, block_queue, stopper).map_err(said)?,
-    ];
+    let mut threads = vec![backfill::start(shared.clone(), config, identity.terms.clone(), stopper).map_err(said)?];
+    let steps = BlockingSteps {
+        shared: shared.clone(),
+        keep: (keeper, keep_queue),
+        listen: (incoming.messages, wanted),
+        agree: (host, first, event_queue),
+        execute: (executor, block_queue),
+    };
+    match VirtualHost::current() {
+        None => threads.extend(steps.on_threads(stopper).map_err(said)?),
+        Some(_) => stopper.task("steps", steps.in_turn(stopper.clone())),
+    }
     if config.is_replica() {
         threads.push(backfill::certificates::start(shared.clone(), stopper).map_err(said)?);
     }
@@ -249,13 +258,23 @@ impl Running {
         let Self { shared, events, threads } = self;
         let (store, batches, snapshots) = (shared.store.clone(), shared.batches.clone(), shared.snapshots.clone());
         drop(shared);
-        let _ = tokio::task::spawn_blocking(move || events.send(Event::Stop).is_ok()).await;
+        // The queue closes when consensus has flushed its journal and ended.
+        let agreement_ended = async {
+            while !matches!(events.try_send(Event::Stop), Err(TrySendError::Disconnected(_))) {
+                tokio::time::sleep(END_POLL).await;
+            }
+        };
+        let deadline = tokio::time::Instant::now() + END_PATIENCE;
+        let _ = tokio::time::timeout_at(deadline, agreement_ended).await;
         network.shutdown().await;
-        let ended = tokio::task::spawn_blocking(move || {
-            threads.into_iter().for_each(|thread| drop(thread.join()));
-            snapshots.end();
-        });
-        if tokio::time::timeout(END_PATIENCE, ended).await.is_err() {
+        let ended = async move {
+            // Polled, because a blocking join would stop virtual time, for which a thread may be waiting.
+            while !threads.iter().all(std::thread::JoinHandle::is_finished) {
+                tokio::time::sleep(END_POLL).await;
+            }
+            tokio::task::spawn_blocking(move || snapshots.end()).await
+        };
+        if tokio::time::timeout_at(deadline, ended).await.is_err() {
             tracing::warn!(
                 "a thread did not stop in time; shutting down without it, which loses no signed votes or finalized \
                  blocks"

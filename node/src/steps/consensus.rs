@@ -9,6 +9,7 @@
 //! - Once a quorum is known to have attested a different execution result, nothing more is sent, not even messages
 //!   signed in the same group of steps.
 
+mod driver;
 pub mod restart;
 
 use crate::steps::execute::{FinalBlock, ForChain};
@@ -16,8 +17,8 @@ use crate::steps::fetch::Wanted;
 use crate::steps::serve::OpenBlocks;
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use std::sync::mpsc::{Receiver, RecvTimeoutError, Sender};
-use std::time::{Duration, Instant};
+use std::sync::mpsc::{Receiver, Sender};
+use std::time::Duration;
 use syndic_consensus::agreement::{Config, Fetch, Input, Output, Promise, Recovered, Simplex, Timer, To};
 use syndic_network::NetworkHandle;
 use syndic_node_core::chain::certificate_cache::KnownCertificates;
@@ -41,6 +42,7 @@ use syndic_types::numbers::{Timestamp, View};
 use syndic_types::validator_set::ValidatorIndex;
 use syndic_types::vote::Subject;
 use tokio::sync::mpsc;
+use tokio::time::Instant;
 
 /// The capacity of the consensus thread's queue, in events. Senders block when it is full.
 pub const EVENTS_MAX: usize = 8192;
@@ -107,6 +109,8 @@ pub struct Host {
     /// The newest view in which this node voted.
     last_vote: Option<View>,
     later: Later,
+    /// When the status was last published.
+    reported: Option<Instant>,
     /// The newest protocol version that this node supports.
     protocol: u32,
     /// Certificates that need not be verified when peers send them.
@@ -203,53 +207,11 @@ impl Host {
             timers: BTreeMap::new(),
             last_vote: None,
             later: Later::default(),
+            reported: None,
             protocol: shared.protocol,
             known: shared.known.clone(),
         };
         (host, first)
-    }
-
-    /// Runs until shutdown. `first` holds the outputs returned by `start`.
-    pub fn run(mut self, first: Vec<Output>, events: &Receiver<Event>) {
-        let mut outputs = first;
-        let mut reported = Instant::now();
-        loop {
-            if let Some(quorum) = other_result(&outputs) {
-                self.alarm.raise(quorum);
-            }
-            if self.board.is_resting() {
-                return rest(events);
-            }
-            if let Err(error) = self.obey(std::mem::take(&mut outputs)) {
-                self.stopper.meet_journal(&error);
-                return rest(events);
-            }
-            match self.enter_next() {
-                Ok(first) if first.is_empty() => {}
-                Ok(first) => {
-                    outputs = first;
-                    continue;
-                }
-                Err(error) => {
-                    self.stopper.meet_journal(&error);
-                    return rest(events);
-                }
-            }
-            if reported.elapsed() >= REPORT_EVERY || self.board.agreement().is_none() {
-                self.report();
-                reported = Instant::now();
-            }
-            match events.recv_timeout(self.patience()) {
-                Ok(Event::Stop) | Err(RecvTimeoutError::Disconnected) => return self.end(),
-                Ok(event) => {
-                    if !self.take_group(event, events, &mut outputs) {
-                        return self.end();
-                    }
-                }
-                Err(RecvTimeoutError::Timeout) => {}
-            }
-            self.fire_timers(&mut outputs);
-        }
     }
 
     /// Handles `first` and the events already queued behind it, up to `GROUP_MAX`. Returns `false` at shutdown.
@@ -430,11 +392,6 @@ impl Host {
         Ok(())
     }
 
-    /// Flushes at shutdown. A failed write is harmless, because its messages were never sent.
-    fn end(mut self) {
-        let _ = self.hurry();
-    }
-
     fn note_vote(&mut self, promise: &Promise) {
         if let Promise::Vote(vote) = promise
             && !matches!(vote.subject, Subject::Nullify)
@@ -572,11 +529,6 @@ fn other_result(outputs: &[Output]) -> Option<AttestationCertificate> {
         Output::Diverged { quorum, .. } => Some((**quorum).clone()),
         _ => None,
     })
-}
-
-/// Read-only mode: discards events until shutdown, so that senders do not block.
-fn rest(events: &Receiver<Event>) {
-    while !matches!(events.recv(), Ok(Event::Stop) | Err(_)) {}
 }
 
 fn append_singly(

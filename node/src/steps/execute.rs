@@ -13,11 +13,11 @@ pub use speculative::Speculation as Ahead;
 
 use super::consensus::Event;
 use crate::steps::fetch::Wanted;
-use pipelined::Inputs;
+pub(crate) use pipelined::Inputs;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::sync::mpsc::{Receiver, SyncSender};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 use syndic_consensus::agreement::{Fetch, Input};
 use syndic_consensus::turns::Turns;
 use syndic_ledger::{Effects, StateRead, Unreadable};
@@ -31,6 +31,7 @@ use syndic_node_core::mempool::batch_cache::BatchCache;
 use syndic_node_core::mempool::pending::Pending;
 use syndic_node_core::mempool::waiters::Waiters;
 use syndic_node_core::process::status::{StatusBoard, add};
+use syndic_node_core::process::supervisor::Supervisor;
 use syndic_storage::{BatchStore, ChainStore, Commit, StorageError};
 use syndic_types::batch::CheckedBatch;
 use syndic_types::block::Block;
@@ -40,6 +41,7 @@ use syndic_types::numbers::{Epoch, Height};
 use syndic_types::receipt::Outcome;
 use syndic_types::state::StateKey;
 use tokio::sync::{mpsc, watch};
+use tokio::time::Instant;
 
 /// The chain store is fsynced every this many blocks, after which the vote journal is pruned up to that point.
 const SYNC_EVERY_BLOCKS: u64 = 256;
@@ -66,6 +68,17 @@ pub enum ForChain {
     Attested(Box<AttestationCertificate>),
 }
 
+/// The result of one step of the executor.
+pub(crate) enum Progress {
+    Made,
+    /// The queue is empty.
+    Idle,
+    /// The next block waits for batches that are being fetched.
+    LacksBatches,
+    /// The node is shutting down.
+    Stopped,
+}
+
 /// Why execution stopped.
 #[derive(Debug, thiserror::Error)]
 pub enum ExecuteError {
@@ -86,6 +99,16 @@ pub enum ExecuteError {
     /// A ledger rule panicked.
     #[error(transparent)]
     RuleFailed(#[from] RuleFailed),
+}
+
+impl ExecuteError {
+    /// Puts the node in read-only mode after a disk error, and shuts it down after any other.
+    pub(crate) fn report(&self, supervisor: &Supervisor) {
+        match self {
+            Self::Storage(error) => supervisor.meet(error),
+            Self::Unreadable { .. } | Self::Recovery(_) | Self::RuleFailed(_) => supervisor.fail(self),
+        }
+    }
 }
 
 impl From<LostQuorumError> for ExecuteError {
@@ -144,36 +167,50 @@ impl Executor {
     /// The disk fails, the state cannot be read, a disaster recovery is invalid, or a ledger rule panics.
     pub fn run(mut self, incoming: &Receiver<ForChain>) -> Result<(), ExecuteError> {
         self.tell_unattested()?;
-        let mut incoming = Inputs::new(incoming);
-        while let Some(next) = self.next(&mut incoming) {
-            let FinalBlock { block, finalization } = match next {
-                ForChain::Block(block) => *block,
-                ForChain::Voted(block) => {
-                    self.ahead.voted(block);
-                    continue;
-                }
-                ForChain::Attested(certificate) => {
-                    self.store.save_attested(&certificate)?;
-                    self.board.attested.fetch_max(certificate.attestation.height.get(), Ordering::Release);
-                    continue;
-                }
-            };
-            // Finalized blocks that are left unexecuted are recovered from the vote journal at the next start.
-            if *self.stopping.borrow() {
-                return Ok(());
+        let mut inputs = Inputs::default();
+        loop {
+            match self.step(&mut inputs, incoming)? {
+                Progress::Made => {}
+                Progress::Idle => match incoming.recv() {
+                    Ok(next) => inputs.seen.push_back(next),
+                    Err(_) => return Ok(()),
+                },
+                Progress::LacksBatches => std::thread::sleep(LOOK_AGAIN),
+                Progress::Stopped => return Ok(()),
             }
-            if self.board.is_resting() {
-                continue;
-            }
-            let Some(batches) = self.gather(&block)? else { return Ok(()) };
-            let executed = match self.ahead.take_counted(&block.digest()) {
-                Some(executed) => executed,
-                None => self.execute(&block, &batches)?,
-            };
-            let commit = Commit { block: &block, finalization: finalization.as_ref(), effects: &executed.0 };
-            self.commit_and_execute_next(&commit, &executed, &mut incoming)?;
         }
-        Ok(())
+    }
+
+    /// Handles the next input without waiting. If there is none, executes speculatively.
+    pub(crate) fn step(&mut self, inputs: &mut Inputs, queue: &Receiver<ForChain>) -> Result<Progress, ExecuteError> {
+        match inputs.seen.pop_front().or_else(|| queue.try_recv().ok()) {
+            None => {
+                self.execute_ahead();
+                return Ok(Progress::Idle);
+            }
+            Some(ForChain::Voted(block)) => self.ahead.voted(block),
+            Some(ForChain::Attested(certificate)) => {
+                self.store.save_attested(&certificate)?;
+                self.board.attested.fetch_max(certificate.attestation.height.get(), Ordering::Release);
+            }
+            // Finalized blocks that are left unexecuted are recovered from the vote journal at the next start.
+            Some(ForChain::Block(_)) if *self.stopping.borrow() => return Ok(Progress::Stopped),
+            Some(ForChain::Block(_)) if self.board.is_resting() => {}
+            Some(ForChain::Block(next)) => {
+                let Some(batches) = self.gather(&next.block, &mut inputs.asked)? else {
+                    inputs.seen.push_front(ForChain::Block(next));
+                    return Ok(Progress::LacksBatches);
+                };
+                let FinalBlock { block, finalization } = *next;
+                let executed = match self.ahead.take_counted(&block.digest()) {
+                    Some(executed) => executed,
+                    None => self.execute(&block, &batches)?,
+                };
+                let commit = Commit { block: &block, finalization: finalization.as_ref(), effects: &executed.0 };
+                self.commit_and_execute_next(&commit, &executed, inputs.next_block(queue))?;
+            }
+        }
+        Ok(Progress::Made)
     }
 
     /// Stores an executed block, and notifies consensus and the waiting clients.
@@ -201,14 +238,6 @@ impl Executor {
             let _ = self.agreement.send(Event::Durable(self.store.sync()?));
         }
         Ok(())
-    }
-
-    /// The next input, or `None` at shutdown. If the queue is empty, executes speculatively before blocking.
-    fn next(&mut self, incoming: &mut Inputs<'_>) -> Option<ForChain> {
-        incoming.try_next().or_else(|| {
-            self.execute_ahead();
-            incoming.wait()
-        })
     }
 
     /// Gives a block's effects, and the number of state entries after it.
@@ -246,7 +275,7 @@ impl Executor {
     /// Reports the results of stored blocks above the newest attested height to consensus, or they would never be
     /// attested. They exist because consensus stops before execution does, and because a crash can leave the chain
     /// store ahead of the journal.
-    fn tell_unattested(&mut self) -> Result<(), StorageError> {
+    pub(crate) fn tell_unattested(&mut self) -> Result<(), StorageError> {
         let attested = self.store.newest_attested()?.map_or(Height::ZERO, |newest| newest.attestation.height);
         let head = self.store.head().height;
         for height in (attested.get()..head.get()).filter_map(|below| Height::new(below).next()) {
@@ -292,31 +321,22 @@ impl Executor {
         }
     }
 
-    /// Waits for all batches of a block, fetching any that are missing, as when catching up. Returns `None` at shutdown
-    /// or in read-only mode.
-    fn gather(&self, block: &Block) -> Result<Option<Vec<Arc<CheckedBatch>>>, StorageError> {
-        let mut asked: Option<Instant> = None;
-        loop {
-            let found = block.batches.iter().map(|digest| self.find(digest)).collect::<Result<Vec<_>, _>>()?;
-            let missing: Vec<Digest> = block
-                .batches
-                .iter()
-                .zip(&found)
-                .filter(|(_, batch)| batch.is_none())
-                .map(|(digest, _)| *digest)
-                .collect();
-            if missing.is_empty() {
-                return Ok(Some(found.into_iter().flatten().collect()));
-            }
-            if *self.stopping.borrow() || self.board.is_resting() {
-                return Ok(None);
-            }
-            if asked.is_none_or(|asked| asked.elapsed() >= ASK_AGAIN) {
-                let _ = self.fetcher.try_send(Wanted::Fetch(Fetch::Batches(missing)));
-                asked = Some(Instant::now());
-            }
-            std::thread::sleep(LOOK_AGAIN);
+    /// All batches of a block. If any is missing, as when catching up, asks the fetcher for it and returns `None`.
+    fn gather(
+        &self,
+        block: &Block,
+        asked: &mut Option<Instant>,
+    ) -> Result<Option<Vec<Arc<CheckedBatch>>>, StorageError> {
+        let found = block.batches.iter().map(|digest| self.find(digest)).collect::<Result<Vec<_>, _>>()?;
+        let missing: Vec<Digest> =
+            block.batches.iter().zip(&found).filter(|(_, batch)| batch.is_none()).map(|(digest, _)| *digest).collect();
+        if missing.is_empty() {
+            *asked = None;
+        } else if asked.is_none_or(|asked| asked.elapsed() >= ASK_AGAIN) {
+            let _ = self.fetcher.try_send(Wanted::Fetch(Fetch::Batches(missing)));
+            *asked = Some(Instant::now());
         }
+        Ok(found.into_iter().collect())
     }
 
     fn find(&self, digest: &Digest) -> Result<Option<Arc<CheckedBatch>>, StorageError> {

@@ -24,7 +24,7 @@ use syndic_types::numbers::{Epoch, Timestamp};
 use syndic_types::recovery::Recovery;
 use syndic_types::signature::PublicKey;
 use syndic_types::validator_set::{ValidatorIndex, ValidatorSet};
-use syndic_types::vote::Attestation;
+use syndic_types::vote::{Attestation, AttestationVote, Vote};
 use tokio::sync::{Semaphore, mpsc};
 
 /// The most concurrent batch verifications, sized to the CPU cores that can be spared. Each peer gets one at a time, so
@@ -47,30 +47,56 @@ pub fn messages(
     agreement: &SyncSender<Event>,
     fetcher: &mpsc::Sender<Wanted>,
 ) {
-    let (mut told, mut has_warned) = (BTreeMap::new(), false);
-    let (mut votes, mut attestations) = (Replays::default(), Replays::default());
-    while let Some(InboundMessage { from, message }) = incoming.blocking_recv() {
+    let mut verifier = Verifier::default();
+    while let Some(message) = incoming.blocking_recv() {
+        if let Some(input) = verifier.step(shared, message, fetcher)
+            && agreement.send(Event::Input(Box::new(input))).is_err()
+        {
+            return;
+        }
+    }
+}
+
+/// Verifies consensus messages one at a time.
+#[derive(Default)]
+pub(crate) struct Verifier {
+    /// When each peer was last sent the certificate that ended its epoch.
+    told: BTreeMap<PublicKey, Timestamp>,
+    /// Whether the log has a warning about a missing recovery.
+    has_warned: bool,
+    votes: Replays<Vote>,
+    attestations: Replays<AttestationVote>,
+}
+
+impl Verifier {
+    /// Handles a message. Returns the input for consensus, if it is one.
+    pub(crate) fn step(
+        &mut self,
+        shared: &NodeContext,
+        InboundMessage { from, message }: InboundMessage,
+        fetcher: &mpsc::Sender<Wanted>,
+    ) -> Option<Input> {
         let epoch = shared.epoch();
         let set = &epoch.set;
         match message.epoch() {
             Some(other) if other < set.epoch() => {
-                tell_end(shared, &mut told, from, other);
-                continue;
+                tell_end(shared, &mut self.told, from, other);
+                return None;
             }
             // The peer is in a later epoch. The fetcher catches up once it sees that this node has stalled.
-            Some(other) if other > set.epoch() => continue,
+            Some(other) if other > set.epoch() => return None,
             Some(_) | None => {}
         }
         if moves_the_chain(&message)
             && shared.board.waiting_to_execute.load(Ordering::Relaxed) >= WAITING_TO_EXECUTE_MAX
         {
             add(&shared.board.tallies.messages_passed_over, 1);
-            continue;
+            return None;
         }
         let input = match message {
             Message::Proposal(mut proposal) => {
                 if shared.known.is_view_over(proposal.block.epoch, proposal.block.view) {
-                    continue;
+                    return None;
                 }
                 // Drop a known certificate: any relayer can attach one, and verifying it costs a quorum of signatures.
                 proposal.attested = proposal.attested.filter(|attested| !is_known(shared, &attested.attestation));
@@ -82,9 +108,7 @@ pub fn messages(
             }
             Message::Vote(vote) => {
                 let is_old = shared.known.is_view_over(vote.epoch, vote.view.saturating_add(LATE_VIEWS));
-                let Some(verified) = votes.verify(from, vote, is_old, |vote| counted(shared, vote.verify(set))) else {
-                    continue;
-                };
+                let verified = self.votes.verify(from, vote, is_old, |vote| counted(shared, vote.verify(set)))?;
                 let verified = verified.inspect(|vote| note_signer(shared, set, &from, vote.validator));
                 verified.map(Input::Vote).map_err(|error| error.is_forgery())
             }
@@ -92,23 +116,21 @@ pub fn messages(
                 let statement = (certificate.epoch, certificate.view, certificate.subject);
                 let is_over = shared.known.is_view_over(certificate.epoch, certificate.view);
                 if is_over || shared.known.contains(&statement) {
-                    continue;
+                    return None;
                 }
                 let verified = certificate.verify(set).inspect(|_| shared.known.add(&statement));
                 verified.map(Input::Certificate).map_err(|error| error.is_forgery())
             }
             Message::Attestation(vote) => {
                 let is_old = shared.known.is_height_over(vote.attestation.height);
-                let Some(verified) = attestations.verify(from, vote, is_old, |vote| counted(shared, vote.verify(set)))
-                else {
-                    continue;
-                };
+                let verified =
+                    self.attestations.verify(from, vote, is_old, |vote| counted(shared, vote.verify(set)))?;
                 verified.map(Input::Attestation).map_err(|error| error.is_forgery())
             }
             Message::Attested(certificate) => {
                 let statement = certificate.attestation;
                 if is_known(shared, &statement) {
-                    continue;
+                    return None;
                 }
                 let verified = certificate.verify(set).inspect(|_| shared.known.add(&statement));
                 verified.map(Input::Attested).map_err(|error| error.is_forgery())
@@ -119,25 +141,26 @@ pub fn messages(
                 verified.map(Input::StartRecord).map_err(|error| error.is_forgery())
             }
             Message::Announce { batches, .. } => {
-                let Some(machine) = shared.machine_of(&from) else { continue };
+                let machine = shared.machine_of(&from)?;
                 let batches = batches.into_vec();
                 // If the queue is full, the batch arrives by gossip, or is fetched when next announced or listed.
                 let _ = fetcher.try_send(Wanted::Announced { from, batches: batches.clone() });
                 // A non-validator announces batches too, as its only way to resend them, but counts towards no quorum.
-                let Some(validator) = set.index_of(machine.institution) else { continue };
+                let validator = set.index_of(machine.institution)?;
                 // Nor does a standby, whose announcements would also pass for a sign of life of its validator.
                 if machine.institution == shared.institution || !shared.members.standbys().is_signer(machine) {
-                    continue;
+                    return None;
                 }
                 Ok(Input::Announced { epoch: set.epoch(), from: validator, batches })
             }
             Message::Status(status) => {
                 // A non-validator may send nothing but its status, yet be needed as a validator in the next epoch.
                 if status.epoch < set.epoch() {
-                    tell_end(shared, &mut told, from, status.epoch);
+                    tell_end(shared, &mut self.told, from, status.epoch);
                 }
-                if Recovery::count_until(status.epoch) > Recovery::count_until(epoch.terms.epoch()) && !has_warned {
-                    has_warned = true;
+                if Recovery::count_until(status.epoch) > Recovery::count_until(epoch.terms.epoch()) && !self.has_warned
+                {
+                    self.has_warned = true;
                     tracing::warn!(
                         "peers have applied a recovery that this node does not have: get the recovery file from their \
                          operators, stop this node, and run `syndic-node recover FILE`"
@@ -146,22 +169,16 @@ pub fn messages(
                 if shared.stands_for_institution(&from) {
                     shared.board.post_peer(shared.present_key_of(from), PeerReport { status, heard: clock::now() });
                 }
-                continue;
+                return None;
             }
         };
-        match input {
-            Ok(input) => {
-                if agreement.send(Event::Input(Box::new(input))).is_err() {
-                    return;
-                }
-            }
-            Err(is_forgery) => {
-                add(&shared.board.tallies.messages_invalid, 1);
-                if is_forgery {
-                    shared.network.report_forgery(&from);
-                }
+        if let Err(is_forgery) = input {
+            add(&shared.board.tallies.messages_invalid, 1);
+            if is_forgery {
+                shared.network.report_forgery(&from);
             }
         }
+        input.ok()
     }
 }
 

@@ -19,7 +19,7 @@ use tokio::sync::mpsc;
 /// The capacity of the `BatchWriter`'s queue, in batches. Senders wait when it is full.
 pub const KEEP_QUEUE_MAX: usize = 256;
 /// The most batches in one write.
-const GROUP_MAX: usize = 64;
+pub(crate) const GROUP_MAX: usize = 64;
 
 /// Where a batch came from.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -72,18 +72,25 @@ impl BatchWriter {
     /// The disk fails.
     pub fn run(self, mut incoming: mpsc::Receiver<Keep>) -> Result<(), StorageError> {
         let mut group = Vec::new();
-        while incoming.blocking_recv_many(&mut group, GROUP_MAX) > 0 && !self.board.is_resting() {
-            group.iter().filter(|keep| keep.origin == Origin::Own).for_each(|keep| self.gossip(&keep.batch));
-            let batches: Vec<&Verified<CheckedBatch>> = group.iter().map(|keep| &keep.batch).collect();
-            // Charge the quota before the write. A stored batch can be executed at once, and a charge made after its
-            // execution would stay until the batch expires.
-            batches.iter().for_each(|batch| self.outstanding.keep(batch));
-            self.store.put_all(&batches)?;
-            for Keep { batch, origin } in group.drain(..) {
-                self.announce(batch, origin);
-            }
-        }
+        while incoming.blocking_recv_many(&mut group, GROUP_MAX) > 0 && self.step(&mut group)? {}
         Ok(())
+    }
+
+    /// Stores a group of batches in one write, and empties it. Returns `false` in read-only mode.
+    pub(crate) fn step(&self, group: &mut Vec<Keep>) -> Result<bool, StorageError> {
+        if self.board.is_resting() {
+            return Ok(false);
+        }
+        group.iter().filter(|keep| keep.origin == Origin::Own).for_each(|keep| self.gossip(&keep.batch));
+        let batches: Vec<&Verified<CheckedBatch>> = group.iter().map(|keep| &keep.batch).collect();
+        // Charge the quota before the write. A stored batch can be executed at once, and a charge made after its
+        // execution would stay until the batch expires.
+        batches.iter().for_each(|batch| self.outstanding.keep(batch));
+        self.store.put_all(&batches)?;
+        for Keep { batch, origin } in group.drain(..) {
+            self.announce(batch, origin);
+        }
+        Ok(true)
     }
 
     fn gossip(&self, batch: &CheckedBatch) {

@@ -18,16 +18,18 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::thread::JoinHandle;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 use syndic_node_core::config::Config;
 use syndic_node_core::context::NodeContext;
 use syndic_node_core::process::backfill::{Phase, Report, Target};
 use syndic_node_core::process::free_space::free_bytes;
+use syndic_node_core::process::host;
 use syndic_node_core::process::supervisor::Supervisor;
 use syndic_storage::{BatchStore, ChainStore, Extension, StorageError};
 use syndic_types::epoch::EpochTerms;
 use syndic_types::genesis::Genesis;
 use syndic_types::numbers::{Height, Timestamp};
+use tokio::time::Instant;
 
 /// The temporary store in the data directory.
 const DIRECTORY: &str = "backfill";
@@ -206,7 +208,7 @@ impl Task<'_> {
     fn pause(&self, duration: Duration) {
         let begun = Instant::now();
         while self.is_current() && begun.elapsed() < duration {
-            std::thread::sleep(duration.saturating_sub(begun.elapsed()).min(POLL));
+            host::sleep(duration.saturating_sub(begun.elapsed()).min(POLL));
         }
     }
 }

@@ -46,6 +46,7 @@ fn note(data: &Path) -> PathBuf {
 fn write_note(data: &Path, text: &str) -> std::io::Result<()> {
     let mut file = File::create(note(data))?;
     file.write_all(text.as_bytes())?;
+    file.set_modified(clock::system())?;
     file.sync_all()
 }
 
@@ -122,7 +123,7 @@ pub(crate) async fn watch(shared: Arc<NodeContext>, stopper: Supervisor, config:
 /// Whether it was tried in vain lately.
 fn was_tried(config: &Config) -> bool {
     let modified = std::fs::metadata(note(&config.data)).and_then(|found| found.modified());
-    modified.is_ok_and(|at| at.elapsed().is_ok_and(|since| since < TRY_AGAIN))
+    modified.is_ok_and(|at| clock::system().duration_since(at).is_ok_and(|since| since < TRY_AGAIN))
 }
 
 /// What lies between the last executed block and another one.

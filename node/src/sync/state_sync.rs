@@ -13,6 +13,7 @@ mod progress;
 use incoming::{Incoming, UNCOUNTED_BYTES_MAX, is_elsewhere};
 use syndic_api::access::Access;
 use syndic_api::{Listeners, Progress};
+use syndic_node_core::process::host;
 use syndic_node_core::process::run_error::said;
 
 use crate::sync::resync;
@@ -24,8 +25,8 @@ use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicU32, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
-use std::time::{Duration, Instant};
-use syndic_network::{Network, NetworkHandle};
+use std::time::Duration;
+use syndic_network::NetworkHandle;
 use syndic_node_core::chain::members;
 use syndic_node_core::config::Config;
 use syndic_node_core::keys::identity::Identity;
@@ -39,6 +40,7 @@ use syndic_types::message::{ASKED_PARTS_MAX, Request, Response};
 use syndic_types::numbers::Height;
 use syndic_types::signature::PublicKey;
 use syndic_types::snapshot::{PART_BYTES_MAX, SUBTREES, Snapshot, SnapshotPart};
+use tokio::time::Instant;
 
 /// A founder's chain that is younger than this, in milliseconds, begins with its genesis.
 const NEW_CHAIN: u64 = 5 * 60 * 1000;
@@ -105,7 +107,7 @@ pub(crate) async fn join(config: &Config, identity: &Identity, access: &Arc<Acce
     let mut own_key = OwnKey::of(config, identity, None)?;
     let listeners = Listeners::bind(access).await?;
     // What agreement says is not for a node without a chain: it waits in its queues.
-    let (network, _incoming) = Network::start(own_key.network(allowed.clone())).await.map_err(said)?;
+    let (network, _incoming) = host::start_network(own_key.network(allowed.clone())).await.map_err(said)?;
     network.set_upstreams(config.upstreams());
     network.set_replicas(config.replicas());
     let progress = Arc::new(Progress::new("looking for a peer with a snapshot".to_owned()));

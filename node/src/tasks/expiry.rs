@@ -1,7 +1,7 @@
 //! The expiry sweeper: submits the instructions that release expired reservations. They need no party's signature.
 
 use std::sync::Arc;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 use syndic_ledger::SkipReason;
 use syndic_node_core::chain::expiry_index::ExpiryIndex;
 use syndic_node_core::context::NodeContext;
@@ -11,6 +11,7 @@ use syndic_types::codec::{List, Version};
 use syndic_types::institution::InstitutionCode;
 use syndic_types::signature::SecretKey;
 use syndic_types::transaction::{Transaction, signers_of};
+use tokio::time::Instant;
 
 /// How often the node looks for what is over.
 const LOOK_EVERY: Duration = Duration::from_millis(500);

@@ -4,7 +4,7 @@ mod giving_way;
 
 use giving_way::GivingWay;
 use std::sync::Arc;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 use syndic_network::Peer;
 use syndic_node_core::chain::members::standbys::Machine;
 use syndic_node_core::chain::members::{
@@ -14,6 +14,7 @@ use syndic_node_core::context::NodeContext;
 use syndic_node_core::keys::node_key_rotation::OwnKey;
 use syndic_node_core::process::machines::MachineLink;
 use tokio::sync::watch;
+use tokio::time::Instant;
 
 /// How long a node that got another key just before the end of an epoch may still use the old one: it may be behind.
 const CHANGE_OVER_MAX: Duration = Duration::from_secs(10);

@@ -3,12 +3,12 @@
 use crate::access::allowances::Visitor;
 use crate::query::Api;
 use crate::server::error::Failure;
-use std::time::Instant;
 use syndic_types::account::AccountId;
 use syndic_types::families::restricted_key::{self, Key, Permission};
 use syndic_types::instruction::{Actor, Instruction};
 use syndic_types::state::{StateKey, StateValue};
 use syndic_types::transaction::Transaction;
+use tokio::time::Instant;
 
 impl Api {
     /// Refuses a visitor's transaction that exceeds a limit.

@@ -12,13 +12,14 @@ use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::thread::JoinHandle;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 use syndic_storage::{ChainStore, SnapshotFiles, StorageError};
 use syndic_types::certificate::AttestationCertificate;
 use syndic_types::codec::{List, Version};
 use syndic_types::message::ANSWER_BYTES_MAX;
 use syndic_types::numbers::{Epoch, Height};
 use syndic_types::snapshot::Snapshot;
+use tokio::time::Instant;
 
 /// Where they lie in a data directory.
 const SNAPSHOTS: &str = "snapshots";
@@ -102,7 +103,7 @@ impl Snapshots {
             Err(_) if this.is_ending() => {}
             Err(error) => tracing::warn!("failed to write a snapshot: {error}"),
         };
-        if let Ok(thread) = std::thread::Builder::new().name("snapshot".to_owned()).spawn(write) {
+        if let Ok(thread) = crate::process::host::spawn("snapshot", Box::new(write)) {
             *lock(&self.writing) = Some(thread);
             // It ends without a word if the disk fails before that.
             let _ = is_held.recv();

@@ -14,11 +14,12 @@ use crate::process::supervisor::Supervisor;
 use presence::{Neighbour, Presence};
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 use syndic_api_schema::time_text::ChainTime;
 use syndic_consensus::agreement::VotingState;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::numbers::{Epoch, Height, Timestamp};
+use tokio::time::Instant;
 use warnings::Warnings;
 
 const LOOK_EVERY: Duration = Duration::from_millis(250);

@@ -15,9 +15,10 @@ use std::io::{ErrorKind, Write};
 use std::os::unix::fs::{MetadataExt, OpenOptionsExt, PermissionsExt, chown};
 use std::path::{Path, PathBuf};
 use std::sync::{Mutex, MutexGuard, PoisonError};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 use syndic_types::hash::parse_hex;
 use syndic_types::signature::{PublicKey, SecretKey};
+use tokio::time::Instant;
 
 const HEADER: &str = "syndic node key v1 (secret: whoever has it can speak for this node)";
 const WRAPPED_HEADER: &str = "syndic node key v1 (wrapped by a PKCS#11 key)";

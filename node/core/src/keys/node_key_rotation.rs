@@ -13,10 +13,11 @@ use crate::keys::refusals::Refusals;
 use crate::process::run_error::{RunError, said};
 use std::net::SocketAddr;
 use std::sync::Arc;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 use syndic_network::{NetworkConfig, NetworkHandle, Peer};
 use syndic_types::genesis::ChainId;
 use syndic_types::signature::{PublicKey, SecretKey};
+use tokio::time::Instant;
 
 /// How long nobody has let this node in when another key has its turn.
 const ALONE_MAX: Duration = Duration::from_secs(10);

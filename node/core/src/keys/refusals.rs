@@ -1,6 +1,7 @@
 //! Notices that peers refuse this process. They do so without a word, by closing each connection right after its handshake.
 
-use std::time::{Duration, Instant};
+use std::time::Duration;
+use tokio::time::Instant;
 
 /// So many connections in vain are no coincidence.
 const CONNECTIONS_MIN: u64 = 3;

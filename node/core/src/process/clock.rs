@@ -3,9 +3,10 @@
 //! Block times never go back, so a wall clock that jumps ahead at most validators would make every payment expire until
 //! real time has caught up. A running node therefore compares the wall clock with the time since boot, and ignores a jump.
 
+use super::host::VirtualHost;
 use std::sync::OnceLock;
 use std::sync::atomic::{AtomicI64, AtomicU64, Ordering};
-use std::time::{SystemTime, UNIX_EPOCH};
+use std::time::{Duration, SystemTime, UNIX_EPOCH};
 use syndic_api_schema::time_text::ChainTime;
 use syndic_types::numbers::Timestamp;
 
@@ -14,28 +15,59 @@ pub const STEP_MAX: i64 = 5_000;
 const UNGUARDED: i64 = i64::MIN;
 const HANDOVER: &str = "SYNDIC_TRUSTED_CLOCK";
 
-/// The wall clock minus the time since boot, as far as it is trusted, in milliseconds.
-static TRUSTED: AtomicI64 = AtomicI64::new(UNGUARDED);
+/// How a node's time differs from its machine's wall clock.
+pub(super) struct Adjustments {
+    /// The wall clock minus the time since boot, as far as it is trusted, in milliseconds.
+    trusted: AtomicI64,
+    chain_time: OnceLock<ChainTime>,
+}
 
-static CHAIN_TIME: OnceLock<ChainTime> = OnceLock::new();
+impl Adjustments {
+    pub(super) const fn new() -> Self {
+        Self { trusted: AtomicI64::new(UNGUARDED), chain_time: OnceLock::new() }
+    }
+}
 
 /// How far `syndic-node dev` has advanced the clock, in milliseconds. It is zero in every other process.
 static AHEAD: AtomicU64 = AtomicU64::new(0);
 
+fn adjustments<T>(access: impl FnOnce(&Adjustments) -> T) -> T {
+    static OF_PROCESS: Adjustments = Adjustments::new();
+    access(VirtualHost::current().as_ref().map_or(&OF_PROCESS, |host| &host.adjustments))
+}
+
+fn trusted() -> i64 {
+    adjustments(|own| own.trusted.load(Ordering::Relaxed))
+}
+
+fn set_trusted(offset: i64) {
+    adjustments(|own| own.trusted.store(offset, Ordering::Relaxed));
+}
+
 /// A clock before 1970 reads as 1970.
 fn wall() -> i64 {
-    i64::try_from(SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default().as_millis()).unwrap_or(i64::MAX)
+    i64::try_from(system().duration_since(UNIX_EPOCH).unwrap_or_default().as_millis()).unwrap_or(i64::MAX)
+}
+
+/// The machine's wall clock as it reads, including any jump. Internal to Syndic's crates.
+#[doc(hidden)]
+pub fn system() -> SystemTime {
+    VirtualHost::current()
+        .map_or_else(SystemTime::now, |host| UNIX_EPOCH + Duration::from_millis(host.wall().unsigned_abs()))
 }
 
 /// Unlike `Instant`, it goes on while the machine is suspended.
 fn since_boot() -> i64 {
+    if let Some(host) = VirtualHost::current() {
+        return host.since_boot();
+    }
     let time = rustix::time::clock_gettime(rustix::time::ClockId::Boottime);
     time.tv_sec.saturating_mul(1000).saturating_add(time.tv_nsec / 1_000_000)
 }
 
 /// The wall clock, and the jump in it that is not trusted.
 fn read() -> (i64, Option<i64>) {
-    let (trusted, wall) = (TRUSTED.load(Ordering::Relaxed), wall());
+    let (trusted, wall) = (trusted(), wall());
     let jump = (trusted != UNGUARDED).then(|| wall.saturating_sub(since_boot()).saturating_sub(trusted));
     (wall, jump.filter(|jump| jump.saturating_abs() > STEP_MAX))
 }
@@ -43,7 +75,7 @@ fn read() -> (i64, Option<i64>) {
 /// Now on the chain, in milliseconds since 1970: the real time, unless the configuration has a `chain_time`.
 pub fn now() -> Timestamp {
     let real = real();
-    CHAIN_TIME.get().map_or(real, |chain| chain.at(real)).saturating_add(ahead())
+    adjustments(|own| own.chain_time.get().copied()).map_or(real, |chain| chain.at(real)).saturating_add(ahead())
 }
 
 /// Moves [`now`] forward, for `syndic-node dev`. Internal to Syndic's crates.
@@ -60,12 +92,12 @@ pub fn ahead() -> u64 {
 
 /// Runs on the chain's time from now on.
 pub fn follow(chain_time: ChainTime) {
-    CHAIN_TIME.get_or_init(|| chain_time);
+    adjustments(|own| *own.chain_time.get_or_init(|| chain_time));
 }
 
 /// The `chain_time` of the configuration, as long as it is ahead of real time.
 pub fn chain_time() -> Option<ChainTime> {
-    CHAIN_TIME.get().copied().filter(|chain| real() < chain.ends())
+    adjustments(|own| own.chain_time.get().copied()).filter(|chain| real() < chain.ends())
 }
 
 /// The real time, in milliseconds since 1970.
@@ -77,25 +109,25 @@ pub fn real() -> Timestamp {
 /// Trusts the wall clock as it reads now, and no later jump of it. A node that restarted itself trusts what it did before.
 pub fn trust() {
     let inherited = std::env::var(HANDOVER).ok().and_then(|offset| offset.parse().ok());
-    TRUSTED.store(inherited.unwrap_or_else(|| wall().saturating_sub(since_boot())), Ordering::Relaxed);
+    set_trusted(inherited.unwrap_or_else(|| wall().saturating_sub(since_boot())));
 }
 
 /// The environment variable with which a node restarts itself.
 pub fn handover() -> (&'static str, String) {
-    (HANDOVER, TRUSTED.load(Ordering::Relaxed).to_string())
+    (HANDOVER, trusted().to_string())
 }
 
 /// Follows small steps, and a jump that brings the clock to the peers' time; gives a jump that is being ignored.
 /// `ahead_of_peers` is how far [`now`] is ahead of their median.
 pub fn review(ahead_of_peers: Option<i64>) -> Option<i64> {
-    let (trusted, offset) = (TRUSTED.load(Ordering::Relaxed), wall().saturating_sub(since_boot()));
+    let (trusted, offset) = (trusted(), wall().saturating_sub(since_boot()));
     if trusted == UNGUARDED {
         return None;
     }
     let jump = offset.saturating_sub(trusted);
     let is_small = |step: i64| step.saturating_abs() <= STEP_MAX;
     if is_small(jump) || ahead_of_peers.is_some_and(|ahead| !is_small(ahead) && is_small(ahead.saturating_add(jump))) {
-        TRUSTED.store(offset, Ordering::Relaxed);
+        set_trusted(offset);
         return None;
     }
     Some(jump)

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 use syndic_consensus::agreement::{RecentView, VotingState};
 use syndic_consensus::turns::Turns;
 use syndic_types::evidence::Evidence;
@@ -14,6 +14,7 @@ use syndic_types::message::NodeStatus;
 use syndic_types::numbers::{Epoch, Height, Timestamp, View};
 use syndic_types::signature::PublicKey;
 use syndic_types::validator_set::ValidatorIndex;
+use tokio::time::Instant;
 
 /// The findings of the health monitor.
 #[derive(Debug, Clone, Default)]

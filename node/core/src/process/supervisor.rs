@@ -14,7 +14,7 @@ use std::any::Any;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::thread::{self, JoinHandle};
+use std::thread::JoinHandle;
 use syndic_storage::{JournalError, StorageError};
 use tokio::sync::watch;
 
@@ -100,11 +100,12 @@ impl Supervisor {
         step: impl FnOnce(&Self) + Send + 'static,
     ) -> std::io::Result<JoinHandle<()>> {
         let stopper = self.clone();
-        thread::Builder::new().name(name.to_owned()).spawn(move || {
+        let supervised = move || {
             if let Err(panic) = catch_unwind(AssertUnwindSafe(|| step(&stopper))) {
                 stopper.fail_step(name, &*panic);
             }
-        })
+        };
+        super::host::spawn(name, Box::new(supervised))
     }
 
     /// Runs a pipeline step as an async task, and shuts the node down if it panics.

@@ -13,28 +13,17 @@ const CHANGES_MIN: usize = 64;
 /// The most inputs that are searched for the next block.
 const LOOK_AHEAD_MAX: usize = 16;
 
-/// The executor's queue, with a look ahead.
-pub(super) struct Inputs<'a> {
-    seen: VecDeque<ForChain>,
-    rest: &'a Receiver<ForChain>,
+/// The inputs that the executor has taken from its queue and not handled yet.
+#[derive(Default)]
+pub(crate) struct Inputs {
+    pub(super) seen: VecDeque<ForChain>,
+    /// When the missing batches of the first one were last requested.
+    pub(super) asked: Option<tokio::time::Instant>,
 }
 
-impl<'a> Inputs<'a> {
-    pub(super) const fn new(rest: &'a Receiver<ForChain>) -> Self {
-        Self { seen: VecDeque::new(), rest }
-    }
-
-    pub(super) fn try_next(&mut self) -> Option<ForChain> {
-        self.seen.pop_front().or_else(|| self.rest.try_recv().ok())
-    }
-
-    /// Returns `None` at shutdown.
-    pub(super) fn wait(&mut self) -> Option<ForChain> {
-        self.seen.pop_front().or_else(|| self.rest.recv().ok())
-    }
-
-    fn next_block(&mut self) -> Option<&Block> {
-        self.seen.extend(self.rest.try_iter().take(LOOK_AHEAD_MAX - self.seen.len()));
+impl Inputs {
+    pub(super) fn next_block(&mut self, queue: &Receiver<ForChain>) -> Option<&Block> {
+        self.seen.extend(queue.try_iter().take(LOOK_AHEAD_MAX - self.seen.len()));
         self.seen.iter().find_map(|input| if let ForChain::Block(next) = input { Some(&next.block) } else { None })
     }
 }
@@ -46,10 +35,10 @@ impl Executor {
         &mut self,
         commit: &Commit<'_>,
         executed: &(Effects, u64),
-        incoming: &mut Inputs<'_>,
+        next: Option<&Block>,
     ) -> Result<(), ExecuteError> {
         let follows = |next: &&Block| next.epoch == commit.block.epoch && next.parent == commit.block.digest();
-        let next = incoming.next_block().filter(|_| commit.effects.changes.len() >= CHANGES_MIN).filter(follows);
+        let next = next.filter(|_| commit.effects.changes.len() >= CHANGES_MIN).filter(follows);
         let batches: Option<Vec<_>> =
             next.and_then(|next| next.batches.iter().map(|digest| self.cache.get(digest)).collect());
         let Some((next, batches)) = next.zip(batches) else { return self.commit(commit) };

@@ -4,10 +4,11 @@
 //! finalized block. So recent ones are served from a cache, and verification of old ones is rate-limited per peer.
 
 use std::collections::{BTreeMap, HashMap};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 use syndic_types::codec::{Encode, encode};
 use syndic_types::signature::PublicKey;
 use syndic_types::verified::Verified;
+use tokio::time::Instant;
 
 /// The entries in each of the two cache generations: more than 64 validators can sign in the recent views and heights.
 const CACHED_MIN: usize = 8192;

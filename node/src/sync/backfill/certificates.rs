@@ -8,14 +8,16 @@ use std::path::Path;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::thread::JoinHandle;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 use syndic_node_core::chain::epochs::EpochInForce;
 use syndic_node_core::context::NodeContext;
+use syndic_node_core::process::host;
 use syndic_node_core::process::supervisor::Supervisor;
 use syndic_storage::{ChainStore, StorageError};
 use syndic_types::block::Block;
 use syndic_types::message::{Request, Response};
 use syndic_types::numbers::Height;
+use tokio::time::Instant;
 
 /// The file with the first height that is still to be checked. It is in the chain's directory, so that a restore or a
 /// resync starts again. Losing it only repeats the work.
@@ -50,7 +52,7 @@ pub(crate) fn start(shared: Arc<NodeContext>, stopper: &Supervisor) -> std::io::
             }
             // Read before the pause, so that certificates which arrive out of order are not asked for.
             limit = Height::new(shared.board.attested.load(Ordering::Acquire)).min(shared.store.head().height);
-            std::thread::sleep(PAUSE);
+            host::sleep(PAUSE);
         }
     })
 }

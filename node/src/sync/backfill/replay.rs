@@ -8,7 +8,7 @@
 use super::sources::{Checked, Link, Sources};
 use super::{Node, StepError};
 use std::collections::{BTreeMap, VecDeque};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 use syndic_consensus::turns::Turns;
 use syndic_node_core::chain::disaster_recovery::{self, LostQuorumError, Recoveries};
 use syndic_node_core::chain::epochs::{self, EpochInForce};
@@ -22,6 +22,7 @@ use syndic_types::message::{ASKED_BATCHES_MAX, Request, Response};
 use syndic_types::numbers::{Height, Timestamp};
 use syndic_types::recovery::Recovery;
 use syndic_types::verified::Verified;
+use tokio::time::Instant;
 
 /// Memory for the state tree of the temporary store, in bytes.
 const STATE_CACHE_BYTES: usize = 64 * 1024 * 1024;

@@ -3,10 +3,12 @@
 
 use super::StepError;
 use std::collections::BTreeMap;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 use syndic_network::NetworkHandle;
+use syndic_node_core::process::host;
 use syndic_types::message::{Request, Response};
 use syndic_types::signature::PublicKey;
+use tokio::time::Instant;
 
 /// The least time between two requests to one peer, which leaves half of its rate limit to the node's other requests.
 const REQUEST_INTERVAL: Duration = Duration::from_millis(20);
@@ -41,10 +43,10 @@ impl Link for NetworkLink {
 
     fn ask(&mut self, peer: &PublicKey, request: Request) -> Option<Response> {
         if let Some(asked) = self.asked.get(peer) {
-            std::thread::sleep(REQUEST_INTERVAL.saturating_sub(asked.elapsed()));
+            host::sleep(REQUEST_INTERVAL.saturating_sub(asked.elapsed()));
         }
         self.asked.insert(*peer, Instant::now());
-        self.runtime.block_on(self.network.request(peer, request)).ok()
+        host::block_on(&self.runtime, self.network.request(peer, request))?.ok()
     }
 }
 

@@ -6,7 +6,7 @@
 //! - a node that keeps everything waits an hour for somebody who has it, then begins anew with a snapshot beside its old chain; one
 //!   that is to have everything (`begin = "genesis"`) waits for its operator.
 
-use std::time::{Duration, Instant};
+use std::time::Duration;
 use syndic_network::NetworkHandle;
 use syndic_node_core::config::Config;
 use syndic_node_core::context::NodeContext;
@@ -15,6 +15,7 @@ use syndic_node_core::process::clock;
 use syndic_types::message::{Request, Response};
 use syndic_types::numbers::Height;
 use syndic_types::signature::PublicKey;
+use tokio::time::Instant;
 
 /// Nothing moves for so long before the others are asked, and between two times: a large block may take seconds.
 const ASK_EVERY: Duration = Duration::from_secs(10);

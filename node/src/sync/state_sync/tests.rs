@@ -77,7 +77,7 @@ fn answer(snapshot: &Snapshot, request: &Request) -> Response {
 async fn network(peers: &[u8], snapshot: &Snapshot) -> (NetworkHandle, NetworkEvents) {
     let start = async |seed: u8| {
         let listen = vec!["127.0.0.1:0".parse().unwrap()];
-        Network::start(NetworkConfig::new(key(seed), CHAIN, listen, Vec::new())).await.unwrap()
+        syndic_network::Network::start(NetworkConfig::new(key(seed), CHAIN, listen, Vec::new())).await.unwrap()
     };
     let peer = |seed: u8, handle: &NetworkHandle| Peer {
         key: key(seed).public(),

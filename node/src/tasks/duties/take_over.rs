@@ -7,7 +7,7 @@ mod trigger;
 
 use super::{LOOK_EVERY, held_key, pause, readiness, submit};
 use std::sync::Arc;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 use syndic_consensus::agreement::VotingState;
 use syndic_consensus::progress::is_readiness_due;
 use syndic_node_core::context::NodeContext;
@@ -24,6 +24,7 @@ use syndic_types::numbers::Timestamp;
 use syndic_types::signature::SecretKey;
 use syndic_types::state::{StateKey, StateValue};
 use syndic_types::time_text::utc;
+use tokio::time::Instant;
 use trigger::Facts;
 
 /// How long a standby must have been in sync before it acts by itself, in milliseconds; less where epochs are short. After a halt

@@ -4,11 +4,12 @@
 //! peer for a while, and only that one, so a false report costs no other link.
 
 use std::collections::BTreeMap;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 use syndic_node_core::context::NodeContext;
 use syndic_node_core::context::health::presence;
 use syndic_node_core::process::clock;
 use syndic_types::institution::InstitutionCode;
+use tokio::time::Instant;
 
 /// Several of the longest waits between the validator's dials.
 const AWAY_FOR: Duration = Duration::from_secs(60);

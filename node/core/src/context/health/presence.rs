@@ -68,8 +68,7 @@ pub fn neighbours(shared: &NodeContext, now: Timestamp) -> BTreeMap<InstitutionC
     let reports = shared.board.peers();
     let connected = shared.peers().into_iter().filter(|(_, peer)| peer.connected);
     let neighbours = connected.filter_map(|(key, peer)| {
-        let is_new =
-            peer.since.and_then(|since| since.elapsed().ok()).is_some_and(|age| age.as_millis() < SILENCE_MAX.into());
+        let is_new = shared.network.connected_for(&peer.key).is_some_and(|age| age.as_millis() < SILENCE_MAX.into());
         let neighbour = Neighbour {
             presence: shared.network.presence_of(&peer.key).and_then(|bytes| Presence::decode(&bytes)),
             is_silent: !is_new && reports.get(&key).is_none_or(|report| now.since(report.heard) > SILENCE_MAX),
