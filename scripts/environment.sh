@@ -14,8 +14,8 @@ syndic_root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 export CARGO_TARGET_DIR="${CARGO_TARGET_DIR:-${XDG_CACHE_HOME:-$HOME/.cache}/syndic/target}"
 
 # Cargo's arguments for a dev build, and those to add where it needs neither OpenSSL nor librdkafka.
-syndic_workspace=(--workspace --no-default-features)
-syndic_without_servers=(--exclude syndic-bridge --exclude syndic-gateway --exclude syndic-bench)
+syndic_workspace=(--workspace --no-default-features --features syndic-tests/virtual-time)
+syndic_without_servers=(--exclude syndic-bridge --exclude syndic-gateway --exclude syndic-bench --exclude syndic-grpc-generate)
 
 syndic_rust_minimum=1.89
 unset syndic_apt_obstacle syndic_apt_updated syndic_built_into
@@ -386,8 +386,8 @@ syndic_build_arguments() {
   local program
   # Always the whole workspace and both main programs: for a smaller selection Cargo gives some crates other features or
   # flags than for scripts/test, scripts/bench and scripts/soak, which would then compile them again.
-  printf '%s\n' build --locked --workspace
-  [ "${SYNDIC_BUILD:-dev}" != release ] || echo --release
+  printf '%s\n' build --locked
+  if [ "${SYNDIC_BUILD:-dev}" = release ]; then printf '%s\n' --workspace --release; else printf '%s\n' "${syndic_workspace[@]}"; fi
   printf -- '--bin\n%s\n' syndic syndic-node
   for program in "$@"; do
     [[ "$program" == syndic || "$program" == syndic-node ]] || printf -- '--bin\n%s\n' "$program"

@@ -5,6 +5,7 @@
 //! - `access` decides who may call which route, and whose data they see;
 //! - every error is a problem (RFC 9457), also those of the routing itself;
 //! - handlers only read, and hand transactions to the submitter; nothing here decides about votes or money.
+#![cfg_attr(not(feature = "openapi"), allow(unused_imports, dead_code, reason = "used by the OpenAPI description"))]
 
 #[doc(hidden)]
 pub mod dev;
@@ -26,3 +27,7 @@ mod tests;
 pub use listener::{Listeners, Progress, serve};
 pub use routes::{metrics, router};
 pub use server::connection_limit::HANDLES_MAX;
+
+#[cfg(feature = "openapi")]
+#[doc(hidden)]
+pub use routes::description::document as generate_openapi;

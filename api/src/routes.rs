@@ -18,6 +18,8 @@ pub(crate) mod blocks;
 pub(crate) mod bookings;
 pub(crate) mod campaigns;
 pub(crate) mod coverage;
+#[cfg(feature = "openapi")]
+pub(crate) mod description;
 pub(crate) mod elections;
 pub(crate) mod entitlements;
 pub(crate) mod events;
@@ -94,6 +96,7 @@ use syndic_node_core::context::NodeContext;
 macro_rules! routed {
     ($($method:ident $path:expr => $module:ident::$handler:ident $rule:tt;)*) => {
         /// The OpenAPI description of every route.
+        #[cfg(feature = "openapi")]
         #[derive(utoipa::OpenApi)]
         #[openapi(
             info(

@@ -3,7 +3,6 @@ pub(crate) mod world;
 use crate::routes::ROUTED;
 use crate::routes::events::read_cursor;
 use crate::routes::guarded;
-use crate::routes::openapi::document;
 use crate::server::connection_limit::Bounds;
 use crate::server::extract::{Arguments, BODY_BYTES_MAX, JsonBody, Segment};
 use crate::server::guard::Hosts;
@@ -25,7 +24,7 @@ use tokio::net::TcpStream;
 use tower::ServiceExt;
 
 fn described() -> Value {
-    document()
+    serde_json::from_str(syndic_api_schema::OPENAPI_JSON).unwrap()
 }
 
 #[test]

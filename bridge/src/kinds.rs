@@ -3,7 +3,7 @@
 use crate::cloud_event::{EventType, Filter};
 use crate::error::Error;
 use std::collections::BTreeSet;
-use syndic_client::api::instruction::instruction_schemas;
+use syndic_client::api::OPENAPI_JSON;
 
 /// The kinds of bookings.
 pub(crate) const OF_BOOKINGS: [&str; 14] = [
@@ -28,8 +28,10 @@ const TYPO_DISTANCE_MAX: usize = 3;
 
 /// The kinds of instructions.
 pub(crate) fn of_instructions() -> BTreeSet<String> {
-    let schemas = instruction_schemas();
-    let mapping = schemas.get("Instruction").and_then(|union| union.pointer("/discriminator/mapping")?.as_object());
+    let description: serde_json::Value = serde_json::from_str(OPENAPI_JSON).unwrap_or_default();
+    let mapping = description
+        .pointer("/components/schemas/Instruction/discriminator/mapping")
+        .and_then(|kinds| kinds.as_object());
     mapping.into_iter().flat_map(|mapping| mapping.keys().cloned()).collect()
 }
 

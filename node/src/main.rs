@@ -14,6 +14,7 @@ use syndic_types::genesis::PROTOCOL_NEWEST;
 
 /// For all of the process, the storage engine's C++ too: with the C library's allocator memory goes on growing for hours
 /// under load, as each thread's share of the heap is broken into pieces.
+#[cfg(feature = "jemalloc")]
 #[global_allocator]
 static ALLOCATOR: tikv_jemallocator::Jemalloc = tikv_jemallocator::Jemalloc;
 

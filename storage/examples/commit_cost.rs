@@ -1,5 +1,5 @@
 //! What executing and storing a block of transfers costs:
-//! `cargo run --release -p syndic-storage --example commit_cost [accounts] [transfers] [blocks]`.
+//! `cargo run --release -p syndic-storage --features jemalloc --example commit_cost [accounts] [transfers] [blocks]`.
 //!
 //! Prints the processor time that this thread takes for a transfer, and that of RocksDB's own threads, which have little to do
 //! before a few hundred blocks.
@@ -20,6 +20,7 @@ use syndic_types::hash::Digest;
 use syndic_types::numbers::{Epoch, View};
 
 /// The node's allocator.
+#[cfg(feature = "jemalloc")]
 #[global_allocator]
 static ALLOCATOR: tikv_jemallocator::Jemalloc = tikv_jemallocator::Jemalloc;
 

@@ -1,6 +1,5 @@
-//! The whole system, as its users meet it: fuzzing, faults, benchmarks and local networks of real processes.
+//! The whole system, as its users meet it: fuzzing, faults and local networks of real nodes.
 
-pub mod bench;
 pub mod byzantine;
 pub mod faults;
 pub mod fuzz;

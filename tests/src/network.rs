@@ -1,10 +1,12 @@
 //! Networks of real processes, and what a test does with them as a user would.
 
+pub mod accounts;
 pub mod dev;
 pub mod fixture;
 mod http;
 pub mod market;
 pub mod members;
+pub mod meters;
 pub mod ports;
 pub mod processes;
 pub mod replicas;

@@ -1,7 +1,7 @@
 //! The messages, clients and server traits of the gRPC API, generated from the files in `proto/syndic/v1`.
 
 /// The encoded descriptors of the service, for server reflection.
-pub const DESCRIPTORS: &[u8] = include_bytes!(concat!(env!("OUT_DIR"), "/descriptors.bin"));
+pub const DESCRIPTORS: &[u8] = include_bytes!("../generated/descriptors.bin");
 
 /// The trailer of a failed call that holds the problem document in JSON.
 pub const PROBLEM_TRAILER: &str = "syndic-problem-bin";
@@ -14,4 +14,4 @@ pub const SUBMISSIONS_STREAM: &str = "/syndic.v1.Submissions/SubmitStream";
 /// The path of the method `StreamEvents`.
 pub const STREAM_EVENTS: &str = "/syndic.v1.Ledger/StreamEvents";
 
-tonic::include_proto!("syndic.v1");
+include!("../generated/syndic.v1.rs");

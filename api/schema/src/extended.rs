@@ -46,12 +46,14 @@ macro_rules! extended {
             }
         }
 
+        #[cfg(any(test, feature = "openapi"))]
         impl utoipa::PartialSchema for $Public {
             fn schema() -> utoipa::openapi::RefOr<utoipa::openapi::Schema> {
                 <$Json as utoipa::PartialSchema>::schema()
             }
         }
 
+        #[cfg(any(test, feature = "openapi"))]
         impl utoipa::ToSchema for $Public {
             fn schemas(parts: &mut Vec<(String, utoipa::openapi::RefOr<utoipa::openapi::Schema>)>) {
                 <$Json as utoipa::ToSchema>::schemas(parts);

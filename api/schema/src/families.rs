@@ -37,13 +37,16 @@ use syndic_types::instruction::{FamilyInstruction, Instruction};
 use syndic_types::receipt::{self, EventKind, RefusalReason};
 use syndic_types::transaction::TransactionId;
 use syndic_types::with_families;
+#[cfg(any(test, feature = "openapi"))]
 use utoipa::openapi::{Object, ObjectBuilder, Type};
+#[cfg(any(test, feature = "openapi"))]
 use utoipa::openapi::{RefOr, Schema};
+#[cfg(any(test, feature = "openapi"))]
 use utoipa::{PartialSchema, ToSchema};
 
 /// The JSON form of a family's instructions. Its module implements this for an enum named `InstructionJson`, tagged by `kind`,
 /// whose kinds begin with the module's name.
-pub(crate) trait FamilyJson: Sized + ToSchema {
+pub(crate) trait FamilyJson: Sized {
     type Instruction;
     type Refusal;
     type Event;
@@ -130,6 +133,7 @@ macro_rules! dispatch {
             }
 
             /// The schema of each kind, and into `parts` those that they refer to.
+            #[cfg(any(test, feature = "openapi"))]
             pub(crate) fn schemas(parts: &mut Vec<(String, RefOr<Schema>)>) -> Vec<RefOr<Schema>> {
                 $(<$name::InstructionJson as ToSchema>::schemas(parts);)*
                 [$(kinds_of($name::InstructionJson::schema())),*].concat()
@@ -144,12 +148,14 @@ macro_rules! dispatch {
             }
         }
 
+        #[cfg(any(test, feature = "openapi"))]
         impl PartialSchema for EventDetail {
             fn schema() -> RefOr<Schema> {
                 any_event([$(kinds_of($name::EventJson::schema())),*].concat())
             }
         }
 
+        #[cfg(any(test, feature = "openapi"))]
         impl ToSchema for EventDetail {
             fn schemas(parts: &mut Vec<(String, RefOr<Schema>)>) {
                 $(<$name::EventJson as ToSchema>::schemas(parts);)*
@@ -182,6 +188,7 @@ macro_rules! dispatch {
 with_families!(dispatch);
 
 /// One object with the fields of every kind of event, because many client generators can't handle a union in a response.
+#[cfg(any(test, feature = "openapi"))]
 fn any_event(kinds: Vec<RefOr<Schema>>) -> RefOr<Schema> {
     let (mut event, mut names) = (Object::new(), Vec::new());
     for kind in kinds {
@@ -197,6 +204,7 @@ fn any_event(kinds: Vec<RefOr<Schema>>) -> RefOr<Schema> {
 }
 
 /// The variants of a tagged enum.
+#[cfg(any(test, feature = "openapi"))]
 fn kinds_of(schema: RefOr<Schema>) -> Vec<RefOr<Schema>> {
     if let RefOr::T(Schema::OneOf(union)) = schema { union.items } else { Vec::new() }
 }

@@ -5,6 +5,7 @@
 //! forms in [`crate::families`], which it carries unchanged.
 
 mod details;
+#[cfg(any(test, feature = "openapi"))]
 mod forms;
 mod meaning;
 mod read;
@@ -12,6 +13,7 @@ mod write;
 
 pub use crate::keys::weighted_keys;
 pub use details::{details, explain, summary};
+#[cfg(any(test, feature = "openapi"))]
 pub use forms::instruction_schemas;
 pub use meaning::{amount_text, change_meaning, describe, meaning};
 pub use read::{parse_actor, parse_document};

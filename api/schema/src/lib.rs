@@ -5,6 +5,10 @@
 //! - ids, keys, accounts, codes and digests are strings, written as `syndic-types` prints them;
 //! - a request with an unknown field is refused, and a client ignores unknown fields of an answer. The exceptions are the genesis,
 //!   and instructions and their terms: they stand for signed bytes, of which no part may go unseen.
+#![cfg_attr(
+    not(any(test, feature = "openapi")),
+    allow(unused_imports, dead_code, reason = "used by the OpenAPI description")
+)]
 
 pub mod access;
 pub mod account;
@@ -70,3 +74,7 @@ pub mod time_text;
 
 #[cfg(test)]
 mod tests;
+
+/// The OpenAPI description, as `syndic-openapi` recorded it from the types and handlers. Internal to Syndic's crates.
+#[doc(hidden)]
+pub static OPENAPI_JSON: &str = include_str!("../../../docs/reference/openapi.json");

@@ -4,7 +4,9 @@ use serde::de::Error;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::borrow::Cow;
 use std::fmt;
+#[cfg(any(test, feature = "openapi"))]
 use utoipa::openapi::schema::{ObjectBuilder, SchemaType, Type};
+#[cfg(any(test, feature = "openapi"))]
 use utoipa::openapi::{RefOr, Schema};
 
 /// A whole number from 0 to 18446744073709551615, written as a string of decimal digits without leading zeros.
@@ -65,6 +67,7 @@ impl<'de> Deserialize<'de> for Whole {
     }
 }
 
+#[cfg(any(test, feature = "openapi"))]
 impl utoipa::PartialSchema for Whole {
     fn schema() -> RefOr<Schema> {
         ObjectBuilder::new()
@@ -75,6 +78,7 @@ impl utoipa::PartialSchema for Whole {
     }
 }
 
+#[cfg(any(test, feature = "openapi"))]
 impl utoipa::ToSchema for Whole {
     fn name() -> Cow<'static, str> {
         Cow::Borrowed("Whole")

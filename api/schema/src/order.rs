@@ -3,15 +3,14 @@
 use crate::number::Whole;
 use serde::{Deserialize, Serialize};
 use syndic_api_schema_derive::json;
-use utoipa::{IntoParams, ToSchema};
 
 /// The most orders of one [`OrdersRequest`].
 pub const ORDERS_QUERY_MAX: usize = 1_000;
 
 /// A payer and one of its idempotency keys (a run and an order id).
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema, IntoParams)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[cfg_attr(any(test, feature = "openapi"), derive(utoipa::ToSchema, utoipa::IntoParams), into_params(parameter_in = Query))]
 #[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
 pub struct OrderQuery {
     /// The payer's account.
     pub payer: String,

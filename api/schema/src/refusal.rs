@@ -5,8 +5,11 @@ use crate::number::Whole;
 use crate::order::PaidOrder;
 use syndic_api_schema_derive::json;
 use syndic_types::receipt::{self, Change, Place, RefusalReason};
+#[cfg(any(test, feature = "openapi"))]
 use utoipa::ToSchema;
+#[cfg(any(test, feature = "openapi"))]
 use utoipa::openapi::schema::{ObjectBuilder, Type};
+#[cfg(any(test, feature = "openapi"))]
 use utoipa::openapi::{RefOr, Schema};
 
 /// The name of the reason that an order was paid before.
@@ -66,6 +69,7 @@ pub struct Posting {
 #[derive(Debug)]
 pub struct RefusalCode;
 
+#[cfg(any(test, feature = "openapi"))]
 impl utoipa::PartialSchema for RefusalCode {
     fn schema() -> RefOr<Schema> {
         let codes = RefusalReason::codes().into_iter().map(|kind| kind.code).chain([REFERENCE_REUSED]);
@@ -74,6 +78,7 @@ impl utoipa::PartialSchema for RefusalCode {
     }
 }
 
+#[cfg(any(test, feature = "openapi"))]
 impl ToSchema for RefusalCode {}
 
 impl From<&receipt::Refusal> for Refusal {

@@ -3,7 +3,6 @@
 use crate::number::Whole;
 use serde::Deserialize;
 use syndic_api_schema_derive::json;
-use utoipa::IntoParams;
 
 /// The status of a payment request.
 #[json]
@@ -54,9 +53,9 @@ pub struct PaymentRequest {
 }
 
 /// The account whose payment requests to list.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Deserialize, IntoParams)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Deserialize)]
+#[cfg_attr(any(test, feature = "openapi"), derive(utoipa::IntoParams), into_params(parameter_in = Query))]
 #[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
 pub struct RequestsQuery {
     /// The account, as payee or as payer.
     pub account: String,

@@ -8,7 +8,9 @@ use syndic_types::codec::{Bytes, List, TEXT_CHARACTERS_MAX, Text};
 use syndic_types::instruction::{
     ORDER_ID_BYTES_MAX, PaymentId, REASON_BYTES_MAX, REMITTANCE_BYTES_MAX, RUN_LABEL_BYTES_MAX, TOPIC_BYTES_MAX,
 };
+#[cfg(any(test, feature = "openapi"))]
 use utoipa::openapi::schema::{ObjectBuilder, SchemaFormat, Type};
+#[cfg(any(test, feature = "openapi"))]
 use utoipa::openapi::{RefOr, Schema};
 
 /// What a string must look like.
@@ -27,6 +29,7 @@ impl Format {
     pub(crate) const PUBLIC_KEY: Self = Self::Named("public-key", "^ed25519:[0-9a-f]{64}$");
     pub(crate) const ASSET: Self = Self::Named("asset", "^[A-Z][A-Z0-9]{1,11}$");
 
+    #[cfg(any(test, feature = "openapi"))]
     pub(crate) fn schema(self, description: Option<&str>) -> RefOr<Schema> {
         let string = ObjectBuilder::new().schema_type(Type::String);
         match self {
@@ -66,12 +69,14 @@ macro_rules! texts {
             }
         }
 
+        #[cfg(any(test, feature = "openapi"))]
         impl utoipa::PartialSchema for $Name {
             fn schema() -> utoipa::openapi::RefOr<utoipa::openapi::Schema> {
                 $format.schema(Some($doc.trim()))
             }
         }
 
+        #[cfg(any(test, feature = "openapi"))]
         impl utoipa::ToSchema for $Name {}
 
         impl $crate::mirror::Written<$Inner> for $Name {

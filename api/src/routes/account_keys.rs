@@ -20,13 +20,13 @@ use syndic_types::instruction::Actor;
 use syndic_types::state::{KeyPrefix, StateKey, StateValue};
 
 /// Lists the restricted keys that can sign for an account or institution.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = RESTRICTED_KEYS,
     tag = "accounts",
     params(RestrictedKeysQuery),
     responses((status = 200, description = "A page of restricted keys.", body = RestrictedKeyPage), Problems)
-)]
+))]
 pub(crate) async fn list_restricted_keys(
     State(api): State<Arc<Api>>,
     Arguments(query): Arguments<RestrictedKeysQuery>,
@@ -55,13 +55,13 @@ pub(crate) async fn list_restricted_keys(
 }
 
 /// Returns the pending key recovery of an account, or 404 if there is none.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = KEY_RECOVERY,
     tag = "accounts",
     params(("account" = String, Path, description = "The account.")),
     responses((status = 200, description = "The key recovery.", body = KeyRecovery), Problems)
-)]
+))]
 pub(crate) async fn get_key_recovery(
     State(api): State<Arc<Api>>,
     Segment(account): Segment,

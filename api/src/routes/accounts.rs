@@ -41,13 +41,13 @@ const SEARCHED_MAX: usize = 50_000;
 const POSTING_BYTES: usize = 150;
 
 /// Lists accounts, in ascending order.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = routes::ACCOUNTS,
     tag = "accounts",
     params(AccountsQuery),
     responses((status = 200, description = "A page of accounts.", body = AccountPage), Problems)
-)]
+))]
 pub(crate) async fn list_accounts(
     State(api): State<Arc<Api>>,
     caller: Caller,
@@ -92,13 +92,13 @@ pub(crate) async fn list_accounts(
 }
 
 /// Tells which of many accounts are missing, frozen or closed.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = routes::ACCOUNTS_QUERY,
     tag = "accounts",
     request_body = AccountsRequest,
     responses((status = 200, description = "The accounts that are not known to be active.", body = AccountsAnswer), Problems)
-)]
+))]
 pub(crate) async fn query_accounts(
     State(api): State<Arc<Api>>,
     caller: Caller,
@@ -129,13 +129,13 @@ pub(crate) async fn query_accounts(
 }
 
 /// Returns an account.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = routes::ACCOUNT,
     tag = "accounts",
     params(("account" = String, Path, description = "The account, such as `YZ17-87144583`.")),
     responses((status = 200, description = "The account.", body = Account), Problems)
-)]
+))]
 pub(crate) async fn get_account(
     State(api): State<Arc<Api>>,
     Segment(account): Segment,
@@ -144,13 +144,13 @@ pub(crate) async fn get_account(
 }
 
 /// Returns the balances of an account.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = routes::ACCOUNT_BALANCES,
     tag = "accounts",
     params(("account" = String, Path, description = "The account."), AfterQuery),
     responses((status = 200, description = "Up to 1000 balances, all read at the same height.", body = Balances), Problems)
-)]
+))]
 pub(crate) async fn get_balances(
     State(api): State<Arc<Api>>,
     Segment(account): Segment,
@@ -181,13 +181,13 @@ pub(crate) async fn get_balances(
 ///
 /// A page ends at a block boundary where possible, so it may have more entries than `limit`. It may have fewer if the
 /// transactions have many postings. Each line of a payout is an entry of its own. Use `next` to fetch the following page.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = routes::ACCOUNT_HISTORY,
     tag = "accounts",
     params(("account" = String, Path, description = "The account."), BeforeQuery),
     responses((status = 200, description = "A page of transactions.", body = HistoryPage), Problems)
-)]
+))]
 pub(crate) async fn get_history(
     State(api): State<Arc<Api>>,
     caller: Caller,

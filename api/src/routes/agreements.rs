@@ -56,13 +56,13 @@ fn is_wanted(caller: &Caller, query: &SignedTermsQuery, account: AccountId) -> b
 /// Lists agreements and escrows, or returns one by its id.
 ///
 /// Without `id`, all agreements are read through, page by page.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = AGREEMENTS,
     tag = "agreements",
     params(SignedTermsQuery),
     responses((status = 200, description = "A page of agreements.", body = AgreementPage), Problems)
-)]
+))]
 pub(crate) async fn list_agreements(
     State(api): State<Arc<Api>>,
     caller: Caller,
@@ -88,13 +88,13 @@ pub(crate) async fn list_agreements(
 }
 
 /// Lists an agreement's awards that wait to be paid.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = AWARDS,
     tag = "agreements",
     params(AwardsQuery),
     responses((status = 200, description = "The awards.", body = Awards), Problems)
-)]
+))]
 pub(crate) async fn list_awards(
     State(api): State<Arc<Api>>,
     caller: Caller,
@@ -123,13 +123,13 @@ pub(crate) async fn list_awards(
 /// Lists contracts, or returns one by its id.
 ///
 /// Any credential can read a public contract by its id. Without `id`, all contracts are read through, page by page.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = CONTRACTS,
     tag = "agreements",
     params(SignedTermsQuery),
     responses((status = 200, description = "A page of contracts.", body = ContractPage), Problems)
-)]
+))]
 pub(crate) async fn list_contracts(
     State(api): State<Arc<Api>>,
     caller: Caller,
@@ -173,13 +173,13 @@ fn contract_entry(api: &Api, key: contract::Key) -> Result<Option<contract::Stat
 }
 
 /// Returns the WebAssembly module of a contract.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = MODULES,
     tag = "agreements",
     params(ModuleQuery),
     responses((status = 200, description = "The module.", body = ContractModule), Problems)
-)]
+))]
 pub(crate) async fn get_module(
     State(api): State<Arc<Api>>,
     Arguments(query): Arguments<ModuleQuery>,
@@ -194,13 +194,13 @@ pub(crate) async fn get_module(
 }
 
 /// Returns what a contract stores about an account.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = RECORDS,
     tag = "agreements",
     params(RecordQuery),
     responses((status = 200, description = "The record.", body = ContractRecord), Problems)
-)]
+))]
 pub(crate) async fn get_contract_record(
     State(api): State<Arc<Api>>,
     Arguments(query): Arguments<RecordQuery>,
@@ -216,13 +216,13 @@ pub(crate) async fn get_contract_record(
 }
 
 /// Returns an attestation.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = ATTESTATIONS,
     tag = "agreements",
     params(AttestationQuery),
     responses((status = 200, description = "The attestation.", body = Attestation), Problems)
-)]
+))]
 pub(crate) async fn get_attestation(
     State(api): State<Arc<Api>>,
     Arguments(query): Arguments<AttestationQuery>,

@@ -25,13 +25,13 @@ const ALIAS_TAG: u8 = 0;
 const ALIASES_IN_URL_MAX: usize = 100;
 
 /// Lists the aliases of an account or institution, oldest first.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = ALIASES,
     tag = "accounts",
     params(AliasesQuery),
     responses((status = 200, description = "The aliases.", body = Aliases), Problems)
-)]
+))]
 pub(crate) async fn list_aliases(
     State(api): State<Arc<Api>>,
     Arguments(query): Arguments<AliasesQuery>,
@@ -48,13 +48,13 @@ pub(crate) async fn list_aliases(
 }
 
 /// Resolves BICs, IBANs and domestic account numbers.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = ALIASES_QUERY,
     tag = "accounts",
     request_body = Aliases,
     responses((status = 200, description = "The owners of each alias.", body = AliasOwners), Problems)
-)]
+))]
 pub(crate) async fn query_aliases(
     State(api): State<Arc<Api>>,
     JsonBody(request): JsonBody<Aliases>,
@@ -72,13 +72,13 @@ pub(crate) async fn query_aliases(
 }
 
 /// Does the same as `POST /v1/aliases/query`, as a read that a payer can sign at the public listener.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = ALIASES_QUERY,
     tag = "accounts",
     params(AliasOwnersQuery),
     responses((status = 200, description = "The owners of each alias.", body = AliasOwners), Problems)
-)]
+))]
 pub(crate) async fn resolve_aliases(
     api: State<Arc<Api>>,
     Arguments(query): Arguments<AliasOwnersQuery>,

@@ -33,13 +33,13 @@ const PAGE: PageLimit = PageLimit { listed: 100, read: 5_000 };
 const ACCOUNT_TAG: u8 = 0;
 
 /// Returns an approval request, with the reason why an approved one has not executed.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = APPROVAL,
     tag = "transactions",
     params(ApprovalQuery),
     responses((status = 200, description = "The request.", body = ApprovalRequest), Problems)
-)]
+))]
 pub(crate) async fn get_approval(
     State(api): State<Arc<Api>>,
     caller: Caller,
@@ -57,13 +57,13 @@ pub(crate) async fn get_approval(
 }
 
 /// Lists the approval requests in the credential's scope: all, those of an owner, or those that await a key.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = APPROVALS,
     tag = "transactions",
     params(ApprovalsQuery),
     responses((status = 200, description = "A page of requests.", body = ApprovalPage), Problems)
-)]
+))]
 pub(crate) async fn list_approvals(
     State(api): State<Arc<Api>>,
     caller: Caller,

@@ -34,13 +34,13 @@ use syndic_types::state::{AssetState, KeyPrefix, StateKey, StateValue};
 const RESERVATIONS_READ_MAX: usize = 10_000;
 
 /// Lists the assets.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = routes::ASSETS,
     tag = "assets",
     params(AfterQuery),
     responses((status = 200, description = "Up to 1000 assets.", body = AssetList), Problems)
-)]
+))]
 pub(crate) async fn list_assets(
     State(api): State<Arc<Api>>,
     Arguments(query): Arguments<AfterQuery>,
@@ -60,13 +60,13 @@ pub(crate) async fn list_assets(
 }
 
 /// Returns an asset.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = routes::ASSET,
     tag = "assets",
     params(("asset" = String, Path, description = "The asset's code, such as `CZK`.")),
     responses((status = 200, description = "The asset.", body = Asset), Problems)
-)]
+))]
 pub(crate) async fn get_asset(State(api): State<Arc<Api>>, Segment(code): Segment) -> Result<Json<Asset>, Failure> {
     let code: AssetCode = parsed("asset", &code)?;
     match api.shared.store.state(&StateKey::Asset(code))? {
@@ -76,13 +76,13 @@ pub(crate) async fn get_asset(State(api): State<Arc<Api>>, Segment(code): Segmen
 }
 
 /// Returns whether an account is on an asset's allow-list, and when its points expire.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = HOLDERS,
     tag = "assets",
     params(HolderQuery),
     responses((status = 200, description = "What the policy records of the account.", body = Holder), Problems)
-)]
+))]
 pub(crate) async fn get_holder(
     State(api): State<Arc<Api>>,
     Arguments(query): Arguments<HolderQuery>,
@@ -104,13 +104,13 @@ pub(crate) async fn get_holder(
 /// Returns the dividend, coupons or redemption that is announced for a security.
 ///
 /// The public listener shows it only to its payer and to the staff of its own bank.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = DISTRIBUTIONS,
     tag = "assets",
     params(DistributionQuery),
     responses((status = 200, description = "The distribution.", body = Distribution), Problems)
-)]
+))]
 pub(crate) async fn get_distribution(
     State(api): State<Arc<Api>>,
     caller: Caller,
@@ -130,13 +130,13 @@ pub(crate) async fn get_distribution(
 /// Lists the largest holders of an asset.
 ///
 /// A credential sees only its own accounts. The node reads all balances for this, so it is slow on a large ledger.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = routes::ASSET_HOLDERS,
     tag = "assets",
     params(("asset" = String, Path, description = "The asset's code, such as `CZK`."), AssetHoldersQuery),
     responses((status = 200, description = "The largest holders.", body = AssetHolders), Problems)
-)]
+))]
 pub(crate) async fn list_holders(
     State(api): State<Arc<Api>>,
     caller: Caller,
@@ -166,13 +166,13 @@ pub(crate) async fn list_holders(
 }
 
 /// Returns the institutions whose customer checks count for an asset.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = ATTESTERS,
     tag = "assets",
     params(AttestersQuery),
     responses((status = 200, description = "The trusted institutions.", body = Attesters), Problems)
-)]
+))]
 pub(crate) async fn get_attesters(
     State(api): State<Arc<Api>>,
     Arguments(query): Arguments<AttestersQuery>,
@@ -193,13 +193,13 @@ pub(crate) async fn get_attesters(
 ///
 /// The scope must have the account or, for an asset with claw-back, the issuer or its successor. All reservations are read
 /// through, so a page can be empty although more follow.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = RESERVATIONS,
     tag = "assets",
     params(ReservationsQuery),
     responses((status = 200, description = "A page of reserved units.", body = ReservationPage), Problems)
-)]
+))]
 pub(crate) async fn list_reserved_units(
     State(api): State<Arc<Api>>,
     caller: Caller,

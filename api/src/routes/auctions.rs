@@ -24,12 +24,12 @@ use syndic_types::state::{StateKey, StateValue};
 const LISTED_MAX: usize = 1_000;
 
 /// Lists the auctions that accept bids or reveals.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = routes::AUCTIONS,
     tag = "auctions",
     responses((status = 200, description = "Up to 1000 open auctions, earliest end first.", body = AuctionList), Problems)
-)]
+))]
 pub(crate) async fn list_auctions(State(api): State<Arc<Api>>) -> Result<Json<AuctionList>, Failure> {
     let read = |api: &Api| {
         let (snapshot, now) = (api.shared.store.snapshot()?, clock::now());
@@ -49,13 +49,13 @@ pub(crate) async fn list_auctions(State(api): State<Arc<Api>>) -> Result<Json<Au
 }
 
 /// Returns an auction.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = routes::AUCTION,
     tag = "auctions",
     params(("auction" = String, Path, description = "The id, as `transaction:instruction-index`.")),
     responses((status = 200, description = "The auction.", body = Auction), Problems)
-)]
+))]
 pub(crate) async fn get_auction(State(api): State<Arc<Api>>, Path(id): Path<String>) -> Result<Json<Auction>, Failure> {
     let id = parse_id(&id).map_err(Failure::malformed)?;
     let read = move |api: &Api| match api.shared.store.state(&StateKey::Auction(id))? {

@@ -27,13 +27,13 @@ use tokio_util::sync::CancellationToken;
 /// Reads every state entry at one height and, with `history`, every block and receipt up to that height. This can take
 /// a long time on a large chain, and there is no timeout. Only one audit runs at a time. Closing the connection cancels
 /// it.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = routes::AUDIT,
     tag = "node",
     params(AuditQuery),
     responses((status = 200, description = "The audit result.", body = Audit), Problems)
-)]
+))]
 pub(crate) async fn get_audit(
     State(api): State<Arc<Api>>,
     Arguments(query): Arguments<AuditQuery>,

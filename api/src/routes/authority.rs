@@ -26,13 +26,13 @@ use syndic_types::state::{KeyPrefix, StateKey, StateValue};
 /// Lists the mandates, standing orders and ordinary quotes that let others debit an account.
 ///
 /// These are what `authority-suspend` covers. All quotes are read through, so a page can be empty although more follow.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = CONSENTS,
     tag = "accounts",
     params(ConsentsQuery),
     responses((status = 200, description = "A page of consents.", body = ConsentPage), Problems)
-)]
+))]
 pub(crate) async fn list_consents(
     State(api): State<Arc<Api>>,
     Arguments(query): Arguments<ConsentsQuery>,
@@ -94,12 +94,12 @@ fn consent(account: AccountId, key: StateKey, value: StateValue, money: &Money<'
 }
 
 /// Lists the successors of removed institutions.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = SUCCESSORS,
     tag = "institutions",
     responses((status = 200, description = "The successors.", body = Successors), Problems)
-)]
+))]
 pub(crate) async fn list_successors(State(api): State<Arc<Api>>) -> Result<Json<Successors>, Failure> {
     let read = |api: &Api| {
         let (snapshot, members) = (api.shared.store.snapshot()?, api.shared.members.present());

@@ -20,12 +20,12 @@ use syndic_types::state::{AccountStatus, InstitutionState, InstitutionStatus, St
 const CRITICAL: [&str; 6] = ["stalled", "no-upstream", "no-peers", "chain-time", "halted", "no-quorum"];
 
 /// Returns the bank that runs this node, and the addresses of the other members' wallets.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = BANK,
     tag = "bank",
     responses((status = 200, description = "The bank.", body = Bank), Problems)
-)]
+))]
 pub(crate) async fn get_bank(State(api): State<Arc<Api>>) -> Result<Json<Bank>, Failure> {
     let (shared, bank) = (&*api.shared, api.access.bank(&api.shared)?);
     let mut wallets = Vec::new();
@@ -61,12 +61,12 @@ pub(super) fn open_cash_account(shared: &NodeContext, bank: InstitutionCode) -> 
 }
 
 /// Lists the faults of the node, and of the bank's cash and suspense accounts.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = ALERTS,
     tag = "bank",
     responses((status = 200, description = "The alerts.", body = Alerts), Problems)
-)]
+))]
 pub(crate) async fn list_alerts(State(api): State<Arc<Api>>, caller: Caller) -> Result<Json<Alerts>, Failure> {
     let (shared, bank) = (&*api.shared, api.access.bank(&api.shared)?);
     let mut alerts: Vec<Alert> = shared.board.findings().into_iter().map(|(key, text)| alert(&key, text)).collect();

@@ -30,13 +30,13 @@ const PAGE_LENGTH: usize = 100;
 /// Sends a request to the bank that runs this node.
 ///
 /// The request waits at this node, off the chain. Sending the same signed request again is safe, and returns its status.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = BANK_REQUESTS,
     tag = "bank",
     request_body = SignedBankRequest,
     responses((status = 200, description = "The request is stored.", body = BankRequest), Problems)
-)]
+))]
 pub(crate) async fn send_bank_request(
     State(api): State<Arc<Api>>,
     visitor: Option<Extension<Visitor>>,
@@ -62,13 +62,13 @@ pub(crate) async fn send_bank_request(
 }
 
 /// Returns a request to the bank, without its personal fields.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = BANK_REQUEST,
     tag = "bank",
     params(("request" = String, Path, description = "The request's id.")),
     responses((status = 200, description = "The request.", body = BankRequest), Problems)
-)]
+))]
 pub(crate) async fn get_bank_request(
     State(api): State<Arc<Api>>,
     Segment(id): Segment,
@@ -87,13 +87,13 @@ pub(crate) async fn get_bank_request(
 ///
 /// A caller whose scope has the whole bank sees all, with their personal fields. Any other sees those that the keys of one
 /// of its accounts have sent.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = BANK_REQUESTS,
     tag = "bank",
     params(BankRequestsQuery),
     responses((status = 200, description = "A page of requests.", body = BankRequestPage), Problems)
-)]
+))]
 pub(crate) async fn list_bank_requests(
     State(api): State<Arc<Api>>,
     caller: Caller,

@@ -20,13 +20,13 @@ use syndic_types::receipt::Receipt;
 use syndic_types::receipt_tree::receipts_root;
 
 /// Lists blocks, newest first.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = routes::BLOCKS,
     tag = "blocks",
     params(BeforeQuery),
     responses((status = 200, description = "A page of blocks.", body = BlockPage), Problems)
-)]
+))]
 pub(crate) async fn list_blocks(
     State(api): State<Arc<Api>>,
     Arguments(query): Arguments<BeforeQuery>,
@@ -50,13 +50,13 @@ pub(crate) async fn list_blocks(
 }
 
 /// Returns a block and its transactions.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = routes::BLOCK,
     tag = "blocks",
     params(("height" = String, Path, description = "The block's height, or `latest`."), BlockQuery),
     responses((status = 200, description = "The block and its transactions.", body = BlockDetail), Problems)
-)]
+))]
 pub(crate) async fn get_block(
     State(api): State<Arc<Api>>,
     caller: Caller,

@@ -37,13 +37,13 @@ const RELEASED_STATEMENT_LIMIT: u32 = 5_000;
 ///
 /// The filters by end-to-end id, order id, counterparty, amount, account and time use indexes. The first search after many
 /// new blocks may answer `not-ready` while it indexes them; repeat it. A credential sees only the bookings of its accounts.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = BOOKINGS,
     tag = "accounts",
     params(BookingsQuery),
     responses((status = 200, description = "A page of bookings.", body = BookingPage), Problems)
-)]
+))]
 pub(crate) async fn list_bookings(
     State(api): State<Arc<Api>>,
     caller: Caller,
@@ -85,13 +85,13 @@ fn is_released_statement(headers: &HeaderMap, query: &BookingsQuery) -> bool {
 /// Each payment is listed once, with its originator, its beneficiary and an id that names it alone. The filters, their indexes
 /// and the paging are those of bookings. The filters by account, counterparty, asset and amount match a payment as a whole, or
 /// one of its legs. A credential sees the payments in which one of its accounts takes part, and only that account's legs.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = PAYMENTS,
     tag = "accounts",
     params(BookingsQuery),
     responses((status = 200, description = "A page of payments.", body = PaymentPage), Problems)
-)]
+))]
 pub(crate) async fn list_payments(
     State(api): State<Arc<Api>>,
     caller: Caller,

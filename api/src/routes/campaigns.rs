@@ -31,13 +31,13 @@ use syndic_types::voucher::{Shown, ShownCode};
 const READ_MAX: usize = 5_000;
 
 /// Returns a merchant's permission to run campaigns, and its paused campaigns.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = CAMPAIGNS,
     tag = "vouchers",
     params(CampaignsQuery),
     responses((status = 200, description = "The permission and the pauses.", body = Campaigns), Problems)
-)]
+))]
 pub(crate) async fn get_campaigns(
     State(api): State<Arc<Api>>,
     Arguments(CampaignsQuery { account: AccountText(account) }): Arguments<CampaignsQuery>,
@@ -80,13 +80,13 @@ fn grant_of(api: &Api, account: AccountId) -> Result<Option<CampaignGrant>, Fail
 /// Lists the redemptions that an account accepted or funded, newest first.
 ///
 /// A redemption is listed for as long as the ledger retains its code, and only if this node has its block.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = REDEMPTIONS,
     tag = "vouchers",
     params(RedemptionsQuery),
     responses((status = 200, description = "A page of redemptions.", body = RedemptionPage), Problems)
-)]
+))]
 pub(crate) async fn list_redemptions(
     State(api): State<Arc<Api>>,
     Arguments(query): Arguments<RedemptionsQuery>,

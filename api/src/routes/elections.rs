@@ -38,13 +38,13 @@ use syndic_types::state::{InstitutionState, InstitutionStatus, StateKey, StateVa
 ///
 /// Use it to check whether the other validators would still have a quorum before a validator withdraws or changes its
 /// vote key. A replica cannot tell, and answers with status 404.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = routes::ELECTION,
     tag = "institutions",
     params(ElectionQuery),
     responses((status = 200, description = "The candidates that would and would not be elected.", body = TrialElection), Problems)
-)]
+))]
 pub(crate) async fn hold_election(
     State(api): State<Arc<Api>>,
     Arguments(query): Arguments<ElectionQuery>,

@@ -26,13 +26,13 @@ const CLAIMS_TAG: u8 = 3;
 /// Lists the coupons, dividends and principal that an account could not be paid yet.
 ///
 /// The funds stay reserved in the payer's account, and nodes pay them as soon as they can.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = CLAIMS,
     tag = "assets",
     params(ClaimsQuery),
     responses((status = 200, description = "A page of claims.", body = ClaimPage), Problems)
-)]
+))]
 pub(crate) async fn list_claims(
     State(api): State<Arc<Api>>,
     Arguments(query): Arguments<ClaimsQuery>,
@@ -51,13 +51,13 @@ pub(crate) async fn list_claims(
 }
 
 /// Returns what the next date of a distribution needs, the payer's limit for it, and the delay of the payment.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = DISTRIBUTION_FUNDING,
     tag = "assets",
     params(DistributionQuery),
     responses((status = 200, description = "The funding of the next date.", body = Funding), Problems)
-)]
+))]
 pub(crate) async fn get_funding(
     State(api): State<Arc<Api>>,
     Arguments(query): Arguments<DistributionQuery>,

@@ -53,7 +53,7 @@ const TURN: Duration = Duration::from_millis(2);
 /// is an `id` without data. That id, which is also in the `Syndic-Cursor` header, is the cursor to reconnect with until
 /// the first event arrives. The node returns 404 if the cursor is before its first block or after its latest block, or
 /// if `chain` does not match. A node that is still catching up to the cursor returns 503.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = routes::EVENTS,
     tag = "events",
@@ -62,7 +62,7 @@ const TURN: Duration = Duration::from_millis(2);
         ("Last-Event-ID" = inline(Option<String>), Header, description = "The cursor of the last event that was received.", nullable = false),
     ),
     responses((status = 200, description = "A stream of events.", body = Event, content_type = "text/event-stream"), Problems)
-)]
+))]
 pub(crate) async fn stream_events(
     State(api): State<Arc<Api>>,
     caller: Caller,

@@ -29,12 +29,12 @@ use tokio_util::sync::CancellationToken;
 /// Lists the banks that this ledger's customers pay through a gateway.
 ///
 /// Every node of a private ledger answers from the ledger's state, even without a gateway. Others return `not-found`.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = GATEWAY,
     tag = "gateway",
     responses((status = 200, description = "The bank that owns this ledger, and the others.", body = GatewayInfo), Problems)
-)]
+))]
 pub(crate) async fn get_gateway(State(api): State<Arc<Api>>) -> Result<Json<GatewayInfo>, Failure> {
     other_banks(&api)?.map(Json).ok_or_else(not_private)
 }
@@ -46,13 +46,13 @@ fn not_private() -> Failure {
 /// Opens the proxy account of a payee at another bank, and confirms the payee's name.
 ///
 /// Repeating the request is safe. The payer must be in the credential's scope.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = PAYEES,
     tag = "gateway",
     request_body = PayeeRequest,
     responses((status = 200, description = "The proxy account is open.", body = PayeeAnswer), Problems)
-)]
+))]
 pub(crate) async fn add_payee(
     State(api): State<Arc<Api>>,
     caller: Caller,
@@ -67,13 +67,13 @@ pub(crate) async fn add_payee(
 }
 
 /// Does the same as `POST /v1/payees`, as a read that the payer can sign at the public listener.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = PAYEES,
     tag = "gateway",
     params(PayeeQuery),
     responses((status = 200, description = "The proxy account is open.", body = PayeeAnswer), Problems)
-)]
+))]
 pub(crate) async fn get_payee(
     api: State<Arc<Api>>,
     caller: Caller,
@@ -87,13 +87,13 @@ pub(crate) async fn get_payee(
 /// Returns the state of a payment to another bank.
 ///
 /// The receipt on this ledger is not the outcome: the payment is pending until it is `settled` or `returned`.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = OUTBOUND,
     tag = "gateway",
     params(("payment" = String, Path, description = "The payment's id on this ledger."), OutboundQuery),
     responses((status = 200, description = "The state of the payment.", body = OutboundPayment), Problems)
-)]
+))]
 pub(crate) async fn get_outbound(
     State(api): State<Arc<Api>>,
     caller: Caller,
@@ -112,13 +112,13 @@ pub(crate) async fn get_outbound(
 }
 
 /// Returns the states of many payments to other banks.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = OUTBOUND_QUERY,
     tag = "gateway",
     request_body = OutboundRequest,
     responses((status = 200, description = "The payments that the caller may see.", body = OutboundAnswer), Problems)
-)]
+))]
 pub(crate) async fn query_outbound(
     State(api): State<Arc<Api>>,
     caller: Caller,
@@ -141,13 +141,13 @@ pub(crate) async fn query_outbound(
 /// Returns the proof of the outcome of a payment to another bank.
 ///
 /// `syndic verify` checks it against the shared ledger's genesis. It reveals no other payment.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = OUTBOUND_PROOF,
     tag = "gateway",
     params(("payment" = String, Path, description = "The payment's id on this ledger.")),
     responses((status = 200, description = "The proof.", body = OutboundProof), Problems)
-)]
+))]
 pub(crate) async fn prove_outbound(
     State(api): State<Arc<Api>>,
     caller: Caller,

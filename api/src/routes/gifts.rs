@@ -20,13 +20,13 @@ use syndic_types::state::{StateKey, StateValue};
 ///
 /// Reading a gift does not claim it. A gift is identified by the public key of the secret that follows `#` in its link.
 /// Browsers never send that secret to the server.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = routes::GIFT,
     tag = "gifts",
     params(("gift" = String, Path, description = "The gift's public key.")),
     responses((status = 200, description = "The gift.", body = Gift), Problems)
-)]
+))]
 pub(crate) async fn get_gift(State(api): State<Arc<Api>>, Path(gift): Path<String>) -> Result<Json<Gift>, Failure> {
     let key: PublicKey = parsed("gift", &gift)?;
     let read = move |api: &Api| match api.shared.store.state(&StateKey::Gift(key))? {

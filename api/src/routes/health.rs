@@ -1,6 +1,8 @@
 //! Health for supervisors and load balancers, and metrics.
 
-use super::openapi::{Problems, Text};
+#[cfg(feature = "openapi")]
+use super::description::Text;
+use super::openapi::Problems;
 use super::proposals::parameters;
 use crate::query::Api;
 use crate::query::readiness::Observed;
@@ -34,12 +36,12 @@ pub(crate) const READY: &str = "/health/ready";
 pub(crate) const SERVING: &str = "/health/serving";
 
 /// Liveness probe: checks that the node process is healthy.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = LIVE,
     tag = "node",
     responses((status = 200, description = "The node is live.", body = Text, content_type = "text/plain"), Problems)
-)]
+))]
 pub(crate) async fn get_live(State(api): State<Arc<Api>>) -> Result<&'static str, Failure> {
     if let Health { is_dead: true, problem: Some(problem), .. } = Health::of(&api.shared) {
         return Err(Failure::new(ProblemKind::NotReady, problem));
@@ -52,12 +54,12 @@ pub(crate) async fn get_live(State(api): State<Arc<Api>>) -> Result<&'static str
 }
 
 /// Readiness probe: checks that the node is synced and receives new blocks.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = READY,
     tag = "node",
     responses((status = 200, description = "The node is ready.", body = Text, content_type = "text/plain"), Problems)
-)]
+))]
 pub(crate) async fn get_ready(State(api): State<Arc<Api>>) -> Result<&'static str, Failure> {
     let (shared, now) = (&api.shared, clock::now());
     let standing = Standing::of(shared, now);
@@ -73,12 +75,12 @@ pub(crate) async fn get_ready(State(api): State<Arc<Api>>) -> Result<&'static st
 }
 
 /// Serving probe: checks that the node can answer reads, even while the chain is halted or the node is read-only.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = SERVING,
     tag = "node",
     responses((status = 200, description = "The node answers reads.", body = Text, content_type = "text/plain"), Problems)
-)]
+))]
 pub(crate) async fn get_serving(State(api): State<Arc<Api>>) -> Result<&'static str, Failure> {
     let shared = &api.shared;
     let behind = Standing::of(shared, clock::now()).blocks_behind;
@@ -107,12 +109,12 @@ pub(crate) async fn add_block_age(State(shared): State<Arc<NodeContext>>, reques
 }
 
 /// Returns metrics in the Prometheus text format.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = METRICS,
     tag = "node",
     responses((status = 200, description = "The metrics.", body = Text, content_type = "text/plain"), Problems)
-)]
+))]
 pub(crate) async fn get_metrics(State(api): State<Arc<Api>>) -> impl IntoResponse {
     let disk = api.disk().await;
     let (shared, now) = (&*api.shared, clock::now());

@@ -11,12 +11,12 @@ use syndic_api_schema::number::Whole;
 use syndic_types::numbers::{Height, Timestamp};
 
 /// Returns the range of history that the node holds, and the progress of its backfill.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = HISTORY_RANGE,
     tag = "blocks",
     responses((status = 200, description = "The range and the backfill.", body = HistoryRange), Problems)
-)]
+))]
 pub(crate) async fn get_history_range(State(api): State<Arc<Api>>) -> Result<Json<HistoryRange>, Failure> {
     let read = |api: &Api| {
         // The report is read first, so that `done` never comes with an older range.

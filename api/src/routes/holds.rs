@@ -21,13 +21,13 @@ const HOLDS_TAG: u8 = 0;
 ///
 /// With `payer` only that account's holds are read; any other filter reads through all holds, page by page. At the public
 /// listener, `payer` must be the account that signs the read.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = HOLDS,
     tag = "holds",
     params(HoldsQuery),
     responses((status = 200, description = "A page of holds.", body = HoldPage), Problems)
-)]
+))]
 pub(crate) async fn list_holds(
     State(api): State<Arc<Api>>,
     caller: Caller,
@@ -61,13 +61,13 @@ pub(crate) async fn list_holds(
 /// Returns a hold, or the fence in its place.
 ///
 /// While a capture is deferred, the answer also has `deferred_capture`: its amount in minor units, as a string.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = HOLD,
     tag = "holds",
     params(HoldQuery),
     responses((status = 200, description = "The hold.", body = Hold), Problems)
-)]
+))]
 pub(crate) async fn get_hold(
     State(api): State<Arc<Api>>,
     Arguments(query): Arguments<HoldQuery>,

@@ -16,12 +16,12 @@ use syndic_types::institution::InstitutionCode;
 use syndic_types::state::{self, InstitutionState, StateKey, StateValue};
 
 /// Lists all institutions.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = routes::INSTITUTIONS,
     tag = "institutions",
     responses((status = 200, description = "All institutions.", body = InstitutionList), Problems)
-)]
+))]
 pub(crate) async fn list_institutions(State(api): State<Arc<Api>>) -> Result<Json<InstitutionList>, Failure> {
     let read = |api: &Api| {
         let (snapshot, epoch) = (api.shared.store.snapshot()?, api.shared.epoch());

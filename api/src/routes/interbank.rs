@@ -28,13 +28,13 @@ const BUNDLES_TAG: u8 = 1;
 ///
 /// A channel exists from its first bundle on. A credential sees the channels of the banks whose settlement accounts it may see.
 /// For a bank that has left the clearing, that is its last one.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = CHANNELS,
     tag = "settlement",
     params(InterbankQuery),
     responses((status = 200, description = "A page of channels.", body = ChannelPage), Problems)
-)]
+))]
 pub(crate) async fn list_interbank_channels(
     State(api): State<Arc<Api>>,
     caller: Caller,
@@ -56,13 +56,13 @@ pub(crate) async fn list_interbank_channels(
 ///
 /// A closed bundle leaves nothing in the state: its outcome is in its `interbank-closed` event. The encrypted lines are in the
 /// transaction that `sent` names.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = BUNDLES,
     tag = "settlement",
     params(InterbankQuery),
     responses((status = 200, description = "A page of open bundles.", body = BundlePage), Problems)
-)]
+))]
 pub(crate) async fn list_interbank_bundles(
     State(api): State<Arc<Api>>,
     caller: Caller,

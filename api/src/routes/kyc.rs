@@ -26,13 +26,13 @@ const CONSENTS_TAG: u8 = 1;
 /// Returns an account's customer check, and its holder's consents.
 ///
 /// The credential of an account that a consent names may read it too, and sees only that consent.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = KYC,
     tag = "accounts",
     params(KycQuery),
     responses((status = 200, description = "The check.", body = Kyc), Problems)
-)]
+))]
 pub(crate) async fn get_kyc(
     State(api): State<Arc<Api>>,
     caller: Caller,
@@ -71,12 +71,12 @@ pub(crate) async fn get_kyc(
 }
 
 /// Lists the keys to which payment details and customer documents are sealed.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = SEALING_KEYS,
     tag = "accounts",
     responses((status = 200, description = "The keys.", body = SealingKeyList), Problems)
-)]
+))]
 pub(crate) async fn list_sealing_keys(State(api): State<Arc<Api>>) -> Result<Json<SealingKeyList>, Failure> {
     let read = move |api: &Api| {
         let (snapshot, mut institutions) = (api.shared.store.snapshot()?, Vec::new());

@@ -33,13 +33,13 @@ const CEILINGS_TAG: u8 = 2;
 /// Lists mandates, with what is left of their limits and what is announced.
 ///
 /// With `payer` only that account's mandates are read; otherwise all mandates are read through, page by page.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = MANDATES,
     tag = "mandates",
     params(MandatesQuery),
     responses((status = 200, description = "A page of mandates.", body = MandatePage), Problems)
-)]
+))]
 pub(crate) async fn list_mandates(
     State(api): State<Arc<Api>>,
     Arguments(query): Arguments<MandatesQuery>,
@@ -109,13 +109,13 @@ fn ceilings_of(snapshot: &StateSnapshot<'_>, payer: AccountId) -> Result<Vec<Cei
 }
 
 /// Lists an account's standing orders.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = STANDING_ORDERS,
     tag = "mandates",
     params(StandingOrdersQuery),
     responses((status = 200, description = "A page of standing orders.", body = StandingOrderPage), Problems)
-)]
+))]
 pub(crate) async fn list_standing_orders(
     State(api): State<Arc<Api>>,
     Arguments(query): Arguments<StandingOrdersQuery>,

@@ -18,13 +18,13 @@ use tokio::time::Instant;
 /// Checks payee names against the records of this node's institution.
 ///
 /// Any credential may ask about any account. Outside its scope, it may try 10,000 names an hour that do not match.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = NAMES_CHECK,
     tag = "accounts",
     request_body = NameCheckRequest,
     responses((status = 200, description = "The result for each payee.", body = NameCheckAnswer), Problems)
-)]
+))]
 pub(crate) async fn check_names(
     State(api): State<Arc<Api>>,
     caller: Caller,
@@ -61,13 +61,13 @@ pub(crate) async fn check_names(
 }
 
 /// Returns the holders' names of accounts in the caller's scope, from the records of this node's institution.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = NAMES_QUERY,
     tag = "accounts",
     request_body = NamesRequest,
     responses((status = 200, description = "The names that the caller may see.", body = NamesAnswer), Problems)
-)]
+))]
 pub(crate) async fn query_names(
     State(api): State<Arc<Api>>,
     caller: Caller,

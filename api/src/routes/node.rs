@@ -16,12 +16,12 @@ use syndic_node_core::process::clock;
 use syndic_node_core::process::machines::MachineLink;
 
 /// Returns the role of the node and the standing of its institution.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = NODE,
     tag = "node",
     responses((status = 200, description = "The role and the standing.", body = NodeInfo), Problems)
-)]
+))]
 pub(crate) async fn get_node(State(api): State<Arc<Api>>, caller: Caller) -> Json<NodeInfo> {
     Json(describe(&api.shared, caller.role == Some(Role::Operator)))
 }

@@ -24,12 +24,12 @@ use syndic_types::state::{StateKey, StateValue};
 const LISTED_MAX: usize = 1_000;
 
 /// Lists the open offers.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = routes::OFFERS,
     tag = "offers",
     responses((status = 200, description = "Up to 1000 open offers, newest first.", body = OfferList), Problems)
-)]
+))]
 pub(crate) async fn list_offers(State(api): State<Arc<Api>>, caller: Caller) -> Result<Json<OfferList>, Failure> {
     let read = move |api: &Api| {
         let (snapshot, now) = (api.shared.store.snapshot()?, clock::now());
@@ -51,13 +51,13 @@ pub(crate) async fn list_offers(State(api): State<Arc<Api>>, caller: Caller) -> 
 }
 
 /// Returns an offer.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = routes::OFFER,
     tag = "offers",
     params(("offer" = String, Path, description = "The id, as `transaction:instruction-index`.")),
     responses((status = 200, description = "The offer.", body = Offer), Problems)
-)]
+))]
 pub(crate) async fn get_offer(State(api): State<Arc<Api>>, Path(id): Path<String>) -> Result<Json<Offer>, Failure> {
     let id = parse_id(&id).map_err(Failure::malformed)?;
     let read = move |api: &Api| match api.shared.store.state(&StateKey::Offer(id))? {

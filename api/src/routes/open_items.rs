@@ -28,13 +28,13 @@ const CLAIMS_TAG: u8 = 3;
 /// not run, or an unpaid claim.
 ///
 /// It spares a back office the four lists of every account: read them only for the accounts that it names.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = OPEN_ITEMS,
     tag = "accounts",
     params(OpenItemsQuery),
     responses((status = 200, description = "A page of open items.", body = OpenItemPage), Problems)
-)]
+))]
 pub(crate) async fn list_open_items(
     State(api): State<Arc<Api>>,
     caller: Caller,

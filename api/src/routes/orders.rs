@@ -19,13 +19,13 @@ use syndic_types::families::payment_order::OrderKind;
 use syndic_types::instruction::Order;
 
 /// Looks up an order by its idempotency key.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = routes::ORDERS,
     tag = "orders",
     params(OrderQuery),
     responses((status = 200, description = "The payment status of the order.", body = OrderState), Problems)
-)]
+))]
 pub(crate) async fn get_order(
     State(api): State<Arc<Api>>,
     Arguments(query): Arguments<OrderQuery>,
@@ -34,13 +34,13 @@ pub(crate) async fn get_order(
 }
 
 /// Looks up many orders by their idempotency keys.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = routes::ORDERS_QUERY,
     tag = "orders",
     request_body = OrdersRequest,
     responses((status = 200, description = "The payment status of each order, in request order.", body = OrdersAnswer), Problems)
-)]
+))]
 pub(crate) async fn query_orders(
     State(api): State<Arc<Api>>,
     caller: Caller,
@@ -52,13 +52,13 @@ pub(crate) async fn query_orders(
 /// Looks up many collections by their idempotency keys.
 ///
 /// The key of a collection belongs to its creditor, so `payer` is the creditor's account here.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = COLLECTIONS_QUERY,
     tag = "mandates",
     request_body = OrdersRequest,
     responses((status = 200, description = "The status of each collection, in request order.", body = OrdersAnswer), Problems)
-)]
+))]
 pub(crate) async fn query_collections(
     State(api): State<Arc<Api>>,
     caller: Caller,

@@ -43,13 +43,13 @@ const ORDERS_PER_PAGE: usize = 10_000;
 ///
 /// The list covers the retention period of idempotency keys. A page covers about `limit` transactions of the account's
 /// history, in whole blocks.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = routes::ACCOUNT_ORDERS,
     tag = "orders",
     params(("account" = String, Path, description = "The payer's account."), BeforeQuery),
     responses((status = 200, description = "A page of orders.", body = PaidOrderPage), Problems)
-)]
+))]
 pub(crate) async fn list_paid_orders(
     State(api): State<Arc<Api>>,
     Segment(account): Segment,

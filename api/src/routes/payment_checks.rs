@@ -37,13 +37,13 @@ use syndic_types::state::{StateKey, StateValue};
 ///
 /// The state has the details of every key of protocol 4, so a node without history can answer. Those of an older order key
 /// come from the history, if this node has it.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = KEY_CHECKS,
     tag = "orders",
     request_body = KeyChecksRequest,
     responses((status = 200, description = "The result for each key, in request order.", body = KeyChecksAnswer), Problems)
-)]
+))]
 pub(crate) async fn check_keys(
     State(api): State<Arc<Api>>,
     caller: Caller,
@@ -59,13 +59,13 @@ pub(crate) async fn check_keys(
 }
 
 /// Checks one order key against the payment for which it is meant.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = ORDER_CHECK,
     tag = "orders",
     params(OrderCheckQuery),
     responses((status = 200, description = "The result, with other spellings of the key.", body = KeyCheck), Problems)
-)]
+))]
 pub(crate) async fn check_order(
     State(api): State<Arc<Api>>,
     Arguments(query): Arguments<OrderCheckQuery>,
@@ -81,13 +81,13 @@ pub(crate) async fn check_order(
 /// Lists the paid orders of a run, for many accounts.
 ///
 /// The list comes from the state, so a node without history can answer.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = RUN_ORDERS,
     tag = "orders",
     request_body = RunOrdersRequest,
     responses((status = 200, description = "A page of orders.", body = RunOrderPage), Problems)
-)]
+))]
 pub(crate) async fn query_run_orders(
     State(api): State<Arc<Api>>,
     caller: Caller,
@@ -105,13 +105,13 @@ pub(crate) async fn query_run_orders(
 }
 
 /// Lists the paid orders of a run, for one account.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = RUN_ORDERS,
     tag = "orders",
     params(RunOrdersQuery),
     responses((status = 200, description = "A page of orders.", body = RunOrderPage), Problems)
-)]
+))]
 pub(crate) async fn list_run_orders(
     api: State<Arc<Api>>,
     caller: Caller,
@@ -122,13 +122,13 @@ pub(crate) async fn list_run_orders(
 }
 
 /// Lists the pending payments and those of the last five days, for many accounts.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = RECENT_PAYMENTS_QUERY,
     tag = "orders",
     request_body = RecentPaymentsRequest,
     responses((status = 200, description = "A page of payments.", body = RecentPaymentPage), Problems)
-)]
+))]
 pub(crate) async fn query_recent_payments(
     State(api): State<Arc<Api>>,
     caller: Caller,
@@ -140,13 +140,13 @@ pub(crate) async fn query_recent_payments(
 }
 
 /// Lists an account's pending payments and its outgoing ones of the last five days.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = RECENT_PAYMENTS,
     tag = "orders",
     params(RecentPaymentsQuery),
     responses((status = 200, description = "A page of payments.", body = RecentPaymentPage), Problems)
-)]
+))]
 pub(crate) async fn list_recent_payments(
     State(api): State<Arc<Api>>,
     Arguments(query): Arguments<RecentPaymentsQuery>,
@@ -156,13 +156,13 @@ pub(crate) async fn list_recent_payments(
 }
 
 /// Returns the keys, the status and chosen balances of many accounts.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = PAYERS,
     tag = "accounts",
     request_body = PayersRequest,
     responses((status = 200, description = "The state of each account, in request order.", body = PayersAnswer), Problems)
-)]
+))]
 pub(crate) async fn query_payers(
     State(api): State<Arc<Api>>,
     caller: Caller,

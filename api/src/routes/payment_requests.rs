@@ -24,13 +24,13 @@ use syndic_types::state::{StateKey, StateValue};
 const LISTED_MAX: usize = 1_000;
 
 /// Lists the open payment requests from or to an account.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = routes::REQUESTS,
     tag = "requests",
     params(RequestsQuery),
     responses((status = 200, description = "Up to 1000 open payment requests, newest first.", body = RequestList), Problems)
-)]
+))]
 pub(crate) async fn list_requests(
     State(api): State<Arc<Api>>,
     Arguments(query): Arguments<RequestsQuery>,
@@ -56,13 +56,13 @@ pub(crate) async fn list_requests(
 }
 
 /// Returns a payment request.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = routes::REQUEST,
     tag = "requests",
     params(("request" = String, Path, description = "The id, as `transaction:instruction-index`.")),
     responses((status = 200, description = "The request.", body = PaymentRequest), Problems)
-)]
+))]
 pub(crate) async fn get_request(
     State(api): State<Arc<Api>>,
     Path(id): Path<String>,

@@ -37,13 +37,13 @@ const LISTED_MAX: usize = 10_000;
 ///
 /// The answer leaves out the payments that the credential may not see, and those that this node's history lacks. It may be
 /// `not-ready` while the node builds its search index; repeat the request.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = PAYMENT_STATUSES,
     tag = "accounts",
     request_body = PaymentStatusRequest,
     responses((status = 200, description = "The payments, in no particular order.", body = TrackedPaymentPage), Problems)
-)]
+))]
 pub(crate) async fn query_payment_statuses(
     State(api): State<Arc<Api>>,
     caller: Caller,
@@ -60,13 +60,13 @@ pub(crate) async fn query_payment_statuses(
 ///
 /// The period and the order are those of the returns and recalls. A payment is listed once, at the last of them, and with its
 /// present status. The other filters and the paging are those of bookings.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = RETURNED_PAYMENTS,
     tag = "accounts",
     params(BookingsQuery),
     responses((status = 200, description = "A page of payments.", body = TrackedPaymentPage), Problems)
-)]
+))]
 pub(crate) async fn list_returned_payments(
     State(api): State<Arc<Api>>,
     caller: Caller,
@@ -80,13 +80,13 @@ pub(crate) async fn list_returned_payments(
 ///
 /// Only the payer sees them, or the creditor of a collection. A transaction that a node refuses at submission never reaches the
 /// ledger, and is not listed. The filters and the paging are those of bookings.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = REFUSED_PAYMENTS,
     tag = "accounts",
     params(BookingsQuery),
     responses((status = 200, description = "A page of payments.", body = TrackedPaymentPage), Problems)
-)]
+))]
 pub(crate) async fn list_refused_payments(
     State(api): State<Arc<Api>>,
     caller: Caller,
@@ -104,13 +104,13 @@ pub(crate) async fn list_refused_payments(
 /// Lists the lines that prepared and scheduled files may still pay, in no particular order.
 ///
 /// Only the payer sees them. The filters are those of bookings, and the period is that of the due time.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = PENDING_PAYMENTS,
     tag = "accounts",
     params(BookingsQuery),
     responses((status = 200, description = "A page of payments.", body = TrackedPaymentPage), Problems)
-)]
+))]
 pub(crate) async fn list_pending_payments(
     State(api): State<Arc<Api>>,
     caller: Caller,

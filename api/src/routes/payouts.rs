@@ -26,13 +26,13 @@ use syndic_types::state::{KeyPrefix, StateKey, StateValue};
 const PAYOUTS_TAG: u8 = 0;
 
 /// Lists an account's payouts that the ledger still remembers.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = PAYOUTS,
     tag = "orders",
     params(PayoutsQuery),
     responses((status = 200, description = "A page of payouts.", body = PayoutPage), Problems)
-)]
+))]
 pub(crate) async fn list_payouts(
     State(api): State<Arc<Api>>,
     Arguments(query): Arguments<PayoutsQuery>,
@@ -56,13 +56,13 @@ pub(crate) async fn list_payouts(
 ///
 /// Unlike the proof of the transaction's receipt, it shows no other line and no balance. It is available for as long as the
 /// ledger remembers the payout, to credentials whose scope has the institution of the payer or the payee.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = PROOF_LINE,
     tag = "proofs",
     params(LineProofQuery),
     responses((status = 200, description = "The proof.", body = ProofDocument), Problems)
-)]
+))]
 pub(crate) async fn prove_line(
     State(api): State<Arc<Api>>,
     caller: Caller,

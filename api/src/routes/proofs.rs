@@ -43,13 +43,13 @@ const HEIGHTS_PASSED: u64 = 2;
 ///
 /// The proof is for the latest height that a quorum has attested. It can be verified offline against the genesis or a
 /// checkpoint. A zero balance can be proved too.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = routes::PROOF_BALANCE,
     tag = "proofs",
     params(BalanceProofQuery),
     responses((status = 200, description = "The proof.", body = ProofDocument), Problems)
-)]
+))]
 pub(crate) async fn prove_balance(
     State(api): State<Arc<Api>>,
     caller: Caller,
@@ -69,13 +69,13 @@ pub(crate) async fn prove_balance(
 }
 
 /// Returns a Merkle proof of a transaction's receipt.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = routes::PROOF_RECEIPT,
     tag = "proofs",
     params(ReceiptProofQuery),
     responses((status = 200, description = "The proof.", body = ProofDocument), Problems)
-)]
+))]
 pub(crate) async fn prove_receipt(
     State(api): State<Arc<Api>>,
     caller: Caller,
@@ -90,13 +90,13 @@ pub(crate) async fn prove_receipt(
 ///
 /// For each transaction it has the proof of the receipt, the block and the content. A statement with this evidence can be
 /// verified offline.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = PROOF_TRANSACTIONS,
     tag = "proofs",
     request_body = EvidenceRequest,
     responses((status = 200, description = "The evidence.", body = Evidence), Problems)
-)]
+))]
 pub(crate) async fn prove_transactions(
     State(api): State<Arc<Api>>,
     caller: Caller,
@@ -175,13 +175,13 @@ async fn receipt_proof(
 /// Returns an epoch-change proof from a given epoch to the current validator set.
 ///
 /// A client that trusts the starting validator set can verify each step without trusting the node.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = routes::PROOF_STEPS,
     tag = "proofs",
     params(StepsQuery),
     responses((status = 200, description = "The steps. A long proof is returned in parts.", body = StepList), Problems)
-)]
+))]
 pub(crate) async fn list_steps(
     State(api): State<Arc<Api>>,
     Arguments(query): Arguments<StepsQuery>,

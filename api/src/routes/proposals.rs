@@ -37,13 +37,13 @@ const NUMBERS_PER_PAGE_MAX: usize = 10_000;
 /// Lists the proposals.
 ///
 /// Old proposals are pruned, so a page can be short or empty even if more pages follow.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = routes::PROPOSALS,
     tag = "institutions",
     params(BeforeQuery),
     responses((status = 200, description = "A page of proposals, newest first.", body = ProposalList), Problems)
-)]
+))]
 pub(crate) async fn list_proposals(
     State(api): State<Arc<Api>>,
     Arguments(query): Arguments<BeforeQuery>,
@@ -88,13 +88,13 @@ fn walk_down<T>(
 }
 
 /// Returns a proposal.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = routes::PROPOSAL,
     tag = "institutions",
     params(("proposal" = String, Path, description = "The proposal number, starting at 1.")),
     responses((status = 200, description = "The proposal.", body = Proposal), Problems)
-)]
+))]
 pub(crate) async fn get_proposal(
     State(api): State<Arc<Api>>,
     Path(number): Path<String>,
@@ -120,13 +120,13 @@ pub(crate) async fn get_proposal(
 /// Performs a dry run of a proposal.
 ///
 /// No signature is needed, and nothing is stored.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = routes::PROPOSALS_TRIAL,
     tag = "institutions",
     request_body = TrialRequest,
     responses((status = 200, description = "The effects that the proposal would have.", body = TrialAnswer), Problems)
-)]
+))]
 pub(crate) async fn try_proposal(
     State(api): State<Arc<Api>>,
     JsonBody(request): JsonBody<TrialRequest>,
@@ -155,12 +155,12 @@ pub(crate) fn read_trial(request: &TrialRequest) -> Result<(InstitutionCode, Vec
 /// Returns the consortium's current parameters.
 ///
 /// Changes to consensus and election parameters apply from the next epoch.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = routes::PARAMETERS,
     tag = "institutions",
     responses((status = 200, description = "All parameters.", body = ParametersEntry), Problems)
-)]
+))]
 pub(crate) async fn get_parameters(State(api): State<Arc<Api>>) -> Result<Json<ParametersEntry>, Failure> {
     api.long_read(|api| Ok(ParametersEntry::from(&parameters(&api.shared)))).await.map(Json)
 }

@@ -26,13 +26,13 @@ use syndic_types::state::{AccountStatus, HoldingState, KeyPrefix, StateKey, Stat
 ///
 /// A quote that no payment could use now is left out: its provider is closed or frozen, has suspended it, may not receive the
 /// asset or has nothing to pay with, or one of the assets is paused. A provider sees these by naming itself in `provider`.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = QUOTES,
     tag = "settlement",
     params(ProviderQuotesQuery),
     responses((status = 200, description = "A page of quotes.", body = QuotePage), Problems)
-)]
+))]
 pub(crate) async fn list_quotes(
     State(api): State<Arc<Api>>,
     caller: Caller,
@@ -67,13 +67,13 @@ pub(crate) async fn list_quotes(
 }
 
 /// Returns whether a quote is firm, and whether its provider can pay the whole remaining limit now.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = QUOTE_STATUS,
     tag = "settlement",
     params(QuoteStatusQuery),
     responses((status = 200, description = "The status of the quote.", body = QuoteStatus), Problems)
-)]
+))]
 pub(crate) async fn get_quote_status(
     State(api): State<Arc<Api>>,
     Arguments(query): Arguments<QuoteStatusQuery>,

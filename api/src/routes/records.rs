@@ -14,13 +14,13 @@ use syndic_api_schema::routes;
 use syndic_types::state::{StateKey, StateValue};
 
 /// Returns the record of a notarised document.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = routes::RECORDS,
     tag = "records",
     params(RecordQuery),
     responses((status = 200, description = "The record.", body = Record), Problems)
-)]
+))]
 pub(crate) async fn get_record(
     State(api): State<Arc<Api>>,
     Arguments(query): Arguments<RecordQuery>,

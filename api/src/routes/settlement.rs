@@ -49,13 +49,13 @@ fn clearing(snapshot: &StateSnapshot<'_>, currency: AssetCode) -> Result<settlem
 /// Returns who owes whom in a clearing, what would settle now, and the liquidity that each member lacks.
 ///
 /// A credential sees the members whose settlement accounts it may see.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = SETTLEMENT,
     tag = "settlement",
     params(SettlementQuery),
     responses((status = 200, description = "The clearing.", body = Clearing), Problems)
-)]
+))]
 pub(crate) async fn get_clearing(
     State(api): State<Arc<Api>>,
     caller: Caller,
@@ -86,13 +86,13 @@ pub(crate) async fn get_clearing(
 }
 
 /// Lists a debtor's queued obligations.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = OBLIGATIONS,
     tag = "settlement",
     params(ObligationsQuery),
     responses((status = 200, description = "A page of obligations.", body = ObligationPage), Problems)
-)]
+))]
 pub(crate) async fn list_obligations(
     State(api): State<Arc<Api>>,
     caller: Caller,
@@ -118,13 +118,13 @@ pub(crate) async fn list_obligations(
 }
 
 /// Returns the report of one of the last 1,000 cycles.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = REPORTS,
     tag = "settlement",
     params(ReportQuery),
     responses((status = 200, description = "The report.", body = CycleReport), Problems)
-)]
+))]
 pub(crate) async fn get_report(
     State(api): State<Arc<Api>>,
     caller: Caller,
@@ -151,13 +151,13 @@ pub(crate) async fn get_report(
 }
 
 /// Returns the tariff at which one kind of points converts to another.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = TARIFFS,
     tag = "settlement",
     params(TariffQuery),
     responses((status = 200, description = "The tariff.", body = PointTariff), Problems)
-)]
+))]
 pub(crate) async fn get_tariff(
     State(api): State<Arc<Api>>,
     Arguments(query): Arguments<TariffQuery>,

@@ -19,13 +19,13 @@ use syndic_types::state::{StateKey, StateValue};
 ///
 /// A shop is an account whose institution has let its key run campaigns. Its name is the account's label, while the
 /// label of that grant repeats it. Other accounts are left out, whether or not they exist.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = SHOPS,
     tag = "bank",
     params(ShopsQuery),
     responses((status = 200, description = "The shops.", body = ShopList), Problems)
-)]
+))]
 pub(crate) async fn list_shops(
     State(api): State<Arc<Api>>,
     Arguments(query): Arguments<ShopsQuery>,

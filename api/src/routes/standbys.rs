@@ -11,12 +11,12 @@ use syndic_types::families::standby::Key;
 use syndic_types::state::{InstitutionStatus, StateKey, StateValue};
 
 /// Lists the standbys of institutions.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = STANDBYS,
     tag = "institutions",
     responses((status = 200, description = "The standbys.", body = Standbys), Problems)
-)]
+))]
 pub(crate) async fn list_standbys(State(api): State<Arc<Api>>) -> Result<Json<Standbys>, Failure> {
     let read = |api: &Api| {
         let (snapshot, members) = (api.shared.store.snapshot()?, api.shared.members.present());

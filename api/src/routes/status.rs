@@ -40,12 +40,12 @@ use tokio::time::Instant;
 const DISK_MEASURED_FOR: Duration = Duration::from_secs(10);
 
 /// Returns the status of the node.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = routes::STATUS,
     tag = "node",
     responses((status = 200, description = "The node status.", body = Status), Problems)
-)]
+))]
 pub(crate) async fn get_status(State(api): State<Arc<Api>>, caller: Caller) -> Json<Status> {
     let disk = if caller.role.is_some() { api.disk().await } else { Vec::new() };
     let (shared, now) = (&*api.shared, clock::now());

@@ -28,13 +28,13 @@ const FILES_PAGE: PageLimit = PageLimit { listed: 100, ..PageLimit::DENSE };
 const CHUNKS_PER_PAGE: u32 = 15;
 
 /// Lists an account's stored files: payouts whose lines are kept in the ledger while they wait for approval or for their date.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = STORED_FILES,
     tag = "orders",
     params(StoredFilesQuery),
     responses((status = 200, description = "A page of stored files.", body = StoredFilePage), Problems)
-)]
+))]
 pub(crate) async fn list_stored_files(
     State(api): State<Arc<Api>>,
     caller: Caller,
@@ -92,13 +92,13 @@ fn file_json(
 }
 
 /// Lists the lines of a stored file, each with its status.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = STORED_LINES,
     tag = "orders",
     params(StoredLinesQuery),
     responses((status = 200, description = "A page of lines.", body = StoredLinePage), Problems)
-)]
+))]
 pub(crate) async fn list_stored_lines(
     State(api): State<Arc<Api>>,
     Arguments(query): Arguments<StoredLinesQuery>,

@@ -5,7 +5,9 @@ pub(crate) mod answer;
 mod payment_codes;
 
 use self::answer::StatusAnswer;
-use super::openapi::{EncodedTransaction, EncodedTransactions, Problems};
+#[cfg(feature = "openapi")]
+use super::description::{EncodedTransaction, EncodedTransactions};
+use super::openapi::Problems;
 use super::paid_orders::authority::lacks_authority;
 use super::paid_orders::{OrderReader, Orders};
 use super::returns::returns_of;
@@ -44,7 +46,6 @@ use syndic_types::numbers::Timestamp;
 use syndic_types::scheme::{FullKey, FullSignature};
 use syndic_types::signature::PublicKey;
 use syndic_types::transaction::{SIGNERS_MAX, SignedTransaction, TRANSACTION_BYTES_MAX, Transaction, TransactionId};
-use utoipa::IntoParams;
 
 /// A batch request of at most this size is decoded on the spot.
 const LONE_BYTES_MAX: usize = 1024;
@@ -59,7 +60,7 @@ const LONE_BYTES_MAX: usize = 1024;
 ///
 /// If the transaction is past its `valid_until` and may be in a block that this node lacks, the 202 also has
 /// `missing_through`, the last missing height as a string, and a `hint`. Resubmit it to an archive node then.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = routes::TRANSACTIONS,
     tag = "transactions",
@@ -70,7 +71,7 @@ const LONE_BYTES_MAX: usize = 1024;
         (status = 202, description = "The outcome is not known yet; it is safe to resubmit.", body = TransactionStatus),
         Problems,
     )
-)]
+))]
 pub(crate) async fn submit_transaction(
     State(api): State<Arc<Api>>,
     caller: Caller,
@@ -232,13 +233,13 @@ fn read_hex(field: &str, text: &str) -> Result<Vec<u8>, Failure> {
 /// transaction was not executed and never will be. In a binary body, each encoded transaction is prefixed with its
 /// length as a 4-byte little-endian integer. If any transaction is outside the credential's scope, the whole request is
 /// refused with 403; if any returns a payment that this node does not find, with 400.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = routes::TRANSACTIONS_BATCH,
     tag = "transactions",
     request_body(content((BatchRequest = "application/json"), (EncodedTransactions = "application/octet-stream"))),
     responses((status = 200, description = "One result per transaction, in request order.", body = BatchAnswer), Problems)
-)]
+))]
 pub(crate) async fn submit_batch(
     State(api): State<Arc<Api>>,
     caller: Caller,
@@ -406,13 +407,13 @@ fn check_count(field: &'static str, count: usize) -> Result<(), Failure> {
 ///
 /// A response holds about 20,000 postings at most. Outcomes that do not fit are reported as `unknown`, like those that
 /// are not known yet. Repeat the query with only the `unknown` ids.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = routes::TRANSACTIONS_QUERY,
     tag = "transactions",
     request_body = StatusesRequest,
     responses((status = 200, description = "The outcomes, in request order.", body = StatusesAnswer), Problems)
-)]
+))]
 pub(crate) async fn query_transactions(
     State(api): State<Arc<Api>>,
     caller: Caller,
@@ -426,16 +427,16 @@ pub(crate) async fn query_transactions(
 }
 
 /// Options for an outcome query.
-#[derive(Debug, Default, Deserialize, IntoParams)]
+#[derive(Debug, Default, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::IntoParams), into_params(parameter_in = Query))]
 #[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
 pub(crate) struct OutcomeQuery {
     /// How long to wait for the outcome before returning `unknown`, in milliseconds. Capped at 60000.
-    #[param(nullable = false)]
+    #[cfg_attr(feature = "openapi", param(nullable = false))]
     wait: Option<u32>,
     /// The transaction's `valid_until`, in milliseconds since 1970. It lets the node distinguish `expired` from
     /// `unknown` for a transaction that was submitted to another node.
-    #[param(nullable = false)]
+    #[cfg_attr(feature = "openapi", param(nullable = false))]
     valid_until: Option<Whole>,
 }
 
@@ -443,13 +444,13 @@ pub(crate) struct OutcomeQuery {
 ///
 /// If the transaction is past its `valid_until` and may be in a block that this node lacks, the state is `unknown`, and the
 /// answer also has `missing_through`, the last missing height as a string, and a `hint`. Ask an archive node then.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = routes::TRANSACTION,
     tag = "transactions",
     params(("transaction" = String, Path, description = "The transaction's id."), OutcomeQuery),
     responses((status = 200, description = "The transaction status.", body = TransactionStatus), Problems)
-)]
+))]
 pub(crate) async fn get_transaction(
     State(api): State<Arc<Api>>,
     caller: Caller,
@@ -480,13 +481,13 @@ pub(crate) async fn get_transaction(
 /// For clients that do not implement the wire format: sign `signing_bytes`, then submit `content` with the signatures.
 /// `meaning` is derived from the encoded content, not from the request. To retry safely, send the `reference` and
 /// `valid_until` of the first response.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = routes::TRANSACTIONS_PREPARE,
     tag = "transactions",
     request_body = PrepareRequest,
     responses((status = 200, description = "The unsigned transaction and the bytes to sign.", body = PrepareAnswer), Problems)
-)]
+))]
 pub(crate) async fn prepare_transaction(
     State(api): State<Arc<Api>>,
     caller: Caller,

@@ -23,12 +23,12 @@ const LEADERS_AHEAD: u64 = 8;
 /// Lists the validators.
 ///
 /// Leader slots are counted up to the last executed block, in the same way as for jailing.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = routes::VALIDATORS,
     tag = "institutions",
     responses((status = 200, description = "The validators, by index.", body = ValidatorList), Problems)
-)]
+))]
 pub(crate) async fn list_validators(State(api): State<Arc<Api>>) -> Result<Json<ValidatorList>, Failure> {
     // Many institutions make many shares.
     api.long_read(|api| Ok(list(api))).await.map(Json)

@@ -40,13 +40,13 @@ pub(crate) struct VoucherAnswers {
 }
 
 /// Lists the voucher assets.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = routes::VOUCHERS,
     tag = "vouchers",
     params(AfterQuery),
     responses((status = 200, description = "Up to 1000 voucher assets.", body = VoucherList), Problems)
-)]
+))]
 pub(crate) async fn list_vouchers(
     State(api): State<Arc<Api>>,
     caller: Caller,
@@ -67,13 +67,13 @@ pub(crate) async fn list_vouchers(
 }
 
 /// Returns a voucher asset with its terms and redemption totals.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = routes::VOUCHER,
     tag = "vouchers",
     params(("asset" = String, Path, description = "The asset whose units are the vouchers.")),
     responses((status = 200, description = "The voucher.", body = Voucher), Problems)
-)]
+))]
 pub(crate) async fn get_voucher(
     State(api): State<Arc<Api>>,
     caller: Caller,
@@ -86,13 +86,13 @@ pub(crate) async fn get_voucher(
 /// Looks up a voucher by its redemption code.
 ///
 /// Reading does not redeem the voucher. Redemption requires the code's secret key and the merchant's keys.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = routes::SHOWN,
     tag = "vouchers",
     params(("code" = String, Path, description = "The public key of the redemption code.")),
     responses((status = 200, description = "The voucher.", body = ShownVoucher), Problems)
-)]
+))]
 pub(crate) async fn get_shown(
     State(api): State<Arc<Api>>,
     caller: Caller,

@@ -23,13 +23,13 @@ use syndic_types::state::{StateKey, StateValue};
 ///
 /// These are the accounts that gift claims opened for this one key, so a wallet can be restored from its key alone. An
 /// account whose number an institution chose is not found, nor is one that was opened for other keys.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = WALLET,
     tag = "accounts",
     params(("key" = String, Path, description = "The public key.")),
     responses((status = 200, description = "The accounts, if any.", body = Wallet), Problems)
-)]
+))]
 pub(crate) async fn get_wallet(State(api): State<Arc<Api>>, Segment(key): Segment) -> Result<Json<Wallet>, Failure> {
     let keys = KeySet::single(parsed("key", &key)?);
     let read = move |api: &Api| {
@@ -53,13 +53,13 @@ const fn is_waiting_work(key: &StateKey) -> bool {
 }
 
 /// Lists an account's open gifts, offers, auctions, presented vouchers, holds and other reservations.
-#[utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = RESERVATIONS,
     tag = "accounts",
     params(AllReservationsQuery),
     responses((status = 200, description = "A page of reservations.", body = ReservationPage), Problems)
-)]
+))]
 pub(crate) async fn list_reservations(
     State(api): State<Arc<Api>>,
     Arguments(query): Arguments<AllReservationsQuery>,

@@ -4,7 +4,7 @@
 use super::error::Failure;
 use std::sync::Arc;
 use std::time::Duration;
-use tokio::sync::{Mutex, Semaphore};
+use tokio::sync::{Mutex, Semaphore, oneshot};
 use tokio::task::JoinSet;
 use tokio::time::Instant;
 
@@ -29,14 +29,23 @@ impl ReadQueue {
         &self,
         work: impl FnOnce() -> Result<T, Failure> + Send + 'static,
     ) -> Result<T, Failure> {
+        let (job, result) = erased(work);
+        self.run(job).await;
+        result.await.unwrap_or_else(|_| Err(unfinished()))
+    }
+
+    async fn run(&self, job: Job) {
         // Wait in a separate task: a response that its client does not read is not polled, and would block the queue.
         let (turns, mut task) = (self.clone(), JoinSet::new());
         task.spawn(async move {
             let permit = Arc::clone(&turns.readers).acquire_owned().await;
             turns.pause().await;
-            read_holding(permit, work).await
+            tokio::task::spawn_blocking(move || {
+                let _permit = permit;
+                job();
+            });
         });
-        task.join_next().await.and_then(Result::ok).unwrap_or_else(|| Err(unfinished()))
+        task.join_next().await;
     }
 
     async fn pause(&self) {
@@ -53,11 +62,20 @@ pub(crate) async fn read_holding<T: Send + 'static>(
     permit: impl Send + 'static,
     work: impl FnOnce() -> Result<T, Failure> + Send + 'static,
 ) -> Result<T, Failure> {
-    let read = tokio::task::spawn_blocking(move || {
+    let (job, result) = erased(move || {
         let _permit = permit;
         work()
     });
-    read.await.unwrap_or_else(|_| Err(unfinished()))
+    tokio::task::spawn_blocking(job);
+    result.await.unwrap_or_else(|_| Err(unfinished()))
+}
+
+type Job = Box<dyn FnOnce() + Send>;
+
+/// Gives every read one type. Otherwise Tokio's task code is compiled once for each route.
+fn erased<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'static) -> (Job, oneshot::Receiver<T>) {
+    let (done, result) = oneshot::channel();
+    (Box::new(move || drop(done.send(work()))), result)
 }
 
 fn unfinished() -> Failure {

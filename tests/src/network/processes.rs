@@ -377,7 +377,7 @@ fn bootstrap(directory: &Path, make: impl FnOnce(Bootstrap<'_>) -> Result<(), Pr
 }
 
 /// The parameters of a consortium whose test chooses none.
-pub(crate) fn usual_parameters() -> String {
+pub fn usual_parameters() -> String {
     let seconds: u64 = std::env::var("SYNDIC_EPOCH_SECONDS").map_or(0, |seconds| seconds.parse().unwrap());
     let stakes = std::env::var("SYNDIC_STAKES").unwrap_or_default().replace(',', "\n");
     format!("idle_interval = 1000\nepoch_length = {}\n[stakes]\n{stakes}", seconds * 1_000)

@@ -58,6 +58,7 @@ mod faults {
 mod formats {
     mod fuzzing;
     mod release_gate;
+    #[cfg(feature = "released-api")]
     mod released_api;
     mod second_codec;
     mod wire_format;
@@ -117,7 +118,6 @@ mod sync {
 }
 
 mod usage {
-    mod bench;
     mod demos;
     mod operations;
     mod readme;

@@ -16,11 +16,17 @@ use syn::{Data, DeriveInput, Field, Type, parse_macro_input, parse_quote};
 #[proc_macro_attribute]
 pub fn json(arguments: proc_macro::TokenStream, item: proc_macro::TokenStream) -> proc_macro::TokenStream {
     let mut item = parse_macro_input!(item as DeriveInput);
-    let common = quote!(#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]);
+    let described = quote!(any(test, feature = "openapi"));
+    let common = quote! {
+        #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+        #[cfg_attr(not(#described), derive(syndic_api_schema_derive::Undescribed))]
+    };
     let (derived, describe_field) = match arguments.to_string().as_str() {
-        "" => (quote!(#common #[derive(utoipa::ToSchema)]), Some(quote!(schema))),
+        "" => (quote!(#common #[cfg_attr(#described, derive(utoipa::ToSchema))]), Some(quote!(schema))),
         "query" => (
-            quote!(#common #[derive(utoipa::IntoParams)] #[serde(deny_unknown_fields)] #[into_params(parameter_in = Query)]),
+            quote!(#common
+                #[cfg_attr(#described, derive(utoipa::IntoParams), into_params(parameter_in = Query))]
+                #[serde(deny_unknown_fields)]),
             Some(quote!(param)),
         ),
         "view" => (quote!(#[derive(serde::Serialize)]), None),
@@ -40,6 +46,13 @@ pub fn json(arguments: proc_macro::TokenStream, item: proc_macro::TokenStream) -
         }
     }
     quote!(#derived #item).into()
+}
+
+/// Accepts and ignores utoipa's attributes, in a build without the feature `openapi`.
+#[doc(hidden)]
+#[proc_macro_derive(Undescribed, attributes(schema, param))]
+pub fn undescribed(_: proc_macro::TokenStream) -> proc_macro::TokenStream {
+    proc_macro::TokenStream::new()
 }
 
 fn is_option(ty: &Type) -> bool {

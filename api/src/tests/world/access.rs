@@ -15,7 +15,6 @@ use super::*;
 use crate::access::credentials::{self, Credential, Proof};
 use crate::access::{Access, Listener, Role, real_time};
 use crate::query::Api;
-use crate::routes::openapi::document;
 use crate::routes::router_for;
 use crate::server::connection_limit::PeerAddress;
 use crate::server::guard::Hosts;
@@ -132,7 +131,7 @@ pub(super) async fn ask(router: &Router, authorization: &str, path: &str, body: 
 /// Every operation of the OpenAPI description: its route, a path that asks about an account, and a body if it is a POST.
 fn operations(about: AccountId) -> Vec<(String, String, Option<Value>)> {
     let mut all = Vec::new();
-    for (route, methods) in document()["paths"].as_object().unwrap() {
+    for (route, methods) in crate::tests::described()["paths"].as_object().unwrap() {
         for (method, operation) in methods.as_object().unwrap() {
             let names = operation["parameters"].as_array().into_iter().flatten().filter(|each| each["in"] == "query");
             let query = names.filter_map(|parameter| match parameter["name"].as_str().unwrap() {

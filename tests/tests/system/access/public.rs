@@ -4,7 +4,7 @@
 use super::tls::{bash, curl};
 use std::io::{Read, Write};
 use std::net::TcpStream;
-use syndic_tests::bench::meters::peak_memory;
+use syndic_tests::network::meters::peak_memory;
 use syndic_tests::network::ports;
 use syndic_tests::network::processes::{Network, PATIENCE, text};
 

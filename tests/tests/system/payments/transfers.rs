@@ -2,7 +2,7 @@
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't reach its network has failed")]
 
 use std::process::Command;
-use syndic_tests::bench::accounts;
+use syndic_tests::network::accounts;
 use syndic_tests::network::processes::{Network, Said, number, programs, text};
 
 const CODES: [&str; 4] = ["AB", "CD", "EF", "GH"];

@@ -29,6 +29,8 @@ const IMPORTS: &[(&str, &[&str])] = &[
     ("cli", &["types", "client", "iso20022", "ledger", "contract"]),
     ("tests/sim", &["types", "consensus", "ledger"]),
     ("tests/testkit", &[]),
+    ("api/grpc/generate", &[]),
+    ("tests/bench", &["types", "consensus", "ledger", "storage", "client", "grpc", "tests"]),
     (
         "tests",
         &[
@@ -170,6 +172,44 @@ fn impurity_is_found_however_it_is_written() {
         ("// No HashMap here.\nuse std::fmt;\nlet time = 1;\n#[cfg(test)]\nmod tests {\n use std::fs; }", None),
     ] {
         assert_eq!(impurity(source).as_deref(), expected, "{source}");
+    }
+}
+
+/// The files of a node that may use real time or plain threads.
+const REAL_TIME: &[&str] = &[
+    // They implement both kinds of time.
+    "node/core/src/process/clock.rs",
+    "node/core/src/process/host.rs",
+    // Commands, and their side of a request to a running node.
+    "node/src/commands",
+    "node/src/tasks/backup.rs",
+    "node/src/tasks/duties/take_over/request.rs",
+    // Production's driver, log writers, and work whose duration has no effect.
+    "node/src/steps/execute.rs",
+    "node/src/steps/execute/pipelined.rs",
+    "node/core/src/process/log_queue.rs",
+    "api/src/access/log.rs",
+    "api/src/query/search.rs",
+];
+
+#[test]
+fn a_running_node_uses_only_clocks_and_threads_that_work_in_virtual_time() {
+    for (name, text) in sources() {
+        let is_node = (name.starts_with("node/") || name.starts_with("api/src/")) && !name.contains("/test");
+        if is_node && !REAL_TIME.iter().any(|exempt| name.starts_with(exempt)) {
+            let code = text.split("#[cfg(test)]\nmod tests {").next().unwrap();
+            let is_real = code.contains("Instant::now")
+                && !code.lines().any(|line| line.contains("tokio::time::") && line.contains("Instant"));
+            assert!(!is_real, "{name} reads std's Instant: use tokio::time::Instant");
+            for word in
+                ["SystemTime::now", "thread::sleep", "thread::spawn", "thread::Builder", ".block_on(", "Network::start"]
+            {
+                assert!(
+                    !code.contains(word),
+                    "{name} has {word}: use `process::clock` or `process::host` of node/core"
+                );
+            }
+        }
     }
 }
 

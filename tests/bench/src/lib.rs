@@ -5,7 +5,6 @@
 //! - a transfer is final when the last of the running nodes has executed its block, which each node's events tell;
 //! - a measurement in which a transfer is missing, doubled or refused is no measurement: it fails.
 
-pub mod accounts;
 pub mod bulk;
 pub mod cases;
 pub mod ceiling;
@@ -13,13 +12,13 @@ pub mod contracts;
 pub mod file;
 pub mod goals;
 pub mod grpc;
+mod grpc_load;
 pub mod interbank;
 pub mod join;
 pub mod lean;
 pub mod links;
 pub mod load;
 pub mod members;
-pub mod meters;
 pub mod mirror;
 pub mod replica;
 pub mod report;
@@ -27,3 +26,5 @@ pub mod scale;
 pub mod sustained;
 pub mod tls;
 pub mod watch;
+
+use syndic_tests::network::{accounts, meters};

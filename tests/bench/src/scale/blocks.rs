@@ -1,8 +1,8 @@
 //! Blocks of signed transfers, verified, executed and stored as a node does it.
 
-use crate::bench::accounts::{ASSET, Accounts};
-use crate::bench::cases::ACCOUNTS;
-use crate::bench::ceiling::claim;
+use crate::accounts::{ASSET, Accounts};
+use crate::cases::ACCOUNTS;
+use crate::ceiling::claim;
 use std::path::Path;
 use std::time::Instant;
 use syndic_client::submission::build;

@@ -7,9 +7,9 @@ use super::cases::{Extent, Running};
 use super::load::Payees;
 use super::meters;
 use super::report::{Report, quantile, rounded};
-use crate::network::processes::Node;
 use serde_json::json;
 use std::time::Instant;
+use syndic_tests::network::processes::Node;
 
 /// In milliseconds; each ends with a snapshot.
 const EPOCH: u64 = 180_000;

@@ -6,13 +6,13 @@ use super::cases::{ACCOUNTS, Extent, Running};
 use super::load::Payees;
 use super::meters;
 use super::report::{Report, rounded};
-use crate::network::processes::Network;
 use serde_json::{Value, json};
 use std::fmt::Write;
 use std::fs::File;
 use std::path::Path;
 use std::process::Stdio;
 use std::time::{Duration, Instant};
+use syndic_tests::network::processes::Network;
 
 const LAYOUT: &str = r#"
 delimiter = ";"

@@ -5,12 +5,12 @@
 //! - the measurement fails unless every transaction is applied, and the settlement accounts change as the lines say.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a step that fails ends the measurement")]
 
-use crate::bench::accounts::{ASSET, Founded};
-use crate::bench::cases::{FULL, Running};
-use crate::bench::load::{Offer, Prepared, prepared, send};
-use crate::bench::members::act;
-use crate::bench::meters::Used;
-use crate::bench::watch::Watch;
+use crate::accounts::{ASSET, Founded};
+use crate::cases::{FULL, Running};
+use crate::load::{Offer, Prepared, prepared, send};
+use crate::members::act;
+use crate::meters::Used;
+use crate::watch::Watch;
 use rayon::prelude::*;
 use std::sync::Arc;
 use std::time::{Duration, Instant};

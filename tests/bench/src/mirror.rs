@@ -5,13 +5,13 @@ use super::cases::{ACCOUNTS, Extent, Running};
 use super::load::Payees;
 use super::meters::peak_memory_of;
 use super::report::{Report, median, rounded};
-use crate::network::ports;
-use crate::network::processes::{Said, programs, until};
-use crate::network::shell::checkout;
 use serde_json::json;
 use std::os::unix::fs::PermissionsExt;
 use std::process::{Child, Command};
 use std::time::{Duration, Instant};
+use syndic_tests::network::ports;
+use syndic_tests::network::processes::{Said, programs, until};
+use syndic_tests::network::shell::checkout;
 
 const PATIENCE: Duration = Duration::from_secs(600);
 

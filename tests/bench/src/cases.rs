@@ -7,12 +7,12 @@ use super::load::{Offer, Payees, Prepared, prepare, send};
 use super::meters;
 use super::report::{Rate, Report, quantile, rounded};
 use super::watch::Watch;
-use crate::faults::links::Links;
-use crate::network::processes::{Node, until};
 use serde_json::{Value, json};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 use syndic_client::client::Client;
+use syndic_tests::faults::links::Links;
+use syndic_tests::network::processes::{Node, until};
 use tokio::sync::Semaphore;
 
 /// How long nodes with a million accounts may take to write their genesis, all at once.
@@ -63,7 +63,18 @@ pub struct Extent {
     /// Transfers of the long load.
     pub sustained: u32,
     /// The state that is larger than memory.
-    pub scale: super::scale::Scale,
+    pub scale: Scale,
+}
+
+/// The sizes of the measurement.
+#[derive(Debug, Clone, Copy)]
+pub struct Scale {
+    /// Accounts of the large state.
+    pub accounts: u32,
+    /// Plain transfers on each state.
+    pub transfers: u32,
+    /// Payments with order ids.
+    pub orders: u32,
 }
 
 /// A rate, and the latency at half of it in milliseconds.
@@ -188,7 +199,7 @@ impl Running {
                 if self.grpc_urls.is_empty() {
                     return send(&client, transfers, offer, &room).await;
                 }
-                super::grpc::send(&self.grpc_urls, transfers, offer, &room).await;
+                super::grpc_load::send(&self.grpc_urls, transfers, offer, &room).await;
                 vec![begun; transfers.len()]
             };
             let (sent, last) = tokio::join!(sending, watch.until(transfers.len() as u64, &room));

@@ -1,9 +1,9 @@
 //! How a store's rate and memory change over millions of payments with order ids, with and without indexes.
 
 use super::blocks::{Load, Node};
-use crate::bench::cases::ACCOUNTS;
-use crate::bench::meters;
-use crate::bench::report::{median, rounded};
+use crate::cases::ACCOUNTS;
+use crate::meters;
+use crate::report::{median, rounded};
 use serde_json::{Map, Value, json};
 use std::path::Path;
 use syndic_storage::ChainStore;

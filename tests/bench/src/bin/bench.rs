@@ -4,15 +4,16 @@
 use clap::{Parser, ValueEnum};
 use std::path::PathBuf;
 use std::process::ExitCode;
-use syndic_tests::bench::cases;
-use syndic_tests::bench::cases::Extent;
-use syndic_tests::bench::goals;
-use syndic_tests::bench::report::Report;
-use syndic_tests::bench::{
+use syndic_bench::cases;
+use syndic_bench::cases::Extent;
+use syndic_bench::goals;
+use syndic_bench::report::Report;
+use syndic_bench::{
     bulk, contracts, file, grpc, interbank, join, lean, links, members, mirror, replica, scale, sustained,
 };
 
 /// The node's allocator, because `scale` measures the memory of a store in this program.
+#[cfg(feature = "jemalloc")]
 #[global_allocator]
 static ALLOCATOR: tikv_jemallocator::Jemalloc = tikv_jemallocator::Jemalloc;
 
@@ -164,7 +165,7 @@ fn main() -> ExitCode {
         match case {
             Case::Plain => cases::plain(&extent, &mut report),
             Case::Lean => lean::lean(&extent, &mut report),
-            Case::Tls => syndic_tests::bench::tls::tls(&extent, &mut report),
+            Case::Tls => syndic_bench::tls::tls(&extent, &mut report),
             Case::Grpc => grpc::grpc(&extent, &mut report),
             Case::Mirror => mirror::mirror(&extent, &mut report),
             Case::Singles => cases::singles(&extent, &mut report),

@@ -1,12 +1,12 @@
 //! A node without a chain joins three validators that have the large state, over the network.
 
-use crate::bench::meters;
-use crate::bench::report::rounded;
-use crate::network::processes::{Network, until};
-use crate::network::snapshots::finished;
+use crate::meters;
+use crate::report::rounded;
 use serde_json::{Value, json};
 use std::path::Path;
 use std::time::{Duration, Instant};
+use syndic_tests::network::processes::{Network, until};
+use syndic_tests::network::snapshots::finished;
 use syndic_types::genesis::Genesis;
 
 const PATIENCE: Duration = Duration::from_secs(3600);

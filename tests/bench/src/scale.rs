@@ -9,6 +9,7 @@ mod blocks;
 mod join;
 
 use super::accounts::{ASSET, Accounts, found_with};
+pub use super::cases::Scale;
 use super::cases::{ACCOUNTS, Extent};
 use super::meters;
 use super::report::{Report, rounded};
@@ -27,17 +28,6 @@ use syndic_types::signature::SecretKey;
 use syndic_types::snapshot::{PART_BYTES_MAX, SUBTREES, Snapshot, SnapshotPart, StateEntry};
 use syndic_types::state::StateKey;
 use syndic_types::vote::{Attestation, AttestationVote};
-
-/// The sizes of the measurement.
-#[derive(Debug, Clone, Copy)]
-pub struct Scale {
-    /// Accounts of the large state.
-    pub accounts: u32,
-    /// Plain transfers on each state.
-    pub transfers: u32,
-    /// Payments with order ids.
-    pub orders: u32,
-}
 
 /// Measures it.
 pub fn scale(extent: &Extent, report: &mut Report) {

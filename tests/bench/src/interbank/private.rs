@@ -3,7 +3,6 @@
 //! A payment is timed from its submission until all four nodes of Bob's ledger have executed his credit.
 #![allow(clippy::unwrap_used, reason = "a step that fails ends the measurement")]
 
-use crate::network::shell::Shell;
 use futures::future::join_all;
 use std::time::{Duration, Instant};
 use syndic_client::api::event::{EventKind, EventsQuery};
@@ -12,6 +11,7 @@ use syndic_client::client::Client;
 use syndic_client::events::Events;
 use syndic_client::signer::Signer;
 use syndic_client::submission::{fresh_reference, valid_for};
+use syndic_tests::network::shell::Shell;
 use syndic_types::hash::parse_hex;
 use syndic_types::instruction::{Instruction, PaymentId, Transfer, TransferAmount};
 use syndic_types::numbers::Amount;

@@ -6,10 +6,10 @@ use super::accounts::found_with;
 use super::cases::{Extent, Running};
 use super::load::Payees;
 use super::report::{Report, rounded};
-use crate::network::processes::{Node, until};
-use crate::network::snapshots::{falsify, newest, parts_in};
 use serde_json::json;
 use std::time::{Duration, Instant};
+use syndic_tests::network::processes::{Node, until};
+use syndic_tests::network::snapshots::{falsify, newest, parts_in};
 
 /// Epochs are short, so that there is a snapshot soon.
 const EPOCH: u64 = 10_000;
