@@ -9,9 +9,10 @@
 
 use crate::byzantine::measure::{Watch, Work};
 use crate::network::processes::{Network, Node, number};
+use crate::network::time::valid_for;
 use serde_json::Value;
 use std::time::{Duration, Instant};
-use syndic_client::submission::{fresh_reference, valid_for};
+use syndic_client::submission::fresh_reference;
 use syndic_consensus::leader_schedule::LeaderSchedule;
 use syndic_testkit::{is_quiet_machine, suite_or_soak};
 use syndic_types::account::AccountId;

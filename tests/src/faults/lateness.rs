@@ -4,16 +4,17 @@
 //! - each payment counts in one of the two phases;
 //! - while a thread that does nothing but write a few bytes durably gets that done late, the machine holds up everybody, and
 //!   that time is no payment's;
-//! - only a soak run has a quiet phase and judges the times; the suite prints them.
+//! - the times are judged in virtual time and in a soak run.
 #![allow(clippy::unwrap_used, reason = "what this can't measure ends the test that asked for it")]
 
 use crate::faults::crashes::payer::Payer;
+use crate::network::cluster::Cluster;
 use crate::network::members::epoch;
 use crate::network::processes::Network;
+use crate::network::time;
 use std::io::Write;
 use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
-use syndic_testkit::{assert_timing, is_quiet_machine};
 
 /// How much longer a payment may take than the slowest one of the quiet phase.
 const LATE_MAX: Duration = Duration::from_secs(1);
@@ -45,8 +46,9 @@ impl Lateness {
     /// # Panics
     /// Payments or epochs come to a halt.
     pub fn after_quiet(network: &Network, payer: &Payer) -> Self {
-        let mut lateness = Self { held_up: HeldUp::watch(), quiet: Phase::default() };
-        if !is_quiet_machine() {
+        let held_up = if Cluster::current().is_some() { HeldUp::default() } else { HeldUp::watch() };
+        let mut lateness = Self { held_up, quiet: Phase::default() };
+        if !time::is_reliable() {
             return lateness;
         }
         // The first payments of all may have met nodes that were still starting.
@@ -72,7 +74,7 @@ impl Lateness {
             now.slowest, now.slowest_in_all, quiet.slowest
         );
         println!("{said}");
-        assert_timing!(now.slowest <= allowed, "{said}");
+        assert!(!time::is_reliable() || now.slowest <= allowed, "{said}");
     }
 
     /// Ends a phase; the next one begins.

@@ -6,6 +6,7 @@ mod relays;
 
 pub use namespaces::can_make_namespaces;
 
+use crate::network::cluster::Cluster;
 use crate::network::processes::{Network, Node};
 use std::any::Any;
 use std::collections::BTreeMap;
@@ -45,13 +46,24 @@ pub struct Links {
 }
 
 impl Links {
-    /// Puts a relay between each two nodes. Call it before they start.
+    /// Puts a relay between each two processes, before they start. In a cluster it controls the in-memory links.
     ///
     /// # Panics
     /// Configurations can't be changed, or no port is free.
     pub fn between(network: &Network) -> Self {
         let links = Self::of(network);
-        Self { _carrier: Box::new(relays::connect(network, &links)), ..links }
+        let Some(cluster) = Cluster::current() else {
+            return Self { _carrier: Box::new(relays::connect(network, &links)), ..links };
+        };
+        let port = |place: usize| network.nodes.get(place).unwrap().listen;
+        let by_port = links.conditions.keys().map(|&(from, to)| ((port(from), port(to)), links.watch(from, to)));
+        let (by_port, mut random): (BTreeMap<_, _>, _) = (by_port.collect(), Random::new(1));
+        cluster.set_latency(Box::new(move |from, to| {
+            let condition = by_port.get(&(from, to)).map_or_else(Condition::default, |condition| *condition.borrow());
+            assert_eq!(condition.loss_permille, 0, "packet loss needs real processes");
+            (!condition.is_cut).then(|| condition.takes(&mut random))
+        }));
+        links
     }
 
     /// Puts each node into a network namespace of its own. Call it before they start.

@@ -1,14 +1,15 @@
-//! A node whose clock is wrong, by `scripts/clock.c`.
-#![allow(clippy::unwrap_used, reason = "what this can't do ends the test that asked for it")]
+//! A node whose clock is wrong.
 
-use crate::network::processes::{Node, Said};
+use crate::network::cluster::Cluster;
+use crate::network::preloaded_clock;
+use crate::network::processes::Node;
 use std::path::PathBuf;
-use std::process::Command;
 
 /// The time of day of one node.
 #[derive(Debug)]
 pub struct Clock {
-    link: PathBuf,
+    directory: PathBuf,
+    port: u16,
 }
 
 impl Clock {
@@ -26,13 +27,14 @@ impl Clock {
     /// # Panics
     /// There is no C compiler.
     pub fn distrusted(node: &mut Node) -> Self {
-        let [source, library, link] = ["clock.c", "clock.so", "clock"].map(|name| node.directory.join(name));
-        std::fs::write(&source, include_str!("../../../scripts/clock.c")).unwrap();
-        Said::of(Command::new("cc").args(["-shared", "-fPIC", "-o"]).arg(&library).arg(&source)).done();
-        let variables = [format!("LD_PRELOAD={}", library.display()), format!("CLOCK_AHEAD_LINK={}", link.display())];
-        node.launcher.push("env".to_owned());
-        node.launcher.extend(variables);
-        Self { link }
+        if Cluster::current().is_none() {
+            preloaded_clock::install(&node.directory);
+            node.launcher.push("env".to_owned());
+            node.launcher.extend(
+                preloaded_clock::variables(&node.directory).map(|(name, path)| format!("{name}={}", path.display())),
+            );
+        }
+        Self { directory: node.directory.clone(), port: node.listen }
     }
 
     /// Sets it so many seconds ahead of the machine's, also while the node runs.
@@ -40,8 +42,9 @@ impl Clock {
     /// # Panics
     /// The node's directory is gone.
     pub fn set_ahead(&self, seconds: i64) {
-        let new = self.link.with_extension("new");
-        std::os::unix::fs::symlink(seconds.to_string(), &new).unwrap();
-        std::fs::rename(new, &self.link).unwrap();
+        match Cluster::current() {
+            Some(cluster) => cluster.machine(self.port).set_clock_ahead(seconds * 1000),
+            None => preloaded_clock::set_ahead(&self.directory, seconds),
+        }
     }
 }

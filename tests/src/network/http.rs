@@ -2,24 +2,14 @@
 #![allow(clippy::unwrap_used, reason = "a test without a runtime or an HTTP client can't go on")]
 
 use crate::network::processes::PATIENCE;
+use crate::network::time::block_on;
 use std::sync::LazyLock;
-use tokio::runtime::{Builder, Runtime};
-
-static RUNTIME: LazyLock<Runtime> =
-    LazyLock::new(|| Builder::new_multi_thread().worker_threads(1).enable_all().build().unwrap());
 
 /// Each request has a connection of its own, since tests kill nodes and count connections.
 static CLIENT: LazyLock<reqwest::Client> = LazyLock::new(|| {
     let _ = rustls::crypto::ring::default_provider().install_default();
     reqwest::Client::builder().no_proxy().pool_max_idle_per_host(0).timeout(PATIENCE).build().unwrap()
 });
-
-/// Runs a future to its end.
-pub(crate) fn block_on<T: Send + 'static>(future: impl Future<Output = T> + Send + 'static) -> T {
-    let (sender, receiver) = std::sync::mpsc::sync_channel(1);
-    RUNTIME.spawn(async move { sender.send(future.await).is_ok() });
-    receiver.recv().unwrap()
-}
 
 /// The status and the body of the response to a request.
 pub(crate) fn call(

@@ -56,7 +56,7 @@ pub fn decide(network: &Network, changes: &[&str], voters: &[&str]) {
         network.syndic_at_head(&[&["proposal", "new", "--by", "AB", "--key", &key("AB")], changes].concat()).done();
     let number = made.err.split("created proposal ").nth(1).unwrap().split(':').next().unwrap().to_owned();
     // Where a node is away, a vote warns of what else may go.
-    let is_away = network.nodes.iter().any(|node| node.process_id().is_none());
+    let is_away = network.nodes.iter().any(|node| !node.is_started());
     let force: &[&str] = if is_away { &["--force"] } else { &[] };
     for code in voters {
         let vote = ["proposal", "vote", &number, "--approve", "--by", code, "--key", &key(code)];

@@ -1,4 +1,5 @@
-//! Networks of real `syndic-node` processes on loopback, and the command line that acts on them.
+//! Networks of real `syndic-node` processes on loopback, and the command line that acts on them. A [`Cluster`] founds
+//! the same [`Network`] in virtual time.
 //!
 //! - every wait is a condition with a deadline, which says what it waited for and shows the end of each log;
 //! - a process that was started here ends here: stopped or killed by its own handle, at the latest when the network
@@ -6,14 +7,16 @@
 #![allow(clippy::unwrap_used, reason = "what this can't do ends the test that asked for it")]
 
 mod node;
+mod process;
 
 pub use node::Node;
 
-use crate::network::ports;
+use crate::network::cluster::Cluster;
+use crate::network::{ports, time};
 use serde_json::Value;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 use syndic_cli::testnet::{Bootstrap, NodePlan, ProgramError, Programs};
 use syndic_types::hash::parse_hex;
 use syndic_types::signature::SecretKey;
@@ -23,7 +26,7 @@ pub const PATIENCE: Duration = Duration::from_secs(150);
 /// Between two looks at a condition.
 const LOOK_AGAIN: Duration = Duration::from_millis(50);
 /// The length of a validator's reveal chain: enough for any test, and made in an instant.
-const REVEAL_LINKS: u32 = 65_536;
+pub(super) const REVEAL_LINKS: u32 = 65_536;
 
 /// The directory of the built programs: `SYNDIC_BIN`, else the one in which this test was built.
 ///
@@ -56,7 +59,7 @@ impl Said {
     /// # Panics
     /// It can't be run.
     pub fn of(command: &mut Command) -> Self {
-        let output = command.stdin(Stdio::null()).output().unwrap();
+        let output = output(command.stdin(Stdio::null()));
         Self {
             status: output.status.code().unwrap_or(-1),
             out: String::from_utf8_lossy(&output.stdout).into_owned(),
@@ -84,6 +87,17 @@ impl Said {
     }
 }
 
+/// Runs a command to its end, while the nodes go on.
+///
+/// # Panics
+/// It can't be run.
+pub fn output(command: &mut Command) -> std::process::Output {
+    match Cluster::current() {
+        Some(cluster) => cluster.output(command),
+        None => command.output().unwrap(),
+    }
+}
+
 /// A text in a JSON object.
 ///
 /// # Panics
@@ -100,15 +114,15 @@ pub fn number(object: &Value, name: &str) -> Option<u64> {
 
 /// Looks until there is something or the time is over.
 pub fn until<T>(patience: Duration, mut look: impl FnMut() -> Option<T>) -> Option<T> {
-    let deadline = Instant::now() + patience;
+    let deadline = time::instant() + patience;
     loop {
         if let Some(found) = look() {
             return Some(found);
         }
-        if Instant::now() >= deadline {
+        if time::instant() >= deadline {
             return None;
         }
-        std::thread::sleep(LOOK_AGAIN);
+        time::sleep(LOOK_AGAIN);
     }
 }
 
@@ -125,10 +139,8 @@ impl Drop for Network {
         if std::thread::panicking() {
             eprintln!("{}", self.logs());
         }
-        for process in self.nodes.iter_mut().filter_map(|node| node.process.as_mut()) {
-            let _ = process.kill();
-            let _ = process.wait();
-        }
+        self.nodes.iter_mut().for_each(Node::end);
+        Cluster::end(self.directory.path());
     }
 }
 
@@ -155,7 +167,10 @@ impl Network {
     /// # Panics
     /// The programs refuse.
     pub fn found_with_reveal_links(codes: &[&str], parameters: &str, links: u32) -> Self {
-        let directory = tempfile::tempdir().unwrap();
+        Self::found_in(tempfile::tempdir().unwrap(), codes, parameters, links)
+    }
+
+    pub(super) fn found_in(directory: tempfile::TempDir, codes: &[&str], parameters: &str, links: u32) -> Self {
         let plans: Vec<NodePlan> = codes.iter().map(|code| plan(directory.path(), code)).collect();
         // Tests that are not about epochs have one, whatever the clock shows.
         let epochs = if parameters.contains("epoch_length") {
@@ -188,9 +203,14 @@ impl Network {
         self.nodes.len() - 1
     }
 
+    /// A second machine of an institution, whose directory is still to be made.
+    pub fn second_machine(&self, code: &str) -> Node {
+        NodePlan { directory: self.path(&format!("{code}-2")), ..plan(self.directory.path(), code) }.into()
+    }
+
     /// A network of one process that runs already.
     pub(super) fn of_process(directory: tempfile::TempDir, plan: NodePlan, process: std::process::Child) -> Self {
-        Self { directory, nodes: vec![Node { process: Some(process), ..Node::from(plan) }] }
+        Self { directory, nodes: vec![Node { process: Some(process::Process::Real(process)), ..Node::from(plan) }] }
     }
 
     /// Founds a network and starts it.
@@ -225,6 +245,12 @@ impl Network {
     #[track_caller]
     pub fn wait<T>(&self, what: &str, look: impl FnMut() -> Option<T>) -> T {
         until(PATIENCE, look).unwrap_or_else(|| panic!("waited in vain until {what}\n{}", self.logs()))
+    }
+
+    /// Waits until a node has logged a text.
+    #[track_caller]
+    pub fn wait_log(&self, node: &Node, part: &str) {
+        self.wait(part, || node.log().contains(part).then_some(()));
     }
 
     /// The highest height that any node has executed.

@@ -54,7 +54,7 @@ impl Node {
     pub fn serve_replicas(&self, replicas: &[&Replica]) {
         let keys: Vec<&str> = replicas.iter().map(|replica| replica.key.as_str()).collect();
         self.configure(&format!("replicas = \"{}\"", keys.join(",")));
-        if self.process_id().is_some() {
+        if self.is_started() {
             self.reload();
         }
     }

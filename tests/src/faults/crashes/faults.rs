@@ -4,7 +4,7 @@
 //! - what a disk does is never held against a block, a batch or a peer;
 //! - writes that come short are no fault: the node writes the rest, and nobody notices. A tracer can make them only as
 //!   short as can be, which is nothing: to let a call report a part that it did not write would be a lie. Parts are
-//!   taken by the last room of a disk, which `tests/tests/system/faults/full_disk.rs` fills under a store.
+//!   taken by the last room of a disk, which `tests/tests/system/process/faults/full_disk.rs` fills under a store.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "what this can't do ends the test that asked for it")]
 
 use super::disks::{self, Disk};

@@ -8,6 +8,7 @@
 #![allow(clippy::unwrap_used, reason = "what this can't do ends the test that asked for it")]
 
 use crate::network::processes::{Network, Node, PATIENCE, until};
+use crate::network::time::{self, valid_for};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
@@ -17,7 +18,7 @@ use syndic_client::api::problem::ProblemKind;
 use syndic_client::api::transaction::{TransactionState, TransactionStatus};
 use syndic_client::client::{Client, ClientError};
 use syndic_client::signer::sign;
-use syndic_client::submission::{build, fresh_reference, valid_for};
+use syndic_client::submission::{build, fresh_reference};
 use syndic_sim::simulation::random::Random;
 use syndic_types::account::AccountId;
 use syndic_types::codec::{self, Text};
@@ -138,9 +139,14 @@ struct Shared {
 /// The client.
 #[derive(Debug)]
 pub struct Payer {
-    runtime: tokio::runtime::Runtime,
     workers: Vec<tokio::task::JoinHandle<()>>,
     shared: Arc<Shared>,
+}
+
+impl Drop for Payer {
+    fn drop(&mut self) {
+        self.workers.iter().for_each(tokio::task::JoinHandle::abort);
+    }
 }
 
 fn amount_of(order: u64) -> u64 {
@@ -176,9 +182,8 @@ impl Payer {
         let payees = payees.collect();
         let funds = format!("{}", FUNDS / 100);
         network.syndic_at_head(&["asset", "mint", ASSET, &funds, "--to", &payer, "--key", &operator]).done();
-        let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build().unwrap();
         let nodes: Vec<Client> = network.nodes.iter().map(|node| Client::new(&node.url()).unwrap()).collect();
-        let chain = runtime.block_on(nodes.first().unwrap().chain()).unwrap();
+        let chain = time::block_on(nodes.first().unwrap().chain()).unwrap();
         // A node that has not yet executed the mint would refuse the first orders for insufficient funds.
         let funded_at = network.height();
         nodes.iter().for_each(|node| node.require_height(funded_at));
@@ -195,10 +200,10 @@ impl Payer {
         });
         let work = |place: usize| {
             let random = Random::new(load.seed ^ (place as u64 + 1));
-            runtime.spawn(Worker { shared: shared.clone(), node: place, random }.run())
+            time::runtime().spawn(Worker { shared: shared.clone(), node: place, random }.run())
         };
         let workers = (0..REQUESTS).map(work).collect();
-        Self { runtime, workers, shared }
+        Self { workers, shared }
     }
 
     /// The account that pays.
@@ -269,7 +274,7 @@ impl Payer {
             let told: Vec<_> = told.iter().filter(|(_, told)| told.height >= first).copied().collect();
             for some in told.chunks(1000) {
                 let ids = some.iter().map(|(id, _)| id.to_string()).collect();
-                let answer = self.runtime.block_on(client.transactions(ids, Duration::from_secs(30))).unwrap();
+                let answer = time::block_on(client.transactions(ids, Duration::from_secs(30))).unwrap();
                 assert_eq!(answer.transactions.len(), some.len());
                 for ((id, expected), status) in some.iter().zip(&answer.transactions) {
                     let found = Told::of(status);
@@ -328,7 +333,7 @@ impl Worker {
     async fn run(mut self) {
         while !self.shared.ends.load(Ordering::Relaxed) {
             let first = self.shared.next.fetch_add(self.shared.load.at_once, Ordering::Relaxed);
-            let since = Instant::now();
+            let since = time::instant();
             let mut open: Vec<Sent> =
                 (first..first + self.shared.load.at_once).map(|order| self.sign(order, since)).collect();
             while !open.is_empty() {
@@ -463,7 +468,7 @@ impl Book {
         if !has_orders {
             return;
         }
-        self.taken.push((sent.since, sent.since.elapsed()));
+        self.taken.push((sent.since, time::instant() - sent.since));
         self.told.push((id, told));
         if let Some(other) = self.paid.insert(order, id) {
             self.trouble = Some(format!("order {order} was paid by {other} and by {id}"));

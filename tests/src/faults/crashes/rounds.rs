@@ -306,14 +306,13 @@ pub fn check_all(network: &Network, payer: Payer) -> (u64, u64) {
 fn check_roots(network: &Network) -> u64 {
     let height = network.height();
     network.wait_height(height);
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
     let mut before = Some((height + 1).to_string());
     while let Some(end) = before.take() {
         let query = BeforeQuery { before: Some(end.clone()), limit: Some(1000) };
         let pages: Vec<_> = network
             .nodes
             .iter()
-            .map(|node| runtime.block_on(Client::new(&node.url()).unwrap().blocks(&query)).unwrap())
+            .map(|node| crate::network::time::block_on(Client::new(&node.url()).unwrap().blocks(&query)).unwrap())
             .collect();
         let facts = |block: &Block| {
             assert!(block.height.0 == 0 || !block.state_root.is_empty(), "{block:?} has no state root");

@@ -1,12 +1,15 @@
 //! One `syndic-node` process: starting and ending it, and asking its API.
 
+use super::process::Process;
 use super::{PATIENCE, number, programs, text, until};
+use crate::network::cluster::Cluster;
 use crate::network::http;
+use rustix::process::Signal;
 use serde_json::Value;
 use std::io::{Read, Write};
 use std::net::TcpStream;
 use std::path::PathBuf;
-use std::process::{Child, Command, ExitStatus, Stdio};
+use std::process::{Command, ExitStatus, Stdio};
 use syndic_cli::testnet::NodePlan;
 
 /// One institution's node.
@@ -22,7 +25,7 @@ pub struct Node {
     pub api: u16,
     /// What stands before its command, such as `env NAME=VALUE`: programs that become what they run.
     pub launcher: Vec<String>,
-    pub(super) process: Option<Child>,
+    pub(super) process: Option<Process>,
 }
 
 impl From<NodePlan> for Node {
@@ -39,7 +42,12 @@ impl Node {
 
     /// The id of its process, if it runs.
     pub fn process_id(&self) -> Option<u32> {
-        self.process.as_ref().map(Child::id)
+        if let Some(Process::Real(child)) = &self.process { Some(child.id()) } else { None }
+    }
+
+    /// Whether the test has started it, and not ended it since.
+    pub const fn is_started(&self) -> bool {
+        self.process.is_some()
     }
 
     /// Its log so far.
@@ -99,8 +107,8 @@ impl Node {
     /// It does not run, or says nothing.
     pub fn reload(&self) {
         let reloads = || self.log().matches("reloaded the").count() + self.log().matches("reload failed").count();
-        let (before, id) = (reloads(), rustix::process::Pid::from_child(self.process.as_ref().unwrap()));
-        rustix::process::kill_process(id, rustix::process::Signal::HUP).unwrap();
+        let before = reloads();
+        self.process.as_ref().unwrap().signal(Signal::HUP);
         until(PATIENCE, || (reloads() > before).then_some(())).unwrap();
     }
 
@@ -110,10 +118,16 @@ impl Node {
     /// It runs, or can't be started.
     pub fn start(&mut self) {
         assert!(self.process.is_none(), "{} runs already", self.code);
+        if let Some(cluster) = Cluster::current() {
+            assert!(self.launcher.is_empty(), "a launcher needs a real process");
+            cluster.machine(self.listen).start(&cluster, &self.directory);
+            self.process = Some(Process::Virtual(self.listen));
+            return;
+        }
         let log = std::fs::OpenOptions::new().create(true).append(true).open(self.directory.join("node.log")).unwrap();
         let mut command = self.command();
         command.stdin(Stdio::null()).stdout(log.try_clone().unwrap()).stderr(log);
-        self.process = Some(command.spawn().unwrap());
+        self.process = Some(Process::Real(command.spawn().unwrap()));
     }
 
     /// Kills it as a power cut would: SIGKILL.
@@ -121,9 +135,7 @@ impl Node {
     /// # Panics
     /// It does not run.
     pub fn kill(&mut self) {
-        let mut process = self.process.take().unwrap();
-        process.kill().unwrap();
-        process.wait().unwrap();
+        self.process.take().unwrap().kill();
     }
 
     /// Kills all before any is waited for: no quorum outlives the first.
@@ -131,7 +143,7 @@ impl Node {
     /// # Panics
     /// One does not run.
     pub fn kill_all(nodes: &mut [Self]) {
-        nodes.iter_mut().for_each(|node| node.process.as_mut().unwrap().kill().unwrap());
+        nodes.iter_mut().for_each(|node| node.process.as_mut().unwrap().send_kill());
         nodes.iter_mut().for_each(Self::kill);
     }
 
@@ -151,10 +163,8 @@ impl Node {
     /// It does not run, or does not end.
     pub fn wait_end(&mut self) -> ExitStatus {
         let mut process = self.process.take().unwrap();
-        let ended = until(PATIENCE, || process.try_wait().unwrap());
-        if ended.is_none() {
-            let _ = process.kill();
-        }
+        let ended = until(PATIENCE, || process.status());
+        process.kill();
         ended.unwrap_or_else(|| panic!("{} did not end:\n{}", self.code, self.log()))
     }
 
@@ -163,14 +173,8 @@ impl Node {
     /// # Panics
     /// It does not run, or does not end.
     pub fn stop(&mut self) -> ExitStatus {
-        let mut process = self.process.take().unwrap();
-        let id = rustix::process::Pid::from_child(&process);
-        rustix::process::kill_process(id, rustix::process::Signal::TERM).unwrap();
-        let ended = until(PATIENCE, || process.try_wait().unwrap());
-        if ended.is_none() {
-            let _ = process.kill();
-        }
-        let ended = ended.unwrap_or_else(|| panic!("{} did not stop:\n{}", self.code, self.log()));
+        self.process.as_ref().unwrap().signal(Signal::TERM);
+        let ended = self.wait_end();
         if !ended.success() {
             // Shown where the test fails for it.
             eprintln!("{} stopped with {ended}:\n{}", self.code, self.log());
@@ -183,9 +187,8 @@ impl Node {
     /// # Panics
     /// It does not run.
     pub fn freeze(&self, is_frozen: bool) {
-        use rustix::process::{Pid, Signal, kill_process};
         let signal = if is_frozen { Signal::STOP } else { Signal::CONT };
-        kill_process(Pid::from_child(self.process.as_ref().unwrap()), signal).unwrap();
+        self.process.as_ref().unwrap().signal(signal);
     }
 
     /// Whether its process runs.
@@ -193,7 +196,7 @@ impl Node {
     /// # Panics
     /// The system does not tell.
     pub fn is_running(&mut self) -> bool {
-        self.process.as_mut().is_some_and(|process| process.try_wait().unwrap().is_none())
+        self.process.as_mut().is_some_and(|process| process.status().is_none())
     }
 
     /// What its API answers at a path: the HTTP status and the body.
