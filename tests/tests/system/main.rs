@@ -1,29 +1,45 @@
 //! The system tests, in one program so that the workspace is linked once. `docs/internals/testing.md` says how to run them.
 
-mod access {
-    mod filtered_views;
-    mod oidc;
-    mod public;
-    mod tls;
-    mod wrapped_keys;
+mod bad_links;
+
+/// Real nodes in one process, in virtual time.
+mod cluster {
+    mod virtual_time;
+
+    mod faults {
+        mod health;
+        mod links;
+        mod restarts;
+    }
+
+    mod membership {
+        mod admission;
+        mod epochs;
+        mod governance;
+        mod members;
+        mod recovery;
+        mod standby;
+        mod upgrade;
+    }
+
+    mod payments {
+        mod expiry;
+        mod light_client;
+    }
+
+    mod sync {
+        mod backfill;
+        mod divergence;
+        mod lean;
+        mod replicas;
+        mod restore;
+        mod resync;
+        mod snapshots;
+        mod streamed_backup;
+    }
 }
 
-mod back_office {
-    mod contracts;
-    mod names;
-}
-
-mod byzantine {
-    mod api;
-    mod catching_up;
-    mod epochs;
-    mod leader;
-    mod peer;
-    mod steps;
-    mod strangers;
-}
-
-/// Tests that need no consensus: they run on `syndic-node dev`, or without a node.
+/// Business rules and guides on `syndic-node dev`.
 mod dev {
     mod approvals;
     mod auctions;
@@ -46,55 +62,86 @@ mod dev {
     mod statements;
 }
 
-mod faults {
-    mod crashes;
-    mod damaged_files;
-    mod full_disk;
-    mod health;
-    mod links;
-    mod restarts;
-}
-
 mod formats {
     mod fuzzing;
-    mod release_gate;
     #[cfg(feature = "released-api")]
     mod released_api;
     mod second_codec;
     mod wire_format;
 }
 
-mod integration {
-    mod bridge;
-    mod bridge_rig;
-    mod bridge_sinks;
-    mod interbank;
-}
+/// Real processes in real time: kills, disks, TLS, libp2p, floods, scripts and races between nodes.
+mod process {
 
-mod market {
-    mod gifts;
-    mod vouchers;
-}
+    mod access {
+        mod filtered_views;
+        mod oidc;
+        mod public;
+        mod tls;
+        mod wrapped_keys;
+    }
 
-mod membership {
-    mod bootstrap;
-    mod epochs;
-    mod evidence;
-    mod founding;
-    mod governance;
-    mod members;
-    mod recovery;
-    mod standby;
-    mod upgrade;
-}
+    mod back_office {
+        mod contracts;
+        mod names;
+    }
 
-mod payments {
-    mod expiry;
-    mod light_client;
-    mod lost_answers;
-    mod races;
-    mod references;
-    mod transfers;
+    mod byzantine {
+        mod api;
+        mod catching_up;
+        mod epochs;
+        mod leader;
+        mod peer;
+        mod snapshot_ranges;
+        mod steps;
+        mod strangers;
+    }
+
+    mod faults {
+        mod crashes;
+        mod damaged_files;
+        mod full_disk;
+        mod links;
+        mod restarts;
+        mod stray_processes;
+    }
+
+    mod formats {
+        mod release_gate;
+    }
+
+    mod integration {
+        mod bridge;
+        mod bridge_rig;
+        mod bridge_sinks;
+        mod interbank;
+    }
+
+    mod market {
+        mod gifts;
+        mod vouchers;
+    }
+
+    mod membership {
+        mod bootstrap;
+        mod evidence;
+        mod founding;
+    }
+
+    mod payments {
+        mod lost_answers;
+        mod races;
+        mod references;
+        mod transfers;
+    }
+
+    mod usage {
+        mod demos;
+        mod operations;
+        mod readme;
+        mod setup;
+        mod testnet;
+    }
 }
 
 mod repo {
@@ -104,23 +151,4 @@ mod repo {
     mod links;
     mod reference;
     mod tidy;
-}
-
-mod sync {
-    mod backfill;
-    mod divergence;
-    mod lean;
-    mod replicas;
-    mod restore;
-    mod resync;
-    mod snapshots;
-    mod streamed_backup;
-}
-
-mod usage {
-    mod demos;
-    mod operations;
-    mod readme;
-    mod setup;
-    mod testnet;
 }

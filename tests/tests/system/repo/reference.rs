@@ -4,7 +4,8 @@
 use std::collections::BTreeSet;
 use std::fmt::Write;
 use std::process::Command;
-use syndic_tests::network::processes::{Network, Said, programs};
+use syndic_tests::network::cluster::Cluster;
+use syndic_tests::network::processes::{Said, programs};
 use syndic_tests::network::shell::checkout;
 use syndic_types::families::refusal::Permanence;
 use syndic_types::protocol::ProtocolConfig;
@@ -128,12 +129,13 @@ fn the_refusal_reference_lists_every_code() {
 
 #[test]
 fn the_metrics_and_the_openapi_document_are_those_of_a_running_validator() {
-    let network = Network::running(&["AB", "CD", "EF", "GH"]);
+    let network = Cluster::running(&["AB", "CD", "EF", "GH"]);
     network.wait_height(2);
     let node = &network.nodes[0];
     let document: serde_json::Value = serde_json::from_str(&node.get("/openapi.json").unwrap().1).unwrap();
     assert!(document["paths"]["/v1/status"].is_object(), "{document}");
-    check("openapi.json", &format!("{document:#}\n"));
+    let recorded = std::fs::read_to_string(checkout().join("docs/reference/openapi.json")).unwrap();
+    assert!(format!("{document:#}\n") == recorded, "the node does not serve docs/reference/openapi.json");
 
     let mut page = format!(
         "# Metrics\n\n{GENERATED}\n\nWhat `GET /metrics` serves, in the Prometheus text format. \
