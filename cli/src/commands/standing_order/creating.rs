@@ -80,19 +80,11 @@ impl Create {
             count: self.count,
             remittance: parse("--remittance", &self.remittance)?,
         };
-        let mut dates = dates(&terms, &self.timezone, &self.business_days, has_dates)?;
+        let dates = dates(&terms, &self.timezone, &self.business_days, has_dates)?;
         if let Some(first) = dates.first() {
             (terms.first, terms.count) = (*first, u32::try_from(dates.len()).ok());
         }
-        let mut differs = differences(client, &order, &terms, &dates).await?;
-        // Release 0.3.0 gave such an order dates, and a repeat of its command must make the same instruction.
-        let exists_with_dates = differs.as_ref().is_some_and(Vec::is_empty);
-        if !dates.is_empty() && self.may_outlast_dates() && !exists_with_dates {
-            warn_of_fixed_offset();
-            dates.clear();
-            (terms.first, terms.count) = (first, None);
-            differs = differences(client, &order, &terms, &dates).await?;
-        }
+        let differs = differences(client, &order, &terms, &dates).await?;
         if let Some(differs) = differs.as_deref().filter(|_| !signing.is_repeat())
             && !is_submitted(client, order.payer, &signing).await?
         {
@@ -110,6 +102,9 @@ impl Create {
         if let (None, Some(last), None) = (self.count, dates.last(), &differs) {
             let last = calendar::local(*last, &self.timezone).date();
             output::note(format_args!("note:  the standing order ends after {} payments, on {last}", dates.len()));
+            output::note(
+                "hint:  an order without an end needs a fixed offset, such as --timezone +01:00, and no --calendar",
+            );
         }
         let instruction = if dates.is_empty() {
             Instruction { order: order.clone(), action: Action::Create(terms) }.into()
@@ -128,13 +123,6 @@ impl Create {
             Err(failure) => Err(failure.hint_for(CONFLICT, CONFLICT_HINT)),
             Ok(()) => Ok(()),
         }
-    }
-
-    /// Whether it is to pay until it is cancelled, and explicit dates would end within 20 years. Monthly ones last for 43.
-    const fn may_outlast_dates(&self) -> bool {
-        self.count.is_none()
-            && self.business_days.calendar.is_none()
-            && matches!(self.every, Period::Week | Period::Fortnight)
     }
 
     /// When the first payment is requested for.
@@ -246,16 +234,12 @@ fn dates(
         return Ok(dates);
     }
     if differs {
-        warn_of_fixed_offset();
+        output::note(format_args!(
+            "warning: every payment keeps the first one's offset from UTC, so it moves by an hour, perhaps to another day, when \
+             daylight saving time begins or ends. Following the time zone needs protocol 4 and a --count of at most {DATES_MAX}"
+        ));
     }
     Ok(Vec::new())
-}
-
-fn warn_of_fixed_offset() {
-    output::note(format_args!(
-        "warning: every payment keeps the first one's offset from UTC, so it moves by an hour when daylight saving time \
-         begins or ends. Following the time zone needs protocol 4 and a --count of at most {DATES_MAX}"
-    ));
 }
 
 #[cfg(test)]

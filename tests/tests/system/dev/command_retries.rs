@@ -141,18 +141,15 @@ fn an_idempotency_key_tells_a_repeat_from_another_command() {
 }
 
 #[test]
-fn a_weekly_order_without_a_count_has_no_end_unless_it_repeats_one_with_dates() {
+fn a_weekly_order_that_follows_daylight_saving_time_says_how_to_get_an_endless_one() {
     let scene = Scene::start();
-    let weekly = "1 DEM --from $A --to $B --every week --timezone Europe/Berlin $ALICE";
-    scene.twice(&format!("standing-order create endless {weekly} --idempotency-key $A/endless"));
+    let weekly = "DEM --from $A --to $B --every week $ALICE --timezone";
+    scene.done(&format!("standing-order create endless 1 {weekly} +01:00"));
     let listed = scene.done("standing-order list $A");
     let terms = &listed["standing_orders"][0]["terms"];
     assert!(terms["period"] == "week" && terms["count"].is_null(), "{listed}");
-
-    // Release 0.3.0 made this instruction without --count.
-    let dated = format!("standing-order create dated {weekly} --idempotency-key $A/dated");
-    let first = scene.done(&format!("{dated} --count 520"));
-    assert_eq!(scene.done(&dated)["transaction"], first["transaction"]);
+    let dated = scene.run(&format!("standing-order create dated 2 {weekly} Europe/Berlin")).done();
+    assert!(dated.err.contains("ends after 520 payments") && dated.err.contains("--timezone +01:00"), "{dated:?}");
 }
 
 #[test]
