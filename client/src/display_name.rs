@@ -16,8 +16,8 @@ const SIMILAR_SCRIPTS: [(Script, &str); 5] = [
 ];
 /// For Greek and Cyrillic: the letters that resemble no Latin one, and the Latin letters that resemble one of theirs.
 const BESIDE_LATIN: [(&str, &str); 2] = [
-    ("ΓΔΘΛΞΠΣΦΨΩ\u{2126}δζθλμξπφψ", "ABEHIKMNOPTXYZoóv"),
-    ("БГДЖИЙЛПФЦЧШЩЪЭЮЯджзийлфцчщъэюя", "ABCEËHIÏJKMOPSTXYaceëiïjopsxy"),
+    ("ΓΔΘΛΞΠΣΦΨΩ\u{2126}δζθλμξπφψ", "ABEHIKMNOPTXYZaiknopuvwxy"),
+    ("БГДЖИЙЛПФЦЧШЩЪЭЮЯджзийлфцчщъэюя", "ABCEHIJKMOPSTXYaceijkopsxy"),
 ];
 const NON_JOINER: char = '\u{200c}';
 const JOINER: char = '\u{200d}';
@@ -80,7 +80,9 @@ fn shapes_neighbours(name: &str, place: usize) -> bool {
     let previous_joins = joins(before.chars().rev(), JoiningType::LeftJoining);
     let next_joins = joins(after, JoiningType::RightJoining);
     match own {
-        Some(NON_JOINER) => previous.is_some_and(is_virama) || (previous_joins && next_joins),
+        Some(NON_JOINER) => {
+            (previous.is_some_and(is_virama) && next.is_some_and(char::is_alphabetic)) || (previous_joins && next_joins)
+        }
         Some(JOINER) => {
             let follows_emoji = before.trim_end_matches(EMOJI_PRESENTATION).ends_with(is_emoji);
             previous.into_iter().chain(next).any(is_virama)
@@ -105,7 +107,15 @@ fn is_visibly_mixed(word: &str) -> bool {
     let similar =
         word.chars().filter(|letter| SIMILAR_SCRIPTS.iter().any(|(script, _)| scripts.get(*letter) == *script));
     let (latin, others): (Vec<char>, Vec<char>) = similar.partition(|letter| scripts.get(*letter) == Script::Latin);
+    // An accent does not tell the alphabets apart.
+    let base = |letter: char| {
+        icu_normalizer::DecomposingNormalizerBorrowed::new_nfd()
+            .normalize_iter(std::iter::once(letter))
+            .next()
+            .unwrap_or(letter)
+    };
     BESIDE_LATIN.iter().any(|(distinct, shared)| {
-        others.iter().all(|letter| distinct.contains(*letter)) && latin.iter().any(|letter| !shared.contains(*letter))
+        others.iter().all(|letter| distinct.contains(*letter))
+            && latin.iter().any(|letter| !shared.contains(base(*letter)))
     })
 }
