@@ -6,7 +6,7 @@ use crate::context::{AssetBook, GlobalArguments};
 use crate::signing::key_file;
 use crate::submission::acting::{SigningArguments, act, parse, with_reference};
 use crate::terminal::display_names::normalised;
-use crate::terminal::failure::Failure;
+use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::showing::{key_text, table, text};
 use clap::{Args, Subcommand, ValueEnum};
 use std::path::PathBuf;
@@ -96,7 +96,11 @@ pub(crate) async fn run(global: &GlobalArguments, command: &StaffCommand) -> Res
                     act(global, &client, &signing, &book, instructions).await
                 }
                 outcome => outcome,
+            }?;
+            if add.role == Role::Teller && !signing.is_deferred() {
+                check_demoted(&client, &add.member).await?;
             }
+            Ok(())
         }
         StaffCommand::Remove { member, signing } => {
             let instructions = removal(&client, member).await?;
@@ -142,6 +146,19 @@ async fn enrolment(client: &Client, add: &Add, until: Timestamp) -> Result<Vec<I
     Ok(instructions)
 }
 
+/// Fails if another command made the key an officer's between the look-up and the enrolment, which then revoked nothing.
+async fn check_demoted(client: &Client, member: &Member) -> Result<(), Failure> {
+    let key = key_file::public_key(&member.staff_key)?;
+    if staff(client, member.institution).await?.iter().any(|known| known.key.0 == key && is_of_cash(known)) {
+        return Err(Failure::new(
+            Exit::Refused,
+            format!("{key} is a teller, but still an officer of the cash account"),
+        )
+        .hint("enrol it again, without --reference or --idempotency-key"));
+    }
+    Ok(())
+}
+
 /// None if the cash account is open. Customers pay into it, so it must have exactly the operator's keys.
 async fn cash_account_opening(client: &Client, code: InstitutionCode) -> Result<Option<Instruction>, Failure> {
     let all = client.institutions().await?.institutions;
@@ -181,15 +198,32 @@ async fn removal(client: &Client, member: &Member) -> Result<Vec<Instruction>, F
     Ok(instructions)
 }
 
-async fn list(global: &GlobalArguments, client: &Client, code: InstitutionCode) -> Result<(), Failure> {
+/// The bank's staff keys, and then the officers of its cash account who are not officers of the bank.
+async fn staff(client: &Client, code: InstitutionCode) -> Result<Vec<RestrictedKey>, Failure> {
     let mut keys = keys_of(client, Actor::Institution(code)).await?;
     keys.retain(|key| role_of(key).is_some());
+    if find_cash_account(client, code).await?.is_some() {
+        let is_officer = |key: &RestrictedKey| role_of(key) == Some(Role::Officer);
+        let mut of_cash = keys_of(client, Actor::Account(cash_account(code))).await?;
+        of_cash.retain(|cash| is_officer(cash) && !keys.iter().any(|own| own.key == cash.key && is_officer(own)));
+        keys.extend(of_cash);
+    }
+    Ok(keys)
+}
+
+async fn list(global: &GlobalArguments, client: &Client, code: InstitutionCode) -> Result<(), Failure> {
+    let keys = staff(client, code).await?;
     let mut rows = table(["key", "label", "role", "expires"]);
     for key in &keys {
         rows.add_row([
             key_text(&key.key.0.to_string()),
             key.terms.label.as_ref().map(|label| label.0.to_string()).unwrap_or_default(),
-            if role_of(key) == Some(Role::Officer) { "officer" } else { "teller" }.to_owned(),
+            match role_of(key) {
+                _ if is_of_cash(key) => "officer of the cash account only",
+                Some(Role::Officer) => "officer",
+                _ => "teller",
+            }
+            .to_owned(),
             utc(Timestamp::new(key.terms.until.0)),
         ]);
     }
@@ -200,6 +234,11 @@ async fn list(global: &GlobalArguments, client: &Client, code: InstitutionCode) 
 
 fn cash_key(code: InstitutionCode, key: PublicKey) -> Key {
     Key { owner: Actor::Account(cash_account(code)), key }
+}
+
+/// Only an account can grant reading.
+fn is_of_cash(key: &RestrictedKey) -> bool {
+    key.terms.permissions.contains(&KeyPermission::Read)
 }
 
 fn role_of(key: &RestrictedKey) -> Option<Role> {

@@ -161,6 +161,36 @@ fn two_first_enrolments_at_once_both_succeed() {
 }
 
 #[test]
+fn two_roles_at_once_do_not_hide_a_tellers_power_over_cash() {
+    let scene = Scene::start();
+    let add = |name: &str, role: &str| format!("staff add AB net/keys/{name}.key --role {role} --key net/keys/AB.key");
+    scene.done(&add("bob", "teller"));
+    assert_eq!(scene.race(&add("carol", "officer"), &add("carol", "teller")), "0 1");
+    assert!(scene.run("staff list AB").out.contains("officer of the cash account only"));
+    scene.done(&add("carol", "teller"));
+    let listed = scene.run("staff list AB").done().out;
+    assert!(listed.matches("teller").count() == 2 && !listed.contains("officer"), "{listed}");
+}
+
+#[test]
+fn new_operator_keys_are_not_approved_unawares_while_the_old_ones_keep_the_cash_account() {
+    let scene = Scene::start();
+    scene.done("staff add AB net/keys/bob.key --role officer --key net/keys/AB.key");
+    let new = scene.run("keys new --unprotected --out new.key").done().out.trim().to_owned();
+    scene.done(&format!("proposal create --by AB --key net/keys/AB.key --operator-key AB={new}"));
+    let vote = |code: &str| format!("proposal vote 1 --approve --by {code} --key net/keys/{code}.key");
+    let stopped = scene.run(&vote("CD"));
+    assert!(stopped.status == 2 && stopped.err.contains("keep control of the cash account"), "{stopped:?}");
+    for code in ["CD", "EF"] {
+        scene.done(&format!("{} --force", vote(code)));
+    }
+    assert!(scene.run("staff list AB").out.contains("officer of the cash account only"));
+    let cash = syndic_client::api::bank::cash_account("AB".parse().unwrap());
+    scene.done(&format!("account set-keys {cash} --holder {new} --key net/keys/AB.key"));
+    assert!(scene.run("staff list AB").out.contains("AB has no staff keys"));
+}
+
+#[test]
 fn two_uploads_of_a_module_at_once_both_succeed() {
     let module = concat!(env!("CARGO_MANIFEST_DIR"), "/../sdk/contracts/compiled/stamp-card.wasm");
     let deploy = format!("contract deploy '{module}' --by AB --key net/keys/AB.key");
