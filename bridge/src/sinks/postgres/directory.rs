@@ -92,7 +92,7 @@ async fn read_accounts(node: &Client, accounts: BTreeSet<String>) -> Result<Vec<
     Ok(found.into_iter().flatten().collect())
 }
 
-/// The assets of the events' bookings that are not among the known ones, which they join.
+/// The assets that the events create or book and that are not among the known ones, which they join.
 pub(super) async fn new_assets(
     node: &Client,
     events: &[Event],
@@ -100,6 +100,11 @@ pub(super) async fn new_assets(
 ) -> Result<Vec<Asset>, Error> {
     let used: BTreeSet<_> = events.iter().flat_map(|event| &event.bookings).map(|booking| booking.asset.0).collect();
     let mut assets = Vec::new();
+    // An event does not name the asset that it creates.
+    if events.iter().any(|event| event.refusal.is_none() && event.kinds.iter().any(|kind| kind == "asset-create")) {
+        assets = patiently(|| node.assets()).await?.assets;
+        assets.retain(|asset| known.insert(asset.asset.clone()));
+    }
     for code in used {
         if known.insert(code.to_string()) {
             assets.push(patiently(|| node.asset(code.as_str())).await?);

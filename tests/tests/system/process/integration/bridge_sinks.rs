@@ -193,9 +193,15 @@ fn a_mirror_connects_in_each_tls_mode_refuses_an_unsuitable_database_and_has_a_s
     let standby = pair.swap_remove(place);
     standby.wait_past("pair", height);
     drop(pair);
+    let operator = ledger.network.argument("AB.key");
+    ledger
+        .network
+        .syndic(&["asset", "create", "NEW", "--issuer", "AB", "--name", "Unminted", "--key", &operator])
+        .done();
     ledger.pay("2", "after the takeover");
     standby.wait_past("pair", ledger.network.height());
     assert_eq!(sql("SELECT array_agg(amount ORDER BY amount) FROM pair.postings"), "{-200,-100,100,200,10000}");
+    assert_eq!(sql("SELECT name FROM pair.assets WHERE asset = 'NEW'"), "Unminted");
     assert_eq!(standby.metric("failures_total", "pair"), Some(0), "{}", standby.log());
 }
 
