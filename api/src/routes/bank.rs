@@ -12,6 +12,8 @@ use syndic_api_schema::text::{AccountText, InstitutionText};
 use syndic_node_core::context::NodeContext;
 use syndic_node_core::process::status::Health;
 use syndic_types::account::AccountId;
+use syndic_types::families::key_recovery;
+use syndic_types::governance::Change;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::Actor;
 use syndic_types::state::{AccountStatus, InstitutionState, InstitutionStatus, StateKey, StateValue};
@@ -58,6 +60,23 @@ pub(super) fn open_cash_account(shared: &NodeContext, bank: InstitutionCode) -> 
     let Some(StateValue::Account(state)) = shared.store.state(&StateKey::Account(account))? else { return Ok(None) };
     let is_own = institution(shared, bank)?.is_some_and(|own| own.operator == state.keys);
     Ok((is_own && state.status != AccountStatus::Closed).then_some(account))
+}
+
+/// A warning if a change of operator keys would leave other keys in control of the bank's cash account.
+pub(super) fn cash_left_behind(shared: &NodeContext, change: &Change) -> Result<Option<String>, Failure> {
+    let Change::SetOperatorKeys { institution, operator } = change else { return Ok(None) };
+    let account = cash_account(*institution);
+    let Some(StateValue::Account(state)) = shared.store.state(&StateKey::Account(account))? else { return Ok(None) };
+    let recovery = shared.store.state(&StateKey::KeyRecovery(key_recovery::Key(account)))?;
+    let remedy = match recovery {
+        _ if state.status == AccountStatus::Closed => return Ok(None),
+        _ if state.keys != *operator => {
+            "give it exactly the proposed keys and threshold with `syndic account set-keys`"
+        }
+        Some(StateValue::KeyRecovery(pending)) if pending.keys != *operator => "withdraw its pending key recovery",
+        _ => return Ok(None),
+    };
+    Ok(Some(format!("other keys would keep control of the cash account {account}: {institution} must first {remedy}")))
 }
 
 /// Lists the faults of the node, and of the bank's cash and suspense accounts.

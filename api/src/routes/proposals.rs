@@ -420,20 +420,10 @@ fn judge(shared: &NodeContext, changes: &[governance::Change]) -> (Option<TrialE
     let is_named = sets_all || after != (before.protocol, before.protocol_from);
     let wanted = (is_named && parameters.protocol > moment.protocol).then_some(after);
     let quorum = unknown.or_else(|| election.as_ref().and_then(TrialElection::warning));
-    let cash = changes.iter().filter_map(|change| cash_left_behind(shared, change));
+    let cash = changes.iter().filter_map(|change| {
+        super::bank::cash_left_behind(shared, change).unwrap_or_else(|failure| Some(failure.0.detail))
+    });
     (election, cash.chain(wanted.and_then(|wanted| unready(&trial, wanted))).chain(quorum).collect())
-}
-
-/// A warning if replaced operator keys would keep the bank's cash account, which has a copy of them.
-fn cash_left_behind(shared: &NodeContext, change: &governance::Change) -> Option<String> {
-    let governance::Change::SetOperatorKeys { institution, .. } = change else { return None };
-    match super::bank::open_cash_account(shared, *institution).transpose()? {
-        Err(failure) => Some(failure.0.detail),
-        Ok(account) => Some(format!(
-            "the old operator keys of {institution} and their officers would keep control of the cash account {account}: \
-             {institution} must first give it the new keys with `syndic account set-keys`"
-        )),
-    }
 }
 
 /// Whose nodes do not know a version of the protocol that is wanted from an epoch on, if there are any.

@@ -174,8 +174,10 @@ async fn cash_account_opening(client: &Client, code: InstitutionCode) -> Result<
         Some(_) => {
             let message =
                 format!("the cash account {account} does not have the operator keys of {code}; nothing was sent");
-            Err(Failure::usage(message)
-                .hint("give it those keys with `syndic account set-keys`, or else with `syndic key-recovery start`"))
+            Err(Failure::usage(message).hint(
+                "if new operator keys are proposed, finish that vote first. Otherwise give it the operator's keys with \
+                 `syndic account set-keys`, or else with `syndic key-recovery start`",
+            ))
         }
     }
 }

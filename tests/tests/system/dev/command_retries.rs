@@ -191,6 +191,25 @@ fn new_operator_keys_are_not_approved_unawares_while_the_old_ones_keep_the_cash_
 }
 
 #[test]
+fn a_proposal_of_operator_keys_warns_until_only_they_can_control_the_cash_account() {
+    let scene = Scene::start();
+    scene.done("staff add AB net/keys/bob.key --key net/keys/AB.key");
+    let (old, cash) =
+        (scene.network.operator("AB").unwrap().public(), syndic_client::api::bank::cash_account("AB".parse().unwrap()));
+    let new = scene.run("keys new --unprotected --out new.key").done().out.trim().to_owned();
+    scene.done(&format!("proposal create --by AB --key net/keys/AB.key --operator-key AB={new}"));
+    for (command, warns) in [
+        (format!("account set-keys {cash} --holder {new} --holder {old}"), true),
+        (format!("account set-keys {cash} --holder {new}"), false),
+        (format!("key-recovery start {cash} --holder {old}"), true),
+        (format!("key-recovery withdraw {cash}"), false),
+    ] {
+        scene.done(&format!("{command} --key net/keys/AB.key"));
+        assert_eq!(scene.run("proposal show 1").done().out.contains("control of the cash account"), warns, "{command}");
+    }
+}
+
+#[test]
 fn two_uploads_of_a_module_at_once_both_succeed() {
     let module = concat!(env!("CARGO_MANIFEST_DIR"), "/../sdk/contracts/compiled/stamp-card.wasm");
     let deploy = format!("contract deploy '{module}' --by AB --key net/keys/AB.key");
