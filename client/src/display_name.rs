@@ -16,9 +16,11 @@ const SIMILAR_SCRIPTS: [(Script, &str); 5] = [
 ];
 /// For Greek and Cyrillic: the letters that resemble no Latin one, and the Latin letters that resemble one of theirs.
 const BESIDE_LATIN: [(&str, &str); 2] = [
-    ("ΓΔΘΛΞΠΣΦΨΩ\u{2126}δζθλμξπφψ", "ABEHIKMNOPTXYZaiknopuvwxy"),
+    ("ΓΔΘΛΞΠΣΦΨΩ\u{2126}δζθλμξπφψ", "ABEHIKMNOPTXYZaiov"),
     ("БГДЖИЙЛПФЦЧШЩЪЭЮЯджзийлфцчщъэюя", "ABCEHIJKMOPSTXYaceijkopsxy"),
 ];
+/// Telugu, Kannada and Malayalam are commonly typed with a non-joiner after a virama that ends a word.
+const FINAL_VIRAMAS: [char; 3] = ['\u{c4d}', '\u{ccd}', '\u{d4d}'];
 const NON_JOINER: char = '\u{200c}';
 const JOINER: char = '\u{200d}';
 const EMOJI_PRESENTATION: char = '\u{fe0f}';
@@ -81,7 +83,9 @@ fn shapes_neighbours(name: &str, place: usize) -> bool {
     let next_joins = joins(after, JoiningType::RightJoining);
     match own {
         Some(NON_JOINER) => {
-            (previous.is_some_and(is_virama) && next.is_some_and(char::is_alphabetic)) || (previous_joins && next_joins)
+            previous.is_some_and(|mark| {
+                is_virama(mark) && (next.is_some_and(char::is_alphabetic) || FINAL_VIRAMAS.contains(&mark))
+            }) || (previous_joins && next_joins)
         }
         Some(JOINER) => {
             let follows_emoji = before.trim_end_matches(EMOJI_PRESENTATION).ends_with(is_emoji);

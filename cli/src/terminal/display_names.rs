@@ -79,6 +79,8 @@ mod tests {
             "\u{915}\u{94d}\u{200c}\u{937}",
             "Cafe \u{2615}\u{fe0f} \u{1f469}\u{1f3fd}\u{200d}\u{1f373}",
             "\u{3bc}Tech GmbH",
+            "\u{3bc}Pay \u{3bc}Bank",
+            "\u{c15}\u{c4d}\u{200c}",
             "\u{42f}ndex",
         ] {
             assert_eq!(normalised("name", name).unwrap(), name);
