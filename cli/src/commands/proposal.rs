@@ -226,7 +226,8 @@ async fn propose(global: &GlobalArguments, client: &Client, new: &New) -> Result
     if !new.force {
         // Where others have to vote, they are the ones who are stopped. What can't take effect at all, the ledger refuses.
         let trial = client.try_proposal(&trial).await?;
-        if let Some(warning) = trial.warnings.first().filter(|_| trial.is_decided_alone && trial.election.is_some()) {
+        if !trial.warnings.is_empty() && trial.is_decided_alone && trial.election.is_some() {
+            let warning = trial.warnings.join("; also, ");
             let failure =
                 Failure::usage(format!("{by} has enough stake to enact this proposal immediately, and {warning}"));
             return Err(failure.hint("resolve this first, or add --force to propose anyway"));
@@ -287,7 +288,8 @@ async fn cast(global: &GlobalArguments, client: &Client, vote: &Vote) -> Result<
             let failure = Failure::usage(format!("proposal {} is {}", vote.proposal, status_text(&proposal)));
             return Err(failure.hint("make a new proposal if the change is still wanted"));
         }
-        if let Some(warning) = proposal.warnings.first() {
+        if !proposal.warnings.is_empty() {
+            let warning = proposal.warnings.join("; also, ");
             let failure = Failure::usage(format!("proposal {}: {warning}", vote.proposal));
             return Err(failure.hint("resolve this first, or add --force to vote anyway"));
         }
