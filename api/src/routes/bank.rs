@@ -11,7 +11,7 @@ use syndic_api_schema::bank::{ALERTS, Alert, Alerts, BANK, Bank, MemberWallet, c
 use syndic_api_schema::text::{AccountText, InstitutionText};
 use syndic_node_core::context::NodeContext;
 use syndic_node_core::process::status::Health;
-use syndic_types::account::AccountId;
+use syndic_types::account::{AccountId, KeySet};
 use syndic_types::families::key_recovery;
 use syndic_types::governance::Change;
 use syndic_types::institution::InstitutionCode;
@@ -58,8 +58,14 @@ fn institution(shared: &NodeContext, code: InstitutionCode) -> Result<Option<Ins
 pub(super) fn open_cash_account(shared: &NodeContext, bank: InstitutionCode) -> Result<Option<AccountId>, Failure> {
     let account = cash_account(bank);
     let Some(StateValue::Account(state)) = shared.store.state(&StateKey::Account(account))? else { return Ok(None) };
-    let is_own = institution(shared, bank)?.is_some_and(|own| own.operator == state.keys);
+    let is_own = institution(shared, bank)?.is_some_and(|own| are_same(&own.operator, &state.keys));
     Ok((is_own && state.status != AccountStatus::Closed).then_some(account))
+}
+
+/// Whether two key sets are equal in any order. A set has no key twice.
+fn are_same(one: &KeySet, other: &KeySet) -> bool {
+    (one.threshold, one.keys.len()) == (other.threshold, other.keys.len())
+        && one.keys.iter().all(|key| other.keys.contains(key))
 }
 
 /// A warning if a change of operator keys would leave other keys in control of the bank's cash account.
@@ -70,10 +76,12 @@ pub(super) fn cash_left_behind(shared: &NodeContext, change: &Change) -> Result<
     let recovery = shared.store.state(&StateKey::KeyRecovery(key_recovery::Key(account)))?;
     let remedy = match recovery {
         _ if state.status == AccountStatus::Closed => return Ok(None),
-        _ if state.keys != *operator => {
+        _ if !are_same(&state.keys, operator) => {
             "give it exactly the proposed keys and threshold with `syndic account set-keys`"
         }
-        Some(StateValue::KeyRecovery(pending)) if pending.keys != *operator => "withdraw its pending key recovery",
+        Some(StateValue::KeyRecovery(pending)) if !are_same(&pending.keys, operator) => {
+            "withdraw its pending key recovery"
+        }
         _ => return Ok(None),
     };
     Ok(Some(format!("other keys would keep control of the cash account {account}: {institution} must first {remedy}")))

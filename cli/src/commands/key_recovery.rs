@@ -7,6 +7,7 @@ use crate::submission::acting::{Signed, SigningArguments, act, act_signed};
 use crate::terminal::failure::Failure;
 use crate::terminal::showing::key_text;
 use clap::{Args, Subcommand};
+use syndic_client::api::account::AccountsQuery;
 use syndic_client::api::families::key_recovery::{KEY_RECOVERY, KeyRecovery};
 use syndic_client::api::routes::path;
 use syndic_client::client::Client;
@@ -14,6 +15,7 @@ use syndic_client::time_text::{duration, utc};
 use syndic_types::account::AccountId;
 use syndic_types::families::authority;
 use syndic_types::families::key_recovery::{Action, Instruction};
+use syndic_types::institution::InstitutionCode;
 use syndic_types::numbers::Timestamp;
 
 /// Replace an account's lost keys, after a delay in which its holder can object
@@ -42,6 +44,11 @@ pub(crate) enum KeyRecoveryCommand {
         #[command(flatten)]
         suspension: Suspension,
     },
+    /// List the accounts of an institution that have a pending recovery; this reads each account
+    List {
+        /// Institution code
+        institution: InstitutionCode,
+    },
     /// Show an account's pending recovery
     Show {
         /// Account id
@@ -66,6 +73,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &KeyRecoveryCommand) 
         KeyRecoveryCommand::Object(step) => (step, Action::Object),
         KeyRecoveryCommand::Cancel(step) => (step, Action::Withdraw),
         KeyRecoveryCommand::Complete { step, suspension } => return complete(global, &client, step, suspension).await,
+        KeyRecoveryCommand::List { institution } => return list(global, &client, *institution).await,
         KeyRecoveryCommand::Show { account } => {
             let pending: KeyRecovery = client.fetch(&path(KEY_RECOVERY, &account.to_string()), &()).await?;
             global.answer(&pending, || {
@@ -115,4 +123,34 @@ async fn complete(
     act_signed(&global.quiet(), client, &signed, &book, vec![suspend]).await.map(drop).map_err(|failure| {
         failure.hint(format!("the keys are replaced, but the consents may still be in force: {by_hand}")).answered()
     })
+}
+
+async fn list(global: &GlobalArguments, client: &Client, institution: InstitutionCode) -> Result<(), Failure> {
+    if !client.institutions().await?.institutions.iter().any(|each| each.code == institution.as_str()) {
+        return Err(Failure::usage(format!("there is no institution {institution}")));
+    }
+    let mut query = AccountsQuery { institution: Some(institution.to_string()), ..AccountsQuery::default() };
+    let (mut pending, mut read) = (Vec::new(), 0);
+    loop {
+        let page = client.accounts(&query).await?;
+        read += page.accounts.len();
+        for each in page.accounts {
+            let found: Result<KeyRecovery, _> = client.fetch(&path(KEY_RECOVERY, &each.account), &()).await;
+            match found {
+                Ok(_) => pending.push(each.account),
+                Err(error) if error.problem().is_some_and(|problem| problem.status == 404) => {}
+                Err(error) => return Err(error.into()),
+            }
+        }
+        query.after = page.next;
+        if query.after.is_none() {
+            break;
+        }
+        crate::terminal::output::note(format_args!("note:  read {read} accounts"));
+    }
+    global.answer(&serde_json::json!({"accounts": pending, "accounts_read": read}), || {
+        let lines: String = pending.iter().map(|account| format!("{account}\n")).collect();
+        format!("{lines}{} of the {read} accounts that you may read have a pending recovery", pending.len())
+    });
+    Ok(())
 }

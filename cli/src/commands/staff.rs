@@ -104,7 +104,14 @@ pub(crate) async fn run(global: &GlobalArguments, command: &StaffCommand) -> Res
         }
         StaffCommand::Remove { member, signing } => {
             let instructions = removal(&client, member).await?;
-            act(global, &client, signing, &book, instructions).await
+            let cash = cash_account(member.institution);
+            let hint = format!(
+                "sign with the operator's keys, and with those of the cash account if they differ. If those are lost, stop \
+                 its officers with `syndic account freeze {cash}` until its key recovery is complete"
+            );
+            act(global, &client, signing, &book, instructions)
+                .await
+                .map_err(|failure| failure.hint_for("unauthorised", hint))
         }
         StaffCommand::List { institution } => list(global, &client, *institution).await,
     }
@@ -170,7 +177,12 @@ async fn cash_account_opening(client: &Client, code: InstitutionCode) -> Result<
             let keys = key_set(&bank.operator_keys, bank.threshold)?;
             Ok(Some(Instruction::AccountOpen { account, keys, label: parse("label", "Cash")? }))
         }
-        Some(found) if found.keys == bank.operator_keys && found.threshold == bank.threshold => Ok(None),
+        Some(found)
+            if (found.threshold, found.keys.len()) == (bank.threshold, bank.operator_keys.len())
+                && found.keys.iter().all(|key| bank.operator_keys.contains(key)) =>
+        {
+            Ok(None)
+        }
         Some(_) => {
             let message =
                 format!("the cash account {account} does not have the operator keys of {code}; nothing was sent");

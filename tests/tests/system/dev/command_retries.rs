@@ -186,6 +186,7 @@ fn new_operator_keys_are_not_approved_unawares_while_the_old_ones_keep_the_cash_
     }
     assert!(scene.run("staff list AB").out.contains("officer of the cash account only"));
     let cash = syndic_client::api::bank::cash_account("AB".parse().unwrap());
+    assert!(scene.run("staff remove AB net/keys/bob.key --key new.key").err.contains("syndic account freeze"));
     scene.done(&format!("account set-keys {cash} --holder {new} --key net/keys/AB.key"));
     assert!(scene.run("staff list AB").out.contains("AB has no staff keys"));
 }
@@ -206,6 +207,13 @@ fn a_proposal_of_operator_keys_warns_until_only_they_can_control_the_cash_accoun
     ] {
         scene.done(&format!("{command} --key net/keys/AB.key"));
         assert_eq!(scene.run("proposal show 1").done().out.contains("control of the cash account"), warns, "{command}");
+        let pending = Vec::from_iter(command.contains("start").then(|| cash.to_string()));
+        assert_eq!(scene.done("key-recovery list AB")["accounts"], serde_json::json!(pending), "{command}");
+    }
+    scene.done(&format!("account set-keys {cash} --holder {new} --holder {old} --key new.key"));
+    for (number, [one, other]) in [(2, [&new, &old.to_string()]), (3, [&old.to_string(), &new])] {
+        scene.done(&format!("proposal create --by AB --key net/keys/AB.key --operator-key AB={one} --operator-key AB={other} --operator-threshold 1"));
+        assert!(!scene.run(&format!("proposal show {number}")).done().out.contains("cash account"));
     }
 }
 
