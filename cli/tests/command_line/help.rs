@@ -85,6 +85,7 @@ const COMMANDS: &[&str] = &[
     "key-recovery object",
     "key-recovery cancel",
     "key-recovery complete",
+    "key-recovery list",
     "key-recovery show",
     "sign",
     "submit",
