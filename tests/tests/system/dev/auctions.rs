@@ -116,7 +116,7 @@ fn the_highest_bid_has_the_lot_when_the_time_is_over_and_nobody_has_to_ask_for_i
     bid(fund, "fund", "10").done();
     assert!(bid(shop, "shop", "10.49").err.contains("the minimum is 10.50 EUR"));
     bid(shop, "shop", "10.50").done();
-    // Whoever is outbid has everything back at once.
+    // An outbid bidder is refunded in full at once.
     assert_eq!((market.has(fund, "EUR"), market.has(shop, "EUR"), market.has(alice, "TEA")), (6_000, 2_950, 6));
     dev::advance(network, "61m");
     assert_eq!(market.has(shop, "TEA"), 4, "the lot is the shop's");

@@ -5,7 +5,7 @@ use super::scenes::{Cue, cast, interference, send};
 use super::*;
 use restricted_key::{Key, Limit};
 
-/// Each permission has one key, whoever grants it.
+/// Each permission has the same key for every owner.
 pub(super) fn key_for(permission: Permission) -> PublicKey {
     key(190 + permission as u8)
 }

@@ -45,7 +45,7 @@ fn three_go_on_without_the_one_that_is_cut_off_or_only_speaks_or_only_hears() {
     scene.ends("3 and 1");
 }
 
-/// Three of ten are less than a third. There is one epoch: a new one would begin the leaders' order anew.
+/// Three of ten are less than a third. There is one epoch: a new one would restart the leader schedule.
 #[test]
 fn ten_go_on_with_three_of_them_gone_in_three_ways() {
     let mut scene = scene(10, PARAMETERS, Condition { delay: Duration::from_millis(5), ..Condition::default() });

@@ -36,7 +36,7 @@ fn one_node_of_four_may_be_away_and_catches_up_by_itself() {
     network.nodes[2].start();
     network.wait_ready();
     network.check_same_chain();
-    // Votes need two of its three peers; the third is found again by whoever dials first.
+    // Votes need two of its three peers; the third reconnects when either side dials.
     network.wait("each node has a connection to each", || {
         let is_connected = |node: &Node| {
             let status = node.status()?;
