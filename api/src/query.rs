@@ -20,6 +20,7 @@ pub(crate) mod outcome;
 pub(crate) mod pagination;
 pub(crate) mod readiness;
 pub(crate) mod recent_payments;
+mod references;
 pub(crate) mod request_queue;
 mod requested_payments;
 pub(crate) mod search;
@@ -71,6 +72,7 @@ pub(crate) struct Api {
     pub(crate) validities: outcome::Validities,
     pub(crate) executed: block_cache::ExecutedBlocks,
     debtors: debtors::Debtors,
+    ended_terms: references::EndedTerms,
     pub(crate) leaders: leaders::Leaders,
     pub(crate) accounts: account_index::AccountIndex,
     /// Shared by all listeners, because the index can be opened only once.
@@ -108,6 +110,7 @@ impl Api {
             validities: outcome::Validities::default(),
             executed: block_cache::ExecutedBlocks::default(),
             debtors: debtors::Debtors::default(),
+            ended_terms: references::EndedTerms::default(),
             leaders: leaders::Leaders::default(),
             accounts: account_index::AccountIndex::default(),
             search: Arc::default(),

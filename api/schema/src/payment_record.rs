@@ -220,7 +220,8 @@ pub struct PaymentPage {
     pub next: Option<String>,
     /// Set if this node lacks history in the range: payments in blocks up to this height are missing.
     pub missing_through: Option<Whole>,
-    /// The transactions whose payments are missing from this page, because this node lacks their content.
+    /// The transactions whose payments are missing from this page, because this node lacks their content; and those whose
+    /// payments lack references, because it lacks the transaction that created the request, hold or other object.
     pub incomplete: Vec<DigestText>,
 }
 

@@ -7,16 +7,21 @@ use super::outcome::postings_of;
 use crate::server::error::Failure;
 use std::ops::Range;
 use std::sync::Arc;
+use syndic_api_schema::booking::{Booking, BookingKind};
 use syndic_api_schema::lookup::Lookup;
+use syndic_api_schema::payment::Movement;
+use syndic_api_schema::text::PaymentText;
 use syndic_types::account::AccountId;
 use syndic_types::block::Block;
 use syndic_types::instruction::Instruction;
 use syndic_types::numbers::{Height, Timestamp};
-use syndic_types::payment_record::Payment;
+use syndic_types::payment_record::{Leg, Payment};
 use syndic_types::receipt::{Place, Receipt};
+use syndic_types::state::StateKey;
 
 /// A transaction, and what its bookings and payments are read from.
 pub(crate) struct Posted<'a> {
+    pub(super) api: &'a Api,
     pub(crate) block: &'a Block,
     pub(crate) receipt: &'a Receipt,
     /// None if this node lacks the content.
@@ -27,8 +32,54 @@ pub(crate) struct Posted<'a> {
 impl Posted<'_> {
     /// Its payments; none if this node lacks the content.
     pub(crate) fn payments(&self) -> Option<Vec<Payment>> {
+        self.record().map(|(payments, _)| payments)
+    }
+
+    /// The same, and whether all of them have their references.
+    pub(crate) fn record(&self) -> Option<(Vec<Payment>, bool)> {
         let (instructions, postings) = (self.instructions?, postings_of(self.receipt));
-        Some(Payment::all_of(self.receipt.transaction, postings, instructions, &mut |key| self.state.0(&key)))
+        let mut payments = Payment::all_of(self.receipt.transaction, postings, instructions, &mut |_| None);
+        let mut is_complete = true;
+        for own in payments.chunk_by_mut(|one, next| one.id.instruction == next.id.instruction) {
+            match own.first().and_then(|first| self.references(first.id.instruction.instruction)) {
+                Some(known) => own.iter_mut().for_each(|payment| payment.references.clone_from(&known)),
+                None => is_complete = false,
+            }
+        }
+        Some((payments, is_complete))
+    }
+
+    /// The bookings of some accounts, each with its leg. One whose references are missing has the kind `unknown`.
+    pub(crate) fn bookings(&self, is_wanted: impl Fn(AccountId) -> bool) -> Vec<(Booking, Leg)> {
+        let mut all = Booking::with_legs(self.block, self.receipt, self.instructions, is_wanted, Lookup(&|_| None));
+        for own in all.chunk_by_mut(|(one, _), (next, _)| one.payment.0 == next.payment.0) {
+            let known = own.first().and_then(|(first, _)| self.references(first.payment.0.instruction));
+            for (booking, _) in own {
+                let Some(known) = &known else {
+                    booking.kind = BookingKind::Unknown;
+                    continue;
+                };
+                booking.end_to_end_id.clone_from(&known.end_to_end_id);
+                booking.remittance.clone_from(&known.remittance);
+                booking.returns = known.original.map(PaymentText);
+            }
+        }
+        all
+    }
+
+    /// Its movements, or those of one account.
+    pub(crate) fn movements(&self, account: Option<AccountId>) -> Vec<Movement> {
+        let assets = |key: &StateKey| if matches!(key, StateKey::Asset(_)) { self.state.0(key) } else { None };
+        let (instructions, postings) = (self.instructions.unwrap_or_default(), postings_of(self.receipt));
+        let mut all = Movement::all_of(postings, instructions, account, Lookup(&assets));
+        for own in all.chunk_by_mut(|one, next| one.instruction == next.instruction) {
+            let Some(known) = own.first().and_then(|first| self.references(first.instruction)) else { continue };
+            for movement in own {
+                movement.end_to_end_id.clone_from(&known.end_to_end_id);
+                movement.remittance.clone_from(&known.remittance);
+            }
+        }
+        all
     }
 }
 
@@ -74,11 +125,22 @@ impl<'a> BookingReader<'a> {
         let location = self.api.locate(&receipt.transaction)?;
         let signed = location.and_then(|at| self.batches.transaction(&receipt.transaction, &at));
         let instructions = signed.map(|signed| &*signed.content.instructions);
-        Ok(Some(self.api.looking_up(|state| read(&Posted { block: &executed.block, receipt, instructions, state }))))
+        Ok(Some(self.api.posted(&executed.block, receipt, instructions, read)))
     }
 }
 
 impl Api {
+    /// Reads a transaction that is at hand.
+    pub(crate) fn posted<T>(
+        &self,
+        block: &Block,
+        receipt: &Receipt,
+        instructions: Option<&[Instruction]>,
+        read: impl FnOnce(&Posted<'_>) -> T,
+    ) -> T {
+        self.looking_up(|state| read(&Posted { api: self, block, receipt, instructions, state }))
+    }
+
     /// The heights of the blocks whose receipts this node has.
     pub(crate) fn heights_kept(&self) -> Result<Range<Height>, Failure> {
         let origin = self.shared.store.origin()?.map_or(Height::ZERO, |origin| origin.height);

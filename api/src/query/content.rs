@@ -1,18 +1,16 @@
 //! What transactions asked for: read from the batches that this node still has, and put into words.
 
 use super::Api;
-use super::outcome::postings_of;
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_api_schema::instruction::{InstructionFields, explain, summary};
 use syndic_api_schema::lookup::Lookup;
 use syndic_api_schema::number::Whole;
-use syndic_api_schema::payment::Movement;
 use syndic_api_schema::transaction::TransactionContent;
 use syndic_storage::{StoredBatch, TransactionLocation};
-use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::block::Block;
 use syndic_types::hash::Digest;
+use syndic_types::instruction::Instruction;
 use syndic_types::receipt::{Receipt, Refusal};
 use syndic_types::transaction::{SignedTransaction, Transaction, TransactionId};
 
@@ -27,27 +25,13 @@ impl Api {
         self.looking_up(|state| state.decimals(asset))
     }
 
-    /// The payments of a receipt, or those of one account.
-    pub(crate) fn payments_of(
-        &self,
-        receipt: &Receipt,
-        content: Option<&Transaction>,
-        account: Option<AccountId>,
-    ) -> Vec<Movement> {
-        let instructions = content.map_or(&[][..], |content| &content.instructions);
-        self.looking_up(|state| Movement::all_of(postings_of(receipt), instructions, account, state))
-    }
-
     /// The message of a refusal in a receipt.
     pub(crate) fn message_of(&self, id: &TransactionId, refusal: &Refusal) -> String {
         let message = self.looking_up(|state| explain(&refusal.reason, None, state));
         // Only then is the batch worth reading: the instruction tells the asset.
-        let location =
-            message.contains("minor units").then(|| self.shared.store.transaction_location(id).ok()?).flatten();
         let mut batches = BatchReader::new(self);
-        match location
-            .and_then(|at| batches.transaction(id, &at)?.content.instructions.get(usize::from(refusal.instruction)))
-        {
+        let instructions = if message.contains("minor units") { batches.instructions(id) } else { None };
+        match instructions.and_then(|all| all.get(usize::from(refusal.instruction))) {
             Some(refused) => self.looking_up(|state| explain(&refusal.reason, Some(refused), state)),
             None => message,
         }
@@ -114,6 +98,12 @@ impl<'a> BatchReader<'a> {
             self.last = Some((*digest, batch));
         }
         self.last.as_ref()?.1.as_ref()
+    }
+
+    /// The instructions of a transaction; none if this node lacks them.
+    pub(crate) fn instructions(&mut self, id: &TransactionId) -> Option<&[Instruction]> {
+        let at = self.api.shared.store.transaction_location(id).ok()??;
+        self.transaction(id, &at).map(|signed| &*signed.content.instructions)
     }
 
     /// The transaction at a place.

@@ -317,6 +317,7 @@ impl Api {
         let location = self.shared.store.transaction_location(&id)?;
         let own = postings_of(receipt).iter().filter(|posting| posting.place == Place::Account(account));
         let content = location.and_then(|at| batches.transaction(&id, &at)).map(|signed| &signed.content);
+        let instructions = content.map(|content| &*content.instructions);
         let entry = HistoryEntry {
             height: Whole(executed.block.height.get()),
             position,
@@ -327,7 +328,7 @@ impl Api {
             meaning: content
                 .map(|content| scope.meaning(self.meaning_of(content), content, receipt))
                 .unwrap_or_default(),
-            payments: self.payments_of(receipt, content, Some(account)),
+            payments: self.posted(&executed.block, receipt, instructions, |posted| posted.movements(Some(account))),
             events: scope.events(receipt),
         };
         match content.and_then(|content| payouts::own(content.instructions.first()?)) {

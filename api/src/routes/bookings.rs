@@ -51,8 +51,9 @@ pub(crate) async fn list_bookings(
     Arguments(query): Arguments<BookingsQuery>,
 ) -> Result<Json<BookingPage>, Failure> {
     let names_providers = is_released_statement(&headers, &query);
+    let is_released = names_providers || is_statement_of_0_3(&headers, &query);
     let search = Search::new(caller.scope, query)?;
-    api.scan(move |api| search.bookings(api, names_providers)).await.map(Json)
+    api.scan(move |api| search.bookings(api, names_providers, is_released)).await.map(Json)
 }
 
 /// Whether this is exactly the request of `syndic statement` of release 0.2.0, whose verifier accepts the credit of a conversion
@@ -78,6 +79,15 @@ fn is_released_statement(headers: &HeaderMap, query: &BookingsQuery) -> bool {
                 ..
             }
         )
+}
+
+/// Whether this may be the request of `syndic statement` of release 0.3. Its verifier, like that of 0.2.0, accepts a reversal only
+/// with the end-to-end id that its own instruction states.
+fn is_statement_of_0_3(headers: &HeaderMap, query: &BookingsQuery) -> bool {
+    headers.get(header::USER_AGENT).is_some_and(|agent| agent.as_bytes().starts_with(b"syndic-client/0.3."))
+        && query.account.is_some()
+        && query.end_to_end_id.is_none()
+        && query.limit == Some(RELEASED_STATEMENT_LIMIT)
 }
 
 /// Lists or searches payments, oldest first.
@@ -133,7 +143,7 @@ impl Search {
         Ok(Self { scope, institution, is_newest_first: query.newest_first == Some(true), cursor, query })
     }
 
-    fn bookings(&self, api: &Api, names_providers: bool) -> Result<BookingPage, Failure> {
+    fn bookings(&self, api: &Api, names_providers: bool, is_released: bool) -> Result<BookingPage, Failure> {
         let written = |(mut booking, leg): (Booking, Leg)| {
             if names_providers && booking.direction == Direction::Credit {
                 booking.counterparty = leg.from.map(AccountText);
@@ -141,8 +151,11 @@ impl Search {
             booking
         };
         let Page { items, next, missing_through } = self.page(api, |posted| {
-            let is_shown = |account| self.shows(account);
-            let all = Booking::with_legs(posted.block, posted.receipt, posted.instructions, is_shown, posted.state);
+            let mut all = posted.bookings(|account| self.shows(account));
+            for (booking, _) in all.iter_mut().filter(|(booking, _)| is_released && booking.returns.is_some()) {
+                let own = posted.instructions.and_then(|all| all.get(usize::from(booking.payment.0.instruction)));
+                booking.end_to_end_id = own.and_then(|own| own.purpose()?.end_to_end_id).map(Into::into);
+            }
             let found = all.into_iter().filter(|(booking, leg)| self.matches_booking(posted, booking, leg));
             Ok(found.map(written).collect())
         })?;
@@ -152,10 +165,10 @@ impl Search {
     fn payments(&self, api: &Api) -> Result<PaymentPage, Failure> {
         let mut incomplete = Vec::new();
         let Page { items, next, missing_through } = self.page(api, |posted| {
-            let Some(payments) = posted.payments() else {
+            let (payments, is_complete) = posted.record().unwrap_or_default();
+            if !is_complete {
                 incomplete.push(DigestText(posted.receipt.transaction.0));
-                return Ok(Vec::new());
-            };
+            }
             let record = |payment: Payment| {
                 PaymentRecord::of(posted.block, payment, |leg| self.scope.sees_leg(leg))
                     .ok_or_else(|| Failure::failed("a payment has a kind that this node cannot write"))

@@ -19,7 +19,6 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::convert::Infallible;
 use std::sync::Arc;
 use std::time::Duration;
-use syndic_api_schema::booking::Booking;
 use syndic_api_schema::event::{CHAIN_HEADER, CURSOR_HEADER, Event, EventKind, EventsQuery};
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::problem::ProblemKind;
@@ -271,7 +270,9 @@ impl Api {
                     self.with_details(event, (block, receipt, content), wants)
                 } else {
                     let meaning = content.map(|content| scope.meaning(self.meaning_of(content), content, receipt));
-                    let payments = scope.payments(self.payments_of(receipt, content, wants.account));
+                    let instructions = content.map(|content| &*content.instructions);
+                    let movements = self.posted(block, receipt, instructions, |posted| posted.movements(wants.account));
+                    let payments = scope.payments(movements);
                     Event { meaning: meaning.unwrap_or_default(), payments, ..event }
                 });
             }
@@ -298,10 +299,11 @@ impl Api {
         let is_wanted = |account| wants.scope.has(account) && wants.account.is_none_or(|wanted| wanted == account);
         let instructions = content.map(|content| &*content.instructions);
         let accounts = wants.scope.accounts(content, receipt).into_iter().filter(|account| is_wanted(*account));
+        let bookings = self.posted(block, receipt, instructions, |posted| posted.bookings(is_wanted));
         Event {
             kinds: content.map(|content| wants.scope.kinds(content, receipt)).unwrap_or_default(),
             accounts: accounts.map(AccountText).collect(),
-            bookings: self.looking_up(|state| Booking::all_of(block, receipt, instructions, is_wanted, state)),
+            bookings: bookings.into_iter().map(|(booking, _)| booking).collect(),
             refusal: match &receipt.outcome {
                 Outcome::Applied { .. } => None,
                 Outcome::Refused(refusal) => Some(refusal.reason.code().to_owned()),

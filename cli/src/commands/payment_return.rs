@@ -178,7 +178,7 @@ impl Reasoned {
             let (part, is_repeat) = (Some(own.part), record.is_repeat);
             all.extend(record.original().map(|original| Candidate { original, part, is_repeat }));
         }
-        if !page.incomplete.is_empty() {
+        if page.payments.is_empty() && !page.incomplete.is_empty() {
             // The node accepts the return of a booking only if its receipt leaves no doubt who paid whom.
             let take = |booking: Booking| {
                 all.extend(booking.original().map(|original| Candidate { original, part: None, is_repeat: false }));

@@ -104,8 +104,7 @@ impl StatementCommand {
 
     /// Names the providers of conversions if that is wanted, and otherwise says that release 0.2.0 needs them.
     fn settle_providers(&self, statement: &mut Statement) -> Result<(), Failure> {
-        let credits = verifying::provided_credits(statement)
-            .map_err(|reason| Failure::new(Exit::Unreachable, reason).hint("try another node"))?;
+        let credits = verifying::provided_credits(statement).map_err(damaged)?;
         if self.name_providers {
             for (entry, provider) in credits {
                 entry.counterparty = provider;
@@ -120,10 +119,13 @@ impl StatementCommand {
     }
 }
 
+fn damaged(reason: String) -> Failure {
+    Failure::new(Exit::Unreachable, reason).hint("try another node")
+}
+
 /// Tells which trust anchors the statement needs, if the genesis is not enough.
 fn note_recoveries(statement: &Statement) -> Result<(), Failure> {
-    let numbers = verifying::recoveries(statement)
-        .map_err(|reason| Failure::new(Exit::Unreachable, reason).hint("try another node"))?;
+    let numbers = verifying::recoveries(statement).map_err(damaged)?;
     if !numbers.is_empty() {
         let numbers: Vec<String> = numbers.iter().map(u32::to_string).collect();
         output::note(format_args!(
@@ -170,6 +172,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &StatementCommand) ->
         background.iban = own.aliases.into_iter().find(|alias| alias.parse::<iban::Iban>().is_ok()).unwrap_or_default();
     }
     if format == Format::Json {
+        verifying::drop_inherited_ids(&mut statement).map_err(damaged)?;
         command.settle_providers(&mut statement)?;
         note_recoveries(&statement)?;
     } else {

@@ -15,7 +15,7 @@ use syndic_types::asset::DECIMALS_MAX;
 use syndic_types::block::Block;
 use syndic_types::codec::{self, Decode, ENCODED_BYTES_MAX, Encode};
 use syndic_types::genesis::Genesis;
-use syndic_types::instruction::Instruction;
+use syndic_types::instruction::{Instruction, PaymentId};
 use syndic_types::payment_record::Leg;
 use syndic_types::proof::{Proof, Statement as Proven};
 use syndic_types::recovery::Recovery;
@@ -119,6 +119,24 @@ pub(crate) fn provided_credits(statement: &mut Statement) -> Result<Vec<(&mut En
     Ok(credits)
 }
 
+/// Removes the end-to-end ids that returns and refunds inherit from their payments, since the evidence does not prove them. The
+/// evidence is read, not verified.
+pub(crate) fn drop_inherited_ids(statement: &mut Statement) -> Result<(), String> {
+    let mut inheriting = BTreeSet::new();
+    let transactions = statement.evidence.iter().flat_map(|evidence| &evidence.transactions);
+    for content in transactions.filter_map(|each| each.content.as_deref()) {
+        let content: Transaction = decoded(content)?;
+        for (instruction, each) in (0..u8::MAX).zip(content.instructions.iter()) {
+            if each.purpose().is_some_and(|own| own.original.is_some() && own.end_to_end_id.is_none()) {
+                inheriting.insert(PaymentId { transaction: content.id(), instruction }.to_string());
+            }
+        }
+    }
+    let entries = statement.assets.iter_mut().flat_map(|section| &mut section.entries);
+    entries.filter(|entry| inheriting.contains(&entry.payment)).for_each(|entry| entry.end_to_end_id.clear());
+    Ok(())
+}
+
 /// What the evidence says of an account.
 struct Booked {
     /// Its bookings, in the order of the chain.
@@ -149,7 +167,7 @@ fn proven_bookings(all: &[TransactionEvidence], account: AccountId, given: &Trus
         let bookings = Booking::with_legs(&block, &receipt, instructions, |each| each == account, Lookup(&|_| None));
         for (booking, leg) in &bookings {
             providers.extend(provider_of(booking, leg));
-            // These take their references from state entries.
+            // These take their references from other transactions.
             let instruction = instructions.and_then(|all| all.get(usize::from(booking.payment.0.instruction)));
             if matches!(booking.kind, BookingKind::Agreement | BookingKind::Contract | BookingKind::Other)
                 || matches!(instruction, None | Some(Instruction::RequestPay { .. }))
