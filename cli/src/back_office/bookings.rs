@@ -1,5 +1,6 @@
 //! Reading bookings from a node, the periods that select them, and their form in files.
 
+use crate::back_office::calendar::{self, ZONE_VARIABLE, date};
 use crate::back_office::tables::formulas::guard;
 use crate::back_office::tables::workbook::Cell;
 use crate::coverage;
@@ -19,7 +20,7 @@ use syndic_client::api::coverage::MISSING_HISTORY_HINT;
 use syndic_client::api::number::Whole;
 use syndic_client::api::transaction::Direction;
 use syndic_client::client::Client;
-use syndic_types::numbers::Amount;
+use syndic_types::numbers::{Amount, Timestamp};
 
 const PAGE_LIMIT: u32 = 5_000;
 
@@ -62,23 +63,20 @@ pub(crate) async fn all(
 #[derive(Debug, Clone)]
 pub(crate) struct Zone {
     pub(crate) name: String,
-    zone: TimeZone,
+    pub(crate) zone: TimeZone,
 }
 
 impl std::str::FromStr for Zone {
     type Err = &'static str;
 
     fn from_str(name: &str) -> Result<Self, Self::Err> {
-        let zone = jiff::fmt::temporal::DateTimeParser::new().parse_time_zone(name);
-        let expected = "expected a time zone such as UTC, Europe/Prague or Asia/Shanghai, or an offset such as +08:00";
-        Ok(Self { name: name.to_owned(), zone: zone.map_err(|_| expected)? })
+        Ok(Self { name: name.to_owned(), zone: calendar::time_zone(name)? })
     }
 }
 
 impl Zone {
     fn at(&self, time: u64) -> jiff::Zoned {
-        let time = i64::try_from(time).ok().and_then(|time| jiff::Timestamp::from_millisecond(time).ok());
-        time.unwrap_or(jiff::Timestamp::MAX).to_zoned(self.zone.clone())
+        calendar::local(Timestamp::new(time), &self.zone)
     }
 
     pub(crate) fn date(&self, time: u64) -> Date {
@@ -107,10 +105,6 @@ impl Zone {
     }
 }
 
-fn date(text: &str) -> Result<Date, &'static str> {
-    text.parse().ok().filter(|_| text.len() <= 10).ok_or("expected a date such as 2026-11-30")
-}
-
 /// Whole days in a time zone.
 #[derive(Debug, Clone, Args)]
 pub(crate) struct Period {
@@ -122,6 +116,7 @@ pub(crate) struct Period {
     pub(crate) to: Option<Date>,
     /// Time zone in which days begin and times are shown, such as Asia/Shanghai or +08:00
     #[arg(long, value_name = "ZONE", default_value = "UTC", allow_hyphen_values = true)]
+    #[arg(env = ZONE_VARIABLE, alias = "time-zone")]
     pub(crate) timezone: Zone,
 }
 

@@ -2,7 +2,7 @@
 //!
 //! The ledger knows only points in time. Dates are converted here, so consensus needs no time zone database.
 
-use crate::terminal::reading;
+use crate::terminal::{output, reading};
 use clap::{Args, ValueEnum};
 use jiff::Span;
 use jiff::civil::{Date, DateTime, Weekday};
@@ -10,9 +10,13 @@ use jiff::tz::TimeZone;
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 use std::path::Path;
+use syndic_client::time_text;
 use syndic_types::calendar::Period;
+use syndic_types::families::payment_order::DATES_MAX;
 use syndic_types::numbers::Timestamp;
 
+/// The environment variable that gives every command its time zone.
+pub(crate) const ZONE_VARIABLE: &str = "SYNDIC_TIMEZONE";
 /// How far a date moves at most to reach a business day.
 const ROLL_DAYS_MAX: usize = 60;
 const WEEKDAYS: [(&str, Weekday); 7] = [
@@ -85,13 +89,20 @@ impl Calendar {
 
     /// Reads lines such as `2027-01-01 holiday`, `2027-02-07 working` and `weekend friday saturday`.
     fn parse(name: &str, text: &str) -> Result<Self, String> {
-        let mut calendar = Self::weekdays(name);
-        for (number, line) in (1usize..).zip(text.trim_start_matches('\u{feff}').lines()) {
+        let (mut calendar, mut is_empty) = (Self::weekdays(name), true);
+        let lines = text.trim_start_matches('\u{feff}').lines();
+        for (number, line) in (1usize..).zip(lines.flat_map(|line| line.split(['\r', '\u{85}', '\u{2028}']))) {
             let content = line.split('#').next().unwrap_or_default().to_lowercase();
+            is_empty &= !content.contains(char::is_alphanumeric);
             calendar.add(&content).map_err(|reason| {
                 let shown: String = line.trim().chars().take(60).collect();
                 format!("line {number}: {shown:?}: {reason}")
             })?;
+        }
+        if is_empty {
+            return Err(
+                "the file lists no date and no weekend; for a calendar without holidays, use weekdays".to_owned()
+            );
         }
         let (first, last) = (calendar.listed.first_key_value(), calendar.listed.last_key_value());
         calendar.years = first.zip(last).map(|((first, _), (last, _))| first.year()..=last.year());
@@ -170,7 +181,8 @@ impl CalendarArguments {
         Ok(rolled)
     }
 
-    /// The times of `count` payments in strictly ascending order, each at the local time of day of `first`.
+    /// The times of `count` payments in strictly ascending order, each at the local time of day of `first`. Only those on days
+    /// that are kept are given, and at most [`DATES_MAX`].
     ///
     /// Every date is counted from `first`, so a short month or a holiday does not shift the later ones. A daily series skips
     /// the days that are not business days.
@@ -179,6 +191,7 @@ impl CalendarArguments {
         (first, zone): (DateTime, &TimeZone),
         period: Period,
         count: usize,
+        mut is_kept: impl FnMut(Date) -> bool,
     ) -> Result<Vec<Timestamp>, String> {
         let (mut times, mut previous): (Vec<Timestamp>, Option<Date>) = (Vec::new(), None);
         for index in (0i64..).take(count) {
@@ -191,9 +204,15 @@ impl CalendarArguments {
                 _ => self.adjust(after(first.date(), period, index).ok_or_else(too_late)?)?,
             };
             previous = Some(day);
+            if !is_kept(day) {
+                continue;
+            }
             let time = instant(day.to_datetime(first.time()), zone)?;
             // A long holiday can move two payments to one day. Both are made.
             times.push(times.last().map_or(time, |last| time.max(last.saturating_add(1))));
+            if times.len() == DATES_MAX {
+                break;
+            }
         }
         Ok(times)
     }
@@ -212,8 +231,9 @@ fn after(first: Date, period: Period, index: i64) -> Option<Date> {
     first.checked_add(Span::new().try_months(months * index).ok()?.try_days(days * index).ok()?).ok()
 }
 
-fn date(text: &str) -> Result<Date, &'static str> {
-    text.parse().ok().filter(|_| text.len() == 10).ok_or("expected a date such as 2027-01-31")
+/// Reads a date.
+pub(crate) fn date(text: &str) -> Result<Date, &'static str> {
+    text.parse().ok().filter(|_| text.len() <= 10).ok_or("expected a date such as 2027-01-31")
 }
 
 /// Reads the name or the offset of a time zone.
@@ -221,6 +241,45 @@ pub(crate) fn time_zone(name: &str) -> Result<TimeZone, &'static str> {
     jiff::fmt::temporal::DateTimeParser::new()
         .parse_time_zone(name)
         .map_err(|_| "expected a time zone such as UTC, Europe/Prague or Asia/Shanghai, or an offset such as +08:00")
+}
+
+fn configured_zone() -> Option<TimeZone> {
+    time_zone(&std::env::var(ZONE_VARIABLE).ok()?).ok()
+}
+
+/// The time zone of a payment file's dates, unless an option names one.
+pub(crate) fn paying_zone() -> TimeZone {
+    configured_zone().unwrap_or_else(TimeZone::system)
+}
+
+/// The name of a time zone, or else its offset at a time.
+pub(crate) fn zone_name(zone: &TimeZone, time: Timestamp) -> String {
+    zone.iana_name().map_or_else(|| local(time, zone).strftime("%:z").to_string(), str::to_owned)
+}
+
+/// Says which time zone dated some payments, if statements use another offset for one of them.
+pub(crate) fn note_zone(zone: &TimeZone, times: impl IntoIterator<Item = Timestamp>) {
+    let other = configured_zone().unwrap_or(TimeZone::UTC);
+    if let Some(time) = times.into_iter().find(|time| local(*time, zone).offset() != local(*time, &other).offset()) {
+        let (own, other) = (zone_name(zone, time), zone_name(&other, time));
+        output::note(format_args!(
+            "note:  these dates are in the time zone {own}, but statements use {other} and may show another day; set \
+             {ZONE_VARIABLE}={own} to make all commands agree"
+        ));
+    }
+}
+
+/// Reads a time with its offset, or a local date or time.
+pub(crate) fn moment(text: &str, zone: &TimeZone) -> Result<Timestamp, String> {
+    if let Ok(day) = date(text) {
+        return instant(day.into(), zone);
+    }
+    if let Ok(time) = time_text::time(text).or_else(|_| text.parse::<jiff::Timestamp>().map(ledger_time)) {
+        return Ok(time);
+    }
+    // A local time would ignore a zone in brackets.
+    let time = text.parse::<DateTime>().ok().filter(|_| !text.contains('['));
+    instant(time.ok_or("expected a date or a time, such as 2027-01-29, 2027-01-29T09:00 or 2027-01-29T09:00Z")?, zone)
 }
 
 /// When a local time occurs. A time that daylight saving skips moves forward, and one that it repeats is the first.
@@ -258,7 +317,7 @@ mod tests {
 
     fn series(arguments: &CalendarArguments, first: &str, period: Period, count: usize) -> Vec<String> {
         let zone = time_zone("Europe/Berlin").unwrap();
-        let times = arguments.series((first.parse().unwrap(), &zone), period, count).unwrap();
+        let times = arguments.series((first.parse().unwrap(), &zone), period, count, |_| true).unwrap();
         assert!(times.windows(2).all(|pair| pair[0] < pair[1]));
         times.into_iter().map(|time| local_text(time, &zone)).collect()
     }
@@ -295,6 +354,26 @@ mod tests {
         assert!(adjusted(&calendar, Roll::Following, "2028-01-05").unwrap_err().contains("does not cover 2028-01-05"));
         let gulf = Calendar::parse("gulf.txt", "weekend Friday Saturday").unwrap();
         assert_eq!(adjusted(&gulf, Roll::Following, "2027-02-05").unwrap(), "2027-02-07");
+    }
+
+    #[test]
+    fn a_comment_ends_at_any_line_end_and_an_empty_file_is_refused() {
+        for end in ["\n", "\r\n", "\r"] {
+            let calendar = Calendar::parse("c.txt", &format!("# closed{end}2027-02-05{end}")).unwrap();
+            assert_eq!(adjusted(&calendar, Roll::Following, "2027-02-05").unwrap(), "2027-02-08");
+        }
+        for text in ["", "\u{feff}\n", "# 2027-02-05\n,,\n"] {
+            assert!(Calendar::parse("c.txt", text).unwrap_err().contains("lists no date"), "{text:?}");
+        }
+    }
+
+    #[test]
+    fn a_time_is_local_unless_it_has_an_offset() {
+        let zone = time_zone("Europe/Berlin").unwrap();
+        for text in ["2027-07-01", "2027-07-01T00:00", "2027-06-30T22:00Z", "2027-07-01T06:00+08:00"] {
+            assert_eq!(local_text(moment(text, &zone).unwrap(), &zone), "2027-07-01T00:00:00+02:00", "{text}");
+        }
+        assert!(moment("2027-07-01T00:00[Asia/Tokyo]", &zone).is_err());
     }
 
     #[test]

@@ -1,5 +1,6 @@
 //! `syndic approval`: transactions and payment files that wait for the keys of an account or institution.
 
+use crate::back_office::calendar::paying_zone;
 use crate::back_office::similar::requested;
 use crate::back_office::stored_files::{self, FileSummary};
 use crate::context::{AssetBook, GlobalArguments, has_protocol_4};
@@ -195,7 +196,7 @@ impl Session<'_> {
         for (id, header) in releases(&shown.instructions).into_iter().filter(|_| with_lines) {
             lines.extend(stored_files::checked_lines(&self.client, id, header).await?);
         }
-        let zone = TimeZone::system();
+        let zone = paying_zone();
         let files: Vec<FileSummary> =
             self.files(&shown).await?.iter().map(|file| FileSummary::of(file, &self.book, &zone)).collect();
         stored_files::note_paid(&self.client, &files).await?;

@@ -6,6 +6,7 @@ mod listing;
 use super::pay_file::{self, PayFile, Purpose};
 use super::standing_order::moment;
 use crate::back_office::bookings::Zone;
+use crate::back_office::calendar::ZONE_VARIABLE;
 use crate::back_office::similar::single::Single;
 use crate::clock::now;
 use crate::context::{AssetBook, GlobalArguments, amount_text};
@@ -107,6 +108,7 @@ pub(crate) enum MandateCommand {
         per: Period,
         /// Time zone in which periods begin; its present offset is used
         #[arg(long, value_name = "ZONE", default_value = "UTC", allow_hyphen_values = true)]
+        #[arg(env = ZONE_VARIABLE)]
         timezone: Zone,
         #[command(flatten)]
         signing: SigningArguments,

@@ -1,12 +1,12 @@
 //! `syndic scheduled`: payment files that wait in the ledger for approval or for their date.
 
+use crate::back_office::calendar::paying_zone;
 use crate::back_office::stored_files::{self, FileSummary};
 use crate::context::{AssetBook, GlobalArguments, has_protocol_4};
 use crate::submission::acting::{Signed, SigningArguments, act_signed, parse};
 use crate::submission::outbound::Listed;
 use crate::terminal::failure::{Exit, Failure};
 use clap::{Args, Subcommand};
-use jiff::tz::TimeZone;
 use serde::Serialize;
 use syndic_client::api::families::approvals::ApprovalStatus;
 use syndic_client::api::families::payout::stored::{StoredFile, StoredFileStatus, StoredLine};
@@ -69,7 +69,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &ScheduledCommand) ->
     if !has_protocol_4(&client).await? {
         return Err(Failure::usage("stored files need protocol 4, which is not in force on this network"));
     }
-    let (book, zone) = (AssetBook::load(&client).await?, TimeZone::system());
+    let (book, zone) = (AssetBook::load(&client).await?, paying_zone());
     match command {
         ScheduledCommand::List { account } => {
             let found = client.stored_files(*account, None).await?;

@@ -4,6 +4,7 @@ mod creating;
 
 use super::account::consents::note_suspended;
 use crate::back_office::bookings::Zone;
+use crate::back_office::calendar;
 use crate::context::{AssetBook, GlobalArguments};
 use crate::submission::acting::{SigningArguments, act, parse};
 use crate::terminal::failure::Failure;
@@ -13,7 +14,7 @@ use syndic_client::api::families::authority::ConsentKind;
 use syndic_client::api::families::standing_order::{STANDING_ORDERS, StandingOrderPage, StandingOrdersQuery};
 use syndic_client::api::text::AccountText;
 use syndic_client::client::Client;
-use syndic_client::time_text::{self, utc};
+use syndic_client::time_text::utc;
 use syndic_types::account::AccountId;
 use syndic_types::families::standing_order::{Action, Instruction, StandingOrderId};
 use syndic_types::numbers::Timestamp;
@@ -21,7 +22,7 @@ use syndic_types::numbers::Timestamp;
 /// The commands.
 #[derive(Debug, Subcommand)]
 pub(crate) enum StandingOrderCommand {
-    /// Set up a standing order; the payer signs
+    /// Set up a standing order, or change one with --replace; the payer signs
     Create(Box<creating::Create>),
     /// End a standing order; the payer signs
     Cancel(Box<Name>),
@@ -51,12 +52,9 @@ impl Name {
     }
 }
 
-/// The start of a day in a time zone, or a time with its offset.
+/// The date or time of an option.
 pub(super) fn moment(option: &str, text: &str, zone: &Zone) -> Result<Timestamp, Failure> {
-    match text.parse().ok().filter(|_| text.len() <= 10) {
-        Some(day) => Ok(Timestamp::new(zone.start(day).0)),
-        None => time_text::time(text).map_err(|reason| Failure::usage(format!("{option} {text:?}: {reason}"))),
-    }
+    calendar::moment(text, &zone.zone).map_err(|reason| Failure::usage(format!("{option} {text:?}: {reason}")))
 }
 
 pub(crate) async fn run(global: &GlobalArguments, command: &StandingOrderCommand) -> Result<(), Failure> {

@@ -74,6 +74,11 @@ impl DevNode {
     pub fn advance(&self, seconds: u64) {
         advance_clock(self.api, &json!({ "milliseconds": seconds * 1000 }));
     }
+
+    /// Advances the clock by a duration such as `30d`, and gives the `SYNDIC_CHAIN_TIME` with which commands follow it.
+    pub fn advance_far(&self, by: &str) -> String {
+        text(&advance_clock(self.api, &json!({ "by": by })), "chain_time")
+    }
 }
 
 impl Drop for DevNode {

@@ -45,6 +45,7 @@ mod dev {
     mod auctions;
     mod command_retries;
     mod corrections;
+    mod dates;
     mod debits;
     mod dev_network;
     mod events;

@@ -2,7 +2,8 @@
 
 use super::presenting::Background;
 use super::{Anchor, BalanceEvidence, Evidence, FORMAT, Section, Statement};
-use crate::back_office::bookings::{self, Period};
+use crate::back_office::bookings::{self, Period, Zone};
+use crate::back_office::calendar::{self, ZONE_VARIABLE};
 use crate::back_office::statuses;
 use crate::context::AssetBook;
 use crate::coverage;
@@ -24,6 +25,7 @@ use syndic_client::sealing::Opener;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::instruction::PaymentId;
+use syndic_types::numbers::Timestamp;
 use syndic_types::transaction::TransactionId;
 
 /// What a statement is asked for.
@@ -74,6 +76,7 @@ impl Request<'_> {
             true
         };
         bookings::all(client, query.clone(), add).await?;
+        self.warn_of_zone(&query).await?;
         let (mut assets, mut wanted) = (Vec::new(), Wanted::default());
         let others = by_asset.values().flatten().filter(|booking| booking.kind == BookingKind::Other);
         let others: Vec<PaymentId> = others.map(|booking| booking.payment.0).collect();
@@ -116,6 +119,26 @@ impl Request<'_> {
             evidence,
         };
         Ok((statement, background))
+    }
+
+    /// Warns if the period would gain or lose an entry in the time zone that dates this machine's payment files.
+    async fn warn_of_zone(&self, query: &BookingsQuery) -> Result<(), Failure> {
+        let zone = calendar::paying_zone();
+        let name = calendar::zone_name(&zone, Timestamp::new(query.from.unwrap_or_default().0));
+        let other = Period { timezone: Zone { name: name.clone(), zone }, ..self.period.clone() }.query()?;
+        for bounds in [query.from.zip(other.from), query.until.zip(other.until)] {
+            let Some((Whole(own), Whole(other))) = bounds.filter(|(own, other)| own != other) else { continue };
+            let (from, until) = (Some(Whole(own.min(other))), Some(Whole(own.max(other))));
+            if let (Some(booking), _) = self.first(BookingsQuery { from, until, ..query.clone() }).await? {
+                output::note(format_args!(
+                    "warning: this statement uses the time zone {}. In {name}, which `pay-file` uses on this machine, the \
+                     entry of {} belongs to another period; use --timezone {name}, or set {ZONE_VARIABLE} for all commands",
+                    self.period.timezone.name,
+                    self.period.timezone.text(booking.time.0)
+                ));
+            }
+        }
+        Ok(())
     }
 
     /// The present balance: an attested one where evidence is wanted.

@@ -2,6 +2,7 @@
 
 use super::{Name, moment};
 use crate::back_office::bookings::Zone;
+use crate::back_office::calendar::ZONE_VARIABLE;
 use crate::context::{AssetBook, amount_text};
 use crate::submission::acting::parse;
 use crate::terminal::failure::Failure;
@@ -102,6 +103,7 @@ pub(crate) struct Grant {
     valid_until: Option<String>,
     /// Time zone of dates and periods. Its offset at the start holds throughout, without daylight saving time
     #[arg(long, value_name = "ZONE", default_value = "UTC", allow_hyphen_values = true)]
+    #[arg(env = ZONE_VARIABLE)]
     timezone: Zone,
     /// Require each collection to be announced so long before it is due, such as 14d
     #[arg(long, value_name = "TIME", value_parser = duration)]

@@ -17,14 +17,15 @@ use syndic_client::api::number::Whole;
 use syndic_client::api::payment_check::{KeyStatus, KeyToCheck};
 use syndic_client::api::text::{AccountText, IdText};
 use syndic_client::client::Client;
-use syndic_client::time_text;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
-use syndic_types::calendar::Period;
+use syndic_types::calendar::{DAY, Period};
 use syndic_types::families::payment_order::{self, DATES_MAX};
 use syndic_types::families::standing_order::{Action, Instruction, StandingOrderId, Terms};
 use syndic_types::numbers::Timestamp;
 
+/// How many of the next dates a changed order shows.
+const DATES_SHOWN: u32 = 3;
 const EXISTS: &str = "standing_order_exists";
 const CONFLICT_HINT: &str =
     "the earlier order's payments stand; only if these are further payments, choose a --first date after its last one";
@@ -44,15 +45,22 @@ pub(crate) struct Create {
     /// Interval: day, week, fortnight, month, quarter, half-year or year
     #[arg(long, value_name = "PERIOD", default_value = "month")]
     every: Period,
-    /// Date or time of the first payment, such as 2027-01-31 or 2027-01-31T09:00Z [default: now]
+    /// Date or time of the first payment, such as 2027-01-31, 2027-01-31T09:00 or 2027-01-31T09:00Z [default: now]
     #[arg(long, value_name = "DATE")]
     first: Option<String>,
     /// Number of payments [default: until it is cancelled]
     #[arg(long, value_parser = clap::value_parser!(u32).range(1..))]
     count: Option<u32>,
+    /// Leave out the payment of this day, which still counts towards --count; repeat for several
+    #[arg(long, value_name = "DATE", value_parser = calendar::date)]
+    skip: Vec<Date>,
+    /// Replace the live order with this reference from its next payment on. Give its original --first and --count, so that it
+    /// keeps its day and its end. Needs protocol 4
+    #[arg(long, requires = "first")]
+    replace: bool,
     /// Time zone of the dates. From protocol 4, payments follow its daylight saving time
     #[arg(long, visible_alias = "time-zone", value_name = "ZONE", default_value = "UTC")]
-    #[arg(allow_hyphen_values = true, value_parser = calendar::time_zone)]
+    #[arg(env = calendar::ZONE_VARIABLE, allow_hyphen_values = true, value_parser = calendar::time_zone)]
     timezone: TimeZone,
     #[command(flatten)]
     business_days: CalendarArguments,
@@ -75,27 +83,27 @@ impl Create {
             amount: book.amount(&self.amount, self.asset.as_str())?,
             first,
             period: self.every,
-            utc_offset: i16::try_from(calendar::local(first, &self.timezone).offset().seconds() / 60)
-                .unwrap_or_default(),
+            utc_offset: offset(first, &self.timezone),
             count: self.count,
             remittance: parse("--remittance", &self.remittance)?,
         };
-        let dates = dates(&terms, &self.timezone, &self.business_days, has_dates)?;
+        let omitted = Omitted { before: self.replaced_from(client, &order, has_dates).await?, days: &self.skip };
+        let dates = dates(&mut terms, &self.timezone, &self.business_days, omitted, has_dates)?;
         if let Some(first) = dates.first() {
             (terms.first, terms.count) = (*first, u32::try_from(dates.len()).ok());
         }
-        let differs = differences(client, &order, &terms, &dates).await?;
+        let differs = if self.replace { None } else { differences(client, &order, &terms, &dates).await? };
         if let Some(differs) = differs.as_deref().filter(|_| !signing.is_repeat())
             && !is_submitted(client, order.payer, &signing).await?
         {
-            let is_live = is_live(client, &order).await?;
+            let is_live = next_due(client, &order).await?.is_some();
             if !is_live && differs.is_empty() {
                 answer_ended(global, &order);
                 return Ok(());
             }
             // The ledger accepts such a request, and would execute it once the live order has ended.
             if is_live && signing.for_approval.is_some() {
-                return Err(exists(Exit::Usage, &order, Some(differs)));
+                return Err(exists(Exit::Usage, &order, Some(differs), has_dates));
             }
         }
         check_standing_order(client, book, &self.name.signing, (&order, &terms), self.allow_similar).await?;
@@ -103,8 +111,14 @@ impl Create {
             let last = calendar::local(*last, &self.timezone).date();
             output::note(format_args!("note:  the standing order ends after {} payments, on {last}", dates.len()));
             output::note(
-                "hint:  an order without an end needs a fixed offset, such as --timezone +01:00, and no --calendar",
+                "hint:  an order without an end needs a fixed offset, such as --timezone +01:00, and regular dates",
             );
+        }
+        calendar::note_zone(&self.timezone, dates.iter().copied().chain([terms.first]));
+        if self.replace || !self.skip.is_empty() {
+            let due = |number| calendar::local_text(payment_order::due(&terms, &dates, number), &self.timezone);
+            let next: Vec<String> = (1..=terms.count.unwrap_or(DATES_SHOWN).min(DATES_SHOWN)).map(due).collect();
+            output::note(format_args!("note:  the next payments are due at {}", next.join(", ")));
         }
         let instruction = if dates.is_empty() {
             Instruction { order: order.clone(), action: Action::Create(terms) }.into()
@@ -112,17 +126,43 @@ impl Create {
             let dates = payment_order::Dates::try_from(dates).map_err(Failure::usage)?;
             payment_order::Instruction::CreateDated { order: order.clone(), terms, dates }.into()
         };
-        match act(global, client, &signing, book, vec![instruction]).await {
+        let cancel = Instruction { order: order.clone(), action: Action::Cancel };
+        let instructions = if self.replace { vec![cancel.into(), instruction] } else { vec![instruction] };
+        match act(global, client, &signing, book, instructions).await {
+            Err(failure) if self.replace && matches!(failure.code.as_deref(), Some(REPEATED | CONFLICT)) => {
+                Err(failure.hint("the order made a payment meanwhile, and is unchanged: run the command again"))
+            }
             Err(failure) if failure.code.as_deref() == Some(REPEATED) => {
                 answer_ended(global, &order);
                 Ok(())
             }
             Err(failure) if failure.code.as_deref() == Some(EXISTS) => {
-                Err(exists(failure.exit, &order, differs.as_deref()))
+                Err(exists(failure.exit, &order, differs.as_deref(), has_dates))
             }
             Err(failure) => Err(failure.hint_for(CONFLICT, CONFLICT_HINT)),
             Ok(()) => Ok(()),
         }
+    }
+
+    /// With `--replace`, the day of the live order's next payment.
+    async fn replaced_from(
+        &self,
+        client: &Client,
+        order: &StandingOrderId,
+        has_dates: bool,
+    ) -> Result<Option<Date>, Failure> {
+        if !self.replace {
+            return Ok(None);
+        }
+        // Earlier protocols would pay a date again if the old order paid it just before its replacement.
+        if !has_dates {
+            return Err(needs_protocol_4("--replace"));
+        }
+        let due = next_due(client, order).await?.ok_or_else(|| {
+            Failure::usage(format!("{} has no live standing order {}; nothing was sent", order.payer, order.reference))
+                .hint(format!("`syndic standing-order list {}` shows the references", order.payer))
+        })?;
+        Ok(Some(calendar::local(due, &self.timezone).date()))
     }
 
     /// When the first payment is requested for.
@@ -134,11 +174,7 @@ impl Create {
             }
             return Ok(now);
         };
-        let time = match text.parse::<Date>().ok().filter(|_| text.len() <= 10) {
-            Some(day) => calendar::instant(day.into(), &self.timezone),
-            None => time_text::time(text),
-        };
-        time.map_err(|reason| Failure::usage(format!("--first {text:?}: {reason}")))
+        calendar::moment(text, &self.timezone).map_err(|reason| Failure::usage(format!("--first {text:?}: {reason}")))
     }
 }
 
@@ -158,11 +194,12 @@ fn answer_ended(global: &GlobalArguments, order: &StandingOrderId) {
     });
 }
 
-/// Whether the payer has a standing order with this reference that has not ended.
-async fn is_live(client: &Client, order: &StandingOrderId) -> Result<bool, Failure> {
+/// When the order with this reference pays next; none if there is none, or it has ended.
+async fn next_due(client: &Client, order: &StandingOrderId) -> Result<Option<Timestamp>, Failure> {
     let query = StandingOrdersQuery { payer: AccountText(order.payer), after: None };
     let all: StandingOrderPage = client.pages(STANDING_ORDERS, &query).all().await?;
-    Ok(all.standing_orders.iter().any(|live| live.reference.0 == order.reference))
+    let live = all.standing_orders.iter().find(|live| live.reference.0 == order.reference);
+    Ok(live.map(|live| Timestamp::new(live.next_due.0)))
 }
 
 /// How these terms differ from those of the order that has, or had, the reference. None if there is no such order, or
@@ -186,12 +223,14 @@ async fn differences(
 }
 
 /// The failure for a reference that is in use. Its hint never suggests another reference, which would pay twice.
-fn exists(exit: Exit, order: &StandingOrderId, differs: Option<&[String]>) -> Failure {
-    let change = format!(
-        "that order goes on paying. To change it, note its next due date in `syndic standing-order list {}`, cancel it, \
-         and create it again with that date as --first and only the remaining payments in --count",
-        order.payer
-    );
+fn exists(exit: Exit, order: &StandingOrderId, differs: Option<&[String]>, can_replace: bool) -> Failure {
+    let how = if can_replace {
+        "add --replace, and give its original --first and --count: dates that have passed are not paid again"
+    } else {
+        "cancel it, and create it with its next due date as --first and the remaining payments in --count. That date sets the \
+         day of all later payments, so choose a month that has the order's day"
+    };
+    let change = format!("that order goes on paying. To change it, {how}");
     let (terms, hint) = match differs {
         Some([]) => ("the same terms".to_owned(), "nothing is left to do: that order makes these payments".to_owned()),
         Some(fields) => (format!("other terms ({})", fields.join(", ")), change),
@@ -206,34 +245,71 @@ fn exists(exit: Exit, order: &StandingOrderId, differs: Option<&[String]>) -> Fa
     .code(EXISTS)
 }
 
-/// The explicit dates of a standing order; none if the ledger's own series, which has a fixed offset from UTC, serves.
+/// The dates of a series that are not paid.
+#[derive(Clone, Copy, Default)]
+struct Omitted<'a> {
+    /// Earlier ones belong to the order that is replaced.
+    before: Option<Date>,
+    days: &'a [Date],
+}
+
+fn offset(time: Timestamp, zone: &TimeZone) -> i16 {
+    i16::try_from(calendar::local(time, zone).offset().seconds() / 60).unwrap_or_default()
+}
+
+/// The explicit dates of a standing order; none if the ledger's own series, which has a fixed offset from UTC, serves. The terms
+/// lose the omitted dates.
 fn dates(
-    terms: &Terms,
+    terms: &mut Terms,
     zone: &TimeZone,
     business_days: &CalendarArguments,
+    omitted: Omitted<'_>,
     has_dates: bool,
 ) -> Result<Vec<Timestamp>, Failure> {
-    let has_calendar = business_days.calendar.is_some();
-    if has_calendar && !has_dates {
-        return Err(needs_protocol_4("--calendar"));
-    }
-    let count = terms.count.map_or(DATES_MAX, |count| count as usize);
-    // Without an end, the dates must last for about ten years.
-    let fits = count <= DATES_MAX && (terms.count.is_some() || terms.period != Period::Day);
-    if has_calendar && !fits {
-        return Err(Failure::usage(format!("a standing order with --calendar has at most {DATES_MAX} payments"))
-            .hint(format!("add --count with at most {DATES_MAX}")));
-    }
-    let first = calendar::local(terms.first, zone).datetime();
-    let dates = business_days.series((first, zone), terms.period, count.min(DATES_MAX)).map_err(|reason| {
+    let (first, mut dropped) = (calendar::local(terms.first, zone).datetime(), Vec::new());
+    let is_kept = |day: Date| {
+        let is_omitted = Some(day) < omitted.before || omitted.days.contains(&day);
+        dropped.extend(is_omitted.then_some(day));
+        !is_omitted
+    };
+    let count = terms.count.map_or(usize::MAX, |count| count as usize);
+    let dates = business_days.series((first, zone), terms.period, count, is_kept).map_err(|reason| {
         Failure::usage(format!("{reason}; nothing was sent"))
             .hint("lower --count, or add the missing years to the calendar")
     })?;
-    let differs = (1u32..).zip(&dates).any(|(number, date)| terms.due(number) != *date);
-    if has_calendar || (differs && fits && has_dates) {
+    if let Some(day) = omitted.days.iter().find(|day| !dropped.contains(*day)) {
+        return Err(Failure::usage(format!("--skip {day}: the order has no payment on that day; nothing was sent"))
+            .hint("give the day on which the payment would be made, after any move to a business day"));
+    }
+    if !dropped.is_empty() {
+        terms.first = *dates.first().ok_or_else(|| {
+            Failure::usage("the order would have no payment left; nothing was sent")
+                .hint("--count includes past and skipped dates; to end an order, use `syndic standing-order cancel`")
+        })?;
+        terms.utc_offset = offset(terms.first, zone);
+        terms.count = terms.count.and_then(|_| u32::try_from(count - dropped.len()).ok());
+    }
+    let shifts = (1u32..).zip(&dates).map(|(number, date)| terms.due(number).get().abs_diff(date.get()));
+    let shift = shifts.max().unwrap_or(0);
+    let cause = match business_days.calendar {
+        Some(_) => Some("--calendar"),
+        // More than daylight saving time explains.
+        None => (shift > DAY / 2).then_some("a skipped date or a start in a shorter month"),
+    };
+    // Without an end, the dates must last for about ten years.
+    let fits = terms.count.map_or(terms.period != Period::Day, |count| count as usize <= DATES_MAX);
+    match cause {
+        Some(cause) if !has_dates => return Err(needs_protocol_4(cause)),
+        Some(cause) if !fits => {
+            return Err(Failure::usage(format!("a standing order with {cause} has at most {DATES_MAX} payments"))
+                .hint(format!("add --count with at most {DATES_MAX} remaining payments")));
+        }
+        _ => {}
+    }
+    if cause.is_some() || (shift > 0 && fits && has_dates) {
         return Ok(dates);
     }
-    if differs {
+    if shift > 0 {
         output::note(format_args!(
             "warning: every payment keeps the first one's offset from UTC, so it moves by an hour, perhaps to another day, when \
              daylight saving time begins or ends. Following the time zone needs protocol 4 and a --count of at most {DATES_MAX}"
@@ -252,18 +328,18 @@ mod tests {
     fn check(zone: &str, period: Period, count: Option<u32>, calendar: Option<&str>, has_dates: bool) -> Option<usize> {
         let zone = calendar::time_zone(zone).unwrap();
         let first = calendar::instant("2027-07-01T00:00".parse().unwrap(), &zone).unwrap();
-        let terms = Terms {
+        let mut terms = Terms {
             payee: "CD23-2002".parse().unwrap(),
             asset: "EUR".parse().unwrap(),
             amount: Amount::new(1),
             first,
             period,
-            utc_offset: i16::try_from(calendar::local(first, &zone).offset().seconds() / 60).unwrap(),
+            utc_offset: offset(first, &zone),
             count,
             remittance: Default::default(),
         };
         let calendar = calendar.map(|name| Calendar::named(name).unwrap());
-        dates(&terms, &zone, &CalendarArguments { calendar, roll: Roll::Following }, has_dates)
+        dates(&mut terms, &zone, &CalendarArguments { calendar, roll: Roll::Following }, Omitted::default(), has_dates)
             .ok()
             .map(|all| all.len())
     }
