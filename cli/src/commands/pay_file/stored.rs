@@ -50,7 +50,7 @@ pub(super) struct StoredArguments {
     date: Option<Execution>,
     /// Time zone of execution dates, such as Europe/Berlin or +08:00 [default: this machine's]
     #[arg(long, visible_alias = "time-zone", value_name = "ZONE")]
-    #[arg(allow_hyphen_values = true, value_parser = calendar::time_zone)]
+    #[arg(env = calendar::ZONE_VARIABLE, allow_hyphen_values = true, value_parser = calendar::time_zone)]
     timezone: Option<TimeZone>,
     #[command(flatten)]
     business_days: CalendarArguments,
@@ -124,11 +124,20 @@ impl StoredArguments {
             Execution::Local(time) => (time, None),
             Execution::Instant(time) => (zone.to_datetime(time), Some(calendar::ledger_time(time))),
         };
+        let today = calendar::local(now, zone).date();
         let day = match self.business_days.adjust(local.date()) {
             // A calendar need not cover the past.
-            Err(_) if local.date() < calendar::local(now, zone).date() => local.date(),
+            Err(_) if local.date() < today => local.date(),
             adjusted => adjusted?,
         };
+        if day < today {
+            // A late row is paid now, but not on a closed day.
+            let open =
+                CalendarArguments { roll: calendar::Roll::Following, ..self.business_days.clone() }.adjust(today)?;
+            if open > today {
+                return calendar::instant(open.into(), zone);
+            }
+        }
         match exact.filter(|_| day == local.date()) {
             Some(time) => Ok(time),
             None => calendar::instant(day.to_datetime(local.time()), zone),
@@ -149,6 +158,7 @@ impl StoredArguments {
             (previous, earliest) = (Some((requested, due)), earliest.min(due));
             dates.later.extend((due > now).then_some((place, due)));
         }
+        calendar::note_zone(zone, dates.later.values().copied().chain(previous.map(|(_, due)| due)));
         let passed = calendar::local(earliest, zone).date();
         if passed < today {
             let when = if self.for_approval { "on approval" } else { "now" };
@@ -345,6 +355,8 @@ mod tests {
         assert_eq!(check("", Some("TARGET")), "2027-01-04T00:00:00+01:00");
         assert_eq!(check("2027-01-02T08:00:00Z", Some("TARGET")), "2027-01-04T09:00:00+01:00");
         assert_eq!(check("", Some("weekdays")), "now");
+        assert_eq!(check("2026-12-31", Some("TARGET")), "2027-01-04T00:00:00+01:00");
+        assert_eq!(check("2026-12-31", Some("weekdays")), "now, with a warning");
     }
 
     #[test]
