@@ -40,6 +40,7 @@ pub(crate) mod offers;
 pub(crate) mod open_items;
 pub(crate) mod openapi;
 pub(crate) mod orders;
+pub(crate) mod outstanding;
 pub(crate) mod pages;
 pub(crate) mod paid_orders;
 pub(crate) mod payment_checks;
@@ -88,6 +89,7 @@ use syndic_api_schema::families::{
 use syndic_api_schema::gateway::{GATEWAY, OUTBOUND, OUTBOUND_PROOF, OUTBOUND_QUERY, PAYEES};
 use syndic_api_schema::history::HISTORY_RANGE;
 use syndic_api_schema::node::NODE;
+use syndic_api_schema::outstanding::OUTSTANDING_PAYMENTS;
 use syndic_api_schema::problem::Problem;
 use syndic_api_schema::routes;
 use syndic_api_schema::{booking, name, open_item, payment_check, payment_record, payment_status, redemption, wallet};
@@ -191,6 +193,7 @@ routed! {
     get payment_status::REFUSED_PAYMENTS => payment_statuses::list_refused_payments (Read, Scoped, Private);
     get payment_status::PENDING_PAYMENTS => payment_statuses::list_pending_payments (Read, Scoped, Private);
     post payment_status::PAYMENT_STATUSES => payment_statuses::query_payment_statuses (Read, Scoped, Private);
+    get OUTSTANDING_PAYMENTS => outstanding::list_outstanding_payments (Read, Scoped, Signed);
     get open_item::OPEN_ITEMS => open_items::list_open_items (Read, Scoped, Private);
     post booking::PROOF_TRANSACTIONS => proofs::prove_transactions (Read, Scoped, Private);
     get alias::ALIASES => aliases::list_aliases (Read, OfQuery(&["owner"]), Signed);

@@ -5,6 +5,7 @@ pub(crate) mod calendar;
 pub(crate) mod exceptions;
 pub(crate) mod names;
 pub(crate) mod outgoing;
+pub(crate) mod outstanding;
 pub(crate) mod pay_file;
 pub(crate) mod reconcile;
 pub(crate) mod similar;

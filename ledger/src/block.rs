@@ -172,8 +172,7 @@ fn execute_in(
     let share = parameters.ids_per_institution_max;
     let (replay, expired_id_minutes) = Replay::open(&mut overlay, chain.timestamp, block.timestamp, share)?;
     let config = ProtocolConfig::for_version(protocol);
-    let ended_until =
-        garbage_collection::clear(&mut overlay, chain.ended_until, block.timestamp, config.expiries_per_block_max)?;
+    let ended_until = garbage_collection::clear(&mut overlay, chain.ended_until, block.timestamp, config)?;
     let randomness = reveal::mix(&chain.randomness, &block.reveal);
     let mut run = BlockRun {
         overlay,

@@ -30,7 +30,7 @@ mod offer;
 pub(crate) mod payment;
 mod payment_order;
 mod payment_return;
-mod payout;
+pub(crate) mod payout;
 mod policy;
 mod record;
 mod replay;

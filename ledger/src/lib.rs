@@ -9,6 +9,8 @@
 )]
 
 // Each group imports only from those below it.
+#[doc(hidden)]
+pub mod outstanding;
 mod sandbox;
 
 mod audit;
@@ -57,8 +59,6 @@ pub use execution::expiry::Reservation;
 pub use execution::orders::{line_details, order_record};
 #[doc(hidden)]
 pub use families::idempotency::is_repeat;
-#[doc(hidden)]
-pub use families::payment::split::divide as split_amounts;
 pub use families::settlement::cycle::{Forecast, settlement_preview};
 #[doc(hidden)]
 pub use families::standing_order::standing_order_of;
@@ -74,4 +74,6 @@ pub use queries::{
 pub use quota::quota_used;
 pub use sandbox::Sandbox;
 pub use state::{StateRead, Unreadable};
+#[doc(hidden)]
+pub use syndic_types::split::divide as split_amounts;
 pub use transaction::actors;

@@ -40,6 +40,7 @@ pub mod validator_set;
 pub mod vote;
 
 pub mod genesis;
+pub mod intended;
 #[doc(hidden)]
 pub mod parties;
 pub mod payment_record;
@@ -47,6 +48,8 @@ pub mod proof;
 pub mod receipt;
 pub mod receipt_tree;
 pub mod snapshot;
+#[doc(hidden)]
+pub mod split;
 pub mod state;
 #[doc(hidden)]
 pub mod used_keys;

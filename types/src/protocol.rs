@@ -89,6 +89,8 @@ pub struct ProtocolConfig {
     /// Whether a transaction that has replaced an actor's keys is refused if it then creates a restricted key, a payout or an
     /// approval request of that actor. The old keys signed it, so it must not bind the new ones.
     pub replaced_keys_cannot_delegate: bool,
+    /// Whether a stored file that did not complete is kept for `order_retention` after its window, if that exceeds 35 days.
+    pub unpaid_files_are_kept: bool,
 }
 
 const V1: ProtocolConfig = ProtocolConfig {
@@ -129,6 +131,7 @@ const V1: ProtocolConfig = ProtocolConfig {
     ended_standing_orders_are_kept: false,
     keys_can_be_p256_or_sm2: false,
     replaced_keys_cannot_delegate: false,
+    unpaid_files_are_kept: false,
 };
 
 const V2: ProtocolConfig = ProtocolConfig { version: 2, proposal_retention: Some(30 * DAY), ..V1 };
@@ -178,7 +181,8 @@ const V4: ProtocolConfig = ProtocolConfig {
 };
 
 /// Not released: every new or corrected rule belongs here.
-const V5: ProtocolConfig = ProtocolConfig { version: 5, replaced_keys_cannot_delegate: true, ..V4 };
+const V5: ProtocolConfig =
+    ProtocolConfig { version: 5, replaced_keys_cannot_delegate: true, unpaid_files_are_kept: true, ..V4 };
 
 const NEWEST: ProtocolConfig = V5;
 

@@ -41,6 +41,7 @@ pub mod number;
 pub mod offer;
 pub mod open_item;
 pub mod order;
+pub mod outstanding;
 pub mod page;
 pub mod payment;
 pub mod payment_check;

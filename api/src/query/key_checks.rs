@@ -3,8 +3,7 @@
 use super::Api;
 use super::bookings::BookingReader;
 use super::order_keys::{details_of, differences, differing, known_order, paid_order, spellings};
-use super::requested_payments::requested_payments;
-use super::stored_files::pending_lines;
+use super::outstanding::known;
 use crate::server::error::Failure;
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
@@ -12,7 +11,7 @@ use syndic_api_schema::number::Whole;
 use syndic_api_schema::payment_check::{KeyCheck, KeyChecksAnswer, KeyStatus, KnownPayment};
 use syndic_api_schema::problem::ProblemKind;
 use syndic_api_schema::text::DigestText;
-use syndic_ledger::{is_repeat, line_details, standing_order_of};
+use syndic_ledger::{is_repeat, standing_order_of};
 use syndic_storage::StateSnapshot;
 use syndic_types::account::AccountId;
 use syndic_types::families::hold::{self, HoldId};
@@ -161,15 +160,13 @@ impl Checker<'_> {
             Entry::Occupied(read) => read.into_mut(),
             Entry::Vacant(unread) => {
                 let mut lines = PendingLines::new();
-                let stored = if is_collection { Vec::new() } else { pending_lines(self.snapshot, payer)? };
-                for (file, line) in stored {
-                    let details = line_details(&line);
-                    let known = known_order(payer, &line.order, &details, file.opened, None);
-                    lines.entry(line.order).or_insert((known, details));
-                }
-                for requested in requested_payments(self.snapshot, payer, kind)? {
-                    if let Some((order, details)) = requested.order {
-                        lines.entry(order).or_insert((requested.known, details));
+                for each in self.api.pending(self.snapshot, payer, kind)? {
+                    if let (Some(mut first), Some(details), Some(order)) =
+                        (known(&each), each.payment.details(), each.payment.order)
+                    {
+                        // This route states the kind only for a request.
+                        first.kind = first.kind.filter(|_| first.approval.is_some());
+                        lines.entry(order).or_insert((first, details));
                     }
                 }
                 unread.insert(lines)

@@ -5,27 +5,20 @@
 use super::Api;
 use super::bookings::BookingReader;
 use super::merged_history::MergedHistory;
-use super::order_keys::known_order;
 use super::outcome::postings_of;
-use super::requested_payments::requested_payments;
-use super::stored_files::{ledger_time, pending_lines};
+use super::outstanding::known;
 use crate::server::error::Failure;
 use std::collections::BTreeSet;
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::payment_check::{KnownPayment, RECENT_PERIOD, RecentPaymentPage};
 use syndic_api_schema::payment_record::PaymentRecordKind;
 use syndic_api_schema::text::{AccountText, AssetText, DigestText, PaymentText};
-use syndic_ledger::line_details;
-use syndic_storage::{StatePrefix, StateSnapshot};
 use syndic_types::account::AccountId;
-use syndic_types::families::payment_order::{self, OrderKind, remittance_digest};
-use syndic_types::hash::Digest;
-use syndic_types::instruction::PaymentId;
+use syndic_types::families::payment_order::{OrderKind, remittance_digest};
 use syndic_types::numbers::{Height, Timestamp};
-use syndic_types::payment_record::{Payment, PaymentKind};
+use syndic_types::payment_record::Payment;
 use syndic_types::receipt::{Change, Place, Posting};
-use syndic_types::state::{KeyPrefix, StateKey, StateValue};
-use syndic_types::transaction::TransactionId;
+use syndic_types::state::{StateKey, StateValue};
 
 /// A page ends after about so many payments, transactions or history entries.
 const PAGE_PAYMENTS: usize = 20_000;
@@ -94,17 +87,9 @@ impl Api {
                     if page.payments.len() >= PAGE_PAYMENTS {
                         return Ok(RecentPaymentPage { next: Some(Cursor::Pending(index).text()), ..page });
                     }
-                    page.payments
-                        .extend(requested_payments(&snapshot, payer, kind)?.into_iter().map(|each| each.known));
-                    // Files of direct debits are never stored, and standing orders never collect.
-                    if collections {
-                        continue;
-                    }
-                    for (file, line) in pending_lines(&snapshot, payer)? {
-                        let known = known_order(payer, &line.order, &line_details(&line), file.opened, None);
-                        page.payments.push(KnownPayment { kind: Some(PaymentRecordKind::Payout), ..known });
-                    }
-                    page.payments.extend(due_standing_orders(&snapshot, payer)?);
+                    let mut pending = self.pending(&snapshot, payer, kind)?;
+                    pending.sort_by_key(|each| each.approval.is_none());
+                    page.payments.extend(pending.iter().filter_map(known));
                 }
                 let head = snapshot.head();
                 let (since, end) = (head.timestamp.saturating_sub(RECENT_PERIOD), head.height.saturating_add(1));
@@ -179,33 +164,6 @@ impl Api {
         }
         Ok(None)
     }
-}
-
-/// The next payment of each of a payer's standing orders that falls due within five days.
-fn due_standing_orders(snapshot: &StateSnapshot<'_>, payer: AccountId) -> Result<Vec<KnownPayment>, Failure> {
-    let mut found = Vec::new();
-    for entry in snapshot.scan(StatePrefix::Of(KeyPrefix::StandingOrder.then(&payer)), None)? {
-        let (_, value) = entry?;
-        let Some((order, dates)) = syndic_ledger::standing_order_of(&value) else { continue };
-        let terms = &order.terms;
-        if payment_order::due(terms, dates, order.next) < ledger_time(snapshot)?.saturating_add(RECENT_PERIOD) {
-            found.push(KnownPayment {
-                account: AccountText(payer),
-                counterparty: AccountText(terms.payee),
-                asset: AssetText(terms.asset),
-                amount: Whole(terms.amount.get()),
-                run: None,
-                id: None,
-                end_to_end_id: Some(order.id.reference.as_str().to_owned()),
-                remittance_digest: remittance_digest(Some(terms.remittance.as_str())).map(DigestText),
-                kind: PaymentRecordKind::of(PaymentKind::StandingOrder),
-                payment: PaymentText(PaymentId { transaction: TransactionId(Digest::ZERO), instruction: 0 }),
-                time: None,
-                approval: None,
-            });
-        }
-    }
-    Ok(found)
 }
 
 /// A payment from its payer's side, or for `collections` from its payee's; none if a new payment cannot duplicate it.

@@ -4,9 +4,9 @@ use crate::server::error::{Failure, unreadable};
 use syndic_api_schema::families::payout::stored::StoredFileStatus;
 use syndic_ledger::{StateRead, Unreadable};
 use syndic_node_core::process::clock;
-use syndic_storage::{StatePrefix, StateSnapshot};
+use syndic_storage::StateSnapshot;
 use syndic_types::account::AccountId;
-use syndic_types::families::payout::{File, FileStatus, Key, Line, PayoutId, Progress, State, Stored};
+use syndic_types::families::payout::{File, FileStatus, Key, PayoutId, State, Stored};
 use syndic_types::instruction::Actor;
 use syndic_types::numbers::Timestamp;
 use syndic_types::state::{KeyPrefix, StateKey, StateValue};
@@ -80,39 +80,4 @@ pub(crate) fn status_of(snapshot: &StateSnapshot<'_>, file: &File) -> Result<Sto
         FileStatus::Released if clock::now() < header.from => StoredFileStatus::Scheduled,
         FileStatus::Released => StoredFileStatus::Running,
     })
-}
-
-/// The lines that a payer's prepared and scheduled files may still pay, file by file and in their order.
-pub(crate) fn pending_lines(snapshot: &StateSnapshot<'_>, payer: AccountId) -> Result<Vec<(PayoutId, Line)>, Failure> {
-    let mut pending = Vec::new();
-    for found in snapshot.scan(StatePrefix::Of(files_of(payer)), None)? {
-        let (key, value) = found?;
-        let Some((id, file)) = as_file(key, value) else { continue };
-        if !status_of(snapshot, &file)?.is_live() {
-            continue;
-        }
-        for index in 0..file.header.chunks() {
-            let waiting = chunk(snapshot, id, index)?.filter(|stored| !matches!(stored.progress, Progress::Ran { .. }));
-            let lines = waiting.map(|stored| stored.chunk.lines.into_vec()).unwrap_or_default();
-            pending.extend(lines.into_iter().map(|line| (id, line)));
-        }
-    }
-    Ok(pending)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use syndic_types::account::AccountNumber;
-    use syndic_types::codec;
-    use syndic_types::hash::Digest;
-    use syndic_types::instruction::PaymentId;
-
-    #[test]
-    fn the_prefix_is_that_of_a_payers_files() {
-        let payer = AccountId { institution: "AB".parse().unwrap(), number: AccountNumber::parse("7").unwrap() };
-        let id = PayoutId { payer, opened: PaymentId { transaction: TransactionId(Digest::ZERO), instruction: 0 } };
-        let has_prefix = |key| codec::encode(&StateKey::Payout(key)).starts_with(files_of(payer).as_bytes());
-        assert!(has_prefix(Key::File(id)) && !has_prefix(Key::Payout(id)));
-    }
 }

@@ -2,13 +2,16 @@
 //!
 //! [`payments`] finds those of a period in the node's history, and [`waiting`] those of the present in its state.
 
+mod outstanding;
 mod payments;
+mod settling;
 mod waiting;
 
 use crate::back_office::bookings::Period;
 use crate::context::AssetBook;
 use crate::terminal::failure::Failure;
 use serde::Serialize;
+use syndic_client::api::outstanding::OutstandingQuery;
 use syndic_client::client::Client;
 use syndic_types::asset::AssetCode;
 use syndic_types::instruction::Actor;
@@ -114,8 +117,12 @@ impl Inquiry<'_> {
     pub(crate) async fn findings(&self) -> Result<Findings, Failure> {
         let from = self.period.from.map(|day| day.to_string());
         let mut findings = Findings { exceptions: Vec::new(), from, is_complete: true, gaps: Vec::new() };
-        self.add_payments(&mut findings).await?;
+        let mut query = OutstandingQuery::of(self.owner);
+        query.ended = Some(true);
+        let outstanding = self.client.outstanding_payments(&query).await?.unwrap_or_default();
+        self.add_payments(&outstanding, &mut findings).await?;
         self.add_waiting(&mut findings).await?;
+        self.add_outstanding(&outstanding, &mut findings).await?;
         Ok(findings)
     }
 

@@ -53,7 +53,7 @@ pub(crate) enum Account {
         limit: u32,
     },
     /// Replace an account's keys; its current keys sign. Restricted keys end; mandates, standing orders and quotes stay
-    /// unless they are suspended
+    /// unless they are suspended. Scheduled files and approval requests become void, and are listed first
     SetKeys {
         /// Account id
         account: String,

@@ -329,20 +329,45 @@ impl Session<'_> {
         Outbound::of(&self.client, id, &status, timeout).await.map(Some)
     }
 
-    /// Fails if the request was executed, and one of its payments to other banks is pending or returned.
+    /// The files of an executed request, once those that are due have run, are blocked, or the time is up.
+    async fn files_after_running(&self, shown: &Shown, timeout: Duration) -> Result<Vec<StoredFile>, Failure> {
+        if shown.request.status != ApprovalStatus::Executed {
+            return Ok(Vec::new());
+        }
+        let started = Instant::now();
+        loop {
+            let files = self.files(shown).await?;
+            let is_running =
+                files.iter().any(|file| file.status == StoredFileStatus::Running && file.blocked.is_none());
+            if !is_running || started.elapsed() > timeout {
+                return Ok(files);
+            }
+            tokio::time::sleep(Duration::from_millis(200)).await;
+        }
+    }
+
+    /// Fails if the request was executed, and a line of its file was refused or a payment to another bank is pending or returned.
     async fn answer_approved(&self, done: &str, shown: &Shown, signing: &SigningArguments) -> Result<(), Failure> {
-        let Some(outbound) = self.outbound(shown, Duration::from_secs(signing.timeout)).await? else {
-            self.answer(done, shown);
-            return Ok(());
+        let (terms, timeout, zone) = (&shown.terms, Duration::from_secs(signing.timeout), TimeZone::system());
+        let (outbound, files) = (self.outbound(shown, timeout).await?, self.files_after_running(shown, timeout).await?);
+        let answer = Answer {
+            request: shown,
+            files: files.iter().map(|file| FileSummary::of(file, &self.book, &zone)).collect(),
+            lines: Vec::new(),
+            outbound: outbound.iter().flat_map(Outbound::listed).collect(),
         };
-        let (terms, answer) = (
-            &shown.terms,
-            Answer { request: shown, files: Vec::new(), lines: Vec::new(), outbound: outbound.listed() },
-        );
         self.global.answer_done(&answer, || {
-            format!("{done}: request {} of {}\n{}{}", terms.reference, terms.owner, shown.next_step(), outbound.text())
+            let others = outbound.as_ref().map(Outbound::text).unwrap_or_default();
+            let head = format!("{done}: request {} of {}\n{}{others}", terms.reference, terms.owner, shown.next_step());
+            [head].into_iter().chain(answer.files.iter().map(FileSummary::description)).collect::<Vec<_>>().join("\n\n")
         });
-        outbound.verdict(self.client.node())
+        if let Some(file) = files.iter().find(|file| file.refused > 0) {
+            let error =
+                format!("{} of the {} payments of the approved file were refused", file.refused, file.header.count);
+            let hint = format!("`syndic exceptions {}` lists those that are still unpaid", file.header.payer.0);
+            return Err(Failure::new(Exit::Refused, error).hint(hint).answered());
+        }
+        outbound.map_or(Ok(()), |outbound| outbound.verdict(self.client.node()))
     }
 
     fn answer(&self, done: &str, shown: &Shown) {

@@ -37,7 +37,7 @@ pub(crate) enum KeyRecoveryCommand {
     #[command(visible_alias = "withdraw")]
     Cancel(Step),
     /// Replace the keys once the delay has passed; the new keys sign. Restricted keys end; mandates, standing orders and
-    /// quotes stay unless they are suspended
+    /// quotes stay unless they are suspended. Scheduled files and approval requests become void, and are listed first
     Complete {
         #[command(flatten)]
         step: Step,

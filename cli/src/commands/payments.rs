@@ -1,6 +1,7 @@
 //! `syndic payments`: search for payments.
 
 use crate::back_office::bookings::{self, Entry, Period};
+use crate::back_office::outstanding::tracked;
 use crate::back_office::statuses::{self, Statuses};
 use crate::context::{AssetBook, GlobalArguments, amount_text};
 use crate::coverage;
@@ -14,6 +15,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use syndic_client::api::booking::{BOOKINGS_LIMIT_MAX, Booking, BookingKind, BookingsQuery};
 use syndic_client::api::coverage::MISSING_HISTORY_HINT;
 use syndic_client::api::number::Whole;
+use syndic_client::api::outstanding::{OUTSTANDING_PAYMENTS, OutstandingPage, OutstandingQuery};
 use syndic_client::api::payment_record::{PAYMENTS, PaymentLeg, PaymentPage, PaymentRecord};
 use syndic_client::api::payment_status::{PENDING_PAYMENTS, PaymentStatus, REFUSED_PAYMENTS, TrackedPayment};
 use syndic_client::api::problem::ProblemKind;
@@ -62,7 +64,7 @@ struct Found {
     payments: Vec<Listed>,
     /// Whether more of them match.
     has_more: bool,
-    /// Those that are pending or were refused. They have a list of their own, because programs take the others for paid.
+    /// Those that are pending or ended unpaid. They have a list of their own, because programs take the others for paid.
     unpaid: Vec<Unpaid>,
     has_more_unpaid: bool,
     /// False if matching payments may be in blocks that the node lacks.
@@ -95,7 +97,11 @@ struct Listed {
 /// A payment that was not made. What it does not have is empty.
 #[derive(Serialize)]
 struct Unpaid {
-    status: &'static str,
+    status: String,
+    /// For a pending payment: `draft`, `awaiting-approval`, `waiting` or `blocked`.
+    state: String,
+    #[serde(skip)]
+    moment: Whole,
     /// When it was refused, or is due.
     time: String,
     payer: String,
@@ -117,7 +123,9 @@ impl Unpaid {
         let decimals = book.known_decimals(payment.asset.0.as_str()).unwrap_or_default();
         let name = |account: Option<AccountText>| account.map(|account| account.0.to_string()).unwrap_or_default();
         Self {
-            status: payment.status.name(),
+            status: payment.status.name().to_owned(),
+            state: String::new(),
+            moment: payment.time,
             time: period.timezone.text(payment.time.0),
             payer: name(payment.originator),
             payee: name(payment.beneficiary),
@@ -135,11 +143,54 @@ impl Unpaid {
     }
 }
 
-/// The pending and the refused payments of a query, latest first, and whether there are more than `limit`.
-async fn unpaid(client: &Client, query: &BookingsQuery, limit: usize) -> Result<(Vec<TrackedPayment>, bool), Failure> {
-    let mut all = statuses::list(client, PENDING_PAYMENTS, query.clone(), limit).await?.payments;
-    all.extend(statuses::list(client, REFUSED_PAYMENTS, query.clone(), limit).await?.payments);
-    all.sort_by_key(|payment| std::cmp::Reverse(payment.time));
+/// The payments of a query that were not made, latest first, and whether there are more than `limit`.
+async fn unpaid(
+    client: &Client,
+    query: &BookingsQuery,
+    (book, period): (&AssetBook, &Period),
+    limit: usize,
+) -> Result<(Vec<Unpaid>, bool), Failure> {
+    let mut wanted = OutstandingQuery::default();
+    (wanted.account, wanted.ended) = (query.account.clone(), Some(true));
+    (wanted.run, wanted.order, wanted.end_to_end_id) =
+        (query.run.clone(), query.order.clone(), query.end_to_end_id.clone());
+    let mut others = statuses::list(client, REFUSED_PAYMENTS, query.clone(), limit).await?.payments;
+    let (mut pages, mut all) = (client.pages::<OutstandingPage>(OUTSTANDING_PAYMENTS, &wanted), Vec::new());
+    while all.len() <= limit {
+        let page = match pages.next().await {
+            Err(error) if statuses::is_unknown_route(&error) => {
+                others.extend(statuses::list(client, PENDING_PAYMENTS, query.clone(), limit).await?.payments);
+                None
+            }
+            page => page?,
+        };
+        let Some(page) = page else { break };
+        // The history has the refused lines, with their times.
+        for each in page.payments.into_iter().filter(|each| each.state != "refused") {
+            let Some((payment, time)) = tracked(&each).zip(each.due.or(each.created)) else { continue };
+            if query
+                .counterparty
+                .as_ref()
+                .is_none_or(|wanted| payment.sides().any(|(_, other)| other == Some(wanted.0)))
+                && query.asset.as_ref().is_none_or(|asset| *asset == each.asset)
+                && (query.amount.is_none() || query.amount == each.amount)
+                && query.from.is_none_or(|from| from <= time)
+                && query.until.is_none_or(|until| time < until)
+            {
+                let mut row = Unpaid::of(TrackedPayment { time, ..payment }, book, period);
+                if each.amount.is_none() {
+                    row.amount.clear();
+                }
+                all.push(if each.is_live {
+                    Unpaid { state: each.state, ..row }
+                } else {
+                    Unpaid { status: each.state, ..row }
+                });
+            }
+        }
+    }
+    all.extend(others.into_iter().map(|payment| Unpaid::of(payment, book, period)));
+    all.sort_by_key(|payment| std::cmp::Reverse(payment.moment));
     let has_more = all.len() > limit;
     all.truncate(limit);
     Ok((all, has_more))
@@ -217,7 +268,7 @@ impl Found {
                 &unpaid.payee,
                 &amount,
                 &unpaid.kind,
-                unpaid.status,
+                &unpaid.status,
                 reference,
                 words,
                 &unpaid.payment,
@@ -320,7 +371,7 @@ pub(crate) async fn run(global: &GlobalArguments, search: &Payments) -> Result<(
         !has_more
     };
     let gap = bookings::each(&client, query.clone(), take).await?.filter(|_| !has_more);
-    let (not_made, has_more_unpaid) = unpaid(&client, &query, search.limit as usize).await?;
+    let (not_made, has_more_unpaid) = unpaid(&client, &query, (&book, &search.period), search.limit as usize).await?;
     if let Some(height) = gap {
         let missing = coverage::missing_through(&client, height);
         if booked.is_empty() && not_made.is_empty() && (query.from.is_some() || query.until.is_some()) {
@@ -341,11 +392,10 @@ pub(crate) async fn run(global: &GlobalArguments, search: &Payments) -> Result<(
     let (paired, related) = (records_of(&booked, &records), Related::of(&client, &booked, &records).await?);
     let listed =
         booked.into_iter().zip(paired).map(|(booking, record)| related.listed(booking, record, &book, &search.period));
-    let unpaid = not_made.into_iter().map(|payment| Unpaid::of(payment, &book, &search.period)).collect();
     let found = Found {
         payments: listed.collect(),
         has_more,
-        unpaid,
+        unpaid: not_made,
         has_more_unpaid,
         is_complete: gap.is_none(),
         missing_through: gap.map(Whole),

@@ -25,9 +25,11 @@ use syndic_client::time_text::{duration, utc};
 use syndic_types::calendar::DAY;
 use syndic_types::codec::Text;
 use syndic_types::families::approvals::{self, INSTRUCTIONS_BYTES_MAX, INSTRUCTIONS_MAX, Reference, Terms};
+use syndic_types::families::{agreement, contract};
 use syndic_types::instruction::{Actor, Instruction};
 use syndic_types::numbers::Timestamp;
 use syndic_types::parties::NamesParties;
+use syndic_types::payment_record::PaymentKind;
 use syndic_types::signature::PublicKey;
 
 /// How long a request waits for its approvals by default, in milliseconds.
@@ -89,8 +91,61 @@ impl RequestArguments {
             Some(lifetime) => begun.saturating_add(lifetime),
             None => begun.saturating_add(LIFETIME_DEFAULT.min(horizon(client.parameters().await?.order_retention.0))),
         };
-        Request::new((owner, name), instructions, expires, key)
+        let mut instructions = instructions.to_vec();
+        let sign_by = act_for(client, owner, &mut instructions).await?;
+        Request::new((owner, name), &instructions, expires.min(sign_by), key)
     }
+}
+
+/// An approved request has the authority of all of its owner's keys, and of no other key. This refuses instructions that need
+/// another, and makes those that sign terms name the owner's keys instead of the submitter's. Gives the deadline for signing.
+async fn act_for(client: &Client, owner: Actor, instructions: &mut [Instruction]) -> Result<Timestamp, Failure> {
+    let needs = |other: &str| {
+        Failure::usage(format!(
+            "--for-approval: a request acts only for {owner}, but {other} must sign too; nothing was sent"
+        ))
+        .hint("collect the signatures with --unsigned FILE instead")
+    };
+    let mut deadline = Timestamp::MAX;
+    for instruction in instructions {
+        for payment in instruction.intended() {
+            if Actor::Account(payment.sender()) != owner
+                && !matches!(payment.kind, PaymentKind::Return | PaymentKind::Payout)
+            {
+                return Err(needs(&payment.sender().to_string()));
+            }
+            if payment.kind == PaymentKind::Distribution {
+                return Err(needs("the security's issuer"));
+            }
+        }
+        let (party, keys, sign_by) = match instruction {
+            Instruction::Agreement(own) => {
+                let agreement::Instruction::Sign { terms, party, keys } = &mut **own else { continue };
+                (*party, keys, terms.sign_by)
+            }
+            Instruction::Contract(own) => {
+                let contract::Instruction::Sign { terms, party, keys } = &mut **own else { continue };
+                (*party, keys, terms.sign_by)
+            }
+            Instruction::GiftClaim { .. } | Instruction::VoucherAccept { .. } => {
+                return Err(needs("the key in its link or code"));
+            }
+            _ => continue,
+        };
+        if Actor::Account(party) != owner {
+            return Err(needs(&party.to_string()));
+        }
+        let known = client.account(&party.to_string()).await?.keys;
+        let mut own = known
+            .iter()
+            .map(|each| each.key.parse::<PublicKey>())
+            .collect::<Result<Vec<_>, _>>()
+            .map_err(Failure::usage)?;
+        own.sort_unstable();
+        *keys = approvals::Keys::try_from(own).map_err(Failure::usage)?;
+        deadline = deadline.min(sign_by);
+    }
+    Ok(deadline)
 }
 
 /// How far ahead a deadline can lie. The ledger accepts none beyond its retention, and this machine's clock may be ahead.

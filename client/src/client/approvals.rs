@@ -9,6 +9,7 @@ use syndic_api_schema::families::payout::stored::{
     STORED_FILES, STORED_LINES, StoredFile, StoredFilePage, StoredFilesQuery, StoredLine, StoredLinePage,
     StoredLinesQuery,
 };
+use syndic_api_schema::outstanding::{OUTSTANDING_PAYMENTS, OutstandingPage, OutstandingPayment, OutstandingQuery};
 use syndic_api_schema::text::{AccountText, PaymentText, RunText};
 use syndic_types::account::AccountId;
 use syndic_types::families::approvals::Reference;
@@ -16,6 +17,20 @@ use syndic_types::families::payout::PayoutId;
 use syndic_types::instruction::Actor;
 
 impl Client {
+    /// All outstanding payments that match a query; none if the node is of release 0.3.0 or older.
+    ///
+    /// # Errors
+    /// No answer, or an account outside the credential's scope.
+    pub async fn outstanding_payments(
+        &self,
+        query: &OutstandingQuery,
+    ) -> Result<Option<Vec<OutstandingPayment>>, ClientError> {
+        match self.pages::<OutstandingPage>(OUTSTANDING_PAYMENTS, query).all().await {
+            Err(error) if error.problem().is_some_and(|problem| problem.status == 404) => Ok(None),
+            page => Ok(Some(page?.payments)),
+        }
+    }
+
     /// One approval request.
     ///
     /// # Errors

@@ -9,6 +9,7 @@ use syndic_api_schema::families::{
     agreement, authority, contract, entitlement, fx, hold, interbank, mandate, payout, policy, restricted_key,
     settlement, standing_order,
 };
+use syndic_api_schema::outstanding::OutstandingPage;
 use syndic_api_schema::{account, approval_request, asset, booking, governance, order, payment_record, voucher};
 
 /// More than any state fills. A node that never ends a list is an error, not an endless loop.
@@ -60,6 +61,7 @@ pages! {
     interbank::views::ChannelPage: channels "after",
     mandate::MandatePage: mandates "after",
     order::PaidOrderPage: orders "before",
+    OutstandingPage: payments "after",
     payout::PayoutPage: payouts "after",
     payout::stored::StoredFilePage: files "after",
     payout::stored::StoredLinePage: lines "after",

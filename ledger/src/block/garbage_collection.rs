@@ -5,11 +5,12 @@
 //! - an entry that was queued again for a later hour stays until then.
 
 use super::read_budget;
-use crate::execution::expiry::hour_of;
+use crate::execution::expiry::{self, hour_of};
 use crate::families;
 use crate::quota;
 use crate::state::{Overlay, Unreadable};
 use syndic_types::numbers::Timestamp;
+use syndic_types::protocol::ProtocolConfig;
 use syndic_types::state::{EndingState, StateKey, StateValue};
 
 /// Clears away what has ended, from the hour up to which that was done before; gives the hour up to which it is
@@ -18,13 +19,13 @@ pub(crate) fn clear(
     overlay: &mut Overlay<'_>,
     ended_until: u64,
     now: Timestamp,
-    mut budget: u32,
+    config: &ProtocolConfig,
 ) -> Result<u64, Unreadable> {
-    let mut hour = ended_until;
+    let (mut hour, mut budget) = (ended_until, config.expiries_per_block_max);
     while hour < hour_of(now) && budget > 0 {
         budget = budget.saturating_sub(1);
         if let Some(ending) = overlay.ending(hour)?.copied() {
-            let ending = clear_hour(overlay, hour, ending, now, &mut budget)?;
+            let ending = clear_hour(overlay, hour, ending, now, &mut budget, config)?;
             if ending.cleared < ending.noted {
                 overlay.set(StateKey::Ending(hour), Some(StateValue::Ending(ending)))?;
                 return Ok(hour);
@@ -42,6 +43,7 @@ fn clear_hour(
     mut ending: EndingState,
     now: Timestamp,
     budget: &mut u32,
+    config: &ProtocolConfig,
 ) -> Result<EndingState, Unreadable> {
     while ending.cleared < ending.noted && *budget > 0 {
         *budget = budget.saturating_sub(1);
@@ -53,7 +55,12 @@ fn clear_hour(
         let can_forget = families::can_forget(overlay, key, now)? || quota::can_forget(overlay, key, now)?;
         *budget = budget.saturating_sub(u32::try_from(entries.saturating_sub(overlay.count())).unwrap_or(u32::MAX));
         *budget = budget.saturating_sub(overlay.get(key)?.map_or(0, read_budget::kibibytes));
-        if can_forget {
+        if can_forget
+            && config.unpaid_files_are_kept
+            && let Some(until) = families::payout::unpaid_file_kept_until(overlay, key)?.filter(|until| now < *until)
+        {
+            expiry::note(overlay, until, item.key)?;
+        } else if can_forget {
             overlay.set(key, None)?;
         }
     }

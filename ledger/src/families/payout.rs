@@ -11,6 +11,8 @@ mod chunk;
 mod file;
 mod history;
 
+pub(crate) use file::unpaid_file_kept_until;
+
 use super::{Class, Expiry, Family, HoldingKey, Profile};
 use crate::checks::Rule;
 use crate::execution::expiry::{self, Expires, Reservation, is_over};

@@ -6,5 +6,7 @@ pub mod epoch_proofs;
 pub mod epochs;
 pub mod expiry_index;
 pub mod members;
+#[doc(hidden)]
+pub mod outstanding_index;
 pub mod snapshots;
 pub mod voter;

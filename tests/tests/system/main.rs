@@ -55,6 +55,7 @@ mod dev {
     mod key_types;
     mod offers;
     pub(crate) mod office;
+    pub(crate) mod outstanding;
     pub(crate) mod paying_twice;
     mod payouts;
     mod proofs;

@@ -1,5 +1,5 @@
 // Explains instructions to the person who signs them. Every confirmation is made here, from what will be executed.
-import { type Instruction, type KeySet, parseAccount } from '@syndic/sdk';
+import { type Api, type Instruction, type KeySet, parseAccount } from '@syndic/sdk';
 import { UserError } from '../shared/errors.ts';
 import { count, dateTime, money } from '../shared/format.ts';
 import { defineMessages } from '../shared/i18n.ts';
@@ -18,6 +18,10 @@ const t = defineMessages(
     received: (amount: string) => `I have checked that the bank received ${amount} for this account.`,
     identified: 'I have checked the holder’s identity, and that the new key is the holder’s.',
     newKey: 'New key',
+    voided: 'Becomes void, and must be submitted again',
+    unpaid: 'Still to be paid',
+    further: (payments: string) => `${payments} more payments`,
+    leftUnpaid: 'I understand that a closed account can neither make nor receive these payments.',
     needed: 'Signatures needed',
     delay: 'Time to object',
     days: (days: string) => `${days} days`,
@@ -43,6 +47,10 @@ const t = defineMessages(
     received: (amount) => `我已核实本行收到了该账户的 ${amount}。`,
     identified: '我已核实客户本人身份，且新公钥属于该客户。',
     newKey: '新公钥',
+    voided: '将失效，须重新提交',
+    unpaid: '尚未支付',
+    further: (payments) => `另有 ${payments} 笔付款`,
+    leftUnpaid: '我已知悉：销户后，该账户无法再支付或收取这些款项。',
     needed: '所需签名数',
     delay: '异议期',
     days: (days) => `${days} 天`,
@@ -126,6 +134,27 @@ async function holdEffect(staff: Staff, { hold, action }: Of<'Hold'>): Promise<E
   return { ...(await about(staff, w.cashOut, hold.payer, [t.payee, hold.payee])), amount, isCashOut: true, obstacle };
 }
 
+const OUTSTANDING_SHOWN = 10;
+
+/** The payments that a key change voids, or that a closure leaves unpaid. */
+async function outstandingFacts({ client }: Staff, account: string, fate: 'voided' | 'unpaid'): Promise<Pair[]> {
+  const all: Api['OutstandingPayment'][] = [];
+  let after: string | undefined;
+  do {
+    const query = { account, incoming: fate === 'unpaid', ...(after !== undefined && { after }) };
+    const page: Api['OutstandingPage'] = await client.get('/v1/outstanding-payments', { query });
+    all.push(...page.payments.filter((each) => fate === 'unpaid' || each.is_bound_to_keys));
+    after = page.next;
+  } while (after !== undefined);
+  const shown = all.slice(0, OUTSTANDING_SHOWN).map(async (each): Promise<Pair> => {
+    const amount = each.amount === undefined ? each.asset : await amountText(BigInt(each.amount), each.asset);
+    const parties = [each.payer, each.payee].filter(Boolean).join(' → ');
+    return [t[fate], [amount, parties, each.run, each.end_to_end_id ?? each.reference].filter(Boolean).join(' · ')];
+  });
+  const facts = await Promise.all(shown);
+  return all.length > facts.length ? [...facts, [t[fate], t.further(count(all.length - facts.length))]] : facts;
+}
+
 async function recoveryEffect(staff: Staff, { account, action }: Of<'KeyRecovery'>): Promise<Effect | undefined> {
   if (action.type === 'Withdraw') return about(staff, w.stopRecovery, account);
   if (action.type !== 'Start') return undefined;
@@ -134,6 +163,7 @@ async function recoveryEffect(staff: Staff, { account, action }: Of<'KeyRecovery
   const signers: Pair[] = [
     [t.signersNow, signersText(today)],
     [t.signersAfter, signersText(action.keys)],
+    ...(await outstandingFacts(staff, account, 'voided')),
   ];
   return {
     ...(await about(staff, w.recover, account, ...keyFacts(t.newKey, action.keys), ...signers, delay)),
@@ -185,8 +215,11 @@ async function effectOf(staff: Staff, instruction: Instruction): Promise<Effect 
     }
     case 'AccountUnfreeze':
       return about(staff, w.unfreeze, instruction.account);
-    case 'AccountClose':
-      return about(staff, w.closeAccount, instruction.account);
+    case 'AccountClose': {
+      const unpaid = await outstandingFacts(staff, instruction.account, 'unpaid');
+      const effect = await about(staff, w.closeAccount, instruction.account, ...unpaid);
+      return unpaid.length > 0 ? { ...effect, check: t.leftUnpaid } : effect;
+    }
     case 'AssetMint':
       return credit(staff, instruction.to, await amountText(instruction.amount, instruction.asset), t.minted);
     case 'Transfer': {

@@ -11,6 +11,7 @@ use syndic_client::api::booking::{BOOKINGS_LIMIT_MAX, BookingsQuery};
 use syndic_client::api::coverage::MISSING_HISTORY_HINT;
 use syndic_client::api::families::mandate::COLLECTIONS_QUERY;
 use syndic_client::api::order::{ORDERS_QUERY_MAX, OrderQuery, OrdersAnswer, OrdersRequest};
+use syndic_client::api::outstanding::OutstandingPayment;
 use syndic_client::api::payment_record::PaymentRecordKind;
 use syndic_client::api::payment_status::{PaymentStatus, REFUSED_PAYMENTS, RETURNED_PAYMENTS, TrackedPayment};
 use syndic_client::api::refusal::ORDER_REPEATED;
@@ -83,7 +84,11 @@ fn release_from(suspense: AccountId) -> String {
 }
 
 impl Inquiry<'_> {
-    pub(super) async fn add_payments(&self, findings: &mut Findings) -> Result<(), Failure> {
+    pub(super) async fn add_payments(
+        &self,
+        outstanding: &[OutstandingPayment],
+        findings: &mut Findings,
+    ) -> Result<(), Failure> {
         let (account, institution) = match self.owner {
             Actor::Account(account) => (Some(AccountText(account)), None),
             Actor::Institution(code) => (None, Some(code.to_string())),
@@ -105,8 +110,12 @@ impl Inquiry<'_> {
         let listed = self.add_undelivered(query, findings).await?;
         let others =
             returned.payments.iter().filter(|payment| payment.id.as_ref().is_none_or(|id| !listed.contains(id)));
+        let is_returned = |payment: &&TrackedPayment| payment.status == PaymentStatus::Returned;
+        let owed = self.unsettled(returned.payments.iter().filter(is_returned).cloned().collect(), outstanding).await?;
+        let owed: BTreeSet<_> = owed.into_iter().map(|payment| payment.id).collect();
+        let others = others.filter(|payment| !is_returned(payment) || owed.contains(&payment.id));
         findings.exceptions.extend(others.filter_map(|payment| self.of_returned(payment)));
-        let unpaid = self.still_unpaid(last_attempts(refused.payments)).await?;
+        let unpaid = self.unsettled(self.still_unpaid(last_attempts(refused.payments)).await?, outstanding).await?;
         findings.exceptions.extend(unpaid.iter().map(|payment| self.of_refused(payment)));
         Ok(())
     }
@@ -137,7 +146,7 @@ impl Inquiry<'_> {
         after_return(payment.amount.0, payment.returned.map(|returned| returned.0), text)
     }
 
-    fn owns(&self, account: Option<&AccountText>) -> bool {
+    pub(super) fn owns(&self, account: Option<&AccountText>) -> bool {
         account.is_some_and(|account| match self.owner {
             Actor::Account(own) => own == account.0,
             Actor::Institution(code) => code == account.0.institution,
@@ -145,7 +154,7 @@ impl Inquiry<'_> {
     }
 
     /// Leaves out the refused orders that were paid since, and those that were refused as repeats of the same payment.
-    async fn still_unpaid(&self, refused: Vec<TrackedPayment>) -> Result<Vec<TrackedPayment>, Failure> {
+    pub(super) async fn still_unpaid(&self, refused: Vec<TrackedPayment>) -> Result<Vec<TrackedPayment>, Failure> {
         let mut paid_by: BTreeMap<usize, PaymentId> = BTreeMap::new();
         for (route, is_collection) in [(ORDERS_QUERY, false), (COLLECTIONS_QUERY, true)] {
             let own = refused.iter().enumerate().filter(|(_, payment)| payment.creditor.is_some() == is_collection);
@@ -254,7 +263,11 @@ impl Inquiry<'_> {
                  another payment",
                 word(order)
             ),
-            (_, Some(_)) => "correct the cause, and send it again with the same run and order id".to_owned(),
+            (_, Some(_)) => {
+                "unless it was paid under another reference, correct the cause, and send it again with the \
+                same run and order id"
+                    .to_owned()
+            }
             _ => "it is not tried again: check with `syndic payments` that it was not paid in another way \
                   before you pay it"
                 .to_owned(),

@@ -27,7 +27,7 @@ const NOTICE: u64 = 35 * DAY;
 const WAITING_SINCE: u32 = 4;
 
 /// Whether a refusal says that the payment or the return was made before. Removing such a cause would make it twice.
-fn is_done_before(code: &str) -> bool {
+pub(super) fn is_done_before(code: &str) -> bool {
     code.ends_with("_repeated")
         || ["already_returned", "return_exceeds_payment", "refund_exceeds", "request_paid"].contains(&code)
 }
@@ -119,7 +119,7 @@ impl Inquiry<'_> {
     }
 
     /// Whether something that ended at a time ended before the period.
-    fn is_past(&self, time: u64) -> bool {
+    pub(super) fn is_past(&self, time: u64) -> bool {
         self.period.from.is_some_and(|first| time < self.period.timezone.start(first).0)
     }
 
@@ -195,6 +195,12 @@ impl Inquiry<'_> {
 
     fn of_file(&self, file: &StoredFile) -> Option<Exception> {
         let header = &file.header;
+        // An older node does not state the deadline, which for an all-or-nothing file can be as early as this.
+        let until = if header.all_or_nothing {
+            header.until.0.min(header.from.0.max(file.prepared.0).saturating_add(DAY))
+        } else {
+            header.until.0
+        };
         let show = format!("`syndic scheduled show {} --payer {} --lines`", file.payout.0, header.payer.0);
         let again =
             || format!("{show} shows the unpaid lines; if they are still owed, send the file again with the same run");
@@ -207,12 +213,12 @@ impl Inquiry<'_> {
             (StoredFileStatus::AwaitingApproval, _) => (
                 "file-awaiting-approval",
                 "it is not released".to_owned(),
-                format!("check it with {show}, and approve its request or cancel the file"),
+                format!("check it with {show}, and approve its request, submit it again if it has none, or cancel it"),
             ),
             (StoredFileStatus::Running, Some(refusal)) => (
                 "file-blocked",
                 format!("it is due, but cannot run: {}", refusal.message),
-                format!("remove the cause, and it runs by itself until {}", self.period.timezone.text(header.until.0)),
+                format!("remove the cause, and it runs by itself until {}", self.period.timezone.text(until)),
             ),
             (StoredFileStatus::Expired, _) if !self.is_past(header.until.0) => {
                 ("file-expired", "it expired".to_owned(), again())

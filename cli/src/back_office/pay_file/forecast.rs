@@ -3,6 +3,7 @@
 
 use super::accounts::Accounts;
 use super::orders::Order;
+use crate::back_office::outstanding::demand;
 use crate::back_office::similar::is_unavailable;
 use crate::context::AssetBook;
 use crate::terminal::failure::Failure;
@@ -11,12 +12,16 @@ use futures::StreamExt;
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_client::api::account::{AccountStatus, Balance, FreezeGrade};
 use syndic_client::api::families::mandate::{LimitUsage, MANDATES, Mandate, MandatePage, MandateStatus, MandatesQuery};
+use syndic_client::api::outstanding::OutstandingQuery;
 use syndic_client::api::payment_check::PayerQuery;
 use syndic_client::api::text::{AccountText, AssetText, IdText};
 use syndic_client::client::Client;
+use syndic_client::time_text::utc;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::families::mandate::MandateId;
+use syndic_types::instruction::Actor;
+use syndic_types::numbers::Timestamp;
 
 /// How many accounts are asked for at once.
 const QUESTIONS_AT_ONCE: usize = 32;
@@ -67,6 +72,57 @@ impl Forecast {
         for ((payer, asset), holding) in holdings.iter().filter(|(_, holding)| holding.uncovered > holding.available) {
             let missing = assets.text(holding.uncovered - holding.available, asset.as_str());
             forecast.shortfalls.push(format!("{payer} needs {missing} more to pay all of its orders"));
+        }
+        Ok(forecast)
+    }
+
+    /// For the orders of a run that are stored for later, each with its due time. Funds can still arrive, so a shortfall refuses
+    /// none. It counts the payer's other payments that are due by then.
+    pub(crate) async fn of_stored(
+        client: &Client,
+        assets: &AssetBook,
+        accounts: &Accounts,
+        orders: &[(usize, &Order, Timestamp)],
+        run: &str,
+    ) -> Result<Self, Failure> {
+        let named: BTreeSet<_> =
+            orders.iter().flat_map(|(_, order, _)| [(order.payer, order.asset), (order.payee, order.asset)]).collect();
+        let (holdings, mut forecast) = (read_holdings(client, accounts, named.into_iter()).await?, Self::default());
+        let mut totals: BTreeMap<(AccountId, AssetCode), BTreeMap<Timestamp, u64>> = BTreeMap::new();
+        for (place, order, due) in orders {
+            if let Err(reason) = check_parties(order, &holdings, accounts) {
+                forecast.refused.insert(*place, reason);
+            } else if !accounts.hidden.contains(&order.payer) {
+                let sum = totals.entry((order.payer, order.asset)).or_default().entry(*due).or_default();
+                *sum = sum.saturating_add(order.amount.get());
+            }
+        }
+        let own: BTreeSet<(AccountId, &str)> =
+            orders.iter().map(|(_, order, _)| (order.payer, order.id.as_str())).collect();
+        for ((payer, asset), dates) in totals {
+            let mut others =
+                client.outstanding_payments(&OutstandingQuery::of(Actor::Account(payer))).await?.unwrap_or_default();
+            // An earlier command may have stored these very orders.
+            others.retain(|each| {
+                let is_own = each.run.as_deref() == Some(run)
+                    && each.order.as_deref().is_some_and(|id| own.contains(&(payer, id)));
+                (each.payer.0, each.asset.0) == (payer, asset) && !is_own
+            });
+            let (available, mut required) =
+                (holdings.get(&(payer, asset)).map_or(0, |holding| holding.available), 0_u64);
+            for (due, amount) in dates {
+                required = required.saturating_add(amount);
+                let earlier = others.iter().filter_map(demand).filter(|(time, _)| *time <= due.get());
+                let total = earlier.fold(required, |sum, (_, amount)| sum.saturating_add(amount));
+                if total > available {
+                    let [has, needs] = [available, total].map(|units| assets.text(units, asset.as_str()));
+                    forecast.shortfalls.push(format!(
+                        "insufficient funds: {payer} has {has} available, and all of its payments due by {} require {needs}",
+                        utc(due)
+                    ));
+                    break;
+                }
+            }
         }
         Ok(forecast)
     }
@@ -236,12 +292,13 @@ fn check_mandate(order: &Order, mandate: Option<&Mandate>, assets: &AssetBook) -
 }
 
 /// Follows the ledger's rule for a transfer: a payer must not be frozen at all, a payee not in both directions.
-fn apply(order: &Order, holdings: &mut Holdings, accounts: &Accounts, assets: &AssetBook) -> Result<(), String> {
-    let (&Order { asset, amount, .. }, (payer, payee)) = (order, order.parties());
+fn check_parties(order: &Order, holdings: &Holdings, accounts: &Accounts) -> Result<(), String> {
+    let (asset, (payer, payee)) = (order.asset, order.parties());
     for (role, account) in [("payer", payer), ("payee", payee)] {
         let blocks =
             |grade: Option<FreezeGrade>| grade.is_some_and(|grade| account == payer || grade == FreezeGrade::HoldAll);
         match accounts.restricted.get(&account) {
+            None if accounts.missing.contains(&account) => return Err(format!("the {role} {account} does not exist")),
             Some((AccountStatus::Closed, _)) => return Err(format!("the {role} {account} is closed")),
             Some((_, grade)) if blocks(*grade) => return Err(format!("the {role} {account} is frozen")),
             _ if blocks(holdings.get(&(account, asset)).and_then(|holding| holding.frozen)) => {
@@ -250,6 +307,12 @@ fn apply(order: &Order, holdings: &mut Holdings, accounts: &Accounts, assets: &A
             _ => {}
         }
     }
+    Ok(())
+}
+
+fn apply(order: &Order, holdings: &mut Holdings, accounts: &Accounts, assets: &AssetBook) -> Result<(), String> {
+    check_parties(order, holdings, accounts)?;
+    let (&Order { asset, amount, .. }, (payer, payee)) = (order, order.parties());
     if accounts.hidden.contains(&payer) {
         return Ok(());
     }

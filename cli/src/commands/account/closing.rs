@@ -1,9 +1,11 @@
 //! `syndic account close`, and abandoning what the account still holds.
 
+use super::consents::tell;
 use crate::back_office::outgoing;
+use crate::back_office::outstanding::{groups, is_authorised};
 use crate::context::{AssetBook, GlobalArguments, has_protocol_4, needs_protocol_4};
 use crate::submission::acting::{SigningArguments, act, parse};
-use crate::terminal::failure::Failure;
+use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::output;
 use crate::terms::signed_terms::confirm;
 use clap::Args;
@@ -11,14 +13,16 @@ use std::io::IsTerminal;
 use syndic_client::api::asset::AssetKind;
 use syndic_client::api::booking::BookingsQuery;
 use syndic_client::api::families::entitlement::{CLAIMS, ClaimPage, ClaimsQuery};
+use syndic_client::api::families::mandate::{MANDATES, MandatePage, MandateStatus, MandatesQuery};
 use syndic_client::api::gateway::GatewayInfo;
+use syndic_client::api::outstanding::{OutstandingPayment, OutstandingQuery};
 use syndic_client::api::payment_status::PaymentStatus;
 use syndic_client::api::text::AccountText;
 use syndic_client::client::Client;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::families::policy;
-use syndic_types::instruction::Instruction;
+use syndic_types::instruction::{Actor, Instruction};
 
 /// What becomes of the units that an account still holds.
 #[derive(Debug, Args)]
@@ -32,6 +36,9 @@ pub(crate) struct Remainder {
     /// Abandon without asking for confirmation at a terminal
     #[arg(long, short, requires = "abandon")]
     yes: bool,
+    /// Close the account even if escrows, scheduled files or other payments from or to it can then never be paid
+    #[arg(long)]
+    allow_unpaid: bool,
 }
 
 /// The ids of the account's payments to other banks that are pending.
@@ -61,6 +68,36 @@ async fn warn_of_pending(client: &Client, account: AccountId) {
     }
 }
 
+/// Lists the account's outstanding payments and mandates, and fails if its closure would leave a payment unpaid.
+async fn check_outstanding(client: &Client, account: AccountId) -> Result<(), Failure> {
+    let (what, fate) = ("payments from and to the account", "are outstanding");
+    let Some(all) = client.outstanding_payments(&OutstandingQuery::of(Actor::Account(account))).await? else {
+        tell(what, fate, Err("the node is of an earlier release".to_owned()));
+        return Ok(());
+    };
+    let (book, own, mut mandates) = (AssetBook::load(client).await?, Some(AccountText(account)), Vec::new());
+    tell(what, fate, Ok(groups(&all).iter().map(|group| group.text(&book)).collect()));
+    for (payer, creditor) in [(own.clone(), None), (None, own)] {
+        let query = MandatesQuery { payer, creditor, reference: None, after: None };
+        let found = client.pages::<MandatePage>(MANDATES, &query).all().await?.mandates;
+        let active = found.iter().filter(|each| each.status == MandateStatus::Active);
+        mandates
+            .extend(active.map(|each| format!("{} from {} to {}", each.reference.0, each.payer.0, each.creditor.0)));
+    }
+    tell("mandates", "cannot be used once the account is closed", Ok(mandates));
+    // The ledger itself refuses a closure under a hold or the account's own reservations, and a claim survives it.
+    let is_lost = |each: &OutstandingPayment| match each.source.as_str() {
+        "hold" | "auction" | "offer" | "claim" => false,
+        source if each.payer.0 == account => !each.is_reserved && !matches!(source, "standing-order" | "contract"),
+        source => source != "distribution",
+    };
+    if all.iter().any(|each| is_authorised(each) && is_lost(each)) {
+        let error = format!("closing {account} would leave outstanding payments unpaid; nothing was sent");
+        return Err(Failure::new(Exit::Refused, error).code("payments_outstanding"));
+    }
+    Ok(())
+}
+
 impl Remainder {
     pub(super) async fn close(
         &self,
@@ -71,6 +108,12 @@ impl Remainder {
     ) -> Result<(), Failure> {
         let (mut book, mut instructions) = (AssetBook::default(), Vec::new());
         warn_of_pending(client, account).await;
+        match check_outstanding(client, account).await {
+            Err(failure) if !self.allow_unpaid && !signing.is_repeat() => {
+                return Err(failure.hint("have its outstanding payments made, or cancelled and set up for another account; or add --allow-unpaid"));
+            }
+            _ => {}
+        }
         if self.abandon {
             if !has_protocol_4(client).await? {
                 return Err(needs_protocol_4("--abandon"));

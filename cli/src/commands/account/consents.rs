@@ -1,16 +1,19 @@
 //! What outlives a change of an account's keys: listing it, and deciding whether to suspend it.
 
-use crate::context::{GlobalArguments, has_protocol_4, needs_protocol_4};
+use crate::back_office::outstanding::{groups, is_authorised, sender};
+use crate::context::{AssetBook, GlobalArguments, has_protocol_4, needs_protocol_4};
 use crate::terminal::failure::Failure;
 use crate::terminal::output;
 use crate::terminal::showing::{table, text};
+use crate::terms::signed_terms::confirm;
 use clap::Args;
-use futures::future::join3;
+use futures::future::{join, join3};
 use serde::Deserialize;
 use std::io::IsTerminal;
 use std::time::Duration;
 use syndic_client::api::families::authority::{CONSENTS, Consent, ConsentKind, ConsentPage, ConsentsQuery};
 use syndic_client::api::families::restricted_key::{RESTRICTED_KEYS, RestrictedKeyPage, RestrictedKeysQuery};
+use syndic_client::api::outstanding::OutstandingQuery;
 use syndic_client::api::text::AccountText;
 use syndic_client::api::wallet::{AllReservationsQuery, RESERVATIONS, ReservationPage};
 use syndic_client::client::{Client, ClientError, Page};
@@ -29,6 +32,9 @@ pub(crate) struct Suspension {
     /// protocol 4 [default: ask at a terminal, and otherwise keep them]
     #[arg(long)]
     pub(crate) suspend_consents: bool,
+    /// Do not ask at a terminal before voiding scheduled files and approved requests
+    #[arg(long)]
+    allow_unpaid: bool,
 }
 
 /// A page of an account's open reservations, agreements and contracts.
@@ -103,7 +109,7 @@ async fn in_time<T>(reading: impl Future<Output = Result<T, ClientError>>) -> Re
 }
 
 /// Prints a list, or why it is missing. Says whether it may have entries.
-fn tell(what: &str, fate: &str, lines: Result<Vec<String>, String>) -> bool {
+pub(super) fn tell(what: &str, fate: &str, lines: Result<Vec<String>, String>) -> bool {
     match lines {
         Err(reason) => output::note(format_args!("warning: cannot list the {what}, which {fate}: {reason}")),
         Ok(lines) if lines.is_empty() => return false,
@@ -151,6 +157,28 @@ async fn review(client: &Client, account: AccountId, is_protocol_4: bool) -> boo
     )
 }
 
+/// Lists the stored files, payouts and approval requests that end with an account's keys. Says whether one was sure to pay.
+async fn review_payments(client: &Client, account: AccountId) -> bool {
+    let (what, fate) = ("stored files, payouts and approval requests", "become void and are never paid");
+    let answer = in_time(client.outstanding_payments(&OutstandingQuery::of(Actor::Account(account)))).await;
+    let mut all = match answer.and_then(|all| all.ok_or_else(|| "the node is of an earlier release".to_owned())) {
+        Ok(all) => all,
+        Err(reason) => {
+            tell(what, fate, Err(reason));
+            return false;
+        }
+    };
+    all.retain(|each| each.is_bound_to_keys && sender(each) == account);
+    let book = if all.is_empty() { AssetBook::default() } else { AssetBook::load(client).await.unwrap_or_default() };
+    if tell(what, fate, Ok(groups(&all).iter().map(|group| group.text(&book)).collect())) {
+        output::note(format_args!(
+            "hint:  with the new keys, repeat each `syndic pay-file` with the same run, and submit each request under a new \
+             reference; `syndic exceptions {account}` lists those that are left"
+        ));
+    }
+    all.iter().any(is_authorised)
+}
+
 fn is_wanted() -> bool {
     output::note("Suspend them until you confirm each one? Do so if a key was stolen. Type yes or no:");
     let mut answer = String::new();
@@ -166,7 +194,10 @@ impl Suspension {
         if self.suspend_consents && !can_suspend {
             return Err(needs_protocol_4("--suspend-consents"));
         }
-        let has_consents = review(client, account, can_suspend).await;
+        let (has_consents, voids) = join(review(client, account, can_suspend), review_payments(client, account)).await;
+        if voids && may_ask && !self.allow_unpaid && std::io::stdin().is_terminal() && std::io::stderr().is_terminal() {
+            confirm("Change the keys and void these payments? Type yes:")?;
+        }
         if self.suspend_consents || !has_consents {
             return Ok(self.suspend_consents);
         }

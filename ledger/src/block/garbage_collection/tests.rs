@@ -8,7 +8,6 @@ use syndic_types::account::{AccountId, AccountNumber};
 use syndic_types::codec::Version;
 use syndic_types::hash::Digest;
 use syndic_types::instruction::PaymentId;
-use syndic_types::protocol::ProtocolConfig;
 use syndic_types::state::EndingKey;
 use syndic_types::state::OrderState;
 use syndic_types::transaction::TransactionId;
@@ -73,7 +72,7 @@ fn noted(orders: impl Iterator<Item = (u64, Timestamp)>) -> Store {
 fn cleared(store: &mut Store, from: u64, now: Timestamp) -> (u64, usize) {
     let mut overlay = Overlay::new(&*store);
     overlay.begin();
-    let hour = clear(&mut overlay, from, now, ENDINGS_PER_BLOCK_MAX).unwrap();
+    let hour = clear(&mut overlay, from, now, ProtocolConfig::for_version(1)).unwrap();
     for (key, value) in overlay.into_changes() {
         match value {
             Some(value) => drop(store.values.insert(key, value)),
@@ -125,7 +124,7 @@ fn a_state_that_cannot_be_read_gives_no_verdict() {
     let store = noted([(1, after(10))].into_iter());
     store.is_broken.set(true);
     assert_eq!(
-        clear(&mut Overlay::new(&store), hour_of(START), after(HOUR_MILLISECONDS), ENDINGS_PER_BLOCK_MAX),
+        clear(&mut Overlay::new(&store), hour_of(START), after(HOUR_MILLISECONDS), ProtocolConfig::for_version(1)),
         Err(Unreadable)
     );
 }

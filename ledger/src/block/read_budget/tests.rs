@@ -190,7 +190,7 @@ fn a_block_clears_away_fewer_of_what_is_long() {
         &mut overlay,
         expiry::hour_of(ended),
         ended.saturating_add(60 * 60 * 1000),
-        ENDINGS_PER_BLOCK_MAX,
+        ProtocolConfig::for_version(1),
     )
     .unwrap();
     let cleared = overlay.into_changes().keys().filter(|key| matches!(key, StateKey::Auction(_))).count() as u64;

@@ -25,7 +25,7 @@ use syndic_types::instruction::Actor;
 use syndic_types::numbers::Timestamp;
 use syndic_types::receipt::RefusalReason;
 use syndic_types::signature::PublicKey;
-use syndic_types::state::{EndingKey, StateKey};
+use syndic_types::state::{EndingKey, StateKey, StateValue};
 
 /// What a restricted key needs to prepare a file, or to cancel one that it prepared.
 pub(super) const PREPARING: Need = Need::Permission(Permission::Transfer);
@@ -42,6 +42,22 @@ fn is_void(overlay: &mut Overlay<'_>, file: &File) -> Result<bool, Unreadable> {
 
 pub(super) const fn kept_until(header: &Header) -> Timestamp {
     header.until.saturating_add(STORED_RETENTION)
+}
+
+/// The end of the longer retention, if an entry is a file that did not complete or one of its chunks.
+pub(crate) fn unpaid_file_kept_until(
+    overlay: &mut Overlay<'_>,
+    key: StateKey,
+) -> Result<Option<Timestamp>, Unreadable> {
+    let StateKey::Payout(key) = key else { return Ok(None) };
+    let id = match (key, overlay.payout(key)?) {
+        (Key::File(id), _) => id,
+        (_, Some(State::Stored(stored))) => stored.chunk.payout,
+        _ => return Ok(None),
+    };
+    let unpaid = file_of(overlay, id)?.filter(|file| file.status != FileStatus::Completed);
+    let Some(StateValue::Parameters(state)) = overlay.get(StateKey::Parameters)? else { return Err(Unreadable) };
+    Ok(unpaid.map(|file| file.header.until.saturating_add(state.parameters.order_retention)))
 }
 
 /// Names the keys that must sign the cancellation of a payout or a stored file.

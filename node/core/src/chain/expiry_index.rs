@@ -12,6 +12,7 @@
 
 mod window;
 
+use super::outstanding_index::OutstandingIndex;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Bound;
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -206,6 +207,7 @@ impl Open {
 #[derive(Default)]
 pub struct ExpiryIndex {
     open: Mutex<Open>,
+    outstanding: OutstandingIndex,
 }
 
 /// The name up to release 0.2.0.
@@ -246,7 +248,7 @@ impl ExpiryIndex {
     }
 
     fn of(capacity: usize) -> Self {
-        Self { open: Mutex::new(Open { window: Window::of(capacity), ..Open::default() }) }
+        Self { open: Mutex::new(Open { window: Window::of(capacity), ..Open::default() }), ..Self::default() }
     }
 
     /// Builds an index of all reservations in the state.
@@ -284,6 +286,12 @@ impl ExpiryIndex {
         let mut open = self.lock();
         open.is_complete = is_whole && !open.has_left_out;
         Ok(())
+    }
+
+    /// The index of outstanding payments. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub const fn outstanding(&self) -> &OutstandingIndex {
+        &self.outstanding
     }
 
     fn lock(&self) -> MutexGuard<'_, Open> {

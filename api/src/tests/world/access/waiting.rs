@@ -1,7 +1,6 @@
 //! Approval requests and stored files: their routes, and what a scope sees of them.
 
 use super::*;
-use crate::query::stored_files::pending_lines;
 use syndic_api_schema::approval_request::{ApprovalPage, ApprovalRequest};
 use syndic_api_schema::families::approvals::ApprovalStatus;
 use syndic_api_schema::families::payout::stored::{StoredFilePage, StoredFileStatus, StoredLinePage, StoredLineStatus};
@@ -223,7 +222,8 @@ async fn a_stored_file_and_its_lines_show_their_status_at_each_stage() {
         let files = world.get::<StoredFilePage>(&format!("/v1/stored-files?payer={payer}")).await.files;
         assert_eq!((files[0].id(), &files[0].header.read().unwrap()), (id, &header));
         let page: StoredLinePage = world.get(&format!("/v1/stored-files/lines?payer={payer}&payout={opened}")).await;
-        let pending = pending_lines(&world.shared.store.snapshot().unwrap(), payer).ok().unwrap().len();
+        let listed: Value = world.get(&format!("/v1/outstanding-payments?account={payer}")).await;
+        let pending = listed["payments"].as_array().unwrap().len();
         (files[0].status, page.lines.iter().map(|line| line.status).collect::<Vec<_>>(), pending)
     };
     assert_eq!(seen(&world).await, (StoredFileStatus::Preparing, Vec::new(), 0));

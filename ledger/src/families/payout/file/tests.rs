@@ -9,7 +9,6 @@ use syndic_types::hash::Digest;
 use syndic_types::instruction::{Instruction as AnyInstruction, Order};
 use syndic_types::parties::NamesParties;
 use syndic_types::receipt_tree::{ReceiptPath, receipts_root};
-use syndic_types::state::StateValue;
 
 /// In each file of [`header`], A pays 1 PTS a line to B, but line 64 to C. The second transaction of a program prepares it:
 /// `prepare NAME KEY`. Then follow `store NAME INDEX`, `release NAME` and `cancel`; `ask NAME` and `agree NAME` submit and

@@ -1,0 +1,104 @@
+//! A later payment with the same parties and reference settles an exception, by whatever means it was made, unless it was
+//! returned. So does one that is waiting to be made, which has exceptions of its own.
+
+use super::Inquiry;
+use crate::back_office::outstanding::tracked;
+use crate::back_office::statuses::{self, is_unknown_route};
+use crate::search_index::when_indexed;
+use crate::terminal::failure::Failure;
+use std::collections::{BTreeMap, BTreeSet};
+use syndic_client::api::booking::{BOOKINGS_LIMIT_MAX, BookingsQuery};
+use syndic_client::api::outstanding::OutstandingPayment;
+use syndic_client::api::payment_record::{PAYMENTS, PaymentPage, PaymentRecordKind};
+use syndic_client::api::payment_status::{PaymentStatus, TrackedPayment};
+use syndic_client::api::text::AccountText;
+use syndic_types::account::AccountId;
+
+/// Up to so many references of an account are searched one by one. For more, its payments since then are read once.
+const SEARCHED_MAX: usize = 50;
+
+/// The payer, the payee and the reference.
+type Invoice = (AccountId, AccountId, String);
+
+fn invoice(payment: &TrackedPayment, reference: Option<&String>) -> Option<Invoice> {
+    let reference = reference.filter(|id| !id.is_empty() && id.as_str() != "NOTPROVIDED")?;
+    Some((payment.originator.as_ref()?.0, payment.beneficiary.as_ref()?.0, reference.clone()))
+}
+
+/// A payment by hand may quote the order id of a row that has no end-to-end id.
+fn owed(payment: &TrackedPayment) -> Option<Invoice> {
+    invoice(payment, payment.end_to_end_id.as_ref().or(payment.order.as_ref()))
+}
+
+fn order_key(payment: &TrackedPayment) -> Option<(Invoice, String)> {
+    invoice(payment, payment.order.as_ref()).zip(payment.run.clone())
+}
+
+impl Inquiry<'_> {
+    /// Those of some failed payments that nothing has settled since.
+    pub(super) async fn unsettled(
+        &self,
+        mut failed: Vec<TrackedPayment>,
+        outstanding: &[OutstandingPayment],
+    ) -> Result<Vec<TrackedPayment>, Failure> {
+        let is_coming = |each: &&OutstandingPayment| each.is_live && each.state != "draft";
+        let coming: Vec<TrackedPayment> = outstanding.iter().filter(is_coming).filter_map(tracked).collect();
+        let keys: BTreeSet<_> = coming.iter().filter_map(order_key).collect();
+        let mut later: BTreeMap<Invoice, Vec<TrackedPayment>> = BTreeMap::new();
+        for payment in self.paid_since(&failed).await?.into_iter().chain(coming) {
+            if let Some(key) = invoice(&payment, payment.end_to_end_id.as_ref()) {
+                later.entry(key).or_default().push(payment);
+            }
+        }
+        failed.retain(|payment| {
+            if payment.status != PaymentStatus::Returned && order_key(payment).is_some_and(|key| keys.contains(&key)) {
+                return false;
+            }
+            let Some(others) = owed(payment).and_then(|key| later.get_mut(&key)) else { return true };
+            // Every date of a standing order has the same reference, and is owed by itself.
+            let is_series = payment.kind == PaymentRecordKind::StandingOrder;
+            let settles = |other: &TrackedPayment| {
+                other.time > payment.time && other.asset == payment.asset && !(is_series && other.kind == payment.kind)
+            };
+            let Some(place) = others.iter().position(settles) else { return true };
+            if is_series {
+                others.remove(place);
+            }
+            false
+        });
+        Ok(failed)
+    }
+
+    /// The unreturned payments that have the parties and the reference of a failed one.
+    async fn paid_since(&self, failed: &[TrackedPayment]) -> Result<Vec<TrackedPayment>, Failure> {
+        let mut wanted: BTreeMap<AccountId, BTreeSet<Invoice>> = BTreeMap::new();
+        for key in failed.iter().filter_map(owed) {
+            if let Some(own) = [key.0, key.1].into_iter().find(|party| self.owns(Some(&AccountText(*party)))) {
+                wanted.entry(own).or_default().insert(key);
+            }
+        }
+        let (from, mut paid) = (failed.iter().map(|payment| payment.time).min(), Vec::new());
+        for (account, invoices) in wanted {
+            let ids: BTreeSet<_> =
+                invoices.iter().map(|key| (invoices.len() <= SEARCHED_MAX).then(|| key.2.clone())).collect();
+            for end_to_end_id in ids {
+                let (account, limit) = (Some(AccountText(account)), Some(BOOKINGS_LIMIT_MAX));
+                let query = BookingsQuery { account, end_to_end_id, from, limit, ..BookingsQuery::default() };
+                let page = match when_indexed(|| self.client.pages::<PaymentPage>(PAYMENTS, &query).all()).await {
+                    Err(error) if is_unknown_route(&error) => continue,
+                    page => page?,
+                };
+                let is_wanted = |each: &TrackedPayment| {
+                    each.kind != PaymentRecordKind::Return && owed(each).is_some_and(|key| invoices.contains(&key))
+                };
+                paid.extend(page.payments.into_iter().map(TrackedPayment::paid).filter(is_wanted));
+            }
+        }
+        let ids: Vec<_> = paid.iter().filter_map(TrackedPayment::instruction).collect();
+        let undone = statuses::of(self.client, ids, true).await?.payments;
+        let returned: BTreeSet<_> =
+            undone.into_iter().filter(|each| each.status != PaymentStatus::Recalled).map(|each| each.id).collect();
+        paid.retain(|each| !returned.contains(&each.id));
+        Ok(paid)
+    }
+}

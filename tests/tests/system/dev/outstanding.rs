@@ -1,0 +1,125 @@
+//! Whatever will pay later is listed, and the back office says what blocks, voids or settles it.
+#![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't run a command has failed")]
+
+use super::office::{EMPLOYER, HEADINGS, Office, STAFF};
+use syndic_tests::network::processes::text;
+
+const DAY: u64 = 24 * 60 * 60;
+const TO: &str = "--from $EMPLOYER --to CD11-6001";
+const SCHEDULE: &str = "$PAY bills.csv --run bills --schedule --time-zone UTC --date $(date -u -d '+2 days' +%F)";
+const TWO_OFFICERS: &str = "syndic account set-keys $EMPLOYER --threshold 2 --holder $(cat net/keys/alice.public) \
+    --holder $(cat net/keys/bob.public) $ALICE";
+const BOND: &str = "syndic asset create NOTE --issuer AB --name Note --kind security --decimals 0 $AB
+    syndic asset mint NOTE 4 --to CD11-6001 $AB
+    syndic distribution announce NOTE EUR --from $EMPLOYER --per-unit 1 --record-date 1d --every month --count 2 $AB $ALICE";
+
+/// An office with a file of two bills of one amount.
+fn with_bills(amount: &str) -> Office {
+    let office = Office::open();
+    let rows = [0, 1].map(|row| format!("B{row},{EMPLOYER},{},{amount},EUR,Bill,BILL-{row}\n", STAFF[row]));
+    office.write("bills.csv", &format!("{HEADINGS}{}", rows.concat()));
+    office
+}
+
+fn column(office: &Office, command: &str, list: &str, field: &str) -> String {
+    let found = office.json(&format!("syndic {command} --json"));
+    found[list].as_array().unwrap().iter().map(|each| text(each, field)).collect::<Vec<_>>().join(" ")
+}
+
+fn request(office: &Office) -> String {
+    column(office, "approval list --owner $EMPLOYER", "requests", "reference")
+}
+
+fn exceptions(office: &Office, owner: &str) -> String {
+    column(office, &format!("exceptions {owner}"), "exceptions", "kind")
+}
+
+#[test]
+fn each_way_of_paying_later_is_listed_before_a_closure() {
+    let office = with_bills("3.00");
+    let ways = [
+        ("stored file", SCHEDULE.to_owned()),
+        ("approval request FEE", format!("syndic transfer 4 EUR {TO} --for-approval FEE $ALICE")),
+        ("hold ROOM", format!("syndic hold reserve ROOM 5 EUR {TO} $ALICE")),
+        (
+            "standing order RENT",
+            format!(
+                "syndic standing-order create RENT 6 EUR {TO} --every month --first $(date -u -d '+9 days' +%F) $ALICE"
+            ),
+        ),
+        ("agreement", format!("syndic escrow GOODS 7 EUR {TO} --refund-at 9d --approver $EMPLOYER $ALICE")),
+        ("distribution NOTE", BOND.to_owned()),
+    ];
+    for (source, command) in ways {
+        office.run(&command).done();
+        office.refused("syndic account close $EMPLOYER $AB", &format!("- {source}"));
+    }
+    office
+        .run("syndic escrow PARTS 8 EUR --from $EMPLOYER --to CD81-6002 --refund-at 9d --approver $EMPLOYER $ALICE")
+        .done();
+    office.refused("syndic account close CD81-6002 $CD", "- agreement");
+    office.run("syndic account close CD81-6002 --allow-unpaid $CD").done();
+}
+
+#[test]
+fn a_shortfall_is_announced_and_a_payment_by_hand_settles_the_refused_line() {
+    let office = with_bills("700.00");
+    office.run(SCHEDULE).done();
+    assert_eq!(exceptions(&office, EMPLOYER), "shortfall");
+    office.advance(3 * DAY);
+    assert_eq!(exceptions(&office, EMPLOYER), "refused");
+    office.run("syndic asset mint EUR 400 --to $EMPLOYER $AB").done();
+    office.run("syndic transfer 700 EUR --from $EMPLOYER --to CD81-6002 --end-to-end-id BILL-1 $ALICE").done();
+    assert_eq!(exceptions(&office, EMPLOYER), "");
+}
+
+#[test]
+fn a_key_change_names_the_file_that_it_voids_and_storing_it_again_ends_the_exception() {
+    let office = with_bills("3.00");
+    office.run(SCHEDULE).done();
+    assert!(office.run(TWO_OFFICERS).done().err.contains("of run bills: 6.00 EUR"));
+    assert_eq!(column(&office, "payments --run bills", "unpaid", "status"), "void void");
+    assert_eq!(exceptions(&office, EMPLOYER), "file-void");
+    office.run(&format!("{SCHEDULE} $BOB")).done();
+    assert_eq!(exceptions(&office, EMPLOYER), "");
+}
+
+#[test]
+fn a_rejected_file_is_one_exception_and_is_remembered_beyond_35_days() {
+    let office = with_bills("3.00");
+    office.run(&format!("{TWO_OFFICERS}\n$PAY bills.csv --run bills --for-approval")).done();
+    assert_eq!(exceptions(&office, EMPLOYER), "awaiting-approval");
+    office.run(&format!("syndic approval reject $EMPLOYER '{}' $BOB", request(&office))).done();
+    assert_eq!(exceptions(&office, EMPLOYER), "file-rejected");
+    office.advance(90 * DAY);
+    assert_eq!(column(&office, "payments --run bills", "unpaid", "status"), "rejected rejected");
+    office.audit();
+}
+
+#[test]
+fn an_approved_escrow_pays_and_the_last_approver_learns_of_refused_lines() {
+    let office = with_bills("700.00");
+    let script = format!(
+        "{TWO_OFFICERS}
+        syndic escrow GOODS 9 EUR --from $EMPLOYER --to CD81-6002 --refund-at 9d --release-at 1d --for-approval goods $ALICE
+        syndic approval approve $EMPLOYER goods --yes $ALICE $BOB
+        $PAY bills.csv --run bills --for-approval"
+    );
+    office.run(&script).done();
+    office.refused(
+        &format!("syndic approval approve $EMPLOYER '{}' --yes $ALICE $BOB", request(&office)),
+        "1 of the 2 payments",
+    );
+    office.advance(2 * DAY);
+    assert_eq!(office.received(), [70_000, 900]);
+}
+
+#[test]
+fn an_unfunded_coupon_is_an_exception_for_its_payer_and_its_holder() {
+    let office = Office::open();
+    office.run(BOND).done();
+    office.advance(2 * DAY);
+    office.run("syndic transfer all EUR --from $EMPLOYER --to CD81-6002 $ALICE").done();
+    office.advance(33 * DAY);
+    assert_eq!([EMPLOYER, "AB", STAFF[0]].map(|owner| exceptions(&office, owner)), ["payment-blocked"; 3]);
+}
