@@ -15,9 +15,14 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
         }
     }
     files.sort();
-    let mut list = String::new();
+    let (mut list, mut modules) = (String::new(), String::new());
     for file in files {
         let (name, extension) = file.rsplit_once('.').unwrap_or((&file, ""));
+        let source = format!("concat!(env!(\"CARGO_MANIFEST_DIR\"), \"/dist/{file}\")");
+        if extension == "wasm" {
+            writeln!(modules, "(\"/{file}\", include_bytes!({source})),")?;
+            continue;
+        }
         let (path, content_type) = match extension {
             "html" if name == "explorer" => ("", "text/html; charset=utf-8"),
             "html" => (name, "text/html; charset=utf-8"),
@@ -28,8 +33,9 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
             "webmanifest" => (&*file, "application/manifest+json"),
             _ => return Err(format!("dist/{file} has no known content type: add its extension to build.rs").into()),
         };
-        let text = format!("include_str!(concat!(env!(\"CARGO_MANIFEST_DIR\"), \"/dist/{file}\"))");
-        writeln!(list, "Asset {{ path: \"/{path}\", content_type: {content_type:?}, text: {text} }},")?;
+        writeln!(list, "Asset {{ path: \"/{path}\", content_type: {content_type:?}, text: include_str!({source}) }},")?;
     }
-    Ok(std::fs::write(PathBuf::from(std::env::var("OUT_DIR")?).join("assets.rs"), format!("&[{list}]"))?)
+    let out = PathBuf::from(std::env::var("OUT_DIR")?);
+    std::fs::write(out.join("modules.rs"), format!("&[{modules}]"))?;
+    Ok(std::fs::write(out.join("assets.rs"), format!("&[{list}]"))?)
 }

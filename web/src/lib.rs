@@ -5,6 +5,11 @@
 pub const CONTENT_SECURITY_POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; img-src 'self' data:; \
                       base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
+/// The same for the treasury, which also compiles the WebAssembly module that reads payment files.
+#[doc(hidden)]
+pub const TREASURY_POLICY: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; connect-src 'self'; \
+                      img-src 'self' data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+
 /// A page, or a file that one loads.
 #[derive(Debug, Clone, Copy)]
 pub struct Asset {
@@ -18,3 +23,7 @@ pub struct Asset {
 
 /// Every asset.
 pub const ASSETS: &[Asset] = include!(concat!(env!("OUT_DIR"), "/assets.rs"));
+
+/// The path and the content of every WebAssembly module.
+#[doc(hidden)]
+pub static MODULES: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/modules.rs"));

@@ -12,13 +12,17 @@ use flate2::write::GzEncoder;
 use std::io::Write;
 use std::sync::{LazyLock, OnceLock};
 use syndic_types::hash::{self, Context};
-use syndic_web::{ASSETS, Asset, CONTENT_SECURITY_POLICY};
+use syndic_web::{ASSETS, Asset, CONTENT_SECURITY_POLICY, MODULES, TREASURY_POLICY};
 
-/// An asset with its entity tag and its compressed content, which are computed for its first request.
-struct Served(&'static Asset, OnceLock<(String, Option<Bytes>)>);
+/// An asset and its content. The entity tag and the compressed content are computed for its first request.
+struct Served(Asset, &'static [u8], OnceLock<(String, Option<Bytes>)>);
 
-static SERVED: LazyLock<Vec<Served>> =
-    LazyLock::new(|| ASSETS.iter().map(|asset| Served(asset, OnceLock::new())).collect());
+static SERVED: LazyLock<Vec<Served>> = LazyLock::new(|| {
+    let texts = ASSETS.iter().map(|asset| (*asset, asset.text.as_bytes()));
+    let modules =
+        MODULES.iter().map(|&(path, bytes)| (Asset { path, content_type: "application/wasm", text: "" }, bytes));
+    texts.chain(modules).map(|(asset, content)| Served(asset, content, OnceLock::new())).collect()
+});
 
 /// The pages, what they load, and redirects from the spellings that chat applications make of a page's path.
 pub(crate) fn routes<S: Clone + Send + Sync + 'static>() -> Router<S> {
@@ -30,7 +34,7 @@ pub(crate) fn routes<S: Clone + Send + Sync + 'static>() -> Router<S> {
 
 pub(crate) fn is_page(route: &str) -> bool {
     let path = if route == "/" { route } else { route.trim_end_matches('/') };
-    ASSETS.iter().any(|asset| asset.path.eq_ignore_ascii_case(path))
+    SERVED.iter().any(|served| served.0.path.eq_ignore_ascii_case(path))
 }
 
 pub(super) fn asset_at(path: &str) -> Option<&'static Asset> {
@@ -65,7 +69,10 @@ fn repaired(uri: &Uri) -> Option<String> {
 pub(super) fn page_headers(asset: &Asset) -> [(HeaderName, &'static str); 5] {
     [
         (header::CONTENT_TYPE, asset.content_type),
-        (header::CONTENT_SECURITY_POLICY, CONTENT_SECURITY_POLICY),
+        (
+            header::CONTENT_SECURITY_POLICY,
+            if asset.path == "/treasury" { TREASURY_POLICY } else { CONTENT_SECURITY_POLICY },
+        ),
         (header::REFERRER_POLICY, "no-referrer"),
         (HeaderName::from_static("cross-origin-opener-policy"), "same-origin"),
         (header::CACHE_CONTROL, "no-cache"),
@@ -85,14 +92,11 @@ fn redirects() -> impl Iterator<Item = (String, String)> {
 
 impl Served {
     fn answer(&self, request: &HeaderMap) -> Response {
-        let Self(asset, prepared) = self;
+        let Self(asset, content, prepared) = self;
         let (tag, compressed) = prepared.get_or_init(|| {
             let mut encoder = GzEncoder::new(Vec::new(), Compression::default());
-            let compressed = encoder.write_all(asset.text.as_bytes()).and_then(|()| encoder.finish());
-            (
-                format!("W/\"{}\"", hash::hash(Context::Document, asset.text.as_bytes())),
-                compressed.ok().map(Bytes::from),
-            )
+            let compressed = encoder.write_all(content).and_then(|()| encoder.finish());
+            (format!("W/\"{}\"", hash::hash(Context::Document, content)), compressed.ok().map(Bytes::from))
         });
         let lists = |name: HeaderName, wanted: &str| {
             let values = request.get_all(name).into_iter().filter_map(|value| value.to_str().ok());
@@ -105,7 +109,7 @@ impl Served {
             Some(bytes) if lists(header::ACCEPT_ENCODING, "gzip") => {
                 (headers, caching, [(header::CONTENT_ENCODING, "gzip")], bytes.clone()).into_response()
             }
-            _ => (headers, caching, asset.text).into_response(),
+            _ => (headers, caching, *content).into_response(),
         }
     }
 }

@@ -1,8 +1,8 @@
 //! Paying or collecting a file of orders, each exactly once.
 //!
-//! 1. [`input`]: the file as a table, with its [`layout`], that of a [`message`], or one from [`inferring`];
+//! 1. [`input`]: the file as a table, with its [`layout`], that of a [`message`], or an inferred one;
 //! 2. [`columns`], [`naming`] and [`orders`]: rows to orders, checked against all that the file has [`stated`], with their
-//!    [`execution`] dates, and every fault with its line, column and reason;
+//!    execution dates, and every fault with its line, column and reason;
 //! 3. [`accounts`]: which accounts are missing, and who can sign for the payers;
 //! 4. [`journal`]: what was sent, kept beside the result, so that an edited file shows;
 //! 5. [`paid`]: what the ledger has paid already, and whether as the file says; [`forecast`]: what it would refuse;
@@ -13,15 +13,10 @@
 //! That an order is paid once does not rest on any file here: its key (run and order id) is the ledger's to refuse.
 
 pub(crate) mod accounts;
-pub(crate) mod columns;
-pub(crate) mod execution;
 pub(crate) mod forecast;
-pub(crate) mod inferring;
 pub(crate) mod input;
 pub(crate) mod journal;
-pub(crate) mod layout;
 pub(crate) mod left_out;
-pub(crate) mod message;
 pub(crate) mod naming;
 pub(crate) mod orders;
 pub(crate) mod other_banks;
@@ -31,5 +26,6 @@ pub(crate) mod paid;
 pub(crate) mod payouts;
 pub(crate) mod report;
 pub(crate) mod sending;
-pub(crate) mod stated;
 pub(crate) mod status_report;
+
+pub(crate) use syndic_payment_files::{columns, layout, message, stated};

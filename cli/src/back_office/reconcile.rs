@@ -1,11 +1,12 @@
 //! Reconciliation: an institution's own records against the ledger's bookings.
 //!
 //! [`books`] reads the records and [`ledger`] the bookings. [`parties`] finds the accounts that the books name, [`matching`]
-//! pairs records with bookings, [`balances`] compares the balances, and [`report`] presents the result.
+//! pairs records with bookings, [`claims`] checks the matches against unused columns, [`balances`] compares the balances,
+//! and [`report`] presents the result.
 
 pub(crate) mod balances;
 pub(crate) mod books;
-pub(crate) mod dates;
+pub(crate) mod claims;
 pub(crate) mod ledger;
 pub(crate) mod matching;
 pub(crate) mod parties;

@@ -1,15 +1,19 @@
 //! `syndic file inspect`: what a payment file says, without a network.
 
+use crate::back_office::calendar;
 use crate::back_office::pay_file::columns::{Columns, Fault};
-use crate::back_office::pay_file::input::FileArguments;
-use crate::back_office::pay_file::naming::check_spelling;
-use crate::back_office::similar::is_rounded;
+use crate::back_office::pay_file::input::{self, FileArguments};
+use crate::back_office::pay_file::naming::{check_spelling, is_rounded};
+use crate::back_office::tables::excerpt;
 use crate::back_office::tables::rows::Row;
+use crate::back_office::tables::unused::is_same_account;
+use crate::clock::now;
 use crate::context::GlobalArguments;
 use crate::terminal::failure::{Failure, Report};
 use crate::terminal::output;
 use crate::terminal::progress::Progress;
 use clap::Subcommand;
+use jiff::tz::TimeZone;
 use serde::Serialize;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -47,6 +51,9 @@ struct Inspection<'a> {
     message_id: Option<String>,
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     layout: BTreeMap<&'static str, String>,
+    unused_columns: Vec<String>,
+    /// The rows above the header.
+    titles: Vec<String>,
     warnings: Vec<String>,
     invalid_rows: usize,
     /// The first of their faults.
@@ -131,11 +138,13 @@ impl Tally {
 pub(crate) fn run(global: &GlobalArguments, command: &FileCommand) -> Result<(), Failure> {
     let FileCommand::Inspect { input: arguments, save_layout } = command;
     let input = arguments.open()?;
-    let (reading, message) = (input.reading()?, input.message());
-    let columns =
-        Columns::find(&reading.headed, &reading.layout, reading.numbers).map_err(|error| arguments.fault(error))?;
+    let (mut reading, message) = (input.reading()?, input.message());
+    reading.today = Some(calendar::local(now(), &TimeZone::system()).date());
+    let columns = Columns::find(&reading).map_err(|error| arguments.fault(error))?;
     let (mut tally, progress) = (Tally::default(), Progress::start(0, "rows read"));
-    let total_row = columns.each_order(|row, amount| {
+    // Only pay-file can resolve aliases.
+    let is_same = |cell: &str, _: &str, own: &str| is_same_account(cell, own) != Some(false);
+    let total_row = columns.each_order(&is_same, |row, amount| {
         progress.advance(1);
         tally.add(&columns, row, amount, message.is_some());
     });
@@ -173,6 +182,11 @@ pub(crate) fn run(global: &GlobalArguments, command: &FileCommand) -> Result<(),
         tally.totals.contains_key("unknown").then(|| "the file names no currency: add --asset CODE".to_owned()),
     );
     found.warnings.extend((tally.orders + tally.invalid == 0).then(|| "the file has no orders".to_owned()));
+    if message.is_none() {
+        let titles = reading.headed.title_rows().map_err(|error| arguments.fault(error))?;
+        (found.unused_columns, found.titles) =
+            (columns.unused(), titles.iter().map(|row| excerpt(&row.text())).collect());
+    }
     let description = if message.is_some() { Vec::new() } else { reading.description() };
     let totals = tally
         .totals
@@ -192,7 +206,7 @@ pub(crate) fn run(global: &GlobalArguments, command: &FileCommand) -> Result<(),
             .layout
             .check()
             .map_err(|error| arguments.fault(error).hint("--payer, --payee and --asset give what no column has"))?;
-        if !reading.save_layout(path)? {
+        if !input::save_layout(&reading.layout, path)? {
             return Err(Failure::usage(format!(
                 "{} has another layout: delete it, or choose another name",
                 path.display()
@@ -211,7 +225,10 @@ pub(crate) fn run(global: &GlobalArguments, command: &FileCommand) -> Result<(),
             .iter()
             .map(|id| ("message id", id.clone()))
             .chain([("control totals", found.control_totals.to_owned())]);
-        head.chain(totals).chain(rest).chain(description).map(|(name, value)| format!("{name:<15} {value}\n")).collect()
+        let unused = found.unused_columns.iter().map(|heading| ("unused column", heading.clone()));
+        let titles = found.titles.iter().map(|title| ("title", title.clone()));
+        let all = head.chain(totals).chain(rest).chain(description).chain(unused).chain(titles);
+        all.map(|(name, value)| format!("{name:<15} {value}\n")).collect()
     });
     verdict.map_or(Ok(()), |failure| Err(failure.answered()))
 }

@@ -1,7 +1,7 @@
 //! `syndic journal`: every booking of an institution's accounts, for its general ledger.
 
 use crate::back_office::bookings::{self, Entry, Export, Period, note_default_format};
-use crate::back_office::tables::workbook::{self, SheetWriter};
+use crate::back_office::tables::workbook::WorkbookWriter;
 use crate::context::{AssetBook, GlobalArguments};
 use crate::terminal::failure::Failure;
 use clap::{Args, ValueEnum};
@@ -98,10 +98,11 @@ pub(crate) async fn run(global: &GlobalArguments, journal: &Journal) -> Result<(
             (totals, begun.and(written).and_then(|()| writer.flush()))
         }
         Format::Xlsx => {
-            let mut sheet = SheetWriter::new("Journal", &Entry::HEADINGS).map_err(Failure::usage)?;
+            let mut workbook = WorkbookWriter::default();
+            let mut sheet = workbook.sheet("Journal", &Entry::HEADINGS).map_err(Failure::usage)?;
             let (totals, written) =
                 journal.each(&client, |entry| sheet.add(entry.cells()).map_err(io::Error::other)).await?;
-            (totals, written.and_then(|()| output.write_all(&workbook::bytes_of([sheet]).map_err(io::Error::other)?)))
+            (totals, written.and_then(|()| output.write_all(&workbook.finish([sheet]).map_err(io::Error::other)?)))
         }
         Format::Json => {
             let (begun, mut separator) = (write!(output, "{{\"entries\":["), "");

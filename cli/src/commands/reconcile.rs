@@ -5,6 +5,7 @@ use crate::back_office::pay_file::outputs;
 use crate::back_office::reconcile::Record;
 use crate::back_office::reconcile::balances::{self, Balance, Comparison, History, Moment};
 use crate::back_office::reconcile::books::{Books, BooksArguments};
+use crate::back_office::reconcile::claims::{self, Claim};
 use crate::back_office::reconcile::ledger::{Ledger, Request, Side};
 use crate::back_office::reconcile::matching::{self, Rules};
 use crate::back_office::reconcile::parties::{self, Party};
@@ -35,9 +36,6 @@ pub(crate) struct Reconcile {
     /// Asset of the records, if the books have no currency and the account has several
     #[arg(long, value_name = "CODE")]
     asset: Option<AssetCode>,
-    /// The books have only the account's debits, or only its credits
-    #[arg(long, value_enum)]
-    only: Option<Side>,
     #[command(flatten)]
     period: Period,
     /// Days by which the dates of matching records may differ
@@ -71,10 +69,10 @@ impl Reconcile {
         let mut books = self.books.read(unnamed).map_err(|error| Failure::usage(format!("{path}: {error}")))?;
         self.asset.map_or(Ok(()), |asset| check_currency_signs(&books, asset))?;
         books.select(self.asset, self.period.from, self.period.to);
-        if self.only.is_some() && !books.balances.is_empty() {
+        if self.books.only.is_some() && !books.balances.is_empty() {
             books.remarks.push("note:  with --only, the balances are not compared".to_owned());
         }
-        if self.only.is_some() || self.ignore.contains(&Ignored::Balance) {
+        if self.books.only.is_some() || self.ignore.contains(&Ignored::Balance) {
             books.balances.clear();
         }
         if self.ignore.contains(&Ignored::Balance) {
@@ -83,6 +81,9 @@ impl Reconcile {
         if self.ignore.contains(&Ignored::Account) {
             books.records.iter_mut().for_each(|record| record.account = None);
             books.balances.iter_mut().for_each(|balance| balance.account = None);
+        }
+        if self.ignore.contains(&Ignored::Account) || self.ignore.contains(&Ignored::Counterparty) {
+            books.claims.retain(|claim| claim.account().is_none());
         }
         books.remarks.drain(..).for_each(output::note);
         Ok(books)
@@ -105,7 +106,8 @@ impl Reconcile {
     /// Finds the accounts that the books name.
     async fn attribute(&self, client: &Client, books: &mut Books) -> Result<(), Failure> {
         let [accounts, counterparties] = books.named_parties();
-        let named: BTreeSet<Party> = accounts.union(&counterparties).copied().collect();
+        let named: BTreeSet<Party> =
+            accounts.union(&counterparties).copied().chain(books.claims.iter().filter_map(Claim::account)).collect();
         let owners = books.parties.owners(client, &named).await?;
         let has_iban = match self.account {
             Actor::Account(account) if accounts.iter().any(|party| books.parties.account(*party).is_none()) => {
@@ -113,7 +115,7 @@ impl Reconcile {
             }
             _ => false,
         };
-        books.attribute(self.account, &owners, has_iban, self.only == Some(Side::Credits)).map_err(|error| {
+        books.attribute(self.account, &owners, has_iban, self.books.only == Some(Side::Credits)).map_err(|error| {
             Failure::usage(format!("{}: {error}", self.books.books.display()))
                 .hint("check --account; if the file has another name for this account, add --ignore account")
         })?;
@@ -124,7 +126,7 @@ impl Reconcile {
         Ok(())
     }
 
-    fn compare(&self, mut books: Books, ledger: Ledger, assets: &AssetBook) -> Report {
+    fn compare(&self, mut books: Books, ledger: Ledger, assets: &AssetBook) -> Result<Report, Failure> {
         let (period, mut report) = (self.period_of(&books), Report::default());
         books.records.sort_unstable_by_key(|record| (record.asset, record.line()));
         (report.from, report.to) = (period.from.map(|day| day.to_string()), period.to.map(|day| day.to_string()));
@@ -155,6 +157,14 @@ impl Reconcile {
             let end = books.records.partition_point(|record| record.asset <= asset);
             let own = books.records.get(start..end).unwrap_or_default();
             let found = matching::reconcile(own, theirs, rules);
+            let sides = ledger.sides.get(&asset).map_or(&[][..], Vec::as_slice);
+            if let Some(claim) = claims::contradicted(&books.claims, [own, theirs], sides, &found, days) {
+                return Err(Failure::usage(format!(
+                    "{}: {}",
+                    self.books.books.display(),
+                    claim.refusal(&books.parties)
+                )));
+            }
             comparison.note(theirs, &found);
             report.add([own, theirs], &found, &style(assets.known_decimals(asset.as_str())), is_within);
         }
@@ -165,14 +175,15 @@ impl Reconcile {
         report.sort();
         report.left_out = books.left_out;
         (report.balances_compared, report.skipped) = (books.balances.len(), books.skipped);
-        report
+        (report.timezone, report.unused_columns) = (self.period.timezone.name.clone(), books.unused_columns);
+        Ok(report)
     }
 }
 
 fn check_currency_signs(books: &Books, asset: AssetCode) -> Result<(), Failure> {
-    books
-        .check_currency_signs(asset)
-        .map_err(|error| Failure::usage(error).hint("check the file, --account and --asset"))
+    books.check_currency_signs(asset).map_err(|error| {
+        Failure::usage(error).hint("check the file, --account and --asset; --ignore-column HEADING leaves out a column")
+    })
 }
 
 /// Gives the records that name no currency the only one in which the ledger has bookings.
@@ -216,7 +227,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &Reconcile) -> Result
         assets: &assets,
         scope: command.account,
         asset: command.asset,
-        only: command.only,
+        only: command.books.only,
         period,
         has_signs: books.has_signs,
         has_balances: !books.balances.is_empty(),
@@ -241,7 +252,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &Reconcile) -> Result
             "note:  the statement was made before its last day ended, so later bookings of that day are breaks",
         );
     }
-    let report = command.compare(books, ledger, &assets);
+    let report = command.compare(books, ledger, &assets)?;
     if let Some(path) = &command.workbook {
         let mut export = Export::begin(Some(path), true)?;
         let written =

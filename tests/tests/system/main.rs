@@ -43,12 +43,14 @@ mod cluster {
 mod dev {
     mod approvals;
     mod auctions;
+    mod books;
     mod command_retries;
     mod corrections;
     mod dates;
     mod debits;
     mod dev_network;
     mod events;
+    mod file_contents;
     mod files;
     pub(crate) mod guides;
     mod holds;
@@ -149,6 +151,7 @@ mod process {
 mod repo {
     mod dependencies;
     mod field_cases;
+    mod file_reader;
     mod layers;
     mod links;
     mod reference;

@@ -45,9 +45,8 @@ fn text(Reading { headed, layout, numbers, .. }: &Reading<'_>, faults: &[Fault])
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::back_office::pay_file::layout::tests::BERKA;
     use crate::back_office::pay_file::orders::OrderFile;
-    use crate::back_office::pay_file::orders::tests::{read_as, reading};
+    use crate::back_office::pay_file::orders::tests::{BERKA, read_as, reading};
 
     /// The file of skipped rows, and what was read.
     fn read(content: &str) -> (String, OrderFile) {

@@ -14,6 +14,8 @@ use syndic_client::api::page::PAGE_LIMIT_MAX;
 use syndic_client::api::routes::ACCOUNTS_QUERY;
 use syndic_client::api::text::AccountText;
 use syndic_client::client::{Client, ClientError};
+use syndic_payment_files::tables::unused::is_same_account;
+use syndic_payment_files::tables::workbook::DIGITS_KEPT;
 use syndic_types::account::{AccountId, AccountIdError, AccountNumber};
 use syndic_types::families::alias::{Alias, is_bic, normalised};
 use syndic_types::institution::InstitutionCode;
@@ -42,6 +44,13 @@ pub(crate) fn is_like_iban(text: &str) -> bool {
         start.iter().take(2).all(u8::is_ascii_alphabetic) && start.iter().skip(2).all(u8::is_ascii_digit)
     };
     text.len() >= 15 && !text.contains('-') && text.as_bytes().get(..4).is_some_and(is_start)
+}
+
+/// Whether a number has more digits than a spreadsheet keeps, and only zeros after those.
+pub(crate) fn is_rounded(number: &str) -> bool {
+    number.len() > DIGITS_KEPT
+        && number.bytes().all(|byte| byte.is_ascii_digit())
+        && number.bytes().skip(DIGITS_KEPT).all(|digit| digit == b'0')
 }
 
 /// Refuses what can't be an account's name: a number with an exponent, or an IBAN with a typing error.
@@ -142,6 +151,17 @@ impl Directory {
             }
             (_, Ok(code)) => Err(format!("there is no institution {code}")),
             (_, Err(reason)) => Err(format!("{text:?}: {reason}")),
+        }
+    }
+
+    /// Whether a cell is known to name the account that a row names. A row that names none has a fault of its own.
+    pub(crate) fn is_same(&self, cell: &str, bank: &str, text: &str) -> bool {
+        // In any case, so that the first reading asks for the alias.
+        self.owners(cell);
+        let Ok(own) = self.account(bank, text) else { return true };
+        match self.account(own.institution.as_str(), cell) {
+            Ok(other) => other == own,
+            Err(_) => is_same_account(cell, &own.to_string()) == Some(true),
         }
     }
 

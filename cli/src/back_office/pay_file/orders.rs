@@ -2,14 +2,13 @@
 //!
 //! No two orders of a file have the same payer and id: the ledger would pay the first only.
 
-use super::columns::{Columns, Fault};
+use super::columns::{Columns, Fault, shared_id};
 use super::input::Reading;
 use super::layout::{ColumnLayout, Party};
 use super::naming::{Directory, Part};
 use crate::back_office::tables::rows::Row;
 use std::cell::RefCell;
 use std::collections::HashMap;
-use syndic_iso20022::initiation::electronic_reference;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::codec::{self, Text};
@@ -22,7 +21,7 @@ use syndic_types::instruction::{
 };
 use syndic_types::numbers::{Amount, DecimalError};
 
-pub(crate) use super::execution::Execution;
+pub(crate) use syndic_payment_files::tables::execution::Execution;
 
 /// One order: a credit transfer, or a direct debit.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -60,6 +59,8 @@ pub(crate) struct OrderFile {
     pub(crate) faults: Vec<Fault>,
     /// Columns that the layout does not use.
     pub(crate) unused_columns: Vec<String>,
+    /// The lines of the orders whose id was derived, because several payees share their reference. In ascending order.
+    pub(crate) shared: Vec<usize>,
 }
 
 impl Order {
@@ -101,6 +102,17 @@ impl Order {
         })
     }
 
+    /// Whether the end-to-end id only repeats the order id. Releases up to 0.3.0 may have sent the same row without one.
+    pub(crate) fn repeats_id(&self) -> bool {
+        self.end_to_end_id.as_ref() == Some(&self.id)
+    }
+
+    /// The digests that a journal of any release may have for this row.
+    pub(crate) fn digests(&self) -> impl Iterator<Item = String> {
+        let released = self.repeats_id().then(|| Self { end_to_end_id: None, ..self.clone() }.digest());
+        std::iter::once(self.digest()).chain(released).map(|digest| digest.to_string())
+    }
+
     /// A digest of all that the order says: if it differs, the row was edited.
     pub(crate) fn digest(&self) -> Digest {
         let content =
@@ -122,17 +134,22 @@ pub(crate) struct Known<'a> {
 
 /// Reads all rows; `progress` is told of each.
 pub(crate) fn read(reading: &Reading<'_>, known: &Known<'_>, progress: impl Fn()) -> Result<OrderFile, String> {
-    let columns = Columns::find(&reading.headed, &reading.layout, reading.numbers)?;
+    let columns = Columns::find(reading).map_err(|fault| fault.to_string())?;
     let mut file = OrderFile { unused_columns: columns.unused(), ..OrderFile::default() };
     let resolved = RefCell::default();
-    columns.each_order(|row, amount| {
+    let is_same = |cell: &str, bank: &str, text: &str| known.directory.is_same(cell, bank, text);
+    let read = columns.each_order(&is_same, |row, amount| {
         progress();
         match amount.and_then(|amount| Cells { columns: &columns, row, known, resolved: &resolved }.order(&amount)) {
             Ok(order) => file.orders.push(order),
             Err(fault) => file.faults.push(fault),
         }
-    })?;
+    });
+    read.map_err(|fault| fault.to_string())?;
     file.orders.shrink_to_fit();
+    if reading.may_share_ids() {
+        file.shared = separate_shared_ids(&mut file.orders)?;
+    }
     let mut sorted: Vec<&Order> = file.orders.iter().collect();
     sorted.sort_unstable_by(|one, other| (&one.id, one.payer, one.line).cmp(&(&other.id, other.payer, other.line)));
     let column = reading.layout.order.as_ref().map(|order| order.column.clone()).unwrap_or_default();
@@ -142,7 +159,7 @@ pub(crate) fn read(reading: &Reading<'_>, known: &Known<'_>, progress: impl Fn()
         file.faults.extend(repeats.iter().map(|order| {
             let reason =
                 format!("duplicate order id: {} already has an order {} on line {}", order.payer, order.id, first.line);
-            Fault { line: order.line, column: column.clone(), reason }
+            Fault::on_line(order.line, &column, reason)
         }));
     }
     if file.faults.len() > faults {
@@ -150,6 +167,25 @@ pub(crate) fn read(reading: &Reading<'_>, known: &Known<'_>, progress: impl Fn()
         file.orders.retain(|order| file.faults.binary_search_by_key(&order.line, |fault| fault.line).is_err());
     }
     Ok(file)
+}
+
+/// Gives each payee its own id where one payer has a reference for several. Returns the lines of those orders.
+fn separate_shared_ids(orders: &mut [Order]) -> Result<Vec<usize>, String> {
+    let mut sorted: Vec<&mut Order> = orders.iter_mut().filter(|order| order.repeats_id()).collect();
+    sorted.sort_unstable_by(|one, other| (&one.id, one.payer, one.payee).cmp(&(&other.id, other.payer, other.payee)));
+    let groups = sorted.chunk_by_mut(|one, next| (&one.id, one.payer) == (&next.id, next.payer));
+    let mut lines = Vec::new();
+    for group in groups {
+        if group.first().map(|order| order.payee) != group.last().map(|order| order.payee) {
+            for order in group {
+                let id = shared_id(order.id.as_str(), &order.payee.to_string());
+                order.id = Text::try_from(id).map_err(|reason| format!("line {}: {reason}", order.line))?;
+                lines.push(order.line);
+            }
+        }
+    }
+    lines.sort_unstable();
+    Ok(lines)
 }
 
 /// One row while it is read.
@@ -196,11 +232,12 @@ impl Cells<'_> {
             payee: to,
             asset,
             amount,
-            remittance: self.remittance()?,
-            end_to_end_id: self.text(layout.end_to_end_id.as_ref(), "")?,
+            remittance: self.text(layout.remittance.as_ref(), self.columns.remittance(row))?,
+            end_to_end_id: self
+                .text(layout.end_to_end_id.as_ref(), self.columns.text(row, layout.end_to_end_id.as_ref()))?,
             debit: None,
             execution: self.columns.execution(row)?,
-            payee_name: Some(self.cell(layout.payee_name.as_ref()))
+            payee_name: Some(self.columns.text(row, layout.payee_name.as_ref()))
                 .filter(|name| !name.is_empty())
                 .map(String::into_boxed_str),
         };
@@ -211,14 +248,7 @@ impl Cells<'_> {
 
     /// An account that exists or could be opened.
     fn account(&self, party: &Party) -> Result<AccountId, Fault> {
-        let [bank, account] =
-            [(&party.institution, &party.institution_column), (&party.account, &party.account_column)].map(
-                |(fixed, column)| {
-                    fixed
-                        .as_deref()
-                        .unwrap_or_else(|| self.columns.cell(self.row, column.as_deref().unwrap_or_default()))
-                },
-            );
+        let [bank, account] = self.columns.party(self.row, party);
         self.resolved(bank, account).map_err(|(part, reason)| {
             match if part == Part::Bank { &party.institution_column } else { &party.account_column } {
                 Some(column) => Fault::at(self.row, column, reason),
@@ -247,22 +277,7 @@ impl Cells<'_> {
         }
     }
 
-    /// A text for people: line ends and tabs within a quoted cell become blanks, and nothing else is changed.
-    fn cell(&self, column: Option<&ColumnLayout>) -> String {
-        column.map_or("", |column| self.columns.cell(self.row, &column.column)).replace(['\n', '\t'], " ")
-    }
-
-    /// The creditor's reference, and then the remittance text.
-    fn remittance(&self) -> Result<Option<Text<REMITTANCE_BYTES_MAX>>, Fault> {
-        let layout = self.columns.layout;
-        let reference = electronic_reference(&self.cell(layout.creditor_reference.as_ref()));
-        self.text(layout.remittance.as_ref(), &reference)
-    }
-
-    /// A cell after another text, which may be empty.
-    fn text<const MAX: usize>(&self, column: Option<&ColumnLayout>, before: &str) -> Result<Option<Text<MAX>>, Fault> {
-        let cell = self.cell(column);
-        let text = if before.is_empty() { cell } else { format!("{before} {cell}").trim_end().to_owned() };
+    fn text<const MAX: usize>(&self, column: Option<&ColumnLayout>, text: String) -> Result<Option<Text<MAX>>, Fault> {
         let parsed = Some(text).filter(|text| !text.is_empty()).map(Text::try_from).transpose();
         parsed.map_err(|reason| Fault::at(self.row, column.map_or("", |column| column.column.as_str()), reason))
     }

@@ -3,6 +3,7 @@
 mod attribution;
 mod bai2;
 mod camt;
+mod cards;
 mod columns;
 mod details;
 mod mt940;
@@ -13,8 +14,10 @@ mod tests;
 
 use super::Record;
 use super::balances::Balance;
-use super::dates::DateOrder;
+use super::claims::Claim;
+use super::ledger::Side;
 use super::parties::Parties;
+use crate::back_office::tables::dates::DateOrder;
 use crate::back_office::tables::denomination::Denomination;
 use crate::back_office::tables::signatures::BankFormat;
 use crate::back_office::tables::source::{Source, guessed_text, readings};
@@ -29,6 +32,8 @@ use syndic_types::asset::AssetCode;
 
 /// The longest field of an MT940 or BAI2 file, with its continuation lines.
 const FIELD_BYTES_MAX: usize = 16 * 1024;
+/// Among so many different currency signs, one contradicts any asset.
+const SIGNS_MAX: usize = 16;
 /// The reasons of so many skipped records are kept.
 const SKIPPED_LISTED: usize = 1_000;
 
@@ -38,9 +43,15 @@ pub(crate) struct BooksArguments {
     /// Your own records: a CSV, xlsx, camt.053, MT940 or BAI2 file; see docs/integrate/reconciliation.md
     pub(crate) books: PathBuf,
     /// The heading of a column that is not recognised; NAME is amount, debit, credit, direction, currency, date, reference, order,
-    /// counterparty, account, text, balance, status or payment. An empty HEADING means that there is no such column
+    /// counterparty, account, text, balance, status, payment or fee. An empty HEADING means that there is no such column
     #[arg(long, value_name = "NAME=HEADING", value_parser = columns::named_column)]
     column: Vec<(String, String)>,
+    /// Neither read nor check the column with this heading; can be repeated
+    #[arg(long, value_name = "HEADING")]
+    ignore_column: Vec<String>,
+    /// The books have only the account's debits, or only its credits
+    #[arg(long, value_enum)]
+    pub(crate) only: Option<Side>,
     /// Sheet to read, if several sheets of a workbook have records
     #[arg(long, value_name = "NAME")]
     sheet: Option<String>,
@@ -82,6 +93,8 @@ pub(crate) struct Books {
     pub(crate) wrong_totals: Vec<WrongTotal>,
     pub(crate) parties: Parties,
     pub(crate) skipped: Skipped,
+    pub(crate) unused_columns: Vec<String>,
+    pub(crate) claims: Vec<Claim>,
     /// The number of records that `--asset`, `--from` and `--to` left out.
     pub(crate) left_out: usize,
     /// Signs such as `$` that stand for several currencies, on records without a currency; each with its first place.
@@ -136,6 +149,12 @@ impl Books {
         match self.currency_signs.iter().find(|(_, found)| found.contradicts(asset.as_str())) {
             Some((place, _)) => Err(format!("{place} states another currency than {asset}")),
             None => Ok(()),
+        }
+    }
+
+    fn add_currency_sign(&mut self, place: &str, sign: &Denomination) {
+        if self.currency_signs.len() < SIGNS_MAX && self.currency_signs.iter().all(|(_, known)| known != sign) {
+            self.currency_signs.push((place.to_owned(), sign.clone()));
         }
     }
 

@@ -44,6 +44,8 @@ pub(crate) struct Request<'a> {
 #[derive(Default)]
 pub(crate) struct Ledger {
     pub(crate) records: BTreeMap<AssetCode, Vec<Record>>,
+    /// The side of each record, whose amount may have lost its sign.
+    pub(crate) sides: BTreeMap<AssetCode, Vec<Side>>,
     pub(crate) histories: HashMap<Holding, History>,
     /// The conversions that debit an account.
     conversions: Vec<PaymentId>,
@@ -79,6 +81,7 @@ impl Request<'_> {
             }
             let side = if booking.direction == Direction::Debit { Side::Debits } else { Side::Credits };
             if self.only.is_none_or(|only| only == side) {
+                ledger.sides.entry(asset).or_default().push(side);
                 ledger.records.entry(asset).or_default().push(self.record(&booking, parties));
             }
             true

@@ -5,7 +5,7 @@ use super::books::{Skipped, WrongTotal};
 use super::matching::{By, Kind, Matching};
 use super::parties::{Parties, Party};
 use super::{Origin, Record};
-use crate::back_office::tables::workbook::{self, Cell, SheetWriter};
+use crate::back_office::tables::workbook::{Cell, SheetWriter, WorkbookWriter};
 use crate::terminal::showing::{table, text};
 use rust_xlsxwriter::XlsxError;
 use serde::Serialize;
@@ -58,6 +58,10 @@ struct Group {
 pub(crate) struct Report {
     pub(crate) from: Option<String>,
     pub(crate) to: Option<String>,
+    /// The time zone in which the ledger's bookings were given their days.
+    pub(crate) timezone: String,
+    /// The headings of the columns that no record was read from.
+    pub(crate) unused_columns: Vec<String>,
     book_records: usize,
     ledger_bookings: usize,
     /// The number of groups of each kind.
@@ -332,7 +336,7 @@ impl Report {
     /// Sorts the groups once all of them are added.
     pub(crate) fn sort(&mut self) {
         for groups in [&mut self.breaks, &mut self.guesses, &mut self.tolerated, &mut self.listed_matches] {
-            groups.sort_by_key(|group| (group.kind, group.books.first().map(|item| item.line)));
+            groups.sort_by_cached_key(|group| (group.kind, group.books.first().map(|item| item.line)));
         }
     }
 
@@ -378,12 +382,16 @@ impl Report {
         let period = [("from", &self.from), ("to", &self.to)]
             .map(|(word, day)| day.as_ref().map(|day| format!(" {word} {day}")).unwrap_or_default());
         let mut lines = vec![format!(
-            "{} records in the books, {} bookings on the ledger{}",
+            "{} records in the books, {} bookings on the ledger{} (days in {})",
             self.book_records,
             self.ledger_bookings,
-            period.concat()
+            period.concat(),
+            self.timezone
         )];
         lines.extend(self.counts().into_iter().map(|(name, count)| format!("  {name:<24}{count:>9}")));
+        if !self.unused_columns.is_empty() {
+            lines.push(format!("columns not used: {}", self.unused_columns.join(", ")));
+        }
         let more = |count: usize, shown: usize| {
             (count > shown).then(|| format!("and {} more; see --json or --workbook", count - shown))
         };
@@ -424,7 +432,8 @@ impl Report {
     }
 
     pub(crate) fn workbook(&self) -> Result<Vec<u8>, XlsxError> {
-        let mut summary = SheetWriter::new("Summary", &["result", "count"])?;
+        let mut workbook = WorkbookWriter::default();
+        let mut summary = workbook.sheet("Summary", &["result", "count"])?;
         for (name, count) in self.counts() {
             summary.add([Cell::Text(name.trim_start()), Cell::Amount(&count.to_string())])?;
         }
@@ -435,27 +444,35 @@ impl Report {
         if self.breaks.len() > BREAKS_LISTED {
             summary.add([Cell::Text("breaks listed"), Cell::Amount(&BREAKS_LISTED.to_string())])?;
         }
+        summary.add(["time zone", self.timezone.as_str()].map(Cell::Text))?;
+        for heading in &self.unused_columns {
+            summary.add(["column not used", heading.as_str()].map(Cell::Text))?;
+        }
         let mut sheets = vec![
             summary,
-            sheet("Breaks", self.breaks.iter().take(BREAKS_LISTED))?,
-            sheet("Matched", self.guesses.iter().chain(&self.listed_matches))?,
+            sheet(&mut workbook, "Breaks", self.breaks.iter().take(BREAKS_LISTED))?,
+            sheet(&mut workbook, "Matched", self.guesses.iter().chain(&self.listed_matches))?,
         ];
         if self.within_tolerance > 0 {
-            sheets.push(sheet("Within tolerance", self.tolerated.iter())?);
+            sheets.push(sheet(&mut workbook, "Within tolerance", self.tolerated.iter())?);
         }
         if self.skipped.count > 0 {
-            let mut skipped = SheetWriter::new("Skipped", &["reason"])?;
+            let mut skipped = workbook.sheet("Skipped", &["reason"])?;
             self.skipped.reasons.iter().try_for_each(|reason| skipped.add([Cell::Text(reason)]))?;
             sheets.push(skipped);
         }
-        workbook::bytes_of(sheets)
+        workbook.finish(sheets)
     }
 }
 
-fn sheet<'a>(name: &str, groups: impl Iterator<Item = &'a Group>) -> Result<SheetWriter, XlsxError> {
+fn sheet<'a>(
+    workbook: &mut WorkbookWriter,
+    name: &str,
+    groups: impl Iterator<Item = &'a Group>,
+) -> Result<SheetWriter, XlsxError> {
     let headings =
         ["result", "by", "reference", "date", "asset", "books", "ledger", "difference", "line", "payment", "detail"];
-    let mut sheet = SheetWriter::new(name, &headings)?;
+    let mut sheet = workbook.sheet(name, &headings)?;
     for group in groups {
         let result = if group.kind == Kind::Matched && group.by.is_guess() { "guessed" } else { group.kind.name() };
         let ([line, payment, date], detail) = (group.places(), group.detail());

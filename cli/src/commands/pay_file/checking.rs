@@ -2,23 +2,29 @@
 
 use super::rejection::{INVALID_FILE, SIGNING_KEY};
 use super::{PayFile, Purpose, Written, run_label};
+use crate::back_office::calendar;
 use crate::back_office::pay_file::accounts::{Accounts, payers_of};
 use crate::back_office::pay_file::columns::Fault;
-use crate::back_office::pay_file::input::{Input, Reading};
+use crate::back_office::pay_file::input::{Input, Reading, save_layout};
+use crate::back_office::pay_file::journal::Noted;
 use crate::back_office::pay_file::layout::LayoutError;
 use crate::back_office::pay_file::left_out;
 use crate::back_office::pay_file::message::Message;
-use crate::back_office::pay_file::naming::Directory;
+use crate::back_office::pay_file::naming::{Directory, is_rounded};
 use crate::back_office::pay_file::orders::{self, Known, Order, OrderFile};
 use crate::back_office::pay_file::other_banks::credited;
+use crate::back_office::pay_file::outcome::Outcome;
+use crate::back_office::pay_file::paid::Payments;
 use crate::back_office::pay_file::report::beside;
-use crate::back_office::similar;
+use crate::back_office::tables::excerpt;
+use crate::clock::now;
 use crate::context::AssetBook;
 use crate::signing::key_file;
 use crate::signing::signing_key::SigningKey;
 use crate::terminal::failure::Failure;
 use crate::terminal::progress::Progress;
 use crate::terminal::{output, quoting};
+use jiff::tz::TimeZone;
 use std::collections::BTreeSet;
 use syndic_client::client::Client;
 use syndic_types::account::AccountId;
@@ -61,6 +67,40 @@ fn check_protocol(
     Err(failure.hint(format!("shorten them, or have the consortium activate protocol {needed}")))
 }
 
+/// Gives a shared reference back as the order id of the payee that the run has paid or stored under it: before the file had the
+/// other payees, or with a release that skipped them.
+async fn keep_used_ids(payments: &Payments<'_>, orders: &mut [Order], lines: &[usize]) -> Result<(), Failure> {
+    let shared = orders.iter_mut().filter(|order| lines.binary_search(&order.line).is_ok());
+    let shared: Vec<(Order, &mut Order)> =
+        shared.filter_map(|order| Some((Order { id: order.end_to_end_id.clone()?, ..order.clone() }, order))).collect();
+    let asked: Vec<(usize, &Order)> = shared.iter().map(|(plain, _)| plain).enumerate().collect();
+    let (found, mut taken, mut held) = (payments.find(&asked).await?, BTreeSet::new(), BTreeSet::new());
+    for (place, (plain, order)) in shared.into_iter().enumerate() {
+        let key = (plain.payer, plain.id.clone());
+        match found.outcomes.get(&place) {
+            None => {}
+            Some(Outcome::PaidOtherwise { payment, .. }) if payment.payee != order.payee => {}
+            Some(Outcome::Unknown { .. }) => {
+                held.insert(key);
+            }
+            Some(_) if found.pending_otherwise.contains(&place) => {
+                held.insert(key);
+            }
+            Some(_) if taken.contains(&key) => {}
+            Some(_) => {
+                taken.insert(key);
+                *order = plain;
+            }
+        }
+    }
+    let Some((payer, id)) = held.difference(&taken).next() else { return Ok(()) };
+    let failure = Failure::usage(format!(
+        "several payees have the reference {id}, and the earlier order {id} of {payer} in this run cannot be matched with \
+         one of them; nothing was paid"
+    ));
+    Err(failure.hint("restore that row or cancel its stored file; if it was paid, use a node that has its history"))
+}
+
 impl PayFile {
     /// Reads and checks the whole file, and every account in it. Shows faults, and writes them down if they may be left out.
     pub(super) async fn check(
@@ -70,11 +110,15 @@ impl PayFile {
         input: &Input<'_>,
         purpose: Purpose,
     ) -> Result<Checked, Failure> {
-        let (reading, mut warnings) = (input.reading()?, input.warnings.clone());
+        let (mut reading, mut warnings) = (input.reading()?, input.warnings.clone());
+        let zone = self.stored.timezone.clone().unwrap_or_else(TimeZone::system);
+        // Both options override whatever date the file states.
+        reading.today = (!self.early && self.stored.date.is_none()).then(|| calendar::local(now(), &zone).date());
         let protocol = client.status().await?.protocol.in_force;
         self.check_purpose(&reading, purpose, protocol)?;
         self.check_proposal(&reading)?;
-        let OrderFile { mut orders, mut faults, unused_columns } = self.read(client, book, &reading, purpose).await?;
+        let OrderFile { mut orders, mut faults, unused_columns, shared } =
+            self.read(client, book, &reading, purpose).await?;
         let run = match (&self.run, input.message()) {
             (Some(label), _) => run_label(label)?,
             (None, Some(message)) => run_label(&message.found.borrow().initiation.id)
@@ -91,12 +135,11 @@ impl PayFile {
                 output::note(format_args!("note:  columns that the layout does not use: {}", unused_columns.join(", ")))
             }
         }
-        if reading.headed.titles > 0 {
-            output::note(format_args!(
-                "note:  the header row is line {}; the lines above it are ignored",
-                reading.headed.headings.line
-            ));
+        for title in reading.headed.title_rows().map_err(|error| self.input.fault(error))? {
+            output::note(format_args!("note:  line {} is read as a title: {:?}", title.line, excerpt(&title.text())));
         }
+        let payments = Payments { client, run: &run, noted: &Noted::default(), assets: book };
+        keep_used_ids(&payments, &mut orders, &shared).await?;
         if orders.is_empty() && faults.is_empty() {
             warnings.push(format!("{} has a header row but no orders", self.input.file.display()));
         }
@@ -114,7 +157,7 @@ impl PayFile {
         let able: BTreeSet<AccountId> = accounts.signers(&orders, &keys).into_keys().collect();
         orders.retain(|order| {
             let fault = self.fault_of(order, &accounts, &keys, &able);
-            fault.map(|reason| faults.push(Fault { line: order.line, column: String::new(), reason })).is_none()
+            fault.map(|reason| faults.push(Fault::on_line(order.line, "", reason))).is_none()
         });
         accounts.set_new_payees_aside();
         faults.sort_by_key(|fault| fault.line);
@@ -172,7 +215,7 @@ impl PayFile {
         })?;
         let path = beside(&self.input.file, ".layout.toml");
         let (shown, word) = (path.display(), quoting::path(&path));
-        let next = match reading.save_layout(&path)? {
+        let next = match save_layout(&reading.layout, &path)? {
             true => format!("this layout is saved as {shown}: check it, and pass --layout {word}"),
             false => format!("{shown} has another layout: pass --layout {word}, or delete it to save this one"),
         };
@@ -207,9 +250,9 @@ impl PayFile {
             progress.finish();
             file.map_err(|error| self.input.fault(error).code(INVALID_FILE))
         };
-        let file = read(&directory)?;
+        let file = read(&directory);
         if !directory.fetch(client).await? {
-            return Ok(file);
+            return file;
         }
         drop(file);
         read(&directory)
@@ -241,7 +284,7 @@ impl PayFile {
         able: &BTreeSet<AccountId>,
     ) -> Option<String> {
         for account in [order.payer, order.payee].into_iter().filter(|account| accounts.missing.contains(account)) {
-            if similar::is_rounded(&account.number.to_string()) {
+            if is_rounded(&account.number.to_string()) {
                 return Some(format!(
                     "there is no account {account}, and a spreadsheet may have rounded its number: compare it with \
                      the original and, if it is correct, open it with `syndic account open`"

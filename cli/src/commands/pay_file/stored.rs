@@ -47,11 +47,11 @@ pub(super) struct StoredArguments {
     schedule: bool,
     /// Execution date or time of all rows, such as 2027-01-29 or 2027-01-29T09:00, in place of the file's
     #[arg(long, value_name = "DATE", value_parser = execution, conflicts_with = "early")]
-    date: Option<Execution>,
+    pub(super) date: Option<Execution>,
     /// Time zone of execution dates, such as Europe/Berlin or +08:00 [default: this machine's]
     #[arg(long, visible_alias = "time-zone", value_name = "ZONE")]
     #[arg(env = calendar::ZONE_VARIABLE, allow_hyphen_values = true, value_parser = calendar::time_zone)]
-    timezone: Option<TimeZone>,
+    pub(super) timezone: Option<TimeZone>,
     #[command(flatten)]
     business_days: CalendarArguments,
 }

@@ -194,3 +194,15 @@ async fn a_browser_without_fetch_metadata_can_post_from_the_nodes_own_origin_onl
         assert_eq!(answer.status(), status, "{origin}");
     }
 }
+
+#[tokio::test]
+async fn the_treasury_gets_its_reader_and_may_compile_it() {
+    let doors = Doors::new("").await;
+    let (path, content) = syndic_web::MODULES[0];
+    let module = open(&doors.public, path, &[], None).await;
+    assert_eq!(module.headers()["content-type"], "application/wasm");
+    assert!(axum::body::to_bytes(module.into_body(), 1 << 24).await.unwrap() == content);
+    let policy =
+        syndic_web::CONTENT_SECURITY_POLICY.replace("script-src 'self'", "script-src 'self' 'wasm-unsafe-eval'");
+    assert_eq!(open(&doors.public, "/treasury", &[], None).await.headers()["content-security-policy"], policy);
+}

@@ -1,9 +1,25 @@
 use super::*;
 use crate::back_office::pay_file::layout::Layout;
-use crate::back_office::pay_file::layout::tests::BERKA;
 use crate::back_office::tables::source::readings;
-use crate::back_office::tables::workbook::{self, Cell, SheetWriter, Workbook};
+use crate::back_office::tables::workbook::{self, Cell, SheetWriter};
+use syndic_payment_files::tables::workbook::Workbook;
 
+pub(crate) const BERKA: &str = r#"
+delimiter = ";"
+[payer]
+institution = "KA"
+account_column = "account_id"
+[payee]
+institution_column = "bank_to"
+account_column = "account_to"
+[amount]
+column = "amount"
+asset = "CZK"
+[order]
+column = "order_id"
+[remittance]
+column = "k_symbol"
+"#;
 const HEAD: &str = "order_id;account_id;bank_to;account_to;amount;k_symbol\n";
 
 fn read_text(text: &str) -> Result<OrderFile, String> {
@@ -67,7 +83,8 @@ fn a_column_that_the_layout_lacks_cannot_contradict_an_order() {
         let file = read_text(&text).unwrap();
         let [fault] = file.faults.as_slice() else { panic!("{file:?}") };
         assert_eq!((file.orders.len(), fault.line, fault.column.as_str()), (3, 5, heading));
-        assert!(fault.reason.contains(cells[3]) && file.unused_columns.is_empty(), "{file:?}");
+        assert!(fault.reason.contains(cells[3]), "{file:?}");
+        assert_eq!(file.unused_columns.is_empty(), heading == "Execution date");
         assert_eq!(read_as(&text, &format!("ignore = [{heading:?}]{BERKA}")).unwrap().orders.len(), 4);
     }
 }
@@ -266,4 +283,14 @@ fn an_edited_row_has_another_digest() {
     for edited in ["1;1;YZ;5;1.01;x", "1;1;YZ;6;1.00;x", "1;2;YZ;5;1.00;x", "1;1;ST;5;1.00;x", "1;1;YZ;5;1.00;y"] {
         assert_ne!(before.digest(), order(edited).digest(), "{edited}");
     }
+}
+
+#[test]
+fn an_invoice_number_becomes_the_end_to_end_id_and_still_matches_a_journal_without_one() {
+    let text = format!("{HEAD}R-1;1;YZ;5;1.00;x\n");
+    let [plain, invoice] = ["order_id", "Invoice no"].map(|heading| {
+        read_as(&text.replace("order_id", heading), &BERKA.replace("order_id", heading)).unwrap().orders.remove(0)
+    });
+    assert!(plain.end_to_end_id.is_none() && invoice.repeats_id());
+    assert!(invoice.digests().any(|digest| digest == plain.digest().to_string()));
 }

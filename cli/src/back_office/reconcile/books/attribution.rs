@@ -1,6 +1,7 @@
 //! Replacing the parties that the books name by accounts, and deciding which of them is the account being reconciled.
 
 use super::Books;
+use crate::back_office::reconcile::claims::{Claim, Fact};
 use crate::back_office::reconcile::parties::{Identified, Owners, Party};
 use std::collections::{BTreeSet, HashSet};
 use syndic_iso20022::Decimal;
@@ -35,6 +36,7 @@ impl Books {
     ) -> Result<(), String> {
         let own = if let Actor::Account(account) = scope { Some(self.parties.of_account(account)) } else { None };
         let [named_accounts, named_counterparties] = self.named_parties();
+        self.identify_claims(owners);
         let expects_ibans = has_iban && self.is_statement;
         let accounts = self.parties.identify(&named_accounts, owners, expects_ibans, |account| covers(scope, account));
         let counterparties =
@@ -83,6 +85,18 @@ impl Books {
             self.remarks.push("warning: the balances are not compared, because their account is not known".to_owned());
         }
         Ok(())
+    }
+
+    /// Replaces the parties of the claims by accounts, and drops the claims that identify none.
+    fn identify_claims(&mut self, owners: &Owners) {
+        let named: BTreeSet<Party> = self.claims.iter().filter_map(Claim::account).collect();
+        let identified = self.parties.identify(&named, owners, false, |_| true).parties;
+        self.claims.retain_mut(|claim| {
+            let Some(party) = claim.account() else { return true };
+            let account = identified.get(&party).copied().filter(|found| self.parties.account(*found).is_some());
+            claim.fact = Fact::Account(account.unwrap_or(party));
+            account.is_some()
+        });
     }
 
     fn warn_of_unknown(&mut self, identified: &Identified, role: &str) {

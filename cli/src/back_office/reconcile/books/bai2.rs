@@ -177,15 +177,44 @@ struct Reader {
     is_ended: bool,
 }
 
+/// The records of a line. Another record may follow a slash, but a text has slashes too: there, only a space and the first
+/// fields of a record that can come next begin one.
+fn records_of(mut line: &str) -> impl Iterator<Item = &str> {
+    std::iter::from_fn(move || {
+        let rest = Some(line.trim_start()).filter(|rest| !rest.is_empty())?;
+        let is_text = rest.starts_with("16,") || rest.starts_with("88,");
+        let begins_record = |after: &str| {
+            let Some((code, fields)) = after.trim_start().split_at_checked(3) else { return false };
+            let is_figure = |character: char| character.is_ascii_digit() || matches!(character, '+' | '-');
+            match code {
+                _ if is_text && !after.starts_with(char::is_whitespace) => false,
+                "16," | "49," => fields.trim_start_matches(is_figure).starts_with(','),
+                "02," | "03," | "98," | "99," => !is_text,
+                _ => code == "88,",
+            }
+        };
+        let mut cuts = rest.match_indices('/').map(|(place, _)| rest.split_at(place + 1));
+        let (record, after) = cuts.find(|(_, after)| begins_record(after)).unwrap_or((rest, ""));
+        line = after;
+        Some(record)
+    })
+}
+
 pub(super) fn read(text: &str, books: &mut Books) -> Result<(), String> {
     books.begin_statement();
     let (mut reader, mut open): (Reader, Option<Logical>) = (Reader::default(), None);
-    for (line, content) in (1..).zip(text.lines()).filter(|(_, content)| content.contains(char::is_alphanumeric)) {
-        let content = content.trim_start();
+    let lines = (1usize..).zip(text.lines()).filter(|(_, content)| content.contains(char::is_alphanumeric));
+    for (line, content) in lines.flat_map(|(line, content)| records_of(content).map(move |record| (line, record))) {
         // A spreadsheet pads short lines with commas, and drops the zero before a record code.
         let content = Some(content.trim_end_matches([',', ' '])).filter(|rest| rest.ends_with('/')).unwrap_or(content);
         let coded = content.split_once(',').and_then(|(code, rest)| Some((code.parse::<u8>().ok()?, rest)));
-        let Some((code, rest)) = coded else {
+        // Some banks break a text across lines without a continuation record.
+        let ends_text = content.ends_with('/')
+            && !content.contains(',')
+            && open
+                .as_ref()
+                .is_some_and(|last| last.code == 16 && has_text(&last.fields) && !last.fields.ends_with('/'));
+        let Some((code, rest)) = coded.or(ends_text.then_some((88, content))) else {
             return Err(format!(
                 "line {line}: {:?} does not begin with a BAI2 record code and a comma",
                 excerpt(content)

@@ -1,63 +1,19 @@
 //! Recognising the columns of a table by the headings that banks, wallets and accounting programs use.
 
 use super::BooksArguments;
-use crate::back_office::reconcile::dates;
-use crate::back_office::tables::headings::{Headed, best, folded, place_among};
+use crate::back_office::tables::dates;
+use crate::back_office::tables::dictionary::{
+    self, AMOUNT, BALANCE, BOOKED_ID, BOOKED_TEXT, BOOKING_DATE, COUNTERPARTY, CREDIT, CURRENCY, DEBIT, DIRECTION,
+    END_TO_END, ENTRY_ID, INVOICE, ORDER, OWN_ACCOUNT, PAYEE, PAYER, REMITTANCE, STATUS,
+};
+use crate::back_office::tables::headings::{Headed, best, folded, is_among};
 use crate::back_office::tables::numbers::NumberFormat;
 use crate::back_office::tables::rows::Row;
 use crate::back_office::tables::{Table, excerpt};
 
-/// For each column, its name in `--column` and the folded headings that mean it, the most specific first.
-const COLUMNS: [(&str, &str); 14] = [
-    (
-        "amount",
-        "amount bookedamount billingamount transactionamount paymentamount netamount value sum betrag umsatz 金额 记账金额 \
-         交易金额 收支金额 发生额 发生金额 付款金额 实发金额 商家实收",
-    ),
-    (
-        "debit",
-        "debit debitamount amountdebit moneyout paidout withdrawal withdrawals withdrawalamount out 记账金额支出 借方 \
-         借方金额 借方发生额 发生额借方 支出 支出金额 交易金额支出 金额支出 转出金额 退款金额",
-    ),
-    (
-        "credit",
-        "credit creditamount amountcredit moneyin paidin deposit deposits depositamount in 记账金额收入 贷方 贷方金额 \
-         贷方发生额 发生额贷方 收入 收入金额 交易金额收入 金额收入 存入金额 转入金额 应结订单金额",
-    ),
-    ("direction", "direction debitcredit creditdebit dc drcr crdr cdtdbtind side 借贷 借贷标志 借贷方向 收支 收支类型"),
-    ("currency", "currency billingcurrency ccy asset 记账币种 币种 币别 货币 货币种类 交易币种"),
-    (
-        "date",
-        "date bookingdate postingdate posteddate postdate transactiondate paymentdate valuedate booked time datum buchungstag \
-         日期 记账日期 交易日期 入账日期 交易日 交易时间 记账时间 入账时间 发生时间 完成时间 交易创建时间",
-    ),
-    (
-        "reference",
-        "endtoendid endtoend e2eid e2e reference ref paymentreference referenceno referencenumber 参考号 业务参考号 端到端标识 \
-         商户单号 商家订单号 业务凭证号",
-    ),
-    (
-        "order",
-        "orderid order orderno ordernumber paymentid id invoice invoiceno 订单号 订单编号 商户订单号 流水号 交易流水号 单号 编号 \
-         交易单号 交易订单号 交易号 业务流水号",
-    ),
-    (
-        "counterparty",
-        "counterpartyaccount counterpartyiban counterparty payeeaccount payeeiban payee 对方账号 对方账户 对方卡号账号",
-    ),
-    (
-        "account",
-        "account accountid accountnumber accountno accountiban ownaccount 本方账号 账号 payeraccount payeriban payer",
-    ),
-    (
-        "text",
-        "remittance remittanceinformation description narrative details memo text purpose verwendungszweck 附言 交易附言 用途 \
-         客户摘要 商品说明 交易说明 商品名称 商品 摘要 交易摘要 备注",
-    ),
-    ("balance", "balance runningbalance saldo 余额 账户余额 本次余额 联机余额 账户结余"),
-    ("status", "status 交易状态 当前状态"),
-    ("payment", "payment entryid bankreference"),
-];
+/// The names of the columns in `--column`.
+const NAMES: &str =
+    "amount debit credit direction currency date reference order counterparty account text balance status payment fee";
 
 /// The first so many columns tell a table of records from a summary, and each outweighs all the others.
 const MAIN_COLUMNS: usize = 9;
@@ -83,14 +39,33 @@ pub(super) struct Places {
     pub(super) balance: Option<usize>,
     pub(super) status: Option<usize>,
     pub(super) payment: Option<usize>,
-    /// All of them, in the order of [`COLUMNS`].
-    all: [Option<usize>; 14],
+    pub(super) fee: Option<usize>,
 }
 
 impl Places {
+    /// All of them, in the order of [`NAMES`].
+    fn all(&self) -> impl Iterator<Item = Option<usize>> {
+        let money = [self.amount, self.debit, self.credit, self.direction, self.currency];
+        let keys = [self.date, self.reference, self.order, self.counterparty, self.account];
+        [money, keys, [self.text, self.balance, self.status, self.payment, self.fee]].into_iter().flatten()
+    }
+
+    pub(super) fn uses(&self, place: usize) -> bool {
+        self.all().any(|own| own == Some(place))
+    }
+
+    /// Whether the account is the payer and the counterparty the payee, whichever of them is being reconciled.
+    pub(super) fn has_roles(&self, headings: &Row) -> bool {
+        let is = |place: usize, role: &str, names: &str| {
+            folded(headings.cell(place)).starts_with(role) || is_among(headings.cell(place), names)
+        };
+        self.counterparty.is_some_and(|place| is(place, "payee", PAYEE))
+            && self.account.is_none_or(|place| is(place, "payer", PAYER))
+    }
+
     /// The weight of the known columns; none without one for amounts.
     fn score(&self) -> usize {
-        let found = self.all.iter().enumerate().filter(|(_, place)| place.is_some());
+        let found = self.all().enumerate().filter(|(_, place)| place.is_some());
         let weights = found.map(|(index, _)| if index < MAIN_COLUMNS { MAIN_WEIGHT } else { 1 });
         if self.amounts().is_empty() { 0 } else { weights.sum() }
     }
@@ -103,14 +78,14 @@ impl Places {
 
     /// The columns with their headings, for people.
     pub(super) fn describe(&self, headings: &Row) -> String {
-        let used = COLUMNS.iter().zip(self.all);
-        let named = used.filter_map(|((name, _), place)| Some(format!("{name}={}", excerpt(headings.cell(place?)))));
+        let used = NAMES.split(' ').zip(self.all());
+        let named = used.filter_map(|(name, place)| Some(format!("{name}={}", excerpt(headings.cell(place?)))));
         named.collect::<Vec<_>>().join(", ")
     }
 }
 
 pub(super) fn named_column(text: &str) -> Result<(String, String), &'static str> {
-    let parts = text.split_once('=').filter(|(name, _)| COLUMNS.iter().any(|(known, _)| known == name));
+    let parts = text.split_once('=').filter(|(name, _)| NAMES.split(' ').any(|known| known == *name));
     parts
         .map(|(name, heading)| (name.to_owned(), heading.to_owned()))
         .ok_or("expected a column's name, `=` and its heading, such as reference=Doc")
@@ -134,52 +109,59 @@ fn implied_headings(row: &Row) -> Option<&'static [&'static str]> {
 }
 
 impl BooksArguments {
+    /// The heading that `--column` gives for a name.
+    pub(super) fn named(&self, name: &str) -> Option<&str> {
+        self.column.iter().find(|(given, _)| given == name).map(|(_, heading)| heading.as_str())
+    }
+
+    pub(super) fn ignores(&self, heading: &str) -> bool {
+        self.ignore_column.iter().any(|ignored| ignored.trim().eq_ignore_ascii_case(heading))
+    }
+
     fn places(&self, row: &Row) -> Places {
         let mut plain = row.clone();
         for cell in &mut plain.cells {
+            // A column that the user has assigned has no second meaning.
+            if self.ignores(cell.trim()) || self.column.iter().any(|(_, heading)| cell.trim() == heading) {
+                cell.clear();
+            }
             let side = cell.split_once(['(', '（']).map(|(name, rest)| (folded(name), folded(rest)));
             if let Some((name, side)) = side.filter(|(name, side)| SIDES.contains(&side.as_str()) && name != side) {
                 *cell = name + &side;
             }
         }
-        let all = COLUMNS.map(|(name, headings)| match self.column.iter().find(|(given, _)| given == name) {
-            Some((_, heading)) => row.cells.iter().position(|cell| !heading.is_empty() && cell.trim() == heading),
-            // A column that the user has assigned has no second meaning.
-            None => place_among(&plain, headings)
-                .filter(|place| self.column.iter().all(|(_, heading)| row.cell(*place) != heading)),
-        });
-        let [
-            amount,
-            debit,
-            credit,
-            direction,
-            currency,
-            date,
-            reference,
-            order,
-            counterparty,
-            account,
-            text,
-            balance,
-            status,
-            payment,
-        ] = all;
+        let find = |name: &str, lists: &[&str]| match self.named(name) {
+            Some(heading) => row.cells.iter().position(|cell| !heading.is_empty() && cell.trim() == heading),
+            None => dictionary::place(&plain, lists),
+        };
+        let (debit, credit) = (find("debit", &[DEBIT]), find("credit", &[CREDIT]));
+        // Beside debits and credits, a column such as `Total` is not the amount.
+        let is_amount = |place: &usize| {
+            debit.and(credit).is_none() || !is_among(plain.cell(*place), "total gross net salary amt 工资 人民币金额")
+        };
+        // Without a payee's column, one such as `From` has the account in some rows and the counterparty in others.
+        let is_account = |place: &usize| {
+            !is_among(plain.cell(*place), PAYER)
+                || folded(plain.cell(*place)).starts_with("payer")
+                || dictionary::place(&plain, &[PAYEE]).is_some()
+        };
         Places {
-            amount,
+            amount: find("amount", &[AMOUNT]).filter(is_amount),
             debit,
             credit,
-            direction,
-            currency,
-            date,
-            reference,
-            order,
-            counterparty,
-            account,
-            text,
-            balance,
-            status,
-            payment,
-            all,
+            direction: find("direction", &[DIRECTION]),
+            currency: find("currency", &[CURRENCY]),
+            date: find("date", &[BOOKING_DATE]),
+            reference: find("reference", &[END_TO_END]),
+            order: find("order", &[BOOKED_ID, ORDER, INVOICE]),
+            counterparty: find("counterparty", &[COUNTERPARTY, PAYEE, "payee"]),
+            account: find("account", &[OWN_ACCOUNT, PAYER]).filter(is_account),
+            text: find("text", &[BOOKED_TEXT, REMITTANCE]),
+            balance: find("balance", &[BALANCE]),
+            status: find("status", &[STATUS]),
+            payment: find("payment", &[ENTRY_ID]),
+            // Only the user knows whether fees were booked with their payments.
+            fee: find("fee", &[]),
         }
     }
 

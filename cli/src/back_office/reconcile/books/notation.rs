@@ -29,6 +29,10 @@ pub(super) fn currency_of(cell: &str) -> Option<Denomination> {
     Some(Denomination { currency: Some(currency), unit: None })
 }
 
+pub(super) fn is_negative(cell: &str) -> bool {
+    cell.contains(['-', '−', '(']) && !cell.contains("E-") && !cell.contains("e-")
+}
+
 /// How many amounts of one side have a minus sign, and how many have none.
 #[derive(Default)]
 pub(super) struct Signs {
@@ -39,9 +43,8 @@ pub(super) struct Signs {
 impl Signs {
     pub(super) fn learn(&mut self, cell: &str) {
         if cell.contains(|digit: char| matches!(digit, '1'..='9')) && without_mark(cell).1.is_none() {
-            let is_negative = cell.contains(['-', '−', '(']) && !cell.contains("E-") && !cell.contains("e-");
-            self.negative += usize::from(is_negative);
-            self.positive += usize::from(!is_negative);
+            self.negative += usize::from(is_negative(cell));
+            self.positive += usize::from(!is_negative(cell));
         }
     }
 

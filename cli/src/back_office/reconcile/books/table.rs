@@ -1,30 +1,35 @@
 //! Reading the rows of a table: records, balance rows, totals, and the footers and neutral rows of wallet bills.
 
+mod extras;
+
+use self::extras::Extras;
+use super::cards::{self, Bill, Evidence};
 use super::columns::Places;
-use super::notation::{Notation, Signs, currency_of, without_mark};
+use super::notation::{Notation, Signs, currency_of, is_negative, without_mark};
 use super::{Books, BooksArguments, WrongTotal, line_number};
 use crate::back_office::reconcile::balances::{Balance, Moment};
-use crate::back_office::reconcile::dates::{self, DateOrder};
+use crate::back_office::reconcile::ledger::Side;
 use crate::back_office::reconcile::references::{References, Texts};
 use crate::back_office::reconcile::{Origin, Record};
+use crate::back_office::tables::dates::{self, DateOrder};
 use crate::back_office::tables::denomination::scaled;
 use crate::back_office::tables::excerpt;
 use crate::back_office::tables::headings::{Headed, Totals, folded};
 use crate::back_office::tables::numbers::{NumberFormat, currency_code};
 use crate::back_office::tables::rows::Row;
+use crate::back_office::tables::unused::{Unused, is_outgoing, is_stopped};
 use crate::terminal::progress::Progress;
 use jiff::civil::Date;
 use std::collections::{BTreeMap, HashMap};
 use syndic_iso20022::Decimal;
 use syndic_types::asset::AssetCode;
 
-/// Folded words, separated by spaces.
-const DEBIT_WORDS: &str = "d dr dbit debit out s 借 借方 支 支出";
-const CREDIT_WORDS: &str = "c cr crdt credit in h 贷 贷方 收 收入";
+// Folded words, separated by spaces.
 /// Wallets give these to refunds, to closed orders and to movements between the holder's own accounts.
 const NEUTRAL_WORDS: &str = "不计收支 中性交易 其他";
-const UNPAID_WORDS: &str =
-    "failed rejected refused declined cancelled canceled payerror 失败 交易失败 支付失败 已撤销 已取消 等待付款";
+/// These statuses stop an order, but a payment that has them was made.
+const MADE_WORDS: &str = "disputed held frozen withdrawn 冻结";
+const NOTE_WORDS: &str = "note notes disclaimer 注 说明 备注 提示 温馨提示 重要提示";
 const OPENING_WORDS: &str = "openingbalance beginningbalance startingbalance previousbalance balancebroughtforward \
                              broughtforward balanceforward balancebf anfangssaldo 期初余额 上期余额 上期结转 上年结转 承前页";
 const CLOSING_WORDS: &str = "closingbalance endingbalance finalbalance balancecarriedforward carriedforward balancecf endsaldo 期末余额 结转下年 过次页";
@@ -51,17 +56,29 @@ fn without_remark(cell: &str) -> &str {
 
 /// Which balance a row's label announces. A date may follow the label.
 fn balance_label(row: &Row) -> Option<Moment> {
-    row.cells.iter().map(|cell| cell.trim()).filter(|cell| cell.len() <= VALUE_BYTES_MAX).find_map(|cell| {
-        let label = folded(cell.split(|character: char| character.is_ascii_digit()).next()?);
-        let label = ["asof", "asat", "at", "on"].iter().find_map(|word| label.strip_suffix(*word)).unwrap_or(&label);
-        let labels = [(OPENING_WORDS, Moment::Opening), (CLOSING_WORDS, Moment::Closing)];
-        labels.into_iter().find(|(words, _)| label.len() > 8 && is_among(words, label)).map(|(_, moment)| moment)
-    })
+    row.cells.iter().map(|cell| cell.trim()).filter(|cell| (9..=VALUE_BYTES_MAX).contains(&cell.len())).find_map(
+        |cell| {
+            let label = folded(
+                cell.split(|character: char| character.is_ascii_digit()).next().filter(|label| label.len() > 8)?,
+            );
+            let label =
+                ["asof", "asat", "at", "on"].iter().find_map(|word| label.strip_suffix(*word)).unwrap_or(&label);
+            let labels = [(OPENING_WORDS, Moment::Opening), (CLOSING_WORDS, Moment::Closing)];
+            labels.into_iter().find(|(words, _)| label.len() > 8 && is_among(words, label)).map(|(_, moment)| moment)
+        },
+    )
 }
 
 /// The rows of a table while they are read.
 struct Reader<'a> {
+    arguments: &'a BooksArguments,
     headings: &'a Row,
+    extras: Extras,
+    /// The kind of a credit card bill, and its year and month.
+    bill: Option<Bill>,
+    billed: Option<(i16, i8)>,
+    /// The fee of each record that has one, by the record's place.
+    fees: Vec<(usize, Decimal)>,
     places: Places,
     amounts: Vec<usize>,
     numbers: NumberFormat,
@@ -90,10 +107,19 @@ impl BooksArguments {
     pub(super) fn read_table(
         &self,
         headed: &Headed<'_>,
-        places: Places,
+        mut places: Places,
         asset: AssetCode,
         books: &mut Books,
     ) -> Result<(), String> {
+        if places.direction.is_none() {
+            places.direction = self.find_direction(headed, &places)?;
+        }
+        let may_be_bill = places.amount.and(places.text).is_some()
+            && places.direction.or(places.balance).is_none()
+            && !self.invert
+            && self.named("amount").is_none()
+            && self.named("direction").is_none();
+        let (titles, mut evidence) = (headed.title_rows()?, Evidence::default());
         let (amounts, headings) = (places.amounts(), &headed.headings);
         let decimal = self.decimal.as_ref().and_then(|sign| sign.chars().next());
         let mut numbers = NumberFormat { decimal, thousands: decimal.map(|sign| if sign == '.' { ',' } else { '.' }) };
@@ -107,10 +133,13 @@ impl BooksArguments {
             let (amount, direction) = (without_remark(cell(&row, places.amount)), cell(&row, places.direction));
             if places.amount.is_none() {
                 debits.learn(without_remark(cell(&row, places.debit)));
-            } else if !direction.is_empty() && is_among(DEBIT_WORDS, direction) {
+            } else if !direction.is_empty() && is_outgoing(direction) == Some(true) {
                 debits.learn(amount);
-            } else if !direction.is_empty() && is_among(CREDIT_WORDS, direction) {
+            } else if !direction.is_empty() && is_outgoing(direction) == Some(false) {
                 credits.learn(amount);
+            }
+            if may_be_bill && !amount.is_empty() {
+                evidence.learn(cell(&row, places.text), is_negative(amount));
             }
             date_order = date_order.or_else(|| dates::order_of(cell(&row, places.date)));
             Ok(())
@@ -126,7 +155,12 @@ impl BooksArguments {
         }
         let notation = Notation::of(headed, &places)?;
         let mut reader = Reader {
+            arguments: self,
             headings,
+            extras: Extras::of(headed, &places, self),
+            bill: evidence.bill(&titles, cell(headings, places.amount)).filter(|_| may_be_bill && !has_marks),
+            billed: cards::month_of(&titles),
+            fees: Vec::new(),
             places,
             amounts,
             numbers,
@@ -156,8 +190,8 @@ impl BooksArguments {
         let is_stated_above = reader.notation.currencies.iter().any(|(_, found)| found.code().is_some());
         books.has_assets =
             places.currency.is_some() || is_stated_above || (!reader.lacks_currency && !books.records.is_empty());
-        reader.finish(books);
-        Ok(())
+        books.unused_columns = Unused::of(headed, |place| places.uses(place)).headings();
+        reader.finish(books)
     }
 }
 
@@ -216,15 +250,16 @@ impl Reader<'_> {
     fn directed(&self, row: &Row, amount: Decimal) -> Result<Option<Decimal>, String> {
         let Places { direction, status, amount: place, .. } = self.places;
         if direction.is_none() || place.is_none() {
-            return Ok(Some(amount));
+            let is_turned = self.bill.is_some_and(|bill| {
+                bill == Bill::Signed || cards::is_charge(cell(row, self.places.text)) == Some(true)
+            });
+            return Ok(Some(if is_turned { -amount } else { amount }));
         }
         let word = self.value(row, direction)?;
         let is_wallet = !cell(self.headings, direction).is_ascii();
         let is_neutral = is_among(NEUTRAL_WORDS, word) || (is_wallet && ["", "/"].contains(&word));
-        if is_among(DEBIT_WORDS, word) {
-            Ok(Some(self.on_side(row, place, amount, true)))
-        } else if is_among(CREDIT_WORDS, word) {
-            Ok(Some(self.on_side(row, place, amount, false)))
+        if let Some(is_debit) = is_outgoing(word) {
+            Ok(Some(self.on_side(row, place, amount, is_debit)))
         } else if !is_neutral {
             Err(self.fault(row, direction, format!("{word:?} is neither debit nor credit")))
         } else if cell(row, status).contains("退款成功") {
@@ -237,7 +272,8 @@ impl Reader<'_> {
 
     fn date(&self, row: &Row) -> Result<Option<Date>, String> {
         let text = Some(self.value(row, self.places.date)?).filter(|text| !text.is_empty());
-        let date = text.map(|text| dates::read(text, self.date_order)).transpose();
+        let completed = text.zip(self.billed).and_then(|(text, billed)| cards::with_year(text, billed));
+        let date = completed.as_deref().or(text).map(|text| dates::read(text, self.date_order)).transpose();
         date.map_err(|reason| self.fault(row, self.places.date, reason))
     }
 
@@ -255,15 +291,13 @@ impl Reader<'_> {
             code => Some(code),
         };
         let Some(code) = code else {
-            for (place, found) in stated() {
-                if books.currency_signs.iter().all(|(_, known)| known != found) {
-                    books.currency_signs.push((place.clone(), found.clone()));
-                }
-            }
+            stated().for_each(|(place, found)| books.add_currency_sign(place, found));
             return Ok(None);
         };
-        let asset: AssetCode =
-            code.parse().map_err(|reason| self.fault(row, self.places.currency, format!("{code:?}: {reason}")))?;
+        let asset: AssetCode = code
+            .to_ascii_uppercase()
+            .parse()
+            .map_err(|reason| self.fault(row, self.places.currency, format!("{code:?}: {reason}")))?;
         if let Some((place, _)) = stated().find(|(_, found)| found.contradicts(asset.as_str())) {
             return Err(format!(
                 "line {}: the row is in {asset}, but {place} states another currency: correct the file, or pass \
@@ -289,12 +323,17 @@ impl Reader<'_> {
             return false;
         }
         self.is_in_summary = first.contains('总') && first.ends_with('数');
-        let is_remark = first.contains([':', '：']) && first.starts_with(char::is_alphabetic);
+        let is_remark =
+            first.contains([':', '：']) && first.starts_with(char::is_alphabetic) || is_among(NOTE_WORDS, first);
         self.is_in_summary || is_remark || first.starts_with(['#', '共']) || first.starts_with("---")
     }
 
     fn is_total(&self, row: &Row) -> bool {
         let Places { reference, order, date, counterparty, currency, balance, .. } = self.places;
+        // Most rows begin with their date, which no total does.
+        if date == Some(0) && row.cell(0).parse::<Date>().is_ok() {
+            return false;
+        }
         let ids: Vec<usize> = [reference, order, date, counterparty].into_iter().flatten().collect();
         let figures: Vec<usize> = self.amounts.iter().copied().chain(currency).chain(balance).collect();
         let is_labelled = ["合计", "总计", "累计"].iter().any(|word| row.cell(0).ends_with(word));
@@ -314,7 +353,11 @@ impl Reader<'_> {
             return Ok(());
         }
         if self.is_total(row) {
-            let stated = self.amount(row).ok().flatten().filter(|_| places.direction.is_none());
+            let stated = self
+                .amount(row)
+                .ok()
+                .flatten()
+                .filter(|_| places.direction.is_none() && self.bill != Some(Bill::Worded));
             if let Some((stated, [all, recent])) = stated.zip(self.sums) {
                 self.sums = Some([all, Decimal::ZERO]);
                 if stated != all && stated != recent && !row.cell(0).ends_with("累计") {
@@ -327,13 +370,15 @@ impl Reader<'_> {
         let stated = self.amount(row)?.ok_or_else(missing)?;
         let amount = self.directed(row, stated)?;
         self.sums = self.sums.map(|sums| sums.map(|sum| sum + stated));
-        let Some(amount) =
-            amount.filter(|amount| *amount != Decimal::ZERO && !is_among(UNPAID_WORDS, cell(row, places.status)))
-        else {
+        let (status, fee) =
+            (cell(row, places.status), self.number(row, places.fee)?.filter(|fee| *fee != Decimal::ZERO));
+        let is_unpaid = !status.is_empty() && is_stopped(status) && !is_among(MADE_WORDS, status);
+        let Some(amount) = amount.filter(|amount| (*amount != Decimal::ZERO || fee.is_some()) && !is_unpaid) else {
             self.left_out += 1;
             return Ok(());
         };
         let asset = self.asset(row, books)?;
+        self.judge(row, stated, asset, books)?;
         self.lacks_currency |= asset.is_none();
         let record = Record {
             origin: Origin::Line(line),
@@ -354,6 +399,7 @@ impl Reader<'_> {
             Ok(balance) => self.running.extend(balance.map(|balance| (books.records.len(), balance))),
             Err(_) => self.unreadable_balances += 1,
         }
+        self.fees.extend(fee.map(|fee| (books.records.len(), fee)));
         books.add_record(record)
     }
 
@@ -380,18 +426,36 @@ impl Reader<'_> {
         books.add_balance(balance)
     }
 
+    /// Adds each fee to a debit, or takes it from a credit. A fee whose sign differs from most others is a refund.
+    fn charge_fees(&self, books: &mut Books) -> Result<(), String> {
+        if !self.fees.is_empty() && !books.has_signs && self.arguments.only.is_none() {
+            return Err(
+                "the amounts have no signs, so a fee may raise or lower them: add --only debits or --only credits"
+                    .to_owned(),
+            );
+        }
+        let are_negative = 2 * self.fees.iter().filter(|(_, fee)| *fee < Decimal::ZERO).count() > self.fees.len();
+        let raises = !books.has_signs && self.arguments.only == Some(Side::Debits);
+        for &(place, fee) in &self.fees {
+            if let Some(record) = books.records.get_mut(place) {
+                record.amount += if are_negative == raises { -fee } else { fee };
+            }
+        }
+        Ok(())
+    }
+
     /// Completes the balances, and says how the table was read.
-    fn finish(mut self, books: &mut Books) {
+    fn finish(mut self, books: &mut Books) -> Result<(), String> {
         let places = self.places;
-        let is_negative = |record: &Record| record.amount < Decimal::ZERO;
         books.has_signs = self.has_marks
             || places.amount.is_none()
             || places.direction.is_some()
-            || books.records.iter().any(is_negative);
+            || self.bill.is_some()
+            || books.records.iter().any(|record| record.amount < Decimal::ZERO);
+        self.charge_fees(books)?;
         books.has_end_to_end_ids =
             ["endtoend", "e2e"].iter().any(|name| folded(cell(self.headings, places.reference)).starts_with(name));
-        books.has_roles = folded(cell(self.headings, places.counterparty)).starts_with("payee")
-            && (places.account.is_none() || folded(cell(self.headings, places.account)).starts_with("payer"));
+        books.has_roles = places.has_roles(self.headings);
         // Some books show the money in an account as a negative balance. On the ledger it is never negative.
         let mut stated =
             books.balances.iter().map(|balance| balance.amount).chain(self.running.iter().map(|(_, balance)| *balance));
@@ -407,6 +471,15 @@ impl Reader<'_> {
         let signs =
             if books.has_signs { "" } else { "; the amounts have no signs, so debits and credits are not told apart" };
         books.remarks.push(format!("note:  columns used: {}{signs}", places.describe(self.headings)));
+        if self.bill.is_some() {
+            let note =
+                "note:  read as a credit card bill, whose purchases are debits; --column direction= turns that off";
+            books.remarks.push(note.to_owned());
+        }
+        if self.extras.fee != places.fee {
+            let heading = cell(self.headings, self.extras.fee);
+            books.remarks.push(format!("note:  if the bookings include the fees, add --column fee={heading:?}"));
+        }
         if self.left_out > 0 {
             books.remarks.push(format!(
                 "note:  {} rows are left out, because they have a zero amount, a failed status, or are neither income nor expense",
@@ -418,6 +491,7 @@ impl Reader<'_> {
                 .remarks
                 .push(format!("warning: {} balances are not numbers, and are not compared", self.unreadable_balances));
         }
+        Ok(())
     }
 
     /// Gives balance rows the date and the currency that they leave out.

@@ -247,6 +247,68 @@ fn a_slip_in_the_running_balance_belongs_to_its_own_row() {
 }
 
 #[test]
+fn bai2_records_may_share_a_line_and_a_text_may_be_broken() {
+    let expected = ["1 -25.5 INV-7 77 -", "1 10 INV-8 77 -", "Opening 100", "Closing 84.5"];
+    check(&BAI2.replace("/\n", "/  "), &expected);
+    check(&BAI2.replace("and more", "and\nmore/"), &expected);
+    check(&BAI2.replace("and more", "due 11/16,2026, flat 3 / 02,left"), &expected);
+}
+
+#[test]
+fn french_headings_and_currencies_in_lower_case_are_read() {
+    let books = read("Date comptable;Référence;Débit;Crédit;Devise;Rayon\n01.12.2026;A;4,50;;dem;Nord\n").unwrap();
+    assert_eq!(summary(&books), ["1 -4.5 A - -"]);
+    assert_eq!(books.records[0].asset.as_str(), "DEM");
+    assert_eq!(books.unused_columns, ["Rayon"]);
+}
+
+/// The amounts of books whose rows are separated by `|`.
+fn amounts_of(rows: &str, arguments: BooksArguments) -> Result<String, String> {
+    let books = read_with(rows.replace('|', "\n").as_bytes(), arguments)?;
+    Ok(Vec::from_iter(books.records.iter().map(|record| record.amount.to_string())).join(" "))
+}
+
+#[test]
+fn directions_are_found_by_content_and_harmless_columns_change_nothing() {
+    for (rows, expected) in [
+        ("Amount,Movement|5,debit|7,credit", "-5 7"),
+        ("Amount,Type|5,D|7,C", "-5 7"),
+        ("金额,借贷|5,借 Dr|7,贷 Cr", "-5 7"),
+        ("Amount,Grade|5,D|7,C", "5 7"),
+        ("Amount,Card type|5,debit|7,credit", "5 7"),
+        ("Debit,Credit,Total|5,,95|,7,102", "-5 7"),
+        ("Amount,Fee,Net|9,1,8", "9"),
+        ("Amount,Asset,sent_amount,sent_asset|9,EUR,11,USD", "9"),
+        ("摘要,入账金额|(消费)书店,5|(还款)转账,-7", "-5 7"),
+        ("摘要,入账币种/金额|消费 书店,CNY 5|退货 书店,CNY 2", "-5 2"),
+        ("摘要,入账金额|消费,-5|还款,-7|工资,20", "-5 -7 20"),
+        ("Description,Amount|Bookshop,5|PAYMENT - THANK YOU,-7", "-5 7"),
+    ] {
+        assert_eq!(amounts_of(rows, BooksArguments::default()).unwrap(), expected, "{rows}");
+    }
+    assert!(read("Amount,Voided\n5,no\n6,yes\n").unwrap_err().starts_with("line 3, column Voided"));
+}
+
+#[test]
+fn a_card_bill_takes_the_year_from_its_title() {
+    let books = read("信用卡账单 2027年1月\n交易日,摘要,人民币金额\n12/28,还款,-7.00\n01/04,书店,5.00\n").unwrap();
+    let found = books.records.iter().map(|record| format!("{} {}", record.date.unwrap(), record.amount));
+    assert_eq!(Vec::from_iter(found), ["2026-12-28 7", "2027-01-04 -5"]);
+}
+
+#[test]
+fn a_fee_raises_a_debit_and_lowers_a_credit() {
+    let charged = |rows: &str, only: Option<Side>| {
+        let column = vec![("fee".to_owned(), "Cost".to_owned())];
+        amounts_of(&format!("Amount,Cost|{rows}"), BooksArguments { column, only, ..BooksArguments::default() })
+    };
+    assert_eq!(charged("-20,1|30,2|0,3", None).unwrap(), "-21 28 -3");
+    assert_eq!(charged("-20,-1|30,-2|-30,2", None).unwrap(), "-21 28 -28");
+    assert_eq!([Side::Debits, Side::Credits].map(|side| charged("20,1", Some(side)).unwrap()), ["21", "19"]);
+    assert!(charged("20,1", None).unwrap_err().contains("--only debits"));
+}
+
+#[test]
 #[ignore = "needs data"]
 fn public_bank_and_wallet_exports_load_without_options() {
     let expected = [

@@ -1,13 +1,13 @@
 //! Dates as books have them. Whether `01/02/2026` is in January or February is never guessed.
 
-use clap::ValueEnum;
 use jiff::civil::Date;
 
 const MONTHS: [&str; 12] = ["jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec"];
 
 /// The order of day and month in dates that end with the year.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
-pub(crate) enum DateOrder {
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[cfg_attr(feature = "clap", derive(clap::ValueEnum))]
+pub enum DateOrder {
     /// 31/12/2026
     Dmy,
     /// 12/31/2026
@@ -29,7 +29,7 @@ fn month_named(part: &str) -> Option<i8> {
 }
 
 /// The order that a cell proves by itself. Points between the parts mean day first.
-pub(crate) fn order_of(cell: &str) -> Option<DateOrder> {
+pub fn order_of(cell: &str) -> Option<DateOrder> {
     let [first, second, _] = parts(cell).filter(|[first, ..]| first.len() <= 2)?;
     match (first.parse::<i8>().ok()?, second.parse::<i8>().ok()?) {
         (_, 13..) => Some(DateOrder::Mdy),
@@ -39,7 +39,7 @@ pub(crate) fn order_of(cell: &str) -> Option<DateOrder> {
 }
 
 /// Reads a date, and ignores a time after it.
-pub(crate) fn read(cell: &str, order: Option<DateOrder>) -> Result<Date, String> {
+pub fn read(cell: &str, order: Option<DateOrder>) -> Result<Date, String> {
     let invalid = || format!("invalid date {cell:?}: expected one such as 2026-11-30");
     let [first, second, third] = parts(cell).ok_or_else(invalid)?;
     let [year, month, day] = match order {

@@ -1,35 +1,25 @@
 //! Amounts as people write them. A separator counts as a thousands separator only where that is certain or was stated.
 
+use super::denomination::{currency_named, has};
+
 /// The longest cell that can be an amount, in bytes.
 const AMOUNT_BYTES_MAX: usize = 128;
 /// Separators that never stand before decimals.
 const ONLY_THOUSANDS: [char; 6] = [' ', '\u{a0}', '\u{202f}', '\u{2009}', '\'', '\u{2019}'];
-/// Signs and words for currencies, and the codes that each can mean.
-const SYMBOLS: [(&str, &[&str]); 9] = [
-    ("€", &["EUR"]),
-    ("£", &["GBP"]),
-    ("$", &["USD", "CAD", "AUD", "NZD", "HKD", "SGD", "MXN"]),
-    ("¥", &["CNY", "JPY"]),
-    ("￥", &["CNY", "JPY"]),
-    ("元", &["CNY"]),
-    ("人民币", &["CNY"]),
-    ("RMB", &["CNY"]),
-    ("Kč", &["CZK"]),
-];
 
-/// The code for a currency as a cell or heading has it.
-pub(crate) fn currency_code(text: &str) -> &str {
-    match SYMBOLS.iter().find(|(symbol, _)| *symbol == text) {
-        Some((_, [code])) => code,
-        _ => text,
+/// The code for a currency as a cell or heading has it. Other capital letters than `RMB` stay, because any may name an asset.
+pub fn currency_code(text: &str) -> &str {
+    if text != "RMB" && text.bytes().all(|byte| byte.is_ascii_uppercase()) {
+        return text;
     }
+    currency_named(&text.to_lowercase()).filter(|codes| !codes.contains(' ')).unwrap_or(text)
 }
 
 /// How a file writes its numbers. What is not known is none.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub(crate) struct NumberFormat {
-    pub(crate) decimal: Option<char>,
-    pub(crate) thousands: Option<char>,
+pub struct NumberFormat {
+    pub decimal: Option<char>,
+    pub thousands: Option<char>,
 }
 
 const fn other(separator: char) -> char {
@@ -81,7 +71,7 @@ fn without_exponent(cell: &str) -> Option<Result<String, String>> {
 
 impl NumberFormat {
     /// That of the numbers of workbooks and messages.
-    pub(crate) const PLAIN: Self = Self { decimal: Some('.'), thousands: None };
+    pub const PLAIN: Self = Self { decimal: Some('.'), thousands: None };
 
     /// What a cell proves of the format by itself.
     fn proven_by(cell: &str) -> Self {
@@ -98,14 +88,14 @@ impl NumberFormat {
     }
 
     /// Learns from a cell. The first evidence counts; cells that contradict it are refused when they are read.
-    pub(crate) fn learn(&mut self, cell: &str) {
+    pub fn learn(&mut self, cell: &str) {
         let proven = Self::proven_by(cell);
         self.decimal = self.decimal.or(proven.decimal);
         self.thousands = self.thousands.or(proven.thousands.filter(|_| self.decimal == proven.decimal));
     }
 
     /// A cell as a sign, digits and a decimal point; or why it is no amount. `currency` is the one that it may name, if known.
-    pub(crate) fn plain(self, cell: &str, currency: Option<&str>) -> Result<String, String> {
+    pub fn plain(self, cell: &str, currency: Option<&str>) -> Result<String, String> {
         if cell.len() > AMOUNT_BYTES_MAX {
             return Err(format!("invalid amount {:?}: it has {} bytes", super::excerpt(cell), cell.len()));
         }
@@ -120,10 +110,9 @@ impl NumberFormat {
                 .strip_suffix('-')
                 .map_or((false, number.strip_prefix('+').unwrap_or(number)), |rest| (true, rest)),
         };
-        let names =
-            |code: &str| unit == code || SYMBOLS.iter().any(|(symbol, codes)| *symbol == unit && codes.contains(&code));
-        let is_currency = unit.len() == 3 && unit.bytes().all(|byte| byte.is_ascii_uppercase())
-            || SYMBOLS.iter().any(|(symbol, _)| *symbol == unit);
+        let codes = if unit.is_empty() { None } else { currency_named(&unit.to_lowercase()) };
+        let names = |code: &str| unit == code || codes.is_some_and(|codes| has(codes, code));
+        let is_currency = unit.len() == 3 && unit.bytes().all(|byte| byte.is_ascii_uppercase()) || codes.is_some();
         let proven = Self::proven_by(number);
         let decimal = self.decimal.or(proven.decimal).unwrap_or('.');
         let invalid = || {
@@ -184,6 +173,8 @@ mod tests {
             "1'250.5000",
             "€1,250.50",
             "1250.50 EUR",
+            "1250.50 eur",
+            "1250.50 欧元",
             "+01250.50",
             "1.25050E+03",
         ];

@@ -1,85 +1,92 @@
-//! The layout of a file of orders, in TOML: where in it is what. `docs/integrate/payment-files.md` has the whole description.
+//! The layout of a file of orders, in TOML: where in it is what. `docs/reference/payment-file-formats.md` has the whole description.
 
-use crate::back_office::tables::denomination::unit_text;
-use crate::back_office::tables::numbers::NumberFormat;
+use crate::tables::denomination::unit_text;
+use crate::tables::excerpt;
+use crate::tables::numbers::NumberFormat;
 use serde::{Deserialize, Serialize};
 
 /// The layout of a file of orders.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct Layout {
+pub struct Layout {
     /// What stands between two cells: one character. Without it, the one with which the columns are found.
-    pub(crate) delimiter: Option<String>,
+    pub delimiter: Option<String>,
     /// What encloses a cell that holds delimiters or line ends; empty for none.
-    pub(crate) quote: Option<String>,
+    pub quote: Option<String>,
     /// The encoding of the file. Without it, UTF-8 or what a byte order mark says.
-    pub(crate) encoding: Option<String>,
+    pub encoding: Option<String>,
     /// The sheet of a workbook.
-    pub(crate) sheet: Option<String>,
+    pub sheet: Option<String>,
     /// The decimal sign of amounts.
-    pub(crate) decimal: Option<String>,
+    pub decimal: Option<String>,
     /// Their thousands separator.
-    pub(crate) thousands: Option<String>,
+    pub thousands: Option<String>,
     /// `dmy` or `mdy`, for dates that end with the year.
-    pub(crate) date_order: Option<String>,
-    /// Columns that are neither read nor checked, although their headings are recognised.
+    pub date_order: Option<String>,
+    /// Columns that are neither read nor checked.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub(crate) ignore: Vec<String>,
+    pub ignore: Vec<String>,
+    /// Whether the rows above the header may contradict the orders, except in currency and unit.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub ignore_titles: bool,
+    /// Whether a payee is never paid twice with one end-to-end id, however long ago the first payment was.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub unique_references: bool,
     /// Who pays.
-    pub(crate) payer: Party,
+    pub payer: Party,
     /// Who is paid.
-    pub(crate) payee: Party,
+    pub payee: Party,
     /// How much of what.
-    pub(crate) amount: AmountLayout,
+    pub amount: AmountLayout,
     /// The order's id.
-    pub(crate) order: Option<ColumnLayout>,
+    pub order: Option<ColumnLayout>,
     /// A text for the payee.
-    pub(crate) remittance: Option<ColumnLayout>,
+    pub remittance: Option<ColumnLayout>,
     /// The payer's own id of the payment.
-    pub(crate) end_to_end_id: Option<ColumnLayout>,
+    pub end_to_end_id: Option<ColumnLayout>,
     /// For direct debits: the reference of the mandate.
-    pub(crate) mandate: Option<ColumnLayout>,
+    pub mandate: Option<ColumnLayout>,
     /// The requested execution date, with or without a time.
-    pub(crate) execution: Option<ColumnLayout>,
+    pub execution: Option<ColumnLayout>,
     /// The time of day, if it has a column of its own.
-    pub(crate) execution_time: Option<ColumnLayout>,
+    pub execution_time: Option<ColumnLayout>,
     /// The creditor's structured reference.
-    pub(crate) creditor_reference: Option<ColumnLayout>,
+    pub creditor_reference: Option<ColumnLayout>,
     /// The name of the payee, or of the debtor of a direct debit.
-    pub(crate) payee_name: Option<ColumnLayout>,
+    pub payee_name: Option<ColumnLayout>,
 }
 
 /// Where an account stands.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct Party {
+pub struct Party {
     /// The same account in every row.
-    pub(crate) account: Option<String>,
+    pub account: Option<String>,
     /// The same institution in every row.
-    pub(crate) institution: Option<String>,
+    pub institution: Option<String>,
     /// The column of the institution's code.
-    pub(crate) institution_column: Option<String>,
+    pub institution_column: Option<String>,
     /// The column of the account's number, or of the whole account.
-    pub(crate) account_column: Option<String>,
+    pub account_column: Option<String>,
 }
 
 /// Where the amount and the asset stand.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct AmountLayout {
+pub struct AmountLayout {
     /// The column of the amount.
-    pub(crate) column: String,
+    pub column: String,
     /// The same asset in every row.
-    pub(crate) asset: Option<String>,
+    pub asset: Option<String>,
     /// The column of the asset's code.
-    pub(crate) asset_column: Option<String>,
+    pub asset_column: Option<String>,
     /// What 1 in the column is worth, such as `0.01` for cents. Without it, one whole unit of the asset.
-    pub(crate) unit: Option<String>,
+    pub unit: Option<String>,
 }
 
 impl AmountLayout {
     /// The unit as a power of ten; none if it is not stated, or no such power.
-    pub(crate) fn power(&self) -> Option<i8> {
+    pub fn power(&self) -> Option<i8> {
         let unit = self.unit.as_deref()?;
         (-12..=12).find(|power| unit_text(*power) == unit)
     }
@@ -88,14 +95,14 @@ impl AmountLayout {
 /// One column.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct ColumnLayout {
+pub struct ColumnLayout {
     /// Its heading.
-    pub(crate) column: String,
+    pub column: String,
 }
 
 /// What is wrong with a layout.
 #[derive(Debug, thiserror::Error)]
-pub(crate) enum LayoutError {
+pub enum LayoutError {
     #[error("{0}")]
     Toml(String),
     #[error("{field} is {found:?}: it must be {expected}")]
@@ -115,7 +122,7 @@ pub(crate) enum LayoutError {
 
 impl Layout {
     /// Reads a layout.
-    pub(crate) fn parse(text: &str) -> Result<Self, LayoutError> {
+    pub fn parse(text: &str) -> Result<Self, LayoutError> {
         let layout: Self = toml::from_str(text).map_err(|error| {
             // The parser quotes the line at fault, however long it is.
             let lines: Vec<String> =
@@ -127,7 +134,7 @@ impl Layout {
     }
 
     /// The same with another delimiter.
-    pub(crate) fn with_delimiter(mut self, delimiter: &str) -> Result<Self, LayoutError> {
+    pub fn with_delimiter(mut self, delimiter: &str) -> Result<Self, LayoutError> {
         self.delimiter = Some(if delimiter == "\\t" { "\t".to_owned() } else { delimiter.to_owned() });
         self.check_signs()?;
         Ok(self)
@@ -158,7 +165,7 @@ impl Layout {
     }
 
     /// Refuses a layout that does not say all that paying needs.
-    pub(crate) fn check(&self) -> Result<(), LayoutError> {
+    pub fn check(&self) -> Result<(), LayoutError> {
         self.check_signs()?;
         if let Some(found) = self.amount.unit.clone().filter(|_| self.amount.power().is_none()) {
             return Err(LayoutError::Sign {
@@ -179,30 +186,35 @@ impl Layout {
         }
     }
 
-    pub(crate) fn delimiter(&self) -> Option<char> {
+    pub fn delimiter(&self) -> Option<char> {
         self.delimiter.as_ref()?.chars().next()
     }
 
     /// The quotation mark, if there is one.
-    pub(crate) fn quote(&self) -> Option<char> {
+    pub fn quote(&self) -> Option<char> {
         self.quote.as_deref().unwrap_or("\"").chars().next()
     }
 
     /// How amounts are written.
-    pub(crate) fn numbers(&self) -> NumberFormat {
+    pub fn numbers(&self) -> NumberFormat {
         let [decimal, thousands] = [&self.decimal, &self.thousands].map(|sign| sign.as_ref()?.chars().next());
         NumberFormat { decimal: decimal.or(Some(if thousands == Some('.') { ',' } else { '.' })), thousands }
     }
 
     /// Whether it neither uses nor ignores the column with this heading.
-    pub(crate) fn leaves_open(&self, heading: &str) -> bool {
-        let (heading, used) = (heading.trim().to_lowercase(), self.columns());
-        let mut known = used.iter().map(|(_, name)| *name).chain(self.ignore.iter().map(String::as_str));
-        known.all(|name| name.to_lowercase() != heading)
+    pub fn leaves_open(&self, heading: &str) -> bool {
+        let name = heading.trim().to_lowercase();
+        !self.ignores(heading) && self.columns().iter().all(|(_, used)| used.to_lowercase() != name)
+    }
+
+    /// A heading may be given as messages show it: on one line, and shortened.
+    pub fn ignores(&self, heading: &str) -> bool {
+        let shown = |name: &str| excerpt(name.trim()).replace('\n', " ").to_lowercase();
+        self.ignore.iter().any(|ignored| shown(ignored) == shown(heading))
     }
 
     /// Each column that it uses: what is in it, and its heading.
-    pub(crate) fn columns(&self) -> Vec<(&'static str, &str)> {
+    pub fn columns(&self) -> Vec<(&'static str, &str)> {
         let single = [
             ("order id", &self.order),
             ("remittance", &self.remittance),
@@ -246,10 +258,10 @@ fn single(field: &'static str, text: &str) -> Result<(), LayoutError> {
 }
 
 #[cfg(test)]
-pub(crate) mod tests {
+mod tests {
     use super::*;
 
-    pub(crate) const BERKA: &str = r#"
+    const BERKA: &str = r#"
 delimiter = ";"
 [payer]
 institution = "KA"

@@ -3,12 +3,11 @@
 //! A message may stand on one line, so the "line" of such a row is the transaction's number, from 1.
 
 use super::layout::{AmountLayout, ColumnLayout, Layout, Party};
-use crate::back_office::tables::rows::Row;
-use crate::back_office::tables::source::Xml;
-use crate::back_office::tables::{Table, excerpt};
+use crate::tables::rows::Row;
+use crate::tables::source::Xml;
+use crate::tables::{Table, excerpt};
 use std::cell::RefCell;
 use syndic_iso20022::initiation::{self, Details, Initiation, Transaction};
-use syndic_types::instruction::ORDER_ID_BYTES_MAX;
 
 const HEADINGS: [&str; 12] = [
     "OrderId",
@@ -25,23 +24,25 @@ const HEADINGS: [&str; 12] = [
     "Nm",
 ];
 const REMITTANCE_CHARACTERS_MAX: usize = 140;
+/// A longer id is hashed. This never changes, because a file must keep its ids in every release.
+const ORDER_ID_BYTES_MAX: usize = 36;
 const AMOUNT: usize = 5;
 
 /// A message.
-pub(crate) struct Message {
-    pub(crate) xml: Xml,
+pub struct Message {
+    pub xml: Xml,
     /// Its name and version.
-    pub(crate) name: String,
+    pub name: String,
     /// What the last whole reading found.
-    pub(crate) found: RefCell<Found>,
+    pub found: RefCell<Found>,
 }
 
 /// What a message says besides its rows.
 #[derive(Debug, Default)]
-pub(crate) struct Found {
-    pub(crate) initiation: Initiation,
+pub struct Found {
+    pub initiation: Initiation,
     /// The line on which each transaction begins.
-    pub(crate) lines: Vec<usize>,
+    pub lines: Vec<usize>,
     /// The first request that cannot be honoured.
     objection: Option<Objection>,
     /// The lines of the first text that is cut, of the first request for batch booking, and of the first instruction in words.
@@ -52,11 +53,11 @@ pub(crate) struct Found {
 
 /// Why a message is refused as a whole.
 #[derive(Debug, Clone)]
-pub(crate) struct Objection {
-    pub(crate) code: &'static str,
+pub struct Objection {
+    pub code: &'static str,
     /// The place and the cause.
-    pub(crate) reason: String,
-    pub(crate) hint: &'static str,
+    pub reason: String,
+    pub hint: &'static str,
 }
 
 impl Objection {
@@ -95,12 +96,12 @@ impl Objection {
 
 impl Found {
     /// Why the message is refused as a whole, if it is.
-    pub(crate) const fn objection(&self) -> Option<&Objection> {
+    pub const fn objection(&self) -> Option<&Objection> {
         self.objection.as_ref()
     }
 
     /// What the message asks for that makes no difference to its payments, and is not done.
-    pub(crate) fn warnings(&self, may_book_separately: bool) -> Vec<String> {
+    pub fn warnings(&self, may_book_separately: bool) -> Vec<String> {
         let all = [
             (
                 self.batch_booking.filter(|_| !may_book_separately),
@@ -145,7 +146,7 @@ fn order_id(transaction: &Transaction) -> String {
 }
 
 impl Message {
-    pub(crate) fn open(xml: Xml) -> Result<Self, String> {
+    pub fn open(xml: Xml) -> Result<Self, String> {
         let name = syndic_iso20022::message_of(xml.reader()?).map_err(|error| error.to_string())?;
         Ok(Self { xml, name, found: RefCell::default() })
     }
@@ -154,11 +155,11 @@ impl Message {
         self.name.starts_with("pain.008")
     }
 
-    pub(crate) fn headings() -> Row {
+    pub fn headings() -> Row {
         Row { line: 0, cells: HEADINGS.map(str::to_owned).to_vec(), numbers: 0 }
     }
 
-    pub(crate) fn layout(&self) -> Layout {
+    pub fn layout(&self) -> Layout {
         let [
             order,
             payer,
@@ -191,7 +192,7 @@ impl Message {
     }
 
     /// A text that begins with `line N`, with the real line of that transaction.
-    pub(crate) fn placed(&self, text: &str) -> String {
+    pub fn placed(&self, text: &str) -> String {
         let text = text.replace(" on line ", " in transaction ");
         let Some(rest) = text.strip_prefix("line ") else { return text };
         let number = rest.split([':', ',']).next().and_then(|number| number.parse::<usize>().ok()?.checked_sub(1));

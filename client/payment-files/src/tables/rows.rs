@@ -4,40 +4,45 @@
 use super::Table;
 
 /// The most cells of a row.
-pub(crate) const CELLS_MAX: usize = 1_024;
+pub const CELLS_MAX: usize = 1_024;
 /// The longest cell, in bytes: more than a spreadsheet can hold.
 const CELL_BYTES_MAX: usize = 128 * 1024;
 const ROW_BYTES_MAX: usize = 1024 * 1024;
 
 /// A row and the line on which it begins, from 1.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Row {
-    pub(crate) line: usize,
-    pub(crate) cells: Vec<String>,
+pub struct Row {
+    pub line: usize,
+    pub cells: Vec<String>,
     /// Bit `n` is set if cell `n` is a number of a workbook or a message: it has a decimal point, whatever the locale.
-    pub(crate) numbers: u128,
+    pub numbers: u128,
 }
 
 impl Row {
     /// The cell without white space around it; empty if there is none.
-    pub(crate) fn cell(&self, place: usize) -> &str {
+    pub fn cell(&self, place: usize) -> &str {
         self.cells.get(place).map_or("", |cell| cell.trim())
     }
 
-    pub(crate) fn is_number(&self, place: usize) -> bool {
+    /// Its cells as one text, for people.
+    pub fn text(&self) -> String {
+        Vec::from_iter(self.cells.iter().flat_map(|cell| cell.split_whitespace())).join(" ")
+    }
+
+    pub fn is_number(&self, place: usize) -> bool {
         place < 128 && (self.numbers >> place) & 1 == 1
     }
 
-    pub(crate) fn is_blank(&self) -> bool {
+    pub fn is_blank(&self) -> bool {
         self.cells.iter().all(|cell| cell.trim().is_empty())
     }
 }
 
 /// Delimited text.
-pub(crate) struct Text<'a> {
-    pub(crate) text: &'a str,
-    pub(crate) delimiter: char,
-    pub(crate) quote: Option<char>,
+pub struct Text<'a> {
+    pub text: &'a str,
+    pub delimiter: char,
+    pub quote: Option<char>,
 }
 
 impl Table for Text<'_> {
@@ -51,14 +56,14 @@ impl Table for Text<'_> {
 }
 
 /// The delimiter that a first line such as `sep=;` names. Spreadsheets read that line, and some programs write it.
-pub(crate) fn named_delimiter(text: &str) -> Option<char> {
+pub fn named_delimiter(text: &str) -> Option<char> {
     let line = text.lines().next()?.trim_matches('"');
     line.get(..4).filter(|start| start.eq_ignore_ascii_case("sep=")).and_then(|_| line.get(4..)?.chars().next())
 }
 
 /// What is wrong with the text as a whole.
 #[derive(Debug, PartialEq, Eq, thiserror::Error)]
-pub(crate) enum RowsError {
+pub enum RowsError {
     #[error("line {line}: the quotation mark that opens here is never closed")]
     Unclosed { line: usize },
     #[error(
@@ -77,7 +82,7 @@ pub(crate) enum RowsError {
 }
 
 /// Takes text apart; its line ends must be single newlines. Empty lines are left out.
-pub(crate) fn split(text: &str, delimiter: char, quote: Option<char>) -> Result<Vec<Row>, RowsError> {
+pub fn split(text: &str, delimiter: char, quote: Option<char>) -> Result<Vec<Row>, RowsError> {
     let mut rows = Vec::new();
     stream(text, delimiter, quote, &mut |row| {
         rows.push(row);
@@ -146,7 +151,7 @@ fn stream(
 
 /// Writes a row such that [`split`] reads the same cells. Without a quotation mark, what would end a cell becomes a
 /// blank, which only texts need that did not come out of such a file.
-pub(crate) fn join(cells: &[&str], delimiter: char, quote: Option<char>) -> String {
+pub fn join(cells: &[&str], delimiter: char, quote: Option<char>) -> String {
     let ends_cell = |character: char| character == delimiter || character == '\n';
     let written = cells.iter().map(|cell| match quote {
         Some(quote) if cell.contains(|character| ends_cell(character) || character == quote) => {

@@ -5,7 +5,7 @@ const LINES_EXAMINED: usize = 40;
 
 /// A banking format that is not a table.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum BankFormat {
+pub enum BankFormat {
     /// MT940, or the interim report MT942.
     Mt940,
     Bai2,
@@ -15,19 +15,21 @@ pub(crate) enum BankFormat {
 
 impl BankFormat {
     /// The format of a text, or of the start of one.
-    pub(crate) fn of(text: &str) -> Option<Self> {
+    pub fn of(text: &str) -> Option<Self> {
         let all = text.trim_start_matches('\u{feff}').lines().map(|line| line.trim_start().trim_start_matches('"'));
         let lines: Vec<&str> = all.filter(|line| !line.is_empty()).take(LINES_EXAMINED).collect();
         let first = *lines.first()?;
         let has = |start: &str| lines.iter().any(|line| line.starts_with(start));
+        // A line may have several records, each of which ends with a slash.
+        let records = || lines.iter().flat_map(|line| line.split('/')).map(str::trim_start);
         let has_record =
-            |code: &str| lines.iter().any(|line| line.strip_prefix(code).is_some_and(|rest| rest.starts_with(',')));
+            |code: &str| records().any(|record| record.strip_prefix(code).is_some_and(|rest| rest.starts_with(',')));
         let is_fixed = |width: usize| first.len().is_multiple_of(width) && !first.contains([',', ';', '\t']);
         let are_digits = |from: usize, to: usize| {
             first.get(from..to).is_some_and(|part| part.bytes().all(|byte| byte.is_ascii_digit()))
         };
         // A table that numbers its rows from 01 has no version number in its ninth column.
-        let version = first.split(',').nth(8).map(|field| field.trim_end_matches(['/', ' ', '"']));
+        let version = first.split(',').nth(8).and_then(|field| field.split(['/', ' ', '"']).next());
         let name = match first {
             _ if has(":25:") && (has(":60F:") || has(":60M:") || has(":34F:")) => return Some(Self::Mt940),
             _ if (first.starts_with("01,") || first.starts_with("1,"))
@@ -56,7 +58,7 @@ impl BankFormat {
     }
 
     /// Its name with an article, such as `a NACHA (ACH) file`.
-    pub(crate) const fn name(self) -> &'static str {
+    pub const fn name(self) -> &'static str {
         match self {
             Self::Mt940 => "an MT940 statement",
             Self::Bai2 => "a BAI2 statement",

@@ -1,7 +1,7 @@
 //! Requested execution dates and times, as files write them. Neither the order of day and month nor a time zone is guessed.
 
-use crate::back_office::reconcile::dates::{self, DateOrder};
-use crate::back_office::tables::excerpt;
+use crate::tables::dates::{self, DateOrder};
+use crate::tables::excerpt;
 use jiff::civil::{Date, DateTime, Time};
 
 /// Texts for "as soon as possible". ISO 20022 files use the date.
@@ -9,11 +9,22 @@ const AT_ONCE: [&str; 9] = ["", "1999-01-01", "asap", "now", "immediate", "immed
 
 /// A requested execution date or time.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Execution {
+pub enum Execution {
     Date(Date),
     /// A time without an offset from UTC.
     Local(DateTime),
     Instant(jiff::Timestamp),
+}
+
+impl Execution {
+    /// Its day; for an instant, in UTC.
+    pub fn day(self) -> Date {
+        match self {
+            Self::Date(date) => date,
+            Self::Local(time) => time.date(),
+            Self::Instant(time) => jiff::tz::Offset::UTC.to_datetime(time).date(),
+        }
+    }
 }
 
 /// The date of a text, and its time if it has one.
@@ -50,7 +61,7 @@ fn at(date: Date, text: &str) -> Option<Execution> {
 }
 
 /// Reads a date with or without a time; none for "as soon as possible".
-pub(crate) fn read(text: &str, order: Option<DateOrder>) -> Result<Option<Execution>, String> {
+pub fn read(text: &str, order: Option<DateOrder>) -> Result<Option<Execution>, String> {
     if AT_ONCE.iter().any(|word| word.eq_ignore_ascii_case(text)) {
         return Ok(None);
     }

@@ -5,7 +5,7 @@ use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE};
 
 /// Why bytes are no text.
 #[derive(Debug, PartialEq, Eq, thiserror::Error)]
-pub(crate) enum DecodingError {
+pub enum DecodingError {
     #[error(
         "unknown encoding {name:?}; supported encodings include utf-8, utf-16, utf-16le, utf-16be, gbk, windows-1252 \
          and iso-8859-2"
@@ -31,7 +31,7 @@ pub(crate) enum DecodingError {
 }
 
 /// Decodes a whole file; a byte order mark is dropped, and every line end becomes one newline.
-pub(crate) fn decode(bytes: &[u8], name: &str) -> Result<String, DecodingError> {
+pub fn decode(bytes: &[u8], name: &str) -> Result<String, DecodingError> {
     let (encoding, content, skipped) = choose(bytes, name)?;
     // Text in a single-byte encoding is almost never valid UTF-8 by chance.
     if encoding.is_single_byte() && may_be_utf_8(bytes, name) {
@@ -43,7 +43,7 @@ pub(crate) fn decode(bytes: &[u8], name: &str) -> Result<String, DecodingError> 
 }
 
 /// The name of the encoding that some bytes most likely have.
-pub(crate) fn detect(bytes: &[u8]) -> String {
+pub fn detect(bytes: &[u8]) -> String {
     let sample = bytes.get(..1 << 20).unwrap_or(bytes);
     let zeros = |first: usize| sample.iter().skip(first).step_by(2).filter(|byte| **byte == 0).count();
     let name = match Encoding::for_bom(bytes) {
@@ -76,14 +76,14 @@ fn named(name: &str) -> Option<&'static Encoding> {
 }
 
 /// Whether a file that the layout gives another encoding is valid UTF-8, and not only ASCII.
-pub(crate) fn may_be_utf_8(bytes: &[u8], name: &str) -> bool {
+pub fn may_be_utf_8(bytes: &[u8], name: &str) -> bool {
     choose(bytes, name).is_ok_and(|(encoding, ..)| encoding != UTF_8)
         && !bytes.is_ascii()
         && str::from_utf8(bytes).is_ok()
 }
 
 /// Encodes a text whose characters came from a file of this encoding, such that [`decode`] reads it.
-pub(crate) fn encode(text: &str, name: &str) -> Vec<u8> {
+pub fn encode(text: &str, name: &str) -> Vec<u8> {
     let name = name.to_ascii_lowercase();
     let encoding = named(&name).unwrap_or(UTF_8);
     // The crate reads UTF-16, and does not write it.

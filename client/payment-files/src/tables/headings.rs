@@ -9,9 +9,9 @@ use syndic_iso20022::Decimal;
 /// The header row is among so many rows from the top.
 const TITLE_ROWS_MAX: usize = 50;
 /// A longer cell is not recognised as a heading, in bytes.
-pub(crate) const HEADING_BYTES_MAX: usize = 512;
+pub const HEADING_BYTES_MAX: usize = 512;
 /// The columns that a file of skipped rows has before the others. Its cells are guarded against formulas.
-pub(crate) const SKIPPED_HEADINGS: [&str; 3] = ["bad_line", "bad_column", "bad_reason"];
+pub const SKIPPED_HEADINGS: [&str; 3] = ["bad_line", "bad_column", "bad_reason"];
 const TOTAL_WORDS: [&str; 14] = [
     "total",
     "totals",
@@ -30,13 +30,13 @@ const TOTAL_WORDS: [&str; 14] = [
 ];
 
 /// A heading in lower case, without punctuation, spaces and what it has in brackets.
-pub(crate) fn folded(heading: &str) -> String {
+pub fn folded(heading: &str) -> String {
     let name = heading.split(['(', '（', '[']).next().unwrap_or_default();
     name.chars().filter(|character| character.is_alphanumeric()).flat_map(char::to_lowercase).collect()
 }
 
 /// The currency in a heading such as `Amount (EUR)`, `Amount EUR` or `金额（元）`, and the heading without it.
-pub(crate) fn currency_in(heading: &str) -> Option<(&str, &str)> {
+pub fn currency_in(heading: &str) -> Option<(&str, &str)> {
     let (name, last) =
         heading.trim().trim_end_matches([')', '）', ']']).rsplit_once(['(', '（', '[', ' ', '_', '/'])?;
     let code = currency_code(last.trim());
@@ -47,16 +47,16 @@ pub(crate) fn currency_in(heading: &str) -> Option<(&str, &str)> {
 }
 
 /// A table and its header row.
-pub(crate) struct Headed<'a> {
-    pub(crate) table: Box<dyn Table + 'a>,
-    pub(crate) headings: Row,
+pub struct Headed<'a> {
+    pub table: Box<dyn Table + 'a>,
+    pub headings: Row,
     /// How many rows above it have text.
-    pub(crate) titles: usize,
+    pub titles: usize,
 }
 
 /// The table and the row with the highest score, the first of equals. Two sheets that both have a row with at least the score
 /// `enough` are an error.
-pub(crate) fn best<'a>(
+pub fn best<'a>(
     tables: Vec<Box<dyn Table + 'a>>,
     enough: usize,
     score: impl Fn(&Row) -> usize,
@@ -94,26 +94,59 @@ fn names_of(heading: &str) -> [Option<String>; 2] {
 }
 
 /// Whether a heading has one of some names, separated by spaces.
-pub(crate) fn is_among(heading: &str, names: &str) -> bool {
+pub fn is_among(heading: &str, names: &str) -> bool {
     names_of(heading).iter().flatten().any(|own| names.split_whitespace().any(|name| own == name))
 }
 
 /// The place of the heading that has the first of some names, separated by spaces.
-pub(crate) fn place_among(headings: &Row, names: &str) -> Option<usize> {
+pub fn place_among(headings: &Row, names: &str) -> Option<usize> {
     let found: Vec<_> = headings.cells.iter().map(|cell| names_of(cell)).collect();
     names
         .split_whitespace()
         .find_map(|name| found.iter().position(|heading| heading.iter().flatten().any(|own| own == name)))
 }
 
+/// The place of a heading: the same text, or, if there is none, the only one that differs in case alone.
+pub fn place_of(wanted: &str, headings: &[String]) -> Result<usize, String> {
+    let places = |is_it: &dyn Fn(&str) -> bool| -> Vec<usize> {
+        headings.iter().enumerate().filter(|(_, name)| is_it(name.trim())).map(|(place, _)| place).collect()
+    };
+    let exact = places(&|name| name == wanted);
+    let found = if exact.is_empty() {
+        places(&|name| name.len() <= HEADING_BYTES_MAX && name.to_lowercase() == wanted.to_lowercase())
+    } else {
+        exact
+    };
+    match found.as_slice() {
+        [place] => Ok(*place),
+        [] => {
+            let likely = |sign: &char| headings.len() == 1 && headings.iter().any(|name| name.contains(*sign));
+            let delimiter = [';', ',', '\t', '|'].into_iter().find(likely);
+            let hint = delimiter
+                .map(|sign| format!("; the file appears to use {sign:?} as its delimiter, so check the layout"));
+            let found: String = headings.join(", ").replace('\n', " ").chars().take(1_000).collect();
+            Err(format!("there is no column {wanted:?}; the file has {found}{}", hint.unwrap_or_default()))
+        }
+        _ => Err(format!("the column {wanted:?} occurs twice")),
+    }
+}
+
 impl Headed<'_> {
+    /// The heading of a column, or its number if it has none.
+    pub fn name(&self, place: usize) -> String {
+        match self.headings.cell(place) {
+            "" => (place + 1).to_string(),
+            heading => heading.to_owned(),
+        }
+    }
+
     /// The number of columns, without empty headings at the end.
-    pub(crate) fn width(&self) -> usize {
+    pub fn width(&self) -> usize {
         self.headings.cells.iter().rposition(|cell| !cell.trim().is_empty()).map_or(0, |last| last + 1)
     }
 
     /// The rows above the header that have text.
-    pub(crate) fn title_rows(&self) -> Result<Vec<Row>, String> {
+    pub fn title_rows(&self) -> Result<Vec<Row>, String> {
         let mut rows = Vec::new();
         if self.titles > 0 {
             self.table.each_row(&mut |row| {
@@ -126,7 +159,11 @@ impl Headed<'_> {
     }
 
     /// Gives each row below the header, except empty rows and repeats of the header. A sheet's rows get all their cells.
-    pub(crate) fn each_row(&self, mut each: impl FnMut(Row) -> Result<(), String>) -> Result<(), String> {
+    pub fn each_row(&self, each: impl FnMut(Row) -> Result<(), String>) -> Result<(), String> {
+        self.try_each_row(each)
+    }
+
+    pub(crate) fn try_each_row<E: From<String>>(&self, mut each: impl FnMut(Row) -> Result<(), E>) -> Result<(), E> {
         let is_guarded = self.headings.cells.iter().any(|heading| SKIPPED_HEADINGS.contains(&heading.as_str()));
         let (mut result, mut count) = (Ok(()), 0);
         self.table.each_row(&mut |mut row| {
@@ -140,7 +177,7 @@ impl Headed<'_> {
                 row.cells.resize(self.headings.cells.len(), String::new());
             }
             count += 1;
-            result = if count > ROWS_MAX { Err(too_many_rows()) } else { each(row) };
+            result = if count > ROWS_MAX { Err(E::from(too_many_rows())) } else { each(row) };
             result.is_ok()
         })?;
         result
@@ -149,18 +186,18 @@ impl Headed<'_> {
 
 /// Checks the total rows of a table against the amounts above them.
 #[derive(Debug, Default)]
-pub(crate) struct Totals {
+pub struct Totals {
     all: Decimal,
     since_last: Decimal,
     /// Whether an amount could not be read, so that no sum is known.
     is_incomplete: bool,
     /// The line of the last total that was confirmed.
-    pub(crate) confirmed: Option<usize>,
+    pub confirmed: Option<usize>,
 }
 
 impl Totals {
     /// Whether a row is a total: it has a word for that or nothing but amounts, and nothing in the columns that only data rows fill.
-    pub(crate) fn is_total(row: &Row, amounts: &[usize], data: &[usize]) -> bool {
+    pub fn is_total(row: &Row, amounts: &[usize], data: &[usize]) -> bool {
         let is_word =
             |cell: &str| TOTAL_WORDS.contains(&folded(cell.split([':', '：']).next().unwrap_or_default()).as_str());
         // A spreadsheet's AutoSum also adds up account numbers.
@@ -179,20 +216,20 @@ impl Totals {
         others.next().is_none_or(|first| is_word(first) || first.split_whitespace().next().is_some_and(is_word))
     }
 
-    pub(crate) fn add(&mut self, amount: Option<Decimal>) {
+    pub fn add(&mut self, amount: Option<Decimal>) {
         self.is_incomplete |= amount.is_none();
         self.all += amount.unwrap_or_default();
         self.since_last += amount.unwrap_or_default();
     }
 
     /// Requires a total to be the sum of all rows above it, or of those since the last total.
-    pub(crate) fn check(&mut self, line: usize, total: Decimal) -> Result<(), String> {
+    pub fn check(&mut self, line: usize, total: Decimal) -> Result<(), String> {
         if self.is_incomplete {
             return Ok(());
         }
         if total != self.all && total != self.since_last {
             return Err(format!(
-                "line {line}: the control sum in the total row is {total:.2}, but the amounts add up to {:.2}",
+                "the control sum in the total row is {total:.2}, but the amounts add up to {:.2}",
                 self.all
             ));
         }

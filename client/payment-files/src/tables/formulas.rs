@@ -13,12 +13,12 @@ fn is_formula(piece: &str) -> bool {
 }
 
 /// The cell as it is written to a file.
-pub(crate) fn guard(cell: &str) -> String {
+pub fn guard(cell: &str) -> String {
     cell.split_inclusive(DELIMITERS).flat_map(|piece| [if is_formula(piece) { "'" } else { "" }, piece]).collect()
 }
 
 /// The cell that [`guard`] was given.
-pub(crate) fn unguard(cell: &str) -> String {
+pub fn unguard(cell: &str) -> String {
     cell.split_inclusive(DELIMITERS)
         .map(|piece| piece.strip_prefix('\'').filter(|rest| is_formula(rest)).unwrap_or(piece))
         .collect()

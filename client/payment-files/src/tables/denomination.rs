@@ -35,7 +35,7 @@ const LABELS: [&str; 8] = ["currency:", "unit:", "amounts in ", "amount in ", "f
 
 /// What the numbers of a column count.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Unit {
+pub enum Unit {
     /// This power of ten of the currency: -2 for cents.
     Power(i8),
     /// The currency's smallest unit, whose size the text does not give.
@@ -44,22 +44,20 @@ pub(crate) enum Unit {
 
 /// What a text states about amounts.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub(crate) struct Denomination {
+pub struct Denomination {
     /// The codes that its currency can mean, separated by spaces.
-    pub(crate) currency: Option<String>,
-    pub(crate) unit: Option<Unit>,
+    pub currency: Option<String>,
+    pub unit: Option<Unit>,
 }
 
-fn has(list: &str, word: &str) -> bool {
+pub(super) fn has(list: &str, word: &str) -> bool {
     list.split_whitespace().any(|own| own == word)
 }
 
-fn currency_named(word: &str) -> Option<String> {
-    let code = word.to_ascii_uppercase();
-    if has(CODES, &code) {
-        return Some(code);
-    }
-    CURRENCIES.iter().find(|(words, _)| has(words, word)).map(|(_, codes)| (*codes).to_owned())
+/// The codes that a word in lower case can mean, separated by spaces.
+pub fn currency_named(word: &str) -> Option<&'static str> {
+    let code = CODES.split(' ').find(|code| code.eq_ignore_ascii_case(word));
+    code.or_else(|| CURRENCIES.iter().find(|(words, _)| has(words, word)).map(|(_, codes)| *codes))
 }
 
 fn unit_named(word: &str) -> Option<Unit> {
@@ -70,7 +68,7 @@ fn unit_named(word: &str) -> Option<Unit> {
 }
 
 /// The words and currency signs of a text, in lower case. `amountCents` has two.
-fn words(text: &str) -> Vec<String> {
+pub(super) fn words(text: &str) -> Vec<String> {
     let (mut spaced, mut previous) = (String::new(), ' ');
     for character in text.replace("金额", " ").replace("工资", " ").chars().take(HEADING_BYTES_MAX) {
         let is_sign = "€£$¥￥".contains(character);
@@ -87,7 +85,7 @@ fn words(text: &str) -> Vec<String> {
 impl Denomination {
     /// What one word states. It may be a unit and a currency together, such as `万元`, `人民币万元` or `TEUR`.
     fn of_word(word: &str) -> Self {
-        let whole = Self { currency: currency_named(word), unit: unit_named(word) };
+        let whole = Self { currency: currency_named(word).map(str::to_owned), unit: unit_named(word) };
         if whole != Self::default() {
             return whole;
         }
@@ -95,7 +93,7 @@ impl Denomination {
         let together = word.char_indices().skip(1).take(3).find_map(|(place, _)| {
             let (unit, currency) = word.split_at(place);
             let unit = if unit == "t" { Unit::Power(3) } else { unit_named(unit)? };
-            Some(Self { currency: Some(currency_named(currency)?), unit: Some(unit) })
+            Some(Self { currency: Some(currency_named(currency)?.to_owned()), unit: Some(unit) })
         });
         together.unwrap_or_else(|| Self { currency: None, unit: unit_named(word) })
     }
@@ -110,7 +108,7 @@ impl Denomination {
     }
 
     /// What the heading of a column of amounts states, or a cell that describes an amount.
-    pub(crate) fn of(text: &str) -> Self {
+    pub fn of(text: &str) -> Self {
         let found = Self::of_words(words(text).into_iter());
         let last = currency_in(text).map(|(code, _)| code).filter(|code| {
             let word = code.to_lowercase();
@@ -120,7 +118,7 @@ impl Denomination {
     }
 
     /// What a title states after a label such as `Currency:` or `Amounts in`, in the same cell or the next.
-    pub(crate) fn of_title(row: &Row) -> Self {
+    pub fn of_title(row: &Row) -> Self {
         let cells =
             row.cells.iter().map(|cell| cell.trim().trim_end_matches([':', '：'])).filter(|cell| !cell.is_empty());
         let text = cells.collect::<Vec<_>>().join(":").replace('：', ":").to_lowercase();
@@ -133,23 +131,23 @@ impl Denomination {
     }
 
     /// Its currency, if that is certain.
-    pub(crate) fn code(&self) -> Option<&str> {
+    pub fn code(&self) -> Option<&str> {
         self.currency.as_deref().filter(|codes| !codes.contains(' '))
     }
 
     /// Whether it states another currency than this one.
-    pub(crate) fn contradicts(&self, asset: &str) -> bool {
+    pub fn contradicts(&self, asset: &str) -> bool {
         self.currency.as_deref().is_some_and(|codes| !has(codes, asset))
     }
 }
 
 /// A power of ten as a layout has it, such as `0.01`.
-pub(crate) fn unit_text(power: i8) -> String {
+pub fn unit_text(power: i8) -> String {
     scaled("1", power)
 }
 
 /// A number with a sign, digits and a decimal point, times a power of ten.
-pub(crate) fn scaled(plain: &str, power: i8) -> String {
+pub fn scaled(plain: &str, power: i8) -> String {
     let (sign, number) = plain.strip_prefix('-').map_or(("", plain), |number| ("-", number));
     let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));
     let shift = usize::from(power.unsigned_abs());

@@ -1,63 +1,70 @@
 //! The cells of a row by their headings, and the faults of a row that need no ledger to be seen.
 
-use super::execution::{self, Execution};
 use super::inferring::is_header;
-use super::layout::{ColumnLayout, Layout};
+use super::input::Reading;
+use super::layout::{ColumnLayout, Layout, Party};
 use super::stated::Stated;
-use crate::back_office::reconcile::dates::{DateOrder, order_of};
-use crate::back_office::tables::denomination::scaled;
-use crate::back_office::tables::headings::{HEADING_BYTES_MAX, Headed, SKIPPED_HEADINGS, Totals};
-use crate::back_office::tables::numbers::{NumberFormat, currency_code};
-use crate::back_office::tables::rows::Row;
-use crate::back_office::tables::{HIDDEN_ROW, excerpt};
-use std::fmt::Display;
+use crate::tables::dates::{DateOrder, order_of};
+use crate::tables::denomination::scaled;
+use crate::tables::execution::{self, Execution};
+use crate::tables::headings::{Headed, SKIPPED_HEADINGS, Totals, place_of};
+use crate::tables::numbers::{NumberFormat, currency_code};
+use crate::tables::rows::Row;
+use crate::tables::unused::{Contradiction, Side, Subject, Titles, Understood, Unused};
+use crate::tables::{HIDDEN_ROW, excerpt, has_digit};
+use jiff::civil::Date;
+use std::cell::OnceCell;
 use syndic_iso20022::Decimal;
+use syndic_iso20022::initiation::electronic_reference;
+
+pub use crate::fault::Fault;
 
 /// The longest cell that can be part of an order, in bytes.
 const CELL_BYTES_MAX: usize = 1_024;
 /// Part of the reason for a row whose cells may have moved.
 const LONGER_ROW: &str = "but other rows have";
 
-/// A row that is no order.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Fault {
-    pub(crate) line: usize,
-    /// The heading of the column at fault, or empty for the whole row.
-    pub(crate) column: String,
-    pub(crate) reason: String,
-}
-
-impl Fault {
-    pub(crate) fn at(row: &Row, column: &str, reason: impl Display) -> Self {
-        Self { line: row.line, column: excerpt(column), reason: reason.to_string() }
-    }
-}
-
-impl Display for Fault {
-    fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        if self.column.is_empty() {
-            return write!(formatter, "line {}: {}", self.line, self.reason);
-        }
-        write!(formatter, "line {}, column {}: {}", self.line, self.column.replace('\n', " "), self.reason)
-    }
-}
+/// Whether a cell names the account that a row gives with this bank and this text.
+pub type IsSameAccount<'a> = &'a dyn Fn(&str, &str, &str) -> bool;
 
 /// Where the columns are.
-pub(crate) struct Columns<'a> {
-    pub(crate) layout: &'a Layout,
+pub struct Columns<'a> {
+    pub layout: &'a Layout,
     headed: &'a Headed<'a>,
     numbers: NumberFormat,
     places: Vec<(&'a str, usize)>,
     stated: Stated,
+    unused: Unused,
+    titles: Titles,
+    /// The first title that contradicts a row.
+    refusal: OnceCell<Fault>,
+    today: Option<Date>,
     date_order: Option<DateOrder>,
 }
 
 impl<'a> Columns<'a> {
-    pub(crate) fn find(headed: &'a Headed<'a>, layout: &'a Layout, numbers: NumberFormat) -> Result<Self, String> {
-        let place = |(_, name)| Ok((name, place_of(name, &headed.headings.cells)?));
-        let places = layout.columns().into_iter().map(place).collect::<Result<_, String>>()?;
-        let mut columns =
-            Self { layout, headed, numbers, places, stated: Stated::of(headed, layout)?, date_order: None };
+    pub fn find(reading: &'a Reading<'a>) -> Result<Self, Fault> {
+        let (headed, layout, mut places) = (&reading.headed, &reading.layout, Vec::new());
+        for (_, name) in layout.columns() {
+            let place = place_of(name, &headed.headings.cells);
+            places.push((name, place.map_err(|reason| Fault::on_line(0, name, reason).coded("column"))?));
+        }
+        let unused = Unused::of(headed, |place| {
+            places.iter().any(|(_, used)| *used == place) || layout.ignores(&headed.name(place))
+        });
+        let titles = if layout.ignore_titles { Vec::new() } else { headed.title_rows()? };
+        let mut columns = Self {
+            layout,
+            headed,
+            numbers: reading.numbers,
+            places,
+            stated: Stated::of(headed, layout)?,
+            unused,
+            titles: Titles::of(&titles),
+            refusal: OnceCell::new(),
+            today: reading.today,
+            date_order: None,
+        };
         for column in [&layout.execution, &layout.execution_time].into_iter().flatten() {
             columns.place(&column.column).into_iter().for_each(|place| headed.table.keep_times(place));
         }
@@ -82,14 +89,9 @@ impl<'a> Columns<'a> {
         Ok(found)
     }
 
-    /// The headings of the columns that are neither read nor checked, unless the layout says to ignore them.
-    pub(crate) fn unused(&self) -> Vec<String> {
-        let headings = self.headed.headings.cells.iter().enumerate();
-        let unused = headings.filter(|(place, name)| {
-            let is_used = self.places.iter().any(|(_, used)| used == place) || self.stated.checks(*place);
-            !name.trim().is_empty() && !is_used && !self.layout.ignore.iter().any(|ignored| ignored == name.trim())
-        });
-        unused.map(|(_, name)| excerpt(name).replace('\n', " ")).collect()
+    /// The headings of the columns that are not read, unless the layout says to ignore them.
+    pub fn unused(&self) -> Vec<String> {
+        self.unused.headings()
     }
 
     fn place(&self, column: &str) -> Option<usize> {
@@ -97,18 +99,37 @@ impl<'a> Columns<'a> {
     }
 
     /// The cell without white space around it.
-    pub(crate) fn cell<'r>(&self, row: &'r Row, column: &str) -> &'r str {
+    pub fn cell<'r>(&self, row: &'r Row, column: &str) -> &'r str {
         self.place(column).map_or("", |place| row.cell(place))
     }
 
+    /// A text for people: line ends and tabs within a quoted cell become blanks, and nothing else is changed.
+    pub fn text(&self, row: &Row, column: Option<&ColumnLayout>) -> String {
+        column.map_or("", |column| self.cell(row, &column.column)).replace(['\n', '\t'], " ")
+    }
+
+    /// The creditor's reference, and then the remittance text.
+    pub fn remittance(&self, row: &Row) -> String {
+        let reference = electronic_reference(&self.text(row, self.layout.creditor_reference.as_ref()));
+        let text = self.text(row, self.layout.remittance.as_ref());
+        if reference.is_empty() { text } else { format!("{reference} {text}").trim_end().to_owned() }
+    }
+
+    /// The bank and the account of a party, as the row or the layout has them.
+    pub fn party<'r>(&self, row: &'r Row, party: &'r Party) -> [&'r str; 2] {
+        [(&party.institution, &party.institution_column), (&party.account, &party.account_column)].map(
+            |(fixed, column)| fixed.as_deref().unwrap_or_else(|| self.cell(row, column.as_deref().unwrap_or_default())),
+        )
+    }
+
     /// The code of a row's asset, if the layout knows where that is.
-    pub(crate) fn asset<'r>(&'r self, row: &'r Row) -> Option<&'r str> {
+    pub fn asset<'r>(&'r self, row: &'r Row) -> Option<&'r str> {
         let amount = &self.layout.amount;
         amount.asset.as_deref().or_else(|| Some(currency_code(self.cell(row, amount.asset_column.as_deref()?))))
     }
 
     /// A row's amount with a decimal point and no separators.
-    pub(crate) fn amount(&self, row: &Row) -> Result<String, Fault> {
+    pub fn amount(&self, row: &Row) -> Result<String, Fault> {
         let column = &self.layout.amount.column;
         let format = if self.place(column).is_some_and(|place| row.is_number(place)) {
             NumberFormat::PLAIN
@@ -116,27 +137,30 @@ impl<'a> Columns<'a> {
             self.numbers
         };
         let asset = self.asset(row).filter(|asset| !asset.is_empty());
-        let plain = format.plain(self.cell(row, column), asset).map_err(|reason| Fault::at(row, column, reason))?;
+        let plain = format
+            .plain(self.cell(row, column), asset)
+            .map_err(|reason| Fault::at(row, column, reason).coded("amount"))?;
         Ok(if self.stated.power == 0 { plain } else { scaled(&plain, self.stated.power) })
     }
 
     /// When a row is to be executed, if it says so.
-    pub(crate) fn execution(&self, row: &Row) -> Result<Option<Execution>, Fault> {
+    pub fn execution(&self, row: &Row) -> Result<Option<Execution>, Fault> {
         let columns = [&self.layout.execution, &self.layout.execution_time]
             .map(|column| column.as_ref().map(|own| own.column.as_str()));
         let Some(column) = columns.into_iter().flatten().next() else { return Ok(None) };
         let [date, time] = columns.map(|column| column.map_or("", |column| self.cell(row, column)));
         // A column of times may repeat the date.
         let text = if time.starts_with(date) { time.to_owned() } else { format!("{date} {time}") };
-        execution::read(text.trim(), self.date_order).map_err(|reason| Fault::at(row, column, reason))
+        execution::read(text.trim(), self.date_order).map_err(|reason| Fault::at(row, column, reason).coded("date"))
     }
 
     /// Gives each row that is meant as an order, with its amount or with what is wrong with its shape or its amount. Total rows
     /// are checked as control sums; gives the line of the last one.
-    pub(crate) fn each_order(
+    pub fn each_order(
         &self,
+        is_same: IsSameAccount<'_>,
         mut each: impl FnMut(&Row, Result<String, Fault>),
-    ) -> Result<Option<usize>, String> {
+    ) -> Result<Option<usize>, Fault> {
         let Layout { payer, payee, amount, .. } = self.layout;
         let accounts = [&payer.account_column, &payee.account_column]
             .into_iter()
@@ -149,19 +173,21 @@ impl<'a> Columns<'a> {
         self.check_titles(&amounts, &accounts)?;
         let mut shortest = None;
         let (mut totals, hidden) = (Totals::default(), self.headed.table.hidden_lines()?);
-        self.headed.each_row(|row| {
+        self.headed.try_each_row(|row| -> Result<(), Fault> {
             let plain = self.amount(&row);
             let value = plain.as_ref().ok().and_then(|plain| plain.parse::<Decimal>().ok());
             if Totals::is_total(&row, &amounts, &accounts) {
                 if self.may_pay_total(&row, &accounts) {
-                    return Err(format!(
-                        "line {}: the row may be a total or a payment: delete it if it is a total, or write the \
-                         payee's full name",
-                        row.line
-                    ));
+                    let reason = "the row may be a total or a payment: delete it if it is a total, or write the \
+                                  payee's full name";
+                    return Err(Fault::at(&row, "", reason).coded("total_or_payment"));
                 }
                 match value {
-                    Some(total) => return totals.check(row.line, total),
+                    Some(total) => {
+                        return totals
+                            .check(row.line, total)
+                            .map_err(|reason| Fault::at(&row, "", reason).coded("total"));
+                    }
                     None if self.cell(&row, &amount.column).is_empty() => return Ok(()),
                     None => {}
                 }
@@ -169,7 +195,7 @@ impl<'a> Columns<'a> {
             if hidden.binary_search(&row.line).is_ok() {
                 // A total may or may not include it.
                 totals.add(None);
-                each(&row, Err(Fault::at(&row, "", HIDDEN_ROW)));
+                each(&row, Err(Fault::at(&row, "", HIDDEN_ROW).coded("hidden")));
                 return Ok(());
             }
             totals.add(value);
@@ -181,10 +207,12 @@ impl<'a> Columns<'a> {
                 most = most.max(shortest.unwrap_or_default());
             }
             let shape = self.check_split(&row).and_then(|()| self.check_shape(&row, most));
-            each(&row, shape.and_then(|()| self.check_cells(&row)).and(plain));
+            let plain = shape.and_then(|()| self.check_cells(&row)).and(plain);
+            each(&row, plain.and_then(|plain| self.check_unused(&row, &plain, is_same).map(|()| plain)));
             Ok(())
         })?;
-        Ok(totals.confirmed)
+        // Only now, so that the caller has seen every alias that may resolve the contradiction.
+        self.refusal.get().cloned().map_or(Ok(totals.confirmed), Err)
     }
 
     fn id_place(&self) -> Option<usize> {
@@ -211,7 +239,7 @@ impl<'a> Columns<'a> {
     }
 
     /// Rows above the header are not paid, so none may be a payment or the header of another table of payments.
-    fn check_titles(&self, amounts: &[usize], accounts: &[usize]) -> Result<(), String> {
+    fn check_titles(&self, amounts: &[usize], accounts: &[usize]) -> Result<(), Fault> {
         let (titles, headings) = (self.headed.title_rows()?, &self.headed.headings);
         let amount = &self.layout.amount.column;
         let required: Vec<usize> = accounts.iter().copied().chain(self.place(amount)).chain(self.id_place()).collect();
@@ -225,11 +253,12 @@ impl<'a> Columns<'a> {
                 required.len() > 1 && required.iter().all(|place| place_of(headings.cell(*place), &row.cells).is_ok());
             let has_rows = last_with_digits.is_some_and(|last| last.line > row.line);
             if is_payment || (has_rows && (repeats_headings || is_header(row))) {
-                return Err(format!(
-                    "line {}: the row seems to belong to payments above the header on line {}: put all payments \
+                let reason = format!(
+                    "the row seems to belong to payments above the header on line {}: put all payments \
                      under one header, or delete the row if it is a title",
-                    row.line, headings.line
-                ));
+                    headings.line
+                );
+                return Err(Fault::at(row, "", reason).coded("above_header"));
             }
         }
         Ok(())
@@ -271,12 +300,12 @@ impl<'a> Columns<'a> {
                 "a comma seems to split the amount {whole:?} in two: put the amount in quotation marks, or write it \
                  with a decimal point and two decimals"
             );
-            return Err(Fault::at(row, column, reason));
+            return Err(Fault::at(row, column, reason).coded("split"));
         }
         Ok(())
     }
 
-    /// Refuses a row with a cell that is far too long, that contradicts the order, or that is no execution date.
+    /// Refuses a row with a cell that is far too long, or in another currency than the table states.
     fn check_cells(&self, row: &Row) -> Result<(), Fault> {
         if let Some((column, cell)) = self
             .places
@@ -286,16 +315,66 @@ impl<'a> Columns<'a> {
         {
             let reason =
                 format!("{:?} has {} bytes, more than the limit of {CELL_BYTES_MAX}", excerpt(cell), cell.len());
-            return Err(Fault::at(row, column, reason));
+            return Err(Fault::at(row, column, reason).coded("text"));
         }
         let asset = self.asset(row).unwrap_or_default();
         if let Some(reason) = self.stated.contradiction_above(asset) {
-            return Err(Fault::at(row, self.layout.amount.asset_column.as_deref().unwrap_or_default(), reason));
+            return Err(Fault::at(row, self.layout.amount.asset_column.as_deref().unwrap_or_default(), reason)
+                .coded("currency"));
         }
-        if let Some((place, reason)) = self.stated.contradiction_in(row, asset) {
-            return Err(Fault::at(row, self.headed.headings.cell(place), reason));
+        Ok(())
+    }
+
+    /// Refuses a row that one of its unused cells contradicts, and notes a title that does.
+    fn check_unused(&self, row: &Row, amount: &str, is_same: IsSameAccount<'_>) -> Result<(), Fault> {
+        let (layout, execution) = (self.layout, self.execution(row)?);
+        if self.unused.is_empty() && self.titles.is_empty() {
+            return Ok(());
         }
-        self.execution(row).map(drop)
+        let is_other_account = |side: Side, cell: &str| {
+            let [is_payer, is_payee] = [&layout.payer, &layout.payee].map(|party| {
+                let [bank, account] = self.party(row, party);
+                account.is_empty() || is_same(cell, bank, account)
+            });
+            !(is_payer && side != Side::Payee || is_payee && side != Side::Payer)
+        };
+        let written = scaled(amount, -self.stated.power);
+        let read = Understood {
+            asset: self.asset(row).unwrap_or_default(),
+            power: self.stated.power,
+            amount: Some((layout.amount.column.as_str(), written.as_str())),
+            numbers: self.numbers,
+            // Files call a direct debit both a debit and a credit.
+            is_outgoing: layout.mandate.is_none().then_some(true),
+            date: self.today.map(|today| execution.map_or(today, |own| own.day().max(today))),
+            date_order: self.date_order,
+            is_other_account: Some(&is_other_account),
+            is_direct_debit: Some(layout.mandate.is_some()),
+        };
+        if let Some(Contradiction { place, subject, reason }) = self.titles.contradiction(&read) {
+            let cure = if subject == Subject::Date {
+                "add --schedule and that --date"
+            } else {
+                "correct the file or the layout"
+            };
+            let reason = format!("in the title, {reason}: {cure}, or add --ignore-titles if it does not apply");
+            self.refusal.get_or_init(|| Fault::on_line(place, "", reason).coded(subject.code()));
+        }
+        let Some(Contradiction { place, subject, reason }) = self.unused.contradiction(row, &read) else {
+            return Ok(());
+        };
+        let cure = match subject {
+            Subject::Account => "name this column as account_column in the layout",
+            Subject::Currency => "name this column as asset_column in the layout",
+            Subject::Date => "name this column under [execution] in the layout",
+            Subject::Amount => "name this column under [amount] in the layout",
+            Subject::Unit => "correct the row",
+            Subject::Direction | Subject::Status | Subject::Method => "remove the row",
+        };
+        let name = self.headed.name(place);
+        let word = excerpt(&name).replace('\n', " ").replace('\'', r"'\''");
+        let reason = format!("{reason}: {cure}, or add --ignore-column '{word}' if the column does not apply");
+        Err(Fault::at(row, &name, reason).coded(subject.code()))
     }
 
     /// `most` is the number of cells that a row may have, empty ones included.
@@ -307,7 +386,8 @@ impl<'a> Columns<'a> {
                 row,
                 "",
                 format!("the row has {} cells, but the header has {width}", row.cells.len()),
-            ));
+            )
+            .coded("shape"));
         }
         if row.cells.len() > most {
             let reason = format!(
@@ -315,17 +395,18 @@ impl<'a> Columns<'a> {
                  quotation marks, or remove the extra delimiter",
                 row.cells.len()
             );
-            return Err(Fault::at(row, "", reason));
+            return Err(Fault::at(row, "", reason).coded("shape"));
         }
         for (cell, heading) in row.cells.iter().zip(headings).filter(|(cell, _)| cell.contains(['\0', '\n'])) {
             if let Some(place) = cell.chars().position(|character| character == '\0') {
-                return Err(Fault::at(row, heading, format!("character {} is a NUL byte", place.saturating_add(1))));
+                return Err(Fault::at(row, heading, format!("character {} is a NUL byte", place.saturating_add(1)))
+                    .coded("text"));
             }
             if self.holds_rows(cell) {
                 let last = row.line.saturating_add(cell.matches('\n').count());
                 let reason =
                     format!("a quotation mark joins lines {} to {last}, which look like separate rows", row.line);
-                return Err(Fault::at(row, heading, reason));
+                return Err(Fault::at(row, heading, reason).coded("joined"));
             }
         }
         Ok(())
@@ -337,10 +418,6 @@ impl<'a> Columns<'a> {
         let delimiters = further_rows.saturating_mul(self.headed.width().saturating_sub(1));
         further_rows > 0 && self.headed.table.delimiter().is_some_and(|sign| cell.matches(sign).count() >= delimiters)
     }
-}
-
-fn has_digit(cell: &str) -> bool {
-    cell.bytes().any(|byte| byte.is_ascii_digit())
 }
 
 /// Whether two cells look like the parts of one amount, before and after a comma.
@@ -356,27 +433,9 @@ fn is_split(amount: &str, next: &str) -> bool {
     !is_complete && is_digits(group, 3) && is_digits(decimals, usize::MAX) && currency.chars().count() <= 3
 }
 
-/// The place of a heading: the same text, or, if there is none, the only one that differs in case alone.
-pub(crate) fn place_of(wanted: &str, headings: &[String]) -> Result<usize, String> {
-    let places = |is_it: &dyn Fn(&str) -> bool| -> Vec<usize> {
-        headings.iter().enumerate().filter(|(_, name)| is_it(name.trim())).map(|(place, _)| place).collect()
-    };
-    let exact = places(&|name| name == wanted);
-    let found = if exact.is_empty() {
-        places(&|name| name.len() <= HEADING_BYTES_MAX && name.to_lowercase() == wanted.to_lowercase())
-    } else {
-        exact
-    };
-    match found.as_slice() {
-        [place] => Ok(*place),
-        [] => {
-            let likely = |sign: &char| headings.len() == 1 && headings.iter().any(|name| name.contains(*sign));
-            let delimiter = [';', ',', '\t', '|'].into_iter().find(likely);
-            let hint = delimiter
-                .map(|sign| format!("; the file appears to use {sign:?} as its delimiter, so check the layout"));
-            let found: String = headings.join(", ").replace('\n', " ").chars().take(1_000).collect();
-            Err(format!("there is no column {wanted:?}; the file has {found}{}", hint.unwrap_or_default()))
-        }
-        _ => Err(format!("the column {wanted:?} occurs twice")),
-    }
+/// The order id of a payment whose reference the same file has for another payee too. It depends on neither the order of the rows
+/// nor the amount, and never changes between releases.
+pub fn shared_id(reference: &str, payee: &str) -> String {
+    let start: String = reference.chars().filter(char::is_ascii).take(18).collect();
+    format!("{start}/{:.16}", blake3::hash(format!("{payee} {reference}").as_bytes()).to_hex().as_str())
 }

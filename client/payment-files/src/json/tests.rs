@@ -1,0 +1,106 @@
+use super::*;
+
+const TABLE: &str = "Id;Payee account;Amount\n1;CD11-6001;12.50\n";
+
+fn answer(file: &str, mut request: Value) -> Value {
+    (request["payer"], request["today"], request["asset"]) = (json!("AB69-5001"), json!("2027-03-01"), json!("EUR"));
+    serde_json::from_str(&read(request.to_string().as_bytes(), file.into())).unwrap()
+}
+
+/// Reads the table with further columns, which have no role.
+fn with_columns(headings: &str, cells: &str, ignore: &[&str]) -> Value {
+    let file = TABLE.replace("Amount", &format!("Amount;{headings}")).replace("12.50", &format!("12.50;{cells}"));
+    answer(&file, json!({"ignore": ignore, "columns": {"payer": null, "remittance": null}}))
+}
+
+#[test]
+fn an_unused_cell_that_contradicts_its_row_stops_it_until_the_column_is_ignored() {
+    for (heading, cell, code) in [
+        ("Debit account", "AB11-1001", "other_account"),
+        ("Funding account", "1001", "other_account"),
+        ("Funding account", "CD11-6001", "other_account"),
+        ("Extra", "AB11-1001", "other_account"),
+        ("Extra", "DE89 3704 0044 0532 0130 00", "other_account"),
+        ("Extra", "usd", "other_currency"),
+        ("Extra", "Incoming", "other_direction"),
+        ("D/C", "C", "other_direction"),
+        ("Extra", "Direct debit", "other_method"),
+        ("Extra", "2027-03-02", "other_date"),
+        ("Release on", "02/04/2027", "other_date"),
+        ("Payment amount", "12.00", "other_amount"),
+        ("实发金额", "12.00", "other_amount"),
+        ("Extra", "On hold - query", "other_status"),
+        ("Extra", "已作废", "other_status"),
+        ("Invoice status", "Blocked for payment", "other_status"),
+        ("Void", "Y", "other_status"),
+        ("Approved", "No", "other_status"),
+    ] {
+        let read = with_columns(heading, cell, &[]);
+        let found = ["code", "line", "column", "value"].map(|key| read["faults"][0][key].clone());
+        assert_eq!(json!(found), json!([code, 2, heading, cell]), "{read}");
+        assert_eq!(read["entries"], json!([]));
+        assert_eq!(with_columns(heading, cell, &[heading])["entries"][0]["amount"], "12.5", "{heading}");
+    }
+}
+
+#[test]
+fn harmless_columns_are_listed_and_stop_nothing() {
+    for (headings, cells) in [
+        ("Department;Team;Cost centre;GL account", "Credit;CAD;10-12-2030;6200"),
+        ("Invoice date;Due date;Contract end;Extra", "2027-02-01;2027-04-01;2029-01-31;2027-03-01"),
+        ("Gross;Tax amount;Hours;Payment amount", "20.00;7.50;37.50;12.5"),
+        ("Net;VAT", "10.00;2.50"),
+        ("Original amount;Original currency", "14.00;USD"),
+        ("Status;Void;Phone;Staff number", "Approved;N;+49 30 1234567;20270401"),
+        ("Debit account;Extra;Remark;Type", "005001;CD11-6001;Cancelled flight refund;Credit transfer"),
+    ] {
+        let read = with_columns(headings, cells, &[]);
+        assert_eq!(read["entries"][0]["amount"], "12.5", "{read}");
+        assert_eq!(read["unusedColumns"], json!(Vec::from_iter(headings.split(';'))));
+    }
+}
+
+#[test]
+fn a_title_refuses_the_file_only_if_it_contradicts_the_rows() {
+    for (title, code) in [
+        ("Execution date: 2027-03-31", Some("other_date")),
+        ("Pay date;31.03.2027", Some("other_date")),
+        ("Wages to be paid on 31 March 2027", Some("other_date")),
+        ("Wages from AB11-1001", Some("other_account")),
+        ("March wages - DRAFT", Some("other_status")),
+        ("Execution date: 2027-03-01;Debit account: AB69-5001", None),
+        ("Pay period 2027-03-01 to 2027-03-31", None),
+        ("Payroll March 2027;Status: approved", None),
+    ] {
+        let file = format!("{title}\n{TABLE}");
+        assert_eq!(answer(&file, json!({}))["refusal"]["code"].as_str(), code, "{title}");
+        assert_eq!(answer(&file, json!({"ignoreTitles": true}))["entries"][0]["line"], 3, "{title}");
+    }
+}
+
+#[test]
+fn a_net_salary_and_a_gross_price_are_proposed() {
+    for (headings, expected) in [("Salary;Tax;Net", "8"), ("Gross;Tax;Net", "8"), ("Total;VAT;Net", "10")] {
+        let read = answer(&format!("Id;Account;{headings}\n1;CD11-6001;10;2;8\n"), json!({}));
+        assert_eq!(read["entries"][0]["amount"], expected, "{read}");
+    }
+}
+
+#[test]
+fn an_invoice_number_is_the_end_to_end_id_and_a_staff_number_is_not() {
+    for (headings, expected) in
+        [("Invoice no;Extra", "A"), ("Id;Invoice", "B"), ("Staff no;Extra", ""), ("Order id;No", "")]
+    {
+        let read = answer(&format!("{headings};Account;Amount\nA;B;CD11-6001;1\n"), json!({}));
+        assert_eq!([&read["entries"][0]["id"], &read["entries"][0]["endToEndId"]], ["A", expected], "{read}");
+    }
+}
+
+#[test]
+fn payees_that_share_an_invoice_number_get_ids_from_their_account_ids() {
+    let file = "Invoice;Account;Amount\n7;CD11-6001;1\n7;6002;2\n8;6002;3\n";
+    let read = answer(file, json!({"accounts": {"6002": "CD81-6002"}}));
+    let ids = [0_usize, 1, 2].map(|place| read["entries"][place]["id"].clone());
+    assert_eq!(json!(ids), json!([shared_id("7", "CD11-6001"), shared_id("7", "CD81-6002"), "8"]));
+    assert_ne!(ids[0], ids[1]);
+}

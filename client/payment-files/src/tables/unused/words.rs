@@ -1,0 +1,63 @@
+//! The words by which unused columns are understood. Each list is in lower case and separated by spaces.
+
+use crate::tables::denomination::words;
+
+// Words of headings.
+pub(super) const ACCOUNTS: &str = "account acct acc iban konto compte cuenta 账号 账户 卡号";
+pub(super) const PAYERS: &str =
+    "payer debtor debit from source funding ordering sender paying auftraggeber 付款 转出 扣款";
+pub(super) const PAYEES: &str = "payee creditor beneficiary recipient destination to empfänger bénéficiaire 收款 转入";
+pub(super) const CURRENCIES: &str = "currency ccy asset währung devise 币种 货币";
+pub(super) const STATUSES: &str = "status state statut estado approval action decision 状态 审批";
+pub(super) const APPROVALS: &str = "approved authorised authorized released pay include freigegeben 是否支付 是否发放";
+pub(super) const PAYING: &str = "pay paid payday payment payments payout execute executed execution transfer send release \
+     schedule scheduled process processing settle settlement value valuta disbursement before hold ausführung \
+     ausführungsdatum zahlungsdatum zahltag paiement exécution 付款 支付 执行 发放 转账 预约";
+/// Dates that may lie ahead although the payment is to be made now.
+pub(super) const OTHER_DATES: &str = "due by deadline latest maturity discount terms invoice document period month week \
+     start end ends ending from to through expiry expires expiration valid next review renewal delivery ship service \
+     contract probation birth birthday anniversary hire leave leaving termination retirement event travel posting \
+     created printed exported generated fällig fälligkeit fälligkeitsdatum rechnungsdatum lieferdatum échéance \
+     vencimiento 到期 截止 期间 发票 开票 合同 有效 交货 入职 离职 制表";
+/// Columns of names and codes, in which `CAD` or `Credit` says nothing about the payment.
+pub(super) const NAMES: &str = "name surname initials approver employee staff supplier vendor customer department dept \
+     division team centre center project job title position grade category gl ledger city country address phone mobile \
+     email invoice order po reference ref id no number abteilung kostenstelle 姓名 名称 部门 项目 工号 电话 编号";
+pub(super) const AMOUNTS: &str = "amount amt sum value pay due betrag montant importe 金额";
+pub(super) const NET: &str = "net netto nettobetrag";
+pub(super) const PAYABLE: &str = "payment payable payout paid to transfer remit instructed settlement approved corrected \
+     revised adjusted final actual new take home netpay nettolohn auszahlung auszahlungsbetrag zahlbetrag \
+     überweisungsbetrag payer 实发 实付 付款 支付 转账 发放 税后";
+pub(super) const FILLERS: &str = "salary wage wages total in be of à";
+pub(super) const SALES_TAXES: &str = "vat gst hst mwst ust tva iva 增值税";
+
+// Whole cells, folded.
+pub(super) const STOPPED: &str = "cancelled canceled cancel void voided hold onhold held blocked stop stopped suspended \
+     frozen rejected declined denied failed deleted withdrawn revoked disputed duplicate draft skip excluded donotpay \
+     dontpay notapproved unapproved pendingapproval awaitingapproval storniert storno gesperrt abgelehnt annulé annulée \
+     rejeté bloqué anulado cancelado annullato 取消 作废 撤销 暂停 暂缓 停发 止付 冻结 拒绝 驳回 失败 待审批 \
+     refused payerror 支付失败 等待付款";
+pub(super) const PAID: &str = "paid alreadypaid bezahlt payé 已付 已付款 已支付 已发放";
+pub(super) const YES: &str = "yes y true x 1 ja oui 是";
+pub(super) const NO: &str = "no n false nein non 否";
+pub(super) const OUTGOING: &str =
+    "debit dbit débit soll withdrawal outgoing outbound outflow moneyout 借 借方 借dr 支 支出 转出";
+pub(super) const INCOMING: &str = "credit crdt crédit haben incoming inbound inflow moneyin 贷 贷方 贷cr 收 收入 转入";
+/// These are directions only in a column of directions.
+pub(super) const SHORT_OUTGOING: &str = "d dr db s out af expense sent 出 出账 付款";
+pub(super) const SHORT_INCOMING: &str = "c cr h in bij income deposit receipt receive received 入 入账 收款";
+/// What a file of transfers cannot pay.
+pub(super) const NO_TRANSFERS: &str = "directdebit sepadirectdebit collect collection receivable creditnote creditmemo \
+     cheque lastschrift 代扣 支票";
+
+// Words of payment methods.
+pub(super) const TRANSFERS: &str = "transfer trf tra ct sct sepa wire ach bacs chaps eft fps bank giro instant deposit neft \
+     rtgs tt electronic überweisung virement 转账 汇款 电汇 代发 网银 银行";
+pub(super) const DEBITS: &str = "debit dd sdd lastschrift 代扣 扣款";
+pub(super) const OTHER_METHODS: &str = "cheque check chk chq cash draft card scheck bar 支票 现金 汇票 承兑";
+
+/// Whether a text has one of some words. Those that are not ASCII also count as part of a word, as Chinese needs.
+pub(super) fn mentions(text: &str, list: &str) -> bool {
+    let (own, text) = (words(text), text.to_lowercase());
+    list.split(' ').any(|word| if word.is_ascii() { own.iter().any(|own| own == word) } else { text.contains(word) })
+}

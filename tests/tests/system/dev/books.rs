@@ -1,0 +1,38 @@
+//! Books with columns that `reconcile` does not read.
+#![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't run a command has failed")]
+
+use super::office::{Office, STAFF};
+use serde_json::json;
+
+#[test]
+fn an_unused_column_stops_a_match_only_if_it_contradicts_the_booking() {
+    let office = Office::open();
+    office.salaries("a.csv", 1);
+    office.run("$PAY a.csv --run dec").done();
+    let reconcile =
+        "syndic reconcile books.csv --account $EMPLOYER --only debits --timezone Asia/Tokyo --strict --json";
+    let write = |heading: &str, cell: &str| {
+        office.write("books.csv", &format!("Reference,Amount,{heading}\nE-0,-0.10,{cell}\n"));
+    };
+    for (heading, harmless, contradicting) in [
+        ("Went to", STAFF[0], STAFF[1]),
+        ("Denominated", "eur", "CHF"),
+        ("Movement", "Debit", "Credit"),
+        ("Executed on", "", "2021-03-04"),
+        ("Amount paid", "0.10", "0.70"),
+        ("Remark", "Thank you", "Cancelled"),
+    ] {
+        write(heading, harmless);
+        let report = office.json(reconcile);
+        let found = json!([report["matched"], report["unused_columns"], report["timezone"]]);
+        assert_eq!(found, json!([1, [heading], "Asia/Tokyo"]));
+        write(heading, contradicting);
+        let said = office.run(reconcile);
+        let names_both =
+            said.err.contains(&format!("line 2, column {heading}")) && said.err.contains("--ignore-column");
+        assert!(said.status == 2 && names_both, "{said:?}");
+        assert_eq!(office.json(&format!("{reconcile} --ignore-column '{heading}'"))["matched"], 1);
+    }
+    write("Creditor account", STAFF[1]);
+    assert_eq!(office.run(reconcile).json()["different_counterparty"], 1);
+}
