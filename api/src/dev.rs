@@ -64,8 +64,10 @@ impl Sockets {
         description: serde_json::Value,
         commands: mpsc::Sender<Command>,
     ) -> io::Result<()> {
-        let api = Arc::new(Api::new(shared.clone(), Arc::default()));
-        tokio::spawn(crate::query::search::keep_pruned(Arc::downgrade(&api)));
+        let mut api = Api::new(shared.clone(), Arc::default());
+        api.readiness = api.readiness.without_peers();
+        let api = Arc::new(api);
+        tokio::spawn(crate::query::search::maintain(Arc::downgrade(&api)));
         let faults = Arc::new(faults::Faults::default());
         let with_faults = |router: Router| router.layer(from_fn_with_state(faults.clone(), faults::inject));
         let control = control::router(control::Control { description, commands, faults: faults.clone() });

@@ -20,6 +20,7 @@ pub(crate) mod campaigns;
 pub(crate) mod coverage;
 #[cfg(feature = "openapi")]
 pub(crate) mod description;
+mod duplicates;
 pub(crate) mod elections;
 pub(crate) mod entitlements;
 pub(crate) mod events;
@@ -156,6 +157,7 @@ routed! {
     get routes::AUDIT => audit::get_audit (Audit, Everybody, Private);
     get routes::ORDERS => orders::get_order (Read, OfQuery(&["payer"]), Signed);
     post routes::ORDERS_QUERY => orders::query_orders (Read, Scoped, Private);
+    post syndic_api_schema::duplicates::PAYMENT_CHECKS => duplicates::check_payments (Read, Scoped, Signed);
     post payment_check::KEY_CHECKS => payment_checks::check_keys (Read, Scoped, Private);
     get payment_check::ORDER_CHECK => payment_checks::check_order (Read, OfQuery(&["payer"]), Signed);
     post payment_check::RUN_ORDERS => payment_checks::query_run_orders (Read, Scoped, Private);

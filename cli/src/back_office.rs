@@ -8,8 +8,6 @@ pub(crate) mod outgoing;
 pub(crate) mod outstanding;
 pub(crate) mod pay_file;
 pub(crate) mod reconcile;
-pub(crate) mod similar;
 pub(crate) mod statement;
-pub(crate) mod statuses;
 pub(crate) mod stored_files;
 pub(crate) mod tables;

@@ -13,6 +13,7 @@ mod context;
 mod coverage;
 mod search_index;
 mod signing;
+mod statuses;
 mod submission;
 mod terminal;
 mod terms;

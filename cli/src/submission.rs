@@ -2,6 +2,7 @@
 
 pub(crate) mod acting;
 pub(crate) mod approving;
+pub(crate) mod duplicates;
 pub(crate) mod ordering;
 pub(crate) mod outbound;
 pub(crate) mod outcomes;

@@ -7,6 +7,9 @@
 //! - Times come from the node's clock, never from this machine's.
 
 mod error;
+#[doc(hidden)]
+pub mod keys;
+mod lists;
 mod other_banks;
 mod payments;
 mod payout;
@@ -19,6 +22,8 @@ mod vouchers;
 
 pub use error::TaskError;
 pub use payout::{LineResult, PayoutResult};
+#[doc(hidden)]
+pub use payout::{chunk_roots, payout_header, payout_totals};
 pub use reading::{AccountEvent, AccountEvents, Entry, Statement};
 pub use requests::{
     Capture, Collect, GrantMandate, Hold, IssueVoucher, OpenAccount, Pay, PayOut, PayoutLine, PresentVoucher,

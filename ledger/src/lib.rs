@@ -58,7 +58,7 @@ pub use execution::expiry::Reservation;
 #[doc(hidden)]
 pub use execution::orders::{line_details, order_record};
 #[doc(hidden)]
-pub use families::idempotency::is_repeat;
+pub use families::idempotency::{is_repeat, is_repeat_with_moved_key};
 pub use families::settlement::cycle::{Forecast, settlement_preview};
 #[doc(hidden)]
 pub use families::standing_order::standing_order_of;

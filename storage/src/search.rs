@@ -23,6 +23,9 @@ pub type Term = [u8; 12];
 /// So many terms become a table file at once. Inserting them into the memtable would take most of the time.
 const FILE_TERMS_MIN: usize = 20_000;
 
+/// Stepping over so many entries costs about as much as a seek.
+const SKIPS_MAX: usize = 16;
+
 /// How many entries one step of pruning reads.
 const PRUNING_READS_MAX: usize = 20_000;
 
@@ -233,6 +236,32 @@ impl SearchIndex {
         }
         writes.put::<Indexed>(&self.database, &bound, &(height, block))?;
         self.database.write(writes, Durability::Process)
+    }
+
+    /// Those of some terms, in ascending order, that any transaction has. Terms that are close together share a seek. Internal to
+    /// Syndic's crates.
+    ///
+    /// # Errors
+    /// The disk fails.
+    #[doc(hidden)]
+    pub fn present(&self, terms: impl Iterator<Item = Term>) -> Result<Vec<Term>, StorageError> {
+        let (mut terms, mut found) = (terms.peekable(), Vec::new());
+        'seeks: while let Some(first) = terms.peek() {
+            let (range, mut skipped) = (KeyRange { from: Some(first.to_vec()), to: None, is_read_once: false }, 0);
+            for entry in self.database.scan_raw::<Terms>(&range, Direction::Forward)? {
+                let (stored, _) = self.database.decode_key::<Terms>(&entry?.0)?;
+                skipped += 1;
+                while let Some(term) = terms.next_if(|term| *term <= stored) {
+                    found.extend((term == stored).then_some(term));
+                    skipped = 0;
+                }
+                if skipped >= SKIPS_MAX || terms.peek().is_none() {
+                    continue 'seeks;
+                }
+            }
+            break;
+        }
+        Ok(found)
     }
 
     /// The transactions with a term in some blocks: whole blocks, until there are at least `limit`.

@@ -91,6 +91,14 @@ pub struct ProtocolConfig {
     pub replaced_keys_cannot_delegate: bool,
     /// Whether a stored file that did not complete is kept for `order_retention` after its window, if that exceeds 35 days.
     pub unpaid_files_are_kept: bool,
+    /// Whether a repeat may have its idempotency key last instead of first, or first instead of last.
+    pub idempotency_keys_ignore_position: bool,
+    /// Whether a collection with an idempotency key and one with the order key that tasks derive from it exclude each other.
+    pub collections_share_idempotency_keys: bool,
+    /// Whether a restricted key that may not spend can add an idempotency key to an instruction that it may sign.
+    pub restricted_keys_can_claim: bool,
+    /// Whether any one own key of an account can claim an idempotency key that records a decision.
+    pub one_key_can_record_decisions: bool,
 }
 
 const V1: ProtocolConfig = ProtocolConfig {
@@ -132,6 +140,10 @@ const V1: ProtocolConfig = ProtocolConfig {
     keys_can_be_p256_or_sm2: false,
     replaced_keys_cannot_delegate: false,
     unpaid_files_are_kept: false,
+    idempotency_keys_ignore_position: false,
+    collections_share_idempotency_keys: false,
+    restricted_keys_can_claim: false,
+    one_key_can_record_decisions: false,
 };
 
 const V2: ProtocolConfig = ProtocolConfig { version: 2, proposal_retention: Some(30 * DAY), ..V1 };
@@ -181,8 +193,16 @@ const V4: ProtocolConfig = ProtocolConfig {
 };
 
 /// Not released: every new or corrected rule belongs here.
-const V5: ProtocolConfig =
-    ProtocolConfig { version: 5, replaced_keys_cannot_delegate: true, unpaid_files_are_kept: true, ..V4 };
+const V5: ProtocolConfig = ProtocolConfig {
+    version: 5,
+    replaced_keys_cannot_delegate: true,
+    unpaid_files_are_kept: true,
+    idempotency_keys_ignore_position: true,
+    collections_share_idempotency_keys: true,
+    restricted_keys_can_claim: true,
+    one_key_can_record_decisions: true,
+    ..V4
+};
 
 const NEWEST: ProtocolConfig = V5;
 

@@ -21,6 +21,7 @@ pub mod bank;
 pub mod block;
 pub mod booking;
 pub mod coverage;
+pub mod duplicates;
 pub mod election;
 pub mod event;
 mod extended;

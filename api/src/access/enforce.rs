@@ -24,6 +24,7 @@ use std::net::{IpAddr, Ipv6Addr};
 use std::sync::Arc;
 use std::time::Duration;
 use syndic_api_schema::access::{FullSignedRead, MIN_HEIGHT_HEADER, SIGNED_READ_SCHEME, StaffRead};
+use syndic_api_schema::duplicates::PAYMENT_CHECKS;
 use syndic_api_schema::instruction::{actor_text, parse_actor};
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::problem::ProblemKind;
@@ -197,7 +198,9 @@ impl Gate {
     }
 
     fn visitor(&self, request: &Request, identified: &mut Identified) -> Result<(Presented, Caller), Failure> {
-        let signed = authorization(request.headers(), SIGNED_READ_SCHEME).filter(|_| request.method() == Method::GET);
+        // The duplicate check only reads, but its question is too long for a URL.
+        let is_read = request.method() == Method::GET || request.uri().path() == PAYMENT_CHECKS;
+        let signed = authorization(request.headers(), SIGNED_READ_SCHEME).filter(|_| is_read);
         let (Some(signed), Some(public)) = (signed, &self.access.config.public) else {
             return Ok((Presented::Nothing, Caller { role: None, scope: Scope::of_accounts([]) }));
         };

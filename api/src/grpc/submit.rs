@@ -5,12 +5,11 @@ use crate::access::caller::{Caller, Scope};
 use crate::query::Api;
 use crate::query::bookings::BookingReader;
 use crate::query::outcome::{Asked, Found};
-use crate::routes::paid_orders::{OrderReader, Orders};
+use crate::routes::paid_orders::{OrderReader, Orders, needs_comparison};
 use crate::routes::transactions::answer::StatusAnswer;
 use crate::server::error::Failure;
 use std::sync::Arc;
 use std::time::Duration;
-use syndic_api_schema::refusal::ORDER_REPEATED;
 use syndic_api_schema::transaction::{TransactionState, TransactionStatus};
 use syndic_grpc::{SubmitRequest, SubmitResult};
 use syndic_ledger::SkipReason;
@@ -69,9 +68,7 @@ pub(super) async fn submit(
             if let Some(result) = results.get_mut(place).filter(|_| !has_outcome(api, asked, &error)) {
                 let error = api.explain_authority(&scope, error, &orders);
                 let mut failure = Failure::from(scope.refusal(error)).with_instance(asked.0);
-                if let Some(refusal) = &mut failure.0.refusal {
-                    reader.explain(&scope, refusal, &orders);
-                }
+                reader.explain_problem(&scope, &mut failure.0, &orders);
                 *result = Err((Some(asked.0), failure));
             }
         }
@@ -104,14 +101,14 @@ fn has_outcome(api: &Api, asked: Asked, error: &SubmitError) -> bool {
     }
 }
 
-fn repeats_order(status: &TransactionStatus) -> bool {
-    status.refusal.as_ref().is_some_and(|refusal| refusal.code == ORDER_REPEATED)
+fn reuses_key(status: &TransactionStatus) -> bool {
+    status.refusal.as_ref().is_some_and(needs_comparison)
 }
 
-/// Adds how the earlier payment differs to each receipt of a repeated order.
+/// Compares each transaction that was refused for a used key with the one that used it.
 fn explain_repeats(api: &Api, scope: &Scope, statuses: &mut [TransactionStatus]) -> Result<(), Failure> {
     let (mut contents, mut reader) = (BookingReader::new(api), OrderReader::new(api));
-    for status in statuses.iter_mut().filter(|status| repeats_order(status)) {
+    for status in statuses.iter_mut().filter(|status| reuses_key(status)) {
         let Some((height, position)) = status.height.zip(status.position) else { continue };
         let orders =
             contents.any_at((Height::new(height.0), position), |posted| posted.instructions.map(Orders::of))?;
@@ -145,7 +142,7 @@ pub(super) async fn outcomes(
         }
         unknown.into_iter().zip(found).for_each(|(status, found)| *status = found);
     }
-    if statuses.iter().any(repeats_order) {
+    if statuses.iter().any(reuses_key) {
         let scope = caller.scope.clone();
         statuses = api.long_read(move |api| explain_repeats(api, &scope, &mut statuses).map(|()| statuses)).await?;
     }

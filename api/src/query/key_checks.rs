@@ -138,7 +138,9 @@ impl Checker<'_> {
             Question::IdempotencyKey { key, instructions } => match find_claim(*key, |entry| self.snapshot.get(entry))?
             {
                 Some(StateValue::Idempotency(first)) if self.now < first.until => {
-                    let differs = differing([("instructions", is_repeat(&first, instructions))]);
+                    let is_same = is_repeat(&first, instructions)
+                        || self.api.is_same_request(self.snapshot, first.transaction, instructions) == Some(true);
+                    let differs = differing([("instructions", is_same)]);
                     Some(compared(differs, Some(first.transaction)))
                 }
                 _ => None,

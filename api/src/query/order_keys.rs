@@ -34,7 +34,7 @@ pub(crate) struct UsedKey {
 
 impl UsedKey {
     /// None once its retention has ended, whether or not it was deleted.
-    fn of(value: StateValue, now: Timestamp) -> Option<Self> {
+    pub(super) fn of(value: StateValue, now: Timestamp) -> Option<Self> {
         let record = order_record(&value).filter(|record| now < record.until)?;
         let paid = match value {
             StateValue::PaymentOrder(state) => match *state {
@@ -119,7 +119,7 @@ pub(super) fn known_order(
     }
 }
 
-fn known_paid(owner: AccountId, paid: &Paid) -> KnownPayment {
+pub(super) fn known_paid(owner: AccountId, paid: &Paid) -> KnownPayment {
     known_order(owner, &paid.order, &paid.details, paid.payment, Some(paid.time))
 }
 
@@ -145,7 +145,7 @@ pub(super) fn spellings(
 }
 
 /// Whether the state remembers an order key of an account that is older than protocol 4.
-fn has_old_keys(snapshot: &StateSnapshot<'_>, account: AccountId) -> Result<bool, Failure> {
+pub(super) fn has_old_keys(snapshot: &StateSnapshot<'_>, account: AccountId) -> Result<bool, Failure> {
     for entry in snapshot.scan(StatePrefix::Of(KeyPrefix::Order.then(&account)), None)? {
         if UsedKey::of(entry?.1, snapshot.head().timestamp).is_some() {
             return Ok(true);
@@ -160,7 +160,7 @@ fn has_details(protocol: u32) -> bool {
 
 impl Api {
     /// Whether the state may still remember a key that is older than protocol 4.
-    fn may_have_old_keys(&self, now: Timestamp) -> Result<bool, Failure> {
+    pub(super) fn may_have_old_keys(&self, now: Timestamp) -> Result<bool, Failure> {
         let (store, parameters) = (&self.shared.store, &self.shared.genesis.parameters);
         if has_details(parameters.protocol) {
             return Ok(false);

@@ -4,20 +4,23 @@ use super::Api;
 use super::stored_files::SnapshotView;
 use crate::server::error::{Failure, unreadable};
 use std::collections::BTreeSet;
+use syndic_api_schema::duplicates::decisions::replacement_key;
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::payment_check::{KnownPayment, RECENT_PERIOD};
 use syndic_api_schema::payment_record::PaymentRecordKind;
 use syndic_api_schema::text::{AccountText, AssetText, DigestText, PaymentText};
-use syndic_ledger::outstanding::{Outstanding, Source, of_entry, release_of};
+use syndic_ledger::outstanding::{Outstanding, Source, Stage, of_entry, release_of};
 use syndic_storage::StateSnapshot;
 use syndic_types::account::AccountId;
+use syndic_types::families::idempotency;
 use syndic_types::families::payment_order::{OrderKind, fingerprint};
 use syndic_types::hash::Digest;
-use syndic_types::instruction::PaymentId;
+use syndic_types::instruction::{Actor, PaymentId};
 use syndic_types::numbers::Timestamp;
 use syndic_types::payment_record::PaymentKind;
 use syndic_types::state::StateKey;
 use syndic_types::transaction::TransactionId;
+use syndic_types::used_keys::find_claim;
 
 /// Which payments are wanted besides the live ones that an account sends.
 #[derive(Clone, Copy)]
@@ -81,6 +84,15 @@ impl Api {
         if let Some((payer, order)) = line.and_then(|line| Some((line.payment.payer, line.payment.order.clone()?))) {
             let related = self.outstanding_entries(snapshot, payer, Filter::sent(&[order.run.as_str()]))?;
             release_of(&state, now, &Vec::from_iter(related), &mut all).map_err(unreadable)?;
+            // Replacing a file rejects its request, but leaves nothing to be done.
+            if let Some(file) = all.iter().find(|each| each.state == Stage::Rejected).and_then(|each| each.id)
+                && find_claim(idempotency::Key::of(Actor::Account(payer), &replacement_key(file)), |key| {
+                    snapshot.get(key)
+                })?
+                .is_some()
+            {
+                all.iter_mut().for_each(|each| each.state = Stage::Cancelled);
+            }
         }
         Ok(all)
     }

@@ -1,8 +1,9 @@
-//! Keeping the search index up to date. A search indexes the blocks since the last one, so payments pay nothing for the index, and
-//! a node that nobody searches has none. It also indexes the blocks that a backfill has added, and a task prunes it with the history.
+//! Keeping the search index up to date. The first search or duplicate check builds it, so a node that nobody asks has none. From then
+//! on a task indexes new and backfilled blocks, and prunes the index with the history; a request indexes what the task has not yet.
 
 use super::Api;
 use super::bookings::{BookingReader, Posted};
+use super::duplicates::{self, terms::Between};
 use super::incidents::Reversal;
 use super::other_banks::{Conclusion, Effect, leaves, other_banks};
 use super::outcome::postings_of;
@@ -13,6 +14,7 @@ use std::ops::Range;
 use std::sync::{Arc, Mutex, PoisonError, Weak};
 use std::time::Duration;
 use syndic_api_schema::bank::suspense_account;
+use syndic_api_schema::duplicates::decisions::second_key;
 use syndic_api_schema::gateway::GatewayInfo;
 use syndic_api_schema::payment_record::Conversion;
 use syndic_api_schema::problem::ProblemKind;
@@ -24,6 +26,7 @@ use syndic_types::hash::{self, Context, Digest};
 use syndic_types::instruction::Actor;
 use syndic_types::numbers::Height;
 use syndic_types::payment_record::Leg;
+use syndic_types::receipt::Outcome;
 use syndic_types::transaction::TransactionId;
 use tokio::time::Instant;
 
@@ -33,6 +36,9 @@ const INDEXING_MAX: Duration = Duration::from_secs(3);
 /// The terms of several blocks are written together, once there are so many.
 const STEP_TERMS: usize = 150_000;
 
+/// How often new blocks are indexed.
+const INDEXING_INTERVAL: Duration = Duration::from_secs(2);
+
 /// How often the index is compared with the history, and the pause between two steps of pruning.
 const PRUNING_INTERVAL: Duration = Duration::from_secs(60);
 const PRUNING_PAUSE: Duration = Duration::from_millis(10);
@@ -40,13 +46,13 @@ const PRUNING_PAUSE: Duration = Duration::from_millis(10);
 const PRUNING_DIVISOR: u64 = 16;
 
 /// Raised whenever a transaction gets other terms, so that an index with the former ones is built again.
-const TERMS_VERSION: u8 = 4;
+const TERMS_VERSION: u8 = 5;
 
 /// The index, once it is open.
 #[derive(Default)]
 pub(crate) struct Search(Mutex<Option<Arc<SearchIndex>>>);
 
-fn term(of: impl Encode) -> Term {
+pub(super) fn term(of: impl Encode) -> Term {
     hash::hash_of(Context::Name, &of).as_bytes().first_chunk().copied().unwrap_or_default()
 }
 
@@ -130,6 +136,14 @@ fn gateway_terms(api: &Api, gateway: &GatewayInfo, posted: &Posted<'_>) -> BTree
 /// The terms by which the returns, recalls and refused payments of a transaction are found.
 fn incident_terms(api: &Api, posted: &Posted<'_>, position: u32) -> Result<BTreeSet<Term>, Failure> {
     let mut terms = BTreeSet::from_iter(posted.instructions.is_none().then(lacking_term));
+    let applied = posted.instructions.filter(|_| !matches!(posted.receipt.outcome, Outcome::Refused(_)));
+    terms.extend(
+        applied
+            .into_iter()
+            .flatten()
+            .filter_map(second_key)
+            .map(|(_, payment)| duplicates::terms::decision_term(payment)),
+    );
     for reversal in Reversal::all_of(posted) {
         terms.insert(reversal_term(reversal.original.transaction));
         let accounts = [reversal.payer, reversal.payee].into_iter().chain(reversal.creditor);
@@ -138,6 +152,9 @@ fn incident_terms(api: &Api, posted: &Posted<'_>, position: u32) -> Result<BTree
     for payment in api.refused_payments(posted, position, &Scope::All)? {
         terms.extend(payment.sides().flat_map(|(sender, _)| parties(sender)).map(refused_term));
         terms.extend(payment.end_to_end_id.iter().chain(&payment.order).map(|id| refused_id_term(id)));
+        if let (Some(payer), Some(run), Some(id)) = (&payment.originator, &payment.run, &payment.order) {
+            terms.insert(Between::new(payer.0, payment.beneficiary.as_ref().map(|payee| payee.0)).refused(run, id));
+        }
     }
     Ok(terms)
 }
@@ -154,6 +171,7 @@ fn terms_of(posted: &Posted<'_>) -> BTreeSet<Term> {
         return terms;
     };
     for payment in payments {
+        terms.extend(duplicates::terms::of(&payment));
         terms.extend(payment.references.end_to_end_id.as_deref().map(id_term));
         terms.extend(payment.references.order.as_ref().map(|order| id_term(order.id.as_str())));
         if payment.legs.len() > 1 {
@@ -178,14 +196,23 @@ fn unavailable(error: StorageError) -> Failure {
     .with_hint("use another node, or list an account's bookings without a search filter; this node's log has the cause")
 }
 
-/// Prunes the index with the history, for as long as the API exists.
-pub(crate) async fn keep_pruned(api: Weak<Api>) {
+/// Extends the index with the chain and prunes it with the history, for as long as the API exists.
+pub(crate) async fn maintain(api: Weak<Api>) {
+    let (mut pause, mut pruned) = (INDEXING_INTERVAL, Instant::now());
     loop {
-        tokio::time::sleep(PRUNING_INTERVAL).await;
+        tokio::time::sleep(pause).await;
         let Some(api) = api.upgrade() else { return };
-        if let Ok(Err(failure)) = tokio::task::spawn_blocking(move || api.prune_index()).await {
-            tracing::warn!("cannot prune the search index: {}", failure.0.detail);
-        }
+        let prunes = pruned.elapsed() >= PRUNING_INTERVAL;
+        pruned = if prunes { Instant::now() } else { pruned };
+        let step = move || if prunes { api.prune_index().map(|()| 0) } else { api.update_index() };
+        pause = match tokio::task::spawn_blocking(step).await {
+            Ok(Ok(1..)) => PRUNING_PAUSE,
+            Ok(Err(failure)) => {
+                tracing::warn!("cannot maintain the search index: {}", failure.0.detail);
+                PRUNING_INTERVAL
+            }
+            _ => INDEXING_INTERVAL,
+        };
     }
 }
 
@@ -218,10 +245,30 @@ impl Api {
         Ok(index)
     }
 
+    /// One step of indexing in the background, if the node has an index. Returns how many blocks are left.
+    fn update_index(&self) -> Result<u64, Failure> {
+        let shared = &self.shared;
+        if shared.board.is_resting()
+            || *shared.stopping.borrow()
+            || !shared.store.has_indexes()
+            || !SearchIndex::exists(&shared.data)
+        {
+            return Ok(0);
+        }
+        let kept = self.heights_kept()?;
+        // The newest blocks come first, because every duplicate check needs them.
+        self.with_index(|index| match self.extend_index(index, &(kept.end..kept.end))? {
+            0 => self.extend_index(index, &kept),
+            left => Ok(left),
+        })
+    }
+
     /// Indexes new blocks, and then backfilled ones, for a limited time. Returns how many of the wanted blocks are left.
     fn extend_index(&self, index: &SearchIndex, wanted: &Range<Height>) -> Result<u64, Failure> {
         let (kept, started) = (self.heights_kept()?, Instant::now());
-        let (mut first, mut next) = (kept.start, kept.start);
+        // A new index begins with the wanted blocks, and then grows in both directions.
+        let start = wanted.start.max(kept.start).min(kept.end.saturating_sub(1).max(kept.start));
+        let (mut first, mut next) = (start, start);
         // After a restore or a disaster recovery the chain may be another than the one that was indexed.
         if let Some((last, digest)) = index.indexed()?
             && last.saturating_add(1) >= kept.start
@@ -232,7 +279,7 @@ impl Api {
         } else if index.first()? != Some(first) {
             index.begin_at(first, Vec::new()).map_err(unavailable)?;
         }
-        let (mut reader, start) = (BookingReader::new(self), wanted.start.max(kept.start));
+        let mut reader = BookingReader::new(self);
         // A bank is recorded before its first proxy account is opened, so this has the banks of all these blocks.
         let gateway = if next < wanted.end || first > start { other_banks(self)? } else { None };
         let (mut terms, mut is_done) = (Vec::new(), next >= wanted.end);

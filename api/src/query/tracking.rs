@@ -165,7 +165,11 @@ pub(crate) struct Tracker<'a> {
 
 impl<'a> Tracker<'a> {
     pub(crate) fn new(api: &'a Api, scope: &'a Scope) -> Result<Self, Failure> {
-        let kept = api.heights_kept()?;
+        Self::within(api, scope, api.heights_kept()?)
+    }
+
+    /// A tracker that reads only some of the node's blocks.
+    pub(super) fn within(api: &'a Api, scope: &'a Scope, kept: Range<Height>) -> Result<Self, Failure> {
         let (index, originals, reversals) = (api.indexed(&kept)?, BookingReader::new(api), BookingReader::new(api));
         Ok(Self { api, scope, index, kept, originals, reversals, gateway: other_banks(api)?, missing_through: None })
     }

@@ -51,9 +51,8 @@ pub(crate) async fn list_bookings(
     Arguments(query): Arguments<BookingsQuery>,
 ) -> Result<Json<BookingPage>, Failure> {
     let names_providers = is_released_statement(&headers, &query);
-    let is_released = names_providers || is_statement_of_0_3(&headers, &query);
     let search = Search::new(caller.scope, query)?;
-    api.scan(move |api| search.bookings(api, names_providers, is_released)).await.map(Json)
+    api.scan(move |api| search.bookings(api, names_providers)).await.map(Json)
 }
 
 /// Whether this is exactly the request of `syndic statement` of release 0.2.0, whose verifier accepts the credit of a conversion
@@ -79,15 +78,6 @@ fn is_released_statement(headers: &HeaderMap, query: &BookingsQuery) -> bool {
                 ..
             }
         )
-}
-
-/// Whether this may be the request of `syndic statement` of release 0.3. Its verifier, like that of 0.2.0, accepts a reversal only
-/// with the end-to-end id that its own instruction states.
-fn is_statement_of_0_3(headers: &HeaderMap, query: &BookingsQuery) -> bool {
-    headers.get(header::USER_AGENT).is_some_and(|agent| agent.as_bytes().starts_with(b"syndic-client/0.3."))
-        && query.account.is_some()
-        && query.end_to_end_id.is_none()
-        && query.limit == Some(RELEASED_STATEMENT_LIMIT)
 }
 
 /// Lists or searches payments, oldest first.
@@ -143,7 +133,7 @@ impl Search {
         Ok(Self { scope, institution, is_newest_first: query.newest_first == Some(true), cursor, query })
     }
 
-    fn bookings(&self, api: &Api, names_providers: bool, is_released: bool) -> Result<BookingPage, Failure> {
+    fn bookings(&self, api: &Api, names_providers: bool) -> Result<BookingPage, Failure> {
         let written = |(mut booking, leg): (Booking, Leg)| {
             if names_providers && booking.direction == Direction::Credit {
                 booking.counterparty = leg.from.map(AccountText);
@@ -152,7 +142,9 @@ impl Search {
         };
         let Page { items, next, missing_through } = self.page(api, |posted| {
             let mut all = posted.bookings(|account| self.shows(account));
-            for (booking, _) in all.iter_mut().filter(|(booking, _)| is_released && booking.returns.is_some()) {
+            // A statement's evidence proves only the id that a reversal states itself. A search for the order finds it anyway.
+            let is_listing = self.query.end_to_end_id.is_none();
+            for (booking, _) in all.iter_mut().filter(|(booking, _)| is_listing && booking.returns.is_some()) {
                 let own = posted.instructions.and_then(|all| all.get(usize::from(booking.payment.0.instruction)));
                 booking.end_to_end_id = own.and_then(|own| own.purpose()?.end_to_end_id).map(Into::into);
             }

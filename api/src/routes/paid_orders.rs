@@ -19,22 +19,25 @@ use crate::server::extract::{Arguments, Segment, page_limit};
 use axum::Json;
 use axum::extract::State;
 use std::sync::Arc;
+use syndic_api_schema::families::idempotency::{CONFLICT, REPEATED};
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::order::{PaidOrder, PaidOrderPage};
 use syndic_api_schema::page::BeforeQuery;
 use syndic_api_schema::payment_check::KeyStatus;
+use syndic_api_schema::problem::Problem;
 use syndic_api_schema::refusal::ORDER_REPEATED;
 use syndic_api_schema::routes;
 use syndic_api_schema::transaction::{Refusal, TransactionStatus};
 use syndic_types::account::AccountId;
+use syndic_types::families::idempotency::{self, TASK_RUN};
 use syndic_types::families::mandate::{self, Collect, MandateId};
 use syndic_types::families::payment_order::{Details, OrderKind, remittance_digest};
 use syndic_types::families::payout;
 use syndic_types::instruction::{Instruction, Order, Transfer, TransferAmount};
 use syndic_types::numbers::{Amount, Height};
-use syndic_types::receipt::{Change, Place};
+use syndic_types::receipt::{Change, Place, RefusalReason};
 use syndic_types::state::{StateKey, StateValue};
-use syndic_types::transaction::Transaction;
+use syndic_types::transaction::{Transaction, TransactionId};
 
 /// A page ends with the block in which it reaches so many orders: a transaction of a payout has up to 63.
 const ORDERS_PER_PAGE: usize = 10_000;
@@ -68,7 +71,10 @@ pub(crate) struct Orders(Vec<(u8, Instruction)>);
 
 impl Orders {
     pub(crate) fn of(instructions: &[Instruction]) -> Self {
-        let has_claim = instructions.iter().any(|instruction| matches!(instruction, Instruction::Idempotency(_)));
+        let has_claim = instructions.iter().any(|instruction| {
+            matches!(instruction, Instruction::Idempotency(_))
+                || collection_of(instruction).is_some_and(|(_, collect)| collect.order.run.as_str() == TASK_RUN)
+        });
         let is_kept = |instruction: &Instruction| match instruction {
             Instruction::Transfer(transfer) => transfer.order.is_some(),
             other => collection_of(other).is_some() || authority::opens_payout(other),
@@ -76,6 +82,11 @@ impl Orders {
         let indexed = (0..u8::MAX).zip(instructions).filter(|(_, instruction)| has_claim || is_kept(instruction));
         Self(indexed.map(|(index, instruction)| (index, instruction.clone())).collect())
     }
+}
+
+/// Whether [`OrderReader::explain`] compares the refused transaction with an earlier one.
+pub(crate) fn needs_comparison(refusal: &Refusal) -> bool {
+    matches!(refusal.code.as_str(), ORDER_REPEATED | CONFLICT)
 }
 
 fn collection_of(instruction: &Instruction) -> Option<(&MandateId, &Collect)> {
@@ -128,19 +139,24 @@ impl Api {
         mut answer: Result<TransactionStatus, Failure>,
         content: &Transaction,
     ) -> Result<TransactionStatus, Failure> {
-        let refusal = match &mut answer {
-            Ok(status) => status.refusal.as_mut(),
-            Err(failure) => failure.0.refusal.as_mut(),
+        let refusal = match &answer {
+            Ok(status) => status.refusal.as_ref(),
+            Err(failure) => failure.0.refusal.as_ref(),
         };
-        if let Some(refusal) = refusal.filter(|refusal| refusal.code == ORDER_REPEATED) {
-            let (mut explained, scope, orders) = (refusal.clone(), scope.clone(), Orders::of(&content.instructions));
-            let explain = move |api: &Api| {
-                OrderReader::new(api).explain(&scope, &mut explained, &orders);
-                Ok(explained)
-            };
-            *refusal = self.long_read(explain).await?;
+        if !refusal.is_some_and(needs_comparison) {
+            return answer;
         }
-        answer
+        let (scope, orders) = (scope.clone(), Orders::of(&content.instructions));
+        let explain = move |api: &Api| {
+            let mut reader = OrderReader::new(api);
+            match &mut answer {
+                Ok(TransactionStatus { refusal: Some(refusal), .. }) => reader.explain(&scope, refusal, &orders),
+                Ok(_) => {}
+                Err(failure) => reader.explain_problem(&scope, &mut failure.0, &orders),
+            }
+            answer
+        };
+        self.long_read(explain).await
     }
 }
 
@@ -206,11 +222,16 @@ impl<'a> OrderReader<'a> {
     }
 
     /// Adds to an `order_repeated` how the earlier payment differs, if the scope has the order's owner and this node can
-    /// read that payment.
+    /// read that payment. Likewise, reports a conflict with the same request as a repeat.
     pub(crate) fn explain(&mut self, scope: &Scope, refusal: &mut Refusal, orders: &Orders) {
         let refused = orders.0.iter().find(|(index, _)| *index == refusal.instruction);
-        let Some((_, instruction)) = refused.filter(|_| refusal.code == ORDER_REPEATED) else { return };
-        if let Instruction::Transfer(transfer) = instruction
+        let Some((_, instruction)) = refused.filter(|_| needs_comparison(refusal)) else { return };
+        if refusal.code == CONFLICT {
+            if let Some(first) = self.repeated(scope, refusal, instruction, orders) {
+                REPEATED.clone_into(&mut refusal.code);
+                refusal.message = RefusalReason::Idempotency(idempotency::Refusal::Repeated(first)).to_string();
+            }
+        } else if let Instruction::Transfer(transfer) = instruction
             && scope.has(transfer.from)
         {
             self.explain_transfer(refusal, transfer);
@@ -219,6 +240,35 @@ impl<'a> OrderReader<'a> {
         {
             refusal.differs = self.collection_differences(mandate, collect);
         }
+    }
+
+    /// The same for a problem, whose detail quotes its refusal.
+    pub(crate) fn explain_problem(&mut self, scope: &Scope, problem: &mut Problem, orders: &Orders) {
+        let Some(refusal) = &mut problem.refusal else { return };
+        let quoted = refusal.message.clone();
+        self.explain(scope, refusal, orders);
+        problem.detail = problem.detail.replace(&quoted, &refusal.message);
+    }
+
+    /// The transaction that a conflict names, if it was the same request.
+    fn repeated(
+        &self,
+        scope: &Scope,
+        refusal: &Refusal,
+        refused: &Instruction,
+        orders: &Orders,
+    ) -> Option<TransactionId> {
+        let may_read = match refused {
+            Instruction::Idempotency(claim) => {
+                let idempotency::Instruction::Claim { by, .. } = &**claim;
+                scope.covers(*by)
+            }
+            other => scope.has(collection_of(other)?.0.creditor),
+        };
+        let first: TransactionId = refusal.payment_transaction.as_deref().filter(|_| may_read)?.parse().ok()?;
+        let all: Vec<Instruction> = orders.0.iter().map(|(_, each)| each.clone()).collect();
+        let snapshot = self.api.shared.store.snapshot().ok()?;
+        self.api.is_same_request(&snapshot, first, &all)?.then_some(first)
     }
 
     fn collection_differences(&mut self, mandate: &MandateId, collect: &Collect) -> Option<Vec<String>> {

@@ -198,7 +198,7 @@ fn payer_state(api: &Api, snapshot: &StateSnapshot<'_>, payer: &PayerQuery) -> R
     Ok(PayerState { account, balances })
 }
 
-fn check_count(field: &str, count: usize, most: usize) -> Result<(), Failure> {
+pub(super) fn check_count(field: &str, count: usize, most: usize) -> Result<(), Failure> {
     if count > most {
         let detail = format!("{field}: at most {most} are allowed per request, but it has {count}");
         return Err(Failure::malformed(detail).with_field(field));

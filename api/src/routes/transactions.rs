@@ -293,8 +293,8 @@ pub(crate) async fn submit_batch(
             for ((asked, result), orders) in results.into_iter().zip(&orders) {
                 let mut item =
                     api.batch_item(asked, result.map_err(|error| api.explain_authority(&scope, error, orders)));
-                if let Some(refusal) = item.problem.as_mut().and_then(|problem| problem.refusal.as_mut()) {
-                    reader.explain(&scope, refusal, orders);
+                if let Some(problem) = &mut item.problem {
+                    reader.explain_problem(&scope, problem, orders);
                 }
                 items.push(item);
             }

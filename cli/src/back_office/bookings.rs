@@ -4,10 +4,9 @@ use crate::back_office::calendar::{self, ZONE_VARIABLE, date};
 use crate::back_office::tables::formulas::guard;
 use crate::back_office::tables::workbook::Cell;
 use crate::coverage;
-use crate::search_index::when_indexed;
+use crate::search_index::each_booking;
 use crate::terminal::failure::Failure;
 use crate::terminal::output;
-use crate::terminal::progress::Progress;
 use clap::Args;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
@@ -15,45 +14,20 @@ use serde::{Deserialize, Serialize};
 use std::fs::File;
 use std::io::{self, BufWriter, IsTerminal, Write};
 use std::path::Path;
-use syndic_client::api::booking::{BOOKINGS, Booking, BookingKind, BookingPage, BookingsQuery};
+use syndic_client::api::booking::{Booking, BookingKind, BookingsQuery};
 use syndic_client::api::coverage::MISSING_HISTORY_HINT;
 use syndic_client::api::number::Whole;
 use syndic_client::api::transaction::Direction;
 use syndic_client::client::Client;
 use syndic_types::numbers::{Amount, Timestamp};
 
-const PAGE_LIMIT: u32 = 5_000;
-
-/// Gives each booking of a query to `take`, for as long as that says so; gives the height up to which the node lacks history.
-pub(crate) async fn each(
-    client: &Client,
-    mut query: BookingsQuery,
-    mut take: impl FnMut(Booking) -> bool,
-) -> Result<Option<u64>, Failure> {
-    query.limit = query.limit.or(Some(PAGE_LIMIT));
-    // With a stated order, a node does not take this for a statement of release 0.2.0, even if a proxy drops the user agent.
-    query.newest_first = query.newest_first.or(Some(false));
-    let (progress, mut missing) = (Progress::start(0, "bookings read"), None);
-    loop {
-        let page = when_indexed(|| client.fetch::<BookingPage>(BOOKINGS, &query)).await?;
-        progress.advance(page.bookings.len() as u64);
-        // A backfill may add the missing blocks after the first pages were read without them.
-        missing = missing.max(page.missing_through.map(|height| height.0));
-        query.after = page.next;
-        if !page.bookings.into_iter().all(&mut take) || query.after.is_none() {
-            progress.finish();
-            return Ok(missing);
-        }
-    }
-}
-
-/// The same where a gap in the node's history would make the result wrong.
+/// Gives each booking of a query to `take`, and fails if the node lacks history that the query needs.
 pub(crate) async fn all(
     client: &Client,
     query: BookingsQuery,
     take: impl FnMut(Booking) -> bool,
 ) -> Result<(), Failure> {
-    each(client, query, take).await?.map_or(Ok(()), |height| {
+    each_booking(client, query, take).await?.map_or(Ok(()), |height| {
         Err(Failure::usage(format!("the period needs older blocks: {}", coverage::missing_through(client, height)))
             .hint(format!("begin with a later --from date, or {MISSING_HISTORY_HINT}")))
     })

@@ -110,7 +110,7 @@ impl Calendar {
     }
 
     fn add(&mut self, line: &str) -> Result<(), &'static str> {
-        let words: Vec<&str> = line.split([' ', '\t', ',', ';']).filter(|word| !word.is_empty()).collect();
+        let words: Vec<&str> = line.split([',', ';']).flat_map(str::split_whitespace).collect();
         let (day, is_working) = match words.as_slice() {
             [] => return Ok(()),
             ["weekend", names @ ..] => {

@@ -5,13 +5,14 @@ mod payees;
 
 pub(crate) use payees::{PayeeCheckArguments, check_payees};
 
+use crate::submission::approving::visible;
 use crate::terminal::failure::Failure;
 use clap::Args;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use syndic_client::api::name::{NAME_CHARACTERS_MAX, NAMES_PER_REQUEST_MAX, NAMES_QUERY, NamesAnswer, NamesRequest};
 use syndic_client::api::text::AccountText;
-use syndic_client::client::{Client, ClientError};
+use syndic_client::client::Client;
 use syndic_types::account::AccountId;
 
 // Where names come from. A doc comment here would replace the description of the command.
@@ -46,10 +47,7 @@ impl Names {
         }
         for some in accounts.chunks(NAMES_PER_REQUEST_MAX) {
             let request = NamesRequest { accounts: some.iter().copied().map(AccountText).collect() };
-            let answer: NamesAnswer = match client.query(NAMES_QUERY, &request).await {
-                Err(error) if is_not_offered(&error) => break,
-                answer => answer?,
-            };
+            let Some(answer) = visible(client.query::<NamesAnswer>(NAMES_QUERY, &request).await)? else { break };
             names.extend(answer.names.into_iter().map(|named| (named.account.0, one_line(&named.name))));
         }
         Ok(Self(names))
@@ -58,11 +56,6 @@ impl Names {
     pub(crate) fn of(&self, account: AccountId) -> Option<&str> {
         self.0.get(&account).map(String::as_str)
     }
-}
-
-/// Whether the node lacks the route: it is of an earlier release, or this is its public listener.
-fn is_not_offered(error: &ClientError) -> bool {
-    error.problem().is_some_and(|problem| matches!(problem.status, 403 | 404))
 }
 
 /// A name without control characters and of a length that every format takes.

@@ -1,7 +1,7 @@
 //! Finding a private ledger's payments to other banks, with the statuses that its node gives them.
 
-use crate::back_office::statuses::{self, Statuses};
 use crate::search_index::when_indexed;
+use crate::statuses::{self, Statuses};
 use crate::terminal::failure::Failure;
 use syndic_client::api::booking::{BOOKINGS_LIMIT_MAX, BookingsQuery};
 use syndic_client::api::gateway::GatewayInfo;

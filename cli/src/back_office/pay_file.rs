@@ -29,3 +29,4 @@ pub(crate) mod sending;
 pub(crate) mod status_report;
 
 pub(crate) use syndic_payment_files::{columns, layout, message, stated};
+pub(crate) mod questions;

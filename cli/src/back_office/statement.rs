@@ -3,7 +3,7 @@
 //! [`fetching`] makes one from a node, [`presenting`] adds the details that its other forms have, and [`verifying`] checks its
 //! JSON form without a network.
 
-mod bai2;
+pub(crate) mod bai2;
 mod camt;
 pub(crate) mod fetching;
 mod formats;

@@ -3,11 +3,14 @@
 //! This file shows one. [`comparing`] finds the rows that are stored already, and [`storing`] stores the others.
 
 pub(crate) mod comparing;
+mod replacing;
 pub(crate) mod storing;
 
 use crate::back_office::calendar::local_text;
 use crate::context::AssetBook;
+use crate::submission::acting::parse;
 use crate::submission::approving::command_for;
+use crate::submission::outcomes::word;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::output;
 use crate::terminal::showing::{table, text};
@@ -15,17 +18,21 @@ use jiff::tz::TimeZone;
 use serde::Serialize;
 use std::collections::BTreeMap;
 use std::time::Duration;
+use syndic_client::api::families::approvals::ApprovalStatus;
 use syndic_client::api::families::payout::PayoutTotal;
 use syndic_client::api::families::payout::stored::{StoredFile, StoredFileStatus, StoredLine, StoredLineStatus};
 use syndic_client::api::number::Whole;
 use syndic_client::api::text::{AccountText, PaymentText};
 use syndic_client::client::Client;
 use syndic_client::outbound::Delivery;
-use syndic_types::families::payout::{CHUNK_LINES, Header, Line, PayoutId, leaves};
-use syndic_types::hash::Digest;
+use syndic_client::tasks::chunk_roots;
+use syndic_types::families::approvals::{self, Reference};
+use syndic_types::families::payout::{Header, Line, PayoutId};
+use syndic_types::instruction::Instruction;
 use syndic_types::instruction::{Actor, PaymentId};
 use syndic_types::numbers::Timestamp;
 use syndic_types::receipt_tree::receipts_root;
+use syndic_types::signature::PublicKey;
 
 /// A stored file as the commands show it.
 #[derive(Debug, Clone, Serialize)]
@@ -81,17 +88,8 @@ impl FileSummary {
         }
     }
 
-    pub(crate) const fn status(&self) -> &'static str {
-        match self.status {
-            StoredFileStatus::Preparing => "preparing",
-            StoredFileStatus::AwaitingApproval => "awaiting approval",
-            StoredFileStatus::Scheduled => "scheduled",
-            StoredFileStatus::Running => "running",
-            StoredFileStatus::Completed => "completed",
-            StoredFileStatus::Cancelled => "cancelled",
-            StoredFileStatus::Expired => "expired",
-            StoredFileStatus::Void => "void",
-        }
+    pub(crate) fn status(&self) -> String {
+        word(&self.status).replace('-', " ")
     }
 
     /// Its row in a [`list`].
@@ -99,7 +97,7 @@ impl FileSummary {
         [
             self.due_text.clone(),
             self.run.clone(),
-            self.status().to_owned(),
+            self.status(),
             self.count.to_string(),
             self.totals_text.clone(),
             self.paid.to_string(),
@@ -154,15 +152,9 @@ pub(crate) fn cancel_command(file: PayoutId) -> String {
     format!("syndic scheduled cancel {} --payer {}", file.opened, file.payer)
 }
 
-/// The Merkle root of each chunk of some lines.
-fn chunk_roots(salt: &[u8; 16], lines: &[Line]) -> Vec<Digest> {
-    let chunks = (0u32..).zip(lines.chunks(CHUNK_LINES));
-    chunks.map(|(index, chunk)| receipts_root(&leaves(salt, index, chunk.iter()))).collect()
-}
-
 /// Whether these are exactly the lines that a header commits to.
 fn are_lines_of(header: &Header, lines: &[Line]) -> bool {
-    lines.len() == header.count as usize && receipts_root(&chunk_roots(&header.salt, lines)) == header.root
+    lines.len() == header.count as usize && receipts_root(&chunk_roots(&header.salt, lines, Line::clone)) == header.root
 }
 
 /// All lines of a file, checked against the Merkle root of its header.
@@ -234,4 +226,20 @@ pub(crate) fn lines_text(lines: &[StoredLine], deliveries: &[Delivery], book: &A
         ]);
     }
     text(&rows)
+}
+
+/// The instruction that ends a file's open approval request, so that the approvers are no longer asked for it.
+pub(crate) async fn rejection(
+    client: &Client,
+    file: &StoredFile,
+    by: PublicKey,
+) -> Result<Option<Instruction>, Failure> {
+    let owner = Actor::Account(file.header.payer.0);
+    let reference: Reference = parse("reference", &approval_reference(file.header.run.0.as_str(), file.id()))?;
+    let is_open = match client.approval(owner, &reference).await {
+        Ok(request) => matches!(request.status, ApprovalStatus::Pending | ApprovalStatus::Approved),
+        Err(error) if error.problem().is_some_and(|problem| problem.status == 404) => false,
+        Err(error) => return Err(error.into()),
+    };
+    Ok(is_open.then(|| approvals::Instruction::Reject { owner, reference, by }.into()))
 }

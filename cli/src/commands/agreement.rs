@@ -268,6 +268,9 @@ pub(super) async fn sign_terms(
     if known.iter().all(|other| other.id.0 != id) {
         known.iter().filter(is_like).try_for_each(|other| signed_terms::twin("agreement", other.id.0, other.status))?;
     }
+    // A party's payments are checked when its first key signs, and are pending from then on.
+    let has_signed = |own: &Agreement| own.id.0 == id && own.signatures.iter().any(|signed| signed.party.0 == party);
+    let signing = &signing.unchecked_if(known.iter().any(has_signed));
     let sentences = sentences(names, &terms);
     signed_terms::sign((global, client, names.book), (signing, is_confirmed), &sentences, |keys| {
         Instruction::Sign { terms, party, keys }.into()

@@ -1,12 +1,10 @@
 //! `syndic alias`: the BICs of institutions, and the IBANs and domestic numbers of accounts.
 
 use crate::back_office::pay_file::naming::check_spelling;
-use crate::back_office::tables::headings::{best, place_among};
-use crate::back_office::tables::refuse_hidden_rows;
-use crate::back_office::tables::source::{Source, guessed_text, readings};
-use crate::clock::valid_for;
+use crate::back_office::tables::read_pairs;
 use crate::context::{AssetBook, GlobalArguments};
 use crate::submission::acting::{SigningArguments, act};
+use crate::submission::approving::send_all;
 use crate::terminal::failure::Failure;
 use crate::terminal::progress::Progress;
 use clap::{Args, Subcommand};
@@ -15,8 +13,6 @@ use std::time::Duration;
 use syndic_client::api::families::alias::{ALIASES, ALIASES_QUERY, AliasOwners, Aliases, AliasesQuery};
 use syndic_client::api::instruction::parse_actor;
 use syndic_client::client::Client;
-use syndic_client::signer::Signer;
-use syndic_client::submission::{VALIDITY_DEFAULT, fresh_reference};
 use syndic_types::families::alias::{Action, Instruction, normalised};
 use syndic_types::instruction::Actor;
 use syndic_types::transaction::INSTRUCTIONS_MAX;
@@ -99,25 +95,9 @@ async fn show(global: &GlobalArguments, client: &Client, name: &str) -> Result<(
 }
 
 fn read(path: &Path) -> Result<Vec<Instruction>, String> {
-    let (source, text) = (Source::open(path)?, &mut String::new());
-    let tables = match &source {
-        Source::Text(bytes) => {
-            *text = guessed_text(bytes, |_| false)?.0;
-            readings(text, None, Some('"'))?
-        }
-        Source::Workbook(workbook) => workbook.sheets(None)?,
-        Source::Xml(_) => return Err("expected a CSV or xlsx file".to_owned()),
-    };
-    let places = |row: &_| place_among(row, "account owner").zip(place_among(row, "alias iban"));
-    let headed = best(tables, 1, |row| usize::from(places(row).is_some()))?;
-    let ((owner, alias), mut all) =
-        (places(&headed.headings).ok_or("expected the columns `account` and `alias`")?, Vec::new());
-    refuse_hidden_rows(&*headed.table, headed.headings.line)?;
-    headed.each_row(|row| {
-        all.push(
-            instruction(row.cell(owner), row.cell(alias), Action::Add)
-                .map_err(|reason| format!("line {}: {reason}", row.line))?,
-        );
+    let mut all = Vec::new();
+    read_pairs(path, ["account owner", "alias iban"], true, &mut |_, owner, alias| {
+        all.push(instruction(owner, alias, Action::Add)?);
         Ok(())
     })?;
     Ok(all)
@@ -127,13 +107,10 @@ async fn import(global: &GlobalArguments, client: &Client, path: &Path, keys: &[
     let all =
         read(path).map_err(|reason| Failure::usage(format!("{}: {reason}; nothing was registered", path.display())))?;
     let (keys, progress) = (crate::signing::key_file::load_all(keys)?, Progress::start(all.len() as u64, "aliases"));
-    let signers: Vec<&dyn Signer> = keys.iter().map(|key| key as &dyn Signer).collect();
     for (done, some) in (0..).step_by(INSTRUCTIONS_MAX).zip(all.chunks(INSTRUCTIONS_MAX)) {
-        let (instructions, until) = (some.iter().cloned().map(Into::into).collect(), valid_for(VALIDITY_DEFAULT));
-        let signed = client.build_and_sign(instructions, &signers, fresh_reference(until), until).await?;
-        client.submit(&signed, Duration::from_secs(60)).await.map_err(|error| {
-            Failure::from(error)
-                .hint(format!("the first {done} aliases are registered; correct the file, and import it again"))
+        let instructions = some.iter().cloned().map(Into::into).collect();
+        send_all(client, &keys, instructions, Duration::from_secs(60)).await.map_err(|failure| {
+            failure.hint(format!("the first {done} aliases are registered; correct the file, and import it again"))
         })?;
         progress.advance(some.len() as u64);
     }

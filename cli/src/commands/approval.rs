@@ -1,7 +1,6 @@
 //! `syndic approval`: transactions and payment files that wait for the keys of an account or institution.
 
 use crate::back_office::calendar::paying_zone;
-use crate::back_office::similar::requested;
 use crate::back_office::stored_files::{self, FileSummary};
 use crate::context::{AssetBook, GlobalArguments, has_protocol_4};
 use crate::coverage;
@@ -9,6 +8,7 @@ use crate::signing::key_file;
 use crate::signing::signing_key::SigningKey;
 use crate::submission::acting::{Signed, SigningArguments, act_signed};
 use crate::submission::approving::{self, Shown};
+use crate::submission::duplicates::{Checker, single};
 use crate::submission::outbound::{Listed, Outbound};
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::output;
@@ -29,6 +29,7 @@ use syndic_client::time_text::utc;
 use syndic_types::families::approvals::{Instruction, Keys, Reference};
 use syndic_types::families::payout::{self, Header, PayoutId};
 use syndic_types::instruction::{Actor, Instruction as AnyInstruction};
+use syndic_types::intended::Intended;
 use syndic_types::signature::PublicKey;
 use syndic_types::transaction::TransactionId;
 
@@ -84,9 +85,6 @@ pub(crate) struct Approve {
     /// Approve only if the request is a payment file with this total, such as '1200.00 EUR'; repeat for other assets
     #[arg(long, value_name = "AMOUNT ASSET")]
     total: Vec<String>,
-    /// Approve even if a payment of the request looks like one that was made since, or if the node cannot check that
-    #[arg(long)]
-    allow_similar: bool,
     /// Approve without asking for confirmation
     #[arg(long, short)]
     yes: bool,
@@ -176,7 +174,7 @@ impl Session<'_> {
                 rows.add_row([
                     shown.terms.owner.to_string(),
                     shown.terms.reference.to_string(),
-                    shown.status().to_owned(),
+                    shown.status(),
                     shown.request.approved_by.len().to_string(),
                     utc(shown.terms.expires),
                     shown.request.meaning.join("; "),
@@ -237,8 +235,8 @@ impl Session<'_> {
             return Err(Failure::usage(format!("stored file {} is {status}; nothing was approved", file.payout.0))
                 .hint(format!("end the request with `{} --key FILE`", approving::command("reject", &shown.terms))));
         }
-        if !approve.allow_similar {
-            self.check_similar(&shown).await?;
+        if !signing.allow_similar {
+            self.check_similar(&shown, signing).await?;
         }
         // A transaction file shows the request when it is signed.
         if signing.unsigned.is_none() {
@@ -264,11 +262,31 @@ impl Session<'_> {
     }
 
     /// Stops if a payment of the request, or of its file, was made meanwhile under another key.
-    async fn check_similar(&self, shown: &Shown) -> Result<(), Failure> {
+    async fn check_similar(&self, shown: &Shown, signing: &SigningArguments) -> Result<(), Failure> {
         let Actor::Account(payer) = shown.terms.owner else { return Ok(()) };
-        let files: Vec<_> = releases(&shown.instructions).into_iter().map(|(id, _)| id.opened).collect();
-        requested::check(&self.client, &self.book, (payer, shown.terms.reference.as_str()), &shown.instructions, &files)
-            .await
+        let (client, mut payments) =
+            (&self.client, Vec::from_iter(shown.instructions.iter().flat_map(AnyInstruction::intended)));
+        for (file, header) in releases(&shown.instructions) {
+            let lines = client.stored_lines(file).await?;
+            payments.extend(lines.iter().map(|each| Intended::of_line(&(&each.line).into()).due_at(header.from)));
+        }
+        for instruction in &shown.instructions {
+            if let AnyInstruction::RequestPay { request, by, amount } = instruction {
+                payments.extend(super::request::payment_of(&client.request(request).await?, *by, *amount)?);
+            }
+        }
+        let checker = Checker {
+            client,
+            patience: Duration::from_secs(signing.timeout),
+            accepts_gaps: signing.unsigned.is_some(),
+        };
+        single::check_request(
+            checker,
+            &self.book,
+            (payer, shown.terms.reference.as_str(), shown.request.submitted),
+            payments,
+        )
+        .await
     }
 
     async fn reject(&self, Reject { name, signing }: &Reject) -> Result<(), Failure> {
@@ -348,7 +366,8 @@ impl Session<'_> {
 
     /// Fails if the request was executed, and a line of its file was refused or a payment to another bank is pending or returned.
     async fn answer_approved(&self, done: &str, shown: &Shown, signing: &SigningArguments) -> Result<(), Failure> {
-        let (terms, timeout, zone) = (&shown.terms, Duration::from_secs(signing.timeout), TimeZone::system());
+        let (terms, timeout, zone) =
+            (&shown.terms, Duration::from_secs(signing.timeout), crate::back_office::calendar::paying_zone());
         let (outbound, files) = (self.outbound(shown, timeout).await?, self.files_after_running(shown, timeout).await?);
         let answer = Answer {
             request: shown,
@@ -389,8 +408,12 @@ impl Approve {
                 .hint("`syndic approval show --lines` shows the request, and `syndic approval reject` ends it")
                 .code("control_totals_differ")
         };
-        // Any further instruction could move money that the totals do not include.
-        let (Some(&(_, header)), 1) = (releases(instructions).first(), instructions.len()) else {
+        // Any further instruction could move money that the totals do not include, except those that replace a file.
+        let others = instructions.iter().filter(|each| match each {
+            AnyInstruction::Payout(own) => !matches!(**own, payout::Instruction::Cancel(_)),
+            other => !matches!(other, AnyInstruction::Idempotency(_)),
+        });
+        let (Some(&(_, header)), 1) = (releases(instructions).first(), others.count()) else {
             return Err(differs(
                 "--count and --total need a request that is one payment file and nothing else".to_owned(),
             ));

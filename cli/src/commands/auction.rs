@@ -5,6 +5,7 @@ use crate::context::{AssetBook, GlobalArguments, amount_text};
 use crate::submission::acting::{
     Secret, Signed, SigningArguments, act, act_for_id, act_signed, may_take_effect, parse, with_reference,
 };
+use crate::submission::retrying::place_in;
 use crate::terminal::failure::Failure;
 use crate::terminal::output;
 use crate::terminal::quoting;
@@ -276,6 +277,8 @@ async fn make(global: &GlobalArguments, client: &Client, book: &AssetBook, creat
     let instruction = Instruction::AuctionCreate(Box::new(auction));
     let id = act_for_id(global, client, &signing, book, vec![instruction]).await?;
     if !global.json {
+        let place = place_in(client, &signing, &id).await?;
+        let id = if place == 0 { id } else { format!("{id}:{place}") };
         let how = if create.kind == Kind::Sealed { "seal" } else { "bid" };
         output::note(format_args!("note:  to bid, run: syndic auction {how} {id} AMOUNT --by ACCOUNT --key FILE"));
     }

@@ -2,7 +2,6 @@
 
 mod claims;
 
-use crate::back_office::similar::single::Single;
 use crate::context::{AssetBook, GlobalArguments, amount_text, has_protocol_4, needs_protocol_4};
 use crate::submission::acting::{SigningArguments, act, parse, with_reference};
 use crate::terminal::failure::Failure;
@@ -111,9 +110,6 @@ pub(crate) struct Announce {
     /// End-to-end id of the payments
     #[arg(long, value_name = "TEXT", default_value = "", hide_default_value = true)]
     end_to_end_id: String,
-    /// Announce even if the payer made payments with this end-to-end id in the last five days, or the node cannot check that
-    #[arg(long)]
-    allow_similar: bool,
     #[command(flatten)]
     signing: SigningArguments,
 }
@@ -263,19 +259,6 @@ impl Announce {
     }
 
     async fn run(&self, global: &GlobalArguments, client: &Client, book: &AssetBook) -> Result<(), Failure> {
-        if !self.allow_similar {
-            let payments = Single {
-                payer: self.from,
-                payee: None,
-                credited: None,
-                asset: self.currency,
-                amount: None,
-                order: None,
-                end_to_end_id: Some(self.end_to_end_id.as_str()),
-                remittance: None,
-            };
-            payments.check(client, book, &self.signing).await?;
-        }
         let (signing, asset) = (with_reference(client, &self.signing).await?, self.asset);
         let terms = self.terms(book, signing.begun())?;
         let mut instructions = vec![Instruction::Announce { asset, terms: terms.clone() }];

@@ -2,30 +2,18 @@
 
 use super::agreement::{sign_terms, whole_second};
 use crate::context::{AssetBook, GlobalArguments, amount_text};
-use crate::coverage;
 use crate::submission::acting::{SigningArguments, with_reference};
 use crate::terminal::failure::Failure;
 use crate::terms::terms_file::{Names, SIGNING_PERIOD, bounded, time_or_duration, value};
 use clap::ArgGroup;
 use clap::Args;
 use std::collections::BTreeMap;
-use syndic_client::api::booking::BookingsQuery;
-use syndic_client::api::coverage::MISSING_HISTORY_HINT;
-use syndic_client::api::number::Whole;
-use syndic_client::api::payment_record::{PAYMENTS, PaymentPage, PaymentRecordKind};
-use syndic_client::api::problem::ProblemKind;
-use syndic_client::api::text::{AccountText, AssetText};
-use syndic_client::client::{Client, ClientError};
-use syndic_client::time_text::utc;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::codec::List;
 use syndic_types::families::agreement::{Clause, Condition, Payment, Terms};
 use syndic_types::hash::Digest;
 use syndic_types::numbers::{Amount, Timestamp};
-
-/// How far back a payment of the same escrow is looked for: five days.
-const REPEAT_MILLISECONDS: u64 = 5 * 24 * 60 * 60 * 1000;
 
 /// Reserve an amount until its conditions hold. `syndic agreement` approves, reveals, divides and shows it
 #[derive(Debug, Args)]
@@ -68,7 +56,7 @@ pub(crate) struct Escrow {
     /// An account that may divide the amount between payer and payee
     #[arg(long, value_name = "ACCOUNT")]
     arbiter: Option<AccountId>,
-    /// Make it even if an escrow with the same name and accounts was paid in the last five days
+    /// The same as --allow-similar
     #[arg(long)]
     allow_duplicate: bool,
     #[command(flatten)]
@@ -76,53 +64,6 @@ pub(crate) struct Escrow {
 }
 
 impl Escrow {
-    /// Stops if the same escrow was paid recently, or if the node fails to say.
-    async fn check_unpaid(&self, client: &Client, amount: Amount, now: Timestamp) -> Result<(), Failure> {
-        let query = BookingsQuery {
-            account: Some(AccountText(self.from)),
-            end_to_end_id: (!self.name.is_empty()).then(|| self.name.clone()),
-            asset: Some(AssetText(self.asset)),
-            from: Some(Whole(now.get().saturating_sub(REPEAT_MILLISECONDS))),
-            ..BookingsQuery::default()
-        };
-        let page = match client.pages::<PaymentPage>(PAYMENTS, &query).all().await {
-            Ok(page) => page,
-            // A node of release 0.2.0 has no payment records.
-            Err(ClientError::Problem(problem)) if problem.code == ProblemKind::NotFound => return Ok(()),
-            Err(error) => {
-                let mut failure = Failure::from(error);
-                failure.error =
-                    format!("cannot check whether this escrow was paid before; nothing was sent: {}", failure.error);
-                return Err(failure.hint("try again, or add --allow-duplicate to skip the check"));
-            }
-        };
-        let paid = page.payments.iter().find(|record| {
-            record.kind == PaymentRecordKind::Agreement
-                && record.end_to_end_id.as_deref().unwrap_or_default() == self.name
-                && record.originator.as_ref().is_some_and(|payer| payer.0 == self.from)
-                && record.beneficiary.as_ref().is_some_and(|payee| payee.0 == self.to)
-                // An arbiter may have awarded a part of it.
-                && record.amount.0 <= amount.get()
-        });
-        if let Some(record) = paid {
-            let error = format!(
-                "an escrow with the same name and accounts was paid at {}, as payment {}; nothing was sent",
-                utc(Timestamp::new(record.time.0)),
-                record.id
-            );
-            return Err(Failure::usage(error)
-                .hint("to pay a second time, give this one another name or add --allow-duplicate")
-                .code("duplicate_terms"));
-        }
-        let gap = match page.missing_through {
-            Some(height) => coverage::missing_through(client, height.0).to_string(),
-            None if page.incomplete.is_empty() => return Ok(()),
-            None => "this node lacks the content of some of the payer's transactions".to_owned(),
-        };
-        Err(Failure::usage(format!("cannot check whether this escrow was paid before; nothing was sent: {gap}"))
-            .hint(format!("{MISSING_HISTORY_HINT}; or add --allow-duplicate to skip the check")))
-    }
-
     fn terms(&self, amount: Amount, now: Timestamp) -> Result<Terms, String> {
         let mut conditions = Vec::from_iter(self.secret_sha256.map(|sha256| Condition::Preimage { sha256 }));
         if let Some(time) = &self.release_at {
@@ -169,9 +110,6 @@ pub(crate) async fn run(global: &GlobalArguments, escrow: &Escrow) -> Result<(),
     let names = Names { accounts: &BTreeMap::new(), book: &book, now: whole_second(signing.begun()) };
     let amount = book.amount(&escrow.amount, escrow.asset.as_str())?;
     let terms = escrow.terms(amount, names.now).map_err(Failure::usage)?;
-    // The ledger itself recognises a retry that has a reference or an idempotency key.
-    if !escrow.allow_duplicate && !signing.is_repeat() && signing.idempotency_key.is_none() {
-        escrow.check_unpaid(&client, amount, names.now).await?;
-    }
+    let signing = signing.unchecked_if(escrow.allow_duplicate);
     sign_terms((global, &client), &names, (&signing, true), escrow.from, terms).await
 }

@@ -90,9 +90,6 @@ pub(crate) enum FxCommand {
         /// Remittance text for the payee
         #[arg(long, value_name = "TEXT")]
         remittance: Option<String>,
-        /// Pay even if this looks like a payment of the last five days, or the node cannot check that
-        #[arg(long)]
-        allow_similar: bool,
         #[command(flatten)]
         signing: SigningArguments,
     },
@@ -322,7 +319,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &FxCommand) -> Result
             }
             (signing, Instruction::Quote { provider: *provider, from_asset: *gets, to_asset: *pays, quote })
         }
-        FxCommand::Pay { exchange, from, to, worst_rate, end_to_end_id, remittance, allow_similar, signing } => {
+        FxCommand::Pay { exchange, from, to, worst_rate, end_to_end_id, remittance, signing } => {
             let paying = Paying {
                 exchange,
                 from: *from,
@@ -330,7 +327,6 @@ pub(crate) async fn run(global: &GlobalArguments, command: &FxCommand) -> Result
                 worst: worst_rate.as_ref().map(|rate| ratio(&book, rate, exchange.assets())).transpose()?,
                 end_to_end_id: end_to_end_id.as_ref().map(|id| parse("--end-to-end-id", id)).transpose()?,
                 remittance: remittance.as_ref().map(|given| parse("--remittance", given)).transpose()?,
-                allow_similar: *allow_similar,
             };
             return paying.run((global, &client, &book), signing).await;
         }

@@ -3,7 +3,6 @@
 //! Every command can be run again: one that finds its work done says so and succeeds, and one that finds something else done
 //! under the same name fails.
 
-use crate::back_office::similar::single::Single;
 use crate::context::{AssetBook, GlobalArguments, amount_text};
 use crate::submission::acting::parse;
 use crate::submission::acting::{SigningArguments, act};
@@ -101,10 +100,6 @@ pub(crate) struct Reserve {
     /// Purpose of the hold, at most 140 characters
     #[arg(long, value_name = "TEXT")]
     remittance: Option<String>,
-    /// Reserve even if a payment of the last five days has the same parties, amount and reference, or the node cannot check
-    /// that
-    #[arg(long)]
-    allow_similar: bool,
     #[command(flatten)]
     signing: SigningArguments,
 }
@@ -282,28 +277,14 @@ impl Work<'_> {
                     == reserve.remittance.as_deref().unwrap_or_default()
                 && lasts_as_long(hold)
         };
-        if !reserve.allow_similar && found.is_none() {
-            let payment = Single {
-                payer: id.payer,
-                payee: Some(id.payee),
-                credited: None,
-                asset: terms.asset,
-                amount: Some(amount),
-                order: None,
-                end_to_end_id: Some(id.reference.as_str()),
-                remittance: reserve.remittance.as_deref(),
-            };
-            let signing = SigningArguments { is_idempotent: true, ..reserve.signing.clone() };
-            payment.check(&self.client, &self.book, &signing).await?;
-        }
-        self.once(id, Action::Reserve { amount, terms }, &reserve.signing, "hold_exists", is_done).await.map_err(
-            |failure| {
-                failure.hint_for(
-                    "hold_exists",
-                    "`syndic hold show` prints its terms and its expiry, which a repeat cannot change",
-                )
-            },
-        )
+        // The ledger answers for a reference that is in use.
+        let signing = reserve.signing.unchecked_if(found.is_some());
+        self.once(id, Action::Reserve { amount, terms }, &signing, "hold_exists", is_done).await.map_err(|failure| {
+            failure.hint_for(
+                "hold_exists",
+                "`syndic hold show` prints its terms and its expiry, which a repeat cannot change",
+            )
+        })
     }
 
     /// When a hold's transaction was signed, by the signer's clock, if it had the validity period of this command.

@@ -7,7 +7,6 @@ use super::pay_file::{self, PayFile, Purpose};
 use super::standing_order::moment;
 use crate::back_office::bookings::Zone;
 use crate::back_office::calendar::ZONE_VARIABLE;
-use crate::back_office::similar::single::Single;
 use crate::clock::now;
 use crate::context::{AssetBook, GlobalArguments, amount_text};
 use crate::submission::acting::{SigningArguments, act, parse};
@@ -17,6 +16,7 @@ use granting::{Grant, LimitArguments};
 use syndic_client::api::families::mandate::{MANDATES, MandatePage, MandatesQuery};
 use syndic_client::api::text::{AccountText, IdText};
 use syndic_client::client::Client;
+use syndic_client::tasks::keys::order_of_command;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::calendar::Period;
@@ -63,9 +63,6 @@ pub(crate) enum MandateCommand {
         /// Text for the payer
         #[arg(long)]
         remittance: Option<String>,
-        /// Collect even if this looks like an earlier collection, or the node cannot check that
-        #[arg(long)]
-        allow_similar: bool,
     },
     /// Collect the direct debits in a pain.008, CSV or xlsx file, each exactly once; the creditor's keys sign
     CollectFile {
@@ -242,9 +239,9 @@ pub(crate) async fn run(global: &GlobalArguments, command: &MandateCommand) -> R
                 Action::Announce(order.of(name)?, book.amount(amount, asset.as_str())?, moment("--due", date, &zone)?),
             )
         }
-        MandateCommand::Collect { due: Due { name, amount, order }, to, end_to_end_id, remittance, allow_similar } => {
+        MandateCommand::Collect { due: Due { name, amount, order }, to, end_to_end_id, remittance } => {
             let asset = name.asset(&client).await?;
-            let collect = Collect {
+            let mut collect = Collect {
                 payee: to.unwrap_or(name.creditor),
                 asset,
                 amount: book.amount(amount, asset.as_str())?,
@@ -252,18 +249,8 @@ pub(crate) async fn run(global: &GlobalArguments, command: &MandateCommand) -> R
                 end_to_end_id: end_to_end_id.as_deref().map(|id| parse("--end-to-end-id", id)).transpose()?,
                 remittance: remittance.as_deref().map(|text| parse("--remittance", text)).transpose()?,
             };
-            if !allow_similar {
-                let payment = Single {
-                    payer: name.creditor,
-                    payee: Some(name.payer),
-                    credited: Some(collect.payee),
-                    asset,
-                    amount: Some(collect.amount),
-                    order: Some(&collect.order),
-                    end_to_end_id: end_to_end_id.as_deref(),
-                    remittance: remittance.as_deref(),
-                };
-                payment.check(&client, &book, &name.signing).await?;
+            if let Some(claim) = &name.signing.idempotency_key {
+                collect.order = order_of_command(&client, claim, &name.id()?, &collect).await?;
             }
             (name, Action::Collect(collect))
         }

@@ -3,6 +3,7 @@
 use crate::context::{AssetBook, GlobalArguments, amount_text};
 use crate::coverage;
 use crate::submission::acting::{SigningArguments, act, act_for_id, parse, with_reference};
+use crate::submission::retrying::place_in;
 use crate::terminal::failure::Failure;
 use crate::terminal::output;
 use crate::terminal::showing::{table, text};
@@ -157,6 +158,8 @@ async fn make(global: &GlobalArguments, client: &Client, book: &AssetBook, creat
     let instruction = Instruction::OfferCreate(Box::new(offer));
     let id = act_for_id(global, client, &signing, book, vec![instruction]).await?;
     if !global.json {
+        let place = place_in(client, &signing, &id).await?;
+        let id = if place == 0 { id } else { format!("{id}:{place}") };
         output::note(format_args!("note:  to take the offer, run: syndic offer take {id} --by ACCOUNT --key FILE"));
     }
     Ok(())

@@ -1,6 +1,7 @@
 //! `syndic pay-file`: pay a file of orders, each exactly once. `docs/integrate/payment-files.md` says all about it.
 
 mod checking;
+mod deciding;
 mod judging;
 mod rejection;
 mod stored;
@@ -76,7 +77,13 @@ pub(crate) struct PayFile {
     /// Continue even if rows were edited after they were sent; completed payments are not changed
     #[arg(long)]
     accept_changes: bool,
-    /// Skip the rows that were paid under another id or run, as in a renumbered or re-exported file, and pay the others
+    /// File with `same` or `pay` for each row that resembles another payment. A stopped command writes it for you to fill in
+    #[arg(long, value_name = "FILE")]
+    decisions: Option<PathBuf>,
+    /// Pay or store the rows of a cancelled or rejected file again, although they are unchanged
+    #[arg(long)]
+    revive: bool,
+    /// Take the rows that match payments under another id or run for those payments, record that, and pay the others
     #[arg(long)]
     only_new: bool,
     /// Pay orders even if they look like earlier payments or have mangled ids, or if the node cannot check that
@@ -117,6 +124,7 @@ pub(crate) enum Purpose {
 struct Written {
     result: PathBuf,
     journal: PathBuf,
+    questions: PathBuf,
     status_report: Option<PathBuf>,
 }
 
@@ -162,8 +170,9 @@ async fn pay(global: &GlobalArguments, command: &PayFile, purpose: Purpose) -> R
         }
     }
     let payments = Payments { client: &client, run: &run, noted: &noted, assets: &book };
-    let Judged { mut outcomes, mut earlier, edited, similar, warnings: of_rows, verdict: judged } =
-        command.judge(&payments, &mut orders, (&input, &accounts), plan.stores_any()).await?;
+    let Judged { mut outcomes, mut earlier, edited, decided, verdict: judged } =
+        command.judge(&payments, &mut orders, (&input, &plan, &written.questions)).await?;
+    plan.check_dates(&outcomes)?;
     let judged = match judged {
         Ok(()) => command.check_waiting(&plan, &payments, &orders, &outcomes).await,
         stopped => stopped,
@@ -176,7 +185,7 @@ async fn pay(global: &GlobalArguments, command: &PayFile, purpose: Purpose) -> R
     let payees = check_payees(&command.payee_check, &client, accounts.gateway.as_ref(), &to_pay).await?;
     drop(to_pay);
     command.show(&input, payees.stops.iter().cloned());
-    warnings.extend(of_rows.into_iter().chain(payees.warnings.iter().cloned()));
+    warnings.extend(decided.warnings.into_iter().chain(payees.warnings.iter().cloned()));
     let stopped = command.check_faults(&faults).and(judged).and_then(|()| payees.verdict());
     let stopped = stopped.and_then(|()| command.check_operators(&accounts, &keys));
     let opened: Vec<String> = accounts.missing.iter().map(ToString::to_string).collect();
@@ -184,17 +193,26 @@ async fn pay(global: &GlobalArguments, command: &PayFile, purpose: Purpose) -> R
         run: run.to_string(),
         skipped: faults.len(),
         edited,
-        similar,
+        similar: decided.questions.len(),
         returned: earlier.returned,
         recalled: earlier.recalled,
         warnings,
         opened: opened.clone(),
         ..report::sum_up(&orders, outcomes, &decimals_of)
     };
+    let mut later =
+        Forecast::of_stored(&client, &book, &accounts, &plan.stored(&to_send), &command.stored.replace, run.as_str())
+            .await?;
+    note_warnings(&later.shortfalls);
+    warnings.extend(later.shortfalls.iter().cloned());
+    let due: Vec<Placed<'_>> = to_send.iter().copied().filter(|(place, _)| plan.is_due_now(*place)).collect();
     if command.dry_run {
-        let due: Vec<Placed<'_>> = to_send.iter().copied().filter(|(place, _)| plan.is_due_now(*place)).collect();
         plan.note_dry_run();
-        let Forecast { refused, shortfalls } = Forecast::of(&client, &book, &accounts, &due).await?;
+        let stopped = stopped
+            .and(command.store(&plan, &payments, (&accounts, keys.as_slice()), &mut to_send.clone()).await.map(drop));
+        let Forecast { mut refused, mut shortfalls } = Forecast::of(&client, &book, &accounts, &due).await?;
+        refused.append(&mut later.refused);
+        shortfalls.append(&mut later.shortfalls);
         let predicted = command.predict(&input, &orders, &refused);
         outcomes.extend(refused.into_iter().map(|(place, detail)| (place, Outcome::not_sent(detail))));
         command
@@ -203,25 +221,44 @@ async fn pay(global: &GlobalArguments, command: &PayFile, purpose: Purpose) -> R
         warnings.extend(command.track(&payments, &orders, &input, &mut earlier).await);
         note_opened(&opened, "would be opened first");
         let summary = Summary { is_dry_run: true, shortfalls, ..sum_up(&outcomes, &earlier, warnings) };
-        return answer(global, &summary, stopped.and(predicted));
+        return answer(
+            global,
+            &summary,
+            stopped
+                .and(predicted)
+                .and(verdict(&Summary { cancelled: summary.cancelled, ..Summary::default() }, &written.result)),
+        );
     }
     stopped?;
-    let unscheduled: Vec<Placed<'_>> = to_send.iter().copied().filter(|(place, _)| !plan.is_later(*place)).collect();
-    let lacking = lacking_funds(&client, &book, &accounts, &unscheduled, command.stored.for_approval).await?;
-    drop(unscheduled);
+    let mut lacking = lacking_funds(&client, &book, &accounts, &due).await?;
+    drop(due);
+    let doomed = later.refused.iter().filter_map(|(place, reason)| Some((orders.get(*place)?.line, reason)));
+    lacking
+        .extend(doomed.map(|(line, reason)| {
+            input.placed(&format!("line {line}: would be refused if it were due now: {reason}"))
+        }));
     note_warnings(&lacking);
     warnings.extend(lacking);
     note_opened(&opened, "will be opened first");
     command.rejection.rule_out();
+    let unrecorded =
+        command.record(&client, &decided.claims, (&accounts.signers(&orders, &keys), &keys), protocol).await?;
+    note_warnings(unrecorded.as_slice());
+    warnings.extend(unrecorded);
     command.open_accounts(&client, &to_send, &mut accounts, &keys).await?;
-    let context = stored::Context { client: &client, book: &book, run: &run, keys: &keys, accounts: &accounts };
-    let stored::Stored { files, outcomes: mut pending } = command.store(&plan, &context, &mut to_send).await?;
+    let stored::Stored { files, outcomes: mut pending } =
+        command.store(&plan, &payments, (&accounts, keys.as_slice()), &mut to_send).await?;
     outcomes.append(&mut pending);
     let (signers, journal) = (accounts.signers(&orders, &keys), open_journal()?);
     let progress = Progress::start(u64::try_from(to_send.len()).unwrap_or(u64::MAX), "orders");
     let mut sent = command.send(sender(&signers, &journal, &progress), &mut to_send, &accounts, protocol).await?;
     progress.finish();
     payments.settle(&orders, &mut sent).await;
+    if protocol >= checking::PAYOUTS_SINCE {
+        let unrecorded = command.record_refusals(&payments, (&orders, &sent), &signers).await;
+        note_warnings(unrecorded.as_slice());
+        warnings.extend(unrecorded);
+    }
     outcomes.append(&mut sent);
     command
         .follow((&payments, &accounts), (orders.as_slice(), written.result.as_path()), &mut outcomes, &mut earlier)
@@ -282,16 +319,21 @@ fn verdict(summary: &Summary, result: &Path) -> Result<(), Failure> {
     let returned =
         (summary.undelivered > 0).then(|| format!("{} orders to other banks were returned", summary.undelivered));
     let refused = (summary.refused > 0).then(|| format!("{} orders were refused", summary.refused));
+    let cancelled =
+        (summary.cancelled > 0).then(|| format!("{} orders were cancelled, and are not paid", summary.cancelled));
     let otherwise = (summary.paid_otherwise > 0)
         .then(|| format!("{} orders were already paid with details that differ from the file", summary.paid_otherwise));
     let left_out = (summary.skipped > 0)
         .then(|| format!("{} invalid rows were skipped; the --skip-bad file gives the reasons", summary.skipped));
-    let wrong: Vec<String> = refused.into_iter().chain(returned).chain(otherwise).chain(left_out).collect();
+    let wrong: Vec<String> =
+        refused.into_iter().chain(cancelled).chain(returned).chain(otherwise).chain(left_out).collect();
     if wrong.is_empty() {
         return Ok(());
     }
     let advice = if summary.undelivered > 0 {
         "to pay a returned order again, correct the cause and give it a new order id; keep the ids of all other rows"
+    } else if summary.cancelled > 0 {
+        "add --revive only if the cancelled orders are to be paid after all"
     } else {
         NEW_ID_HINT
     };
@@ -355,11 +397,17 @@ impl PayFile {
             .chain(keys.chain(operators).map(|path| ("a key file", path)))
             .collect();
         let partial = report::partial(&result);
-        let always = [("--result", result.as_path()), ("the journal", &journal), ("--result", &partial)];
+        let questions = beside(self.result.as_ref().unwrap_or(&self.input.file), &format!(".{run}.questions.csv"));
+        let always = [
+            ("the questions", questions.as_path()),
+            ("--result", result.as_path()),
+            ("the journal", &journal),
+            ("--result", &partial),
+        ];
         let optional = [("--skip-bad", &self.skip_bad), ("--status-report", &status_report)];
         let optional = optional.into_iter().filter_map(|(name, path)| Some((name, path.as_deref()?)));
         outputs::check(&inputs, &always.into_iter().chain(optional).collect::<Vec<_>>())?;
-        Ok(Written { result, journal, status_report })
+        Ok(Written { result, journal, questions, status_report })
     }
 
     /// Shows what is wrong with rows; beyond some, only how many there are.

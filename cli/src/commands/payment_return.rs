@@ -1,13 +1,12 @@
 //! `syndic return` and `syndic recall`: give any payment back, or ask for that.
 
 use super::payments::records;
-use crate::back_office::bookings;
-use crate::back_office::statuses::is_unknown_route;
 use crate::context::{AssetBook, GlobalArguments, amount_text};
 use crate::coverage;
 use crate::signing::signing_key::SigningKey;
+use crate::statuses::is_unknown_route;
 use crate::submission::acting::{SigningArguments, act, parse};
-use crate::submission::retrying::{first_use, instructions_of};
+use crate::submission::retrying::first_request;
 use crate::terminal::failure::Failure;
 use crate::terminal::output;
 use clap::Args;
@@ -94,7 +93,7 @@ impl Candidate {
             ..BookingsQuery::default()
         };
         // This waits until the node has built its search index.
-        bookings::each(client, query.clone(), |_| false).await?;
+        crate::search_index::each_booking(client, query.clone(), |_| false).await?;
         let part = self.part.filter(|_| self.is_repeat).map(|part| format!(".{part}")).unwrap_or_default();
         let (name, mut rest, mut count) = (Some(format!("{id}{part}")), amount, 0u32);
         for record in records(client, query).await? {
@@ -165,7 +164,7 @@ impl Reasoned {
                     booked.push(booking);
                     true
                 };
-                bookings::each(client, query, take).await?;
+                crate::search_index::each_booking(client, query, take).await?;
                 let meant = from_bookings(&self.payment, &booked, |each| is_named(each.id, None, Some(each.payee)))?;
                 return Ok((meant.clone(), meant));
             }
@@ -184,7 +183,7 @@ impl Reasoned {
                 all.extend(booking.original().map(|original| Candidate { original, part: None, is_repeat: false }));
                 true
             };
-            bookings::each(client, query, take).await?;
+            crate::search_index::each_booking(client, query, take).await?;
         }
         let mut meant = all.clone();
         meant.retain(|each| is_named(each.original.id, each.part, Some(each.original.payee)));
@@ -327,10 +326,7 @@ impl Return {
             return Ok((asked.unwrap_or(whole), self.sequence));
         }
         let (rest, count) = chosen.rest(client).await?;
-        let first = match first_use(client, claim).await? {
-            Some(first) => instructions_of(client, first).await?.iter().find_map(returned_by),
-            None => None,
-        };
+        let first = first_request(client, &self.reasoned.signing).await?.iter().find_map(returned_by);
         let (amount, sequence) = match first {
             // Only the return that left nothing was one of all that was left.
             Some((amount, sequence)) if rest.is_zero() && sequence == count => (amount, sequence),

@@ -1,10 +1,10 @@
 //! `syndic payments`: search for payments.
 
-use crate::back_office::bookings::{self, Entry, Period};
+use crate::back_office::bookings::{Entry, Period};
 use crate::back_office::outstanding::tracked;
-use crate::back_office::statuses::{self, Statuses};
 use crate::context::{AssetBook, GlobalArguments, amount_text};
 use crate::coverage;
+use crate::statuses::{self, Statuses};
 use crate::submission::outcomes::word;
 use crate::terminal::failure::Failure;
 use crate::terminal::output;
@@ -18,10 +18,9 @@ use syndic_client::api::number::Whole;
 use syndic_client::api::outstanding::{OUTSTANDING_PAYMENTS, OutstandingPage, OutstandingQuery};
 use syndic_client::api::payment_record::{PAYMENTS, PaymentLeg, PaymentPage, PaymentRecord};
 use syndic_client::api::payment_status::{PENDING_PAYMENTS, PaymentStatus, REFUSED_PAYMENTS, TrackedPayment};
-use syndic_client::api::problem::ProblemKind;
 use syndic_client::api::text::{AccountText, AssetText};
 use syndic_client::api::transaction::Direction;
-use syndic_client::client::{Client, ClientError};
+use syndic_client::client::Client;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::instruction::PaymentId;
@@ -296,19 +295,11 @@ impl Found {
 }
 
 /// All payments of a query.
-pub(super) async fn records(client: &Client, mut query: BookingsQuery) -> Result<Vec<PaymentRecord>, Failure> {
-    let mut records: Vec<PaymentRecord> = Vec::new();
-    loop {
-        let page: PaymentPage = match client.fetch(PAYMENTS, &query).await {
-            // A node of release 0.2.0 has bookings only.
-            Err(ClientError::Problem(problem)) if problem.code == ProblemKind::NotFound => return Ok(records),
-            page => page?,
-        };
-        records.extend(page.payments);
-        query.after = page.next;
-        if query.after.is_none() {
-            return Ok(records);
-        }
+pub(super) async fn records(client: &Client, query: BookingsQuery) -> Result<Vec<PaymentRecord>, Failure> {
+    match client.pages::<PaymentPage>(PAYMENTS, &query).all().await {
+        // A node of release 0.2.0 has bookings only.
+        Err(error) if statuses::is_unknown_route(&error) => Ok(Vec::new()),
+        all => Ok(all?.payments),
     }
 }
 
@@ -370,7 +361,7 @@ pub(crate) async fn run(global: &GlobalArguments, search: &Payments) -> Result<(
         booked.extend((!has_more).then_some(booking));
         !has_more
     };
-    let gap = bookings::each(&client, query.clone(), take).await?.filter(|_| !has_more);
+    let gap = crate::search_index::each_booking(&client, query.clone(), take).await?.filter(|_| !has_more);
     let (not_made, has_more_unpaid) = unpaid(&client, &query, (&book, &search.period), search.limit as usize).await?;
     if let Some(height) = gap {
         let missing = coverage::missing_through(&client, height);

@@ -2,6 +2,7 @@
 
 use crate::context::{AssetBook, GlobalArguments, amount_text, pages_url};
 use crate::submission::acting::{SigningArguments, act, act_for_id, parse, with_reference};
+use crate::submission::retrying::place_in;
 use crate::terminal::failure::Failure;
 use crate::terminal::output;
 use crate::terminal::showing::{table, text};
@@ -12,8 +13,11 @@ use syndic_client::api::offer::parse_id;
 use syndic_client::api::request::{PaymentRequest, RequestStatus};
 use syndic_client::client::Client;
 use syndic_client::time_text::{self, duration};
+use syndic_types::account::AccountId;
 use syndic_types::instruction::{Instruction, PaymentId};
-use syndic_types::numbers::Timestamp;
+use syndic_types::intended::Intended;
+use syndic_types::numbers::{Amount, Timestamp};
+use syndic_types::payment_record::PaymentKind;
 use syndic_types::request as types;
 
 /// Create and pay payment requests
@@ -118,19 +122,37 @@ pub(crate) async fn run(global: &GlobalArguments, command: &RequestCommand) -> R
             let request = client.request(&id).await?;
             let amount = match (&pay.amount, request.amount) {
                 (Some(amount), _) => book.amount(amount, &request.asset)?,
-                (None, Some(amount)) => syndic_types::numbers::Amount::new(amount.0),
+                (None, Some(amount)) => Amount::new(amount.0),
                 (None, None) => {
                     return Err(Failure::usage("this request has no fixed amount: specify one with --amount"));
                 }
             };
-            let instruction = Instruction::RequestPay { request: id, by: parse("--by", &pay.by)?, amount };
-            act(global, &client, &pay.signing, &book.paying_in(&request.asset), vec![instruction]).await
+            let by = parse("--by", &pay.by)?;
+            let pays = payment_of(&request, by, amount)?;
+            let instruction = Instruction::RequestPay { request: id, by, amount };
+            act(
+                global,
+                &client,
+                &SigningArguments { pays, ..pay.signing.clone() },
+                &book.paying_in(&request.asset),
+                vec![instruction],
+            )
+            .await
         }
         RequestCommand::Cancel { request, signing } => {
             let instruction = Instruction::RequestCancel { request: id_of(request)? };
             act(global, &client, signing, &book, vec![instruction]).await
         }
     }
+}
+
+/// The payment of a request, for the duplicate check. The ledger refuses a request that is over, and one that can be paid again is
+/// meant to be.
+pub(super) fn payment_of(request: &PaymentRequest, by: AccountId, amount: Amount) -> Result<Option<Intended>, Failure> {
+    let (to, asset) = (parse("payee", &request.to)?, parse("asset", &request.asset)?);
+    let payment = Intended::new(PaymentKind::Request, by, Some(to), asset, Some(amount));
+    let is_new = request.status == RequestStatus::Open && request.paid == 0;
+    Ok(request.reference.as_deref().filter(|_| is_new).map(|invoice| payment.described(invoice, "")))
 }
 
 /// The id, which stands in a link behind `#pay=`.
@@ -156,7 +178,7 @@ async fn make(global: &GlobalArguments, client: &Client, book: &AssetBook, creat
     let id = act_for_id(global, client, &signing, book, vec![instruction]).await?;
     if !global.json {
         let pages = pages_url(client, create.pages.as_deref()).await;
-        let link = format!("{pages}/wallet#pay={id}:0");
+        let link = format!("{pages}/wallet#pay={id}:{}", place_in(client, &signing, &id).await?);
         if let Ok(code) = QrCode::new(link.as_bytes()) {
             output::note(format_args!("{}", code.render::<Dense1x2>().build()));
         }

@@ -3,19 +3,16 @@
 use crate::back_office::calendar::paying_zone;
 use crate::back_office::stored_files::{self, FileSummary};
 use crate::context::{AssetBook, GlobalArguments, has_protocol_4};
-use crate::submission::acting::{Signed, SigningArguments, act_signed, parse};
+use crate::submission::acting::{Signed, SigningArguments, act_signed};
 use crate::submission::outbound::Listed;
 use crate::terminal::failure::{Exit, Failure};
 use clap::{Args, Subcommand};
 use serde::Serialize;
-use syndic_client::api::families::approvals::ApprovalStatus;
 use syndic_client::api::families::payout::stored::{StoredFile, StoredFileStatus, StoredLine};
 use syndic_client::client::Client;
 use syndic_types::account::AccountId;
-use syndic_types::families::approvals::{self, Reference};
 use syndic_types::families::payout::{self, PayoutId};
-use syndic_types::instruction::{Actor, Instruction, PaymentId};
-use syndic_types::signature::PublicKey;
+use syndic_types::instruction::{Instruction, PaymentId};
 
 /// The commands.
 #[derive(Debug, Subcommand)]
@@ -131,7 +128,7 @@ impl Cancel {
         let (keys, mut instructions) =
             (signing.keys()?, vec![Instruction::from(payout::Instruction::Cancel(file.id()))]);
         if let Some(key) = keys.first().filter(|_| signing.for_approval.is_none()) {
-            instructions.extend(rejection(client, &file, key.public()).await?);
+            instructions.extend(stored_files::rejection(client, &file, key.public()).await?);
         }
         let global = if signing.is_deferred() { global.clone() } else { global.quiet() };
         let sent = act_signed(&global, client, &Signed { signing, keys, secret: None }, book, instructions).await;
@@ -141,17 +138,4 @@ impl Cancel {
             _ => failure,
         })
     }
-}
-
-/// The instruction that ends a file's open approval request, so that the approvers are no longer asked for it.
-async fn rejection(client: &Client, file: &StoredFile, by: PublicKey) -> Result<Option<Instruction>, Failure> {
-    let owner = Actor::Account(file.header.payer.0);
-    let reference: Reference =
-        parse("reference", &stored_files::approval_reference(file.header.run.0.as_str(), file.id()))?;
-    let is_open = match client.approval(owner, &reference).await {
-        Ok(request) => matches!(request.status, ApprovalStatus::Pending | ApprovalStatus::Approved),
-        Err(error) if error.problem().is_some_and(|problem| problem.status == 404) => false,
-        Err(error) => return Err(error.into()),
-    };
-    Ok(is_open.then(|| approvals::Instruction::Reject { owner, reference, by }.into()))
 }

@@ -5,6 +5,7 @@
 use crate::context::{AssetBook, GlobalArguments};
 use crate::signing::key_file;
 use crate::submission::acting::{SigningArguments, act, parse, with_reference};
+use crate::submission::retrying::first_request;
 use crate::terminal::display_names::normalised;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::showing::{key_text, table, text};
@@ -103,7 +104,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &StaffCommand) -> Res
             Ok(())
         }
         StaffCommand::Remove { member, signing } => {
-            let instructions = removal(&client, member).await?;
+            let instructions = removal(&client, member, signing).await?;
             let cash = cash_account(member.institution);
             let hint = format!(
                 "sign with the operator's keys, and with those of the cash account if they differ. If those are lost, stop \
@@ -150,7 +151,15 @@ async fn enrolment(client: &Client, add: &Add, until: Timestamp) -> Result<Vec<I
             instructions.push(grant(cash, vec![KeyPermission::Read, KeyPermission::Officer])?);
         }
     }
-    Ok(instructions)
+    // A repeat finds the cash account open and its key revoked, and must still send what the first attempt sent.
+    let first = first_request(client, &add.signing).await?;
+    let revocation = Instruction::from(restricted_key::Instruction::Revoke(cash));
+    let is_grant = |each: &&Instruction| {
+        **each != revocation
+            && !matches!(each, Instruction::AccountOpen { account, .. } if *account == cash_account(code))
+    };
+    let is_repeat = first.iter().filter(is_grant).eq(instructions.iter().filter(is_grant));
+    Ok(if is_repeat { first } else { instructions })
 }
 
 /// Fails if another command made the key an officer's between the look-up and the enrolment, which then revoked nothing.
@@ -194,17 +203,24 @@ async fn cash_account_opening(client: &Client, code: InstitutionCode) -> Result<
     }
 }
 
-async fn removal(client: &Client, member: &Member) -> Result<Vec<Instruction>, Failure> {
+async fn removal(client: &Client, member: &Member, signing: &SigningArguments) -> Result<Vec<Instruction>, Failure> {
     let (code, key) = (member.institution, key_file::public_key(&member.staff_key)?);
     let mut keys = vec![Key { owner: Actor::Institution(code), key }];
     if find_cash_account(client, code).await?.is_some() {
         keys.push(cash_key(code, key));
     }
     let mut instructions: Vec<Instruction> = Vec::new();
-    for each in keys {
+    for &each in &keys {
         if granted(client, each).await?.is_some_and(|known| role_of(&known).is_some()) {
             instructions.push(restricted_key::Instruction::Revoke(each).into());
         }
+    }
+    if instructions.is_empty() {
+        // A repeat finds nothing left to revoke.
+        instructions = first_request(client, signing).await?;
+        instructions.retain(|first| {
+            keys.iter().any(|each| *first == Instruction::from(restricted_key::Instruction::Revoke(*each)))
+        });
     }
     if instructions.is_empty() {
         return Err(Failure::usage(format!("{key} is not a valid staff key of {code}; nothing was sent")));

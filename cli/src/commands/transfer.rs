@@ -1,11 +1,9 @@
 //! `syndic transfer`: pay one account.
 
-use crate::back_office::similar::single::Single;
 use crate::clock::valid_for;
 use crate::context::{AssetBook, GlobalArguments, amount_text};
 use crate::signing::sealing::{Details, keys_of};
 use crate::submission::acting::{Signed, SigningArguments, act_signed, parse, with_reference};
-use crate::submission::ordering;
 use crate::terminal::failure::Failure;
 use clap::Args;
 use std::collections::BTreeSet;
@@ -42,9 +40,6 @@ pub(crate) struct Transfer {
     /// Order id within the run
     #[arg(long, value_name = "ID", requires = "run")]
     order: Option<String>,
-    /// Pay even if this looks like an earlier payment, or the node cannot check that
-    #[arg(long)]
-    allow_similar: bool,
     /// Your own payment id, passed on to the payee
     #[arg(long, value_name = "ID")]
     end_to_end_id: Option<String>,
@@ -88,9 +83,6 @@ pub(crate) async fn run(global: &GlobalArguments, transfer: &Transfer) -> Result
             .transpose()?,
         refundable_until: None,
     };
-    if !transfer.allow_similar {
-        check_similar(&client, &book, &payment, &transfer.signing).await?;
-    }
     // The time for refunds follows from the reference. An order is paid once whatever that is.
     let needs_reference = transfer.refundable_days.is_some() && transfer.order.is_none() || transfer.seal;
     let signing =
@@ -137,30 +129,6 @@ async fn sealed_note(
         note: details.seal((client.chain().await?, payer, payee), &readers, secret)?,
     }
     .into())
-}
-
-/// Stops a new payment that looks like an earlier one.
-async fn check_similar(
-    client: &Client,
-    book: &AssetBook,
-    payment: &instruction::Transfer,
-    signing: &SigningArguments,
-) -> Result<(), Failure> {
-    // The very same order is the ledger's to refuse.
-    if ordering::state_of(client, payment).await.is_some_and(|state| state.is_paid) {
-        return Ok(());
-    }
-    let single = Single {
-        payer: payment.from,
-        payee: Some(payment.to),
-        credited: None,
-        asset: payment.asset,
-        amount: if let TransferAmount::Exact(amount) = payment.amount { Some(amount) } else { None },
-        order: payment.order.as_ref(),
-        end_to_end_id: payment.end_to_end_id.as_ref().map(Text::as_str),
-        remittance: payment.remittance.as_ref().map(Text::as_str),
-    };
-    single.check(client, book, signing).await
 }
 
 /// Rounded up to a whole hour from the reference's own time, so that a repeated command says the same.

@@ -1,8 +1,8 @@
 //! `syndic tx`: what became of a transaction.
 
 use super::history::moved;
-use crate::back_office::statuses;
 use crate::context::{AssetBook, GlobalArguments};
+use crate::statuses;
 use crate::submission::acting::parse;
 use crate::submission::outbound::{Listed, Outbound};
 use crate::terminal::failure::{Exit, Failure};

@@ -5,6 +5,7 @@ use crate::context::{AssetBook, GlobalArguments};
 use crate::signing::key_file;
 use crate::signing::signing_key::{SigningKey, random};
 use crate::submission::approving::RequestArguments;
+use crate::submission::duplicates::single;
 use crate::submission::outbound::Proxies;
 use crate::submission::reference::{fits, fresh, is_tied};
 use crate::submission::retrying::first_reference;
@@ -23,9 +24,11 @@ use syndic_client::api::instruction::parse_actor;
 use syndic_client::client::Client;
 use syndic_client::signer::Signer;
 use syndic_client::submission::{SubmitError, build, valid_until_of};
+use syndic_client::tasks::keys::attach;
 use syndic_types::families::idempotency;
 use syndic_types::hash::{self, parse_hex};
 use syndic_types::instruction::{Instruction, Transfer};
+use syndic_types::intended::Intended;
 use syndic_types::numbers::Timestamp;
 use syndic_types::signature::PublicKey;
 use syndic_types::transaction::{TransactionError, VALIDITY_MILLISECONDS_MAX};
@@ -63,6 +66,14 @@ pub(crate) struct SigningArguments {
     /// one transaction with this key, from any machine and at any later time within its retention. Needs protocol 3
     #[arg(long, value_name = "OWNER/KEY", value_parser = idempotency_key)]
     pub(crate) idempotency_key: Option<idempotency::Instruction>,
+
+    /// Go on even if a payment looks like another one, or if the node cannot check that
+    #[arg(long)]
+    pub(crate) allow_similar: bool,
+
+    /// A payment of the command that its instructions do not describe, for the duplicate check.
+    #[arg(skip)]
+    pub(crate) pays: Option<Intended>,
 
     /// Whether this command made the reference, so that nobody has its transaction yet.
     #[arg(skip)]
@@ -141,10 +152,9 @@ pub(crate) async fn act_signed(
     mut instructions: Vec<Instruction>,
 ) -> Result<String, Failure> {
     let Signed { signing, keys, secret } = signed;
+    single::check(client, assets, signing, &instructions).await?;
     if let Some(key) = signing.idempotency_key.clone() {
-        // Last, so that what the others make keeps its id; but these two must be last themselves.
-        let is_taken = matches!(instructions[..], [Instruction::GiftClaim { .. } | Instruction::AuctionSettle { .. }]);
-        instructions.insert(if is_taken { 0 } else { instructions.len() }, key.into());
+        attach(&mut instructions, key);
     }
     let reference = reference(signing)?;
     if !is_applied_once(signing, &instructions) && !fits(&reference, &signing.signers()?) {
@@ -177,7 +187,16 @@ pub(crate) async fn act_signed(
     }
     let signers: Vec<&dyn Signer> = keys.iter().map(|key| key as &dyn Signer).collect();
     let transaction = client.build_and_sign(instructions, &signers, reference, valid_until_of(&reference)).await?;
-    submit(global, client, (signing, *secret), assets, (&transaction, proxies)).await
+    let outcome = submit(global, client, (signing, *secret), assets, (&transaction, proxies)).await;
+    // A refusal in the node's dry run has the status of wrong usage, and is in no block.
+    let is_unrecorded = |failure: &Failure| {
+        failure.exit == Exit::Usage && failure.code.is_some() && failure.payment_transaction.is_none()
+    };
+    if outcome.as_ref().is_err_and(is_unrecorded) {
+        single::record_refusal(client, &keys, &transaction.content.instructions, Duration::from_secs(signing.timeout))
+            .await;
+    }
+    outcome
 }
 
 /// Whether the ledger applies the instructions at most once, regardless of signers and retries.
@@ -245,6 +264,11 @@ pub(super) fn note_new(reference: &str) {
 }
 
 impl SigningArguments {
+    /// The same options, without the duplicate check if it is waived or the ledger itself tells a repeat.
+    pub(crate) fn unchecked_if(&self, is_skipped: bool) -> Self {
+        Self { allow_similar: self.allow_similar || is_skipped, ..self.clone() }
+    }
+
     /// Whether an earlier command may have sent the same transaction.
     pub(crate) const fn is_repeat(&self) -> bool {
         self.reference.is_some() && !self.is_new

@@ -3,6 +3,7 @@
 use crate::clock::valid_for;
 use crate::context::{AssetBook, GlobalArguments, has_protocol_4, needs_protocol_4};
 use crate::signing::signing_key::SigningKey;
+use crate::submission::outcomes;
 use crate::submission::unsigned::Secret;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::quoting::word;
@@ -232,16 +233,26 @@ pub(crate) async fn send(
     instruction: Instruction,
     patience: Duration,
 ) -> Result<TransactionStatus, Failure> {
+    send_all(client, keys, vec![instruction], patience).await
+}
+
+/// The same for several instructions in one transaction.
+pub(crate) async fn send_all(
+    client: &Client,
+    keys: &[SigningKey],
+    instructions: Vec<Instruction>,
+    patience: Duration,
+) -> Result<TransactionStatus, Failure> {
     let signers: Vec<&dyn Signer> = keys.iter().map(|key| key as &dyn Signer).collect();
     let until = valid_for(VALIDITY_DEFAULT);
-    let signed = client.build_and_sign(vec![instruction], &signers, fresh_reference(until), until).await?;
+    let signed = client.build_and_sign(instructions, &signers, fresh_reference(until), until).await?;
     let status = client.submit(&signed, patience).await?;
     client.require_height(status.height.unwrap_or_default().0);
     Ok(status)
 }
 
-/// An answer, or none if its subject does not exist or is outside the credential's scope.
-fn visible<T>(answer: Result<T, ClientError>) -> Result<Option<T>, Failure> {
+/// An answer, or none if its subject or route does not exist, or is outside the scope of the credential or listener.
+pub(crate) fn visible<T>(answer: Result<T, ClientError>) -> Result<Option<T>, Failure> {
     match answer {
         Err(error) if error.problem().is_some_and(|problem| matches!(problem.status, 403 | 404)) => Ok(None),
         other => Ok(Some(other?)),
@@ -361,22 +372,15 @@ impl Shown {
         Ok(shown)
     }
 
-    pub(crate) const fn status(&self) -> &'static str {
-        match self.request.status {
-            ApprovalStatus::Pending => "pending",
-            ApprovalStatus::Approved => "approved",
-            ApprovalStatus::Executed => "executed",
-            ApprovalStatus::Rejected => "rejected",
-            ApprovalStatus::Expired => "expired",
-            ApprovalStatus::Void => "void",
-        }
+    pub(crate) fn status(&self) -> String {
+        outcomes::word(&self.request.status)
     }
 
     pub(crate) fn text(&self) -> String {
         let (request, terms) = (&self.request, &self.terms);
         let mut rows = vec![
             ("request", format!("{} of {}", terms.reference, terms.owner)),
-            ("status", self.status().to_owned()),
+            ("status", self.status()),
             ("submitted", format!("{} by {}", utc(Timestamp::new(request.submitted.0)), request.submitted_by.0)),
             ("valid until", utc(terms.expires)),
         ];

@@ -9,13 +9,14 @@ use std::time::Duration;
 use syndic_client::api::instruction::InstructionFields;
 use syndic_client::api::number::Whole;
 use syndic_client::api::order::{OrderQuery, OrderState, OrdersRequest};
-use syndic_client::api::payment_check::{KeyCheck, KeyStatus, KeyToCheck, OrderDetails};
+use syndic_client::api::payment_check::{KeyCheck, KeyStatus};
 use syndic_client::api::refusal::ORDER_REPEATED;
-use syndic_client::api::text::{AccountText, AssetText, IdText, RemittanceText, RunText};
 use syndic_client::api::transaction::{Direction, Posting, TransactionState, TransactionStatus};
 use syndic_client::client::Client;
+use syndic_client::tasks::keys::{order_key, used};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
+use syndic_types::families::payout::Line;
 use syndic_types::instruction::{Instruction, Transfer, TransferAmount};
 use syndic_types::numbers::Amount;
 
@@ -59,17 +60,10 @@ pub(crate) async fn state_of(client: &Client, transfer: &Transfer) -> Option<Ord
 
 /// Compares a transfer with the details that the ledger keeps with its order key; none if the node cannot tell.
 async fn check_key(client: &Client, transfer: &Transfer) -> Option<KeyCheck> {
-    let order = transfer.order.as_ref()?;
-    let amount = if let TransferAmount::Exact(amount) = transfer.amount { amount.get() } else { 1 };
-    let details = OrderDetails {
-        counterparty: AccountText(transfer.to),
-        asset: AssetText(transfer.asset),
-        amount: Whole(amount),
-        end_to_end_id: transfer.end_to_end_id.clone().map(IdText),
-        remittance: transfer.remittance.clone().map(RemittanceText),
-    };
-    let (payer, run, id) = (AccountText(transfer.from), RunText(order.run.clone()), IdText(order.id.clone()));
-    let mut check = client.check_keys(&[KeyToCheck::Order { payer, run, id, details }], false).await.ok()?.pop()?;
+    let Transfer { from: payer, to: payee, asset, order, end_to_end_id, remittance, .. } = transfer.clone();
+    let amount = if let TransferAmount::Exact(amount) = transfer.amount { amount } else { Amount::new(1) };
+    let line = Line { payer, payee, asset, amount, order: order?, end_to_end_id, remittance };
+    let mut check = used(client, order_key(line, None)).await.ok()??;
     // An amount that the ledger chooses cannot differ.
     if check.status == KeyStatus::Different
         && check.differs == ["amount"]

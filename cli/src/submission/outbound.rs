@@ -2,7 +2,7 @@
 //!
 //! The receipt only shows that the payer was debited, so a command reports success only once the gateway says `settled`.
 
-use crate::search_index::when_indexed;
+use crate::statuses;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::{output, quoting};
 use serde::Serialize;
@@ -11,8 +11,8 @@ use std::time::Duration;
 use syndic_client::api::booking::{BOOKINGS_LIMIT_MAX, BookingsQuery};
 use syndic_client::api::gateway::{GatewayInfo, OutboundId};
 use syndic_client::api::payment_record::{PAYMENTS, PaymentPage};
-use syndic_client::api::payment_status::{PAYMENT_STATUSES, PaymentStatus, PaymentStatusRequest, TrackedPaymentPage};
-use syndic_client::api::text::{DigestText, PaymentText};
+use syndic_client::api::payment_status::PaymentStatus;
+use syndic_client::api::text::DigestText;
 use syndic_client::api::transaction::{Direction, Posting, TransactionState, TransactionStatus};
 use syndic_client::client::Client;
 use syndic_client::interbank::private_ledger::{position_account, suspense_account};
@@ -66,18 +66,23 @@ fn parties_of(instructions: &[Instruction]) -> Vec<Parties> {
     instructions.iter().flat_map(|each| paid_by(each).into_iter().chain(scheduled_by(each))).collect()
 }
 
+/// Whether a customer pays an account with the number of a position or suspense account.
+pub(crate) fn pays_internal_account(payer: AccountId, payee: AccountId) -> bool {
+    let is_internal =
+        |own: AccountId| [position_account(own.institution), suspense_account(own.institution)].contains(&own);
+    is_internal(payee) && !is_internal(payer)
+}
+
 /// The payments of customers to accounts with the number of a position or suspense account. A repayment after a restore is
 /// left out, because the node judges it by its signers.
 fn to_internal_accounts(instructions: &[Instruction]) -> Vec<Parties> {
-    let is_internal =
-        |own: AccountId| [position_account(own.institution), suspense_account(own.institution)].contains(&own);
     let is_repayment = |instruction: &Instruction| {
         matches!(instruction, Instruction::Transfer(own) if own.to == position_account(own.to.institution)
             && own.order.as_ref().is_some_and(|order| order.run.as_str() == "restore"))
     };
     let others = instructions.iter().filter(|each| !is_repayment(each));
     let parties = others.flat_map(|each| paid_by(each).into_iter().chain(scheduled_by(each)));
-    parties.filter(|(payer, payee)| is_internal(*payee) && !is_internal(*payer)).collect()
+    parties.filter(|(payer, payee)| pays_internal_account(*payer, *payee)).collect()
 }
 
 /// Refuses a customer's payment to the bank's position or suspense account, as the node would once it is signed.
@@ -240,9 +245,7 @@ impl Proxies {
 async fn in_suspense(client: &Client, deliveries: &[Delivery]) -> BTreeSet<String> {
     let returned = deliveries.iter().filter(|each| each.is_returned());
     let ids: BTreeSet<PaymentId> = returned.map(|each| each.payment.0.instruction).collect();
-    let request = PaymentStatusRequest { payments: ids.into_iter().map(PaymentText).collect(), only_returned: true };
-    let answer = when_indexed(|| client.query::<TrackedPaymentPage>(PAYMENT_STATUSES, &request)).await;
-    let all = answer.map(|page| page.payments).unwrap_or_default();
+    let all = statuses::of(client, ids, true).await.unwrap_or_default().payments;
     all.into_iter().filter(|each| each.status == PaymentStatus::InSuspense).filter_map(|each| each.id).collect()
 }
 

@@ -1,25 +1,25 @@
 //! Sending a signed transaction: submit it, recognise a repeat, wait for the outcome, and report it.
 
 use crate::context::{AssetBook, GlobalArguments};
-use crate::submission::acting::{SigningArguments, is_applied_once, note_new, ordered, parse};
+use crate::submission::acting::{SigningArguments, is_applied_once, note_new, ordered};
 use crate::submission::ordering::{Payment, Repeated};
 use crate::submission::outbound::{Listed, Proxies};
 use crate::submission::outcomes::{Made, short_meaning, told, word};
-use crate::submission::retrying::{CONFLICT, applied_before};
 use crate::submission::unsigned::Secret;
-use crate::terminal::failure::Failure;
+use crate::terminal::failure::{Exit, Failure, NEW_ID_HINT};
 use crate::terminal::quoting;
 use serde::Serialize;
 use std::time::{Duration, Instant};
 use syndic_client::api::families::ReceiptEvent;
-use syndic_client::api::families::idempotency::REPEATED;
+use syndic_client::api::families::idempotency::{CONFLICT, REPEATED};
 use syndic_client::api::number::Whole;
 use syndic_client::api::refusal::ORDER_REPEATED;
 use syndic_client::api::transaction::{Posting, TransactionState, TransactionStatus};
 use syndic_client::client::Client;
 use syndic_client::submission::SubmitError;
+use syndic_client::tasks::{TaskResult, keys};
 use syndic_types::instruction::{Instruction, Transfer, TransferAmount};
-use syndic_types::transaction::{SignedTransaction, TransactionId};
+use syndic_types::transaction::SignedTransaction;
 
 /// What happened, for programs.
 #[derive(Serialize)]
@@ -74,18 +74,32 @@ async fn apply(
         note_new(&written);
     }
     let (id, patience) = (signed.content.id(), Duration::from_secs(signing.timeout));
-    let submitted = match signing.is_repeat() {
-        true => client.submit_again(signed, patience).await,
-        false => client.submit(signed, patience).await,
+    let submitted = keys::submit(client, signed, patience, signing.is_repeat()).await;
+    let first = match submitted.as_ref().err().and_then(keys::earlier_use) {
+        Some((earlier, REPEATED)) => earlier.transaction.map(|first| (first, REPEATED)),
+        // An order key says nothing about the other instructions of its transaction.
+        Some((earlier, ORDER_REPEATED))
+            if earlier.details_known
+                && matches!(
+                    instructions,
+                    [Instruction::Mandate(_)] | [Instruction::Mandate(_), Instruction::Idempotency(_)]
+                ) =>
+        {
+            // Without an idempotency key, a repeat keeps the exit status that releases gave it.
+            if !earlier.is_done() || instructions.len() == 1 {
+                return Err(used_collection_key(&earlier));
+            }
+            earlier.transaction.map(|first| (first, ORDER_REPEATED))
+        }
+        _ => None,
     };
-    let first = first_with_key(client, signing, instructions, submitted.as_ref().err()).await?;
     let (status, repeat) = match (submitted, first) {
         (Ok(status), _) => (status, None),
-        (Err(_), Some(first)) => {
+        (Err(_), Some((first, code))) => {
             let status = client.transaction(first, None, Duration::ZERO).await?;
             written = status.content.as_ref().map(|content| content.reference.clone()).unwrap_or_default();
             // A node that has pruned the receipt still knows that the key was applied.
-            (TransactionStatus { state: TransactionState::Applied, ..status }, Some(REPEATED))
+            (TransactionStatus { state: TransactionState::Applied, ..status }, Some(code))
         }
         (Err(error), None) => match paid_before(client, order, &error).await? {
             Some((transfer, before)) => {
@@ -113,8 +127,17 @@ pub(crate) async fn submit(
     assets: &AssetBook,
     (signed, mut proxies): (&SignedTransaction, Proxies),
 ) -> Result<String, Failure> {
-    let (started, instructions) = (Instant::now(), &*signed.content.instructions);
+    let started = Instant::now();
     let Applied { status, written, repeat } = apply(client, signing, assets, (signed, &mut proxies)).await?;
+    // Another client may have put the key elsewhere, which moves the ids of the payments.
+    let (first, mut instructions) = (keys::instructions_in(&status), &*signed.content.instructions);
+    if repeat == Some(REPEATED)
+        && !first.is_empty()
+        && keys::place_of_request(&first) != keys::place_of_request(instructions)
+    {
+        instructions = first.as_slice();
+        proxies = Proxies::of(client, instructions).await?;
+    }
     // So that what the command asks next is answered with its effects, by whichever node.
     client.require_height(status.height.unwrap_or_default().0);
     let transaction = status.id.parse().unwrap_or_else(|_| signed.content.id());
@@ -165,24 +188,31 @@ pub(crate) async fn submit(
     Ok(status.id)
 }
 
-/// The transaction that applied the same instructions with the same idempotency key.
-async fn first_with_key(
-    client: &Client,
-    signing: &SigningArguments,
-    instructions: &[Instruction],
-    error: Option<&SubmitError>,
-) -> Result<Option<TransactionId>, Failure> {
-    let refusal = match error {
-        Some(SubmitError::RefusedBeforeSending(problem)) => problem.refusal.as_ref(),
-        Some(SubmitError::Refused(status)) => status.refusal.as_ref(),
-        _ => None,
+/// The failure of a collection whose order key was used: for this collection, or for another one.
+fn used_collection_key(earlier: &TaskResult) -> Failure {
+    let payment_transaction = earlier.transaction.map(|id| id.to_string());
+    let failure = |error: String| Failure {
+        payment_transaction: payment_transaction.clone(),
+        already_done: Some(earlier.is_done()),
+        ..Failure::new(Exit::Refused, error).code(ORDER_REPEATED)
     };
-    let Some(refusal) = refusal else { return Ok(None) };
-    match refusal.code.as_str() {
-        REPEATED => refusal.payment_transaction.as_deref().map(|id| parse("transaction", id)).transpose(),
-        CONFLICT | ORDER_REPEATED => Ok(None),
-        _ => Box::pin(applied_before(client, signing.idempotency_key.as_ref(), instructions)).await,
+    if earlier.is_done() {
+        let first = payment_transaction.as_deref().unwrap_or_default();
+        return failure(format!("this very collection was already paid, by transaction {first}"))
+            .hint("nothing is left to do");
     }
+    let error = format!(
+        "transaction {} used this key for a collection with another {}; this one was not made",
+        payment_transaction.as_deref().unwrap_or_default(),
+        earlier.differs.join(", ")
+    );
+    let hint = match earlier.differs.iter().any(|each| each == "payer") {
+        true => {
+            "the keys of a creditor cover all its payers: give each payer its own --order, and its own idempotency key"
+        }
+        false => NEW_ID_HINT,
+    };
+    failure(error).hint(hint)
 }
 
 /// What a refused order has to do with an earlier payment, if there is one.

@@ -33,7 +33,7 @@ pub(crate) enum Exit {
 }
 
 /// Why a command did not do its work.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub(crate) struct Failure {
     /// The exit status.
     pub(crate) exit: Exit,
@@ -45,6 +45,8 @@ pub(crate) struct Failure {
     pub(crate) code: Option<String>,
     /// The transaction that paid an order before.
     pub(crate) payment_transaction: Option<String>,
+    /// For a used order key: whether it was used for this very payment.
+    pub(crate) already_done: Option<bool>,
     /// What is left to say.
     pub(crate) unsaid: Unsaid,
 }
@@ -70,6 +72,8 @@ pub(crate) struct Report<'a> {
     code: Option<&'a str>,
     #[serde(skip_serializing_if = "Option::is_none")]
     payment_transaction: Option<&'a str>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    already_done: Option<bool>,
     exit_status: u8,
 }
 
@@ -81,6 +85,7 @@ impl Failure {
             hint: None,
             code: None,
             payment_transaction: None,
+            already_done: None,
             unsaid: Unsaid::Everything,
         }
     }
@@ -141,6 +146,7 @@ impl Failure {
             hint: self.hint.as_deref(),
             code: self.code.as_deref(),
             payment_transaction: self.payment_transaction.as_deref(),
+            already_done: self.already_done,
             exit_status: self.exit as u8,
         }
     }

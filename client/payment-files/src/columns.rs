@@ -367,7 +367,7 @@ impl<'a> Columns<'a> {
             Subject::Account => "name this column as account_column in the layout",
             Subject::Currency => "name this column as asset_column in the layout",
             Subject::Date => "name this column under [execution] in the layout",
-            Subject::Amount => "name this column under [amount] in the layout",
+            Subject::Amount => "check which of the two is owed, and name that column under [amount] in the layout",
             Subject::Unit => "correct the row",
             Subject::Direction | Subject::Status | Subject::Method => "remove the row",
         };

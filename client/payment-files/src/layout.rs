@@ -121,14 +121,16 @@ pub enum LayoutError {
 }
 
 impl Layout {
-    /// Reads a layout.
+    /// Reads a layout. Non-breaking spaces, which come with pasted text, count as spaces if it is invalid otherwise.
     pub fn parse(text: &str) -> Result<Self, LayoutError> {
-        let layout: Self = toml::from_str(text).map_err(|error| {
-            // The parser quotes the line at fault, however long it is.
-            let lines: Vec<String> =
-                error.to_string().lines().take(20).map(|line| line.chars().take(400).collect()).collect();
-            LayoutError::Toml(lines.join("\n").trim_end().to_owned())
-        })?;
+        let layout: Self = toml::from_str(text)
+            .or_else(|_| toml::from_str(&text.replace(['\u{a0}', '\u{202f}'], " ")))
+            .map_err(|error| {
+                // The parser quotes the line at fault, however long it is.
+                let lines: Vec<String> =
+                    error.to_string().lines().take(20).map(|line| line.chars().take(400).collect()).collect();
+                LayoutError::Toml(lines.join("\n").trim_end().to_owned())
+            })?;
         layout.check()?;
         Ok(layout)
     }

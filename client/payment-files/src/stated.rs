@@ -14,6 +14,10 @@ pub fn stated_for(headed: &Headed<'_>, heading: &str) -> Result<Vec<(String, Den
     )];
     for row in headed.title_rows()? {
         let text = excerpt(row.cells.join(" ").trim());
+        // A report's filter, not the code of the lek.
+        if text.ends_with(" All") {
+            continue;
+        }
         all.push((format!("the title {text:?} on line {}", row.line), Denomination::of_title(&row)));
     }
     all.retain(|(_, found)| *found != Denomination::default());

@@ -3,6 +3,7 @@
 //! A node of release 0.2.0 or older lacks these routes, and answers with the problem `not-found`.
 
 use super::{Client, ClientError};
+use syndic_api_schema::duplicates::{LACKS_HISTORY_STATUS, PAYMENT_CHECKS, PaymentChecksAnswer, PaymentChecksRequest};
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::payment_check::{
     CHECK_ACCOUNTS_MAX, KEY_CHECKS, KEY_CHECKS_MAX, KeyCheck, KeyChecksAnswer, KeyChecksRequest, KeyFields, KeyToCheck,
@@ -42,6 +43,26 @@ fn texts(accounts: &[AccountId]) -> Vec<AccountText> {
 }
 
 impl Client {
+    /// The duplicate check of up to 5000 intended payments, by the first node that is current and has the history.
+    ///
+    /// # Errors
+    /// No node can make the check, or a payment is outside the credential's scope. Nodes before release 0.4.0 lack the route.
+    pub async fn check_payments(&self, request: &PaymentChecksRequest) -> Result<PaymentChecksAnswer, ClientError> {
+        let mut untried = self.nodes().len();
+        loop {
+            untried = untried.saturating_sub(1);
+            match self.query::<PaymentChecksAnswer>(PAYMENT_CHECKS, request).await {
+                Err(ClientError::Problem(problem)) if problem.status == LACKS_HISTORY_STATUS && untried > 0 => {
+                    self.use_next_node();
+                }
+                Ok(answer) if answer.checks.len() != request.payments.len() => {
+                    return Err(self.unreadable("the number of results differs from the number of payments"));
+                }
+                answer => return answer,
+            }
+        }
+    }
+
     /// Whether each key is new, or was used with the same or with other details. The results are in the order of the keys.
     ///
     /// # Errors

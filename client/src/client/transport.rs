@@ -6,6 +6,7 @@ use serde::de::DeserializeOwned;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 use syndic_api_schema::access::MIN_HEIGHT_HEADER;
+use syndic_api_schema::duplicates::PAYMENT_CHECKS;
 use syndic_api_schema::problem::Problem;
 use syndic_api_schema::routes;
 
@@ -39,7 +40,7 @@ impl Client {
         if let height @ 1.. = self.min_height.load(Ordering::Relaxed) {
             request = request.header(MIN_HEIGHT_HEADER, height);
         }
-        self.options.authorize(request, node, is_get.then_some(url))
+        self.options.authorize(request, node, (is_get || url == PAYMENT_CHECKS).then_some(url))
     }
 
     pub(super) async fn ask(

@@ -1,13 +1,15 @@
 //! The tasks that pay, when the payee is a customer of another bank: they are done only once the payment is settled.
 
+use super::keys::order_states;
 use super::payout::LineResult;
 use super::requests::{PayOut, PayoutLine};
 use super::result::{TaskOutcome, TaskResult};
 use super::run::Call;
 use crate::client::{Client, ClientError};
 use crate::outbound::Delivery;
+use std::time::Duration;
 use syndic_api_schema::gateway::{GatewayInfo, OutboundId};
-use syndic_api_schema::order::{ORDERS_QUERY_MAX, OrderQuery, OrderState, OrdersRequest};
+use syndic_api_schema::order::{OrderQuery, OrderState};
 use syndic_types::account::AccountId;
 use syndic_types::instruction::{PaymentId, RUN_LABEL_BYTES_MAX};
 
@@ -35,12 +37,20 @@ impl Client {
         &self,
         call: &Call<'_>,
         result: TaskResult,
-        (instruction, payee): (u8, AccountId),
+        (mut instruction, payee): (u8, AccountId),
     ) -> TaskResult {
         if !result.is_done() {
             return result;
         }
         let Some(transaction) = result.transaction else { return result.pending(UNIDENTIFIED) };
+        // Another client may have put its key elsewhere.
+        if result.outcome == TaskOutcome::AlreadyDone
+            && let Ok(first) = self.transaction(transaction, None, Duration::ZERO).await
+        {
+            let account = Some(payee.to_string());
+            instruction =
+                first.postings.iter().find(|each| each.account == account).map_or(instruction, |each| each.instruction);
+        }
         let mut deliveries = [Delivery::new(PaymentId { transaction, instruction }.into(), payee)];
         self.await_deliveries(&mut deliveries, call.timeout).await;
         let [delivery] = deliveries;
@@ -68,7 +78,7 @@ impl Client {
         for (line, _) in &outbound {
             orders.push(OrderQuery { payer: request.payer.to_string(), run: run.clone(), id: line.id.to_owned() });
         }
-        let states = self.order_states(&orders).await;
+        let states = order_states(self, &orders, false).await;
         for (index, (line, result)) in outbound.into_iter().enumerate() {
             match states.as_ref().map(|states| states.get(index).and_then(payment_of)) {
                 Ok(Some(payment)) => {
@@ -104,7 +114,7 @@ impl Client {
             return;
         }
         let paid = match self.open_payees(&parties, call.timeout).await {
-            Ok(()) => self.pay_list(&PayOut::new(request.payer, request.asset, &lines), &call).await,
+            Ok(()) => self.pay_list(&PayOut::new(request.payer, request.asset, &lines), &call, false).await,
             Err(error) => Err(error.into()),
         };
         match paid {
@@ -115,17 +125,5 @@ impl Client {
                 }
             }
         }
-    }
-
-    /// The state of each order key, in order.
-    async fn order_states(&self, orders: &[OrderQuery]) -> Result<Vec<OrderState>, ClientError> {
-        let mut states = Vec::new();
-        for some in orders.chunks(ORDERS_QUERY_MAX) {
-            states.extend(self.orders(&OrdersRequest { orders: some.to_vec() }).await?.orders);
-        }
-        if states.len() != orders.len() || states.iter().zip(orders).any(|(state, order)| state.id != order.id) {
-            return Err(self.unreadable("the results are not those of the requested orders"));
-        }
-        Ok(states)
     }
 }

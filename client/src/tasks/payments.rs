@@ -1,15 +1,16 @@
 //! The tasks for accounts, payments, holds, mandates and returns.
 
 use super::error::TaskError;
+use super::keys::order_of_task;
 use super::other_banks::lacks_account;
 use super::requests::{Capture, Collect, GrantMandate, Hold, OpenAccount, Pay, Release, ReturnPayment};
 use super::result::TaskResult;
 use super::run::{Call, Moment};
-use super::values::{milliseconds, optional, required, text};
+use super::values::{milliseconds, optional, required};
 use crate::client::Client;
 use std::time::Duration;
 use syndic_api_schema::booking::BookingsQuery;
-use syndic_api_schema::families::hold::{HOLD, HoldDetails, HoldQuery, HoldReference};
+use syndic_api_schema::families::hold::{HOLD, HoldDetails, HoldQuery, HoldStatus};
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::payment_record::{PAYMENTS, PaymentPage, PaymentRecord};
 use syndic_api_schema::text::{AccountText, DigestText};
@@ -17,16 +18,17 @@ use syndic_types::account::{AccountId, KeySet, Label};
 use syndic_types::calendar::{DAY, Period};
 use syndic_types::codec::{List, Text};
 use syndic_types::families::hold::{self, HoldId};
+use syndic_types::families::idempotency;
 use syndic_types::families::mandate::{self, MandateId};
 use syndic_types::families::payment_return::{self, Original, REASON_CODE_BYTES_MAX};
-use syndic_types::instruction::{Actor, Instruction, Order, REASON_BYTES_MAX, Transfer, TransferAmount};
+use syndic_types::instruction::{Actor, Instruction, REASON_BYTES_MAX, Transfer, TransferAmount};
 use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::transaction::TransactionId;
 
 const HOLD_VALIDITY: Duration = Duration::from_millis(7 * DAY);
 const MANDATE_DORMANT_AFTER: u64 = 1_096 * DAY;
-/// The run of the order keys of collections.
-const COLLECTION_RUN: &str = "tasks";
+const NO_HOLD: &str = "no hold had this reference, so nothing was released, and none can be made with it: if you expected \
+                       one, correct the reference and use a new idempotency key";
 /// The most returns of one payment among which a task looks for the next number.
 const RETURNS_MAX: u32 = 100;
 /// The first protocol in which a return can name its part.
@@ -104,11 +106,7 @@ impl Client {
     /// Nothing was sent, for example because there is no such hold; see [`TaskError`].
     pub async fn capture(&self, request: Capture<'_>, call: Call<'_>) -> Result<TaskResult, TaskError> {
         let id = hold_id(request.payer, request.payee, request.reference)?;
-        let reference = HoldReference(id.reference.clone());
-        let query = HoldQuery { payer: AccountText(id.payer), payee: AccountText(id.payee), reference };
-        let found = self.fetch::<HoldDetails>(HOLD, &query).await?.hold;
-        let named = HoldId { payer: found.payer.0, payee: found.payee.0, reference: found.reference.0 };
-        self.check_subject("hold", &id, &named)?;
+        let found = self.find_hold(&id).await?.hold;
         let asset =
             found.asset.ok_or_else(|| TaskError::input("reference", "the hold was released before it was made"))?;
         let amount = self.amount_of("amount", request.amount, asset.0).await?;
@@ -116,14 +114,33 @@ impl Client {
         self.run_fixed(&call, Actor::Account(request.payee), hold::Instruction { hold: id, action }.into()).await
     }
 
-    /// Returns a hold to its payer.
+    /// Returns a hold to its payer. If there was none, the result has the code `no_hold`.
     ///
     /// # Errors
     /// Nothing was sent; see [`TaskError`].
     pub async fn release(&self, request: Release<'_>, call: Call<'_>) -> Result<TaskResult, TaskError> {
         let id = hold_id(request.payer, request.payee, request.reference)?;
         let action = hold::Action::Release { by: hold::Party::Payee };
-        self.run_fixed(&call, Actor::Account(request.payee), hold::Instruction { hold: id, action }.into()).await
+        let release = hold::Instruction { hold: id.clone(), action };
+        let result = self.run_fixed(&call, Actor::Account(request.payee), release.into()).await?;
+        if !result.is_done() {
+            return Ok(result);
+        }
+        Ok(match self.find_hold(&id).await.map(|found| found.hold.status) {
+            Ok(HoldStatus::Fenced) => {
+                TaskResult { code: Some("no_hold".to_owned()), message: NO_HOLD.to_owned(), ..result }
+            }
+            Ok(_) => result,
+            Err(_) => TaskResult { details_known: false, ..result },
+        })
+    }
+
+    async fn find_hold(&self, id: &HoldId) -> Result<HoldDetails, TaskError> {
+        let details = self.fetch::<HoldDetails>(HOLD, &HoldQuery::from(id)).await?;
+        let found = &details.hold;
+        let named = HoldId { payer: found.payer.0, payee: found.payee.0, reference: found.reference.0.clone() };
+        self.check_subject("hold", id, &named)?;
+        Ok(details)
     }
 
     /// Lets a creditor collect direct debits, which the payer can take back for eight weeks.
@@ -170,10 +187,14 @@ impl Client {
     pub async fn collect(&self, request: Collect<'_>, call: Call<'_>) -> Result<TaskResult, TaskError> {
         let Collect { payer, creditor, asset, .. } = request;
         let id = MandateId { payer, creditor, reference: required("reference", request.reference)? };
+        let claim = idempotency::Instruction::Claim {
+            by: Actor::Account(creditor),
+            key: required("idempotency_key", call.idempotency_key)?,
+        };
         let collect = mandate::Collect {
             payee: creditor,
             asset,
-            order: Order { run: text("run", COLLECTION_RUN)?, id: call.short_key()? },
+            order: order_of_task(self, &claim).await?,
             end_to_end_id: optional("end_to_end_id", request.end_to_end_id)?,
             remittance: optional("remittance", request.remittance)?,
             amount: self.amount_of("amount", request.amount, asset).await?,
@@ -194,16 +215,20 @@ impl Client {
             .record_id()
             .zip(record.original())
             .ok_or_else(|| self.unreadable("the record of the payment is incomplete"))?;
-        let original = Original { end_to_end_id: None, ..original };
+        // Fingerprints are stored, and have never had the end-to-end id.
+        let bare = Original { end_to_end_id: None, ..original.clone() };
         let stated = match request.amount {
             Some(amount) => Some(self.amount_of("amount", amount, original.asset).await?),
             None => None,
         };
         let is_proxy = self.is_proxy(request.payee, original.payer).await?;
-        let (mut amount, mut sequence) = (stated.unwrap_or(original.amount), 1);
+        // The ledger checks both values, so a node that cannot search its history only costs further attempts.
+        let (rest, count) = self.rest_of(&record, &original).await.unwrap_or((original.amount, 0));
+        let mut amount = stated.unwrap_or(if rest.is_zero() { original.amount } else { rest });
+        let mut sequence = count.saturating_add(1);
         loop {
             let moment = self.moment().await?;
-            let numbered = |amount: Amount, sequence: u32| {
+            let numbered = |original: &Original, amount: Amount, sequence: u32| {
                 let action = match record.is_repeat && moment.protocol >= PARTS_SINCE {
                     true => payment_return::Action::ReturnPart { part: id.part, amount, sequence },
                     false => payment_return::Action::Return { amount, sequence },
@@ -212,13 +237,13 @@ impl Client {
                 Instruction::from(payment_return::Instruction { original, action, code, reason })
             };
             let mut instructions =
-                call.claims(Actor::Account(request.payee), vec![numbered(stated.unwrap_or(Amount::ZERO), 0)])?;
-            instructions.push(numbered(amount, sequence));
+                call.claims(Actor::Account(request.payee), vec![numbered(&bare, stated.unwrap_or(Amount::ZERO), 0)])?;
+            instructions.push(numbered(&original, amount, sequence));
             let result = self.perform(&call, moment, instructions, true).await?;
             match result.code.as_deref() {
                 Some("return_repeated") if sequence < RETURNS_MAX => sequence += 1,
                 Some("return_exceeds_payment") if stated.is_none() => {
-                    let rest = self.rest_of(&record, &original).await?;
+                    let (rest, _) = self.rest_of(&record, &original).await?;
                     if rest.is_zero() || rest >= amount {
                         return Ok(result);
                     }
@@ -231,8 +256,8 @@ impl Client {
         }
     }
 
-    /// What the returns and refunds in the node's history leave of a payment.
-    async fn rest_of(&self, record: &PaymentRecord, original: &Original) -> Result<Amount, TaskError> {
+    /// What the returns and refunds in the node's history leave of a payment, and their number.
+    async fn rest_of(&self, record: &PaymentRecord, original: &Original) -> Result<(Amount, u32), TaskError> {
         let query = BookingsQuery {
             account: Some(AccountText(original.payee)),
             counterparty: Some(AccountText(original.payer)),
@@ -246,7 +271,9 @@ impl Client {
                 && each.asset.0 == original.asset
                 && each.originator == Some(AccountText(original.payee))
         });
-        Ok(returns.fold(original.amount, |rest, each| rest.saturating_sub(each.amount.0)))
+        Ok(returns.fold((original.amount, 0u32), |(rest, count), each| {
+            (rest.saturating_sub(each.amount.0), count.saturating_add(1))
+        }))
     }
 
     /// The one payment to an account that an id names, in full or by its beginning.

@@ -1,26 +1,26 @@
 //! Paying a list. Each line has an order key, so each call can open a payout of its own for the lines that are unpaid.
 
 use super::error::TaskError;
+use super::keys::order_key;
 use super::requests::{PayOut, PayoutLine};
 use super::result::{TaskOutcome, TaskResult};
 use super::run::Call;
 use super::values::{amount, optional, required};
 use crate::client::{Client, ClientError};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use syndic_api_schema::families::EventDetail;
 use syndic_api_schema::families::payout::EventJson;
-use syndic_api_schema::number::Whole;
-use syndic_api_schema::payment_check::{KeyCheck, KeyStatus, KeyToCheck, OrderDetails};
+use syndic_api_schema::payment_check::{KeyCheck, KeyStatus, KeyToCheck};
 use syndic_api_schema::payment_failure::PaymentFailure;
 use syndic_api_schema::problem::ProblemKind;
 use syndic_api_schema::refusal::ORDER_REPEATED;
-use syndic_api_schema::text::{AccountText, AssetText, IdText, RemittanceText, RunText};
 use syndic_api_schema::transaction::TransactionStatus;
+use syndic_types::asset::AssetCode;
 use syndic_types::codec::List;
-use syndic_types::families::payout::{self, CHUNK_LINES, Chunk, Header, Line, Mode, PayoutId, Step, leaves};
+use syndic_types::families::payout::{self, CHUNK_LINES, Chunk, Header, Line, Mode, PayoutId, Step, Totals, leaves};
 use syndic_types::hash::Digest;
 use syndic_types::instruction::{Instruction, Order, PaymentId};
-use syndic_types::numbers::Amount;
+use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::receipt_tree::{ReceiptPath, receipts_root};
 use syndic_types::transaction::TransactionId;
 
@@ -106,24 +106,43 @@ fn lines_of(request: &PayOut<'_>, call: &Call<'_>, decimals: u8) -> Result<Vec<L
     request.lines.iter().enumerate().map(line).collect()
 }
 
-fn key_of(line: &Line) -> KeyToCheck {
-    KeyToCheck::Order {
-        payer: AccountText(line.payer),
-        run: RunText(line.order.run.clone()),
-        id: IdText(line.order.id.clone()),
-        details: OrderDetails {
-            counterparty: AccountText(line.payee),
-            asset: AssetText(line.asset),
-            amount: Whole(line.amount.get()),
-            end_to_end_id: line.end_to_end_id.clone().map(IdText),
-            remittance: line.remittance.clone().map(RemittanceText),
-        },
-    }
+/// The header of a payout with a line for each item, and the roots of its chunks; none without items or [`payout_totals`].
+pub fn payout_header<T>(
+    items: &[T],
+    line: impl Fn(&T) -> Line,
+    salt: [u8; 16],
+    (from, until): (Timestamp, Timestamp),
+    mode: Mode,
+) -> Option<(Header, Vec<Digest>)> {
+    let Line { payer, order: Order { run, .. }, .. } = line(items.first()?);
+    let totals = payout_totals(items.iter().map(&line).map(|each| (each.asset, each.amount)))?;
+    let (roots, count) = (chunk_roots(&salt, items, line), u32::try_from(items.len()).ok()?);
+    Some((Header { payer, run, root: receipts_root(&roots), salt, count, totals, from, until, mode }, roots))
 }
 
-fn pending(by: Option<TransactionId>) -> TaskResult {
+/// The sum of each asset; none if a header cannot hold that many assets, or that large a sum.
+pub fn payout_totals(amounts: impl Iterator<Item = (AssetCode, Amount)>) -> Option<Totals> {
+    let mut totals = BTreeMap::new();
+    for (asset, amount) in amounts {
+        let total: &mut Amount = totals.entry(asset).or_default();
+        *total = total.plus(amount)?;
+    }
+    List::try_from(Vec::from_iter(totals)).ok()
+}
+
+/// The Merkle root of each chunk of some items' lines.
+pub fn chunk_roots<T>(salt: &[u8; 16], items: &[T], line: impl Fn(&T) -> Line) -> Vec<Digest> {
+    let chunks = items.chunks(CHUNK_LINES).map(|chunk| chunk.iter().map(&line).collect::<Vec<Line>>());
+    (0..u32::MAX).zip(chunks).map(|(index, lines)| receipts_root(&leaves(salt, index, lines.iter()))).collect()
+}
+
+pub(super) fn pending(by: Option<TransactionId>) -> TaskResult {
     let result = TaskResult::unknown(by, "a stored file or an approval request may still pay this line");
     TaskResult { code: Some(ORDER_PENDING.to_owned()), ..result }
+}
+
+pub(super) fn line_conflict(first: Option<TransactionId>, differs: Vec<String>) -> TaskResult {
+    TaskResult { message: LINE_CONFLICT.to_owned(), ..TaskResult::conflict(first, ORDER_REPEATED, differs) }
 }
 
 /// The result of a line whose key is used.
@@ -133,10 +152,7 @@ fn checked(check: KeyCheck) -> Option<TaskResult> {
         KeyStatus::New => None,
         KeyStatus::Same => Some(TaskResult::already_done(first, true)),
         KeyStatus::DetailsUnknown => Some(TaskResult::already_done(first, false)),
-        KeyStatus::Different => {
-            let conflict = TaskResult::conflict(first, ORDER_REPEATED, check.differs);
-            Some(TaskResult { message: LINE_CONFLICT.to_owned(), ..conflict })
-        }
+        KeyStatus::Different => Some(line_conflict(first, check.differs)),
         KeyStatus::Pending => Some(pending(first)),
     }
 }
@@ -171,7 +187,7 @@ impl Client {
     pub async fn pay_out(&self, request: PayOut<'_>, call: Call<'_>) -> Result<PayoutResult, TaskError> {
         let parties: Vec<_> = request.lines.iter().map(|line| (request.payer, line.payee)).collect();
         let gateway = self.gateway_for(&parties).await?;
-        let mut lines = self.pay_list(&request, &call).await?;
+        let mut lines = self.pay_list(&request, &call, true).await?;
         if let Some(gateway) = gateway {
             self.deliver_lines(&gateway, (request, call), &mut lines).await;
         }
@@ -180,9 +196,18 @@ impl Client {
     }
 
     /// Pays the unpaid lines on this ledger, and gives each line's result.
-    pub(super) async fn pay_list(&self, request: &PayOut<'_>, call: &Call<'_>) -> Result<Vec<LineResult>, TaskError> {
+    pub(super) async fn pay_list(
+        &self,
+        request: &PayOut<'_>,
+        call: &Call<'_>,
+        is_whole_list: bool,
+    ) -> Result<Vec<LineResult>, TaskError> {
         let lines = lines_of(request, call, self.decimals_of(request.asset).await?)?;
         let mut results = self.check_lines(&lines).await?;
+        if is_whole_list {
+            self.check_decisions(&lines, &mut results).await?;
+            self.check_renamed(&lines, &mut results).await?;
+        }
         if !results.iter().flatten().any(|result| result.outcome == TaskOutcome::KeyConflict) {
             let unpaid = lines.iter().zip(&results).filter(|(_, result)| result.is_none());
             let unpaid: Vec<Line> = unpaid.map(|(line, _)| line.clone()).collect();
@@ -203,7 +228,7 @@ impl Client {
 
     /// The result of each line whose key is used. A node of release 0.2.0 cannot tell, and leaves the check to the ledger.
     async fn check_lines(&self, lines: &[Line]) -> Result<Vec<Option<TaskResult>>, ClientError> {
-        let keys: Vec<KeyToCheck> = lines.iter().map(key_of).collect();
+        let keys: Vec<KeyToCheck> = lines.iter().map(|line| order_key(line.clone(), None)).collect();
         match self.check_keys(&keys, false).await {
             Ok(checks) => Ok(checks.into_iter().map(checked).collect()),
             Err(ClientError::Problem(problem)) if problem.code == ProblemKind::NotFound => Ok(vec![None; lines.len()]),
@@ -226,26 +251,12 @@ impl Client {
     /// Opens a payout, and submits its chunks in order. Returns a result for each line.
     async fn pay_lines(&self, call: &Call<'_>, lines: &[Line]) -> Result<Vec<TaskResult>, TaskError> {
         let Some(first) = lines.first() else { return Ok(Vec::new()) };
-        let total = lines.iter().try_fold(Amount::ZERO, |total, line| total.plus(line.amount));
-        let total = total.ok_or_else(|| TaskError::input("lines", "their sum exceeds the largest amount"))?;
         let moment = self.moment().await?;
         let mut salt = [0u8; 16];
         getrandom::fill(&mut salt).map_err(|error| TaskError::Random(error.to_string()))?;
-        let roots: Vec<Digest> = (0..u32::MAX)
-            .zip(lines.chunks(CHUNK_LINES))
-            .map(|(index, chunk)| receipts_root(&leaves(&salt, index, chunk.iter())))
-            .collect();
-        let header = Header {
-            payer: first.payer,
-            run: first.order.run.clone(),
-            root: receipts_root(&roots),
-            salt,
-            count: u32::try_from(lines.len()).unwrap_or(u32::MAX),
-            totals: List::try_from(vec![(first.asset, total)]).unwrap_or_default(),
-            from: moment.start,
-            until: moment.now.saturating_add(WINDOW),
-            mode: Mode::LineByLine,
-        };
+        let window = (moment.start, moment.now.saturating_add(WINDOW));
+        let (header, roots) = payout_header(lines, Line::clone, salt, window, Mode::LineByLine)
+            .ok_or_else(|| TaskError::input("lines", "their sum exceeds the largest amount"))?;
         let opened = self.perform(call, moment, vec![payout::Instruction::Open(header).into()], false).await?;
         let Some(transaction) = opened.transaction.filter(|_| opened.outcome == TaskOutcome::Done) else {
             return Ok(vec![opened; lines.len()]);

@@ -48,6 +48,8 @@ pub struct Entry {
     pub end_to_end_id: Option<String>,
     /// The remittance information.
     pub remittance: Option<String>,
+    /// The payment that it returns or refunds.
+    pub returns: Option<PaymentId>,
 }
 
 impl Entry {
@@ -64,6 +66,7 @@ impl Entry {
             counterparty: booking.counterparty.as_ref().map(|account| account.0),
             end_to_end_id: booking.end_to_end_id.clone(),
             remittance: booking.remittance.clone(),
+            returns: booking.returns.as_ref().map(|payment| payment.0),
         }
     }
 }

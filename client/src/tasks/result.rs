@@ -70,6 +70,7 @@ pub struct TaskResult {
     /// The block of this call's transaction, if the ledger applied or refused it.
     pub height: Option<u64>,
     /// The refusal code, the problem code of a request that a node rejected, or the ISO 20022 reason code of a return.
+    /// `no_hold` for a release that is done, but found no hold.
     pub code: Option<String>,
     /// What happened, and what to do.
     pub message: String,
@@ -175,7 +176,7 @@ impl TaskResult {
         }
     }
 
-    fn of_refusal(refusal: &Refusal, has_fingerprint: bool) -> Self {
+    pub(super) fn of_refusal(refusal: &Refusal, has_fingerprint: bool) -> Self {
         let first: Option<TransactionId> = refusal.payment_transaction.as_ref().and_then(|id| id.parse().ok());
         match (refusal.code.as_str(), &refusal.differs) {
             ("idempotency_key_repeated", _) => Self::already_done(first, true),

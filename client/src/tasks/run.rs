@@ -14,13 +14,10 @@ use std::time::Duration;
 use syndic_api_schema::transaction::TransactionStatus;
 use syndic_types::codec::Text;
 use syndic_types::families::idempotency::{self, IDEMPOTENCY_KEY_BYTES_MAX};
-use syndic_types::hash::{self, Context};
-use syndic_types::instruction::{Actor, Instruction, RUN_LABEL_BYTES_MAX};
+use syndic_types::instruction::{Actor, Instruction};
 use syndic_types::numbers::Timestamp;
 
 const TIMEOUT_DEFAULT: Duration = Duration::from_secs(30);
-/// The hexadecimal digits of the hash that stands for a key which is too long for an order key.
-const SHORT_KEY_DIGITS: usize = 32;
 
 /// What every task that changes the ledger needs.
 #[derive(Clone, Copy)]
@@ -53,18 +50,14 @@ impl<'a> Call<'a> {
     /// The key as a run label or an order id: itself if it fits a run label, and otherwise its hash.
     pub(super) fn short_key<const MAX: usize>(&self) -> Result<Text<MAX>, TaskError> {
         let key: Text<IDEMPOTENCY_KEY_BYTES_MAX> = required("idempotency_key", self.idempotency_key)?;
-        if key.as_str().len() <= RUN_LABEL_BYTES_MAX {
-            return text("idempotency_key", key.as_str());
-        }
-        let digits = hash::hash_of(Context::Name, &("task key", &key)).to_string();
-        text("idempotency_key", &digits.chars().take(SHORT_KEY_DIGITS).collect::<String>())
+        text("idempotency_key", &idempotency::short_key(&key))
     }
 
     /// Both claims, for a task with these instructions at time zero.
     pub(super) fn claims(&self, by: Actor, at_zero: Vec<Instruction>) -> Result<Vec<Instruction>, TaskError> {
         let claim = self.claim(by)?;
         let request: Vec<Instruction> = std::iter::once(claim.clone()).chain(at_zero).collect();
-        let fingerprint = hash::hash_of(Context::Name, &("task", request)).to_string();
+        let fingerprint = idempotency::fingerprint(request).to_string();
         Ok(vec![claim, idempotency::Instruction::Claim { by, key: text("idempotency_key", &fingerprint)? }.into()])
     }
 }
@@ -97,11 +90,7 @@ impl Client {
     ) -> Result<TransactionStatus, SubmitError> {
         let valid_until = moment.now.saturating_add(VALIDITY_DEFAULT.as_secs().saturating_mul(1000));
         let signed = self.build_and_sign(instructions, call.signers, fresh_reference(valid_until), valid_until).await?;
-        let status = self.submit(&signed, call.timeout).await?;
-        if let Some(height) = status.height {
-            self.require_height(height.0);
-        }
-        Ok(status)
+        super::keys::submit(self, &signed, call.timeout, false).await
     }
 
     pub(super) async fn perform(

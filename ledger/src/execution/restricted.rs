@@ -27,8 +27,11 @@ pub(crate) enum Need {
     Permission(Permission),
     /// [`Permission::Campaign`], for an asset with the key's prefix that is no currency or security.
     Campaign(AssetCode),
-    /// A permission to spend. Other keys could only use up idempotency keys that the owner will need.
+    /// A permission to spend.
     Spending,
+    /// The same; or from protocol 5 on, the permission for another of the owner's instructions in the transaction. Other keys
+    /// could only use up idempotency keys that the owner will need.
+    Claim,
 }
 
 impl Need {
@@ -42,7 +45,7 @@ impl Need {
         Ok(match self {
             Self::OwnKeys => false,
             Self::Permission(permission) => terms.permissions.contains(&permission),
-            Self::Spending => {
+            Self::Spending | Self::Claim => {
                 use Permission::{Auction, Gift, Hold, Offer, Refund, Transfer};
                 [Transfer, Refund, Hold, Gift, Offer, Auction].iter().any(|each| terms.permissions.contains(each))
             }

@@ -22,6 +22,9 @@ use syndic_types::signature::PublicKey;
 use syndic_types::state::InstitutionStatus;
 use syndic_types::transaction::Transaction;
 
+/// Says whether the terms of an owner's restricted key permit the present instruction although they do not meet its need.
+type FurtherRule = fn(&mut Signers<'_, '_>, Actor, &restricted_key::Terms) -> Result<bool, Unreadable>;
+
 /// The check of one transaction.
 pub(crate) struct Signers<'c, 'a> {
     pub(crate) overlay: &'c mut Overlay<'a>,
@@ -35,6 +38,7 @@ pub(crate) struct Signers<'c, 'a> {
     pub(crate) place: u8,
     /// What a restricted key needs to sign it.
     pub(crate) need: Need,
+    pub(crate) further_rule: Option<FurtherRule>,
     pub(crate) config: &'static ProtocolConfig,
     /// The actors whose keys were found to have signed, each once.
     pub(crate) met: Vec<Actor>,
@@ -55,7 +59,16 @@ impl<'c, 'a> Signers<'c, 'a> {
         protocol: u32,
         transaction: &'c Transaction,
     ) -> Self {
-        let (instructions, keys) = (&*transaction.instructions, &*transaction.signers);
+        Self::of(overlay, now, ProtocolConfig::for_version(protocol), &transaction.instructions, &transaction.signers)
+    }
+
+    pub(crate) fn of(
+        overlay: &'c mut Overlay<'a>,
+        now: Timestamp,
+        config: &'static ProtocolConfig,
+        instructions: &'c [Instruction],
+        keys: &'c [PublicKey],
+    ) -> Self {
         Self {
             overlay,
             now,
@@ -64,7 +77,8 @@ impl<'c, 'a> Signers<'c, 'a> {
             approved: None,
             place: 0,
             need: Need::OwnKeys,
-            config: ProtocolConfig::for_version(protocol),
+            further_rule: None,
+            config,
             met: Vec::new(),
             restricted: Vec::new(),
             in_part: None,
@@ -113,6 +127,14 @@ impl<'c, 'a> Signers<'c, 'a> {
     pub(crate) fn has_keys_of(&mut self, account: AccountId) -> Result<bool, Unreadable> {
         let is_approved = self.approved == Some(Actor::Account(account));
         Ok(self.overlay.account(account)?.is_some_and(|state| is_approved || state.keys.is_met_by(self.keys)))
+    }
+
+    /// Whether some of an account's own keys have signed, but not enough of them. It requires nothing.
+    pub(crate) fn has_too_few_keys_of(&mut self, account: AccountId) -> Result<bool, Unreadable> {
+        let signed = self.keys;
+        Ok(self.overlay.account(account)?.is_some_and(|state| {
+            !state.keys.is_met_by(signed) && state.keys.keys.iter().any(|each| signed.contains(&each.key))
+        }))
     }
 
     /// Requires that each of some keys has signed and is one of an account's, whatever its threshold is.
@@ -251,6 +273,7 @@ impl<'c, 'a> Signers<'c, 'a> {
                 Err(restricted_key::Refusal::Expired(state.terms.until))
             } else if self.need.is_met_by(&state.terms, self.overlay, self.instructions)?
                 || self.staff_may_sign(key, &state.terms)?
+                || self.further_rule.map_or(Ok(false), |rule| rule(self, owner, &state.terms))?
             {
                 Ok(())
             } else {

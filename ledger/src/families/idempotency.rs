@@ -14,14 +14,26 @@ use crate::execution::{Execution, Stop};
 use crate::state::{Overlay, Unreadable};
 use syndic_types::account::AccountId;
 use syndic_types::codec::{List, Version};
-use syndic_types::families::idempotency::{Instruction, Key, Refusal, State};
-use syndic_types::families::{approvals, fx};
+use syndic_types::families::idempotency::{
+    DECISION_PREFIX, Instruction, Key, Refusal, State, TASK_RUN, short_key, task_order,
+};
+use syndic_types::families::payment_order::OrderKind;
+use syndic_types::families::{approvals, fx, mandate, restricted_key};
 use syndic_types::hash::{self, Context, Digest};
-use syndic_types::instruction::Instruction as AnyInstruction;
+use syndic_types::instruction::{Actor, Instruction as AnyInstruction, Order};
 use syndic_types::numbers::{Amount, Timestamp};
+use syndic_types::protocol::ProtocolConfig;
 use syndic_types::receipt::{Invariant, RefusalReason};
 use syndic_types::state::{EndingKey, KeyPrefix, StateKey, StateValue};
 use syndic_types::used_keys;
+
+/// How the digest of a key begins whose transaction collects a direct debit, from protocol 5 on.
+const COLLECTION_MARK: &[u8] = b"collects";
+/// The digest of the second entry of such a key that is too long for an order id. It begins with the mark.
+const ALIAS_DIGEST: Digest = Digest::from_bytes(*b"collects under the hash of a key");
+
+/// The most idempotency keys that a key which may not spend can add to a transaction: a task's key and its fingerprint.
+const CLAIMS_MAX: usize = 2;
 
 pub(crate) struct Rules;
 
@@ -37,15 +49,25 @@ impl Family for Rules {
         Profile { class: Class::Ordinary, long_entry: None }
     }
 
-    fn permission(_: &Instruction) -> Need {
-        Need::Spending
+    fn permission(instruction: &Instruction) -> Need {
+        if is_decision(instruction) { Need::Spending } else { Need::Claim }
     }
 
     fn authorise(instruction: &Instruction, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
         let Instruction::Claim { by, key } = instruction;
-        signers.actor(*by)?;
+        if let Actor::Account(account) = *by
+            && signers.config.one_key_can_record_decisions
+            && is_decision(instruction)
+            && signers.has_too_few_keys_of(account)?
+        {
+            signers.any_key_of(account)?;
+        } else {
+            signers.further_rule = Some(may_claim);
+            signers.actor(*by)?;
+            signers.further_rule = None;
+        }
         // Here, so that a repeat is recognised before any instruction can be refused for what the first one did.
-        let conflict = conflict(signers.overlay, Key::of(*by, key), signers.instructions, signers.now)?;
+        let conflict = conflict(signers.overlay, Key::of(*by, key), signers.instructions, signers.now, signers.config)?;
         if conflict.is_some() && signers.has_signed(*by) {
             // It also comes before the faults of earlier instructions, which the first transaction may have caused.
             signers.missing = None;
@@ -55,18 +77,39 @@ impl Family for Rules {
 
     fn apply(instruction: &Instruction, execution: &mut Execution<'_, '_>) -> Result<(), Stop> {
         let Instruction::Claim { by, key } = instruction;
+        let text = key;
         let (is_empty, key, now) = (key.as_str().is_empty(), Key::of(*by, key), execution.now);
         // Only an earlier instruction of this transaction can have claimed it by now.
-        if is_empty || conflict(execution.overlay, key, execution.instructions, now)?.is_some() {
+        if is_empty || conflict(execution.overlay, key, execution.instructions, now, execution.config)?.is_some() {
             return Err(RefusalReason::Idempotency(Refusal::Malformed).into());
         }
-        let instructions = if execution.config.idempotency_keys_compare_details {
+        if let Actor::Account(account) = *by
+            && execution.config.one_key_can_record_decisions
+            && is_decision(instruction)
+        {
+            execution.concerned.push(account);
+        }
+        let collects = execution.instructions.iter().any(|each| is_collection_of(*by, each));
+        let instructions = if collects && execution.config.collections_share_idempotency_keys {
+            collection_digest(execution.instructions)
+        } else if execution.config.idempotency_keys_compare_details {
             details_digest(execution.instructions)
         } else {
             hash::hash_of(Context::Instructions, &execution.instructions)
         };
         let until = now.saturating_add(execution.parameters.order_retention);
         let state = State { version: Version, transaction: execution.transaction, instructions, until };
+        // A task's order key has only the hash of a long key, so the claim must be found under that hash too.
+        if collects
+            && execution.config.collections_share_idempotency_keys
+            && let Some(short) =
+                short_key(text).parse().ok().map(|short| Key::of(*by, &short)).filter(|short| *short != key)
+            && conflict(execution.overlay, short, execution.instructions, now, execution.config)?.is_none()
+        {
+            let alias = StateValue::Idempotency(Box::new(State { instructions: ALIAS_DIGEST, ..state }));
+            execution.overlay.remove(StateKey::Idempotency(short))?;
+            execution.overlay.set(used_keys::claimed(short), Some(alias))?;
+        }
         let (in_tree, value) = (StateKey::Idempotency(key), Some(StateValue::Idempotency(Box::new(state))));
         if execution.config.used_keys_are_outside_tree {
             // An expired claim of protocol 3 goes, so that a key has one entry at most.
@@ -105,10 +148,13 @@ fn conflict(
     key: Key,
     instructions: &[AnyInstruction],
     now: Timestamp,
+    config: &ProtocolConfig,
 ) -> Result<Option<Refusal>, Unreadable> {
     let first = stored(overlay, used_keys::claimed(key))?.or(stored(overlay, StateKey::Idempotency(key))?);
     let first = first.filter(|first| !is_over(first.until, now));
-    Ok(first.map(|first| match is_repeat(&first, instructions) {
+    let is_moved =
+        |first: &State| config.idempotency_keys_ignore_position && is_repeat_with_moved_key(first, instructions);
+    Ok(first.map(|first| match is_repeat(&first, instructions) || is_moved(&first) {
         true => Refusal::Repeated(first.transaction),
         false => Refusal::Conflict(first.transaction),
     }))
@@ -116,10 +162,96 @@ fn conflict(
 
 /// Whether some instructions repeat those that claimed a key.
 ///
-/// The two digests have different hash contexts, so a key that is older than protocol 4 matches only the exact instructions.
+/// The digests have different hash contexts, so a key that is older than protocol 4 matches only the exact instructions.
 pub fn is_repeat(first: &State, instructions: &[AnyInstruction]) -> bool {
     first.instructions == hash::hash_of(Context::Instructions, &instructions)
         || first.instructions == details_digest(instructions)
+        || first.instructions == collection_digest(instructions)
+}
+
+/// Whether some instructions repeat those that claimed a key, except that the claim stands at their other end.
+pub fn is_repeat_with_moved_key(first: &State, instructions: &[AnyInstruction]) -> bool {
+    let mut moved = instructions.to_vec();
+    match instructions {
+        [AnyInstruction::Idempotency(_), _, ..] => moved.rotate_left(1),
+        [_, .., AnyInstruction::Idempotency(_)] => moved.rotate_right(1),
+        _ => return false,
+    }
+    is_repeat(first, &moved)
+}
+
+/// Whether the present instruction is the idempotency key of another one, which these terms permit for the same owner.
+fn may_claim(signers: &mut Signers<'_, '_>, owner: Actor, terms: &restricted_key::Terms) -> Result<bool, Unreadable> {
+    let (all, is_claim) =
+        (signers.instructions, |each: &AnyInstruction| matches!(each, AnyInstruction::Idempotency(_)));
+    if signers.need != Need::Claim
+        || !signers.config.restricted_keys_can_claim
+        || all.iter().filter(|each| is_claim(each)).count() > CLAIMS_MAX
+    {
+        return Ok(false);
+    }
+    for (place, instruction) in (0u8..).zip(all) {
+        if is_claim(instruction) || !super::permission(instruction).is_met_by(terms, signers.overlay, all)? {
+            continue;
+        }
+        let mut other = Signers::of(signers.overlay, signers.now, signers.config, all, signers.keys);
+        (other.place, other.named) = (place, Some(Vec::new()));
+        super::authorise(instruction, &mut other)?;
+        if other.named.is_some_and(|named| named.contains(&owner)) {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
+fn is_decision(Instruction::Claim { key, .. }: &Instruction) -> bool {
+    key.as_str().starts_with(DECISION_PREFIX)
+}
+
+fn is_collection_of(creditor: Actor, instruction: &AnyInstruction) -> bool {
+    let AnyInstruction::Mandate(own) = instruction else { return false };
+    matches!(&**own, mandate::Instruction::Mandate(id, mandate::Action::Collect(_)) if Actor::Account(id.creditor) == creditor)
+}
+
+/// A task's collection may share its key with any other request but a collection, so the key must show what it was used for.
+fn collection_digest(instructions: &[AnyInstruction]) -> Digest {
+    let mut bytes = *details_digest(instructions).as_bytes();
+    bytes.iter_mut().zip(COLLECTION_MARK).for_each(|(byte, mark)| *byte = *mark);
+    Digest::from_bytes(bytes)
+}
+
+impl Execution<'_, '_> {
+    /// Refuses a collection whose key another collection has used in its other form: as a claim, or as a task's order key.
+    pub(super) fn check_collection_key(&mut self, creditor: AccountId, order: &Order) -> Result<(), Stop> {
+        if !self.config.collections_share_idempotency_keys {
+            return Ok(());
+        }
+        let (owner, instructions) = (Actor::Account(creditor), self.instructions);
+        let mut earlier = Vec::new();
+        if order.run.as_str() == TASK_RUN
+            && let Ok(key) = order.id.as_str().parse()
+            && let Some(first) = stored(self.overlay, used_keys::claimed(Key::of(owner, &key)))?
+            && !is_over(first.until, self.now)
+            && first.instructions.as_bytes().starts_with(COLLECTION_MARK)
+        {
+            earlier.push(first.transaction);
+        }
+        for instruction in instructions {
+            let AnyInstruction::Idempotency(claim) = instruction else { continue };
+            let Instruction::Claim { by, key } = &**claim;
+            if *by == owner {
+                let of_task = task_order(key);
+                match self.check_order(self.order_key(OrderKind::Collection, creditor, &of_task)) {
+                    Err(Stop::Refused(RefusalReason::OrderRepeated(first))) => earlier.push(first.transaction),
+                    other => other?,
+                }
+            }
+        }
+        match earlier.into_iter().find(|first| *first != self.transaction) {
+            Some(first) => Err(RefusalReason::Idempotency(Refusal::Conflict(first)).into()),
+            None => Ok(()),
+        }
+    }
 }
 
 /// The digest of instructions without the fields that can change with each attempt: the providers and the limit of a
@@ -206,6 +338,15 @@ mod tests {
             "pay A B 1 CZK; once A k | by A pay B A 1 CZK; once A k | by B pay B A 1 CZK; once A k",
             "applied | refused 1 idempotency_key_conflict | refused 1 unauthorised",
         );
+    }
+
+    #[test]
+    fn from_protocol_5_a_repeat_may_have_its_key_at_the_other_end() {
+        let steps = "pay A B 1 CZK; once A k | once A k; pay A B 2 CZK | once A k; pay A B 1 CZK";
+        for (protocol, last) in [(4, "conflict"), (5, "repeated")] {
+            let expected = format!("applied | refused 0 idempotency_key_conflict | refused 0 idempotency_key_{last}");
+            Script { protocol, ..SCRIPT }.check(steps, &expected);
+        }
     }
 
     #[test]

@@ -52,11 +52,13 @@ mod dev {
     mod events;
     mod file_contents;
     mod files;
+    mod firms_year;
     pub(crate) mod guides;
     mod holds;
     mod key_types;
     mod offers;
     pub(crate) mod office;
+    mod one_key;
     pub(crate) mod outstanding;
     pub(crate) mod paying_twice;
     mod payouts;

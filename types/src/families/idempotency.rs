@@ -3,6 +3,7 @@
 
 use super::Described;
 use super::declared::{Declared, Purpose, Visibility};
+use super::payment::{Order, RUN_LABEL_BYTES_MAX};
 use crate::codec::{Decode, Encode, Text, Version};
 use crate::families::refusal::refusals;
 use crate::hash::{self, Context, Digest};
@@ -12,6 +13,31 @@ use crate::schema::Schema;
 
 /// The longest idempotency key, in bytes of UTF-8.
 pub const IDEMPOTENCY_KEY_BYTES_MAX: usize = 64;
+/// The beginning of the keys that record a clerk's decisions. From protocol 5 on, any one key of the account can claim them.
+pub const DECISION_PREFIX: &str = "decision:";
+/// The run of the order keys that tasks give their collections.
+pub const TASK_RUN: &str = "tasks";
+/// The hexadecimal digits of the hash that stands for a key which is too long for an order key.
+const SHORT_KEY_DIGITS: usize = 32;
+
+/// A key as a run label or an order id: itself if it fits a run label, and otherwise its hash.
+pub fn short_key(key: &Text<IDEMPOTENCY_KEY_BYTES_MAX>) -> String {
+    if key.as_str().len() <= RUN_LABEL_BYTES_MAX {
+        return key.as_str().to_owned();
+    }
+    hash::hash_of(Context::Name, &("task key", key)).to_string().chars().take(SHORT_KEY_DIGITS).collect()
+}
+
+/// The order key of the collection that a task makes under a key.
+pub fn task_order(key: &Text<IDEMPOTENCY_KEY_BYTES_MAX>) -> Order {
+    // Both texts fit.
+    Order { run: TASK_RUN.parse().unwrap_or_default(), id: short_key(key).parse().unwrap_or_default() }
+}
+
+/// The second key of a task whose instructions differ between calls: the hash of its claim and its instructions at time zero.
+pub fn fingerprint<I: Encode>(request: Vec<I>) -> Digest {
+    hash::hash_of(Context::Name, &("task", request))
+}
 
 /// The instructions.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Encode, Decode, Schema)]

@@ -14,6 +14,8 @@ use syndic_types::transaction::TransactionId;
 
 /// The code of the refusal of a transaction whose instructions were applied before with the same key.
 pub const REPEATED: &str = "idempotency_key_repeated";
+/// The code of the refusal of a transaction whose key was used for another request.
+pub const CONFLICT: &str = "idempotency_key_conflict";
 
 texts! {
     /// An idempotency key, such as a UUID.

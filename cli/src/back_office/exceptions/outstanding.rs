@@ -3,9 +3,12 @@
 use super::{Exception, Findings, Inquiry};
 use crate::back_office::outstanding::{Group, demand, groups, is_authorised, sender, tracked};
 use crate::terminal::failure::Failure;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+use syndic_client::api::account::{AccountStatus, AccountsAnswer, AccountsRequest, FreezeGrade};
 use syndic_client::api::outstanding::OutstandingPayment;
+use syndic_client::api::page::PAGE_LIMIT_MAX;
 use syndic_client::api::payment_check::PayerQuery;
+use syndic_client::api::routes::ACCOUNTS_QUERY;
 use syndic_client::api::text::{AccountText, AssetText};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
@@ -44,7 +47,44 @@ impl Inquiry<'_> {
                 _ => {}
             }
         }
+        self.add_restricted(all, findings).await?;
         self.add_shortfalls(all, findings).await
+    }
+
+    /// Reports each waiting payment that a closed or frozen party will make fail.
+    async fn add_restricted(&self, all: &[OutstandingPayment], findings: &mut Findings) -> Result<(), Failure> {
+        let waiting = || all.iter().filter(|each| matches!(each.state.as_str(), "waiting" | "awaiting-approval"));
+        let parties = |each: &OutstandingPayment| [Some(each.payer.0), each.payee.as_ref().map(|payee| payee.0)];
+        let accounts = Vec::from_iter(waiting().flat_map(parties).flatten().collect::<BTreeSet<_>>());
+        let mut restricted = BTreeMap::new();
+        for some in accounts.chunks(PAGE_LIMIT_MAX as usize) {
+            let request = AccountsRequest { accounts: some.iter().copied().map(AccountText).collect() };
+            let answer: AccountsAnswer = self.client.query(ACCOUNTS_QUERY, &request).await?;
+            for found in answer.restricted {
+                restricted.insert(found.account.0, (found.status, found.freeze_grade));
+            }
+        }
+        for each in waiting() {
+            let obstacle = parties(each).into_iter().flatten().find_map(|party| match restricted.get(&party)? {
+                (AccountStatus::Closed, _) => Some((party, "closed", "cancel or replace it, and use another account")),
+                (_, grade) => (party == each.payer.0 || *grade == Some(FreezeGrade::HoldAll)).then_some((
+                    party,
+                    "frozen",
+                    "have the freeze lifted before it is due, or cancel or replace it",
+                )),
+            });
+            let Some((party, state, action)) = obstacle else { continue };
+            let base = self.of_group("payment-blocked", &Group { first: each, all: std::slice::from_ref(each) });
+            findings.exceptions.push(Exception {
+                order: each.order.clone().unwrap_or_default(),
+                end_to_end_id: each.end_to_end_id.clone().unwrap_or_default(),
+                reason_code: format!("account_{state}"),
+                detail: format!("{}, but account {party} is {state}", base.detail),
+                action: action.to_owned(),
+                ..base
+            });
+        }
+        Ok(())
     }
 
     fn of_group(&self, kind: &'static str, group: &Group<'_>) -> Exception {

@@ -2,22 +2,21 @@
 
 use super::{Exception, Findings, Inquiry};
 use crate::back_office::outgoing;
-use crate::back_office::statuses::{self, Statuses};
 use crate::coverage;
+use crate::statuses::{self, Statuses};
 use crate::terminal::failure::Failure;
 use crate::terminal::quoting::word;
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_client::api::booking::{BOOKINGS_LIMIT_MAX, BookingsQuery};
 use syndic_client::api::coverage::MISSING_HISTORY_HINT;
-use syndic_client::api::families::mandate::COLLECTIONS_QUERY;
-use syndic_client::api::order::{ORDERS_QUERY_MAX, OrderQuery, OrdersAnswer, OrdersRequest};
+use syndic_client::api::order::OrderQuery;
 use syndic_client::api::outstanding::OutstandingPayment;
 use syndic_client::api::payment_record::PaymentRecordKind;
 use syndic_client::api::payment_status::{PaymentStatus, REFUSED_PAYMENTS, RETURNED_PAYMENTS, TrackedPayment};
 use syndic_client::api::refusal::ORDER_REPEATED;
-use syndic_client::api::routes::ORDERS_QUERY;
 use syndic_client::api::text::AccountText;
 use syndic_client::interbank::private_ledger::suspense_account;
+use syndic_client::tasks::keys::order_states;
 use syndic_types::account::AccountId;
 use syndic_types::instruction::{Actor, PaymentId};
 
@@ -156,18 +155,14 @@ impl Inquiry<'_> {
     /// Leaves out the refused orders that were paid since, and those that were refused as repeats of the same payment.
     pub(super) async fn still_unpaid(&self, refused: Vec<TrackedPayment>) -> Result<Vec<TrackedPayment>, Failure> {
         let mut paid_by: BTreeMap<usize, PaymentId> = BTreeMap::new();
-        for (route, is_collection) in [(ORDERS_QUERY, false), (COLLECTIONS_QUERY, true)] {
+        for is_collection in [false, true] {
             let own = refused.iter().enumerate().filter(|(_, payment)| payment.creditor.is_some() == is_collection);
-            let keys: Vec<(usize, OrderQuery)> =
-                own.filter_map(|(place, payment)| Some((place, order_key(payment)?))).collect();
-            for some in keys.chunks(ORDERS_QUERY_MAX) {
-                let request = OrdersRequest { orders: some.iter().map(|(_, key)| key.clone()).collect() };
-                let answer: OrdersAnswer = self.client.query(route, &request).await?;
-                for ((place, _), state) in some.iter().zip(answer.orders) {
-                    let transaction = state.transaction.and_then(|id| id.parse().ok());
-                    if let Some((transaction, instruction)) = transaction.zip(state.instruction) {
-                        paid_by.insert(*place, PaymentId { transaction, instruction });
-                    }
+            let (places, keys): (Vec<usize>, Vec<OrderQuery>) =
+                own.filter_map(|(place, payment)| Some((place, order_key(payment)?))).unzip();
+            for (place, state) in places.into_iter().zip(order_states(self.client, &keys, is_collection).await?) {
+                let transaction = state.transaction.and_then(|id| id.parse().ok());
+                if let Some((transaction, instruction)) = transaction.zip(state.instruction) {
+                    paid_by.insert(place, PaymentId { transaction, instruction });
                 }
             }
         }

@@ -3,11 +3,12 @@
 
 use super::Inquiry;
 use crate::back_office::outstanding::tracked;
-use crate::back_office::statuses::{self, is_unknown_route};
 use crate::search_index::when_indexed;
+use crate::statuses::{self, is_unknown_route};
 use crate::terminal::failure::Failure;
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_client::api::booking::{BOOKINGS_LIMIT_MAX, BookingsQuery};
+use syndic_client::api::duplicates::spelling::invoice_reference;
 use syndic_client::api::outstanding::OutstandingPayment;
 use syndic_client::api::payment_record::{PAYMENTS, PaymentPage, PaymentRecordKind};
 use syndic_client::api::payment_status::{PaymentStatus, TrackedPayment};
@@ -21,7 +22,7 @@ const SEARCHED_MAX: usize = 50;
 type Invoice = (AccountId, AccountId, String);
 
 fn invoice(payment: &TrackedPayment, reference: Option<&String>) -> Option<Invoice> {
-    let reference = reference.filter(|id| !id.is_empty() && id.as_str() != "NOTPROVIDED")?;
+    let reference = reference.filter(|id| invoice_reference(Some(id), "").is_some())?;
     Some((payment.originator.as_ref()?.0, payment.beneficiary.as_ref()?.0, reference.clone()))
 }
 
@@ -58,7 +59,16 @@ impl Inquiry<'_> {
             // Every date of a standing order has the same reference, and is owed by itself.
             let is_series = payment.kind == PaymentRecordKind::StandingOrder;
             let settles = |other: &TrackedPayment| {
-                other.time > payment.time && other.asset == payment.asset && !(is_series && other.kind == payment.kind)
+                // The next run may use the reference again: as a row number, or with the text of another month.
+                let is_number = other.end_to_end_id.as_ref().is_some_and(|id| id.parse::<u8>().is_ok());
+                let texts_differ =
+                    other.remittance.as_ref().zip(payment.remittance.as_ref()).is_some_and(|(one, two)| one != two);
+                let is_of_next_run = other.run.is_some() && other.run != payment.run && (is_number || texts_differ);
+                !is_of_next_run
+                    && other.amount >= payment.returned.unwrap_or(payment.amount)
+                    && other.time > payment.time
+                    && other.asset == payment.asset
+                    && !(is_series && other.kind == payment.kind)
             };
             let Some(place) = others.iter().position(settles) else { return true };
             if is_series {

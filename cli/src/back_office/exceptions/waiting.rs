@@ -1,7 +1,7 @@
 //! The standing orders, approval requests, stored files, claims and key recoveries that wait for a person.
 
 use super::{Exception, Findings, Inquiry};
-use crate::back_office::statuses::is_unknown_route;
+use crate::statuses::is_unknown_route;
 use crate::submission::approving::command_for;
 use crate::terminal::failure::Failure;
 use std::collections::BTreeSet;
@@ -202,8 +202,19 @@ impl Inquiry<'_> {
             header.until.0
         };
         let show = format!("`syndic scheduled show {} --payer {} --lines`", file.payout.0, header.payer.0);
-        let again =
-            || format!("{show} shows the unpaid lines; if they are still owed, send the file again with the same run");
+        let schedule = if self.now < header.from.0 {
+            format!(
+                ", and with --schedule and its date, {}, so that it is not paid early",
+                self.period.timezone.text(header.from.0)
+            )
+        } else {
+            String::new()
+        };
+        let again = || {
+            format!(
+                "{show} shows the unpaid lines; if they are still owed, send the file again with the same run{schedule}"
+            )
+        };
         let (kind, state, action) = match (file.status, &file.blocked) {
             (StoredFileStatus::Preparing, _) => (
                 "file-incomplete",

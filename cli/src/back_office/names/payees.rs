@@ -4,8 +4,9 @@
 //! - a name that differs stops the file, and so does a check that was asked for and cannot be made;
 //! - any other name that is not checked is counted in a note.
 
-use super::{is_not_offered, one_line};
+use super::one_line;
 use crate::back_office::pay_file::orders::Order;
+use crate::submission::approving::visible;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::output;
 use clap::Args;
@@ -254,11 +255,8 @@ async fn ask_gateway<'a>(
 
 /// The institution whose records a node has, if it offers any.
 async fn records_at(client: &Client) -> Result<Option<String>, Failure> {
-    match client.query::<NameCheckAnswer>(NAMES_CHECK, &NameCheckRequest { payees: Vec::new() }).await {
-        Ok(answer) => Ok(answer.has_records.then_some(answer.institution)),
-        Err(error) if is_not_offered(&error) => Ok(None),
-        Err(error) => Err(error.into()),
-    }
+    let answer = client.query::<NameCheckAnswer>(NAMES_CHECK, &NameCheckRequest { payees: Vec::new() }).await;
+    Ok(visible(answer)?.filter(|answer| answer.has_records).map(|answer| answer.institution))
 }
 
 /// Asks the node of a `--payee-bank`, which gets none of the credentials of the user's own node.

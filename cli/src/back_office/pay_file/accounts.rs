@@ -2,10 +2,10 @@
 
 use super::orders::Order;
 use super::other_banks::credited;
-use crate::back_office::similar::is_unavailable;
-use crate::clock::valid_for;
 use crate::signing::signing_key::SigningKey;
 use crate::submission::acting::parse;
+use crate::submission::approving::send_all;
+use crate::submission::retrying::is_unavailable;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::progress::Progress;
 use futures::StreamExt;
@@ -22,8 +22,6 @@ use syndic_client::api::problem::ProblemKind;
 use syndic_client::api::routes::ACCOUNTS_QUERY;
 use syndic_client::api::text::AccountText;
 use syndic_client::client::{Client, ClientError};
-use syndic_client::signer::Signer;
-use syndic_client::submission::{VALIDITY_DEFAULT, fresh_reference};
 use syndic_types::account::{AccountId, KeySet, Label, WeightedKey};
 use syndic_types::codec::List;
 use syndic_types::institution::InstitutionCode;
@@ -277,11 +275,7 @@ async fn submit_opening(
             label: Label::default(),
         })
         .collect();
-    let valid_until = valid_for(VALIDITY_DEFAULT);
-    let signers: [&dyn Signer; 1] = [operator];
-    let signed = client.build_and_sign(instructions, &signers, fresh_reference(valid_until), valid_until).await?;
-    client.submit(&signed, OPENING_PATIENCE).await.map_err(|error| {
-        let failure = Failure::from(error);
+    send_all(client, std::slice::from_ref(operator), instructions, OPENING_PATIENCE).await.map_err(|failure| {
         Failure { error: format!("cannot open the missing accounts: {}", failure.error), ..failure }
             .hint("no order was paid; run the command again, which skips the accounts that are already open")
     })?;

@@ -4,8 +4,8 @@
 use super::accounts::Accounts;
 use super::orders::Order;
 use crate::back_office::outstanding::demand;
-use crate::back_office::similar::is_unavailable;
 use crate::context::AssetBook;
+use crate::submission::retrying::is_unavailable;
 use crate::terminal::failure::Failure;
 use crate::terminal::progress::Progress;
 use futures::StreamExt;
@@ -21,6 +21,7 @@ use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::families::mandate::MandateId;
 use syndic_types::instruction::Actor;
+use syndic_types::instruction::PaymentId;
 use syndic_types::numbers::Timestamp;
 
 /// How many accounts are asked for at once.
@@ -83,6 +84,7 @@ impl Forecast {
         assets: &AssetBook,
         accounts: &Accounts,
         orders: &[(usize, &Order, Timestamp)],
+        replaced: &[PaymentId],
         run: &str,
     ) -> Result<Self, Failure> {
         let named: BTreeSet<_> =
@@ -106,7 +108,9 @@ impl Forecast {
             others.retain(|each| {
                 let is_own = each.run.as_deref() == Some(run)
                     && each.order.as_deref().is_some_and(|id| own.contains(&(payer, id)));
-                (each.payer.0, each.asset.0) == (payer, asset) && !is_own
+                (each.payer.0, each.asset.0) == (payer, asset)
+                    && !is_own
+                    && each.id.as_ref().is_none_or(|id| !replaced.contains(&id.0))
             });
             let (available, mut required) =
                 (holdings.get(&(payer, asset)).map_or(0, |holding| holding.available), 0_u64);
@@ -134,7 +138,6 @@ pub(crate) async fn lacking_funds(
     assets: &AssetBook,
     accounts: &Accounts,
     orders: &[(usize, &Order)],
-    is_for_approval: bool,
 ) -> Result<Vec<String>, Failure> {
     // What each payer pays, and what it receives from the other rows.
     let mut totals: BTreeMap<(AccountId, AssetCode), (u64, u64)> = BTreeMap::new();
@@ -156,8 +159,7 @@ pub(crate) async fn lacking_funds(
             let (has, needs) = (text(available), text(required));
             lacking.push(format!("insufficient funds: {payer} has {has} available, and its orders require {needs}"));
         }
-        // An approved file is paid by the payer's own keys.
-        if let Some(key) = accounts.delegated.get(&payer).filter(|_| !is_for_approval) {
+        if let Some(key) = accounts.delegated.get(&payer) {
             let [limit, spent] = [&key.terms.daily_limits, &key.spent_today]
                 .map(|list| list.iter().find(|each| each.asset.0 == asset).map_or(0, |each| each.amount.0));
             if paid > limit.saturating_sub(spent) {
@@ -298,7 +300,6 @@ fn check_parties(order: &Order, holdings: &Holdings, accounts: &Accounts) -> Res
         let blocks =
             |grade: Option<FreezeGrade>| grade.is_some_and(|grade| account == payer || grade == FreezeGrade::HoldAll);
         match accounts.restricted.get(&account) {
-            None if accounts.missing.contains(&account) => return Err(format!("the {role} {account} does not exist")),
             Some((AccountStatus::Closed, _)) => return Err(format!("the {role} {account} is closed")),
             Some((_, grade)) if blocks(*grade) => return Err(format!("the {role} {account} is frozen")),
             _ if blocks(holdings.get(&(account, asset)).and_then(|holding| holding.frozen)) => {

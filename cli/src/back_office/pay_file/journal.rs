@@ -128,7 +128,7 @@ impl Noted {
     /// Whether a transaction was to pay the order as it is now; none if it is not noted.
     pub(crate) fn is_unchanged(&self, order: &Order, transaction: &str) -> Option<bool> {
         let sending = self.sent(order).iter().find(|sending| sending.transaction == transaction)?;
-        Some(sending.row == order.digest().to_string())
+        Some(order.digests().any(|row| row == sending.row))
     }
 
     /// The ids and payers of the orders for which a transaction may still be executed that the file no longer has in
@@ -138,7 +138,7 @@ impl Noted {
         if !self.0.values().flatten().any(|sending| is_open(&sending)) {
             return Vec::new();
         }
-        let rows: BTreeSet<String> = orders.iter().map(|order| order.digest().to_string()).collect();
+        let rows: BTreeSet<String> = orders.iter().flat_map(Order::digests).collect();
         let mut altered = Vec::new();
         for ((id, payer), sendings) in &self.0 {
             let open = sendings.iter().filter(is_open).filter(|sending| !rows.contains(&sending.row));
@@ -149,7 +149,7 @@ impl Noted {
 
     /// Whether an order was sent as it is now.
     pub(crate) fn has_sent(&self, order: &Order) -> bool {
-        self.sent(order).iter().any(|sending| sending.row == order.digest().to_string())
+        self.sent(order).iter().any(|sending| order.digests().any(|row| row == sending.row))
     }
 
     /// Compares a file's orders with what was last sent for them.
@@ -161,7 +161,7 @@ impl Noted {
             match self.0.get_key_value(&(order.id.to_string(), order.payer.to_string())) {
                 Some((key, sendings)) => {
                     unmatched.remove(key);
-                    if sendings.last().is_none_or(|last| last.row != order.digest().to_string()) {
+                    if sendings.last().is_none_or(|last| order.digests().all(|row| row != last.row)) {
                         comparison.changed.push((place, None));
                     }
                 }

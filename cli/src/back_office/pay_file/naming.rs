@@ -3,6 +3,7 @@
 //! An alias that several institutions have registered, that contradicts the row's bank, or that is also the number of another
 //! account at that bank, names nobody.
 
+use crate::submission::approving::visible;
 use crate::terminal::failure::Failure;
 use iban::Iban;
 use std::cell::RefCell;
@@ -13,7 +14,7 @@ use syndic_client::api::instruction::parse_actor;
 use syndic_client::api::page::PAGE_LIMIT_MAX;
 use syndic_client::api::routes::ACCOUNTS_QUERY;
 use syndic_client::api::text::AccountText;
-use syndic_client::client::{Client, ClientError};
+use syndic_client::client::Client;
 use syndic_payment_files::tables::unused::is_same_account;
 use syndic_payment_files::tables::workbook::DIGITS_KEPT;
 use syndic_types::account::{AccountId, AccountIdError, AccountNumber};
@@ -68,6 +69,20 @@ pub(crate) fn check_spelling(text: &str) -> Result<(), String> {
     }
 }
 
+/// Those of some aliases that are registered, each with its owners, as far as the node tells this credential.
+pub(crate) async fn alias_owners<'a, T: ToString>(
+    client: &Client,
+    aliases: &'a [T],
+) -> Result<Vec<(&'a T, Vec<String>)>, Failure> {
+    let mut found = Vec::new();
+    for some in aliases.chunks(ALIASES_QUERY_MAX) {
+        let request = Aliases { aliases: some.iter().map(T::to_string).collect() };
+        let Some(answer) = visible(client.query::<AliasOwners>(ALIASES_QUERY, &request).await)? else { break };
+        found.extend(some.iter().zip(answer.owners).filter(|(_, owners)| !owners.is_empty()));
+    }
+    Ok(found)
+}
+
 impl Directory {
     pub(crate) fn of(institutions: impl IntoIterator<Item = InstitutionCode>) -> Self {
         Self { institutions: institutions.into_iter().collect(), ..Self::default() }
@@ -76,15 +91,8 @@ impl Directory {
     /// Fetches the aliases that were asked for; says whether any exists. A node of release 0.1.0 has none.
     pub(crate) async fn fetch(&mut self, client: &Client) -> Result<bool, Failure> {
         let wanted: Vec<Alias> = self.wanted.take().into_iter().collect();
-        for some in wanted.chunks(ALIASES_QUERY_MAX) {
-            let request = Aliases { aliases: some.iter().map(ToString::to_string).collect() };
-            let answer: AliasOwners = match client.query(ALIASES_QUERY, &request).await {
-                Err(ClientError::Problem(problem)) if matches!(problem.status, 403 | 404) => break,
-                answer => answer?,
-            };
-            for (alias, owners) in some.iter().zip(answer.owners).filter(|(_, owners)| !owners.is_empty()) {
-                self.add(alias.clone(), owners.iter().filter_map(|owner| parse_actor(owner).ok()));
-            }
+        for (alias, owners) in alias_owners(client, &wanted).await? {
+            self.add(alias.clone(), owners.iter().filter_map(|owner| parse_actor(owner).ok()));
         }
         self.fetch_namesakes(client).await?;
         Ok(!self.owners.is_empty())

@@ -7,20 +7,17 @@ use super::orders::Order;
 use super::outcome::Outcome;
 use super::paid::Payments;
 use crate::back_office::tables::formulas::unguard;
-use crate::submission::outbound::not_opened;
+use crate::submission::outbound::{not_opened, pays_internal_account};
 use crate::terminal::failure::Failure;
 use crate::terminal::output;
 use crate::terminal::progress::Progress;
 use std::collections::BTreeMap;
 use std::path::Path;
 use std::time::Duration;
-use syndic_client::api::families::mandate::COLLECTIONS_QUERY;
 use syndic_client::api::gateway::GatewayInfo;
-use syndic_client::api::order::{ORDERS_QUERY_MAX, OrderQuery, OrderState, OrdersAnswer, OrdersRequest};
-use syndic_client::api::routes::ORDERS_QUERY;
+use syndic_client::api::order::{ORDERS_QUERY_MAX, OrderState};
 use syndic_client::client::{Client, ClientError};
 use syndic_client::interbank::Reason;
-use syndic_client::interbank::private_ledger::{position_account, suspense_account};
 use syndic_client::outbound::Delivery;
 use syndic_types::account::AccountId;
 use syndic_types::instruction::PaymentId;
@@ -32,7 +29,7 @@ const ROWS_NAMED: usize = 5;
 
 /// The account that an order credits.
 pub(crate) fn credited(order: &Order) -> AccountId {
-    order.debit.as_ref().map_or(order.payee, |debit| debit.to)
+    order.parties().1
 }
 
 /// The first of some rows, each with the account that it credits.
@@ -47,11 +44,8 @@ fn rows<'a>(orders: impl Iterator<Item = &'a Order>) -> String {
 
 /// Refuses a customer's orders to the position or suspense account. The node does not check the lines of a payout.
 pub(crate) async fn check_internal_payees(client: &Client, orders: &[&Order]) -> Result<(), Failure> {
-    let is_internal = |account: AccountId| {
-        account == position_account(account.institution) || account == suspense_account(account.institution)
-    };
     let mut found: Vec<&Order> =
-        orders.iter().copied().filter(|order| is_internal(credited(order)) && !is_internal(order.payer)).collect();
+        orders.iter().copied().filter(|order| pays_internal_account(order.payer, credited(order))).collect();
     if found.is_empty() {
         return Ok(());
     }
@@ -186,18 +180,10 @@ async fn identify(
     outcomes: &BTreeMap<usize, Outcome>,
     ids: &mut BTreeMap<usize, PaymentId>,
 ) -> Result<(), ClientError> {
-    let route = if orders.iter().any(|(_, order)| order.debit.is_some()) { COLLECTIONS_QUERY } else { ORDERS_QUERY };
     let heights = orders.iter().filter_map(|(place, _)| outcomes.get(place)?.paid()?.1);
     payments.client.require_height(heights.max().unwrap_or_default());
     for some in orders.chunks(ORDERS_QUERY_MAX) {
-        let queries = some.iter().map(|(_, order)| OrderQuery {
-            payer: order.payer.to_string(),
-            run: payments.run.to_string(),
-            id: order.id.to_string(),
-        });
-        let request = OrdersRequest { orders: queries.collect() };
-        let answer: OrdersAnswer = payments.client.query(route, &request).await?;
-        for ((place, order), state) in some.iter().zip(&answer.orders) {
+        for ((place, order), state) in some.iter().zip(&payments.states(some).await?) {
             let found = outcomes.get(place).and_then(|outcome| payment_of(order, outcome, state));
             ids.extend(found.map(|id| (*place, id)));
         }

@@ -8,6 +8,9 @@ use syndic_client::api::refusal::ORDER_REPEATED;
 /// The code of the refusal of an order that an all-or-nothing payout may still pay.
 pub(crate) const ORDER_PENDING: &str = "order_pending";
 
+/// The code of the command's own refusal of a row that a person has cancelled.
+pub(crate) const CANCELLED: &str = "order_cancelled";
+
 /// A transaction id, which all lines of a chunk share.
 pub(crate) type Id = Rc<str>;
 

@@ -7,21 +7,19 @@
 use super::journal::Noted;
 use super::orders::Order;
 use super::outcome::{Id, Outcome};
-use crate::back_office::similar::{is_unavailable, unicode_forms};
 use crate::context::AssetBook;
 use crate::submission::ordering::Payment;
-use crate::terminal::failure::{Exit, Failure};
+use crate::submission::retrying::is_unavailable;
+use crate::terminal::failure::Failure;
 use futures::StreamExt;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
-use syndic_client::api::families::mandate::COLLECTIONS_QUERY;
-use syndic_client::api::number::Whole;
-use syndic_client::api::order::{ORDERS_QUERY_MAX, OrderQuery, OrderState, OrdersAnswer, OrdersRequest};
-use syndic_client::api::payment_check::{KEY_CHECKS_MAX, KeyCheck, KeyStatus, KeyToCheck, KnownPayment, OrderDetails};
-use syndic_client::api::routes::ORDERS_QUERY;
-use syndic_client::api::text::{AccountText, AssetText, IdText, RemittanceText, RunText};
+use syndic_client::api::duplicates::spelling::text_digests;
+use syndic_client::api::order::{ORDERS_QUERY_MAX, OrderQuery, OrderState};
+use syndic_client::api::payment_check::{KEY_CHECKS_MAX, KeyCheck, KeyStatus, KeyToCheck, KnownPayment};
 use syndic_client::api::transaction::{Direction, TransactionStatus};
-use syndic_client::client::Client;
+use syndic_client::client::{Client, ClientError};
+use syndic_client::tasks::keys::{order_key, order_states};
 use syndic_types::codec::Text;
 use syndic_types::instruction::{PaymentId, RUN_LABEL_BYTES_MAX};
 use syndic_types::numbers::Amount;
@@ -56,8 +54,8 @@ pub(crate) struct Found {
 
 /// Whether a payment has a row's remittance text in another Unicode form.
 fn has_other_form(order: &Order, paid: &KnownPayment) -> bool {
-    let mut forms = order.remittance.iter().flat_map(|text| unicode_forms(text.as_str()));
-    forms.any(|form| paid.has_remittance(Some(form.as_str())))
+    let mut forms = order.remittance.iter().flat_map(|text| text_digests(text.as_str()));
+    forms.any(|form| paid.remittance_digest.as_ref().is_some_and(|digest| digest.0 == form))
 }
 
 /// Whether a row and its payment differ only in texts that one of them lacks or has in another Unicode form, as after a
@@ -103,20 +101,7 @@ impl Payments<'_> {
     }
 
     fn key_of(&self, order: &Order) -> KeyToCheck {
-        let details = OrderDetails {
-            counterparty: AccountText(order.payee),
-            asset: AssetText(order.asset),
-            amount: Whole(order.amount.get()),
-            end_to_end_id: order.end_to_end_id.clone().map(IdText),
-            remittance: order.remittance.clone().map(RemittanceText),
-        };
-        let (owner, run, id) = (AccountText(order.payer), RunText(self.run.clone()), IdText(order.id.clone()));
-        match &order.debit {
-            Some(debit) => {
-                KeyToCheck::Collection { creditor: owner, run, id, details, payee: Some(AccountText(debit.to)) }
-            }
-            None => KeyToCheck::Order { payer: owner, run, id, details },
-        }
+        order_key(order.payout_line(self.run), order.debit.is_some().then_some(order.payer))
     }
 
     /// Notes the check of an order's key, and says whether that decides it. `last` is the transaction id of the order
@@ -151,8 +136,7 @@ impl Payments<'_> {
                     Some(request) => (format!("the approval request {request:?}"), "approval or execution"),
                     None => (format!("the stored file {transaction}"), "approval or its date"),
                 };
-                let is_resaved = check.differs == ["remittance"] && has_other_form(order, first);
-                let detail = if check.differs.is_empty() || is_resaved {
+                let detail = if check.differs.is_empty() || only_lacks_texts(order, first, &check.differs) {
                     format!("in {holder}, which awaits {awaited}")
                 } else {
                     found.pending_otherwise.insert(place);
@@ -180,40 +164,31 @@ impl Payments<'_> {
 
     /// Those of some order ids and payers that are not paid, by their places in the list.
     pub(crate) async fn unpaid(&self, keys: &[(&str, &str)], are_collections: bool) -> Result<Vec<usize>, Failure> {
-        let (route, mut states) = (if are_collections { COLLECTIONS_QUERY } else { ORDERS_QUERY }, Vec::new());
-        for chunk in keys.chunks(ORDERS_QUERY_MAX) {
-            let queries = chunk.iter().map(|&(id, payer)| OrderQuery {
-                payer: payer.to_owned(),
-                run: self.run.to_string(),
-                id: id.to_owned(),
-            });
-            let answer: OrdersAnswer = self.client.query(route, &OrdersRequest { orders: queries.collect() }).await?;
-            states.extend(answer.orders.iter().map(|state| state.is_paid));
-        }
-        Ok((0..keys.len()).filter(|place| states.get(*place) != Some(&true)).collect())
+        let queries: Vec<OrderQuery> = keys.iter().map(|&(id, payer)| self.query(id, payer.to_owned())).collect();
+        let states = order_states(self.client, &queries, are_collections).await?;
+        Ok(states.iter().enumerate().filter(|(_, state)| !state.is_paid).map(|(place, _)| place).collect())
+    }
+
+    /// The state of each order's key.
+    pub(super) async fn states(&self, orders: &[(usize, &Order)]) -> Result<Vec<OrderState>, ClientError> {
+        let queries: Vec<_> =
+            orders.iter().map(|(_, own)| self.query(own.id.as_str(), own.payer.to_string())).collect();
+        order_states(self.client, &queries, orders.iter().any(|(_, order)| order.debit.is_some())).await
+    }
+
+    fn query(&self, id: &str, payer: String) -> OrderQuery {
+        OrderQuery { payer, run: self.run.to_string(), id: id.to_owned() }
     }
 
     /// Those of some orders that were paid, compared with the journal or with the postings of their transactions.
     async fn find_in_history(&self, orders: &[(usize, &Order)]) -> Result<BTreeMap<usize, Outcome>, Failure> {
-        let ask = async |chunk: &[(usize, &Order)]| {
-            let queries = chunk.iter().map(|(_, order)| OrderQuery {
-                payer: order.payer.to_string(),
-                run: self.run.to_string(),
-                id: order.id.to_string(),
-            });
-            let route =
-                if chunk.iter().any(|(_, order)| order.debit.is_some()) { COLLECTIONS_QUERY } else { ORDERS_QUERY };
-            self.client.query(route, &OrdersRequest { orders: queries.collect() }).await
-        };
+        let ask = async |chunk: &[(usize, &Order)]| self.states(chunk).await;
         let mut answers = futures::stream::iter(orders.chunks(ORDERS_QUERY_MAX)).map(ask).buffered(LOOKUPS_AT_ONCE);
         let mut found = BTreeMap::new();
         for chunk in orders.chunks(ORDERS_QUERY_MAX) {
-            let Some(answer): Option<OrdersAnswer> = answers.next().await.transpose()? else { break };
-            if answer.orders.len() != chunk.len() {
-                return Err(Failure::new(Exit::Unreachable, "the node's response does not match the orders requested"));
-            }
+            let Some(states) = answers.next().await.transpose()? else { break };
             let mut by_transaction: BTreeMap<Id, Vec<_>> = BTreeMap::new();
-            for (order, state) in chunk.iter().zip(answer.orders).filter(|(_, state)| state.is_paid) {
+            for (order, state) in chunk.iter().zip(states).filter(|(_, state)| state.is_paid) {
                 by_transaction
                     .entry(state.transaction.as_deref().unwrap_or_default().into())
                     .or_default()

@@ -15,13 +15,11 @@ use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 use syndic_client::api::families::payout::{PAYOUTS, PayoutPage, PayoutStatus, PayoutsQuery};
 use syndic_client::api::text::{AccountText, RunText};
+use syndic_client::tasks::{payout_header, payout_totals};
 use syndic_types::account::AccountId;
-use syndic_types::codec::List;
-use syndic_types::families::payout::{
-    CHUNK_LINES, Chunk, Header, Instruction, Line, Mode, PayoutId, Step, Totals, leaves,
-};
-use syndic_types::numbers::{Amount, Timestamp};
-use syndic_types::receipt_tree::{ReceiptPath, receipts_root};
+use syndic_types::families::payout::{CHUNK_LINES, Chunk, Instruction, Mode, PayoutId, Step};
+use syndic_types::numbers::Timestamp;
+use syndic_types::receipt_tree::ReceiptPath;
 use syndic_types::signature::SecretKey;
 
 /// With fewer orders of a payer, single transfers are as small in the state, and sooner final.
@@ -35,16 +33,6 @@ const WINDOW: u64 = 60 * 60 * 1000;
 pub(crate) struct Group<'a> {
     payer: AccountId,
     orders: &'a [Placed<'a>],
-    totals: Totals,
-}
-
-fn totals_of(orders: &[Placed<'_>]) -> Option<Totals> {
-    let mut totals = BTreeMap::new();
-    for (_, order) in orders {
-        let total: &mut Amount = totals.entry(order.asset).or_default();
-        *total = total.plus(order.amount)?;
-    }
-    List::try_from(Vec::from_iter(totals)).ok()
 }
 
 /// Divides orders, which must be sorted by payer, into payouts and orders that go alone. Only some payers can sign a payout.
@@ -55,10 +43,11 @@ pub(crate) fn divide<'a>(
 ) -> (Vec<Group<'a>>, Vec<Placed<'a>>) {
     let (mut groups, mut singles) = (Vec::new(), Vec::new());
     for orders in orders.chunk_by(|one, next| one.1.payer == next.1.payer) {
-        let totals = totals_of(orders).filter(|_| orders.len() >= ORDERS_MIN || mode == Mode::AllOrNothing);
-        match (orders.first(), totals) {
-            (Some((_, Order { payer, debit: None, .. })), Some(totals)) if can_sign(payer) => {
-                groups.push(Group { payer: *payer, orders, totals })
+        let fits = (orders.len() >= ORDERS_MIN || mode == Mode::AllOrNothing)
+            && payout_totals(orders.iter().map(|(_, order)| (order.asset, order.amount))).is_some();
+        match orders.first() {
+            Some((_, Order { payer, debit: None, .. })) if fits && can_sign(payer) => {
+                groups.push(Group { payer: *payer, orders })
             }
             _ => singles.extend_from_slice(orders),
         }
@@ -115,31 +104,21 @@ impl Sender<'_> {
         // The ledger accepts no deadline beyond the retention, and this machine's clock may be ahead.
         let until = now().saturating_add(WINDOW.min(self.client.parameters().await?.order_retention.0 / 4 * 3));
         let (mut parcels, mut paths) = (Vec::new(), Vec::new());
-        for &Group { payer, orders, ref totals } in groups {
-            let salt = random()?;
-            let root_of = |(index, chunk): (u32, &[Placed<'_>])| {
-                let lines: Vec<Line> = chunk.iter().map(|(_, order)| order.payout_line(self.run)).collect();
-                receipts_root(&leaves(&salt, index, lines.iter()))
-            };
-            let roots: Vec<_> = (0..).zip(orders.chunks(CHUNK_LINES)).map(root_of).collect();
-            let (root, count) = (receipts_root(&roots), u32::try_from(orders.len()).unwrap_or(u32::MAX));
-            let header = Header {
-                payer,
-                run: self.run.clone(),
-                root,
-                salt,
-                count,
-                totals: totals.clone(),
-                from: Timestamp::ZERO,
-                until,
+        for &Group { payer, orders } in groups {
+            let made = payout_header(
+                orders,
+                |(_, order)| order.payout_line(self.run),
+                random()?,
+                (Timestamp::ZERO, until),
                 mode,
-            };
+            );
+            let (header, roots) = made.ok_or_else(|| Failure::usage(format!("the orders of {payer} fit no payout")))?;
             parcels.push(Parcel::Control(payer, Box::new(Instruction::Open(header).into())));
             paths.push(ReceiptPath::all(&roots));
         }
         let mut opened = Vec::new();
         let take = |place: usize, Delivered { outcome, .. }| {
-            let (Some(&Group { payer, orders, .. }), Some(paths)) = (groups.get(place), paths.get_mut(place)) else {
+            let (Some(&Group { payer, orders }), Some(paths)) = (groups.get(place), paths.get_mut(place)) else {
                 return;
             };
             let outcome = match outcome {

@@ -1,7 +1,7 @@
 //! What became of a file: the result file, one line an order, and what it sums to, exactly.
 
 use super::orders::Order;
-use super::outcome::{Id, Outcome};
+use super::outcome::{CANCELLED, Id, Outcome};
 use crate::back_office::stored_files::FileSummary;
 use crate::back_office::tables::formulas::guard;
 use crate::submission::ordering::Payment;
@@ -39,6 +39,9 @@ pub(crate) struct Summary {
     pub(crate) paid_otherwise: usize,
     pub(crate) refused: usize,
     pub(crate) unknown: usize,
+    /// Unchanged in a stored file that a person cancelled or rejected.
+    #[serde(skip_serializing_if = "is_zero")]
+    pub(crate) cancelled: usize,
     /// In a stored file that awaits approval or its date, or on the way to another bank.
     #[serde(skip_serializing_if = "is_zero")]
     pub(crate) pending: usize,
@@ -88,13 +91,14 @@ const fn is_zero(count: &usize) -> bool {
 }
 
 impl Outcome {
-    const fn name(&self) -> &'static str {
+    fn name(&self) -> &'static str {
         match self {
             Self::Paid { .. } => "paid",
             Self::PaidBefore { .. } => "paid before",
             Self::PaidOtherwise { .. } => "paid otherwise",
             Self::Pending { .. } | Self::InTransit { .. } => "pending",
             Self::Returned { .. } => "returned",
+            Self::Refused { code, .. } if code.as_deref() == Some(CANCELLED) => "cancelled",
             Self::Refused { .. } => "refused",
             Self::Unknown { .. } => "unknown",
         }
@@ -133,6 +137,9 @@ pub(crate) fn sum_up(
             Some(Outcome::PaidOtherwise { .. }) => (Some(&mut summary.paid_otherwise), true),
             Some(Outcome::Pending { .. } | Outcome::InTransit { .. }) => (Some(&mut summary.pending), false),
             Some(Outcome::Returned { .. }) => (Some(&mut summary.undelivered), false),
+            Some(Outcome::Refused { code, .. }) if code.as_deref() == Some(CANCELLED) => {
+                (Some(&mut summary.cancelled), false)
+            }
             Some(Outcome::Refused { .. }) => (Some(&mut summary.refused), false),
             Some(Outcome::Unknown { .. }) => (Some(&mut summary.unknown), false),
         };
@@ -156,16 +163,24 @@ impl Summary {
             0 => String::new(),
             count => format!("{count} paid with different details, "),
         };
-        let pending = if self.pending > 0 { format!(", {} pending", self.pending) } else { String::new() };
-        let returned = if self.undelivered > 0 { format!(", {} returned", self.undelivered) } else { String::new() };
+        let others = [(self.pending, "pending"), (self.undelivered, "returned"), (self.cancelled, "cancelled")];
+        let others =
+            others.map(|(count, name)| if count > 0 { format!(", {count} {name}") } else { String::new() }).concat();
         let head = if self.is_dry_run {
-            let decided =
-                [self.paid_before, self.paid_otherwise, self.pending, self.undelivered, self.refused, self.unknown]
-                    .into_iter()
-                    .sum();
+            let decided = [
+                self.paid_before,
+                self.paid_otherwise,
+                self.pending,
+                self.undelivered,
+                self.refused,
+                self.unknown,
+                self.cancelled,
+            ]
+            .into_iter()
+            .sum();
             let refused = if self.refused > 0 { format!(", {} would be refused", self.refused) } else { String::new() };
             format!(
-                "run {}: {} orders; {} paid before, {otherwise}{} would be paid{refused}{pending}{returned}; nothing was sent",
+                "run {}: {} orders; {} paid before, {otherwise}{} would be paid{refused}{others}; nothing was sent",
                 self.run,
                 self.orders,
                 self.paid_before,
@@ -173,7 +188,7 @@ impl Summary {
             )
         } else {
             format!(
-                "run {}: {} orders; {} paid, {} paid before, {otherwise}{} refused, {} unknown{pending}{returned}",
+                "run {}: {} orders; {} paid, {} paid before, {otherwise}{} refused, {} unknown{others}",
                 self.run, self.orders, self.paid, self.paid_before, self.refused, self.unknown
             )
         };

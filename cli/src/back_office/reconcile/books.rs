@@ -20,7 +20,7 @@ use super::parties::Parties;
 use crate::back_office::tables::dates::DateOrder;
 use crate::back_office::tables::denomination::Denomination;
 use crate::back_office::tables::signatures::BankFormat;
-use crate::back_office::tables::source::{Source, guessed_text, readings};
+use crate::back_office::tables::source::{self, Source, guessed_text, readings};
 use crate::back_office::tables::{ROWS_MAX, too_many_rows};
 use clap::Args;
 use jiff::civil::Date;
@@ -206,7 +206,7 @@ impl BooksArguments {
     /// Reads them; a record without a currency gets `asset`.
     pub(crate) fn read(&self, asset: AssetCode) -> Result<Books, String> {
         let mut books = Books { is_inverted: self.invert, skips_bad: self.skip_bad, ..Books::default() };
-        match Source::open(&self.books)? {
+        match source::read(&self.books)? {
             Source::Xml(xml) => {
                 let mut start = Vec::new();
                 xml.reader()?.take(4096).read_to_end(&mut start).map_err(|error| error.to_string())?;

@@ -3,13 +3,13 @@
 //! A text that identifies no account is not compared, because it may be a name or the books' own number. Once most IBANs
 //! or most numbers of a column do identify accounts, the others count as different accounts.
 
+use crate::back_office::pay_file::naming::alias_owners;
+use crate::submission::approving::visible;
 use crate::terminal::failure::Failure;
 use std::collections::{BTreeSet, HashMap, HashSet};
 use std::num::NonZeroU32;
-use syndic_client::api::families::alias::{
-    ALIASES, ALIASES_QUERY, ALIASES_QUERY_MAX, AliasOwners, Aliases, AliasesQuery,
-};
-use syndic_client::client::{Client, ClientError};
+use syndic_client::api::families::alias::{ALIASES, Aliases, AliasesQuery};
+use syndic_client::client::Client;
 use syndic_types::account::AccountId;
 use syndic_types::families::alias::normalised;
 
@@ -58,18 +58,9 @@ fn id_parts(text: &str) -> Option<(&str, &str, &str)> {
     (are_digits && !code.is_empty() && !is_like_iban(text)).then_some((code, check, number.trim_start_matches('0')))
 }
 
-/// The answer of a route about aliases; none if the node or the credential does not offer it.
-fn offered<T>(answer: Result<T, ClientError>) -> Result<Option<T>, Failure> {
-    match answer {
-        Ok(answer) => Ok(Some(answer)),
-        Err(ClientError::Problem(problem)) if matches!(problem.status, 403 | 404) => Ok(None),
-        Err(error) => Err(error.into()),
-    }
-}
-
 /// Whether an account has registered an IBAN.
 pub(crate) async fn has_iban(client: &Client, account: AccountId) -> Result<bool, Failure> {
-    let answer = offered(client.fetch::<Aliases>(ALIASES, &AliasesQuery { owner: account.to_string() }).await)?;
+    let answer = visible(client.fetch::<Aliases>(ALIASES, &AliasesQuery { owner: account.to_string() }).await)?;
     Ok(answer.is_some_and(|all| all.aliases.iter().any(|alias| is_like_iban(alias))))
 }
 
@@ -121,15 +112,12 @@ impl Parties {
         let unidentified = parties.iter().filter(|party| self.account(**party).is_none());
         let wanted: Vec<(Party, String)> =
             unidentified.filter_map(|party| Some((*party, self.alias(*party)?))).collect();
-        let mut owners = Owners::new();
-        for some in wanted.chunks(ALIASES_QUERY_MAX) {
-            let request = Aliases { aliases: some.iter().map(|(_, alias)| alias.clone()).collect() };
-            let Some(answer) = offered(client.query::<AliasOwners>(ALIASES_QUERY, &request).await)? else { break };
-            for ((party, _), found) in some.iter().zip(answer.owners) {
-                owners.insert(*party, found.iter().filter_map(|owner| owner.parse().ok()).collect());
-            }
-        }
-        Ok(owners)
+        let aliases: Vec<String> = wanted.iter().map(|(_, alias)| alias.clone()).collect();
+        let found: HashMap<_, _> = alias_owners(client, &aliases).await?.into_iter().collect();
+        let accounts = |alias: &String| {
+            found.get(alias).into_iter().flatten().filter_map(|owner| owner.parse().ok()).collect::<Vec<AccountId>>()
+        };
+        Ok(wanted.iter().map(|(party, alias)| (*party, accounts(alias))).collect())
     }
 
     /// Identifies the parties of one column. Where a text fits several accounts, `is_likely` narrows the choice.

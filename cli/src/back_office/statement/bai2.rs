@@ -10,7 +10,7 @@ use syndic_client::api::booking::BookingKind;
 use syndic_iso20022::Decimal;
 
 /// The decimals of a currency by ISO 4217, which BAI2 implies instead of writing a decimal point.
-fn implied_decimals(currency: &str) -> u8 {
+pub(crate) fn implied_decimals(currency: &str) -> u8 {
     match currency {
         "BIF" | "CLP" | "DJF" | "GNF" | "ISK" | "JPY" | "KMF" | "KRW" | "PYG" | "RWF" | "UGX" | "UYI" | "VND"
         | "VUV" | "XAF" | "XOF" | "XPF" => 0,

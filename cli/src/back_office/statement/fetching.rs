@@ -4,10 +4,10 @@ use super::presenting::Background;
 use super::{Anchor, BalanceEvidence, Evidence, FORMAT, Section, Statement};
 use crate::back_office::bookings::{self, Period, Zone};
 use crate::back_office::calendar::{self, ZONE_VARIABLE};
-use crate::back_office::statuses;
 use crate::context::AssetBook;
 use crate::coverage;
 use crate::signing::sealing::Details;
+use crate::statuses;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::output;
 use crate::terminal::progress::Progress;
@@ -223,10 +223,11 @@ impl Request<'_> {
 
     async fn first(&self, query: BookingsQuery) -> Result<(Option<Booking>, Option<u64>), Failure> {
         let mut first = None;
-        let missing = bookings::each(self.client, BookingsQuery { limit: Some(1), ..query }, |booking| {
-            first.replace(booking).is_some()
-        })
-        .await?;
+        let missing =
+            crate::search_index::each_booking(self.client, BookingsQuery { limit: Some(1), ..query }, |booking| {
+                first.replace(booking).is_some()
+            })
+            .await?;
         Ok((first, missing))
     }
 

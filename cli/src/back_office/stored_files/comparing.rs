@@ -1,20 +1,24 @@
 //! Comparing a payer's unpaid rows with its live stored files of the same run, so that no row is stored twice.
 //!
-//! A stored file cannot be edited. If it differs from the rows, the command stops, and the file has to be cancelled first.
+//! A stored file cannot be edited. If it differs from the rows, the command stops unless it is told to replace that file.
 
 use super::{are_lines_of, cancel_command};
 use crate::back_office::pay_file::orders::Order;
 use crate::back_office::pay_file::outcome::Outcome;
-use crate::back_office::similar::unicode_forms;
 use crate::terminal::failure::Failure;
 use std::collections::BTreeMap;
+use syndic_client::api::duplicates::spelling::text_digests;
 use syndic_client::api::families::payout::stored::{StoredFile, StoredFileStatus, StoredLine, StoredLineStatus};
 use syndic_client::time_text::utc;
 use syndic_types::account::AccountId;
 use syndic_types::codec::Text;
+use syndic_types::families::payment_order::remittance_digest;
 use syndic_types::families::payout::{Line, Mode};
 use syndic_types::instruction::RUN_LABEL_BYTES_MAX;
 use syndic_types::numbers::Timestamp;
+
+/// A repeat on a machine in another time zone puts a day's start up to this many milliseconds elsewhere.
+const ZONES_APART_MAX: u64 = 14 * 60 * 60 * 1000;
 
 /// An unpaid row.
 #[derive(Debug, Clone, Copy)]
@@ -24,6 +28,8 @@ pub(crate) struct Row<'a> {
     pub(crate) order: &'a Order,
     /// When it is due; zero for now.
     pub(crate) due: Timestamp,
+    /// The start of its day on this machine, if it has a date but neither a time nor a chosen time zone.
+    pub(crate) local_day: Option<Timestamp>,
 }
 
 /// How the command was asked to store rows.
@@ -57,9 +63,8 @@ pub(super) struct Division<'a> {
 fn differs(file: &StoredFile, reason: impl std::fmt::Display) -> Failure {
     Failure::usage(format!("{reason}; nothing was paid or stored"))
         .hint(format!(
-            "restore the file and the options, or cancel the stored file with `{} --key FILE` and run the command again \
-             with the same run",
-            cancel_command(file.id())
+            "restore the file and the options, or add --replace {} to cancel the stored file and use this one instead",
+            file.payout.0
         ))
         .code("stored_file_differs")
 }
@@ -118,14 +123,17 @@ impl Wanted<'_> {
     pub(crate) fn check_row(&self, file: &StoredFile, stored: &StoredLine, row: &Row<'_>) -> Result<(), Failure> {
         let (id, name, due) = (&row.order.id, file.payout.0, self.due_of(file));
         let (line, mut own) = (Line::from(&stored.line), row.order.payout_line(self.run));
-        let forms = own.remittance.as_ref().map(|text| unicode_forms(text.as_str())).unwrap_or_default();
-        if line.remittance.as_ref().is_some_and(|text| forms.iter().any(|form| form.as_str() == text.as_str())) {
+        let forms = text_digests(own.remittance.as_ref().map_or("", Text::as_str));
+        if remittance_digest(line.remittance.as_ref().map(Text::as_str)).is_some_and(|text| forms.contains(&text)) {
             own.remittance.clone_from(&line.remittance);
         }
+        // Release 0.3.0 did not send an invoice number that is the order id as the end-to-end id too.
+        own.end_to_end_id.take_if(|_| line.end_to_end_id.is_none() && row.order.repeats_id());
         if line != own {
             return Err(differs(file, format!("order {id} was edited after it was stored in file {name}")));
         }
-        if self.effective(row.due) != due {
+        let is_same_day = row.local_day.is_some_and(|day| day.get().abs_diff(file.header.from.0) <= ZONES_APART_MAX);
+        if self.effective(row.due) != due && !is_same_day {
             let text = |time| if time == Timestamp::ZERO { "now".to_owned() } else { format!("at {}", utc(time)) };
             let (stored, wanted) = (text(due), text(self.effective(row.due)));
             return Err(differs(file, format!("order {id} is due {wanted}, but {stored} in stored file {name}")));
@@ -181,9 +189,9 @@ impl Wanted<'_> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::back_office::stored_files::chunk_roots;
     use syndic_client::api::number::Whole;
     use syndic_client::api::text::{PaymentText, PublicKeyText};
+    use syndic_client::tasks::chunk_roots;
     use syndic_types::families::payout::Header;
     use syndic_types::numbers::Amount;
     use syndic_types::receipt_tree::receipts_root;
@@ -214,7 +222,7 @@ mod tests {
         let header = Header {
             payer: lines[0].payer,
             run,
-            root: receipts_root(&chunk_roots(&[7; 16], &lines)),
+            root: receipts_root(&chunk_roots(&[7; 16], &lines, Line::clone)),
             salt: [7; 16],
             count: u32::try_from(lines.len()).unwrap(),
             totals: Default::default(),
@@ -248,7 +256,7 @@ mod tests {
         let (run, orders): (Text<RUN_LABEL_BYTES_MAX>, Vec<Order>) =
             ("May".parse().unwrap(), entries.iter().map(order).collect());
         let rows: Vec<Row<'_>> = (0..entries.len())
-            .map(|place| Row { place, order: &orders[place], due: Timestamp::new(entries[place].2) })
+            .map(|place| Row { place, order: &orders[place], due: Timestamp::new(entries[place].2), local_day: None })
             .collect();
         let wanted = Wanted { run: &run, mode: Mode::LineByLine, is_for_approval, now: Timestamp::new(10) };
         let text = |group: &Group<'_>| {

@@ -5,13 +5,14 @@
 //! - each line keeps its order key, so it is paid at most once, by whichever file or transfer.
 
 use super::comparing::{Division, Group, Row, Wanted};
-use super::{FileSummary, approval_reference, cancel_command, chunk_roots};
+use super::replacing::{cancellation, is_released};
+use super::{FileSummary, approval_reference, cancel_command};
 use crate::back_office::calendar::local_text;
 use crate::back_office::pay_file::outcome::Outcome;
 use crate::context::AssetBook;
 use crate::signing::signing_key::{SigningKey, random};
 use crate::submission::acting::parse;
-use crate::submission::approving::{self, LIFETIME_DEFAULT, Request, send};
+use crate::submission::approving::{self, LIFETIME_DEFAULT, Request, send, send_all};
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::output;
 use crate::terminal::progress::Progress;
@@ -22,15 +23,16 @@ use std::time::Duration;
 use syndic_client::api::families::payout::stored::{StoredFile, StoredFileStatus};
 use syndic_client::api::text::RunText;
 use syndic_client::client::Client;
+use syndic_client::tasks::{chunk_roots, payout_header};
 use syndic_types::account::{AccountId, KeySet};
 use syndic_types::calendar::DAY;
 use syndic_types::codec::List;
 use syndic_types::families::payout::{
-    CHUNK_LINES, FileChunk, Header, Instruction, PayoutId, TOTALS_MAX, stored_lines_max,
+    CHUNK_LINES, FileChunk, Header, Instruction, Line, PayoutId, TOTALS_MAX, stored_lines_max,
 };
-use syndic_types::instruction::{Actor, Instruction as AnyInstruction};
-use syndic_types::numbers::{Amount, Timestamp};
-use syndic_types::receipt_tree::{ReceiptPath, receipts_root};
+use syndic_types::instruction::{Actor, Instruction as AnyInstruction, PaymentId};
+use syndic_types::numbers::Timestamp;
+use syndic_types::receipt_tree::ReceiptPath;
 use syndic_types::signature::{PublicKey, SecretKey};
 
 /// How many questions or transactions are on their way at once.
@@ -49,6 +51,10 @@ pub(crate) struct Storer<'a> {
     pub(crate) payers: &'a BTreeMap<AccountId, KeySet>,
     /// How long one transaction may take.
     pub(crate) patience: Duration,
+    /// The waiting files that the rows replace.
+    pub(crate) replaced: &'a [PaymentId],
+    /// Whether to make the checks only.
+    pub(crate) is_dry_run: bool,
 }
 
 /// The files that have some of the rows, and the outcomes of those rows by their places.
@@ -66,6 +72,8 @@ struct Job<'a> {
     preparer: SigningKey,
     /// The given keys that are the payer's own.
     own: Vec<SigningKey>,
+    /// The scheduled files that are cancelled in the transaction that releases it.
+    replaces: Vec<StoredFile>,
 }
 
 impl Storer<'_> {
@@ -83,9 +91,41 @@ impl Storer<'_> {
                     Some(file) => file.header.read().map_err(Failure::usage)?,
                     None => self.header(group, stored_lines_max(parameters.state_entries_max.0), latest)?,
                 };
-                let (preparer, own) = self.signers(group.payer).await?;
-                jobs.push(Job { group, header, preparer, own });
+                if !self.is_dry_run || (!self.keys.is_empty() && self.payers.contains_key(&group.payer)) {
+                    let (preparer, own) = self.signers(group.payer).await?;
+                    jobs.push(Job { group, header, preparer, own, replaces: Vec::new() });
+                }
             }
+        }
+        let mut cancelled_first = Vec::new();
+        for old in self.files_to_replace(rows).await? {
+            let (payer, is_scheduled) =
+                (old.header.payer.0, |job: &Job<'_>| job.group.found.as_ref().is_some_and(is_released));
+            let unchanged =
+                jobs.iter().filter(|job| job.group.payer == payer && is_scheduled(job)).map(|job| job.group.rows.len());
+            let rest = rows.get(&payer).map_or(0, Vec::len).saturating_sub(unchanged.sum());
+            let is_whole =
+                |job: &&mut Job<'_>| job.group.payer == payer && !is_scheduled(job) && job.group.rows.len() == rest;
+            match jobs.iter_mut().find(is_whole).filter(|_| self.can_swap(&old)) {
+                Some(job) => {
+                    if self.wanted.is_for_approval {
+                        output::note(
+                            "note:  that file stays scheduled, and is paid unless this one is approved before its date",
+                        );
+                    }
+                    job.replaces.push(old);
+                }
+                None => cancelled_first.push(old),
+            }
+        }
+        if self.is_dry_run {
+            let waiting = divisions.iter().flat_map(|division| &division.groups).filter(|group| group.found.is_some());
+            let pending = |row: &Row<'_>| (row.place, Outcome::Pending { detail: "in a stored file".to_owned() });
+            stored.outcomes.extend(waiting.flat_map(|group| &group.rows).map(pending));
+            return Ok(stored);
+        }
+        for old in &cancelled_first {
+            self.cancel_replaced(old).await?;
         }
         let progress = Progress::start(jobs.iter().map(|job| job.group.rows.len() as u64).sum(), "orders stored");
         let chunks_at_once = (AT_ONCE / jobs.len().max(1)).max(2);
@@ -105,7 +145,7 @@ impl Storer<'_> {
     async fn divide<'a>(&self, payer: AccountId, rows: &[Row<'a>]) -> Result<Division<'a>, Failure> {
         let (files, mut live) =
             (self.client.stored_files(payer, Some(RunText(self.wanted.run.clone()))).await?, Vec::new());
-        for file in files.into_iter().filter(|file| file.status.is_live()) {
+        for file in files.into_iter().filter(|file| file.status.is_live() && !self.replaced.contains(&file.payout.0)) {
             let is_complete = file.status != StoredFileStatus::Preparing;
             let lines = if is_complete { self.client.stored_lines(file.id()).await? } else { Vec::new() };
             live.push((file, lines));
@@ -135,31 +175,17 @@ impl Storer<'_> {
             refused(format!("the orders of {payer} have more than {TOTALS_MAX} assets, or too large a total"))
                 .hint("split the rows into several files, each with a run of its own")
         };
-        let mut totals = BTreeMap::new();
-        for row in &group.rows {
-            let total: &mut Amount = totals.entry(row.order.asset).or_default();
-            *total = total.plus(row.order.amount).ok_or_else(too_much)?;
-        }
         let until = match from == Timestamp::ZERO {
             true => self.wanted.now.saturating_add(LIFETIME_DEFAULT),
             false => from.saturating_add(LATE_MAX),
         };
-        let salt: [u8; 16] = random()?;
-        Ok(Header {
-            payer,
-            run: self.wanted.run.clone(),
-            root: receipts_root(&chunk_roots(&salt, &self.wanted.lines(&group.rows))),
-            salt,
-            count,
-            totals: List::try_from(Vec::from_iter(totals)).map_err(|_| too_much())?,
-            from,
-            until: until.min(latest),
-            mode: self.wanted.mode,
-        })
+        let (Wanted { run, mode, .. }, window) = (self.wanted, (from, until.min(latest)));
+        let made = payout_header(&group.rows, |row| row.order.payout_line(run), random()?, window, mode);
+        made.map(|(header, _)| header).ok_or_else(too_much)
     }
 
     /// The key that prepares a payer's files, and the given keys that are its own.
-    async fn signers(&self, payer: AccountId) -> Result<(SigningKey, Vec<SigningKey>), Failure> {
+    pub(super) async fn signers(&self, payer: AccountId) -> Result<(SigningKey, Vec<SigningKey>), Failure> {
         let set = self.payers.get(&payer);
         let is_own = |key: &&SigningKey| set.is_some_and(|set| set.keys.iter().any(|known| known.key == key.public()));
         let own: Vec<SigningKey> = self.keys.iter().filter(is_own).cloned().collect();
@@ -201,7 +227,7 @@ impl Storer<'_> {
 
     async fn upload(&self, job: &Job<'_>, id: PayoutId, at_once: usize, progress: &Progress) -> Result<(), Failure> {
         let lines = self.wanted.lines(&job.group.rows);
-        let (paths, mut chunks) = (ReceiptPath::all(&chunk_roots(&job.header.salt, &lines)), Vec::new());
+        let (paths, mut chunks) = (ReceiptPath::all(&chunk_roots(&job.header.salt, &lines, Line::clone)), Vec::new());
         for (path, lines) in paths.into_iter().zip(lines.chunks(CHUNK_LINES)) {
             chunks.push(FileChunk { payout: id, path, lines: List::try_from(lines.to_vec()).map_err(Failure::usage)? });
         }
@@ -220,11 +246,21 @@ impl Storer<'_> {
 
     async fn release(&self, job: &Job<'_>, id: PayoutId) -> Result<(), Failure> {
         let release: AnyInstruction = Instruction::Release { payout: id, header: job.header.clone() }.into();
+        let instructions: Vec<AnyInstruction> = job.replaces.iter().flat_map(cancellation).chain([release]).collect();
+        // Once the old file has begun to run, its replacement must not.
+        let until =
+            job.replaces.iter().map(|old| Timestamp::new(old.header.from.0)).fold(job.header.until, Timestamp::min);
+        if !job.replaces.iter().all(|old| self.can_swap(old)) {
+            return Err(Failure::usage("the file to replace is about to run"));
+        }
         if !self.wanted.is_for_approval {
-            return unless_done(send(self.client, &job.own, release, self.patience).await.map(drop), "payout_released");
+            return unless_done(
+                send_all(self.client, &job.own, instructions, self.patience).await.map(drop),
+                "payout_released",
+            );
         }
         let name = (Actor::Account(id.payer), parse("reference", &approval_reference(self.wanted.run.as_str(), id))?);
-        let request = Request::new(name, &[release], job.header.until, job.preparer.clone())?;
+        let request = Request::new(name, &instructions, until, job.preparer.clone())?;
         request.submit(self.client, self.patience).await.map(drop).map_err(|failure| match failure.code.as_deref() {
             Some(code) if code.starts_with("approval_") => {
                 let hint =

@@ -3,33 +3,15 @@
 use std::fs::File;
 use std::io::{BufRead, BufReader, Read};
 use std::path::Path;
-use syndic_payment_files::tables::source::{self, START_BYTES, Xml, is_streamable};
-use syndic_payment_files::tables::workbook::Workbook;
+use syndic_payment_files::tables::source::{START_BYTES, Xml, is_streamable};
 
-pub(crate) use syndic_payment_files::tables::source::{guessed_text, readings};
+pub(crate) use syndic_payment_files::tables::source::{Source, guessed_text, readings};
 
 /// The largest file that is read into memory: any but XML in UTF-8.
 const BYTES_MAX: u64 = 512 * 1024 * 1024;
 const XML_BYTES_MAX: u64 = 4 * 1024 * 1024 * 1024;
 
-/// A file that was opened by its path.
-pub(crate) enum Source {
-    Text(Vec<u8>),
-    Workbook(Workbook),
-    Xml(Xml),
-}
-
-impl Source {
-    pub(crate) fn open(path: &Path) -> Result<Self, String> {
-        Ok(match read(path)? {
-            source::Source::Text(bytes) => Self::Text(bytes),
-            source::Source::Workbook(workbook) => Self::Workbook(workbook),
-            source::Source::Xml(xml) => Self::Xml(xml),
-        })
-    }
-}
-
-pub(crate) fn read(path: &Path) -> Result<source::Source, String> {
+pub(crate) fn read(path: &Path) -> Result<Source, String> {
     let too_large = |limit: u64| Err(format!("the file is larger than the limit of {} MiB: split it", limit >> 20));
     let (mut file, mut bytes) = (File::open(path).map_err(|error| error.to_string())?, Vec::new());
     let length = file.metadata().ok().filter(std::fs::Metadata::is_file).map(|found| found.len());
@@ -43,12 +25,12 @@ pub(crate) fn read(path: &Path) -> Result<source::Source, String> {
             let reopen = move || -> Result<Box<dyn BufRead>, String> {
                 Ok(Box::new(BufReader::new(File::open(&path).map_err(|error| error.to_string())?)))
             };
-            return Ok(source::Source::Xml(Xml::Streamed(Box::new(reopen))));
+            return Ok(Source::Xml(Xml::Streamed(Box::new(reopen))));
         }
         (Some(_), true) => return too_large(XML_BYTES_MAX),
         (Some(length), _) if length > BYTES_MAX => return too_large(BYTES_MAX),
         _ => {}
     }
     file.take(BYTES_MAX).read_to_end(&mut bytes).map_err(|error| error.to_string())?;
-    if bytes.len() as u64 > BYTES_MAX { too_large(BYTES_MAX) } else { source::Source::of(bytes) }
+    if bytes.len() as u64 > BYTES_MAX { too_large(BYTES_MAX) } else { Source::of(bytes) }
 }

@@ -4,7 +4,6 @@
 //! attempts have the same reference or the same idempotency key.
 
 use super::{Exchange, Route};
-use crate::back_office::similar::single::Single;
 use crate::context::{AssetBook, GlobalArguments};
 use crate::submission::acting::{Signed, SigningArguments, act_signed, parse, with_reference};
 use crate::submission::retrying::{first_use, instructions_of};
@@ -120,7 +119,6 @@ pub(super) struct Paying<'a> {
     pub(super) worst: Option<(u64, u64)>,
     pub(super) end_to_end_id: Option<Text<ORDER_ID_BYTES_MAX>>,
     pub(super) remittance: Option<Text<REMITTANCE_BYTES_MAX>>,
-    pub(super) allow_similar: bool,
 }
 
 impl Paying<'_> {
@@ -216,9 +214,6 @@ impl Paying<'_> {
         {
             return self.repeat((global, client, book), signing, first, amount).await;
         }
-        if !self.allow_similar {
-            self.single(amount).check(client, book, signing).await?;
-        }
         let routes = self.exchange.routes(client, book, &[self.from, self.to]).await;
         let routes = routes.map_err(|failure| self.warn_of_earlier(failure, signing))?;
         // The ledger applies an idempotency key once, so such a payment needs no note about its reference.
@@ -231,20 +226,6 @@ impl Paying<'_> {
         match failure.payment_transaction.clone().filter(|_| is_conflict) {
             Some(first) => self.repeat((global, client, book), &signing, parse("transaction", &first)?, amount).await,
             None => Err(failure),
-        }
-    }
-
-    /// The payment as the payee receives it.
-    fn single(&self, amount: Amount) -> Single<'_> {
-        Single {
-            payer: self.from,
-            payee: Some(self.to),
-            credited: None,
-            asset: self.exchange.assets().1,
-            amount: self.exchange.paying.map(|_| amount),
-            order: None,
-            end_to_end_id: self.end_to_end_id.as_ref().map(Text::as_str),
-            remittance: self.remittance.as_ref().map(Text::as_str),
         }
     }
 

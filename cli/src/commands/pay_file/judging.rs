@@ -1,5 +1,7 @@
 //! Deciding, before anything is sent, which rows of a file were paid before, edited, moved or are new.
 
+use super::deciding::Decided;
+use super::stored::Plan;
 use super::{FAULTS_SHOWN, PayFile};
 use crate::back_office::pay_file::accounts::Accounts;
 use crate::back_office::pay_file::input::Input;
@@ -7,15 +9,15 @@ use crate::back_office::pay_file::orders::Order;
 use crate::back_office::pay_file::other_banks;
 use crate::back_office::pay_file::outcome::Outcome;
 use crate::back_office::pay_file::paid::{Found, Payments};
-use crate::back_office::similar::{self, Allowed, Comparison, Findings, KeyState, Resolution};
-use crate::back_office::statuses;
 use crate::clock::now;
+use crate::statuses;
 use crate::terminal::failure::{Exit, Failure, NEW_ID_HINT};
 use crate::terminal::output;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::time::Duration;
 use syndic_client::api::coverage::MISSING_HISTORY_HINT;
+use syndic_client::api::duplicates::PaymentCheckStatus;
 use syndic_client::api::payment_status::PaymentStatus;
 use syndic_client::time_text::utc;
 use syndic_types::instruction::PaymentId;
@@ -28,9 +30,7 @@ pub(super) struct Judged {
     pub(super) earlier: EarlierRows,
     /// How many rows say something else than when they were sent or paid.
     pub(super) edited: usize,
-    /// How many rows look like a payment under another key, or have a mangled id.
-    pub(super) similar: usize,
-    pub(super) warnings: Vec<String>,
+    pub(super) decided: Decided,
     /// Whether the other rows may be paid.
     pub(super) verdict: Result<(), Failure>,
 }
@@ -38,7 +38,7 @@ pub(super) struct Judged {
 /// The payments of the rows that were paid before, and their details for the result file.
 #[derive(Default)]
 pub(super) struct EarlierRows {
-    payments: Vec<(usize, PaymentId)>,
+    pub(super) payments: Vec<(usize, PaymentId)>,
     pub(super) remarks: BTreeMap<usize, String>,
     /// The rows whose payment was returned in full, each with that in words.
     pub(super) undone: BTreeMap<usize, String>,
@@ -47,60 +47,55 @@ pub(super) struct EarlierRows {
 }
 
 impl PayFile {
-    /// Compares the file with the ledger and the journal, and sends nothing. With `--only-new`, an unpaid row whose id
-    /// is taken gets another. If the file `is_stored`, its pending rows get no outcome, because storing resumes them.
+    /// Compares the file with the ledger and the journal, and sends nothing. If the command stores rows, the pending ones get no
+    /// outcome, because storing resumes them. Open questions are written to the file in `context`.
     pub(super) async fn judge(
         &self,
         payments: &Payments<'_>,
         orders: &mut [Order],
-        (input, accounts): (&Input<'_>, &Accounts),
-        is_stored: bool,
+        context @ (input, plan, _): (&Input<'_>, &Plan, &Path),
     ) -> Result<Judged, Failure> {
-        let mut found = payments.find(&orders.iter().enumerate().collect::<Vec<_>>()).await?;
+        let checked = self.find_duplicates(payments, orders, (input, plan)).await;
+        let may_be_used = |place: &usize| match &checked {
+            Ok(all) => {
+                all.used.contains(place)
+                    || all.checks.get(place).is_some_and(|own| own.status != PaymentCheckStatus::New)
+            }
+            Err(_) => true,
+        };
+        let mut found =
+            payments.find(&Vec::from_iter(orders.iter().enumerate().filter(|(place, _)| may_be_used(place)))).await?;
         self.check_compared(&found)?;
-        let mut findings = self.compare(payments, orders, accounts, &found).await?;
-        found.outcomes.append(&mut findings.expired.outcomes);
-        found.payments.append(&mut findings.expired.payments);
-        if is_stored {
+        // A file that is paid in full under its own keys needs no check.
+        let paid =
+            found.outcomes.values().filter(|own| matches!(own, Outcome::PaidBefore { .. } | Outcome::Unknown { .. }));
+        let gap = checked.as_ref().err().filter(|_| paid.count() < orders.len()).cloned();
+        let findings = checked.unwrap_or_default();
+        if plan.stores_any() || !self.stored.replace.is_empty() {
             found.outcomes.retain(|_, outcome| !matches!(outcome, Outcome::Pending { .. }));
         }
         let Found { mut outcomes, payments: paid, pending_otherwise } = found;
         let mut earlier = EarlierRows { payments: paid, ..EarlierRows::default() };
-        let resolutions = std::mem::take(&mut findings.resolutions);
-        for (place, resolution) in resolutions.into_iter().filter(|_| self.only_new) {
-            match (resolution, orders.get_mut(place)) {
-                (Resolution::Skip { outcome, remark, payment }, _) => {
-                    outcomes.insert(place, outcome);
-                    earlier.remarks.insert(place, remark);
-                    earlier.payments.extend(payment.map(|payment| (place, payment)));
-                }
-                (Resolution::Rename(id), Some(order)) => {
-                    outcomes.remove(&place);
-                    order.id = id;
-                }
-                (Resolution::Stored { id, remark }, Some(order)) => {
-                    outcomes.remove(&place);
-                    outcomes.extend((!is_stored).then_some((place, Outcome::Pending { detail: remark })));
-                    order.id = id;
-                }
-                (Resolution::Rename(_) | Resolution::Stored { .. }, None) => {}
-            }
-        }
-        let mut edited = self.edited_rows(payments, orders, &mut outcomes);
+        let mut decided = self.decide((payments, &findings), orders, context, (&mut outcomes, &mut earlier))?;
+        let mut edited = self.edited_rows(payments, orders, &decided.rows, &mut outcomes);
         for place in pending_otherwise {
             if let Some(Outcome::Pending { detail }) = outcomes.get(&place) {
                 edited.insert(place, detail.clone());
             }
         }
-        let warnings = self.show_findings(&findings, orders, &edited, input);
-        let allowed = Allowed { similar: self.allow_similar, only_new: self.only_new };
-        let mut verdict =
-            findings.verdict(&self.input.file.display(), allowed).and_then(|()| self.check_edited(edited.len()));
+        let rows: BTreeMap<usize, &String> = edited
+            .iter()
+            .chain(&decided.questions)
+            .filter_map(|(place, text)| Some((orders.get(*place)?.line, text)))
+            .collect();
+        self.show(input, rows.iter().map(|(line, reason)| format!("line {line}: {reason}")));
+        super::note_warnings(&decided.warnings);
+        let undecided = edited.keys().filter(|place| !decided.rows.contains(place)).count();
+        let mut verdict = gap.or(decided.stop.take()).map_or_else(|| self.check_edited(undecided), Err);
         if verdict.is_ok() {
             verdict = check_nothing_open(payments, orders, &outcomes).await;
         }
-        let similar = findings.similar.len() + findings.doubtful.len();
-        Ok(Judged { outcomes, earlier, edited: edited.len(), similar, warnings, verdict })
+        Ok(Judged { outcomes, earlier, edited: edited.len(), decided, verdict })
     }
 
     /// Fails if a paid order cannot be compared with its row.
@@ -119,33 +114,12 @@ impl PayFile {
         )))
     }
 
-    async fn compare(
-        &self,
-        payments: &Payments<'_>,
-        orders: &[Order],
-        accounts: &Accounts,
-        found: &Found,
-    ) -> Result<Findings, Failure> {
-        let state_of = |place: usize| match found.outcomes.get(&place) {
-            None => KeyState::Free,
-            Some(Outcome::PaidOtherwise { .. }) => KeyState::Taken,
-            Some(_) if found.pending_otherwise.contains(&place) => KeyState::Taken,
-            Some(_) => KeyState::Settled,
-        };
-        let states: Vec<KeyState> = (0..orders.len()).map(state_of).collect();
-        if !self.allow_similar && states.iter().any(|state| *state != KeyState::Settled) {
-            similar::wait_until_current(payments.client, Duration::from_secs(self.timeout)).await?;
-        }
-        let (run, is_run_chosen) = (payments.run, self.run.is_some());
-        let comparison = Comparison { run, is_run_chosen, orders, states: &states, missing: &accounts.missing };
-        comparison.findings(payments.client, payments.assets).await
-    }
-
     /// The rows that were edited since they were sent or paid, each with the reason.
     fn edited_rows(
         &self,
         payments: &Payments<'_>,
         orders: &[Order],
+        decided: &BTreeSet<usize>,
         outcomes: &mut BTreeMap<usize, Outcome>,
     ) -> BTreeMap<usize, String> {
         let comparison = payments.noted.compare(orders);
@@ -167,7 +141,9 @@ impl PayFile {
                 continue;
             };
             // The payer's own payments were compared by their details, which say more than a similar id.
-            if self.only_new && sent.ends_with(&format!(" of {}", order.payer)) {
+            if (self.only_new || (!self.allow_similar && !decided.is_empty()))
+                && sent.ends_with(&format!(" of {}", order.payer))
+            {
                 continue;
             }
             // The ledger knows an order by payer and id: under another of them it would pay the same row again.
@@ -189,25 +165,6 @@ impl PayFile {
              now specifies; {NEW_ID_HINT}"
         );
         Err(Failure::usage(error).hint(hint).code("edited_rows"))
-    }
-
-    /// Shows similar and edited rows, and returns the warnings.
-    fn show_findings(
-        &self,
-        findings: &Findings,
-        orders: &[Order],
-        edited: &BTreeMap<usize, String>,
-        input: &Input<'_>,
-    ) -> Vec<String> {
-        let mut rows: BTreeMap<usize, &String> = BTreeMap::new();
-        rows.extend(edited.iter().filter_map(|(place, reason)| Some((orders.get(*place)?.line, reason))));
-        rows.extend(findings.doubtful.iter().chain(&findings.similar).map(|(line, reason)| (*line, reason)));
-        self.show(input, rows.iter().map(|(line, reason)| format!("line {line}: {reason}")));
-        let others = findings.warnings.iter().filter(|(line, _)| !rows.contains_key(line));
-        let others = others.map(|(line, reason)| input.placed(&format!("line {line}: {reason}")));
-        let warnings: Vec<String> = findings.general_warnings.iter().cloned().chain(others).collect();
-        super::note_warnings(&warnings);
-        warnings
     }
 
     /// Waits for the rows that were paid to other banks; a dry run only looks. Those that are not settled no longer count

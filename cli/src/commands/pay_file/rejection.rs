@@ -4,7 +4,7 @@
 
 use super::{PayFile, run_label};
 use crate::back_office::pay_file::report::beside;
-use crate::back_office::tables::source::Source;
+use crate::back_office::tables::source::{self, Source};
 use crate::clock::now;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::output;
@@ -92,7 +92,7 @@ impl PayFile {
 
     /// Gives the path of the report; none if the file is no payment initiation.
     fn write_rejection(&self, failure: &Failure) -> Result<Option<PathBuf>, String> {
-        let Ok(Source::Xml(xml)) = Source::open(&self.input.file) else { return Ok(None) };
+        let Ok(Source::Xml(xml)) = source::read(&self.input.file) else { return Ok(None) };
         let (name, code) = match syndic_iso20022::message_of(xml.reader()?) {
             Ok(name) if name.starts_with("pain.001") || name.starts_with("pain.008") => (name, reason_code(failure)),
             Ok(_) => return Ok(None),

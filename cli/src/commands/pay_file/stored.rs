@@ -12,7 +12,7 @@ use crate::back_office::stored_files::comparing::{Row, Wanted};
 pub(super) use crate::back_office::stored_files::storing::Stored;
 use crate::back_office::stored_files::storing::Storer;
 use crate::clock::now;
-use crate::context::{AssetBook, needs_protocol_4};
+use crate::context::needs_protocol_4;
 use crate::signing::signing_key::SigningKey;
 use crate::terminal::failure::Failure;
 use crate::terminal::output;
@@ -23,11 +23,9 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 use syndic_client::api::families::payout::stored::{StoredFileStatus, StoredLineStatus};
 use syndic_client::api::text::RunText;
-use syndic_client::client::Client;
 use syndic_types::account::AccountId;
-use syndic_types::codec::Text;
 use syndic_types::families::payout::Mode;
-use syndic_types::instruction::RUN_LABEL_BYTES_MAX;
+use syndic_types::instruction::PaymentId;
 use syndic_types::numbers::Timestamp;
 
 /// The first protocol version with stored files.
@@ -45,6 +43,9 @@ pub(super) struct StoredArguments {
     /// Store rows with a later execution date, which the nodes then pay on that date. Needs protocol 4
     #[arg(long, conflicts_with = "early")]
     schedule: bool,
+    /// Cancel this waiting stored file, and use the given file instead. `syndic scheduled list` shows the ids
+    #[arg(long, value_name = "STORED_FILE", value_parser = |text: &str| text.parse::<PaymentId>().map_err(|reason| reason.to_string()))]
+    pub(super) replace: Vec<PaymentId>,
     /// Execution date or time of all rows, such as 2027-01-29 or 2027-01-29T09:00, in place of the file's
     #[arg(long, value_name = "DATE", value_parser = execution, conflicts_with = "early")]
     pub(super) date: Option<Execution>,
@@ -75,9 +76,18 @@ pub(super) struct Plan {
     zone: TimeZone,
     is_for_approval: bool,
     is_scheduled: bool,
+    /// The rows that are due later although the command does not schedule, and its refusal of them.
+    too_early: Option<(Vec<usize>, Failure)>,
 }
 
 impl Plan {
+    /// Refuses rows that are due later, unless they are paid already.
+    pub(super) fn check_dates(&self, outcomes: &BTreeMap<usize, Outcome>) -> Result<(), Failure> {
+        let is_unpaid = |place: &usize| outcomes.get(place).and_then(Outcome::paid).is_none();
+        let refused = self.too_early.as_ref().filter(|(places, _)| places.iter().any(is_unpaid));
+        refused.map_or(Ok(()), |(_, failure)| Err(failure.clone()))
+    }
+
     /// Whether the command looks for stored files, and may store rows.
     pub(super) const fn stores_any(&self) -> bool {
         self.is_for_approval || self.is_scheduled
@@ -86,6 +96,12 @@ impl Plan {
     /// Whether the command itself pays the order at this place.
     pub(super) fn is_due_now(&self, place: usize) -> bool {
         !self.is_for_approval && !self.is_later(place)
+    }
+
+    /// The orders that are stored instead, each with the time from which it can be paid.
+    pub(super) fn stored<'a>(&self, orders: &[Placed<'a>]) -> Vec<(usize, &'a Order, Timestamp)> {
+        let (now, waiting) = (now(), orders.iter().filter(|(place, _)| !self.is_due_now(*place)));
+        waiting.map(|&(place, order)| (place, order, self.later.get(&place).copied().unwrap_or(now))).collect()
     }
 
     /// Whether the order at this place waits for its date.
@@ -117,6 +133,16 @@ struct Dates {
 }
 
 impl StoredArguments {
+    /// The start of the business day that is stated for an order.
+    pub(super) fn day_of(&self, order: &Order, plan: &Plan) -> Option<Timestamp> {
+        let day = match self.date.or(order.execution)? {
+            Execution::Date(day) => day,
+            Execution::Local(time) => time.date(),
+            Execution::Instant(time) => plan.zone.to_datetime(time).date(),
+        };
+        calendar::instant(self.business_days.adjust(day).unwrap_or(day).into(), &plan.zone).ok()
+    }
+
     /// When a requested date or time is, on a business day.
     fn due(&self, requested: Execution, zone: &TimeZone, now: Timestamp) -> Result<Timestamp, String> {
         let (local, exact): (DateTime, Option<Timestamp>) = match requested {
@@ -175,15 +201,6 @@ impl StoredArguments {
     }
 }
 
-/// What storing needs of the command.
-pub(super) struct Context<'a> {
-    pub(super) client: &'a Client,
-    pub(super) book: &'a AssetBook,
-    pub(super) run: &'a Text<RUN_LABEL_BYTES_MAX>,
-    pub(super) keys: &'a [SigningKey],
-    pub(super) accounts: &'a Accounts,
-}
-
 impl PayFile {
     /// Decides when each order is paid. Refuses a later date, unless the command says what to do about it.
     pub(super) fn plan(
@@ -208,6 +225,7 @@ impl PayFile {
             let failure = self.input.fault(format!("{}; nothing was paid", input.placed(&reason)));
             failure.hint("correct the date, or add its year to the calendar")
         })?;
+        let mut too_early = None;
         if let Some((place, due)) = later.first_key_value().filter(|_| !options.schedule && !self.early) {
             let (line, due) = (orders.get(*place).map_or(0, |order| order.line), local_text(*due, &zone));
             let reason = input.placed(&format!("line {line}: the file requests execution on {due}"));
@@ -217,10 +235,12 @@ impl PayFile {
                     false => "run the command on that day, or add --early to execute it now",
                 };
                 let failure = self.input.fault(format!("{reason}; nothing was paid"));
-                return Err(failure.hint(hint).code("execution_date_in_future"));
+                too_early =
+                    Some((later.keys().copied().collect(), failure.hint(hint).code("execution_date_in_future")));
+            } else {
+                let options = if can_store { "--schedule or --early" } else { "--early" };
+                found.push(format!("{reason}, so it is refused before that day without {options}"));
             }
-            let options = if can_store { "--schedule or --early" } else { "--early" };
-            found.push(format!("{reason}, so it is refused before that day without {options}"));
         }
         if !options.schedule {
             later.clear();
@@ -231,7 +251,7 @@ impl PayFile {
         }
         found.iter().for_each(|warning| output::note(format_args!("warning: {warning}")));
         warnings.append(&mut found);
-        Ok(Plan { later, zone, is_for_approval: options.for_approval, is_scheduled: options.schedule })
+        Ok(Plan { later, zone, is_for_approval: options.for_approval, is_scheduled: options.schedule, too_early })
     }
 
     /// For a command that would pay every row now: fails if a row waits in a stored file for a later date, or with other
@@ -250,7 +270,7 @@ impl PayFile {
         let mut pending: BTreeMap<AccountId, BTreeMap<&str, Row<'_>>> = BTreeMap::new();
         for (&place, outcome) in outcomes {
             if let (Outcome::Pending { .. }, Some(order)) = (outcome, orders.get(place)) {
-                let row = Row { place, order, due: Timestamp::ZERO };
+                let row = Row { place, order, due: Timestamp::ZERO, local_day: None };
                 pending.entry(order.payer).or_default().insert(order.id.as_str(), row);
             }
         }
@@ -275,30 +295,39 @@ impl PayFile {
     pub(super) async fn store(
         &self,
         plan: &Plan,
-        context: &Context<'_>,
+        payments: &Payments<'_>,
+        (accounts, keys): (&Accounts, &[SigningKey]),
         to_send: &mut Vec<Placed<'_>>,
     ) -> Result<Stored, Failure> {
-        if !plan.stores_any() {
+        if !plan.stores_any() && self.stored.replace.is_empty() {
             return Ok(Stored::default());
         }
         let mut rows: BTreeMap<AccountId, Vec<Row<'_>>> = BTreeMap::new();
         for &(place, order) in to_send.iter() {
             let due = plan.later.get(&place).copied().unwrap_or(Timestamp::ZERO);
-            rows.entry(order.payer).or_default().push(Row { place, order, due });
+            let is_local_day = self.stored.timezone.is_none()
+                && matches!(self.stored.date.or(order.execution), Some(Execution::Date(_)));
+            let local_day = self.stored.day_of(order, plan).filter(|_| is_local_day);
+            rows.entry(order.payer).or_default().push(Row { place, order, due, local_day });
         }
         let mode = if self.all_or_nothing { Mode::AllOrNothing } else { Mode::LineByLine };
         let storer = Storer {
-            client: context.client,
-            book: context.book,
-            wanted: Wanted { run: context.run, mode, is_for_approval: plan.is_for_approval, now: now() },
+            client: payments.client,
+            book: payments.assets,
+            wanted: Wanted { run: payments.run, mode, is_for_approval: plan.is_for_approval, now: now() },
             zone: &plan.zone,
-            keys: context.keys,
-            payers: &context.accounts.known,
+            keys,
+            payers: &accounts.known,
             patience: Duration::from_secs(self.timeout),
+            replaced: &self.stored.replace,
+            is_dry_run: self.dry_run,
         };
         let stored = storer.store(&rows).await?;
         to_send.retain(|(place, _)| !stored.outcomes.contains_key(place));
-        assert!(to_send.is_empty() || !plan.is_for_approval, "a row that needs approval was not stored");
+        assert!(
+            to_send.is_empty() || self.dry_run || !plan.is_for_approval,
+            "a row that needs approval was not stored"
+        );
         Ok(stored)
     }
 }
@@ -313,8 +342,14 @@ mod tests {
         let zone = calendar::time_zone("Europe/Berlin").unwrap();
         let business_days =
             CalendarArguments { calendar: calendar.map(|name| Calendar::named(name).unwrap()), roll: Roll::Following };
-        let options =
-            StoredArguments { for_approval: false, schedule: true, date: None, timezone: None, business_days };
+        let options = StoredArguments {
+            for_approval: false,
+            schedule: true,
+            replace: Vec::new(),
+            date: None,
+            timezone: None,
+            business_days,
+        };
         let order = Order {
             line: 2,
             id: "1".parse().unwrap(),

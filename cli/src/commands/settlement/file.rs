@@ -3,7 +3,7 @@
 
 use crate::back_office::tables::numbers::NumberFormat;
 use crate::back_office::tables::rows::Row;
-use crate::back_office::tables::source::{Source, guessed_text, readings};
+use crate::back_office::tables::source::{self, Source, guessed_text, readings};
 use crate::back_office::tables::{ROWS_MAX, Table, excerpt, refuse_hidden_rows, too_many_rows};
 use std::path::Path;
 use syndic_types::families::settlement::PRIORITY_NORMAL;
@@ -42,7 +42,7 @@ fn headings(source: &dyn Table) -> Option<(usize, [usize; 5])> {
 /// Reads a file whose amounts have at most so many decimals, or are whole numbers of no asset.
 pub(super) fn read(path: &Path, decimals: Option<u8>) -> Result<Vec<Owed>, String> {
     let (workbook, content);
-    let tables = match Source::open(path)? {
+    let tables = match source::read(path)? {
         Source::Text(bytes) => {
             content = guessed_text(&bytes, |content| content.to_lowercase().contains("creditor"))?.0;
             readings(&content, None, Some('"'))?

@@ -2,21 +2,23 @@
 
 use super::Name;
 use crate::back_office::calendar::{self, CalendarArguments};
-use crate::back_office::similar::is_unavailable;
-use crate::back_office::similar::single::{check_standing_order, is_submitted};
 use crate::context::{AssetBook, GlobalArguments, amount_text, has_protocol_4, needs_protocol_4};
 use crate::submission::acting::{act, parse, with_reference};
+use crate::submission::duplicates::single::is_submitted;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::output;
 use clap::Args;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use syndic_client::api::families::payment_order::{CONFLICT, REPEATED};
-use syndic_client::api::families::standing_order::{STANDING_ORDERS, StandingOrderPage, StandingOrdersQuery};
+use syndic_client::api::families::standing_order::{
+    STANDING_ORDERS, StandingOrder, StandingOrderPage, StandingOrdersQuery,
+};
 use syndic_client::api::number::Whole;
-use syndic_client::api::payment_check::{KeyStatus, KeyToCheck};
+use syndic_client::api::payment_check::KeyToCheck;
 use syndic_client::api::text::{AccountText, IdText};
 use syndic_client::client::Client;
+use syndic_client::tasks::keys;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::calendar::{DAY, Period};
@@ -54,22 +56,22 @@ pub(crate) struct Create {
     /// Leave out the payment of this day, which still counts towards --count; repeat for several
     #[arg(long, value_name = "DATE", value_parser = calendar::date)]
     skip: Vec<Date>,
-    /// Replace the live order with this reference from its next payment on. Give its original --first and --count, so that it
-    /// keeps its day and its end. Needs protocol 4
+    /// Replace the live order with this reference from its next payment on. Repeat all the options that set its
+    /// dates. Needs protocol 4
     #[arg(long, requires = "first")]
     replace: bool,
+    /// With --replace, give the order other dates: --first is its next payment, and --count the number that remain
+    #[arg(long, requires = "replace")]
+    reschedule: bool,
     /// Time zone of the dates. From protocol 4, payments follow its daylight saving time
     #[arg(long, visible_alias = "time-zone", value_name = "ZONE", default_value = "UTC")]
     #[arg(env = calendar::ZONE_VARIABLE, allow_hyphen_values = true, value_parser = calendar::time_zone)]
     timezone: TimeZone,
     #[command(flatten)]
     business_days: CalendarArguments,
-    /// Text for the payee
-    #[arg(long, default_value = "", hide_default_value = true)]
-    remittance: String,
-    /// Create it even if a payment of the last five days has the same payee, amount and end-to-end id
+    /// Text for the payee; --replace keeps the old one by default
     #[arg(long)]
-    allow_similar: bool,
+    remittance: Option<String>,
 }
 
 impl Create {
@@ -85,9 +87,18 @@ impl Create {
             period: self.every,
             utc_offset: offset(first, &self.timezone),
             count: self.count,
-            remittance: parse("--remittance", &self.remittance)?,
+            remittance: parse("--remittance", self.remittance.as_deref().unwrap_or_default())?,
         };
-        let omitted = Omitted { before: self.replaced_from(client, &order, has_dates).await?, days: &self.skip };
+        let mut omitted = Omitted { before: None, days: &self.skip };
+        if let Some(live) = self.replaced(client, &order, has_dates).await? {
+            if self.remittance.is_none() {
+                terms.remittance = Terms::from(&live.terms).remittance;
+            }
+            if !self.reschedule {
+                self.check_same_dates(client, &order, &live, first, signing.begun()).await?;
+                omitted.before = Some(calendar::local(Timestamp::new(live.next_due.0), &self.timezone).date());
+            }
+        }
         let dates = dates(&mut terms, &self.timezone, &self.business_days, omitted, has_dates)?;
         if let Some(first) = dates.first() {
             (terms.first, terms.count) = (*first, u32::try_from(dates.len()).ok());
@@ -96,7 +107,7 @@ impl Create {
         if let Some(differs) = differs.as_deref().filter(|_| !signing.is_repeat())
             && !is_submitted(client, order.payer, &signing).await?
         {
-            let is_live = next_due(client, &order).await?.is_some();
+            let is_live = live_order(client, &order).await?.is_some();
             if !is_live && differs.is_empty() {
                 answer_ended(global, &order);
                 return Ok(());
@@ -106,7 +117,8 @@ impl Create {
                 return Err(exists(Exit::Usage, &order, Some(differs), has_dates));
             }
         }
-        check_standing_order(client, book, &self.name.signing, (&order, &terms), self.allow_similar).await?;
+        // The ledger pays no date twice under a reference that is in use.
+        let signing = signing.unchecked_if(self.replace || differs.is_some());
         if let (None, Some(last), None) = (self.count, dates.last(), &differs) {
             let last = calendar::local(*last, &self.timezone).date();
             output::note(format_args!("note:  the standing order ends after {} payments, on {last}", dates.len()));
@@ -130,7 +142,11 @@ impl Create {
         let instructions = if self.replace { vec![cancel.into(), instruction] } else { vec![instruction] };
         match act(global, client, &signing, book, instructions).await {
             Err(failure) if self.replace && matches!(failure.code.as_deref(), Some(REPEATED | CONFLICT)) => {
-                Err(failure.hint("the order made a payment meanwhile, and is unchanged: run the command again"))
+                Err(failure.hint(if self.reschedule {
+                    "the order is unchanged: choose a --first date after its last payment"
+                } else {
+                    "the order made a payment meanwhile, and is unchanged: run the command again"
+                }))
             }
             Err(failure) if failure.code.as_deref() == Some(REPEATED) => {
                 answer_ended(global, &order);
@@ -144,13 +160,13 @@ impl Create {
         }
     }
 
-    /// With `--replace`, the day of the live order's next payment.
-    async fn replaced_from(
+    /// With `--replace`, the live order.
+    async fn replaced(
         &self,
         client: &Client,
         order: &StandingOrderId,
         has_dates: bool,
-    ) -> Result<Option<Date>, Failure> {
+    ) -> Result<Option<StandingOrder>, Failure> {
         if !self.replace {
             return Ok(None);
         }
@@ -158,11 +174,62 @@ impl Create {
         if !has_dates {
             return Err(needs_protocol_4("--replace"));
         }
-        let due = next_due(client, order).await?.ok_or_else(|| {
+        let live = live_order(client, order).await?.ok_or_else(|| {
             Failure::usage(format!("{} has no live standing order {}; nothing was sent", order.payer, order.reference))
                 .hint(format!("`syndic standing-order list {}` shows the references", order.payer))
         })?;
-        Ok(Some(calendar::local(due, &self.timezone).date()))
+        Ok(Some(live))
+    }
+
+    /// Stops unless the options give the live order's dates, apart from further skipped ones at the end of `--skip`.
+    async fn check_same_dates(
+        &self,
+        client: &Client,
+        order: &StandingOrderId,
+        live: &StandingOrder,
+        first: Timestamp,
+        now: Timestamp,
+    ) -> Result<(), Failure> {
+        let (old, zone, next) = (Terms::from(&live.terms), &self.timezone, Timestamp::new(live.next_due.0));
+        let day = |time: Timestamp| calendar::local(time, zone).date();
+        // A node compares explicit dates, but does not list them.
+        let is_regular = differences(client, order, &old, &[]).await? == Some(Vec::new());
+        let (start, today) = (day(if is_regular { next } else { old.first }), day(now));
+        let old_zone =
+            TimeZone::fixed(jiff::tz::Offset::from_seconds(i32::from(old.utc_offset) * 60).map_err(Failure::usage)?);
+        let numbers = (live.next_sequence..=old.count.unwrap_or(u32::MAX)).take(DATES_MAX);
+        let old_days: Vec<Date> = numbers.map(|number| calendar::local(old.due(number), &old_zone).date()).collect();
+        let is_same_zone = [first, old.first].iter().any(|time| offset(*time, zone) == old.utc_offset);
+        let (anchor, count) =
+            (calendar::local(first, zone).datetime(), self.count.map_or(usize::MAX, |count| count as usize));
+        for skipped in (0..=self.skip.len()).filter_map(|length| self.skip.get(..length)) {
+            let is_kept = |own: Date| (own >= start || own > today) && !skipped.contains(&own);
+            let dates =
+                self.business_days.series((anchor, zone), self.every, count, is_kept).map_err(Failure::usage)?;
+            let is_same = if is_regular {
+                is_same_zone && dates.iter().copied().map(day).eq(old_days.iter().copied())
+            } else {
+                differences(client, order, &old, &dates).await? == Some(Vec::new())
+            };
+            if is_same {
+                return Ok(());
+            }
+        }
+        let left = old.count.map_or_else(
+            || "no end".to_owned(),
+            |count| format!("{} payment(s) left", count.saturating_sub(live.next_sequence) + 1),
+        );
+        let change = if is_same_zone { "dates" } else { "time zone" };
+        let irregular = if is_regular { "" } else { ", with skipped or moved dates" };
+        Err(Failure::usage(format!(
+            "this would change the {change} of standing order {}, which pays next at {} and has {left}{irregular}; nothing was sent",
+            order.reference,
+            calendar::local_text(next, &old_zone)
+        ))
+        .hint(
+            "to keep its dates, repeat its --first, --every, --count, --timezone, --calendar, --roll and --skip, with any new \
+             --skip last. To change them, add --reschedule, with the next payment as --first and those that remain as --count",
+        ))
     }
 
     /// When the first payment is requested for.
@@ -194,12 +261,11 @@ fn answer_ended(global: &GlobalArguments, order: &StandingOrderId) {
     });
 }
 
-/// When the order with this reference pays next; none if there is none, or it has ended.
-async fn next_due(client: &Client, order: &StandingOrderId) -> Result<Option<Timestamp>, Failure> {
+/// The order with this reference, unless it has ended.
+async fn live_order(client: &Client, order: &StandingOrderId) -> Result<Option<StandingOrder>, Failure> {
     let query = StandingOrdersQuery { payer: AccountText(order.payer), after: None };
     let all: StandingOrderPage = client.pages(STANDING_ORDERS, &query).all().await?;
-    let live = all.standing_orders.iter().find(|live| live.reference.0 == order.reference);
-    Ok(live.map(|live| Timestamp::new(live.next_due.0)))
+    Ok(all.standing_orders.into_iter().find(|live| live.reference.0 == order.reference))
 }
 
 /// How these terms differ from those of the order that has, or had, the reference. None if there is no such order, or
@@ -216,16 +282,13 @@ async fn differences(
         terms: terms.into(),
         dates: (!dates.is_empty()).then(|| dates.iter().map(|date| Whole(date.get())).collect()),
     };
-    match client.check_keys(&[key], false).await {
-        Err(error) if is_unavailable(&error) => Ok(None),
-        checks => Ok(checks?.pop().filter(|check| check.status != KeyStatus::New).map(|check| check.differs)),
-    }
+    Ok(keys::used(client, key).await?.map(|check| check.differs))
 }
 
 /// The failure for a reference that is in use. Its hint never suggests another reference, which would pay twice.
 fn exists(exit: Exit, order: &StandingOrderId, differs: Option<&[String]>, can_replace: bool) -> Failure {
     let how = if can_replace {
-        "add --replace, and give its original --first and --count: dates that have passed are not paid again"
+        "add --replace, and repeat the options that set its dates: dates that have passed are not paid again"
     } else {
         "cancel it, and create it with its next due date as --first and the remaining payments in --count. That date sets the \
          day of all later payments, so choose a month that has the order's day"

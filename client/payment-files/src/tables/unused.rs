@@ -92,6 +92,8 @@ pub struct Unused {
     columns: Vec<(usize, String, Hint)>,
     /// That of the column of amounts that is read.
     rank: OnceCell<Rank>,
+    /// A column of tax that is added to a net price. A payroll has none: its tax is withheld.
+    tax: Option<usize>,
 }
 
 impl Unused {
@@ -115,7 +117,9 @@ impl Unused {
             let hint = if is_of_part { Hint::Name } else { Hint::of(heading, is_before_tax) };
             (place, excerpt(heading).replace('\n', " "), hint)
         });
-        Self { columns: columns.collect(), rank: OnceCell::new() }
+        let is_payroll = row.cells.iter().any(|cell| mentions(cell, PAYROLL) && !mentions(cell, "date"));
+        let tax = row.cells.iter().position(|cell| is_about(cell, TAXES, "amount total sales")).filter(|_| !is_payroll);
+        Self { columns: columns.collect(), rank: OnceCell::new(), tax }
     }
 
     pub fn headings(&self) -> Vec<String> {
@@ -133,15 +137,39 @@ impl Unused {
     /// Every cell is judged at once, so that `is_other_account` sees each account.
     pub fn contradictions(&self, row: &Row, read: &Understood<'_>) -> std::vec::IntoIter<Contradiction> {
         let own = read.amount.map(|(heading, _)| *self.rank.get_or_init(|| Rank::of(heading, false)));
-        let found = self.columns.iter().filter_map(|(place, _, hint)| {
+        let number = |place: usize| {
+            let (cell, format) =
+                (row.cell(place), if row.is_number(place) { NumberFormat::PLAIN } else { read.numbers });
+            format
+                .plain(cell, None)
+                .or_else(|_| NumberFormat::default().plain(cell, None))
+                .ok()?
+                .parse::<Decimal>()
+                .ok()
+        };
+        let (amount, is_order) = (|| read.amount?.1.parse::<Decimal>().ok(), read.is_direct_debit.is_some());
+        let is_net_price =
+            |net: Decimal| self.tax.and_then(number).is_some_and(|tax| Some((net + tax).abs()) == amount());
+        // The row pays the rest of an invoice.
+        let is_deducted = |paid: Decimal| {
+            read.amount.is_some_and(|(heading, _)| mentions(heading, OWED) || mentions(heading, "balance to"))
+                || amount().is_some_and(|rest| {
+                    self.columns.iter().any(|(place, ..)| number(*place) == Some(rest + paid.abs()))
+                })
+        };
+        let found = self.columns.iter().filter_map(|(place, heading, hint)| {
             let cell = Some(row.cell(*place)).filter(|cell| !cell.is_empty())?;
-            let format = if row.is_number(*place) { NumberFormat::PLAIN } else { read.numbers };
-            let amount = || {
-                let plain = format.plain(cell, None).or_else(|_| NumberFormat::default().plain(cell, None));
-                plain.ok()?.parse().ok().map(Claim::Amount)
-            };
-            let claim = match hint {
-                Hint::Amount(rank) if Some(*rank) >= own => amount().or_else(|| hint.claim(cell)),
+            let value = if matches!(hint, Hint::Amount(_) | Hint::Owed | Hint::Paid) { number(*place) } else { None };
+            let claim = match (hint, value) {
+                (Hint::Amount(_), Some(net)) if is_net_price(net) && mentions(heading, NET) => None,
+                (Hint::Amount(rank), Some(value)) if Some(*rank) >= own => Some(Claim::Amount(value)),
+                // A part payment.
+                (Hint::Owed, Some(value)) if Some(value) > amount() && Rank::of(heading, false) == Rank::Part => None,
+                (Hint::Owed, Some(value)) => (is_order && own < Some(Rank::Payable)).then_some(Claim::Amount(value)),
+                (Hint::Paid, Some(paid)) if mentions(heading, AMOUNTS) && !is_unset(cell) && !is_order => {
+                    Some(Claim::Amount(paid))
+                }
+                (Hint::Paid, Some(paid)) if is_deducted(paid) => None,
                 _ => hint.claim(cell),
             };
             claim?.against(*place, cell, read)
@@ -159,7 +187,14 @@ impl Titles {
         for row in rows {
             for (label, value) in labelled(row) {
                 let hint = Hint::of(&label, false);
-                let claim = hint.claim(&value).filter(|claim| match claim {
+                let is_draft = mentions(&value, RUNS) && affirms(&value, DRAFTS);
+                let claim = if is_draft { Some(Claim::Stopped { only_orders: false }) } else { hint.claim(&value) };
+                let claim = claim.filter(|claim| match claim {
+                    // A report's filters and totals say nothing about a row.
+                    _ if value.eq_ignore_ascii_case("all") || mentions(&label, "except exclude excludes excluding") => {
+                        false
+                    }
+                    Claim::Paid => false,
                     // Most dates in a title name a period.
                     Claim::Date { is_of_payment } => *is_of_payment || is_among(&label, dictionary::BOOKING_DATE),
                     Claim::Denomination { .. } => currency_named(&value.to_lowercase()).is_some(),
@@ -188,8 +223,12 @@ impl Titles {
 fn labelled(row: &Row) -> Vec<(String, String)> {
     let text: String = row.cells.join(":").replace(" - ", ":").chars().take(TITLE_CHARACTERS_MAX).collect();
     let parts = text.split([':', '：', ';', '|', '–', '—', '(', ')', '（', '）']).map(str::trim);
-    let (mut pairs, mut label) = (Vec::new(), String::new());
+    let (mut pairs, mut label) = (Vec::<(String, String)>::new(), String::new());
     for part in parts.filter(|part| !part.is_empty()) {
+        // In `Voided: No`, the first part is only a label.
+        if has(NO, &folded(part)) || has("none 000", &folded(part)) {
+            pairs.pop_if(|(outer, value)| *value == label && !mentions(outer, STATUSES));
+        }
         pairs.push((label.clone(), part.to_owned()));
         let words: Vec<&str> = part.split_whitespace().map(|word| word.trim_end_matches([',', '.'])).collect();
         if !has_digit(part) {
@@ -265,9 +304,13 @@ enum Hint {
     Method,
     Direction,
     Status,
-    /// A column of yes and no, and the answers that stop a payment.
-    Flag(&'static str),
-    /// A column of yes and no under a heading such as `Cancelled`.
+    /// A column of yes and no under a heading such as `Approved`.
+    Approval,
+    /// Whether, when or how much was paid.
+    Paid,
+    /// What is left to pay.
+    Owed,
+    /// A flag, a code or a reason under a heading such as `Cancelled` or `Payment block`.
     Stopped,
     Account(Side),
     Amount(Rank),
@@ -285,24 +328,44 @@ impl Hint {
             _ if is(dictionary::UNIT) => Self::Unit,
             _ if is(dictionary::METHOD) => Self::Method,
             _ if is(dictionary::DIRECTION) || is("inout flow 方向") => Self::Direction,
+            _ if is_about(heading, "until", "hold held on payment blocked") => Self::PaymentDate,
             _ if is_stopped(heading) => Self::Stopped,
-            _ if is(PAID) => Self::Flag(YES),
-            _ if is(APPROVALS) => Self::Flag(NO),
+            _ if is_about(heading, HOLDS, "payment pay for from on in is flag code key reason") && !is("block") => {
+                Self::Stopped
+            }
+            _ if is_about(heading, PAID, "amount amt date on am already previously is fully in full flag") => {
+                Self::Paid
+            }
+            _ if is_about(heading, OWED, "amount amt balance total betrag") && !is("due open") => Self::Owed,
+            _ if says(HOLDS) && matches!(Self::after_owner(heading, is_before_tax), Some(Self::Stopped)) => {
+                Self::Stopped
+            }
+            _ if is(APPROVALS) => Self::Approval,
             _ if says(STATUSES) => Self::Status,
             _ if says(CURRENCIES) => Self::Unknown,
             _ if says("gl ledger") => Self::Name,
             _ if is(dictionary::PAYER) && !is("from") || says(ACCOUNTS) && says(PAYERS) => Self::Account(Side::Payer),
             _ if is(dictionary::PAYEE) || says(ACCOUNTS) && says(PAYEES) => Self::Account(Side::Payee),
-            _ if says(ACCOUNTS) => Self::Account(Side::Either),
+            _ if says(ACCOUNTS) || is("bank bankdetails") => Self::Account(Side::Either),
             rank if rank > Rank::Part => Self::Amount(rank),
             _ if is(dictionary::EXECUTION) || says(PAYING) && says("on") && !says("due next") => Self::PaymentDate,
             _ if is("datetopay datetobepaid") => Self::PaymentDate,
             _ if says("type flag note notes comment comments remark remarks") => Self::Unknown,
-            _ if says(NAMES) => Self::Name,
+            _ if says(NAMES) => Self::after_owner(heading, is_before_tax).unwrap_or(Self::Name),
             _ if says(OTHER_DATES) => Self::OtherDate,
             _ if says(PAYING) => Self::PaymentDate,
             _ => Self::Unknown,
         }
+    }
+
+    /// That of a heading such as `Employee net pay`, if the rest of it is about the payment.
+    fn after_owner(heading: &str, is_before_tax: bool) -> Option<Self> {
+        let all = denomination::words(heading);
+        let (owner, rest) = all.split_first().filter(|(owner, _)| has(OWNERS, owner))?;
+        let hint = Self::of(&rest.join(" "), is_before_tax || has("invoice order", owner));
+        let is_of_owner =
+            matches!(hint, Self::Unknown | Self::Unit | Self::Direction | Self::Owed | Self::Amount(Rank::Plain));
+        (!is_of_owner).then_some(hint)
     }
 
     fn claim(self, cell: &str) -> Option<Claim> {
@@ -311,11 +374,21 @@ impl Hint {
             Self::Method => Some(Claim::Method),
             Self::Name => None,
             Self::Direction => is_outgoing(cell).map(Claim::Direction).or_else(|| Self::Unknown.claim(cell)),
-            Self::Stopped if has(YES, &cell.to_lowercase()) => Some(Claim::Stopped { only_orders: false }),
-            Self::Flag(answers) if has(answers, &cell.to_lowercase()) => Some(Claim::Stopped { only_orders: true }),
-            Self::Status if has(PAID, &folded(cell)) => Some(Claim::Stopped { only_orders: true }),
-            Self::Status if mentions(cell, STOPPED) && !mentions(cell, "not no released lifted 未") => {
-                Some(Claim::Stopped { only_orders: false })
+            Self::Stopped | Self::Paid if is_unset(cell) => None,
+            Self::Stopped => Some(Claim::Stopped { only_orders: !has(YES, &cell.to_lowercase()) && !is_stopped(cell) }),
+            Self::Paid if days(cell, None).next().is_some() => Some(Claim::PaidOn),
+            Self::Paid if has_digit(cell) || has(YES, &cell.to_lowercase()) => Some(Claim::Paid),
+            Self::Approval if has(NO, &cell.to_lowercase()) => Some(Claim::Stopped { only_orders: true }),
+            Self::Status if affirms(cell, STOPPED) => Some(Claim::Stopped { only_orders: false }),
+            Self::Status | Self::Paid
+                if affirms(cell, PAID) && !mentions(cell, "be part partly partially teilweise") =>
+            {
+                Some(Claim::Stopped { only_orders: true })
+            }
+            Self::Unknown
+                if is_about(cell, "paid", "already fully in full by cheque check cash card") && cell.contains(' ') =>
+            {
+                Some(Claim::Paid)
             }
             Self::Account(side) if has_check_digits(cell) || side != Side::Either && is_like_account(cell) => {
                 Some(Claim::Account(side))
@@ -356,6 +429,8 @@ enum Claim {
     Stopped {
         only_orders: bool,
     },
+    Paid,
+    PaidOn,
     Method,
     NoTransfer,
 }
@@ -392,9 +467,17 @@ impl Claim {
                 (*day? > own && !days.contains(&own))
                     .then(|| (Subject::Date, format!("is later than {own}, the date of the payment")))?
             }
+            Self::PaidOn => {
+                let is_past = read.date.is_none_or(|own| days(cell, read.date_order).all(|day| day < own));
+                let claim = if is_order && is_past { Self::Paid } else { Self::Date { is_of_payment: true } };
+                return claim.against(place, cell, read);
+            }
+            Self::Paid if is_order => (Subject::Status, "marks a payment that was already made".to_owned()),
             Self::Amount(amount) => {
                 let (heading, own) = read.amount?;
-                (own.parse::<Decimal>().ok()?.abs() != amount.abs()).then(|| {
+                let number = own.parse::<Decimal>().ok()?;
+                // Books sign their amounts in either way, but a negative amount to pay is a credit note.
+                (number.abs() != amount.abs() || is_order && amount < number).then(|| {
                     (Subject::Amount, format!("differs from the amount {own} in column {:?}", excerpt(heading)))
                 })?
             }

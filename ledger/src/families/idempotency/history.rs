@@ -26,7 +26,9 @@ impl Rebuild for Facts {
 
     fn stored(_: &StateKey, value: &StateValue) -> Option<Self> {
         let StateValue::Idempotency(state) = value else { return None };
-        Some(Self { transaction: state.transaction, until: Known(state.until) })
+        // No instruction names the second entry of a long key.
+        (state.instructions != super::ALIAS_DIGEST)
+            .then_some(Self { transaction: state.transaction, until: Known(state.until) })
     }
 
     fn until(&self, _: u64) -> Timestamp {

@@ -80,6 +80,7 @@ impl Execution<'_, '_> {
         let order = self.order_key(OrderKind::Collection, id.creditor, &collect.order);
         // First, so that a repeat learns that it was made, whatever became of the mandate since.
         self.check_order(order)?;
+        self.check_collection_key(id.creditor, &collect.order)?;
         let mandate = with_collection(self.usable_mandate(id)?, collect, self.now).map_err(refused)?;
         self.check_kyc(id.payer, mandate.terms.kyc_level)?;
         let ceiling = Key::Ceiling(id.payer, asset);

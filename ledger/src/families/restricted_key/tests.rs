@@ -121,6 +121,28 @@ fn only_a_key_that_spends_can_use_idempotency_keys() {
 }
 
 #[test]
+fn from_protocol_5_a_key_can_make_what_it_signs_idempotent_but_cannot_use_up_keys() {
+    let check = |protocol: u32, steps: &str, expected: &str| {
+        let steps = format!("grant A app record - until 60000 | {steps}");
+        Script { protocol, ..SCRIPT }.check(&steps, &format!("applied | {expected}"));
+    };
+    check(4, "by app once A k; record A deed", "refused 0 key_not_permitted");
+    check(
+        5,
+        "by app once A k; record A deed | by app record A deed; once A k",
+        "applied | refused 1 idempotency_key_repeated",
+    );
+    for steps in [
+        "by app once A k",
+        "by app,B once A k; record B deed",
+        "by app once A k; once A l; once A m; record A deed",
+        "by app once A decision:1; record A deed",
+    ] {
+        check(5, steps, "refused 0 key_not_permitted");
+    }
+}
+
+#[test]
 fn terms_that_make_no_sense_are_refused() {
     for terms in [
         "A k - -",

@@ -48,3 +48,9 @@ fn reported_height(shared: &NodeContext, now: Timestamp) -> Height {
         fresh.filter_map(|(key, report)| Some((report.status.height, weight(key)?))).collect();
     reached_by_a_third(said, epoch.set.total())
 }
+
+/// Whether enough validators have reported their heights for [`Standing`] to tell that this node is behind.
+#[doc(hidden)]
+pub fn has_reports(shared: &NodeContext, now: Timestamp) -> bool {
+    reported_height(shared, now) > Height::ZERO
+}

@@ -36,3 +36,10 @@ fn an_unused_column_stops_a_match_only_if_it_contradicts_the_booking() {
     write("Creditor account", STAFF[1]);
     assert_eq!(office.run(reconcile).json()["different_counterparty"], 1);
 }
+
+#[test]
+fn a_statement_in_a_workbook_reconciles_without_options() {
+    let office = Office::open();
+    office.run("syndic statement $EMPLOYER --format xlsx --out own.xlsx").done();
+    office.run("syndic reconcile own.xlsx --account $EMPLOYER").done();
+}

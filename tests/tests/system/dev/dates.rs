@@ -137,3 +137,30 @@ fn a_statement_warns_if_the_zone_of_the_machine_moves_an_entry_into_or_out_of_it
         assert_eq!(chain.run(&script).done().err.contains("belongs to another period"), warns, "{script}");
     }
 }
+
+#[test]
+fn a_replacement_changes_the_dates_of_a_standing_order_only_on_request() {
+    let chain = Chain::start();
+    let lease = |options: &str| {
+        chain.run(&format!(
+            "Y=$(($(date +%Y) + 1)); syndic standing-order create LEASE 1 DEM $PARTIES $ALICE --count 3 {options}"
+        ))
+    };
+    lease("--first $Y-03-20").done();
+    for other in ["03-20 --skip $Y-04-20", "03-20 --skip $Y-05-20", "03-20 --timezone -05:00", "03-25", "04-20"] {
+        lease(&format!("--replace --reschedule --first $Y-{other}")).done();
+        let said = lease("--replace --first $Y-03-20");
+        assert!(said.status == 2 && said.err.contains("this would change the"), "{other}: {said:?}");
+        lease(&format!("--replace --first $Y-{other}")).done();
+    }
+}
+
+#[test]
+fn a_payment_to_a_frozen_payee_is_an_exception_before_its_day() {
+    let chain = Chain::start();
+    chain.json("standing-order create LEASE 1 DEM $PARTIES $ALICE --first $(date -d '+9 days' +%F)");
+    assert!(chain.run("syndic exceptions $A").done().out.contains("no exceptions"));
+    chain.json("account freeze $B --grade hold-all --key net/keys/CD.key");
+    let found = &chain.json("exceptions $A")["exceptions"][0];
+    assert_eq!([text(found, "kind"), text(found, "counterparty")], ["payment-blocked", "CD23-2002"]);
+}

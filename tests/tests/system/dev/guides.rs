@@ -71,6 +71,11 @@ fn the_examples_of_the_guide_to_approvals_work() {
 }
 
 #[test]
+fn the_guide_to_a_payroll_replaces_the_approved_file() {
+    assert!(follow("docs/guides/payroll.md").contains("of AB69-5001: cancelled"));
+}
+
+#[test]
 fn the_examples_of_the_guide_to_statements_work() {
     assert!(follow("docs/integrate/statements.md").contains("true: statement"));
 }

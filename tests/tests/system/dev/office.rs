@@ -45,6 +45,12 @@ impl Office {
         self.advance(0);
     }
 
+    /// Advances the clock by days, and makes later commands follow it.
+    pub(crate) fn advance_days(&self, days: u64) {
+        let time = self.dev.as_ref().unwrap().advance_far(&format!("{days}d"));
+        self.write("clock", &format!("export SYNDIC_CHAIN_TIME='{time}'"));
+    }
+
     pub(crate) fn advance(&self, seconds: u64) {
         self.dev.as_ref().unwrap().advance(seconds);
     }
@@ -54,7 +60,10 @@ impl Office {
         let keys =
             ["alice", "bob", "AB", "CD"].map(|name| format!("{}='--key net/keys/{name}.key'", name.to_uppercase()));
         let pay = "PAY=\"syndic pay-file --layout layout.toml $ALICE --json\"";
-        self.shell.run(&format!("set -e; EMPLOYER={EMPLOYER} {}; {pay}\n{script}", keys.join(" ")))
+        self.shell.run(&format!(
+            "set -e; [ ! -f clock ] || . ./clock; EMPLOYER={EMPLOYER} {}; {pay}\n{script}",
+            keys.join(" ")
+        ))
     }
 
     pub(crate) fn json(&self, script: &str) -> Value {

@@ -4,7 +4,6 @@
 use super::office::{EMPLOYER, HEADINGS, Office, STAFF};
 use syndic_tests::network::processes::text;
 
-const DAY: u64 = 24 * 60 * 60;
 const TO: &str = "--from $EMPLOYER --to CD11-6001";
 const SCHEDULE: &str = "$PAY bills.csv --run bills --schedule --time-zone UTC --date $(date -u -d '+2 days' +%F)";
 const TWO_OFFICERS: &str = "syndic account set-keys $EMPLOYER --threshold 2 --holder $(cat net/keys/alice.public) \
@@ -66,7 +65,7 @@ fn a_shortfall_is_announced_and_a_payment_by_hand_settles_the_refused_line() {
     let office = with_bills("700.00");
     office.run(SCHEDULE).done();
     assert_eq!(exceptions(&office, EMPLOYER), "shortfall");
-    office.advance(3 * DAY);
+    office.advance_days(3);
     assert_eq!(exceptions(&office, EMPLOYER), "refused");
     office.run("syndic asset mint EUR 400 --to $EMPLOYER $AB").done();
     office.run("syndic transfer 700 EUR --from $EMPLOYER --to CD81-6002 --end-to-end-id BILL-1 $ALICE").done();
@@ -91,7 +90,7 @@ fn a_rejected_file_is_one_exception_and_is_remembered_beyond_35_days() {
     assert_eq!(exceptions(&office, EMPLOYER), "awaiting-approval");
     office.run(&format!("syndic approval reject $EMPLOYER '{}' $BOB", request(&office))).done();
     assert_eq!(exceptions(&office, EMPLOYER), "file-rejected");
-    office.advance(90 * DAY);
+    office.advance_days(90);
     assert_eq!(column(&office, "payments --run bills", "unpaid", "status"), "rejected rejected");
     office.audit();
 }
@@ -110,7 +109,7 @@ fn an_approved_escrow_pays_and_the_last_approver_learns_of_refused_lines() {
         &format!("syndic approval approve $EMPLOYER '{}' --yes $ALICE $BOB", request(&office)),
         "1 of the 2 payments",
     );
-    office.advance(2 * DAY);
+    office.advance_days(2);
     assert_eq!(office.received(), [70_000, 900]);
 }
 
@@ -118,8 +117,32 @@ fn an_approved_escrow_pays_and_the_last_approver_learns_of_refused_lines() {
 fn an_unfunded_coupon_is_an_exception_for_its_payer_and_its_holder() {
     let office = Office::open();
     office.run(BOND).done();
-    office.advance(2 * DAY);
+    office.advance_days(2);
     office.run("syndic transfer all EUR --from $EMPLOYER --to CD81-6002 $ALICE").done();
-    office.advance(33 * DAY);
+    office.advance_days(33);
     assert_eq!([EMPLOYER, "AB", STAFF[0]].map(|owner| exceptions(&office, owner)), ["payment-blocked"; 3]);
+}
+
+#[test]
+fn a_replaced_file_is_no_exception_and_cannot_be_replaced_a_second_time() {
+    let office = with_bills("3.00");
+    let first = text(&office.json("$PAY bills.csv --run bills --for-approval")["stored_files"][0], "file");
+    let replace = format!("$PAY bills.csv --for-approval --replace {first}");
+    office.run(&format!("sed -i /B1/d bills.csv; {replace} --run second; {replace} --run second")).done();
+    assert_eq!(exceptions(&office, EMPLOYER), "awaiting-approval");
+    office.refused(&format!("{replace} --run third --allow-similar"), "may have replaced it");
+}
+
+#[test]
+fn a_hold_settles_its_row_in_parts_and_a_transfer_settles_only_one_row_unasked() {
+    let office = with_bills("3.00");
+    let script = format!(
+        "syndic hold reserve BILL-0 3 EUR {TO} --multiple-captures $ALICE
+        syndic transfer 3 EUR --from $EMPLOYER --to CD81-6002 --end-to-end-id BILL-1 $ALICE
+        $PAY bills.csv --run bills --only-new
+        for part in 1 2; do syndic hold capture BILL-0 $part {TO} --sequence $part $BOB; done"
+    );
+    office.run(&script).done();
+    assert_eq!(office.json("$PAY bills.csv --run bills")["paid_before"], 2);
+    assert!(office.stopped_as_similar("$PAY bills.csv --run next --only-new").contains("settles another row"));
 }

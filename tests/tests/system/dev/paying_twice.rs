@@ -84,7 +84,8 @@ fn another_spelling_of_a_paid_order_stops_and_equal_rows_only_warn() {
     check(&office.pay("1,1,2,1.00,a\n", "Dec-2026", &["--allow-similar"]), 0, &["1 paid"]);
     check(&office.pay(rows, "Jan-2027", &[]), 2, &["of run \"Dec-2026\"", "--only-new"]);
     check(&office.pay(rows, "Jan-2027", &["--only-new"]), 0, &["0 paid, 2 paid before"]);
-    check(&office.pay(rows, "Jan-2027", &["--allow-similar"]), 0, &["2 paid"]);
+    check(&office.pay(rows, "Jan-2027", &["--allow-similar"]), 0, &["0 paid, 2 paid before", "decided"]);
+    check(&office.pay(rows, "Feb-2027", &["--allow-similar"]), 0, &["2 paid, 0 paid before"]);
     check(&office.pay("A,1,2,1.00,x\nB,1,2,1.00,x\n", "equal", &[]), 0, &["2 paid", "warning: line 3: the same payee"]);
     assert_eq!(office.received(), 900);
 
@@ -174,4 +175,56 @@ fn no_hint_leads_to_a_wrong_payment_and_text_stays_text() {
     office.by("alice", &refund).done();
     let again = office.by("alice", &refund);
     assert!(again.status == 2 && again.err.contains("was used before") && !again.err.contains("number 2"), "{again:?}");
+}
+
+#[test]
+fn each_answer_applies_to_its_row_and_is_remembered_on_every_protocol_that_can() {
+    for protocol in ["3", "4", "5"] {
+        let office = Office::on(dev::network(&["--protocol", protocol]));
+        office.pay("a,1,2,1.00,\nb,1,2,2.00,\nc,1,2,3.00,\n", "Monday", &[]).done();
+        let (rows, result) = ("x,1,2,1.00,\ny,1,2,2.00,\n", office.network.argument("out"));
+        // Equal amounts alone are a guess, which no option for the whole file calls paid.
+        check(&office.pay(rows, "Tuesday", &["--result", &result, "--only-new"]), 2, &["--decisions"]);
+        let file = format!("{result}.Tuesday.questions.csv");
+        let questions = std::fs::read_to_string(&file).unwrap();
+        let answer = |first: &str, second: &str| {
+            std::fs::write(
+                &file,
+                questions.replace("\n,2,", &format!("\n{first},2,")).replace("\n,3,", &format!("\n{second},3,")),
+            )
+            .unwrap();
+            office.pay(rows, "Tuesday", &["--decisions", &file])
+        };
+        check(&answer("same", "yes"), 2, &["line 3", "not \"yes\""]);
+        check(&answer("same", ""), 2, &["1 order(s)"]);
+        check(&answer("Same", "pay"), 0, &["1 paid, 1 paid before"]);
+        dev::advance(&office.network, "300d");
+        check(&office.pay(rows, "Tuesday", &[]), 0, &["0 paid, 2 paid before"]);
+        check(&office.transfer("1", &["--run", "Tuesday", "--order", "x"]), 2, &["decided to be order \"a\""]);
+        assert_eq!(office.received(), 800, "protocol {protocol}");
+    }
+}
+
+#[test]
+fn a_file_of_several_requests_is_compared_as_a_whole() {
+    let office = Office::on(dev::network(&[]));
+    let rows = |ids: std::ops::Range<u32>| ids.map(|id| format!("r{id},1,2,0.01,\n")).collect::<Vec<_>>().concat();
+    office.pay(&rows(0..10), "r", &[]).done();
+    check(&office.pay(&rows(0..5_010), "r", &["--dry-run"]), 0, &["10 paid before, 5000 would be paid"]);
+    // Each request finds the ten payments, which cannot settle twenty rows.
+    check(&office.pay(&rows(10..5_020), "r", &["--dry-run", "--only-new"]), 2, &["10 paid before", "10 order(s)"]);
+}
+
+#[test]
+fn a_refused_row_that_was_paid_by_hand_is_a_question_weeks_later() {
+    let office = Office::on(dev::network(&[]));
+    check(&office.pay("7,1,2,150.00,Salary\n", "May", &[]), 1, &["1 refused"]);
+    let single = ["--end-to-end-id", "K1", "--run", "bills", "--order", "1"];
+    check(&office.transfer("120", &single), 2, &["insufficient funds"]);
+    office.by("AB", &["asset", "mint", "EUR", "400", "--to", &office.payer]).done();
+    office.transfer("150", &[]).done();
+    office.transfer("120", &single[..2]).done();
+    dev::advance(&office.network, "20d");
+    check(&office.transfer("120", &single), 2, &["looks like the payment"]);
+    check(&office.pay("7,1,2,150.00,Salary\n", "May", &[]), 2, &["looks like a payment"]);
 }

@@ -1,6 +1,7 @@
 //! The checks before paying: keys of every kind, the orders of a run, recent payments, and their scopes.
 
 use super::*;
+use syndic_api_schema::duplicates::PAYMENT_CHECKS;
 use syndic_api_schema::families::standing_order::StandingOrderPage;
 use syndic_api_schema::payment_check::{
     KEY_CHECKS, KeyCheck, KeyChecksAnswer, KeyStatus, ORDER_CHECK, PAYERS, PayersAnswer, RECENT_PAYMENTS,
@@ -159,6 +160,7 @@ async fn only_a_scope_with_the_payer_may_ask_over_http_or_grpc() {
         (RUN_ORDERS, json!({"accounts": [name(1)], "run": "May"})),
         (RECENT_PAYMENTS_QUERY, json!({"accounts": [name(1)]})),
         (PAYERS, payers.clone()),
+        (PAYMENT_CHECKS, json!({"payments": [intended("007")]})),
     ] {
         assert_eq!(ask(&doors.api, &own, route, Some(&body)).await.0, 200, "{route}");
         assert_eq!(ask(&doors.api, &payee, route, Some(&body)).await.0, 403, "{route}");
@@ -189,4 +191,35 @@ async fn only_a_scope_with_the_payer_may_ask_over_http_or_grpc() {
     assert_eq!(answer.checks[0].differs, ["remittance"]);
     assert_eq!(call(&payee).await.unwrap_err().code(), tonic::Code::PermissionDenied);
     assert_eq!(call("Bearer syndic_00").await.unwrap_err().code(), tonic::Code::Unauthenticated);
+}
+
+fn intended(id: &str) -> Value {
+    json!({"payer": name(1), "payee": name(2), "asset": "CZK", "amount": "7", "run": "May", "order": id})
+}
+
+#[tokio::test]
+async fn a_node_without_the_history_confirms_a_paid_key_but_calls_nothing_new() {
+    let mut world = World::new().await;
+    world.loses_batches = true;
+    apply(&world, &json!([order("May", "007")]));
+    for (id, recorded_only, expected) in
+        [("007", false, (200, json!("paid"))), ("8", false, (409, Value::Null)), ("8", true, (200, json!("new")))]
+    {
+        let (status, answer) = world
+            .post::<Value>(PAYMENT_CHECKS, &json!({"payments": [intended(id)], "recorded_only": recorded_only}))
+            .await;
+        assert_eq!((status, answer["checks"][0]["status"].clone()), expected, "{answer}");
+    }
+}
+
+#[tokio::test]
+async fn posing_as_a_creditor_reveals_no_payment_between_two_other_accounts() {
+    let doors = Doors::new("").await;
+    apply(&doors.world, &json!([order("April", "INV-1")]));
+    for (creditor, is_shown) in [(2, true), (3, false)] {
+        let (token, mut payment) = (doors.token(Role::Reader, &name(creditor), |_| {}), intended("INV-1"));
+        payment["creditor"] = json!(name(creditor));
+        let (status, answer) = ask(&doors.api, &token, PAYMENT_CHECKS, Some(&json!({"payments": [payment]}))).await;
+        assert!(status == 200 && answer.contains("April") == is_shown, "{answer}");
+    }
 }

@@ -5,6 +5,7 @@ use super::{Books, FIELD_BYTES_MAX, WrongTotal, line_number};
 use crate::back_office::reconcile::balances::{Balance, Moment};
 use crate::back_office::reconcile::parties::Party;
 use crate::back_office::reconcile::{Origin, Record};
+use crate::back_office::statement::bai2::implied_decimals;
 use crate::back_office::tables::excerpt;
 use jiff::civil::Date;
 use syndic_iso20022::Decimal;
@@ -14,20 +15,6 @@ use syndic_types::asset::AssetCode;
 const LINE_CHARACTERS: usize = 80;
 /// The most digits of an amount.
 const DIGITS_MAX: usize = 22;
-
-/// The decimals that an amount implies, by ISO 4217.
-fn decimals(asset: AssetCode) -> u8 {
-    let is_among = |codes: &str| codes.split_whitespace().any(|code| code == asset.as_str());
-    if is_among("BIF CLP DJF GNF ISK JPY KMF KRW PYG RWF UGX UYI VND VUV XAF XOF XPF") {
-        0
-    } else if is_among("BHD IQD JOD KWD LYD OMR TND") {
-        3
-    } else if is_among("CLF UYW") {
-        4
-    } else {
-        2
-    }
-}
 
 /// The fields of a record that are still to be read.
 struct Fields<'a>(&'a str);
@@ -267,7 +254,7 @@ impl Reader {
                 let section =
                     self.section.take().ok_or_else(|| fault("no account (record 03) has begun".to_owned()))?;
                 let stated = fields.units().map_err(fault)?;
-                self.decimals = decimals(section.asset);
+                self.decimals = implied_decimals(section.asset.as_str());
                 self.accounts.add(stated.or(section.sum).unwrap_or_default());
                 let Some(sum) = section.sum else { return Ok(()) };
                 for side in [section.credits, section.debits] {
@@ -316,7 +303,7 @@ impl Reader {
                 "15" | "30" if !*is_final => Moment::Interim,
                 _ => continue,
             };
-            let amount = Decimal::of_units(units, decimals(asset));
+            let amount = Decimal::of_units(units, implied_decimals(asset.as_str()));
             books.add_balance(Balance {
                 line: line_number(line),
                 moment,
@@ -351,7 +338,7 @@ impl Reader {
         let units = units.ok_or("the transaction has no amount")?;
         let side = if is_credit { &mut section.credits } else { &mut section.debits };
         (side.units, side.count) = (side.units.saturating_add(units), side.count + 1);
-        let amount = Decimal::of_units(units, decimals(section.asset));
+        let amount = Decimal::of_units(units, implied_decimals(section.asset.as_str()));
         // A group may cover several days. A later value date says only when the funds are available.
         let date = fields.funds().map_or(*as_of, |value_date| value_date.min(*as_of));
         let (bank, customer) = (fields.field(), fields.field());

@@ -170,7 +170,12 @@ impl BooksArguments {
         &self,
         tables: impl Fn() -> Result<Vec<Box<dyn Table + 'a>>, String>,
     ) -> Result<(Headed<'a>, Places), String> {
-        let headed = best(tables()?, 2 * MAIN_WEIGHT, |row| self.places(row).score())?;
+        let headed = best(tables()?, 2 * MAIN_WEIGHT, |row| {
+            // A summary of a period also has debits and credits, but gives way to any table of entries.
+            let places = self.places(row);
+            let is_summary = places.date.is_none() && dictionary::place(row, &["openingbalance"]).is_some();
+            if is_summary { places.score().min(1) } else { places.score() }
+        })?;
         let found =
             || Vec::from_iter(headed.headings.cells.iter().take(40).map(|cell| excerpt(cell.trim()))).join(", ");
         let is_missing = |heading: &String| headed.headings.cells.iter().all(|cell| cell.trim() != heading);

@@ -278,6 +278,7 @@ fn directions_are_found_by_content_and_harmless_columns_change_nothing() {
         ("Amount,Card type|5,debit|7,credit", "5 7"),
         ("Debit,Credit,Total|5,,95|,7,102", "-5 7"),
         ("Amount,Fee,Net|9,1,8", "9"),
+        ("Amount,Net,Tax,Amount due,Paid|9,8,1,0.00,1", "9"),
         ("Amount,Asset,sent_amount,sent_asset|9,EUR,11,USD", "9"),
         ("摘要,入账金额|(消费)书店,5|(还款)转账,-7", "-5 7"),
         ("摘要,入账币种/金额|消费 书店,CNY 5|退货 书店,CNY 2", "-5 2"),

@@ -1,6 +1,6 @@
 //! The words by which unused columns are understood. Each list is in lower case and separated by spaces.
 
-use crate::tables::denomination::words;
+use crate::tables::denomination::{has, words};
 
 // Words of headings.
 pub(super) const ACCOUNTS: &str = "account acct acc iban konto compte cuenta 账号 账户 卡号";
@@ -9,7 +9,8 @@ pub(super) const PAYERS: &str =
 pub(super) const PAYEES: &str = "payee creditor beneficiary recipient destination to empfänger bénéficiaire 收款 转入";
 pub(super) const CURRENCIES: &str = "currency ccy asset währung devise 币种 货币";
 pub(super) const STATUSES: &str = "status state statut estado approval action decision 状态 审批";
-pub(super) const APPROVALS: &str = "approved authorised authorized released pay include freigegeben 是否支付 是否发放";
+pub(super) const APPROVALS: &str = "approved authorised authorized released pay include selected oktopay approvedforpayment \
+     paymentapproved isapproved freigabe freigegeben 是否支付 是否发放";
 pub(super) const PAYING: &str = "pay paid payday payment payments payout execute executed execution transfer send release \
      schedule scheduled process processing settle settlement value valuta disbursement before hold ausführung \
      ausführungsdatum zahlungsdatum zahltag paiement exécution 付款 支付 执行 发放 转账 预约";
@@ -18,7 +19,8 @@ pub(super) const OTHER_DATES: &str = "due by deadline latest maturity discount t
      start end ends ending from to through expiry expires expiration valid next review renewal delivery ship service \
      contract probation birth birthday anniversary hire leave leaving termination retirement event travel posting \
      created printed exported generated fällig fälligkeit fälligkeitsdatum rechnungsdatum lieferdatum échéance \
-     vencimiento 到期 截止 期间 发票 开票 合同 有效 交货 入职 离职 制表";
+     term tax vat rebate warranty effective skonto skontodatum skontofrist zahlungsziel zahlungsfrist zahlbar bis \
+     steuerdatum leistungsdatum escompte 账期 折扣 税 vencimiento 到期 截止 期间 发票 开票 合同 有效 交货 入职 离职 制表";
 /// Columns of names and codes, in which `CAD` or `Credit` says nothing about the payment.
 pub(super) const NAMES: &str = "name surname initials approver employee staff supplier vendor customer department dept \
      division team centre center project job title position grade category gl ledger city country address phone mobile \
@@ -30,6 +32,18 @@ pub(super) const PAYABLE: &str = "payment payable payout paid to transfer remit 
      überweisungsbetrag payer 实发 实付 付款 支付 转账 发放 税后";
 pub(super) const FILLERS: &str = "salary wage wages total in be of à";
 pub(super) const SALES_TAXES: &str = "vat gst hst mwst ust tva iva 增值税";
+pub(super) const TAXES: &str = "tax taxes steuer 税额";
+pub(super) const PAYROLL: &str = "salary wage wages pay payroll employee staff gross paye lohn gehalt 工资";
+pub(super) const OWED: &str = "due outstanding open unpaid remaining owed offen offener restbetrag 未付";
+pub(super) const HOLDS: &str = "hold held block blocked stop suspended exclude excluded dispute void voided cancelled \
+     canceled reversed sperre zahlsperre zahlungssperre 止付 冻结";
+/// These say whose a column is, and the rest of its heading says what it holds.
+pub(super) const OWNERS: &str = "employee staff supplier vendor customer invoice order";
+/// A title with a word from each of these two lists describes a file that is not to be paid.
+pub(super) const DRAFTS: &str =
+    "draft preliminary provisional unapproved cancelled canceled void voided superseded entwurf 草稿";
+pub(super) const RUNS: &str =
+    "payroll wages salaries pay payment payments run batch file copy version zahllauf 工资 付款";
 
 // Whole cells, folded.
 pub(super) const STOPPED: &str = "cancelled canceled cancel void voided hold onhold held blocked stop stopped suspended \
@@ -37,9 +51,10 @@ pub(super) const STOPPED: &str = "cancelled canceled cancel void voided hold onh
      dontpay notapproved unapproved pendingapproval awaitingapproval storniert storno gesperrt abgelehnt annulé annulée \
      rejeté bloqué anulado cancelado annullato 取消 作废 撤销 暂停 暂缓 停发 止付 冻结 拒绝 驳回 失败 待审批 \
      refused payerror 支付失败 等待付款";
-pub(super) const PAID: &str = "paid alreadypaid bezahlt payé 已付 已付款 已支付 已发放";
+pub(super) const PAID: &str =
+    "paid alreadypaid settled remitted bezahlt ausgeglichen pagado payé 已付 已付款 已支付 已发放";
 pub(super) const YES: &str = "yes y true x 1 ja oui 是";
-pub(super) const NO: &str = "no n false nein non 否";
+pub(super) const NO: &str = "no n 0 false nein non 否";
 pub(super) const OUTGOING: &str =
     "debit dbit débit soll withdrawal outgoing outbound outflow moneyout 借 借方 借dr 支 支出 转出";
 pub(super) const INCOMING: &str = "credit crdt crédit haben incoming inbound inflow moneyin 贷 贷方 贷cr 收 收入 转入";
@@ -52,7 +67,7 @@ pub(super) const NO_TRANSFERS: &str = "directdebit sepadirectdebit collect colle
 
 // Words of payment methods.
 pub(super) const TRANSFERS: &str = "transfer trf tra ct sct sepa wire ach bacs chaps eft fps bank giro instant deposit neft \
-     rtgs tt electronic überweisung virement 转账 汇款 电汇 代发 网银 银行";
+     faster fast fedwire swift imps becs rtp rtgs tt electronic überweisung virement 转账 汇款 电汇 代发 网银 银行";
 pub(super) const DEBITS: &str = "debit dd sdd lastschrift 代扣 扣款";
 pub(super) const OTHER_METHODS: &str = "cheque check chk chq cash draft card scheck bar 支票 现金 汇票 承兑";
 
@@ -60,4 +75,35 @@ pub(super) const OTHER_METHODS: &str = "cheque check chk chq cash draft card sch
 pub(super) fn mentions(text: &str, list: &str) -> bool {
     let (own, text) = (words(text), text.to_lowercase());
     list.split(' ').any(|word| if word.is_ascii() { own.iter().any(|own| own == word) } else { text.contains(word) })
+}
+
+/// Whether a heading has one of some words, and otherwise only words that qualify it.
+pub(super) fn is_about(heading: &str, list: &str, qualifiers: &str) -> bool {
+    mentions(heading, list) && words(heading).iter().all(|word| mentions(word, list) || has(qualifiers, word))
+}
+
+/// Whether a cell leaves a flag unset.
+pub(super) fn is_unset(cell: &str) -> bool {
+    let own = words(cell);
+    let is_no = |word: &String| has(NO, word) || has("not none null nil na f off free frei released ok 无", word);
+    !cell.contains(|letter: char| letter == '*' || letter.is_alphanumeric() && letter != '0')
+        || own.iter().any(is_no)
+            && own
+                .iter()
+                .all(|word| is_no(word) || has(HOLDS, word) || has("a on for payment yet paid zur zahlung", word))
+}
+
+/// Whether a text states one of some words. A negation covers only the next word, and an exclusion all that follow.
+pub(super) fn affirms(text: &str, list: &str) -> bool {
+    let mut own = words(text);
+    own.retain(|word| !has("yet been on longer fully payment a", word));
+    let is =
+        |place: Option<usize>, list: &str| place.and_then(|place| own.get(place)).is_some_and(|word| has(list, word));
+    let mut stated = own.iter().take_while(|word| !has("except excluding excl without ohne", word)).enumerate();
+    stated.any(|(place, word)| {
+        mentions(word, list)
+            && !mentions(word, "未 impayé")
+            && !is(place.checked_sub(1), "not no non un never nicht")
+            && !is(Some(place + 1), "released lifted removed excluded")
+    })
 }

@@ -66,7 +66,10 @@ pub(super) fn allows(
     let may_ask =
         matches!(permission, Permission::Transfer | Refund | Hold | Gift | Offer | Auction | Teller | Officer);
     match (any, any.family()) {
-        (Any::Idempotency(_), _) => may_ask,
+        (Any::Idempotency(_), _) => {
+            let mut others = sent.all.iter().filter(|other| !matches!(other, Any::Idempotency(_)));
+            may_ask || permission != Permission::PayOnce && others.any(|other| allows(step, signer, permission, prefix, other))
+        }
         (_, Family::Approvals(approvals::Instruction::Submit { .. })) => {
             may_ask || matches!((permission, signer.owner), (Record, Actor::Institution(_)))
         }

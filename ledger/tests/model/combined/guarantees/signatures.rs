@@ -3,6 +3,7 @@
 
 use super::*;
 use restricted_key::Key;
+use syndic_types::families::idempotency::Instruction::Claim;
 
 const GUARANTEE: Guarantee = Guarantee::BoundedAuthority;
 pub(super) const BY_OFFICERS: &str = "a request that officers approved";
@@ -39,6 +40,7 @@ fn needs_one_key(before: &Ledger, any: &Any) -> bool {
         | Family::Approvals(_)
         | Family::Payout(payout::Instruction::Prepare { .. }) => true,
         Family::Payout(payout::Instruction::Cancel(id)) => before.prepared_file(*id).is_some(),
+        Family::Idempotency(Claim { by: Actor::Account(_), key }) => key.as_str().starts_with("decision:"),
         _ => false,
     }
 }

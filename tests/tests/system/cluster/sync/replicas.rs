@@ -85,6 +85,9 @@ fn a_replica_follows_pays_and_fails_over_and_is_served_only_while_its_key_is_lis
         (status == 503 && body.contains("upstream")).then_some(())
     });
     assert_eq!(network.available(&network.nodes[near], &payee, "PTS"), 7);
+    let invoice = ["--from", &payer, "--to", &payee, "--key", &key, "--end-to-end-id", "INV-1", "--timeout", "1"];
+    let unchecked = syndic(&network.nodes[near], &[&["transfer", "1", "PTS"], &invoice[..]].concat());
+    assert!(unchecked.status == 3 && unchecked.err.contains("duplicate payments cannot be made"), "{unchecked:?}");
     assert!(network.nodes[near].stop().success());
     network.check_logs();
 }

@@ -1,0 +1,380 @@
+//! The duplicate check: whether intended payments are new, or were already paid, scheduled or cancelled.
+//!
+//! `docs/reference/duplicate-check.md` has the rules. They are implemented once, in `matching`, which a node runs on what its
+//! index finds, and a client on what it downloads from a node of an earlier release.
+
+#[doc(hidden)]
+pub mod decisions;
+#[doc(hidden)]
+pub mod matching;
+mod rules;
+#[doc(hidden)]
+pub mod spelling;
+#[cfg(test)]
+mod tests;
+
+use crate::families::idempotency::IdempotencyKeyText;
+use crate::number::Whole;
+use crate::payment_check::KnownPayment;
+use crate::payment_record::PaymentRecordKind;
+use crate::text::{AccountText, AssetText, DigestText, IdText, PaymentText, RemittanceText, RunText};
+use syndic_api_schema_derive::json;
+use syndic_types::account::AccountId;
+use syndic_types::asset::AssetCode;
+use syndic_types::families::payment_order::{OrderKind, remittance_digest};
+use syndic_types::instruction::Order;
+use syndic_types::intended::Intended;
+
+/// `POST`: checks intended payments ([`PaymentChecksRequest`], [`PaymentChecksAnswer`]).
+pub const PAYMENT_CHECKS: &str = "/v1/payment-checks";
+
+/// The most payments of a request.
+pub const PAYMENT_CHECKS_MAX: usize = 5_000;
+/// The status of the answer of a node that lacks the history which a check needs.
+pub const LACKS_HISTORY_STATUS: u16 = 409;
+
+/// A payment that is about to be made or scheduled.
+#[json]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct IntendedPayment {
+    /// The account that is debited.
+    pub payer: AccountText,
+    /// The account that is credited. Absent only for a distribution to the holders of an asset.
+    pub payee: Option<AccountText>,
+    /// For a direct debit: the account that collects, and owns the order key.
+    pub creditor: Option<AccountText>,
+    /// The asset that the payee receives.
+    pub asset: AssetText,
+    /// The amount in minor units. Absent if it is not fixed yet.
+    pub amount: Option<Whole>,
+    /// The run label of its order key.
+    pub run: Option<RunText>,
+    /// The order id of its order key.
+    pub order: Option<IdText>,
+    /// The payer's idempotency key, for a plain transfer such as the task `pay` makes.
+    pub idempotency_key: Option<IdempotencyKeyText>,
+    /// The invoice reference: its end-to-end id, or the reference of a hold, request or standing order. At most 256 bytes.
+    pub end_to_end_id: Option<String>,
+    /// The remittance information.
+    pub remittance: Option<RemittanceText>,
+    /// The start of the day for which it is requested, in milliseconds since 1970. Absent if no date is stated.
+    pub due: Option<Whole>,
+}
+
+impl IntendedPayment {
+    /// A payment without keys or references.
+    pub fn new(payer: AccountId, payee: Option<AccountId>, asset: AssetCode, amount: Option<u64>) -> Self {
+        Self {
+            payer: AccountText(payer),
+            payee: payee.map(AccountText),
+            creditor: None,
+            asset: AssetText(asset),
+            amount: amount.map(Whole),
+            run: None,
+            order: None,
+            idempotency_key: None,
+            end_to_end_id: None,
+            remittance: None,
+            due: None,
+        }
+    }
+
+    /// The account that owns its order key, and the kind of that key.
+    pub const fn owner(&self) -> (AccountId, OrderKind) {
+        match &self.creditor {
+            Some(creditor) => (creditor.0, OrderKind::Collection),
+            None => (self.payer.0, OrderKind::Payment),
+        }
+    }
+
+    /// Its order key.
+    pub fn key(&self) -> Option<Order> {
+        Some(Order { run: self.run.as_ref()?.0.clone(), id: self.order.as_ref()?.0.clone() })
+    }
+}
+
+impl From<&Intended> for IntendedPayment {
+    fn from(payment: &Intended) -> Self {
+        let amount = payment.payee.and(payment.amount).map(|amount| amount.get());
+        Self {
+            creditor: payment.creditor.map(AccountText),
+            run: payment.order.as_ref().map(|order| RunText(order.run.clone())),
+            order: payment.order.as_ref().map(|order| IdText(order.id.clone())),
+            end_to_end_id: payment.end_to_end_id.clone(),
+            remittance: payment.remittance.as_ref().and_then(|text| text.parse().ok()).map(RemittanceText),
+            due: payment.due.map(|due| Whole(due.get())).filter(|due| due.0 > 0),
+            ..Self::new(payment.payer, payment.payee, payment.asset, amount)
+        }
+    }
+}
+
+/// Up to 5000 payments to check. Send the rows of a larger file sorted by payer and payee.
+#[json]
+#[derive(Default)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct PaymentChecksRequest {
+    /// The payments. For a file, include the rows that are paid already.
+    pub payments: Vec<IntendedPayment>,
+    /// Whether they are the rows of a file. Rows without an invoice reference are then compared by payee and amount too.
+    #[serde(default)]
+    pub file: bool,
+    /// Whether only keys, decisions and cancellations count. `new` then says nothing about other payments, and needs no history.
+    #[serde(default)]
+    pub recorded_only: bool,
+    /// Whether the caller has made sure that the file has every paid order of its run unchanged, so that none has moved.
+    #[serde(default)]
+    pub run_is_unchanged: bool,
+    /// Whether the exporting program chose the run label, so that a date in it says nothing about the payments.
+    #[serde(default)]
+    pub run_is_generated: bool,
+    /// Whether the end-to-end ids only number the rows, and so are no invoice references.
+    #[serde(default)]
+    pub ids_are_row_numbers: bool,
+    /// Whether a payee's invoice references never recur, so that a payment of any age counts.
+    #[serde(default)]
+    pub unique_references: bool,
+    /// Up to 5000 stored files or approval requests, by their `source`, that are being replaced or revived.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub ignore: Vec<String>,
+    /// For payments that await approval: when they were submitted. Only payments that were made since then count.
+    pub paid_since: Option<Whole>,
+}
+
+impl PaymentChecksRequest {
+    /// The end-to-end id of one of its payments, unless that is a row number, or the generated run label and a number.
+    #[doc(hidden)]
+    pub fn stated_id<'a>(&self, row: &'a IntendedPayment) -> Option<&'a str> {
+        let (id, run) = (row.end_to_end_id.as_deref()?, row.run.as_ref().filter(|_| self.run_is_generated));
+        let counter = run.and_then(|run| id.strip_prefix(run.0.as_str())?.strip_prefix(['-', '/', '_', '.']));
+        (!id.is_empty() && !self.ids_are_row_numbers && counter.is_none()).then_some(id)
+    }
+}
+
+/// What became of an existing payment.
+#[json]
+#[derive(Copy)]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum ExistingState {
+    /// It was paid.
+    Paid,
+    /// It was paid, and returned in full.
+    Returned,
+    /// It waits for approval, its date, funds or a capture.
+    Pending,
+    /// It is in a stored file that is neither scheduled nor submitted for approval.
+    Draft,
+    /// A person cancelled or rejected it.
+    Cancelled,
+    /// It was refused, expired or became void.
+    Failed,
+}
+
+/// A payment that the ledger has made, will make, or was once asked to make.
+#[json]
+#[non_exhaustive]
+pub struct ExistingPayment {
+    /// What became of it.
+    pub state: ExistingState,
+    /// Its kind, if that is known.
+    pub kind: Option<PaymentRecordKind>,
+    /// The account that is debited.
+    pub payer: AccountText,
+    /// The account that is credited. Absent for a distribution.
+    pub payee: Option<AccountText>,
+    /// For a direct debit with an order key: the account that collects.
+    pub creditor: Option<AccountText>,
+    /// The asset that the payee receives.
+    pub asset: AssetText,
+    /// The amount in minor units. Absent if it is not fixed yet.
+    pub amount: Option<Whole>,
+    /// The run label of its order key.
+    pub run: Option<String>,
+    /// The order id of its order key.
+    pub order: Option<String>,
+    /// Until when the ledger refuses its order key. Absent if it does not, or if the key was not looked up.
+    pub key_until: Option<Whole>,
+    /// The end-to-end id.
+    pub end_to_end_id: Option<String>,
+    /// The digest of the remittance information. Equal texts have equal digests.
+    pub remittance_digest: Option<DigestText>,
+    /// The instruction that paid it.
+    pub payment: Option<PaymentText>,
+    /// When it was paid; otherwise when it was submitted, if that is known. In milliseconds since 1970.
+    pub time: Option<Whole>,
+    /// If it is not paid: when it is or was due.
+    pub due: Option<Whole>,
+    /// If it is not paid: the id of its stored file, or the reference of its approval request.
+    pub source: Option<String>,
+    /// For a cancelled stored file: how many of its lines were cancelled and not paid since.
+    pub source_lines: Option<u32>,
+    /// The transaction that cancelled that stored file to replace it.
+    pub replaced_by: Option<DigestText>,
+}
+
+impl ExistingPayment {
+    /// A payment without keys or references.
+    pub fn new(
+        state: ExistingState,
+        (payer, payee): (AccountId, Option<AccountId>),
+        asset: AssetCode,
+        amount: Option<u64>,
+    ) -> Self {
+        Self {
+            state,
+            kind: None,
+            payer: AccountText(payer),
+            payee: payee.map(AccountText),
+            creditor: None,
+            asset: AssetText(asset),
+            amount: amount.map(Whole),
+            run: None,
+            order: None,
+            key_until: None,
+            end_to_end_id: None,
+            remittance_digest: None,
+            payment: None,
+            time: None,
+            due: None,
+            source: None,
+            source_lines: None,
+            replaced_by: None,
+        }
+    }
+
+    /// An intended payment that was submitted.
+    pub fn of_intended(state: ExistingState, row: &IntendedPayment) -> Self {
+        let parties = (row.payer.0, row.payee.as_ref().map(|payee| payee.0));
+        Self {
+            creditor: row.creditor.clone(),
+            run: row.run.as_ref().map(|run| run.0.to_string()),
+            order: row.order.as_ref().map(|id| id.0.to_string()),
+            end_to_end_id: row.end_to_end_id.clone(),
+            remittance_digest: remittance_digest(row.remittance.as_ref().map(|text| text.0.as_str())).map(DigestText),
+            due: row.due,
+            ..Self::new(state, parties, row.asset.0, row.amount.map(|amount| amount.0))
+        }
+    }
+
+    /// A payment of the older lists. For a list of collections, `credited` is the account that received it.
+    pub fn of_known(known: KnownPayment, credited: Option<AccountId>) -> Self {
+        let (own, other) = (known.account.0, known.counterparty.0);
+        let state = if known.is_pending() { ExistingState::Pending } else { ExistingState::Paid };
+        let is_line = known.is_pending() && known.kind == Some(PaymentRecordKind::Payout);
+        let parties = if credited.is_some() { (other, credited) } else { (own, Some(other)) };
+        Self {
+            kind: known.kind,
+            creditor: credited.map(|_| known.account),
+            run: known.run,
+            order: known.id,
+            end_to_end_id: known.end_to_end_id,
+            remittance_digest: known.remittance_digest,
+            source: known.approval.or_else(|| is_line.then(|| known.payment.0.to_string())),
+            payment: known.time.map(|_| known.payment),
+            time: known.time,
+            ..Self::new(state, parties, known.asset.0, Some(known.amount.0))
+        }
+    }
+
+    /// Whether the payer was debited, even if the money came back.
+    pub const fn was_paid(&self) -> bool {
+        matches!(self.state, ExistingState::Paid | ExistingState::Returned)
+    }
+
+    /// Whether it may still be paid.
+    pub const fn is_pending(&self) -> bool {
+        matches!(self.state, ExistingState::Pending | ExistingState::Draft)
+    }
+
+    /// The id of its stored file, if it is an unpaid line of one.
+    pub fn file(&self) -> Option<&str> {
+        self.source.as_deref().filter(|_| self.kind == Some(PaymentRecordKind::Payout))
+    }
+}
+
+/// The verdict on an intended payment.
+#[json]
+#[derive(Copy, Default)]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum PaymentCheckStatus {
+    /// It can be paid. With a `reason`, the check has a warning.
+    #[default]
+    New,
+    /// It was paid, under its key or by a recorded decision.
+    Paid,
+    /// It will be paid, under its key or by a recorded decision.
+    Pending,
+    /// A person cancelled or rejected it.
+    Cancelled,
+    /// Its key, or the decision about it, belongs to a payment with other details.
+    KeyConflict,
+    /// It may be the same as another payment. A person has to decide.
+    Resembles,
+}
+
+/// What connects an intended payment with another.
+#[json]
+#[derive(Copy)]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum PaymentCheckReason {
+    /// They have the same key.
+    Key,
+    /// A person recorded that they are the same. With `recorded_only`, also that it was paid under its `free_order`.
+    Decision,
+    /// They have two spellings of one order key.
+    Spelling,
+    /// They have the same payee and invoice reference.
+    Reference,
+    /// They have the same payee and amount, and also the same run, order id or text; or the file is a copy of earlier ones.
+    Details,
+    /// They have the same payee and amount, and nothing else in common.
+    Amount,
+    /// They have the same payee, or the same id and amount, and the file seems to be a corrected version of the other's.
+    Correction,
+    /// It repeats the payment at index `row` of the request.
+    RepeatedRow,
+    /// Its order id looks mangled by a spreadsheet, so it cannot be compared.
+    MangledId,
+}
+
+/// The result for one intended payment.
+#[json]
+#[derive(Default)]
+#[non_exhaustive]
+pub struct PaymentCheck {
+    /// The verdict.
+    pub status: PaymentCheckStatus,
+    /// Its grounds.
+    pub reason: Option<PaymentCheckReason>,
+    /// The other payment, if this node has its details.
+    pub payment: Option<Box<ExistingPayment>>,
+    /// The details in which the two differ: `payer`, `payee`, `asset`, `amount`, `end_to_end_id`, `remittance` or `due`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub differs: Vec<String>,
+    /// True if the other payment was decided to be another row already, and has no text to tell which of the two it is.
+    pub settles_another_row: Option<bool>,
+    /// The index of the payment in the request that it repeats.
+    pub row: Option<u32>,
+    /// The transaction that recorded the decision, or that used a key whose payment is not shown.
+    pub transaction: Option<DigestText>,
+    /// If another payment has its order key: the order id under which it can be paid instead, or was.
+    pub free_order: Option<IdText>,
+    /// To record that the two are the same, the owner of its order key claims these idempotency keys in one transaction.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub decision_keys: Vec<IdempotencyKeyText>,
+}
+
+/// The result for each payment, in request order.
+#[json]
+#[derive(Default)]
+#[non_exhaustive]
+pub struct PaymentChecksAnswer {
+    /// The block height at which the ledger was read.
+    pub height: Whole,
+    /// The results.
+    pub checks: Vec<PaymentCheck>,
+}

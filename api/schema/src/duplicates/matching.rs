@@ -1,0 +1,487 @@
+//! Pairing intended payments with existing ones. Internal to Syndic's crates.
+//!
+//! - keys and recorded decisions give answers; everything else gives questions or warnings;
+//! - an existing payment stands for one row, so equal rows are counted and not merged;
+//! - pairs are made from the strongest evidence to the weakest.
+
+use super::decisions::{self, Decision};
+use super::rules::{Owner, Pair, Terms};
+use super::spelling::is_mangled;
+use super::{
+    ExistingPayment, ExistingState, IntendedPayment, PaymentCheck, PaymentCheckReason as Reason,
+    PaymentCheckStatus as Status, PaymentChecksRequest,
+};
+use crate::families::idempotency::IdempotencyKeyText;
+use crate::payment_record::PaymentRecordKind;
+use crate::text::{DigestText, IdText};
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, HashMap, HashSet, VecDeque};
+use std::hash::Hash;
+use syndic_types::families::idempotency::TASK_RUN;
+use syndic_types::hash::{self, Context};
+
+/// How many bytes of a row's id begin its replacement, which then fits the 35 bytes of protocol 1.
+const ID_BYTES_KEPT: usize = 20;
+/// If so many rows, and most of the file, have a payment, then equal amounts are no coincidence.
+const COPY_ROWS_MIN: usize = 4;
+
+/// What the ledger has that concerns the payments of a request.
+#[derive(Debug, Default)]
+pub struct Evidence {
+    /// The ledger's time.
+    pub now: u64,
+    /// The existing payments, each once. Those that concern no row do no harm.
+    pub payments: Vec<ExistingPayment>,
+    /// The recorded decisions, by the index of their row.
+    pub decisions: BTreeMap<usize, Decision>,
+    /// By the index of a row: when it may have been refused without reaching a block.
+    pub refusals: BTreeMap<usize, u64>,
+    /// The identities of the payments without order keys that some decision names.
+    pub named: HashSet<String>,
+}
+
+/// The result for each payment of a request.
+pub fn check(request: &PaymentChecksRequest, evidence: &Evidence) -> Vec<PaymentCheck> {
+    let ignored: HashSet<&String> = request.ignore.iter().collect();
+    let is_ignored = |each: &ExistingPayment| {
+        each.source.as_ref().is_some_and(|source| ignored.contains(source))
+            || (request.paid_since.is_some() && !each.was_paid())
+    };
+    // A line that is being replaced also supersedes the cancelled lines before it.
+    let replaced = evidence.payments.iter().filter(|each| each.is_pending() && is_ignored(each));
+    let replaced: HashSet<_> = replaced.map(|each| (each.payer.0, &each.run, &each.order)).collect();
+    let mut existing: Vec<Existing<'_>> = (evidence.payments.iter())
+        .filter(|each| !(each.is_pending() && is_ignored(each)))
+        .map(|payment| Existing {
+            terms: Terms::of_existing(payment),
+            payment,
+            is_ignored: is_ignored(payment) || replaced.contains(&(payment.payer.0, &payment.run, &payment.order)),
+        })
+        .collect();
+    // The order does not depend on how the evidence was found, so that every node gives the same answer.
+    existing.sort_by_key(|Existing { payment, terms, .. }| {
+        let instruction = payment.payment.as_ref().map(|id| id.0);
+        (!payment.was_paid(), !payment.is_pending(), Reverse(payment.time.map(|time| time.0)), terms.key, instruction)
+    });
+    let terms: Vec<Terms<'_>> = request.payments.iter().map(|row| Terms::of_row(row, request)).collect();
+    let rows =
+        terms.iter().map(|terms| Row { terms, own: None, unpaid_since: None, found: None, check: None }).collect();
+    let mut matcher = Matcher { request, now: evidence.now, existing: &existing, rows, claimed: HashSet::new() };
+    matcher.answer_by_keys();
+    for (place, row) in matcher.rows.iter_mut().enumerate() {
+        row.unpaid_since = row.unpaid_since.iter().chain(evidence.refusals.get(&place)).min().copied();
+    }
+    matcher.answer_by_decisions(&evidence.decisions);
+    if !request.recorded_only {
+        matcher.find_resemblances();
+    }
+    let mut checks = matcher.finish(&evidence.decisions);
+    for (check, row) in checks.iter_mut().zip(&terms).filter(|(check, _)| check.status == Status::Resembles) {
+        let other = check.payment.as_deref().filter(|other| other.remittance_digest.is_none() && !row.texts.is_empty());
+        check.settles_another_row = other
+            .and_then(|other| decisions::identities(other).next())
+            .filter(|name| evidence.named.contains(name))
+            .map(|_| true);
+    }
+    compare_rows(&terms, &mut checks);
+    checks
+}
+
+/// Whether a row agrees with the payment that has its key in everything that both state.
+pub fn is_unchanged(row: &IntendedPayment, payment: &ExistingPayment) -> bool {
+    let request = &PaymentChecksRequest::default();
+    let (row, other) = (&Terms::of_row(row, request), &Terms::of_existing(payment));
+    Pair { request, now: 0, row, unpaid_since: None, other, payment }.differences().is_empty()
+}
+
+/// The order id under which a row is paid if another payment has its own.
+pub fn derived_id(row: &IntendedPayment, request: &PaymentChecksRequest) -> Option<IdText> {
+    free_order(&Terms::of_row(row, request))
+}
+
+struct Existing<'a> {
+    terms: Terms<'a>,
+    payment: &'a ExistingPayment,
+    is_ignored: bool,
+}
+
+struct Row<'a> {
+    terms: &'a Terms<'a>,
+    /// The index of the paid or pending payment that has its key.
+    own: Option<usize>,
+    unpaid_since: Option<u64>,
+    /// The index of the payment that it resembles.
+    found: Option<(usize, Reason, Effect)>,
+    /// Its result, if a key or a decision gives it.
+    check: Option<PaymentCheck>,
+}
+
+/// What a resemblance means.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Effect {
+    /// A question. The payment can stand for this row only.
+    Claims,
+    /// A question that other rows may have about the same payment.
+    Shares,
+    Warns,
+}
+
+struct Matcher<'a> {
+    request: &'a PaymentChecksRequest,
+    now: u64,
+    existing: &'a [Existing<'a>],
+    rows: Vec<Row<'a>>,
+    /// The indexes of the payments that stand for a row.
+    claimed: HashSet<usize>,
+}
+
+fn verdict(status: Status, reason: Reason, pair: &Pair<'_>) -> PaymentCheck {
+    let payment = Some(Box::new(pair.payment.clone()));
+    PaymentCheck { status, reason: Some(reason), payment, differs: pair.differences(), ..PaymentCheck::default() }
+}
+
+const fn status_of(payment: &ExistingPayment) -> Status {
+    if payment.was_paid() { Status::Paid } else { Status::Pending }
+}
+
+impl<'a> Matcher<'a> {
+    fn pair(&self, row: &Row<'a>, number: usize) -> Option<Pair<'a>> {
+        let Existing { terms: other, payment, .. } = self.existing.get(number)?;
+        Some(Pair {
+            request: self.request,
+            now: self.now,
+            row: row.terms,
+            unpaid_since: row.unpaid_since,
+            other,
+            payment,
+        })
+    }
+
+    /// The indexes of the unclaimed payments under each of their keys.
+    fn index<K: Hash + Eq, I: IntoIterator<Item = K>>(
+        &self,
+        keys: impl Fn(&'a Existing<'a>) -> I,
+    ) -> HashMap<K, VecDeque<usize>> {
+        let mut index: HashMap<K, VecDeque<usize>> = HashMap::new();
+        for (number, each) in self.existing.iter().enumerate().filter(|(number, _)| !self.claimed.contains(number)) {
+            keys(each).into_iter().for_each(|key| index.entry(key).or_default().push_back(number));
+        }
+        index
+    }
+
+    fn answer_by_keys(&mut self) {
+        let index = self.index(|each| Some((each.terms.owner, each.terms.key?)));
+        let has_ended = |each: &Existing<'_>| !each.payment.was_paid() && !each.payment.is_pending();
+        // An attempt that ended unpaid has used no key, so it counts in any spelling.
+        let ended = self.index(|each| {
+            each.terms.key.filter(|_| has_ended(each)).map(|_| (each.terms.owner, &each.terms.run, &each.terms.id))
+        });
+        let mut rows = std::mem::take(&mut self.rows);
+        for row in &mut rows {
+            let attempts = ended.get(&(row.terms.owner, &row.terms.run, &row.terms.id));
+            let Some(numbers) = row.terms.key.and_then(|key| index.get(&(row.terms.owner, key))).or(attempts) else {
+                continue;
+            };
+            row.unpaid_since = attempts
+                .into_iter()
+                .flatten()
+                .filter_map(|number| Some(self.existing.get(*number)?.payment.time?.0))
+                .min();
+            let Some((number, pair)) = numbers.front().and_then(|first| Some((*first, self.pair(row, *first)?))) else {
+                continue;
+            };
+            let (is_same, is_live) =
+                (pair.differences().is_empty(), pair.payment.was_paid() || pair.payment.is_pending());
+            row.own = is_live.then_some(number);
+            if is_same && is_live {
+                self.claimed.extend(numbers);
+                // Finishing a draft is what authorises the payment, so it is checked like a new one.
+                let is_draft = pair.payment.state == ExistingState::Draft;
+                row.check = (!is_draft).then(|| verdict(status_of(pair.payment), Reason::Key, &pair));
+            } else if is_same
+                && pair.payment.state == ExistingState::Cancelled
+                && !pair.dates_differ()
+                && self.existing.get(number).is_some_and(|each| !each.is_ignored)
+            {
+                row.check = Some(verdict(Status::Cancelled, Reason::Key, &pair));
+            } else if is_live
+                && let Some(((run, _), id)) = row.terms.key.zip(free_order(row.terms))
+                && let Some(&number) = index.get(&(row.terms.owner, (run, id.0.as_str()))).and_then(VecDeque::front)
+                && let Some(pair) =
+                    self.pair(row, number).filter(|pair| pair.payment.was_paid() || pair.payment.is_pending())
+            {
+                self.claimed.insert(number);
+                let reason = if self.request.recorded_only { Reason::Decision } else { Reason::Key };
+                row.check = Some(PaymentCheck {
+                    free_order: Some(id.clone()),
+                    ..verdict(status_of(pair.payment), reason, &pair)
+                });
+            }
+        }
+        self.rows = rows;
+    }
+
+    fn answer_by_decisions(&mut self, decided: &BTreeMap<usize, Decision>) {
+        if decided.is_empty() {
+            return;
+        }
+        let index = self.index(|each| decisions::identities(each.payment));
+        for (place, decision) in decided {
+            let is_open = |row: &&Row<'_>| row.check.as_ref().is_none_or(|check| check.status == Status::Cancelled);
+            let Some(row) = self.rows.get(*place).filter(is_open) else { continue };
+            let numbers = decision.target.as_ref().and_then(|target| index.get(target)).into_iter().flatten();
+            // A pending payment without an order key shares its identity with older payments that have its reference.
+            let is_meant = |payment: &ExistingPayment| {
+                let is_later = payment.run.is_some() || payment.time.is_some_and(|time| time.0 >= decision.time);
+                payment.is_pending()
+                    || (payment.was_paid() && (is_later || decisions::identities(payment).next() == decision.target))
+            };
+            let mut found: Vec<_> = numbers.filter_map(|number| Some((*number, self.pair(row, *number)?))).collect();
+            found.retain(|(_, pair)| is_meant(pair.payment));
+            found.sort_by_key(|(_, pair)| (pair.payment.is_pending(), pair.payment.time.map(|time| time.0)));
+            // A hold or an agreement can pay in several parts.
+            let part = |(_, pair): &(usize, Pair<'_>)| {
+                let has_parts =
+                    matches!(pair.payment.kind, Some(PaymentRecordKind::Hold | PaymentRecordKind::Agreement));
+                let counts = has_parts
+                    && pair.payment.state != ExistingState::Returned
+                    && pair.other.money.0 == pair.row.money.0;
+                pair.other.money.1.filter(|_| counts).map(u128::from)
+            };
+            let is_sum =
+                found.len() > 1 && found.iter().map(part).sum::<Option<u128>>() == row.terms.money.1.map(u128::from);
+            let check = match (if is_sum { found.last() } else { found.first() }).copied() {
+                Some((_, last)) if is_sum => {
+                    self.claimed.extend(found.iter().map(|(number, _)| number));
+                    PaymentCheck { differs: Vec::new(), ..verdict(status_of(last.payment), Reason::Decision, &last) }
+                }
+                Some((number, pair)) => {
+                    let is_same = (pair.row.parties, pair.row.money) == (pair.other.parties, pair.other.money);
+                    // A payment can settle only one row in full.
+                    if !self.claimed.insert(number) && is_same {
+                        continue;
+                    }
+                    verdict(
+                        if is_same { status_of(pair.payment) } else { Status::KeyConflict },
+                        Reason::Decision,
+                        &pair,
+                    )
+                }
+                None if decision.was_paid && decision.target.is_none() => {
+                    PaymentCheck { status: Status::Paid, reason: Some(Reason::Decision), ..PaymentCheck::default() }
+                }
+                None => continue,
+            };
+            if let Some(row) = self.rows.get_mut(*place) {
+                row.check = Some(PaymentCheck { transaction: Some(DigestText(decision.transaction.0)), ..check });
+            }
+        }
+    }
+
+    /// Pairs each open row with the first unclaimed payment that shares one of its keys, and that `accepts`.
+    fn round<K: Hash + Eq, I: IntoIterator<Item = K>>(
+        &mut self,
+        (reason, effect): (Reason, Effect),
+        keys: impl Fn(&'a Terms<'a>) -> I,
+        accepts: &dyn Fn(&Pair<'a>) -> bool,
+    ) {
+        let is_live = |each: &Existing<'_>| each.payment.was_paid() || each.payment.is_pending();
+        let mut index = self.index(|each| is_live(each).then(|| keys(&each.terms)).into_iter().flatten());
+        if index.is_empty() {
+            return;
+        }
+        let mut rows = std::mem::take(&mut self.rows);
+        for row in rows.iter_mut().filter(|row| row.check.is_none() && row.found.is_none()) {
+            let found = keys(row.terms).into_iter().find_map(|key| {
+                let numbers = index.get_mut(&key)?;
+                while numbers.front().is_some_and(|first| self.claimed.contains(first)) {
+                    numbers.pop_front();
+                }
+                let fits = |number: &usize| self.pair(row, *number).is_some_and(|pair| accepts(&pair));
+                numbers.iter().copied().find(|number| fits(number) && !self.claimed.contains(number))
+            });
+            row.found = found.map(|number| (number, reason, effect));
+            self.claimed.extend(found.filter(|_| effect == Effect::Claims));
+        }
+        self.rows = rows;
+    }
+
+    fn find_resemblances(&mut self) {
+        use Effect::{Claims, Shares, Warns};
+        let names = |each: &'a Terms<'a>| {
+            let names = each.reference.iter().chain(each.key.map(|_| &each.id));
+            names.map(move |name| (each.parties, name))
+        };
+        let money = |each: &'a Terms<'a>| Some((each.parties, each.money));
+        let spelling = |each: &'a Terms<'a>| each.key.map(|_| (each.owner, &each.run, &each.id));
+        let has_same_money =
+            |pair: &Pair<'_>| (pair.row.parties, pair.row.money) == (pair.other.parties, pair.other.money);
+        let is_copy = |pair: &Pair<'_>| !pair.texts_differ() && pair.is_undistinguished();
+        // Approvers compare with what was paid meanwhile, whatever the order ids are.
+        let by_key = self.request.paid_since.is_none();
+
+        self.round((Reason::Reference, Claims), names, &|pair| has_same_money(pair) && pair.repeats_invoice());
+        if self.request.file {
+            self.round((Reason::Details, Claims), money, &|pair| pair.has_same_run() && is_copy(pair));
+            self.round((Reason::Details, Claims), names, &|pair| has_same_money(pair) && is_copy(pair));
+            self.round((Reason::Amount, Claims), money, &is_copy);
+        }
+        self.round((Reason::Spelling, Claims), money, &|pair| by_key && pair.has_same_run() && pair.has_converted_id());
+        self.round((Reason::Spelling, Claims), spelling, &|pair| {
+            by_key && (has_same_money(pair) || (pair.row.parties == pair.other.parties && !pair.references_differ()))
+        });
+        self.round((Reason::Reference, Shares), names, &Pair::repeats_invoice);
+        if self.request.file {
+            self.find_corrections();
+        }
+        self.round((Reason::Spelling, Claims), spelling, &|pair| {
+            by_key && pair.row.money == pair.other.money && !pair.references_differ()
+        });
+        self.round((Reason::Amount, Claims), money, &|pair| by_key && pair.may_settle_exception());
+        self.round((Reason::Spelling, Shares), spelling, &|pair| by_key && !pair.has_same_key());
+        self.round((Reason::Reference, Warns), names, &Pair::has_same_reference);
+        self.round((Reason::Details, Warns), money, &|pair| {
+            let is_returned = pair.payment.state == ExistingState::Returned && !pair.references_differ();
+            let has_other_id = pair.has_same_text() && pair.references_differ() && !pair.dates_differ();
+            let has_other_date =
+                pair.payment.is_pending() && pair.has_same_id() && !pair.texts_differ() && !pair.references_differ();
+            is_returned
+                || (has_other_id && pair.is_current())
+                || has_other_date
+                || ((pair.has_same_run() || pair.has_same_id()) && is_copy(pair))
+        });
+    }
+
+    /// For each run: how many of its payments stand for a row, and how many it has.
+    fn runs(&self) -> HashMap<(Owner, &'a str), (usize, usize)> {
+        let mut runs: HashMap<_, (usize, usize)> = HashMap::new();
+        for (number, Existing { terms, payment, .. }) in self.existing.iter().enumerate() {
+            if payment.state == ExistingState::Paid || payment.is_pending() {
+                let (claimed, all) = runs.entry((terms.owner, terms.run.as_str())).or_default();
+                (*claimed, *all) = (*claimed + usize::from(self.claimed.contains(&number)), *all + 1);
+            }
+        }
+        runs
+    }
+
+    /// A row whose amount or account was corrected has little in common with its payment, so the rest of the file has to show
+    /// that it is a version of that payment's run.
+    fn find_corrections(&mut self) {
+        let runs = self.runs();
+        let shifted = self.rows.iter().filter(|row| row.own.is_some() && row.check.is_none());
+        let shifted: HashSet<Owner> = shifted.map(|row| row.terms.owner).collect();
+        let is_version = |pair: &Pair<'a>| {
+            let (claimed, all) = runs.get(&(pair.other.owner, pair.other.run.as_str())).copied().unwrap_or_default();
+            let is_dated = pair.row.due.is_some() && pair.has_same_text();
+            let is_related = match (pair.has_same_run(), pair.has_same_id()) {
+                (true, _) if shifted.contains(&pair.row.owner) => return true,
+                (true, _) => claimed > 0,
+                (false, true) => claimed > 0 || is_dated || pair.payment.is_pending(),
+                (false, false) => {
+                    claimed * 2 >= all || is_dated || (pair.payment.is_pending() && pair.row.due.is_some())
+                }
+            };
+            is_related && !pair.texts_differ() && (pair.row.reference.is_none() || pair.has_same_run())
+        };
+        let parties = |each: &'a Terms<'a>| each.key.map(|_| each.parties);
+        self.round((Reason::Correction, Effect::Claims), parties, &|pair| {
+            pair.is_undistinguished() && is_version(pair)
+        });
+        let orders = |each: &'a Terms<'a>| each.key.map(|_| (each.owner, &each.id, each.money));
+        self.round((Reason::Correction, Effect::Claims), orders, &|pair| {
+            let is_repeated =
+                runs.get(&(pair.other.owner, pair.other.run.as_str())).is_some_and(|(claimed, _)| *claimed > 0);
+            let is_related =
+                is_repeated || (pair.payment.is_pending() && pair.has_same_text() && pair.has_same_reference());
+            !pair.has_same_run() && is_related && !pair.texts_differ() && pair.is_undistinguished()
+        });
+    }
+
+    fn finish(mut self, decided: &BTreeMap<usize, Decision>) -> Vec<PaymentCheck> {
+        let (runs, rows) = (self.runs(), std::mem::take(&mut self.rows));
+        let has_moved = |row: &&Row<'_>| row.found.is_some_and(|(_, _, effect)| effect == Effect::Claims);
+        let is_copy = rows.iter().filter(has_moved).count() >= COPY_ROWS_MIN && self.claimed.len() * 2 > rows.len();
+        let mut checks = Vec::with_capacity(rows.len());
+        for ((place, mut row), intended) in rows.into_iter().enumerate().zip(&self.request.payments) {
+            if let Some(check) = row.check.take() {
+                checks.push(check);
+                continue;
+            }
+            let own = row.own.and_then(|number| self.pair(&row, number));
+            let is_taken = own.is_some_and(|pair| !pair.differences().is_empty());
+            let free_order = is_taken.then(|| free_order(row.terms)).flatten();
+            let found = row.found.and_then(|(number, reason, effect)| Some((self.pair(&row, number)?, reason, effect)));
+            let decision = decided.get(&place);
+            checks.push(match (found, own) {
+                (Some((pair, _, Effect::Claims | Effect::Shares)), _) if pair.has_same_key() => {
+                    verdict(Status::KeyConflict, Reason::Key, &pair)
+                }
+                (Some((pair, reason, effect)), _) if effect != Effect::Warns => {
+                    let run = runs.get(&(pair.other.owner, pair.other.run.as_str()));
+                    let is_likely = is_copy
+                        || pair.has_same_text()
+                        || run.is_some_and(|(claimed, all)| claimed == all && *all > 1 && pair.other.run != TASK_RUN);
+                    let can_record = (reason, effect) != (Reason::Spelling, Effect::Shares)
+                        && decision
+                            .is_none_or(|earlier| earlier.was_paid != decisions::pays_in_full(pair.payment, intended));
+                    let keys = decisions::keys(intended, pair.payment).filter(|_| can_record);
+                    let reason = if reason == Reason::Amount && is_likely && pair.is_undistinguished() {
+                        Reason::Details
+                    } else {
+                        reason
+                    };
+                    let decision_keys = keys.into_iter().flatten().map(IdempotencyKeyText).collect();
+                    PaymentCheck { free_order, decision_keys, ..verdict(Status::Resembles, reason, &pair) }
+                }
+                (_, Some(pair)) if is_taken => {
+                    PaymentCheck { free_order, ..verdict(Status::KeyConflict, Reason::Key, &pair) }
+                }
+                (_, Some(draft)) => verdict(Status::Pending, Reason::Key, &draft),
+                // The payment that was to stand for the row has ended unpaid, or never existed.
+                _ if decision.is_some() => PaymentCheck {
+                    status: Status::Resembles,
+                    reason: Some(Reason::Decision),
+                    transaction: decision.map(|decision| DigestText(decision.transaction.0)),
+                    ..PaymentCheck::default()
+                },
+                (Some((pair, reason, _)), None) => verdict(Status::New, reason, &pair),
+                (None, None) => PaymentCheck::default(),
+            });
+        }
+        checks
+    }
+}
+
+/// An unused id for a row whose own is taken. The same row gets the same one, so a retry pays nothing twice.
+fn free_order(row: &Terms<'_>) -> Option<IdText> {
+    let (_, id) = row.key?;
+    let kept = id.char_indices().take_while(|(at, next)| at + next.len_utf8() <= ID_BYTES_KEPT);
+    let start: String = kept.map(|(_, character)| character).collect();
+    let digest = hash::hash_of(Context::Name, &(id, row.parties, row.money, row.reference.as_deref())).to_string();
+    format!("{start}+{digest:.12}").parse().ok().map(IdText)
+}
+
+/// Compares the rows that would be paid with all other rows.
+fn compare_rows(rows: &[Terms<'_>], checks: &mut [PaymentCheck]) {
+    let is_new = |check: &PaymentCheck| {
+        check.status == Status::New || (check.status == Status::KeyConflict && check.free_order.is_some())
+    };
+    let mut all: Vec<_> = (0u32..).zip(rows).zip(checks).collect();
+    all.sort_by_key(|(_, check)| is_new(check));
+    let (mut named, mut equal) = (HashMap::new(), HashMap::new());
+    for ((place, row), check) in all {
+        let money = (row.parties, row.money, row.due);
+        let names = [row.reference.as_ref().map(|name| (None, name)), row.key.map(|_| (Some(&row.run), &row.id))];
+        let firsts = names.map(|name| Some(*named.entry((money, name?)).or_insert(place)));
+        let twin = *equal.entry((money, &row.reference, &row.texts)).or_insert(place);
+        let (status, reason, other) = match firsts.into_iter().flatten().find(|first| *first != place) {
+            _ if !is_new(check) => continue,
+            _ if row.key.is_some_and(|(_, id)| is_mangled(id)) => (Status::Resembles, Reason::MangledId, None),
+            Some(first) => (Status::Resembles, Reason::RepeatedRow, Some(first)),
+            None if twin != place && check.reason.is_none() => (Status::New, Reason::RepeatedRow, Some(twin)),
+            None => continue,
+        };
+        let free_order = check.free_order.take();
+        *check = PaymentCheck { status, reason: Some(reason), row: other, free_order, ..PaymentCheck::default() };
+    }
+}

@@ -1,0 +1,357 @@
+//! The duplicate check of a file: what its findings and the clerk's answers mean for each row, and recording those answers.
+
+use super::PayFile;
+use super::judging::EarlierRows;
+use super::stored::Plan;
+use crate::back_office::pay_file::input::Input;
+use crate::back_office::pay_file::orders::Order;
+use crate::back_office::pay_file::outcome::{CANCELLED, Outcome};
+use crate::back_office::pay_file::paid::Payments;
+use crate::back_office::pay_file::questions::{self, Answer, Question};
+use crate::context::AssetBook;
+use crate::signing::signing_key::SigningKey;
+use crate::submission::approving::{key_of, send_all};
+use crate::submission::duplicates::rows::Findings;
+use crate::submission::duplicates::{Checker, finding, payment_text, refusal};
+use crate::submission::ordering::Payment;
+use crate::terminal::failure::Failure;
+use futures::{StreamExt, TryStreamExt};
+use std::collections::{BTreeMap, BTreeSet, HashSet};
+use std::path::Path;
+use std::time::Duration;
+use syndic_client::api::duplicates::decisions::refusal_key;
+use syndic_client::api::duplicates::{
+    ExistingState, IntendedPayment, PaymentCheck, PaymentCheckReason as Reason, PaymentCheckStatus as Status,
+    PaymentChecksRequest,
+};
+use syndic_client::api::number::Whole;
+use syndic_client::api::text::AccountText;
+use syndic_client::client::Client;
+use syndic_types::account::AccountId;
+use syndic_types::families::idempotency;
+use syndic_types::instruction::{Actor, Instruction};
+use syndic_types::intended::Intended;
+use syndic_types::numbers::Amount;
+use syndic_types::protocol::ProtocolConfig;
+
+/// How many keys one transaction claims. It is even, because a decision has two.
+const KEYS_AT_ONCE: usize = 32;
+/// How many such transactions are on their way at once.
+const TRANSACTIONS_AT_ONCE: usize = 64;
+/// How many rows get a warning of their own.
+const WARNINGS_MAX: usize = 10_000;
+
+/// What the check and the answers have settled. Rows are named by their places.
+#[derive(Default)]
+pub(super) struct Decided {
+    /// What was asked about each row.
+    pub(super) questions: BTreeMap<usize, String>,
+    /// The rows that a person has decided, now or earlier.
+    pub(super) rows: BTreeSet<usize>,
+    /// The claims that record the new decisions, by their owner.
+    pub(super) claims: BTreeMap<AccountId, Vec<Instruction>>,
+    pub(super) warnings: Vec<String>,
+    /// Why nothing may be paid.
+    pub(super) stop: Option<Failure>,
+}
+
+/// The outcome of a row for which another payment stands. It counts as paid only if the parties and the amount are the same.
+fn outcome_of(order: &Order, check: &PaymentCheck, assets: &AssetBook) -> (Outcome, String) {
+    let Some(other) = &check.payment else {
+        return (Outcome::PaidBefore { transaction: "".into(), height: None }, finding("it", check, "", assets));
+    };
+    let text = payment_text(other, assets);
+    let outcome = match other.payment.as_ref().map(|id| id.0.transaction.to_string().into()) {
+        None => Outcome::Pending { detail: format!("matches {text}") },
+        Some(transaction) if !has_other_money(check) && check.status != Status::KeyConflict => {
+            Outcome::PaidBefore { transaction, height: None }
+        }
+        Some(transaction) => {
+            let payee = other.payee.as_ref().filter(|_| order.debit.is_none()).unwrap_or(&other.payer).0;
+            let payment = Box::new(Payment {
+                payee,
+                asset: other.asset.0,
+                amount: Amount::new(other.amount.unwrap_or_default().0),
+            });
+            let detail = format!("not paid as the file specifies, because it may be a correction of {text}");
+            Outcome::PaidOtherwise { transaction, height: None, payment, detail }
+        }
+    };
+    (outcome, format!("matches {text}"))
+}
+
+/// Whether there is too little evidence to call a row paid unseen: only the amount agrees, or the texts disagree.
+fn is_guess(check: &PaymentCheck) -> bool {
+    check.reason == Some(Reason::Amount)
+        || check.settles_another_row.is_some()
+        || (check.reason == Some(Reason::Reference) && check.differs == ["remittance"])
+}
+
+fn has_other_money(check: &PaymentCheck) -> bool {
+    check.differs.iter().any(|name| !matches!(name.as_str(), "remittance" | "due"))
+}
+
+/// The advice for rows that resemble lines of waiting files.
+fn replacing<'a>(checks: impl Iterator<Item = &'a PaymentCheck>) -> Option<String> {
+    let files: BTreeSet<&str> = checks.filter_map(|check| check.payment.as_ref()?.file()).collect();
+    let options: Vec<String> = files.iter().take(super::FAULTS_SHOWN).map(|file| format!("--replace {file}")).collect();
+    (!files.is_empty()).then(|| format!("if this file corrects the waiting one as a whole, add {}", options.join(" ")))
+}
+
+impl PayFile {
+    pub(super) async fn find_duplicates(
+        &self,
+        payments: &Payments<'_>,
+        orders: &[Order],
+        (input, plan): (&Input<'_>, &Plan),
+    ) -> Result<Findings, Failure> {
+        let row = |place: usize| {
+            let order = orders.get(place)?;
+            let mut row = IntendedPayment::from(&Intended::of_line(&order.payout_line(payments.run)));
+            row.creditor = order.debit.as_ref().map(|_| AccountText(order.payer));
+            row.due = self.stored.day_of(order, plan).filter(|_| !self.early).map(|day| Whole(day.get()));
+            Some(row)
+        };
+        let is_numbered = |(number, order): (usize, &Order)| {
+            order.end_to_end_id.as_ref().is_some_and(|id| id.as_str().parse() == Ok(number))
+        };
+        let mut options = PaymentChecksRequest::default();
+        (options.file, options.run_is_generated) = (true, self.run.is_none());
+        options.unique_references = input.has_unique_references();
+        options.ids_are_row_numbers = !options.unique_references && (1..).zip(orders).all(is_numbered);
+        options.ignore = self.stored.replace.iter().map(ToString::to_string).collect();
+        let checker = Checker {
+            client: payments.client,
+            patience: Duration::from_secs(self.timeout),
+            accepts_gaps: self.allow_similar,
+        };
+        checker.check_reviving(options, &row, self.revive).await
+    }
+
+    /// The answer that the options give. `has_moved` says that the row and its payment have lost their ids to other rows.
+    fn answer_by_options(&self, check: &PaymentCheck, has_moved: bool) -> Option<Answer> {
+        match check.reason {
+            _ if self.only_new && is_guess(check) => None,
+            Some(Reason::Spelling) if self.only_new && check.decision_keys.is_empty() && has_other_money(check) => {
+                Some(Answer::Pay)
+            }
+            _ if self.only_new && check.payment.is_some() => Some(Answer::Same),
+            _ => (self.allow_similar && !has_moved).then_some(Answer::Pay),
+        }
+    }
+
+    /// Applies the findings to the rows. A row whose id belongs to another payment may get another one.
+    pub(super) fn decide(
+        &self,
+        (payments, findings): (&Payments<'_>, &Findings),
+        orders: &mut [Order],
+        (input, plan, file): (&Input<'_>, &Plan, &Path),
+        (outcomes, earlier): (&mut BTreeMap<usize, Outcome>, &mut EarlierRows),
+    ) -> Result<Decided, Failure> {
+        let (assets, run, mut decided, mut asked) =
+            (payments.assets, payments.run.as_str(), Decided::default(), Vec::new());
+        let taken = findings.checks.iter().filter(|(_, check)| check.free_order.is_some());
+        let taken: HashSet<String> = taken.filter_map(|(place, _)| Some(orders.get(*place)?.id.to_string())).collect();
+        let id_in_run =
+            |check: &PaymentCheck| check.payment.as_ref().filter(|own| own.run.as_deref() == Some(run))?.order.clone();
+        let has_moved = |check: &PaymentCheck| {
+            (check.status == Status::Resembles || check.reason == Some(Reason::Decision))
+                && id_in_run(check).is_some_and(|id| check.free_order.is_some() || taken.contains(&id))
+        };
+        for (&place, check) in &findings.checks {
+            let Some(order) = orders.get(place) else { continue };
+            let other =
+                check.row.and_then(|row| orders.get(row as usize)).map(|other| format!("on line {}", other.line));
+            let text = || {
+                finding(&format!("order {:?}", order.id.as_str()), check, other.as_deref().unwrap_or_default(), assets)
+            };
+            match check.status {
+                Status::New if decided.warnings.len() < WARNINGS_MAX => {
+                    decided.warnings.push(input.placed(&format!("line {}: {}", order.line, text())));
+                }
+                Status::Paid if self.allow_similar && check.reason == Some(Reason::Decision) => {
+                    let advice = "if that was a mistake, pay it under a new order id";
+                    decided.warnings.push(input.placed(&format!("line {}: {}; {advice}", order.line, text())));
+                }
+                Status::Resembles => {
+                    let answer = self.answer_by_options(check, has_moved(check));
+                    asked.push(Question { place, order: order.clone(), check, text: text(), answer });
+                }
+                Status::Cancelled => {
+                    outcomes.insert(
+                        place,
+                        Outcome::Refused { transaction: None, detail: text(), code: Some(CANCELLED.into()) },
+                    );
+                }
+                _ => {}
+            }
+        }
+        let is_shifted = findings.checks.values().any(has_moved);
+        decided.stop = self.collect_answers(payments, &mut asked, file, is_shifted)?;
+        let answers: BTreeMap<usize, Answer> =
+            asked.iter().filter_map(|each| Some((each.place, each.answer?))).collect();
+        decided.questions = asked.into_iter().map(|question| (question.place, question.text)).collect();
+        for (&place, check) in &findings.checks {
+            let (Some(order), answer) = (orders.get_mut(place), answers.get(&place).copied()) else { continue };
+            let is_decided =
+                answer.is_some() || (check.reason == Some(Reason::Decision) && check.status != Status::Resembles);
+            let is_pending = check.payment.as_ref().is_some_and(|other| other.is_pending());
+            let is_line = is_pending && check.payment.as_ref().is_some_and(|other| other.file().is_some());
+            let is_interrupted =
+                !is_line && check.payment.as_ref().is_some_and(|other| other.state == ExistingState::Draft);
+            decided.rows.extend(is_decided.then_some(place));
+            // A row takes the id of its stored line, and then has to agree with it like a row that kept its id.
+            let line =
+                id_in_run(check).filter(|_| is_line && answer == Some(Answer::Same)).and_then(|id| id.parse().ok());
+            let is_paid_anew = match (check.status, answer) {
+                (Status::KeyConflict, _) => check.free_order.is_some() && (self.only_new || is_shifted),
+                (_, Some(answer)) => answer == Answer::Pay,
+                (Status::Paid | Status::Pending, _) => false,
+                _ => continue,
+            };
+            let is_renamed = is_paid_anew || matches!(check.status, Status::Paid | Status::Pending);
+            let is_own_key = line.is_some() || !is_decided;
+            if let Some(id) = line.or(check.free_order.clone().filter(|_| is_renamed).map(|id| id.0)) {
+                outcomes.remove(&place);
+                order.id = id;
+            }
+            if is_paid_anew
+                || (is_own_key && (outcomes.contains_key(&place) || (is_line && plan.stores_any()) || is_interrupted))
+            {
+                continue;
+            }
+            if is_pending && !is_own_key && check.differs.iter().any(|name| name != "remittance") {
+                let error = format!(
+                    "{}; nothing was paid or stored",
+                    finding(&format!("line {}", order.line), check, "", assets)
+                );
+                let hint = replacing([check].into_iter())
+                    .unwrap_or("restore the row, or end the pending payment first".to_owned());
+                decided.stop.get_or_insert(self.input.fault(error).hint(hint).code("stored_file_differs"));
+            }
+            let (outcome, remark) = outcome_of(order, check, assets);
+            outcomes.insert(place, outcome);
+            earlier.remarks.insert(place, remark);
+            earlier.payments.extend(check.payment.as_ref().and_then(|other| Some((place, other.payment.as_ref()?.0))));
+            for key in check.decision_keys.iter().filter(|_| !is_own_key) {
+                let claim = idempotency::Instruction::Claim { by: Actor::Account(order.payer), key: key.0.clone() };
+                decided.claims.entry(order.payer).or_default().push(claim.into());
+            }
+        }
+        Ok(decided)
+    }
+
+    /// Gets the clerk's answers. If some are missing, writes the questions to a file, and gives the reason to stop.
+    fn collect_answers(
+        &self,
+        Payments { run, assets, .. }: &Payments<'_>,
+        asked: &mut [Question<'_>],
+        file: &Path,
+        is_shifted: bool,
+    ) -> Result<Option<Failure>, Failure> {
+        let replacement = replacing(asked.iter().map(|question| question.check));
+        if let Some(path) = &self.decisions {
+            questions::read(path, run.as_str(), asked)?;
+        } else if !self.dry_run
+            && asked.iter().all(|question| replacement.is_none() || question.check.differs.is_empty())
+        {
+            questions::ask(asked, assets);
+        }
+        if let Some(wrong) = asked.iter().find(|each| each.answer == Some(Answer::Same) && each.check.payment.is_none())
+        {
+            let error = format!("line {}: {}, and there is no payment that it could be", wrong.order.line, wrong.text);
+            return Err(refusal(&error, "correct or delete the row, or answer `pay`"));
+        }
+        let open: Vec<&PaymentCheck> =
+            asked.iter().filter(|each| each.answer.is_none()).map(|each| each.check).collect();
+        if open.is_empty() {
+            return Ok(None);
+        }
+        let is_matched = |check: &&PaymentCheck| check.payment.is_some();
+        let found = match open.iter().any(is_matched) {
+            true if is_shifted => "were already paid under another id, because rows have moved",
+            true => "may already have been paid under another run or id",
+            false => "have a mangled id, repeat another row, or were taken for a payment that was not made",
+        };
+        // The answers that a clerk has entered in the file stay there.
+        let mut kept = asked.to_vec();
+        let is_readable = !file.exists() || questions::read(file, run.as_str(), &mut kept).is_ok();
+        let is_written = is_readable && questions::write(file, run.as_str(), &kept, assets).is_ok();
+        let is_likely = |check: &&PaymentCheck| {
+            is_matched(check) && !is_guess(check) && (replacement.is_none() || check.differs.is_empty())
+        };
+        let hints = [
+            replacement.clone(),
+            open.iter()
+                .all(is_likely)
+                .then(|| "if all are the same payments, add --only-new to pay only the other rows".to_owned()),
+            (is_written || !is_readable).then(|| {
+                format!(
+                    "to decide each row, write `same` or `pay` in the first column of {0}, and add --decisions {0}",
+                    file.display()
+                )
+            }),
+            (!is_shifted).then(|| "use --allow-similar only if all are additional payments".to_owned()),
+        ];
+        let hint = hints.into_iter().flatten().collect::<Vec<_>>().join("; ");
+        Ok(Some(refusal(&format!("{}: {} order(s) {found}", self.input.file.display(), open.len()), &hint)))
+    }
+
+    /// Records the decisions, before anything is paid. Gives a warning if the protocol does not let these keys do that.
+    pub(super) async fn record(
+        &self,
+        client: &Client,
+        claims: &BTreeMap<AccountId, Vec<Instruction>>,
+        (signers, keys): (&BTreeMap<AccountId, Vec<SigningKey>>, &[SigningKey]),
+        protocol: u32,
+    ) -> Result<Option<String>, Failure> {
+        let (mut jobs, mut warning) = (Vec::new(), None);
+        for (owner, claims) in claims {
+            let mut own = signers.get(owner).filter(|_| protocol >= super::checking::PAYOUTS_SINCE).cloned();
+            if own.is_none() && ProtocolConfig::for_version(protocol).one_key_can_record_decisions {
+                own = key_of(client, Actor::Account(*owner), keys).await?.map(|key| vec![key]);
+            }
+            match own {
+                Some(own) => jobs.extend(claims.chunks(KEYS_AT_ONCE).map(|some| (own.clone(), some))),
+                None => {
+                    warning = Some(format!(
+                        "protocol {protocol} does not let these keys record which rows were skipped: delete those rows before you use the file again"
+                    ))
+                }
+            }
+        }
+        let send = async |(own, some): &(Vec<SigningKey>, &[Instruction])| {
+            send_all(client, own, some.to_vec(), Duration::from_secs(self.timeout)).await.map(drop)
+        };
+        let sent =
+            futures::stream::iter(&jobs).map(send).buffer_unordered(TRANSACTIONS_AT_ONCE).try_collect::<()>().await;
+        sent.map(|()| warning).map_err(|failure| {
+            let error = format!("the decisions could not be recorded, so nothing was paid: {}", failure.error);
+            Failure { error, ..failure }.hint("run the same command again")
+        })
+    }
+
+    /// Records that rows of the run were refused, so that a later payment in their place stops them. Gives a warning if that fails.
+    pub(super) async fn record_refusals(
+        &self,
+        Payments { client, run, .. }: &Payments<'_>,
+        (orders, sent): (&[Order], &BTreeMap<usize, Outcome>),
+        signers: &BTreeMap<AccountId, Vec<SigningKey>>,
+    ) -> Option<String> {
+        let refused = sent.iter().filter(|(_, outcome)| matches!(outcome, Outcome::Refused { .. }));
+        let payers: BTreeSet<AccountId> = refused.filter_map(|(place, _)| Some(orders.get(*place)?.payer)).collect();
+        let send = async |payer: AccountId| {
+            let claim = idempotency::Instruction::Claim { by: Actor::Account(payer), key: refusal_key(run.as_str()) };
+            let failure = send_all(client, signers.get(&payer)?, vec![claim.into()], Duration::from_secs(self.timeout))
+                .await
+                .err()?;
+            (failure.code.as_deref() != Some("idempotency_key_repeated")).then_some(failure.error)
+        };
+        let errors: Vec<_> =
+            futures::stream::iter(payers).map(send).buffer_unordered(TRANSACTIONS_AT_ONCE).collect().await;
+        let error = errors.into_iter().flatten().next()?;
+        Some(format!(
+            "the refusals could not be recorded, so delete any refused row that you pay in another way: {error}"
+        ))
+    }
+}
