@@ -97,13 +97,8 @@ class Scenario:
             task("grant", "grant_mandate", "alice", **mandate, max_amount="40", max_per_month="100", valid_for=10**10),
             task("collect", "collect", "bob", **mandate, amount="35.00", idempotency_key=LONG_KEY),
             task("return", "return_payment", "bob", payee=bob, payment=payment, amount="5.00", reason_code="AC04"),
-            # Its first submission finds the number 1 taken.
-            replace(
-                task("return-more", "return_payment", "bob", payee=bob, payment=f"{payment}:0", amount="3.00"),
-                kills=(("before", 2), ("after", 2)),
-            ),
-            # Two numbers are taken, and then the whole amount is too much.
-            replace(task("return-rest", "return_payment", "bob", payee=bob, payment=payment), kills=(("after", 4),)),
+            task("return-more", "return_payment", "bob", payee=bob, payment=f"{payment}:0", amount="3.00"),
+            replace(task("return-rest", "return_payment", "bob", payee=bob, payment=payment), kills=(("after", 1),)),
             task("issue", "issue_voucher", "AB carol", **voucher, **parties, count=3, min_purchase="10.00"),
             task("present", "present_voucher", "alice", holder=alice, voucher=VOUCHER, code=CODE),
             task("redeem", "redeem_voucher", "shop", merchant=shop, code=CODE, purchase="20.00", sale="S-1"),
@@ -208,7 +203,45 @@ class Scenario:
         for task, pattern in [*cases, *zip(reads, self._expected_reads(), strict=True)]:
             self._compare(task.name, pattern, observed.get(task.name))
         self._check_ledger()
+        self._meet_other_clients()
         return self.failures
+
+    def _meet_other_clients(self) -> None:
+        """Keys that a command has used, a list whose ids change, and a release of no hold."""
+        alice, bob, network = self.accounts["alice"], self.accounts["bob"], self.network
+
+        def command(signer: str, key: str, instruction: Json) -> Json:
+            claim = {"kind": "idempotency-key", "by": self.accounts[signer], "key": key}
+            applied = network.apply([instruction | {"asset": ASSET, "amount": "100"}, claim], [Path(self.keys[signer])])
+            return {"outcome": "already_done", "transaction": applied["id"]}
+
+        def listed(name: str, line: str, invoice: str = "INV-1") -> Task:
+            lines = [{"id": line, "payee": bob, "amount": "2", "end_to_end_id": invoice}]
+            return self.tasks["list"].again(name, idempotency_key="week", lines=lines)
+
+        debit = {"kind": "mandate-collect", "payer": alice, "creditor": bob, "payee": bob, "reference": "gym-17"}
+        collected = command("bob", "may", debit | {"run": "2026-05", "order": "1"})
+        paid = command("alice", "typed", {"kind": "transfer", "from": alice, "to": bob})
+        collect = self.tasks["collect"].again("typed", idempotency_key="may", amount="1")
+        release = self.tasks["release"].again("none", idempotency_key="none", reference="R-9")
+        cases: list[tuple[Task, Json]] = [
+            (self._task("typed", "pay", "alice", payer=alice, payee=bob, asset=ASSET, amount="1"), paid),
+            (collect, collected),
+            (collect.again("other", amount="2"), {"outcome": "key_conflict", "differs": ["amount"]}),
+            collect.again("key-of-return", idempotency_key="return").ends("done"),
+            (release, {"outcome": "done", "code": "no_hold"}),
+            (release.again("again"), {"outcome": "already_done", "code": "no_hold"}),
+            listed("first", "a").ends("done"),
+            (listed("renamed", "b"), {"lines": [{"outcome": "key_conflict", "transaction": Present()}]}),
+            listed("added", "c", "INV-2").ends("done"),
+        ]
+        self.expect(cases, "other-clients")
+        invoice = f"/v1/bookings?account={bob}&end_to_end_id=INV-1"
+        payment = network.request(invoice)["bookings"][0]["payment"]
+        back = self._task("back", "return_payment", "bob", payee=bob, payment=payment)
+        self.expect([back.ends("done"), listed("returned", "b").ends("done")], "returned-line")
+        kinds = [each["kind"] for each in network.request(invoice)["bookings"]]
+        self._compare("the bookings of an invoice", ["payout", "return", "payout"], kinds)
 
     def _expected_reads(self) -> list[Json]:
         carol = self.accounts["carol"]

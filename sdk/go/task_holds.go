@@ -85,7 +85,7 @@ type ReleaseRequest struct {
 	Signers        []Signer
 }
 
-// Release ends a hold without a payment. The payee signs.
+// Release ends a hold without a payment. The payee signs. If there was none, the result has the Code "no_hold".
 func (c *Client) Release(ctx context.Context, r ReleaseRequest) (TaskResult, error) {
 	hold, err := holdID(r.Payer, r.Payee, r.Reference)
 	if err != nil {
@@ -94,8 +94,21 @@ func (c *Client) Release(ctx context.Context, r ReleaseRequest) (TaskResult, err
 	build := func(ledgerTime) []wire.Instruction {
 		return only(wire.InstructionHold{Hold: hold, Action: wire.HoldActionRelease{By: wire.HoldPartyPayee}})
 	}
-	return c.run(ctx, task{r.Signers, r.IdempotencyKey, wire.ActorAccount(r.Payee), build, nil})
+	result, err := c.run(ctx, task{r.Signers, r.IdempotencyKey, wire.ActorAccount(r.Payee), build, nil})
+	if err != nil {
+		return result, err
+	}
+	if _, err := c.assetOfHold(ctx, hold); errors.Is(err, errFenced) {
+		result.Code = "no_hold"
+		result.Message = "no hold had this reference, so nothing was released, and none can be made with it: " +
+			"if you expected one, correct the reference and use a new idempotency key"
+	} else if err != nil {
+		result.DetailsKnown = false
+	}
+	return result, nil
 }
+
+var errFenced = errors.New("it was released before it was reserved, so there is nothing to capture")
 
 func holdID(payer, payee wire.AccountID, reference string) (wire.HoldID, error) {
 	err := cmp.Or(checkAccount("Payer", payer), checkAccount("Payee", payee))
@@ -114,7 +127,7 @@ func (c *Client) assetOfHold(ctx context.Context, id wire.HoldID) (wire.Asset, e
 		return checkSubject("hold", wire.HoldID{Payer: h.Payer, Payee: h.Payee, Reference: h.Reference}, id)
 	})
 	if err == nil && found.Asset == "" {
-		err = errors.New("it was released before it was reserved, so there is nothing to capture")
+		err = errFenced
 	}
 	return found.Asset, err
 }

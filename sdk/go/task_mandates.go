@@ -76,16 +76,20 @@ type CollectRequest struct {
 
 // Collect makes a direct debit under a mandate. The creditor signs.
 func (c *Client) Collect(ctx context.Context, r CollectRequest) (TaskResult, error) {
-	if err := cmp.Or(checkAccount("Payer", r.Payer), checkAccount("Creditor", r.Creditor)); err != nil {
+	if err := cmp.Or(checkAuthority(r.Signers, r.IdempotencyKey), checkAccount("Payer", r.Payer), checkAccount("Creditor", r.Creditor)); err != nil {
 		return TaskResult{}, err
 	}
 	amount, err := c.amountOf(ctx, "Amount", r.Amount, r.Asset)
 	if err != nil {
 		return TaskResult{}, err
 	}
+	order, err := c.collectionOrder(ctx, r.Creditor, r.IdempotencyKey)
+	if err != nil {
+		return TaskResult{}, err
+	}
 	build := func(ledgerTime) []wire.Instruction {
 		return onMandate(r.Payer, r.Creditor, r.Reference, wire.MandateActionCollect{
-			Payee: r.Creditor, Asset: r.Asset, Amount: amount, Order: wire.Order{Run: "tasks", ID: shortKey(r.IdempotencyKey)},
+			Payee: r.Creditor, Asset: r.Asset, Amount: amount, Order: order,
 			EndToEndID: optional(r.EndToEndID), Remittance: optional(r.Remittance),
 		})
 	}

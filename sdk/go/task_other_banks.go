@@ -174,6 +174,9 @@ func (c *Client) delivered(ctx context.Context, result TaskResult, instruction u
 	if result.Transaction == nil {
 		result.setPending(errUnidentified)
 	} else {
+		if result.Outcome == TaskAlreadyDone {
+			instruction = c.placeOfPayment(ctx, *result.Transaction, payee, instruction)
+		}
 		c.awaitDeliveries(ctx, []delivery{{outboundID(*result.Transaction, instruction), payee, &result}})
 	}
 	return result, result.RequireDone()

@@ -42,7 +42,7 @@ func TestAPaymentToAnotherBankIsDoneOnlyOnceItIsSettled(t *testing.T) {
 	}{
 		"settled":     {answers{applied, outbound(t, bob, "sent"), outbound(t, bob, "settled")}, "done ", nil},
 		"new payee":   {answers{dryRun(codeNoAccount, ""), payeeOpened, statusAt(testNow), applied, outbound(t, bob, "settled")}, "done ", nil},
-		"returned":    {answers{dryRun(codeKeyRepeated, ""), problem(503, ProblemNotReady), outbound(t, bob, "returned")}, "returned AC04", ErrReturned},
+		"returned":    {answers{dryRun(codeKeyRepeated, ""), answer(200, "{}"), problem(503, ProblemNotReady), outbound(t, bob, "returned")}, "returned AC04", ErrReturned},
 		"unreported":  {answers{applied, outbound(t, bob), denied}, "pending ", ErrPending},
 		"other payee": {answers{applied, outbound(t, alice, "settled"), denied}, "pending ", ErrPending},
 	} {
@@ -76,7 +76,7 @@ func TestEachLineHasTheOutcomeOfItsOwnPayment(t *testing.T) {
 	order := `{"id":"%d","transaction":"%s","instruction":1}`
 	orders := answer(200, fmt.Sprintf(`{"orders":[`+order+","+order+"]}", 0, earlier, 1, wire.TransactionID{1}))
 	now, applied := statusAt(testNow), receipt(nil, appliedFields)
-	client := clientOf(scriptedWith(t, withGateway, dem, checks("same", "new", "new"),
+	client := clientOf(scriptedWith(t, withGateway, dem, checks("same", "new", "new"), checks("new", "new"),
 		now, applied, now, receipt(nil, appliedFields+events), payeeOpened, now, applied, now, applied,
 		expect(t, "Syndic-Min-Height", "8", orders), outbound(t, bob, "returned", "settled")))
 	result, _ := client.PayOut(t.Context(), payOutRequest(3))

@@ -131,21 +131,28 @@ func (c *Client) ReturnPayment(ctx context.Context, r ReturnPaymentRequest) (Tas
 			if record.IsRepeat && at.protocol >= 4 {
 				action = wire.PaymentReturnActionReturnPart{Part: part, Amount: amount, Sequence: sequence}
 			}
-			return only(wire.InstructionPaymentReturn{Original: original, Action: action, Code: r.ReasonCode, Reason: r.Reason})
+			// Fingerprints, whose number is 0, are stored and have never had the end-to-end id.
+			named := original
+			if sequence > 0 && len(record.EndToEndID) <= maxLineIDSize {
+				named.EndToEndID = optional(record.EndToEndID)
+			}
+			return only(wire.InstructionPaymentReturn{Original: named, Action: action, Code: r.ReasonCode, Reason: r.Reason})
 		}
 	}
 	banks, err := c.otherBanksFor(ctx, r.Payee, record.Originator)
 	if err != nil {
 		return TaskResult{}, err
 	}
-	owner, amount, sequence := wire.ActorAccount(r.Payee), cmp.Or(stated, record.Amount), uint32(1)
+	// The ledger checks both values, so a node that cannot search its history only costs further attempts.
+	left, count, _ := c.restOf(ctx, record)
+	owner, amount, sequence := wire.ActorAccount(r.Payee), cmp.Or(stated, left, record.Amount), count+1
 	for {
 		result, err := c.run(ctx, task{r.Signers, r.IdempotencyKey, owner, numbered(amount, sequence), numbered(stated, 0)})
 		switch {
 		case result.Code == "return_repeated" && sequence < maxReturns:
 			sequence++
 		case result.Code == "return_exceeds_payment" && stated == 0:
-			rest, unread := c.restOf(ctx, record)
+			rest, _, unread := c.restOf(ctx, record)
 			if unread != nil {
 				return TaskResult{}, unread
 			}
@@ -162,9 +169,9 @@ func (c *Client) ReturnPayment(ctx context.Context, r ReturnPaymentRequest) (Tas
 	}
 }
 
-// restOf returns what the returns and refunds in the node's history leave of a payment.
-func (c *Client) restOf(ctx context.Context, record paymentRecord) (wire.Amount, error) {
-	name, rest := record.ID, record.Amount
+// restOf returns what the returns and refunds in the node's history leave of a payment, and their number.
+func (c *Client) restOf(ctx context.Context, record paymentRecord) (wire.Amount, uint32, error) {
+	name, rest, count := record.ID, record.Amount, uint32(0)
 	if !record.IsRepeat {
 		name, _, _ = strings.Cut(name, ".")
 	}
@@ -175,13 +182,14 @@ func (c *Client) restOf(ctx context.Context, record paymentRecord) (wire.Amount,
 	open := func(p paymentsPage) ([]paymentRecord, error) { return p.Payments, nil }
 	for each, err := range paginate(ctx, c, "/v1/payments", query, func(paymentsPage) error { return nil }, open) {
 		if err != nil {
-			return 0, err
+			return 0, 0, err
 		}
 		if each.Returns == name && each.Asset == record.Asset && each.Originator == record.Beneficiary {
 			rest -= min(rest, each.Amount)
+			count++
 		}
 	}
-	return rest, nil
+	return rest, count, nil
 }
 
 type paymentRecord struct {
@@ -192,6 +200,8 @@ type paymentRecord struct {
 	Amount       wire.Amount    `json:"amount"`
 	Time         wire.Timestamp `json:"time"`
 	Returns      string         `json:"returns"`
+	Order        string         `json:"order"`
+	EndToEndID   string         `json:"end_to_end_id"`
 	IsRepeat     bool           `json:"is_repeat"`
 	IsReturnable bool           `json:"is_returnable"`
 }

@@ -102,10 +102,16 @@ func (c *Client) PayOut(ctx context.Context, r PayOutRequest) (PayoutResult, err
 	if err == nil {
 		err = c.checkLines(ctx, items, func(item payoutItem, checked TaskResult) { *item.result = checked })
 	}
+	if err == nil {
+		err = c.checkDecisions(ctx, items)
+	}
+	if err == nil {
+		err = c.checkRenamed(ctx, items)
+	}
 	if err != nil {
 		return PayoutResult{}, err
 	}
-	unpaid := slices.DeleteFunc(slices.Clone(items), func(item payoutItem) bool { return item.result.Outcome != "" })
+	unpaid := unpaidOf(items)
 	if outcomeOfLines(result.Lines) == TaskKeyConflict {
 		settleAll(unpaid, refused("not_sent", "the line was not sent, because another differs from its first payment"))
 	} else if len(unpaid) > 0 {
@@ -116,6 +122,10 @@ func (c *Client) PayOut(ctx context.Context, r PayOutRequest) (PayoutResult, err
 	c.deliverLines(ctx, r, slices.DeleteFunc(items, func(item payoutItem) bool { return !banks.has(item.line.Payee) }))
 	result.Outcome = outcomeOfLines(result.Lines)
 	return result, result.RequireDone()
+}
+
+func unpaidOf(items []payoutItem) []payoutItem {
+	return slices.DeleteFunc(slices.Clone(items), func(item payoutItem) bool { return item.result.Outcome != "" })
 }
 
 func outcomeOfLines(lines []PayoutLineResult) TaskOutcome {
@@ -162,23 +172,19 @@ func (c *Client) payoutItems(ctx context.Context, r PayOutRequest, results []Pay
 
 // checkLines asks which lines were sent before, and calls used with the result of each of those.
 func (c *Client) checkLines(ctx context.Context, items []payoutItem, used func(payoutItem, TaskResult)) error {
-	type answer struct {
-		Checks []keyCheck `json:"checks"`
-	}
 	for batch := range slices.Chunk(items, maxKeysPerCheck) {
 		var keys []any
 		for _, item := range batch {
 			keys = append(keys, orderKeyOf(item.line))
 		}
-		hasAll := func(a answer) error { return checkSubject("length", len(a.Checks), len(batch)) }
-		checked, err := post(ctx, c, "/v1/payment-checks/keys", map[string]any{"keys": keys}, hasAll)
+		checks, err := postChecks[keyCheck](ctx, c, "/v1/payment-checks/keys", map[string]any{"keys": keys}, len(batch))
 		if problem := asProblem(err); problem != nil && problem.Status == http.StatusNotFound {
 			// A node of release 0.2.0 lacks the route. The ledger still pays each line only once.
 			return nil
 		} else if err != nil {
 			return err
 		}
-		for i, check := range checked.Checks {
+		for i, check := range checks {
 			result, err := check.result()
 			if err != nil {
 				return err

@@ -35,6 +35,7 @@ func TestAPayoutSendsOnlyUnpaidLines(t *testing.T) {
 	events := fmt.Sprintf(`,"events":[`+failed+","+failed+","+failed+"]", 2, "short", 3, codeOrderRepeated, 4, codeOrderRepeated)
 	var opening wire.Transaction
 	client := clientOf(scripted(t, dem, checks("same", "new", "new", "new", "new", "details-unknown", "pending"),
+		checks("new", "resembles", "new", "new"),
 		statusAt(testNow), receipt(&opening, appliedFields), statusAt(testNow), receipt(nil, appliedFields+events),
 		expect(t, "Syndic-Min-Height", "5", checks("same", "details-unknown"))))
 	result, err := client.PayOut(t.Context(), payOutRequest(7))
@@ -50,7 +51,7 @@ func TestAPayoutSendsOnlyUnpaidLines(t *testing.T) {
 }
 
 func TestAChangedListSendsNothing(t *testing.T) {
-	result, err := clientOf(scripted(t, dem, checks("new"), checks("new", "different"))).PayOut(t.Context(), payOutRequest(2))
+	result, err := clientOf(scripted(t, dem, checks("new"), checks("new", "different"), checks("new"))).PayOut(t.Context(), payOutRequest(2))
 	if got := describeLines(result.Lines); got != "0=refused/not_sent/true 1=key_conflict/order_repeated/true" || err == nil {
 		t.Errorf("got %s, %v", got, err)
 	}
@@ -58,8 +59,8 @@ func TestAChangedListSendsNothing(t *testing.T) {
 
 func TestAnErrorHalfwayLeavesTheRestUnknown(t *testing.T) {
 	applied := receipt(nil, appliedFields)
-	// The 404 is that of a node without the route for checks.
-	client := clientOf(scripted(t, dem, problem(404, ProblemNotFound),
+	// The 404s are those of a node without the routes for checks.
+	client := clientOf(scripted(t, dem, problem(404, ProblemNotFound), problem(404, ProblemNotFound),
 		statusAt(testNow), applied, statusAt(testNow), applied, problem(401, ProblemNotAllowed)))
 	result, err := client.PayOut(t.Context(), payOutRequest(130))
 	lines := result.Lines

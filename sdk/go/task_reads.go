@@ -22,6 +22,8 @@ type Entry struct {
 	Kind                   string
 	Counterparty           *wire.AccountID
 	EndToEndID, Remittance string
+	// Returns is the payment that it returns or refunds.
+	Returns *PaymentID
 }
 
 func entryOf(b Booking, decimals uint8) Entry {
@@ -33,6 +35,7 @@ func entryOf(b Booking, decimals uint8) Entry {
 		Payment: b.Payment, Transaction: b.Payment.Transaction, Time: b.Time.Time(), Asset: b.Asset,
 		Amount: amount, Balance: b.Balance.Decimal(decimals),
 		Kind: b.Kind, Counterparty: b.Counterparty, EndToEndID: b.EndToEndID, Remittance: b.Remittance,
+		Returns: b.Returns,
 	}
 }
 

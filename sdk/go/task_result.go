@@ -49,7 +49,7 @@ type TaskResult struct {
 	// Height is the block of the transaction that this call submitted, or 0.
 	Height wire.Height
 	// Code is stable, such as "short" for insufficient funds. It is set for TaskRefused and TaskKeyConflict. For
-	// TaskReturned it is an ISO 20022 reason code, such as "AC04".
+	// TaskReturned it is an ISO 20022 reason code, such as "AC04". It is "no_hold" for a release that found no hold.
 	Code string
 	// Message is for people, and says what to do.
 	Message string
@@ -145,7 +145,7 @@ func keyConflict(first *wire.TransactionID, code string, differs []string) TaskR
 func refused(code, reason string) TaskResult {
 	return TaskResult{
 		Outcome: TaskRefused, Code: code, DetailsKnown: true, cause: ErrRefused,
-		Message: fmt.Sprintf("%s (%s): remove the cause, and call again with the same idempotency key", reason, code),
+		Message: fmt.Sprintf("%s (%s): nothing was changed", reason, code),
 	}
 }
 

@@ -160,7 +160,7 @@ func TestAPartialReturnTakesTheNextSequence(t *testing.T) {
 	}
 	records := answer(200, fmt.Sprintf(`{"payments":[%s,%s]}`, record(":1.2"), record(":12")))
 	var first, second wire.Transaction
-	client := clientOf(scripted(t, records, records, dem,
+	client := clientOf(scripted(t, records, records, dem, records,
 		statusAt(testNow), receipt(&first, `"state":"refused","refusal":{"code":"return_repeated"}`),
 		statusAt(testNow), receipt(&second, appliedFields)))
 	request := ReturnPaymentRequest{Payee: bob, Payment: earlier.String(), Amount: "1", IdempotencyKey: "k", Signers: []Signer{testKey}}

@@ -43,10 +43,12 @@ def outbound(*states: str, payee: str = BOB) -> Response:
 def test_a_payment_is_done_only_once_it_is_settled(
     node: ScriptedNode, client: Client, answers: list[Response], outcome: str, code: str | None
 ) -> None:
-    node.responses = [ASSET, STATUS, refusal("idempotency_key_repeated") if code else executed(), *answers]
+    # A command made the first payment, so the transfer precedes its key.
+    repeat = [refusal("idempotency_key_repeated"), (200, {"postings": [{"account": BOB, "instruction": 0}]})]
+    node.responses = [ASSET, STATUS, *(repeat if code else [executed()]), *answers]
     result = client.pay(timeout=timedelta(seconds=0.3 if outcome == "pending" else 30), **PAYMENT)
     assert (result.outcome, result.code, result.is_done) == (outcome, code, outcome == "done")
-    assert json.loads(node.requests[-1].body)["payments"] == [f"{result.transaction}:1.0"]
+    assert json.loads(node.requests[-1].body)["payments"] == [f"{result.transaction}:{0 if code else 1}.0"]
 
 
 def test_a_first_payment_opens_the_proxy_account(node: ScriptedNode, client: Client) -> None:
@@ -69,7 +71,8 @@ def test_each_line_has_the_outcome_of_its_own_payment(node: ScriptedNode, client
         for instruction, code in [(1, "no_account"), (2, "short")]
     ]
     orders = (200, {"orders": [{"id": name, "transaction": name * 64, "instruction": 1} for name in "01"]})
-    node.responses = [ASSET, checks, STATUS, executed(), STATUS, executed(events=events), OPENED]
+    undecided = (200, {"checks": [{"status": "new"}] * 2})
+    node.responses = [ASSET, checks, undecided, STATUS, executed(), STATUS, executed(events=events), OPENED]
     node.responses += [STATUS, executed(), STATUS, executed(), orders, outbound("returned", "settled")]
     result = client.pay_out(lines=LINES[:3], **PAYER)
     assert [(each.outcome, each.code) for each in result.lines] == [

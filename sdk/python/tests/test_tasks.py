@@ -127,7 +127,15 @@ def test_a_payout_that_stops_midway_reports_every_line(node: ScriptedNode, clien
         for instruction, code in [(1, "short"), (2, "order_repeated"), (3, "order_pending")]
     ]
     missing, denied = problem(404, "not-found"), problem(401, "not-allowed")
-    node.responses = [ASSET, missing, STATUS, executed(), STATUS, executed(events=events), denied]
+    node.responses = [ASSET, missing, missing, STATUS, executed(), STATUS, executed(events=events), denied]
     result = client.pay_out(lines=LINES, **PAYER)
     assert [each.outcome for each in result.lines] == ["refused", "already_done", "unknown", *["done"] * 60, "unknown"]
     assert (result.outcome, result.lines[1].details_known) == ("unknown", False)
+
+
+def test_a_payout_pays_no_line_that_a_person_has_decided_on(node: ScriptedNode, client: Client) -> None:
+    decided = [{"status": status} for status in ("paid", "pending", "cancelled", "resembles")]
+    node.responses = [ASSET, (200, {"checks": [{"status": "new"}] * 4}), (200, {"checks": decided})]
+    node.responses += [STATUS, executed(), STATUS, executed()]
+    result = client.pay_out(lines=LINES[:4], **PAYER)
+    assert [each.outcome for each in result.lines] == ["already_done", "unknown", "refused", "done"]

@@ -85,6 +85,7 @@ export class Client {
   post<Path extends PostPath>(path: Path, body: PostBody<Path>, signal?: AbortSignal): Promise<PostResult<Path>> {
     const wait = Number((body as { wait?: unknown }).wait ?? 0);
     const call: Call = { route: path, body: JSON.stringify(body), afterWrites: true, wait, signal };
+    if (path === '/v1/payment-checks') call.reader = this.options.readAs;
     call.mismatch = (answer) => otherCount(path, body as Values, answer);
     return this.transport.retry((node) => this.transport.request(node, call), signal);
   }

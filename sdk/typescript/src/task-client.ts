@@ -1,3 +1,4 @@
+import type { Api } from './api.js';
 import { Client } from './client.js';
 import type { Signer } from './signer.js';
 import { type AccountEvents, type AccountStatement, followAccount, statement } from './tasks/bookings.js';
@@ -31,6 +32,11 @@ export class TaskClient extends Client {
   /** Pays each line of a list once. Calling it again pays only the lines that are still unpaid. */
   payOut(request: requests.PayOutRequest): Promise<PayoutResult> {
     return payOut(this.ledger(), request);
+  }
+
+  /** The duplicate check of each intended payment, in order. */
+  async checkPayments(request: Api['PaymentChecksRequest'], signal?: AbortSignal): Promise<Api['PaymentCheck'][]> {
+    return [...(await this.post('/v1/payment-checks', request, signal)).checks];
   }
 
   /** On a private ledger: opens a payee at another bank, and asks that bank whether the name is the holder's. */

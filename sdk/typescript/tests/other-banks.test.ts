@@ -46,6 +46,7 @@ test('each line to another bank has the outcome of its own payment', async () =>
   const events = [{ instruction: 1, detail: { kind: 'payout-line-refused', failure: { code: 'no_account' } } }];
   const client = privateLedger([
     () => ({ checks: [{ status: 'same' }, { status: 'new' }] }),
+    () => ({ checks: [{ status: 'new' }] }),
     applied,
     (request) => ({ ...applied(request), events }),
     opened,

@@ -121,6 +121,7 @@ class Client:
     open_account = _blocking(Tasks.open_account)
     pay = _blocking(Tasks.pay)
     pay_out = _blocking(Tasks.pay_out)
+    check_payments = _blocking(Tasks.check_payments)
     confirm_payee = _blocking(Tasks.confirm_payee)
     hold = _blocking(Tasks.hold)
     capture = _blocking(Tasks.capture)

@@ -54,6 +54,7 @@ class TaskResult:
     transaction: str | None = None
     height: int | None = None
     #: The refusal code, such as `short`, or the ISO 20022 reason code of a return, such as `AC04`.
+    #: `no_hold` for a release that is done, but found no hold.
     code: str | None = None
     #: False if the key was used earlier, but the node cannot tell whether for the same details.
     details_known: bool = True
@@ -143,6 +144,8 @@ class Entry:
     counterparty: AccountId | None = None
     end_to_end_id: str | None = None
     remittance: str | None = None
+    #: The `payment` that it returns or refunds.
+    returns: str | None = None
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -1239,6 +1239,29 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/outstanding-payments": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Lists the payments that the ledger may still make: those of stored files, approval requests, holds, standing orders,
+         *     agreements, distributions and every other entry that pays later.
+         * @description Those of stored files and approval requests are listed only for their sender, and a standing order only if the scope has its
+         *     payer. For a credential, the incoming payments include the distributions of the securities that the account holds, or that
+         *     the institution has issued.
+         */
+        get: operations["list_outstanding_payments"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/parameters": {
         parameters: {
             query?: never;
@@ -1274,6 +1297,27 @@ export interface paths {
          * @description Repeating the request is safe. The payer must be in the credential's scope.
          */
         post: operations["add_payee"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/payment-checks": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Checks whether intended payments are new, paid, pending or cancelled, or resemble other payments.
+         * @description Any node confirms a payment under its own key. For other answers, a node that is not current refuses with status 503, and
+         *     one that lacks the history with status 409.
+         */
+        post: operations["check_payments"];
         delete?: never;
         options?: never;
         head?: never;
@@ -4984,6 +5028,53 @@ export interface components {
             /** @description Up to 100 transactions, oldest first. */
             transactions: components["schemas"]["DigestText"][];
         };
+        /** @description A payment that the ledger has made, will make, or was once asked to make. */
+        ExistingPayment: {
+            /** @description The amount in minor units. Absent if it is not fixed yet. */
+            amount?: components["schemas"]["Whole"];
+            /** @description The asset that the payee receives. */
+            asset: components["schemas"]["AssetText"];
+            /** @description For a direct debit with an order key: the account that collects. */
+            creditor?: components["schemas"]["AccountText"];
+            /** @description If it is not paid: when it is or was due. */
+            due?: components["schemas"]["Whole"];
+            /** @description The end-to-end id. */
+            end_to_end_id?: string;
+            /** @description Until when the ledger refuses its order key. Absent if it does not, or if the key was not looked up. */
+            key_until?: components["schemas"]["Whole"];
+            /** @description Its kind, if that is known. */
+            kind?: components["schemas"]["PaymentRecordKind"];
+            /** @description The order id of its order key. */
+            order?: string;
+            /** @description The account that is credited. Absent for a distribution. */
+            payee?: components["schemas"]["AccountText"];
+            /** @description The account that is debited. */
+            payer: components["schemas"]["AccountText"];
+            /** @description The instruction that paid it. */
+            payment?: components["schemas"]["PaymentText"];
+            /** @description The digest of the remittance information. Equal texts have equal digests. */
+            remittance_digest?: components["schemas"]["DigestText"];
+            /** @description The transaction that cancelled that stored file to replace it. */
+            replaced_by?: components["schemas"]["DigestText"];
+            /** @description The run label of its order key. */
+            run?: string;
+            /** @description If it is not paid: the id of its stored file, or the reference of its approval request. */
+            source?: string;
+            /**
+             * Format: int32
+             * @description For a cancelled stored file: how many of its lines were cancelled and not paid since.
+             */
+            source_lines?: number;
+            /** @description What became of it. */
+            state: components["schemas"]["ExistingState"];
+            /** @description When it was paid; otherwise when it was submitted, if that is known. In milliseconds since 1970. */
+            time?: components["schemas"]["Whole"];
+        };
+        /**
+         * @description What became of an existing payment.
+         * @enum {string}
+         */
+        ExistingState: "paid" | "returned" | "pending" | "draft" | "cancelled" | "failed";
         /**
          * @description Releases what an expired firm quote still reserves. Any key may sign; nodes send it by themselves. Needs protocol 4.
          * @example {
@@ -6034,6 +6125,31 @@ export interface components {
          * @enum {string}
          */
         InstructionKind: "account-open" | "account-set-keys" | "account-freeze" | "account-unfreeze" | "account-close" | "account-label" | "asset-create" | "asset-mint" | "asset-burn" | "asset-freeze-holder" | "transfer" | "split" | "refund" | "require" | "record-put" | "record-batch" | "delegate" | "propose" | "vote" | "stand" | "ready" | "unjail" | "accuse" | "gift-create" | "gift-claim" | "gift-return" | "sponsor" | "offer-create" | "offer-take" | "offer-return" | "voucher-terms" | "voucher-show" | "voucher-accept" | "voucher-reverse" | "voucher-withdraw" | "auction-create" | "auction-bid" | "auction-settle" | "auction-seal" | "auction-reveal" | "request-create" | "request-pay" | "request-cancel";
+        /** @description A payment that is about to be made or scheduled. */
+        IntendedPayment: {
+            /** @description The amount in minor units. Absent if it is not fixed yet. */
+            amount?: components["schemas"]["Whole"];
+            /** @description The asset that the payee receives. */
+            asset: components["schemas"]["AssetText"];
+            /** @description For a direct debit: the account that collects, and owns the order key. */
+            creditor?: components["schemas"]["AccountText"];
+            /** @description The start of the day for which it is requested, in milliseconds since 1970. Absent if no date is stated. */
+            due?: components["schemas"]["Whole"];
+            /** @description The invoice reference: its end-to-end id, or the reference of a hold, request or standing order. At most 256 bytes. */
+            end_to_end_id?: string;
+            /** @description The payer's idempotency key, for a plain transfer such as the task `pay` makes. */
+            idempotency_key?: components["schemas"]["IdempotencyKeyText"];
+            /** @description The order id of its order key. */
+            order?: components["schemas"]["IdText"];
+            /** @description The account that is credited. Absent only for a distribution to the holders of an asset. */
+            payee?: components["schemas"]["AccountText"];
+            /** @description The account that is debited. */
+            payer: components["schemas"]["AccountText"];
+            /** @description The remittance information. */
+            remittance?: components["schemas"]["RemittanceText"];
+            /** @description The run label of its order key. */
+            run?: components["schemas"]["RunText"];
+        };
         /**
          * @description Settles a bundle without its rejected lines. The receiver's settlement account signs. Needs protocol 4.
          * @example {
@@ -7471,6 +7587,68 @@ export interface components {
          * @description A payment: `TRANSACTION:INSTRUCTION.PART`. A request may leave out `.0`.
          */
         OutboundText: string;
+        /** @description A page of outstanding payments. It can be empty even if more pages follow. */
+        OutstandingPage: {
+            /** @description Pass it as `after` for the next page. Absent on the last page. */
+            next?: string;
+            /** @description The payments, by account and then by source. */
+            payments: components["schemas"]["OutstandingPayment"][];
+        };
+        /** @description A payment that has not been made. Of a series, only the next is listed. */
+        OutstandingPayment: {
+            /** @description The amount in minor units, if it is fixed. */
+            amount?: components["schemas"]["Whole"];
+            /** @description The reference of the approval request that contains it, or that is to release its file. */
+            approval?: string;
+            /** @description The asset that the payee receives. */
+            asset: components["schemas"]["AssetText"];
+            /** @description When its source was created. */
+            created?: components["schemas"]["Whole"];
+            /** @description The creditor of a collection. */
+            creditor?: components["schemas"]["AccountText"];
+            /** @description From when it can no longer be paid. */
+            deadline?: components["schemas"]["Whole"];
+            /** @description When it is due, in milliseconds since 1970. */
+            due?: components["schemas"]["Whole"];
+            /** @description The end-to-end id that its booking will have. */
+            end_to_end_id?: string;
+            /** @description The id of a file, payout, offer, auction or bundle; the first instruction of the transaction that made a hold or request. */
+            id?: components["schemas"]["PaymentText"];
+            /** @description Whether a change of its sender's keys voids it. */
+            is_bound_to_keys: boolean;
+            /** @description Whether this source may still pay it. One that ended may have been paid in another way. */
+            is_live: boolean;
+            /** @description Whether its funds are reserved. */
+            is_reserved: boolean;
+            /** @description The kind that its payment record will have. */
+            kind?: components["schemas"]["PaymentRecordKind"];
+            /** @description The order id. */
+            order?: string;
+            /** @description The account that is paid; missing if there are many, or it is not known yet. */
+            payee?: components["schemas"]["AccountText"];
+            /** @description The account that pays. */
+            payer: components["schemas"]["AccountText"];
+            /** @description That reason in words. */
+            reason?: string;
+            /** @description The code of the reason why it is blocked or was refused. */
+            reason_code?: string;
+            /** @description The name of any other source: its reference, its hash, or the code of the security. */
+            reference?: string;
+            /** @description The remittance information. */
+            remittance?: string;
+            /** @description The run of the order key. */
+            run?: string;
+            /**
+             * @description The entry that pays: `file`, `payout`, `approval`, `hold`, `standing-order`, `mandate`, `agreement`, `contract`,
+             *     `distribution`, `claim`, `gift`, `offer`, `auction` or `bundle`. Later releases may add values.
+             */
+            source: string;
+            /**
+             * @description `draft`, `awaiting-approval`, `waiting` or `blocked` while it is live; then `cancelled`, `rejected`, `expired`, `void` or
+             *     `refused`. Later releases may add values.
+             */
+            state: string;
+        };
         /** @description An order that the ledger paid. */
         PaidOrder: {
             /** @description The amount paid, in minor units. */
@@ -7637,6 +7815,68 @@ export interface components {
             /** @description The accounts. */
             payers: components["schemas"]["PayerQuery"][];
         };
+        /** @description The result for one intended payment. */
+        PaymentCheck: {
+            /** @description To record that the two are the same, the owner of its order key claims these idempotency keys in one transaction. */
+            decision_keys?: components["schemas"]["IdempotencyKeyText"][];
+            /** @description The details in which the two differ: `payer`, `payee`, `asset`, `amount`, `end_to_end_id`, `remittance` or `due`. */
+            differs?: string[];
+            /** @description If another payment has its order key: the order id under which it can be paid instead, or was. */
+            free_order?: components["schemas"]["IdText"];
+            /** @description The other payment, if this node has its details. */
+            payment?: components["schemas"]["ExistingPayment"];
+            /** @description Its grounds. */
+            reason?: components["schemas"]["PaymentCheckReason"];
+            /**
+             * Format: int32
+             * @description The index of the payment in the request that it repeats.
+             */
+            row?: number;
+            /** @description True if the other payment was decided to be another row already, and has no text to tell which of the two it is. */
+            settles_another_row?: boolean;
+            /** @description The verdict. */
+            status: components["schemas"]["PaymentCheckStatus"];
+            /** @description The transaction that recorded the decision, or that used a key whose payment is not shown. */
+            transaction?: components["schemas"]["DigestText"];
+        };
+        /**
+         * @description What connects an intended payment with another.
+         * @enum {string}
+         */
+        PaymentCheckReason: "key" | "decision" | "spelling" | "reference" | "details" | "amount" | "correction" | "repeated-row" | "mangled-id";
+        /**
+         * @description The verdict on an intended payment.
+         * @enum {string}
+         */
+        PaymentCheckStatus: "new" | "paid" | "pending" | "cancelled" | "key-conflict" | "resembles";
+        /** @description The result for each payment, in request order. */
+        PaymentChecksAnswer: {
+            /** @description The results. */
+            checks: components["schemas"]["PaymentCheck"][];
+            /** @description The block height at which the ledger was read. */
+            height: components["schemas"]["Whole"];
+        };
+        /** @description Up to 5000 payments to check. Send the rows of a larger file sorted by payer and payee. */
+        PaymentChecksRequest: {
+            /** @description Whether they are the rows of a file. Rows without an invoice reference are then compared by payee and amount too. */
+            file?: boolean;
+            /** @description Whether the end-to-end ids only number the rows, and so are no invoice references. */
+            ids_are_row_numbers?: boolean;
+            /** @description Up to 5000 stored files or approval requests, by their `source`, that are being replaced or revived. */
+            ignore?: string[];
+            /** @description For payments that await approval: when they were submitted. Only payments that were made since then count. */
+            paid_since?: components["schemas"]["Whole"];
+            /** @description The payments. For a file, include the rows that are paid already. */
+            payments: components["schemas"]["IntendedPayment"][];
+            /** @description Whether only keys, decisions and cancellations count. `new` then says nothing about other payments, and needs no history. */
+            recorded_only?: boolean;
+            /** @description Whether the exporting program chose the run label, so that a date in it says nothing about the payments. */
+            run_is_generated?: boolean;
+            /** @description Whether the caller has made sure that the file has every paid order of its run unchanged, so that none has moved. */
+            run_is_unchanged?: boolean;
+            /** @description Whether a payee's invoice references never recur, so that a payment of any age counts. */
+            unique_references?: boolean;
+        };
         /** @description Why a payment was not made. */
         PaymentFailure: {
             /** @description The account that is missing, closed or frozen. */
@@ -7695,7 +7935,10 @@ export interface components {
         };
         /** @description A page of payments. It can be empty even if more pages follow. */
         PaymentPage: {
-            /** @description The transactions whose payments are missing from this page, because this node lacks their content. */
+            /**
+             * @description The transactions whose payments are missing from this page, because this node lacks their content; and those whose
+             *     payments lack references, because it lacks the transaction that created the request, hold or other object.
+             */
             incomplete: components["schemas"]["DigestText"][];
             /** @description Set if this node lacks history in the range: payments in blocks up to this height are missing. */
             missing_through?: components["schemas"]["Whole"];
@@ -22978,6 +23221,190 @@ export interface operations {
             };
         };
     };
+    list_outstanding_payments: {
+        parameters: {
+            query?: {
+                /** @description Only those that this account sends: as the payer, or as the creditor of a collection. */
+                account?: components["schemas"]["AccountText"];
+                /** @description Only those that this institution's accounts send. */
+                institution?: string;
+                /** @description Also those that other accounts send: payments to these accounts, and collections from them. */
+                incoming?: boolean;
+                /** @description Also those that ended unpaid. */
+                ended?: boolean;
+                /** @description Only those of this run. */
+                run?: string;
+                /** @description Only those with exactly this order id. */
+                order?: string;
+                /** @description Only those with exactly this end-to-end id. */
+                end_to_end_id?: string;
+                /** @description The `next` of the page before. */
+                after?: string;
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of outstanding payments. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OutstandingPage"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     get_parameters: {
         parameters: {
             query?: never;
@@ -23338,6 +23765,177 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["PayeeAnswer"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    check_payments: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PaymentChecksRequest"];
+            };
+        };
+        responses: {
+            /** @description The result for each payment, in request order. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PaymentChecksAnswer"];
                 };
             };
             /** @description `malformed`: the request is invalid. */

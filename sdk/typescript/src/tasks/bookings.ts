@@ -26,6 +26,8 @@ export interface Entry {
   counterparty: string | undefined;
   endToEndId: string | undefined;
   remittance: string | undefined;
+  /** The `payment` that it returns or refunds. */
+  returns?: string | undefined;
 }
 
 export interface AccountStatement {
@@ -54,10 +56,10 @@ const signedAmount = ({ amount, direction }: Api['Booking']): bigint =>
   direction === 'debit' ? -BigInt(amount) : BigInt(amount);
 
 function entryOf(booking: Api['Booking'], decimals: number): Entry {
-  const { payment, asset, kind, counterparty, end_to_end_id: endToEndId, remittance } = booking;
+  const { payment, asset, kind, counterparty, end_to_end_id: endToEndId, remittance, returns } = booking;
   const [amount, balance] = [formatAmount(signedAmount(booking), decimals), formatAmount(booking.balance, decimals)];
   const [transaction, time] = [payment.replace(/:.*/, ''), new Date(Number(booking.time))];
-  return { payment, transaction, time, asset, amount, balance, kind, counterparty, endToEndId, remittance };
+  return { payment, transaction, time, asset, amount, balance, kind, counterparty, endToEndId, remittance, returns };
 }
 
 function timeOf(place: string, time: Date | undefined): string | undefined {

@@ -6,6 +6,7 @@ import type { Client } from '../client.js';
 import { ConnectionError, ProblemError, messageOf } from '../errors.js';
 import { sleep, throwIfAborted } from '../timing.js';
 import { isTransient } from '../transport.js';
+import { transactionOf } from './earlier.js';
 import { slices } from './payout-tree.js';
 import type { ConfirmPayeeRequest } from './requests.js';
 import { TaskResult } from './result.js';
@@ -160,7 +161,13 @@ export async function delivered(
   instruction: number,
   payee: string,
 ): Promise<TaskResult> {
-  const delivery = { payment: outboundId(result.transaction, instruction), payee, result };
+  // Another client may have put its key elsewhere.
+  const first =
+    result.outcome === 'already_done' && result.transaction
+      ? await transactionOf(task, result.transaction).catch(() => undefined)
+      : undefined;
+  const place = first?.postings?.find(({ account }) => account === payee)?.instruction ?? instruction;
+  const delivery = { payment: outboundId(result.transaction, place), payee, result };
   if (result.isDone) await awaitDeliveries(task, [delivery]);
   return delivery.result;
 }

@@ -5,10 +5,11 @@ import { invalid } from '../codec.js';
 import type { HoldAction, Instruction, MandateLimit } from '../generated/types.js';
 import { singleKey } from '../identifiers.js';
 import { grantMandate as grant, mandateInstruction, transfer } from '../instructions.js';
+import { collectionOrder } from './earlier.js';
 import { delivered, lacksAccount, openPayee, proxiesOf } from './other-banks.js';
 import type * as requests from './requests.js';
-import type { TaskResult } from './result.js';
-import { type Ledger, Task, shortKey } from './task.js';
+import { TaskResult } from './result.js';
+import { type Ledger, Task } from './task.js';
 import { millisecondsOf, optional } from './values.js';
 
 const NEVER = 0xffff_ffff_ffff_ffffn;
@@ -75,7 +76,19 @@ export async function capture(ledger: Ledger, request: requests.CaptureRequest):
 
 export async function release(ledger: Ledger, request: requests.ReleaseRequest): Promise<TaskResult> {
   const task = new Task(ledger, 'release', request, 'payer payee reference');
-  return task.claim(request.payee, onHold(request, { type: 'Release', by: 'Payee' }));
+  const { payer, payee, reference, signal } = request;
+  const result = await task.claim(payee, onHold(request, { type: 'Release', by: 'Payee' }));
+  if (!result.isDone) return result;
+  const { outcome, transaction, height } = result;
+  const query = { payer, payee, reference };
+  const found = await ledger.client.get('/v1/holds/lookup', { query, signal }).catch(() => undefined);
+  if (!found) return new TaskResult(outcome, { transaction, height, detailsKnown: false });
+  const message =
+    'no hold had this reference, so nothing was released, and none can be made with it: ' +
+    'if you expected one, correct the reference and use a new idempotency key';
+  return found.status === 'fenced'
+    ? new TaskResult(outcome, { transaction, height, code: 'no_hold', message })
+    : result;
 }
 
 export async function grantMandate(ledger: Ledger, request: requests.GrantMandateRequest): Promise<TaskResult> {
@@ -100,7 +113,7 @@ export async function collect(ledger: Ledger, request: requests.CollectRequest):
   const task = new Task(ledger, 'collect', request, 'payer creditor reference asset amount remittance? endToEndId?');
   const { payer, creditor, reference, asset } = request;
   const amount = await task.units('amount', request.amount, asset);
-  const order = { run: 'tasks', id: shortKey(request.idempotencyKey) };
+  const order = await collectionOrder(task, creditor, request.idempotencyKey);
   const action = { type: 'Collect', payee: creditor, asset, amount, order, ...referencesOf(request) } as const;
   return (await task.submit(() => [mandateInstruction({ payer, creditor, reference }, action)]))[0];
 }

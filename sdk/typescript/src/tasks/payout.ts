@@ -11,6 +11,7 @@ import * as codecs from '../generated/codecs.js';
 import type { Instruction, PayoutInstruction, PayoutLine } from '../generated/types.js';
 import { throwIfAborted } from '../timing.js';
 import { paymentId } from '../well-known.js';
+import { identityOf, renamed, skipUnavailable } from './earlier.js';
 import { PAYMENTS_MAX, awaitDeliveries, lacksAccount, openPayee, outboundId, proxiesOf } from './other-banks.js';
 import { referencesOf } from './payments.js';
 import { CHUNK_LINES, payoutTree, slices } from './payout-tree.js';
@@ -32,6 +33,8 @@ interface Line {
   wire: PayoutLine;
   result?: TaskResult | undefined;
 }
+
+const isUnpaid = ({ result }: Line): boolean => !result;
 
 const payoutInstruction = (value: PayoutInstruction): Instruction => ({ type: 'Payout', value });
 
@@ -84,6 +87,51 @@ async function check(
       const found = checks[index];
       if (found && accept(found.status)) line.result = resultOfCheck(found);
     });
+  }
+}
+
+/** A resemblance gives no result, because a task has no person to ask. */
+function resultOfDecision({ status, payment, differs }: Api['PaymentCheck']): TaskResult | undefined {
+  if (status === 'new' || status === 'resembles') return undefined;
+  if (status === 'pending') return resultOfCheck({ status });
+  if (status === 'cancelled') {
+    const message = 'a person cancelled or replaced this payment: ask that person before you pay it';
+    return new TaskResult('refused', { code: status, message });
+  }
+  const transaction = payment?.payment?.split(':')[0];
+  if (status === 'paid') return new TaskResult('already_done', { transaction });
+  return new TaskResult('key_conflict', { transaction, code: 'order_repeated', differs, message: LINE_CONFLICT });
+}
+
+/** Gives a result to each unpaid line that a person has cancelled, or has recorded to be another payment. */
+async function checkDecisions({ ledger, signal }: Task, lines: readonly Line[]): Promise<void> {
+  const open = lines.filter(({ result }) => !result || result.outcome === 'key_conflict');
+  for (const some of slices(open, CHECKS_MAX)) {
+    const payments = some.map(({ wire: { order, amount, endToEndId, ...rest } }) => {
+      const named = { run: order.run, order: order.id, end_to_end_id: endToEndId };
+      return { ...rest, ...named, amount: String(amount) } as Api['IntendedPayment'];
+    });
+    const { checks } = await ledger.client.post('/v1/payment-checks', { payments, recorded_only: true }, signal);
+    some.forEach((line, index) => {
+      const found = checks[index];
+      if (found && (!line.result || found.reason === 'decision')) line.result = resultOfDecision(found) ?? line.result;
+    });
+  }
+}
+
+/** Gives a conflict to each unpaid line that was paid under another id. */
+async function checkRenamed(task: Task, lines: readonly Line[]): Promise<void> {
+  const unpaid = lines.filter(isUnpaid);
+  const wires = unpaid.map(({ wire }) => wire);
+  const twins = await renamed(task, wires, new Set(lines.map(({ wire }) => wire.order.id)));
+  for (const line of unpaid) {
+    const twin = twins.get(identityOf(line.wire));
+    if (!twin) continue;
+    const message =
+      `line ${twin.id} paid this payee, amount and end-to-end id under this key: ` +
+      'restore that id, or give a further payment its own end-to-end id';
+    const transaction = twin.payment.split(':')[0];
+    line.result = new TaskResult('key_conflict', { transaction, code: 'order_repeated', differs: ['id'], message });
   }
 }
 
@@ -211,7 +259,9 @@ export async function payOut(ledger: Ledger, request: PayOutRequest): Promise<Pa
     // Nodes of release 0.2.0 lack this route. The ledger still refuses each line that is paid.
     if (!(error instanceof ProblemError && error.status === 404)) throw error;
   });
-  const unpaid = lines.filter(({ result }) => !result);
+  await checkDecisions(task, lines).catch(skipUnavailable);
+  await checkRenamed(task, lines);
+  const unpaid = lines.filter(isUnpaid);
   const hasConflict = lines.some(({ result }) => result?.outcome === 'key_conflict');
   if (unpaid.length > 0 && !hasConflict) await pay(task, request, unpaid);
   const outbound = lines.filter(({ wire }) => proxies.has(wire.payee));

@@ -12,7 +12,7 @@ const MESSAGES: Record<TaskOutcome, string> = {
   done: 'done',
   already_done: 'an earlier call did this, and nothing was repeated',
   key_conflict: 'the key was used for another request: check the arguments, or use a new key for a new request',
-  refused: 'nothing was changed: correct the cause and call again',
+  refused: 'nothing was changed',
   expired: `the transaction expired and changed nothing: ${AGAIN}`,
   unknown: `the outcome is unknown: ${AGAIN}`,
   pending: `the payer is debited, and the payment is pending: ${AGAIN}`,
@@ -39,7 +39,7 @@ export class TaskResult {
   /** For `already_done` and `key_conflict`, this is the earlier transaction. */
   readonly transaction: string | undefined;
   readonly height: string | undefined;
-  /** The code of the refusal or problem, or the ISO 20022 reason code of a return. */
+  /** The code of the refusal or problem, the ISO 20022 reason code of a return, or `no_hold` for a release. */
   readonly code: string | undefined;
   /** Says what happened and what to do. */
   readonly message: string;

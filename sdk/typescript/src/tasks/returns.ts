@@ -12,6 +12,8 @@ import { type Ledger, Task } from './task.js';
 
 /** How many partial returns of one payment the task can follow. */
 const SEQUENCE_MAX = 100;
+/** The reference of a hold can be longer. */
+const END_TO_END_ID_BYTES_MAX = 36;
 
 async function findPayment(
   ledger: Ledger,
@@ -31,17 +33,24 @@ async function findPayment(
   return found[0] ?? invalid(`payment: ${payment} is no returnable payment to ${payee}`);
 }
 
-/** What the returns and refunds in the node's history leave of a payment. */
-async function restOf(ledger: Ledger, record: Api['PaymentRecord'], signal: AbortSignal | undefined): Promise<bigint> {
+/** What the returns and refunds in the node's history leave of a payment, and their number. */
+async function restOf(
+  ledger: Ledger,
+  record: Api['PaymentRecord'],
+  signal: AbortSignal | undefined,
+): Promise<[bigint, number]> {
   const name = record.is_repeat ? record.id : record.id.split('.')[0];
   const query = { account: record.beneficiary, counterparty: record.originator, from: record.time };
-  let rest = BigInt(record.amount);
+  let [rest, count] = [BigInt(record.amount), 0];
   for await (const page of pages(ledger, '/v1/payments', query, signal)) {
     for (const { returns, asset, originator, amount } of page.payments) {
-      if (returns === name && asset === record.asset && originator === record.beneficiary) rest -= BigInt(amount);
+      if (returns === name && asset === record.asset && originator === record.beneficiary) {
+        rest -= BigInt(amount);
+        count++;
+      }
     }
   }
-  return rest;
+  return [rest, count];
 }
 
 export async function returnPayment(ledger: Ledger, request: ReturnPaymentRequest): Promise<TaskResult> {
@@ -53,15 +62,21 @@ export async function returnPayment(ledger: Ledger, request: ReturnPaymentReques
   const original = { id, payer, payee, asset, amount: BigInt(record.amount), time: BigInt(record.time) };
   const stated = request.amount === undefined ? undefined : await task.units('amount', request.amount, asset);
   const proxies = await proxiesOf(ledger.client, payee, [payer], request.signal);
-  let units = stated ?? original.amount;
-  for (let attempt = 1; ;) {
+  // The ledger checks both values, so a node that cannot search its history only costs further attempts.
+  const [left, count] = await restOf(ledger, record, request.signal).catch(() => [0n, 0] as const);
+  const { end_to_end_id: endToEndId } = record;
+  const fits = endToEndId && new TextEncoder().encode(endToEndId).length <= END_TO_END_ID_BYTES_MAX;
+  let units = stated ?? (left > 0n ? left : original.amount);
+  for (let attempt = count + 1; ;) {
     const result = await task.claimWithFingerprint(payee, ({ protocol }, isFingerprint) => {
       const [amount, sequence] = isFingerprint ? [stated ?? 0n, 0] : [units, attempt];
       const action: PaymentReturnAction =
         record.is_repeat && protocol >= 4
           ? { type: 'ReturnPart', part: Number(part), amount, sequence }
           : { type: 'Return', amount, sequence };
-      return [{ type: 'PaymentReturn', original, action, code, reason }];
+      // Fingerprints are stored, and have never had the end-to-end id.
+      const named = fits && !isFingerprint ? { ...original, endToEndId } : original;
+      return [{ type: 'PaymentReturn', original: named, action, code, reason }];
     });
     if (result.code === 'return_repeated' && attempt < SEQUENCE_MAX) {
       attempt++;
@@ -71,7 +86,7 @@ export async function returnPayment(ledger: Ledger, request: ReturnPaymentReques
       // The return follows the two claims.
       return proxies.size > 0 ? delivered(task, result, 2, payer) : result;
     }
-    const rest = await restOf(ledger, record, request.signal);
+    const [rest] = await restOf(ledger, record, request.signal);
     if (rest <= 0n || rest >= units) return result;
     units = rest;
   }

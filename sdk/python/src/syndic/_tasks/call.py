@@ -99,5 +99,5 @@ def key_conflict(transaction: str | None, code: str, differs: tuple[str, ...]) -
 
 
 def refused(code: str, reason: str, transaction: str | None = None, height: int | None = None) -> TaskResult:
-    message = f"{reason}; correct the cause, and call again with the same idempotency key"
+    message = f"{reason}; nothing was changed"
     return TaskResult(outcome=TaskOutcome.REFUSED, code=code, transaction=transaction, height=height, message=message)

@@ -1,6 +1,7 @@
 """The task methods of both clients."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
 from datetime import datetime, timedelta
 from decimal import Decimal
 from typing import Any
@@ -8,7 +9,7 @@ from typing import Any
 from syndic import codec, wire
 from syndic._identifiers import AccountId, PublicKey
 from syndic._session import Moment, Session
-from syndic._tasks import other_banks, returns, values
+from syndic._tasks import earlier, other_banks, returns, values
 from syndic._tasks.call import Call, result_of
 from syndic._tasks.payout import Payout
 from syndic._transport import require_subject
@@ -28,6 +29,10 @@ TIMEOUT = timedelta(seconds=30)
 FOREVER = (1 << 64) - 1
 #: SEPA's 36 months.
 MANDATE_DORMANT_AFTER_MS = 1096 * 24 * 60 * 60 * 1000
+NO_HOLD = (
+    "no hold had this reference, so nothing was released, and none can be made with it: "
+    "if you expected one, correct the reference and use a new idempotency key"
+)
 
 
 def _hold_id(payer: Account, payee: Account, reference: str) -> wire.HoldId:
@@ -104,6 +109,12 @@ class Tasks(Session):
         """On a private ledger: opens a payee at another bank, and asks that bank whether `name` is the holder's."""
         seconds = values.milliseconds("timeout", timeout) / 1000
         return await other_banks.confirm_payee(self, AccountId.parse(payer), AccountId.parse(payee), name, seconds)
+
+    async def check_payments(
+        self, /, payments: Sequence[Mapping[str, object]], **options: object
+    ) -> list[dict[str, Any]]:
+        """The duplicate check of each intended payment. The fields are those of `POST /v1/payment-checks`."""
+        return await earlier.check_payments(self, payments, options)
 
     async def pay_out(
         self,
@@ -187,10 +198,15 @@ class Tasks(Session):
         idempotency_key: str,
         timeout: timedelta = TIMEOUT,
     ) -> TaskResult:
-        """Frees a hold without taking anything. The payee signs."""
+        """Frees a hold without taking anything. The payee signs. If there was none, the code is `no_hold`."""
         call = Call(self, signers, idempotency_key, timeout)
         hold = _hold_id(payer, payee, reference)
-        return await call.perform(hold.payee, _hold(hold, wire.HoldActionRelease(by=wire.HoldParty.PAYEE)))
+        result = await call.perform(hold.payee, _hold(hold, wire.HoldActionRelease(by=wire.HoldParty.PAYEE)))
+        try:
+            is_fence = result.is_done and (await self.get("/v1/holds/lookup", **vars(hold)))["status"] == "fenced"
+        except Exception:
+            return replace(result, details_known=False)
+        return replace(result, code="no_hold", message=NO_HOLD) if is_fence else result
 
     async def grant_mandate(
         self,
@@ -254,7 +270,7 @@ class Tasks(Session):
             payee=AccountId.parse(creditor),
             asset=asset,
             amount=await self._units("amount", amount, asset),
-            order=wire.Order(run="tasks", id=values.short_key(call.key)),
+            order=await earlier.collection_order(self, AccountId.parse(creditor), call.key),
             end_to_end_id=end_to_end_id or None,
             remittance=remittance or None,
         )

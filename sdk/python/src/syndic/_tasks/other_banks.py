@@ -2,6 +2,7 @@
 
 import time
 from collections.abc import Iterable, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import partial
 from typing import Any, Literal
@@ -148,6 +149,11 @@ async def delivered(call: Call, result: TaskResult, instruction: int, payee: Acc
         return result
     if result.transaction is None:
         return _pending(result, UNIDENTIFIED)
+    if result.outcome is TaskOutcome.ALREADY_DONE:
+        # Another client may have put its key elsewhere.
+        with suppress(Exception):
+            postings = (await call.session.get(f"/v1/transactions/{result.transaction}"))["postings"]
+            instruction = next(each["instruction"] for each in postings if each.get("account") == str(payee))
     payment = f"{result.transaction}:{instruction}.0"
     return (await _await_outcomes(call, {payment: (payee, result)}))[payment]
 

@@ -12,7 +12,7 @@ from syndic import _json, codec, wire
 from syndic._crypto import digest
 from syndic._identifiers import AccountId
 from syndic._session import Moment
-from syndic._tasks import other_banks, values
+from syndic._tasks import earlier, other_banks, values
 from syndic._tasks.call import CALL_AGAIN, Call, already_done, key_conflict, refused, result_of
 from syndic.amounts import AMOUNT_MAX
 from syndic.errors import ApiError
@@ -35,6 +35,11 @@ _LINE_CONFLICT = (
     "this line was paid with other details, and other lines may be paid too: do not send the list under a new key; "
     "restore this line, give any further payment a new line id, and call again with the same key"
 )
+_RENAMED = (
+    "paid this payee, amount and end-to-end id under this key: "
+    "restore that id, or give a further payment its own end-to-end id"
+)
+_CANCELLED = "a person cancelled or replaced this payment: ask that person before you pay it"
 #: The failure of a line has a code and an account, but no message.
 _REASONS = {
     "no_account": "there is no account {}",
@@ -102,6 +107,26 @@ def _key_to_check(line: wire.PayoutLine) -> dict[str, object]:
     return {"kind": "order", "owner": str(line.payer), "run": line.order.run, "id": line.order.id, "details": details}
 
 
+def _intended(line: wire.PayoutLine) -> dict[str, object]:
+    return {**vars(line), "run": line.order.run, "order": line.order.id}
+
+
+def _decided(check: dict[str, Any]) -> TaskResult | None:
+    """A resemblance gives no result, because a task has no person to ask."""
+    first = check.get("payment", {}).get("payment", "").partition(":")[0] or None
+    match check["status"]:
+        case "new" | "resembles":
+            return None
+        case "paid":
+            return already_done(first)
+        case "pending":
+            return _PENDING
+        case "cancelled":
+            return refused("cancelled", _CANCELLED)
+        case _:
+            return _KeyCheck(status="different", differs=tuple(check.get("differs", ())), transaction=first).result()
+
+
 def _read_checks(count: int, answer: Any) -> list[_KeyCheck]:
     if len(answer["checks"]) != count:
         raise ValueError(f"it has {len(answer['checks'])} results for {count} keys")
@@ -163,15 +188,34 @@ class Payout:
         payees = (line.payee for line in self._lines.values())
         proxies = await other_banks.proxies(self._call.session, self._payer, payees)
         self._results = await self._check(list(self._lines.values()))
-        unpaid = [line for name, line in self._lines.items() if name not in self._results]
+        with earlier.if_offered():
+            taken = [name for name, result in self._results.items() if result.outcome is TaskOutcome.KEY_CONFLICT]
+            await self._check_decisions(self._unpaid() + [self._lines[name] for name in taken])
+        for name, twin in (await earlier.renamed(self._call.session, self._unpaid(), self._lines)).items():
+            conflict = key_conflict(twin["payment"].partition(":")[0], "order_repeated", ("id",))
+            self._results[name] = replace(conflict, message=f"line {twin['id']} {_RENAMED}")
         if any(result.outcome is TaskOutcome.KEY_CONFLICT for result in self._results.values()):
             self._end(refused("not_sent", "nothing was sent, because another line was paid with other details"))
-        elif unpaid:
+        elif unpaid := self._unpaid():
             await self._pay(unpaid)
         if outbound := [line for line in self._lines.values() if line.payee in proxies]:
             await self._pay_new_payees(outbound)
             self._results |= await other_banks.delivered_lines(self._call, outbound, self._results)
         return PayoutResult(lines=tuple(LineResult(id=name, **vars(self._results[name])) for name in self._lines))
+
+    def _unpaid(self) -> list[wire.PayoutLine]:
+        return [line for name, line in self._lines.items() if name not in self._results]
+
+    async def _check_decisions(self, lines: Sequence[wire.PayoutLine]) -> None:
+        """Gives a result to each line that a person has cancelled, or has recorded to be another payment."""
+        for start in range(0, len(lines), KEYS_PER_CHECK):
+            part = lines[start : start + KEYS_PER_CHECK]
+            payments = list(map(_intended, part))
+            checks = await earlier.check_payments(self._call.session, payments, {"recorded_only": True})
+            for line, check in zip(part, checks, strict=True):
+                counts = line.order.id not in self._results or check.get("reason") == "decision"
+                if counts and (result := _decided(check)):
+                    self._results[line.order.id] = result
 
     async def _pay_new_payees(self, outbound: Sequence[wire.PayoutLine]) -> None:
         """Opens the proxy accounts for whose lack lines were refused, and pays those lines."""

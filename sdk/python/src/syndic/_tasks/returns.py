@@ -1,7 +1,8 @@
 """Finds a payment that an account received, and returns it."""
 
 import re
-from dataclasses import dataclass
+from contextlib import suppress
+from dataclasses import dataclass, replace
 from decimal import Decimal
 from functools import partial
 from typing import Any
@@ -11,11 +12,13 @@ from syndic._identifiers import AccountId
 from syndic._session import Moment, Pages, Session
 from syndic._tasks import other_banks, values
 from syndic._tasks.call import Call
-from syndic.errors import IncompleteHistoryError
+from syndic.errors import IncompleteHistoryError, SyndicError
 from syndic.tasks import TaskResult
 
 #: How many partial returns of one payment a call steps over.
 SEQUENCE_MAX = 100
+#: The reference of a hold can be longer.
+END_TO_END_ID_BYTES_MAX = 36
 _PAYMENT = re.compile(r"([0-9a-f]{64})(?::([0-9]+)(?:\.([0-9]+))?)?")
 
 
@@ -30,6 +33,7 @@ class _Record:
     originator: AccountId | None = None
     beneficiary: AccountId | None = None
     returns: str | None = None
+    end_to_end_id: str | None = None
 
 
 def _records(page: Any) -> list[_Record]:
@@ -60,15 +64,15 @@ async def _find(session: Session, payee: AccountId, payment: str) -> _Record:
     raise ValueError(f"{payee} received no payment in {payment} that can be returned: check the account's statement")
 
 
-async def _rest(session: Session, payee: AccountId, record: _Record) -> int:
-    """What the returns and refunds in the node's history leave of a payment."""
+async def _rest(session: Session, payee: AccountId, record: _Record) -> tuple[int, int]:
+    """What the returns and refunds in the node's history leave of a payment, and their number."""
     name = record.id if record.is_repeat else record.id.partition(".")[0]
     query = {"account": payee, "counterparty": record.originator, "from": record.time}
-    rest = record.amount
+    rest, count = record.amount, 0
     async for each in Pages(session._transport, "/v1/payments", query, _records, allow_gaps=True):
         if (each.returns, each.asset, each.originator) == (name, record.asset, payee):
-            rest -= each.amount
-    return rest
+            rest, count = rest - each.amount, count + 1
+    return max(rest, 0), count
 
 
 async def return_payment(
@@ -88,22 +92,30 @@ async def return_payment(
         amount=record.amount,
         time=record.time,
     )
+    reference = record.end_to_end_id if len((record.end_to_end_id or "").encode()) <= END_TO_END_ID_BYTES_MAX else None
 
     def build(units: int, sequence: int, moment: Moment) -> list[wire.Instruction]:
         action: wire.PaymentReturnAction = wire.PaymentReturnActionReturn(amount=units, sequence=sequence)
         if record.is_repeat and moment.protocol >= 4:
             action = wire.PaymentReturnActionReturnPart(part=int(part), amount=units, sequence=sequence)
-        fields = wire.PaymentReturnInstruction(original=original, action=action, code=code, reason=reason)
+        # Fingerprints, whose number is 0, are stored and have never had the end-to-end id.
+        named = replace(original, end_to_end_id=reference) if sequence else original
+        fields = wire.PaymentReturnInstruction(original=named, action=action, code=code, reason=reason)
         return [wire.InstructionPaymentReturn(fields)]
 
     is_proxy = await other_banks.proxies(call.session, payee, [original.payer])
-    units, sequence = stated or record.amount, 1
+    rest, count = record.amount, 0
+    # The ledger checks both values, so a node that cannot search its history only costs further attempts.
+    with suppress(SyndicError):
+        rest, count = await _rest(call.session, payee, record)
+    units, sequence = stated or rest or record.amount, count + 1
     while True:
         result = await call.perform_varying(payee, partial(build, units, sequence), request=partial(build, stated, 0))
         if result.code == "return_repeated" and sequence < SEQUENCE_MAX:
             sequence += 1
         elif result.code == "return_exceeds_payment" and not stated:
-            if not 0 < (rest := await _rest(call.session, payee, record)) < units:
+            rest, _ = await _rest(call.session, payee, record)
+            if not 0 < rest < units:
                 return result
             units = rest
         else:

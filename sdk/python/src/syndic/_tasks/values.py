@@ -106,4 +106,5 @@ def entry(booking: Booking, decimals: int) -> Entry:
         counterparty=booking.counterparty,
         end_to_end_id=booking.end_to_end_id,
         remittance=booking.remittance,
+        returns=booking.returns,
     )

@@ -3,6 +3,7 @@ package org.syndic;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,7 @@ import org.syndic.api.Asset;
 import org.syndic.api.Balance;
 import org.syndic.api.Booking;
 import org.syndic.api.Hold;
+import org.syndic.api.PaymentCheck;
 import org.syndic.api.Status;
 import org.syndic.api.TransactionStatus;
 import org.syndic.proof.ProofException;
@@ -78,6 +80,18 @@ public final class Client {
     /** Pays a list, line by line. A repeated call pays only the lines that are still unpaid. */
     public PayoutResult payOut(PayOutRequest request) {
         return request.run(request.start(tasks));
+    }
+
+    /** Returns the duplicate check of each payment. The fields are those of {@code POST /v1/payment-checks}. */
+    public List<PaymentCheck> checkPayments(List<Map<String, String>> payments, Map<String, ?> options) {
+        Map<String, Object> body = new HashMap<>(options);
+        body.put("payments", payments);
+        return transport.read(Request.post("/v1/payment-checks", Json.of(body)), json -> {
+            if (json.path("checks").size() != payments.size()) {
+                throw new NoResponseException("the response does not have one check for each payment");
+            }
+            return Json.list(json, "checks", PaymentCheck.class);
+        });
     }
 
     /** On a private ledger: opens a payee at another bank, and asks that bank whether the name is the holder's. */

@@ -86,7 +86,7 @@ public final class CollectRequest extends TaskRequest<CollectRequest> {
                 Arguments.required("reference", reference));
         Amount collected = task.amount("amount", amount, Arguments.required("asset", asset));
         var collect = new Wire.MandateAction.Collect(new Wire.MandateCollect(
-                creditor, asset, collected, new Wire.Order("tasks", task.shortKey()), endToEndId, remittance));
+                creditor, asset, collected, EarlierPayments.collectionOrder(task, creditor), endToEndId, remittance));
         var instruction = new Wire.Instruction.Mandate(new Wire.MandateInstruction.Mandate(id, collect));
         return TaskResults.of(task.submit((now, start) -> List.of(instruction)), false);
     }

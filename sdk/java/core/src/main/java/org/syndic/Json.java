@@ -59,6 +59,10 @@ final class Json {
         }
     }
 
+    static JsonNode of(Map<String, ?> fields) {
+        return MAPPER.valueToTree(fields);
+    }
+
     static <T> T convert(JsonNode json, Class<T> type) {
         String failure = "the response is not a valid " + type.getSimpleName();
         if (!json.isContainerNode()) {

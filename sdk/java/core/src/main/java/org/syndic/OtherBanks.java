@@ -82,7 +82,10 @@ record OtherBanks(Transport transport, Duration timeout) {
         if (result.transaction().isEmpty()) {
             return TaskResults.pending(result, UNIDENTIFIED);
         }
-        String payment = paymentId(result.transaction().get(), instruction);
+        int place = result.outcome() == TaskOutcome.ALREADY_DONE
+                ? EarlierPayments.place(transport, result.transaction().get(), payee).orElse(instruction)
+                : instruction;
+        String payment = paymentId(result.transaction().get(), place);
         return await(Map.of(payment, new Debit(payee, result))).get(payment);
     }
 

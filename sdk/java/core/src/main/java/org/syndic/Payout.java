@@ -55,7 +55,9 @@ final class Payout {
         Set<AccountId> proxies =
                 task.otherBanks().proxies(lines.get(0).payer(), lines.stream().map(Wire.PayoutLine::payee).toList());
         results.putAll(OrderChecks.check(task.context().transport(), lines));
-        List<Wire.PayoutLine> unpaid = lines.stream().filter(line -> !results.containsKey(id(line))).toList();
+        results.putAll(EarlierPayments.decided(task.context().client(), lines, results));
+        results.putAll(EarlierPayments.renamed(task.context().transport(), withoutResult(), lines));
+        List<Wire.PayoutLine> unpaid = withoutResult();
         if (results.values().stream().anyMatch(result -> result.outcome() == TaskOutcome.KEY_CONFLICT)) {
             finishRest(TaskResults.refused(Optional.empty(), Optional.empty(), "not_sent",
                     "nothing was sent, because another line was paid earlier with other details"));
@@ -68,6 +70,10 @@ final class Payout {
         task.otherBanks().deliverLines(outbound, results);
         return new PayoutResult(
                 lines.stream().map(line -> new PayoutResult.Line(id(line), results.get(id(line)))).toList());
+    }
+
+    private List<Wire.PayoutLine> withoutResult() {
+        return lines.stream().filter(line -> !results.containsKey(id(line))).toList();
     }
 
     /** Opens the proxy accounts for whose lack these lines were refused, and pays the lines. */

@@ -1,5 +1,8 @@
 package org.syndic;
 
+import java.util.List;
+import java.util.Optional;
+import org.syndic.api.Hold;
 import org.syndic.task.TaskResult;
 import org.syndic.wire.AccountId;
 import org.syndic.wire.Wire;
@@ -42,6 +45,18 @@ public final class ReleaseRequest extends TaskRequest<ReleaseRequest> {
         var id = new Wire.HoldId(Arguments.required("payer", payer), Arguments.required("payee", payee),
                 Arguments.required("reference", reference));
         var release = new Wire.HoldAction.Release(Wire.HoldParty.PAYEE);
-        return task.run(new Wire.Actor.Account(payee), Instructions.hold(id, release));
+        TaskResult result = task.run(new Wire.Actor.Account(payee), Instructions.hold(id, release));
+        try {
+            if (!result.isDone() || task.context().client().hold(id).orElseThrow().status() != Hold.State.FENCED) {
+                return result;
+            }
+        } catch (RuntimeException e) {
+            return new TaskResult(result.outcome(), result.transaction(), result.height(), result.code(),
+                    result.message(), false, List.of());
+        }
+        String message = "no hold had this reference, so nothing was released, and none can be made with it: "
+                + "if you expected one, correct the reference and use a new idempotency key";
+        return new TaskResult(result.outcome(), result.transaction(), result.height(), Optional.of("no_hold"), message,
+                true, List.of());
     }
 }

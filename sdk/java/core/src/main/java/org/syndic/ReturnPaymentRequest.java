@@ -1,6 +1,7 @@
 package org.syndic;
 
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,8 @@ import org.syndic.wire.Wire;
 public final class ReturnPaymentRequest extends TaskRequest<ReturnPaymentRequest> {
     private static final Pattern PAYMENT = Pattern.compile("([0-9a-f]{64})(?::([0-9]{1,5})(?:\\.([0-9]{1,5}))?)?");
     private static final int SEQUENCE_MAX = 100;
+    /** The reference of a hold can be longer. */
+    private static final int END_TO_END_ID_BYTES_MAX = 36;
 
     private AccountId payee;
     private String payment;
@@ -28,7 +31,7 @@ public final class ReturnPaymentRequest extends TaskRequest<ReturnPaymentRequest
     record PaymentRecord(
             String id, boolean isReturnable, boolean isRepeat, Optional<AccountId> originator,
             Optional<AccountId> beneficiary, AssetCode asset, Amount amount, Instant time,
-            Optional<String> returns) { }
+            Optional<String> returns, Optional<String> order, Optional<String> endToEndId) { }
 
     /** Required. Sets the account that received the payment. */
     public ReturnPaymentRequest payee(AccountId value) {
@@ -79,6 +82,10 @@ public final class ReturnPaymentRequest extends TaskRequest<ReturnPaymentRequest
         var original = new Wire.PaymentReturnOriginal(
                 new Wire.PaymentId(Digest.parse(id.group(1)), Integer.parseInt(id.group(2))), found.originator().get(),
                 payee, found.asset(), found.amount(), found.time(), Optional.empty());
+        // Fingerprints, whose number is 0, are stored and have never had the end-to-end id.
+        var named = new Wire.PaymentReturnOriginal(original.id(), original.payer(), payee, found.asset(),
+                found.amount(), found.time(), found.endToEndId()
+                        .filter(own -> own.getBytes(StandardCharsets.UTF_8).length <= END_TO_END_ID_BYTES_MAX));
         Amount stated = amount == null ? Amount.ZERO : task.amount("amount", amount, found.asset());
         boolean namesPart = found.isRepeat() && id.group(3) != null
                 && task.context().clock().read().protocol().filter(protocol -> protocol.inForce() >= 4).isPresent();
@@ -86,22 +93,25 @@ public final class ReturnPaymentRequest extends TaskRequest<ReturnPaymentRequest
             Wire.PaymentReturnAction action = namesPart
                     ? new Wire.PaymentReturnAction.ReturnPart(Integer.parseInt(id.group(3)), returned, sequence)
                     : new Wire.PaymentReturnAction.Return(returned, sequence);
-            return List.of(new Wire.Instruction.PaymentReturn(
-                    new Wire.PaymentReturnInstruction(original, action, reasonCode.orElse(""), reason.orElse(""))));
+            return List.of(new Wire.Instruction.PaymentReturn(new Wire.PaymentReturnInstruction(
+                    sequence == 0 ? original : named, action, reasonCode.orElse(""), reason.orElse(""))));
         };
         boolean isProxy = task.otherBanks().isProxy(payee, original.payer());
         List<Wire.Instruction> unvarying = instructions.apply(stated, 0);
-        Amount units = amount == null ? found.amount() : stated;
-        int sequence = 1;
+        List<PaymentRecord> earlier = knownReturns(task.context(), found);
+        Amount left = rest(found, earlier);
+        Amount all = left.equals(Amount.ZERO) ? found.amount() : left;
+        Amount units = amount == null ? all : stated;
+        int sequence = earlier.size() + 1;
         while (true) {
             List<Wire.Instruction> attempt = instructions.apply(units, sequence);
             var result = task.runAs(new Wire.Actor.Account(payee), unvarying, (now, start) -> attempt);
             String code = result.code().orElse("");
-            // Earlier partial returns of the payment have taken the first sequence numbers.
+            // Another return has taken the number.
             if ("return_repeated".equals(code) && sequence < SEQUENCE_MAX) {
                 sequence++;
             } else if ("return_exceeds_payment".equals(code) && amount == null) {
-                Amount rest = rest(task.context(), found);
+                Amount rest = rest(found, returns(task.context(), found));
                 if (rest.equals(Amount.ZERO) || rest.compareTo(units) >= 0) {
                     return result;
                 }
@@ -113,15 +123,27 @@ public final class ReturnPaymentRequest extends TaskRequest<ReturnPaymentRequest
         }
     }
 
-    /** Returns what the returns and refunds in the node's history leave of a payment. */
-    private Amount rest(TaskContext context, PaymentRecord paid) {
+    /** Returns the returns and refunds of a payment in the node's history. */
+    private List<PaymentRecord> returns(TaskContext context, PaymentRecord paid) {
         Optional<String> name = Optional.of(paid.isRepeat() ? paid.id() : paid.id().split("\\.")[0]);
         Request request = Request.get("/v1/payments").with("account", payee)
                 .with("counterparty", paid.originator().orElseThrow()).with("from", paid.time().toEpochMilli());
-        Amount returned = new Pages<>(context.transport(), request, "payments", PaymentRecord.class, page -> { })
+        return new Pages<>(context.transport(), request, "payments", PaymentRecord.class, page -> { })
                 .findAll(each -> each.returns().equals(name) && each.asset().equals(paid.asset())
-                        && each.originator().equals(paid.beneficiary()))
-                .stream().map(PaymentRecord::amount).reduce(Amount.ZERO, Amount::plus);
+                        && each.originator().equals(paid.beneficiary()));
+    }
+
+    /** The ledger checks number and amount, so a node that cannot search its history only costs further attempts. */
+    private List<PaymentRecord> knownReturns(TaskContext context, PaymentRecord paid) {
+        try {
+            return returns(context, paid);
+        } catch (SyndicException e) {
+            return List.of();
+        }
+    }
+
+    private static Amount rest(PaymentRecord paid, List<PaymentRecord> returns) {
+        Amount returned = returns.stream().map(PaymentRecord::amount).reduce(Amount.ZERO, Amount::plus);
         return returned.compareTo(paid.amount()) < 0 ? paid.amount().minus(returned) : Amount.ZERO;
     }
 

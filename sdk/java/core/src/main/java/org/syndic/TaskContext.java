@@ -49,6 +49,6 @@ final class TaskContext {
         BigDecimal amount = booking.amount().toDecimal(scale);
         return new Entry(booking.payment(), booking.transaction(), booking.time(), booking.asset(),
                 booking.direction() == Direction.DEBIT ? amount.negate() : amount, booking.balance().toDecimal(scale),
-                booking.kind(), booking.counterparty(), booking.endToEndId(), booking.remittance());
+                booking.kind(), booking.counterparty(), booking.endToEndId(), booking.remittance(), booking.returns());
     }
 }

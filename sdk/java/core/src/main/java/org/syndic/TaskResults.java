@@ -84,8 +84,7 @@ final class TaskResults {
     }
 
     static TaskResult refused(Optional<Digest> id, Optional<Long> height, String code, String reason) {
-        return result(TaskOutcome.REFUSED, id, height, Optional.of(code),
-                reason + "; remove the cause, then call again with the same idempotency key");
+        return result(TaskOutcome.REFUSED, id, height, Optional.of(code), reason + "; nothing was changed");
     }
 
     static TaskResult unknown(Optional<Digest> id, Optional<String> code, String reason) {

@@ -58,6 +58,7 @@ class OtherBanksTest {
                 + "'failure': {'code': 'no_account'}}}";
         String order = "{'id': '%s', 'transaction': '" + Replies.EARLIER + "', 'instruction': %d}";
         node.reply(200, Replies.asset("DEM", 2)).reply(200, "{'checks': [{'status': 'same'}, {'status': 'new'}]}");
+        node.reply(200, "{'checks': [{'status': 'new'}]}");
         node.reply(200, Replies.STATUS).applied("").reply(200, Replies.STATUS).applied(missing).reply(200, OPENED);
         node.reply(200, Replies.STATUS).applied("").reply(200, Replies.STATUS).applied("");
         node.reply(200, "{'orders': [" + order.formatted("a", 4) + ", " + order.formatted("b", 1) + "]}");
@@ -78,7 +79,8 @@ class OtherBanksTest {
     }
 
     private ScriptedNode repeated() {
-        return node.reply(200, Replies.STATUS).refused("idempotency_key_repeated", 0, "");
+        return node.reply(200, Replies.STATUS).refused("idempotency_key_repeated", 0, "")
+                .reply(200, "{'id': '" + Replies.EARLIER + "', 'postings': []}");
     }
 
     private TaskResult pay() {

@@ -52,17 +52,18 @@ class PayoutTest {
 
     @Test
     void oneConflictStopsTheWholeList() {
-        node.reply(200, checks("new", "different", "pending"));
+        node.reply(200, checks("new", "different", "pending")).reply(200, checks("new"));
         PayoutResult result = client.payOut(request(3));
         assertEquals(List.of("refused not_sent", "key_conflict order_repeated", "unknown order_pending"), of(result));
         assertEquals(TaskOutcome.KEY_CONFLICT, result.outcome());
         assertThrows(TaskException.class, result::requireDone);
-        assertEquals(2, node.received().size());
+        assertEquals(3, node.received().size());
     }
 
     @Test
     void onlyUnpaidLinesAreSentAndEachGetsItsOwnResult() {
-        node.reply(200, checks("same", "new", "new", "new")).reply(200, Replies.STATUS).applied("");
+        node.reply(200, checks("same", "new", "new", "new")).reply(200, checks("new", "resembles", "new"));
+        node.reply(200, Replies.STATUS).applied("");
         node.reply(200, Replies.STATUS).applied(refused(2, "no_account") + ", " + refused(3, "order_repeated"));
         node.reply(200, checks("different"));
         assertEquals(List.of("already_done ", "done ", "refused no_account", "key_conflict order_repeated"),
@@ -72,7 +73,8 @@ class PayoutTest {
 
     @Test
     void anErrorAfterTheFirstChunkIsAResult() {
-        node.problem(404, "not-found").reply(200, Replies.STATUS).applied("").reply(200, Replies.STATUS).applied("");
+        node.problem(404, "not-found").problem(404, "not-found");
+        node.reply(200, Replies.STATUS).applied("").reply(200, Replies.STATUS).applied("");
         node.problem(401, "unauthorized");
         assertEquals(List.of("done ", "unknown "), of(client.payOut(request(64))).subList(62, 64));
     }

@@ -82,6 +82,7 @@ class TasksTest {
         node.reply(200, Replies.asset("DEM", 2));
         List<String> seen = new ArrayList<>();
         for (String differs : List.of(", 'differs': []", "", ", 'differs': ['amount']")) {
+            node.reply(200, "{'checks': [{'status': 'new'}]}");
             node.reply(200, Replies.STATUS).refused("order_repeated", 0, differs);
             TaskResult result = client.collect(collect);
             assertEquals(Optional.of(Digest.parse(Replies.EARLIER)), result.transaction());
@@ -142,6 +143,7 @@ class TasksTest {
         node.reply(200, ("{'payments': [{'id': '%s:1', 'is_returnable': true, 'is_repeat': false, 'originator': '%s', "
                 + "'beneficiary': '%s', 'asset': 'DEM', 'amount': '900', 'time': '5'}], 'missing_through': '2'}")
                 .formatted(Replies.EARLIER, PAYER, PAYEE));
+        node.reply(200, "{'payments': []}");
         node.reply(200, Replies.STATUS).refused("return_repeated", 2, "").reply(200, Replies.STATUS).applied("");
         client.returnPayment(new ReturnPaymentRequest().payee(PAYEE).payment(Replies.EARLIER)
                 .idempotencyKey("return-1").signers(SIGNER)).requireDone();

@@ -13,7 +13,17 @@ import org.syndic.wire.Digest;
  * @param payment the transaction id, a colon and the instruction's index
  * @param amount negative for a debit
  * @param balance the balance after the booking
+ * @param returns the payment that it returns or refunds
  */
 public record Entry(
         String payment, Digest transaction, Instant time, AssetCode asset, BigDecimal amount, BigDecimal balance,
-        String kind, Optional<AccountId> counterparty, Optional<String> endToEndId, Optional<String> remittance) { }
+        String kind, Optional<AccountId> counterparty, Optional<String> endToEndId, Optional<String> remittance,
+        Optional<String> returns) {
+    /** Creates an entry that returns no payment. */
+    public Entry(
+            String payment, Digest transaction, Instant time, AssetCode asset, BigDecimal amount, BigDecimal balance,
+            String kind, Optional<AccountId> counterparty, Optional<String> endToEndId, Optional<String> remittance) {
+        this(payment, transaction, time, asset, amount, balance, kind, counterparty, endToEndId, remittance,
+                Optional.empty());
+    }
+}
