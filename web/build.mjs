@@ -69,6 +69,8 @@ async function buildPage(page, out) {
     entryPoints: { [page]: `app/${page}/main.tsx` },
     outdir: 'dist/pages',
     chunkNames: `${page}-[hash]`,
+    assetNames: `${page}-[hash]`,
+    loader: { '.wasm': 'file' },
     bundle: true,
     splitting: true,
     format: 'esm',
@@ -88,7 +90,7 @@ async function buildPage(page, out) {
   for (const file of outputFiles) {
     const name = basename(file.path);
     // The page's style sheet already includes the styles of the parts that it loads later.
-    if (name.endsWith('.js') || name === `${page}.css`) await writeFile(join(out, 'pages', name), file.contents);
+    if (!name.endsWith('.css') || name === `${page}.css`) await writeFile(join(out, 'pages', name), file.contents);
   }
   await writeFile(join(out, `${page}.html`), html(page));
   return Object.values(metafile.outputs)
@@ -136,4 +138,5 @@ for (const page of positionals.length > 0 ? positionals : Object.keys(TITLES)) {
 }
 await copyFile(join(root, 'app/shared/icon.svg'), join(out, 'pages/icon.svg'));
 await writeServiceWorker(out);
-await writeFile(join(out, 'pages/licenses.txt'), await licenceNotices(packages));
+const readerNotices = await readFile(new URL('app/treasury/file/reader.wasm.licenses', import.meta.url), 'utf8');
+await writeFile(join(out, 'pages/licenses.txt'), `${await licenceNotices(packages)}\n${readerNotices}`);

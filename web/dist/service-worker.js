@@ -1,5 +1,5 @@
 const FILES = ["wallet","pages/icon.svg","pages/wallet-3PWVZCGG.js","pages/wallet-7OZVW5T5.js","pages/wallet-AGSLISNJ.js","pages/wallet-EJ3GXGP6.js","pages/wallet-JCXG6FZM.js","pages/wallet-TMW6KCUW.js","pages/wallet-WEQX4WUM.js","pages/wallet.css","pages/wallet.js"];
-const VERSION = '8971a859e7bc693898e8c2a6a345741f7c1d6e974939cd54bcc59de7fc0fce2c';
+const VERSION = 'e29f5f4d621d8e3241eca73ba1b5b7dcbb998a93e214b18571691c4bfe504777';
 // Lets the wallet open without a connection. The build puts `FILES` and `VERSION` in front of this text.
 // The network always comes first, and answers of the API are never cached.
 /* global FILES, VERSION, self, caches, fetch, setTimeout */

@@ -1,8 +1,17 @@
 // Steps on the treasury page, in either language.
 import type { Page } from 'playwright-core';
-import { activate, chooseFile, enterText, type Holder } from './harness/index.ts';
+import { activate, api, chooseFile, enterText, type Holder, send } from './harness/index.ts';
 
-const pressInDialog = async (page: Page, name: RegExp): Promise<void> => {
+export const openRequests = async (owner: string) =>
+  (await api.get('/v1/approvals', { query: { owner, open: true } })).requests;
+
+/** Makes `officers` signers of the firm beside its own key, of whom two must sign. */
+export async function share(firm: Holder, officers: Holder[]): Promise<void> {
+  const keys = [firm, ...officers].map(({ signer }) => ({ key: signer.publicKey, weight: 1 }));
+  await send([{ type: 'AccountSetKeys', account: firm.account, keys: { threshold: 2, keys } }], [firm.signer]);
+}
+
+export const pressInDialog = async (page: Page, name: RegExp): Promise<void> => {
   await activate(page.getByRole('dialog').getByRole('button', { name }));
   await page.getByRole('dialog').waitFor({ state: 'detached' });
 };

@@ -11,19 +11,10 @@ import {
   singleKey,
 } from '@syndic/sdk';
 import { termsOf } from '../app/treasury/wire.ts';
-import { api, balanceOf, browserTest, checkScreen, cli, eventually, type Holder } from './harness/index.ts';
+import { balanceOf, browserTest, checkScreen, cli, eventually } from './harness/index.ts';
 import { network, newAccount, newMerchant, operator, send } from './harness/index.ts';
 import * as steps from './treasury-steps.ts';
 import { fill, follow, inMilliseconds, press, see, visit } from './wallet-steps.ts';
-
-const openRequests = async (owner: string) =>
-  (await api.get('/v1/approvals', { query: { owner, open: true } })).requests;
-
-/** Makes `officers` signers of the firm beside its own key, of whom two must sign. */
-async function share(firm: Holder, officers: Holder[]): Promise<void> {
-  const keys = [firm, ...officers].map(({ signer }) => ({ key: signer.publicKey, weight: 1 }));
-  await send([{ type: 'AccountSetKeys', account: firm.account, keys: { threshold: 2, keys } }], [firm.signer]);
-}
 
 browserTest('two officers approve a payroll, which neither the page nor pay-file pays again', async ({ open }) => {
   const [firm, ann, ben] = await Promise.all([newAccount({ funds: 100_000n }), newAccount(), newAccount()]);
@@ -78,7 +69,7 @@ browserTest('two officers approve a payroll, which neither the page nor pay-file
   await steps.checkFile(first, payroll.replace(/^00/gm, ''), 'pay-11');
   assert.equal(await first.getByText('May be a repeat').count(), 2);
   assert.equal(await first.getByRole('button', { name: 'Submit for approval' }).count(), 0);
-  await first.getByLabel('These rows').selectOption('leave-out');
+  await first.getByLabel('Apply to all').selectOption('leave-out');
   await steps.submitFile(first);
   await see(first, '1 payment, €5.00');
   await press(first, 'Reject');
@@ -111,7 +102,7 @@ function pain(id: string, from: string, to: string): string {
     `<GrpHdr><MsgId>${id}</MsgId><NbOfTxs>3</NbOfTxs><CtrlSum>6.00</CtrlSum></GrpHdr>` +
     `<PmtInf><PmtInfId>B1</PmtInfId><PmtMtd>TRF</PmtMtd>${account('Dbtr', from)}` +
     payment('<EndToEndId>E-1</EndToEndId>', '1.00') +
-    payment(none, '2.00') +
+    payment(none, '2.000') +
     payment(`<InstrId>${'I'.repeat(35)}</InstrId>${none}`, '3.00') +
     '</PmtInf></CstmrCdtTrfInitn></Document>'
   );
@@ -133,7 +124,7 @@ browserTest('a pain.001 file that pay-file has paid is recognised, also under a 
 browserTest('a co-signer is told when a signature pays, and to whom', async ({ open }) => {
   const [firm, bea, cem] = await Promise.all([newAccount({ funds: 30_000_000n }), newAccount(), newAccount()]);
   const shop = await newMerchant({ label: 'Lotus Café' });
-  await share(firm, [bea, cem]);
+  await steps.share(firm, [bea, cem]);
   const payment = { from: firm.account, to: shop.account, asset: network.currency, amount: 25_000_000n };
   const deadline = inMilliseconds(86_400_000);
   const clauses = [{ when: [[]], then: [payment], deadline, otherwise: [] }];
@@ -177,7 +168,7 @@ browserTest('a co-signer is told when a signature pays, and to whom', async ({ o
   assert.match(await steps.askToSign(page), /no money moves now/);
 
   // A colleague signs while this confirmation is open, so confirming it would pay.
-  const [request, twin] = await openRequests(firm.account);
+  const [request, twin] = await steps.openRequests(firm.account);
   assert.ok(request && !twin);
   await send([approve(termsOf(request), cem.signer.publicKey)], [cem.signer]);
   await see(page, '1 of 2 signed');
@@ -210,7 +201,7 @@ browserTest('a co-signer is told when a signature pays, and to whom', async ({ o
   await press(page, 'Stop the recovery');
   await page.getByRole('dialog').getByRole('button', { name: 'Submit for approval' }).click();
   assert.match(await steps.sign(page), /stops the recovery of the account/);
-  const [objection] = await openRequests(account);
+  const [objection] = await steps.openRequests(account);
   assert.ok(objection);
   assert.match(await cli('exceptions', account), /key-recovery/);
   await send([approve(termsOf(objection), cem.signer.publicKey)], [cem.signer]);

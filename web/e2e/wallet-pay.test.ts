@@ -190,10 +190,10 @@ browserTest('an invoice that was paid elsewhere, or cannot be checked, is paid o
   await fill(page, 'Or paste a link, code or account number', code);
   await press(page, 'Open');
   await press(page, 'Continue');
-  const search = /\/v1\/bookings\?.*counterparty=/;
-  await page.route(search, (route) => route.fulfill({ json: { bookings: [], missing_through: '9' } }));
+  const search = '**/v1/payment-checks';
+  await page.route(search, (route) => route.fulfill({ status: 409, json: { status: 409, code: 'failed' } }));
   await press(page, 'Pay now');
-  await see(page, 'lacks some payments of the last five days');
+  await see(page, 'lacks some earlier payments');
   await page.unroute(search);
   await page.route(search, (route) => route.fulfill({ body: 'no answer' }));
   await press(page, 'Pay now');

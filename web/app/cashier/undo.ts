@@ -2,7 +2,7 @@
 import type { Instruction } from '@syndic/sdk';
 import { errorCode, UserError } from '../shared/errors.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { ledger, ledgerNow } from '../shared/ledger.ts';
+import { ledger } from '../shared/ledger.ts';
 import { acknowledge, submitNow, submitOnce } from '../shared/once.ts';
 import { checkSimilar } from '../shared/similar.ts';
 import { amend, counterRest, type CounterTender, type SaleRecord } from './journal.ts';
@@ -74,11 +74,11 @@ export async function undo(till: Till, { vouchers, cards, refunds }: Undo, accep
   ];
   if (parts.length === 0) return;
   const build = async () => {
-    for (const { payment, amount, counted } of refunds) {
+    const pays = refunds.map(({ payment, amount, counted }) => {
       const { counterparty: to = '', asset, end_to_end_id: endToEndId } = payment;
-      const pays = { from: till.account, to, asset, amount, endToEndId, counted };
-      await checkSimilar(till.client, pays, ledgerNow(), accepted);
-    }
+      return { from: till.account, to, asset, amount, endToEndId, counted };
+    });
+    await checkSimilar(till.client, pays, accepted);
     const instructions = [
       ...vouchers.map(({ code }): Instruction => ({ type: 'VoucherReverse', code })),
       ...cards.map(({ gift }): Instruction => ({ type: 'GiftReturn', gift })),

@@ -7,7 +7,6 @@ import { UserError } from '../shared/errors.ts';
 import { dateTime, decimalText, money } from '../shared/format.ts';
 import { useAction, useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { ledgerNow } from '../shared/ledger.ts';
 import { isAt, otherBanks } from '../shared/other-banks.ts';
 import { checkSimilar, SimilarPaymentError } from '../shared/similar.ts';
 import { ConfirmSheet, Field, Notice, Text, toast } from '../shared/ui/index.ts';
@@ -79,7 +78,7 @@ export function RefundSheet({ shop, refundable, onClose }: Props) {
       id: `refund:${payment.payment}:${sequence}:${amount}`,
       since,
       route: 'sales',
-      check: () => checkSimilar(shop.client, pays, ledgerNow(), accepted),
+      check: () => checkSimilar(shop.client, [pays], accepted),
       instructions: [
         ...cancel.map(({ gift }) => ({ type: 'GiftReturn', gift }) as const),
         refundInstruction(shop.account, { payment, sequence, amount }),

@@ -80,7 +80,7 @@ export interface Change {
   /** A function is called only if a new transaction is signed. */
   instructions: Instruction[] | (() => Promise<Instruction[]>);
   /** Runs before a new transaction is signed, and stops it by throwing. */
-  check?: () => Promise<void>;
+  check?: () => Promise<unknown>;
 }
 
 /** Signs a change with the shop's key, and throws unless the ledger applies it. */

@@ -1,30 +1,115 @@
-// Stops a payment that repeats one of the last five days, which may have come from another device or program.
-import type { Api, Client } from '@syndic/sdk';
-import { fold } from './fold.ts';
+// The duplicate check of every page. The node has the rules: docs/reference/duplicate-check.md.
+import { type Api, type Client, ProblemError } from '@syndic/sdk';
 import { dateTime } from './format.ts';
 import { defineMessages } from './i18n.ts';
 import { UserError } from './user-error.ts';
 
 const t = defineMessages(
   {
-    similar: (reference: string, at: string) =>
-      `Nothing was sent. You paid this account the same amount with the reference ${reference} on ${at}.`,
-    waiting: (reference: string) =>
-      `Nothing was sent. The same payment with the reference ${reference} is waiting for approval or for its date.`,
-    unchecked: 'Nothing was sent, because it could not be checked whether you already paid this. Try again.',
+    unsent: (reason: string) => `Nothing was sent. ${reason}`,
+    same: 'the same amount',
+    other: 'another amount',
+    paid: (amount: string, reference: string, at: string) =>
+      `You paid this account ${amount} with the reference ${reference} on ${at}.`,
+    waiting: (amount: string, reference: string) =>
+      `A payment of ${amount} to this account with the reference ${reference} is already waiting.`,
+    repeat: 'This may repeat an earlier payment.',
+    unchecked: 'It could not be checked whether you already paid this. Try again.',
     incomplete:
-      'Nothing was sent. This service lacks some payments of the last five days, so it cannot tell whether you ' +
-      'already paid this. Ask your bank or the recipient.',
+      'This service lacks some earlier payments, so it cannot tell whether you already paid this. Ask your bank or ' +
+      'the recipient.',
   },
   {
-    similar: (reference, at) => `本次未付款。你已于 ${at} 向该账户支付过相同金额，单号同为 ${reference}。`,
-    waiting: (reference) => `本次未付款。单号同为 ${reference} 的相同款项正在等待审批或执行日期。`,
-    unchecked: '本次未付款：暂时无法核对是否已支付过这笔款项，请重试。',
-    incomplete: '本次未付款：该服务缺少最近五天的部分记录，无法核对是否已支付过这笔款项。请向开户银行或收款方确认。',
+    unsent: (reason) => `本次未付款。${reason}`,
+    same: '金额相同',
+    other: '金额不同',
+    paid: (amount, reference, at) => `你已于 ${at} 向该账户支付过单号同为 ${reference} 的款项，${amount}。`,
+    waiting: (amount, reference) => `已有一笔单号同为 ${reference} 的款项等待付给该账户，${amount}。`,
+    repeat: '这笔款项可能与此前的付款重复。',
+    unchecked: '暂时无法核对是否已支付过，请重试。',
+    incomplete: '该服务缺少部分历史记录，无法核对是否已支付过。请向开户银行或收款方确认。',
   },
 );
 
-const PERIOD = 5 * 24 * 3_600_000;
+const PAYMENTS_MAX = 5000;
+/** The usual proxy in front of a public listener takes bodies of up to 512 KiB. */
+const BYTES_MAX = 500_000;
+
+export type Check = Api['PaymentCheck'];
+export type CheckOptions = Partial<Omit<Api['PaymentChecksRequest'], 'payments'>>;
+type Intended = Api['IntendedPayment'];
+
+/** Nothing was signed. The user may pay anyway by accepting the finding. */
+export class SimilarPaymentError extends UserError {
+  constructor(
+    reason: string,
+    /** Names the similar payments, or why the check failed. */
+    readonly finding: string,
+  ) {
+    super(t.unsent(reason));
+  }
+}
+
+/** The node refused the check, or did not answer. */
+export class UncheckedError extends SimilarPaymentError {}
+
+/** For `catch`: returns what stopped a payment, so that the user can be asked about it. */
+export function asStop(error: unknown): SimilarPaymentError {
+  if (error instanceof SimilarPaymentError) return error;
+  throw error;
+}
+
+export const wasPaid = ({ payment }: Check): boolean => payment?.state === 'paid' || payment?.state === 'returned';
+
+/** Names the other payment of a check. */
+export const otherOf = ({ payment: other }: Check): string | undefined =>
+  other && JSON.stringify([other.payment ?? other.source, other.payee, other.run, other.order, other.end_to_end_id]);
+
+/** Splits payments into requests. Those to one payee stay together, unless they fill a request. */
+function requestsOf(payments: readonly Intended[]): [number, Intended][][] {
+  const encoder = new TextEncoder();
+  const longest = payments.reduce((bytes, each) => Math.max(bytes, encoder.encode(JSON.stringify(each)).length + 1), 1);
+  const most = Math.min(PAYMENTS_MAX, Math.ceil(BYTES_MAX / longest));
+  if (payments.length <= most) return payments.length > 0 ? [[...payments.entries()]] : [];
+  const rest = [...payments.entries()].sort(([, left], [, right]) =>
+    (left.payee ?? '').localeCompare(right.payee ?? ''),
+  );
+  const requests = [];
+  while (rest.length > 0) {
+    const next = rest[most];
+    requests.push(rest.splice(0, (next && rest.findIndex(([, { payee }]) => payee === next[1].payee)) || most));
+  }
+  return requests;
+}
+
+/** The node's answer for each payment, in the same order. Throws an `UncheckedError` if there is none. */
+export async function checkPayments(
+  client: Client,
+  payments: readonly Intended[],
+  options: CheckOptions = {},
+): Promise<Check[]> {
+  const found: { place: number; request: number; check: Check }[] = [];
+  for (const [request, rows] of requestsOf(payments).entries()) {
+    const body = { ...options, payments: rows.map(([, payment]) => payment) };
+    const { checks } = await client.post('/v1/payment-checks', body).catch((error: unknown) => {
+      const finding = error instanceof ProblemError && [409, 412].includes(error.status) ? 'incomplete' : 'unchecked';
+      throw new UncheckedError(t[finding], finding);
+    });
+    for (const [index, [place]] of rows.entries()) {
+      const check = checks[index];
+      if (!check) throw new UncheckedError(t.unchecked, 'unchecked');
+      found.push({ place, request, check: { ...check, row: rows[check.row ?? -1]?.[0] } });
+    }
+  }
+  // A payment settles one row, which the node can ensure only within a request.
+  const settled = found.filter(({ check }) => check.status === 'paid' || check.status === 'pending');
+  const owners = new Map(settled.map(({ check, request }) => [otherOf(check), request]));
+  for (const { check, request } of found.filter((each) => each.check.decision_keys?.length)) {
+    if ((owners.get(otherOf(check)) ?? request) === request) owners.set(otherOf(check), request);
+    else check.decision_keys = [];
+  }
+  return found.sort((left, right) => left.place - right.place).map(({ check }) => check);
+}
 
 export interface Outgoing {
   from: string;
@@ -36,67 +121,39 @@ export interface Outgoing {
   counted?: string[];
 }
 
-/** Nothing was signed. The user may pay anyway by accepting the finding. */
-export class SimilarPaymentError extends UserError {
-  constructor(
-    message: string,
-    /** The id of the newest similar payment, or why the check failed. */
-    readonly finding: string,
-  ) {
-    super(message);
-  }
-}
-
-const isSameId = (left: string | undefined, right: string | undefined): boolean =>
-  left !== undefined && right !== undefined && fold(left) === fold(right);
-
-/** The id of the file, approval request or standing order that will make the same payment. */
-async function findWaiting(client: Client, payment: Outgoing): Promise<string | undefined> {
-  let after: string | undefined;
-  do {
-    const query = { account: payment.from, after };
-    const page: Api['RecentPaymentPage'] = await client.get('/v1/payment-checks/recent', { query });
-    const waiting = page.payments.filter(({ time }) => time === undefined);
-    const same = waiting.find(
-      (each) =>
-        each.counterparty === payment.to &&
-        each.asset === payment.asset &&
-        BigInt(each.amount) === payment.amount &&
-        isSameId(each.end_to_end_id ?? each.id, payment.endToEndId),
-    );
-    if (same) return same.payment;
-    // Waiting payments come first.
-    after = waiting.length === page.payments.length ? page.next : undefined;
-  } while (after !== undefined);
-  return undefined;
-}
-
-async function find(client: Client, payment: Outgoing, now: number): Promise<SimilarPaymentError | undefined> {
-  const { from: account, to: counterparty, asset, amount, endToEndId, counted = [] } = payment;
-  if (!endToEndId) return undefined;
-  const waiting = await findWaiting(client, payment);
-  if (waiting) return new SimilarPaymentError(t.waiting(endToEndId), waiting);
-  const from = String(Math.round(now) - PERIOD);
-  const filter = { account, counterparty, asset, amount: String(amount), from, newest_first: true, limit: 1000 };
-  let isIncomplete = false;
-  let after: string | undefined;
-  do {
-    const page: Api['BookingPage'] = await client.get('/v1/bookings', { query: { ...filter, after } });
-    const debits = page.bookings.filter((each) => each.direction === 'debit' && !counted.includes(each.payment));
-    const same = debits.find((booking) => isSameId(booking.end_to_end_id, endToEndId));
-    if (same) return new SimilarPaymentError(t.similar(endToEndId, dateTime(same.time)), same.payment);
-    // A booking of unknown kind has lost its references.
-    isIncomplete ||= page.missing_through !== undefined || debits.some(({ kind }) => kind === 'unknown');
-    after = page.next;
-  } while (after !== undefined);
-  return isIncomplete ? new SimilarPaymentError(t.incomplete, 'incomplete') : undefined;
+function describe(check: Check): string {
+  const { payment: other, differs = [] } = check;
+  if (!other) return t.repeat;
+  const amount = differs.includes('amount') || differs.includes('asset') ? t.other : t.same;
+  const reference = other.end_to_end_id ?? other.order ?? '';
+  return wasPaid(check) && other.time ? t.paid(amount, reference, dateTime(other.time)) : t.waiting(amount, reference);
 }
 
 /**
- * Throws a `SimilarPaymentError` if a payment with the same parties, amount and non-empty end-to-end id was made in the
- * five days before `now` or is waiting, or if the node cannot tell. `accepted` is the one finding that the user chose to pay despite.
+ * Checks the payments of one transaction that have a reference. Throws a `SimilarPaymentError` if one may be a repeat or
+ * the node cannot tell, unless the user has `accepted` that finding. Returns any warning about an older payment.
  */
-export async function checkSimilar(client: Client, payment: Outgoing, now: number, accepted?: string): Promise<void> {
-  const stop = await find(client, payment, now).catch(() => new SimilarPaymentError(t.unchecked, 'unchecked'));
-  if (stop && stop.finding !== accepted) throw stop;
+export async function checkSimilar(
+  client: Client,
+  outgoing: readonly Outgoing[],
+  accepted?: string,
+): Promise<string | undefined> {
+  const counted = outgoing.flatMap((each) => each.counted ?? []);
+  // An answer names one payment, so each counted refund gets a row of its own and cannot hide an equal payment.
+  const payments = outgoing.flatMap(({ from: payer, to: payee, asset, amount, endToEndId }) => {
+    const payment = { payer, payee, asset, amount: String(amount), end_to_end_id: endToEndId };
+    return endToEndId ? [payment, ...counted.map(() => payment)] : [];
+  });
+  try {
+    const checks = (await checkPayments(client, payments)).filter(
+      ({ reason, payment }) => reason !== 'repeated-row' && !counted.includes(payment?.payment ?? ''),
+    );
+    const stops = checks.filter(({ status }) => status !== 'new');
+    if (stops[0]) throw new SimilarPaymentError(describe(stops[0]), JSON.stringify(stops.map(otherOf)));
+    const older = checks.find(({ reason }) => reason === 'reference');
+    return older && describe(older);
+  } catch (error) {
+    if (asStop(error).finding !== accepted) throw error;
+    return undefined;
+  }
 }

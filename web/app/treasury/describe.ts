@@ -3,16 +3,11 @@ import { type Api, approvalInstructions, type Instruction, type KeySet, type Pay
 import { dateTime } from '../shared/format.ts';
 import { ledgerNow } from '../shared/ledger.ts';
 import { recoveryWords } from '../shared/ui/recovery-notice.tsx';
-import type { Compared } from './file/matching.ts';
+import type { Payment } from './file/orders.ts';
 import { type Labels, loadLabels } from './labels.ts';
 import { requestWords as t } from './request-words.ts';
 import { termsOf } from './wire.ts';
 import { words } from './words.ts';
-
-export interface Payment extends Compared {
-  run?: string | undefined;
-  remittance?: string | undefined;
-}
 
 export type Step =
   | { kind: 'payment'; payment: Payment }
@@ -61,6 +56,10 @@ export function describe(request: Api['ApprovalRequest']): Described {
   return { request, steps: [{ kind: 'other' }] };
 }
 
+/** The ids of the files that the steps release. */
+export const releasedBy = (steps: readonly Step[]): string[] =>
+  steps.flatMap((step) => (step.kind === 'file' ? step.payout : []));
+
 /** What the steps take from the account, for each payment and each total of a file. */
 export const spentBy = (steps: readonly Step[]): { asset: string; amount: bigint }[] =>
   steps.flatMap((step) => {
@@ -76,7 +75,8 @@ export const labelsFor = (steps: readonly Step[], moreAssets: readonly string[] 
 
 export function kindOf(steps: readonly Step[]): 'payment' | 'file' | 'proposal' {
   if (steps.every(({ kind }) => kind === 'payment')) return 'payment';
-  return steps.every(({ kind }) => kind === 'file') ? 'file' : 'proposal';
+  const paying = steps.filter(({ kind }) => kind !== 'cancel-file');
+  return paying.length > 0 && paying.every(({ kind }) => kind === 'file') ? 'file' : 'proposal';
 }
 
 export function titleOf(step: Step, labels: Labels): string {

@@ -1,20 +1,31 @@
 // The account's payment files, and what became of each of their payments.
-import type { Api, Instruction } from '@syndic/sdk';
+import type { Api } from '@syndic/sdk';
 import type { JSX } from 'preact';
 import { useRef } from 'preact/hooks';
 import { refusalText } from '../shared/errors.ts';
 import { csv, download } from '../shared/files.ts';
 import { dateTime, decimalText } from '../shared/format.ts';
-import { useLoad } from '../shared/hooks.ts';
-import { Badge, Button, Empty, Facts, Loaded, Notice, Row, Text } from '../shared/ui/index.ts';
+import { useAction, useLoad } from '../shared/hooks.ts';
+import { asStop } from '../shared/similar.ts';
+import { Badge, Button, Empty, ErrorNotice, Facts, Loaded, Notice, Row, Text } from '../shared/ui/index.ts';
 import { titleOf } from './describe.ts';
 import { fileWords as t } from './file-words.ts';
 import { correctionsOf, versionOfRun } from './file/corrections.ts';
+import { paymentOfLine } from './file/orders.ts';
 import { type Deliveries, follow, isException, type Outcome } from './file/outcomes.ts';
-import { checkedLines, listFiles, loadFile, referenceOfFile, submitFile } from './file/storing.ts';
+import {
+  cancellation,
+  checkedLines,
+  listFiles,
+  loadFile,
+  openReleases,
+  referenceOfFile,
+  submitFiles,
+} from './file/storing.ts';
 import { type Labels, loadLabels } from './labels.ts';
 import { PagedTable } from './paged-table.tsx';
 import { apply, findRequest, isOpen, propose, requestRoute, useTreasury } from './session.ts';
+import { findRepeats } from './signing.tsx';
 import { CHUNK_LINES, headerOf } from './wire.ts';
 import { words } from './words.ts';
 
@@ -26,7 +37,7 @@ export const fileAssets = (files: readonly File[]): string[] =>
 export const hasExceptions = ({ refused, blocked, status }: File): boolean =>
   refused > 0 || blocked !== undefined || status === 'expired' || status === 'void';
 
-const fileTitle = ({ payout, header }: File, labels: Labels): string =>
+export const fileTitle = ({ payout, header }: File, labels: Labels): string =>
   titleOf({ kind: 'file', payout, header: headerOf(header) }, labels);
 
 export function FileRow({ file, labels }: { file: File; labels: Labels }): JSX.Element {
@@ -83,7 +94,9 @@ export function FileScreen({ id }: { id: string }): JSX.Element {
   const treasury = useTreasury();
   const load = async () => {
     const file = await loadFile(treasury, id);
-    const request = await findRequest(treasury, referenceOfFile(file));
+    const request =
+      (await findRequest(treasury, referenceOfFile(file))) ??
+      (await openReleases(treasury)).find(({ payouts }) => payouts.includes(id))?.request;
     return { file, request, labels: await loadLabels(fileAssets([file])) };
   };
   const loaded = useLoad(load, [id, treasury.round], { every: 2000 });
@@ -98,21 +111,31 @@ interface DetailsProps {
 
 function FileDetails({ file, request, labels }: DetailsProps): JSX.Element {
   const treasury = useTreasury();
-  const { ask, go, account } = treasury;
+  const { ask, go } = treasury;
   const { header, status } = file;
   const facts = [[words.files, <Text key="title">{fileTitle(file, labels)}</Text>]];
   const isReleased = status === 'scheduled' || status === 'running';
   const isUnsubmitted = status === 'awaiting-approval' && !request;
   // While its request is open, a file is cancelled by rejecting that.
   const isAbandoned = status === 'preparing' || (status === 'awaiting-approval' && !(request && isOpen(request)));
-  const submit = () => {
-    const run = async (since: number) => go(requestRoute(await submitFile(treasury, file, since)));
-    ask({ title: words.submit, confirm: words.submit, facts, details: <p class="muted">{words.submitRule}</p>, run });
-  };
+  const submit = useAction(async () => {
+    const lines = await checkedLines(treasury, file.payout, headerOf(header));
+    const payments = lines.map((line) => paymentOfLine(line, header.from));
+    const { notice, consent, recheck } = await findRepeats(treasury, payments, { file: true, ignore: [file.payout] });
+    const run = async (since: number): Promise<void> => {
+      await recheck();
+      go(requestRoute(await submitFiles(treasury, [file], since)));
+    };
+    const details = (
+      <>
+        <p class="muted">{words.submitRule}</p>
+        {notice}
+      </>
+    );
+    ask({ title: words.submit, confirm: words.submit, facts, details, consent, run });
+  });
   const cancel = () => {
-    const instructions: Instruction[] = [
-      { type: 'Payout', value: { type: 'Cancel', payer: account, opened: file.payout } },
-    ];
+    const instructions = [cancellation(file)];
     const run = async (since: number): Promise<void> => {
       if (isReleased) go(requestRoute(await propose(treasury, 'cancel', { since, instructions })));
       else await apply(treasury, { id: `cancel:${file.payout}`, since, instructions });
@@ -133,13 +156,14 @@ function FileDetails({ file, request, labels }: DetailsProps): JSX.Element {
             [t.progress, t.counts(file.paid, file.refused, header.count)],
           ]}
         />
-        {request && <a href={`#/${requestRoute(referenceOfFile(file))}`}>{t.openRequest}</a>}
+        {request && <a href={`#/${requestRoute(request.terms.reference)}`}>{t.openRequest}</a>}
       </section>
       {file.blocked && <Notice tone="warning">{refusalText(file.blocked)}</Notice>}
       {status === 'preparing' && <Notice tone="warning">{t.interrupted}</Notice>}
       {file.chunks_stored * CHUNK_LINES >= header.count && <Outcomes file={file} labels={labels} />}
+      <ErrorNotice error={submit.error} />
       {isUnsubmitted && (
-        <Button block onClick={submit}>
+        <Button block busy={submit.busy} onClick={() => submit.run()}>
           {words.submit}
         </Button>
       )}
@@ -208,9 +232,10 @@ function Outcomes({ file, labels }: { file: File; labels: Labels }): JSX.Element
     const isUnpaid = ({ state }: Outcome): boolean => state === 'refused' || state === 'not-run';
     if (!followed.outcomes.some(isUnpaid)) return followed;
     const { run } = file.header;
-    const { paid } = await correctionsOf(treasury, file, versionOfRun(await listFiles(treasury, run), run));
+    const later = await correctionsOf(treasury, file, versionOfRun(await listFiles(treasury, run), run)).catch(asStop);
+    if (later instanceof Error) return { ...followed, isComplete: false };
     const outcomes = followed.outcomes.map((each): Outcome =>
-      isUnpaid(each) && paid.has(each.line.order) ? { line: each.line, state: 'paid-later' } : each,
+      isUnpaid(each) && later.paid.has(each.line.order) ? { line: each.line, state: 'paid-later' } : each,
     );
     return { ...followed, outcomes };
   };

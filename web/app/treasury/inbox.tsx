@@ -8,9 +8,9 @@ import { defineMessages } from '../shared/i18n.ts';
 import { Empty, type IconName, Loaded, Row, Segmented, Stat, Text } from '../shared/ui/index.ts';
 import { awaitsKey, ownSignatures } from '../wallet/agreement-signing.ts';
 import { agreementWords } from '../wallet/agreement-words.ts';
-import { awaits, describe, type Described, kindOf, labelsFor, titleOf } from './describe.ts';
+import { awaits, describe, type Described, kindOf, labelsFor, releasedBy, titleOf } from './describe.ts';
 import { correctionsOf, versionOfRun } from './file/corrections.ts';
-import { listFiles, referenceOfFile } from './file/storing.ts';
+import { listFiles } from './file/storing.ts';
 import { FileRow, fileAssets, hasExceptions } from './files.tsx';
 import { keyName, type Labels } from './labels.ts';
 import { requestWords } from './request-words.ts';
@@ -63,9 +63,9 @@ async function loadInbox(session: Session, isEnded: boolean) {
   const wanted = all.filter((request) => isOpen(request) !== isEnded);
   wanted.sort((left, right) => Number(right.submitted) - Number(left.submitted));
   const requests = wanted.slice(0, isEnded ? ENDED_SHOWN : undefined).map(describe);
-  const references = new Set(all.map(({ terms }) => terms.reference));
+  const submitted = new Set(requests.flatMap(({ steps }) => releasedBy(steps)));
   const isStuck = (file: Api['StoredFile']): boolean =>
-    file.status === 'preparing' || (file.status === 'awaiting-approval' && !references.has(referenceOfFile(file)));
+    file.status === 'preparing' || (file.status === 'awaiting-approval' && !submitted.has(file.payout));
   const isCorrected = (file: Api['StoredFile']): Promise<boolean> =>
     correctionsOf(session, file, versionOfRun(files, file.header.run)).then(
       ({ isComplete }) => isComplete,

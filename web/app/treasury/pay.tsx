@@ -6,8 +6,7 @@ import { UserError } from '../shared/errors.ts';
 import { money, parseAmount } from '../shared/format.ts';
 import { useAction } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { ledgerNow } from '../shared/ledger.ts';
-import { checkSimilar, SimilarPaymentError } from '../shared/similar.ts';
+import { asStop, checkSimilar, UncheckedError } from '../shared/similar.ts';
 import { Button, Empty, ErrorNotice, Field, Form, Notice, Select, Text } from '../shared/ui/index.ts';
 import { fileWords } from './file-words.ts';
 import { openPayees } from './file/storing.ts';
@@ -73,14 +72,8 @@ async function askToSubmit(treasury: Treasury, draft: Draft, decimals: number): 
   if (endToEndId === '' || !fits(endToEndId, 36)) throw new UserError(t.badReference);
   if (!fits(message, 560)) throw new UserError(t.badMessage);
   const payment = { from, to, asset: draft.asset, amount, endToEndId };
-  const similar = await checkSimilar(client, payment, ledgerNow()).then(
-    () => undefined,
-    (error: unknown) => {
-      const isFinding = error instanceof SimilarPaymentError && !['unchecked', 'incomplete'].includes(error.finding);
-      if (!isFinding) throw error;
-      return error;
-    },
-  );
+  const found = await checkSimilar(client, [payment]).catch(asStop);
+  const similar = found instanceof Error ? found : undefined;
   const [disputed] = await openPayees(treasury, [{ payee: to, payeeName: '' }]);
   if (disputed) throw new UserError(fileWords.disputed(to));
   const labels = await loadLabels([draft.asset], [to]);
@@ -96,13 +89,14 @@ async function askToSubmit(treasury: Treasury, draft: Draft, decimals: number): 
     details: (
       <>
         <Notice>{words.submitRule}</Notice>
+        {typeof found === 'string' && <Notice tone="warning">{found}</Notice>}
         {similar && <Notice tone="danger">{similar.message}</Notice>}
       </>
     ),
-    consent: similar && t.additional,
+    consent: similar && (similar instanceof UncheckedError ? words.insist : t.additional),
     run: async (since) => {
       const instructions = [transfer({ ...payment, remittance: message || undefined })];
-      const check = () => checkSimilar(client, payment, ledgerNow(), similar?.finding);
+      const check = () => checkSimilar(client, [payment], similar?.finding);
       treasury.go(requestRoute(await propose(treasury, 'pay', { since, instructions, check })), { replace: true });
     },
   });

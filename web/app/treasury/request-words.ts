@@ -51,11 +51,12 @@ export const requestWords = defineMessages(
     keysRule:
       'Changing the signers voids all other open requests and scheduled files, and the keys of tills and clerks. ' +
       'With more than one signature needed, the wallet and the merchant desk can no longer pay or make changes alone.',
+    voided: 'These become void, and are not paid unless you submit them again:',
     shortPayment: 'The available balance is too low. Once approved, the payment waits for funds until it expires.',
     shortFile: 'The available balance is below the total. Payments that it does not cover on their date are refused.',
-    repeats: (count: number) =>
-      `${count} of these payments ${count === 1 ? 'was' : 'were'} made in another way since the request was submitted.`,
-    payAgain: 'Pay them again',
+    repeats: (count: number, names: string) =>
+      `${count} of these payments may have been made or scheduled in another way meanwhile: ${names}`,
+    payAgain: 'Pay them as additional payments',
     changed: 'Nothing was signed, because the request changed in the meantime. Close this and check it again.',
     blocked: 'It cannot be executed now, and is tried again until it expires:',
     fileEnded: 'The file can no longer be paid.',
@@ -119,9 +120,10 @@ export const requestWords = defineMessages(
     keysRule:
       '变更签署人后，其他未完成的申请、已预约的批量付款，以及收银台和经办人的密钥都会失效。' +
       '如需多人签署，卡包和商户后台将无法再单独付款或修改设置。',
+    voided: '以下事项将失效，须重新提交才会执行：',
     shortPayment: '可用余额不足。审批通过后，这笔付款会等待资金到账，直至过期。',
     shortFile: '可用余额低于总额。付款时余额不足的款项将付款失败。',
-    repeats: (count) => `申请提交后，其中 ${count} 笔已通过其他方式支付。`,
+    repeats: (count, names) => `其中 ${count} 笔可能已在此期间通过其他方式支付或预约：${names}`,
     payAgain: '仍要再次支付',
     changed: '未签署：申请的状态刚刚发生了变化。请关闭后重新核对。',
     blocked: '暂时无法执行，系统会持续重试直至过期：',

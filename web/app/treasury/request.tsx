@@ -6,14 +6,14 @@ import { dateTime } from '../shared/format.ts';
 import { useAction, useLoad } from '../shared/hooks.ts';
 import { Badge, Button, ErrorNotice, type Fact, Facts, Loaded, Loading, Notice, Text } from '../shared/ui/index.ts';
 import { awaits, consequenceOf, describe, type Described, kindOf, labelsFor } from './describe.ts';
-import { type Payment, progressOf, type Step, titleOf } from './describe.ts';
+import { progressOf, type Step, titleOf } from './describe.ts';
+import { type Payment, paymentOfLine } from './file/orders.ts';
 import { checkedLines, loadFile } from './file/storing.ts';
 import { keyName, type Labels } from './labels.ts';
 import { PagedTable } from './paged-table.tsx';
 import { requestWords as t } from './request-words.ts';
 import { findRequest, isOpen, type Session, useTreasury } from './session.ts';
 import { isLastSigner, rejectionQuestion, signingQuestion } from './signing.tsx';
-import { lineOf } from './wire.ts';
 import { words } from './words.ts';
 
 export function RequestScreen({ reference }: { reference: string }): JSX.Element {
@@ -39,9 +39,8 @@ async function loadLines(session: Session, { request, steps }: Described): Promi
   for (const step of request.status === 'pending' ? steps : []) {
     if (step.kind !== 'file') continue;
     if ((await loadFile(session, step.payout)).status !== 'awaiting-approval') throw new UserError(t.fileEnded);
-    for (const { line } of await checkedLines(session, step.payout, step.header)) {
-      const { order, ...details } = lineOf(line);
-      payments.push({ ...details, ...order });
+    for (const line of await checkedLines(session, step.payout, step.header)) {
+      payments.push(paymentOfLine(line, step.header.from));
     }
   }
   return payments;

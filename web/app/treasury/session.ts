@@ -91,7 +91,7 @@ export interface Change {
   since: number;
   instructions: Instruction[];
   /** Runs before a new transaction is signed, and stops it by throwing. */
-  check?: (() => Promise<void>) | undefined;
+  check?: (() => Promise<unknown>) | undefined;
 }
 
 /** Signs a change with the officer's key, and throws unless the ledger applies it. */

@@ -12,6 +12,7 @@ import { requestWords } from './request-words.ts';
 import { nameKey, propose, requestRoute, type Treasury, useTreasury } from './session.ts';
 import { Waiting } from './sign-in.tsx';
 import { keyOfSignerCode } from './signer-code.ts';
+import { voidedNotice } from './voided.tsx';
 import { words } from './words.ts';
 
 const t = defineMessages(
@@ -55,7 +56,8 @@ const t = defineMessages(
 const KEYS_MAX = 16;
 const weightOf = (keys: KeySet['keys']): number => keys.reduce((sum, { weight }) => sum + weight, 0);
 
-function askToChange(treasury: Treasury, keys: KeySet): void {
+async function askToChange(treasury: Treasury, keys: KeySet): Promise<void> {
+  const voided = await voidedNotice(treasury);
   const total = weightOf(keys.keys);
   treasury.ask({
     title: t.change,
@@ -66,7 +68,7 @@ function askToChange(treasury: Treasury, keys: KeySet): void {
     ],
     details: (
       <>
-        <Notice tone="warning">{requestWords.keysRule}</Notice>
+        {voided}
         {keys.threshold === total && total > 1 && <Notice tone="warning">{t.allNeeded}</Notice>}
         <p class="muted">{words.submitRule}</p>
       </>
@@ -99,7 +101,7 @@ function ChangeForm(): JSX.Element {
     if (!key && removed.length === 0 && threshold === details.threshold) throw new UserError(t.unchanged);
     const given = key && name.trim() ? { [key]: name.trim() } : {};
     if (key && name.trim()) await nameKey(key, name.trim());
-    askToChange({ ...treasury, names: { ...treasury.names, ...given } }, { threshold, keys });
+    await askToChange({ ...treasury, names: { ...treasury.names, ...given } }, { threshold, keys });
   });
   const counts = Array.from({ length: Math.min(total, 100) }, (_, index) => index + 1);
   const options = [...new Set([...counts, threshold])].map((each) => ({ value: String(each), label: String(each) }));

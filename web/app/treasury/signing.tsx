@@ -1,17 +1,17 @@
 // The confirmations for signing and for rejecting a request.
 import { type Api, approve, type Instruction, rejectApproval } from '@syndic/sdk';
 import { errorCode, UserError } from '../shared/errors.ts';
+import { asStop, type Check, type CheckOptions, checkPayments, otherOf } from '../shared/similar.ts';
 import { type Fact, Notice, Text, toast } from '../shared/ui/index.ts';
-import { consequenceOf, type Described, kindOf, type Payment, paysAtOnce, spentBy, titleOf } from './describe.ts';
-import { recentPayments } from './file/history.ts';
-import { moneyOf } from './file/matching.ts';
-import { totalsOf } from './file/orders.ts';
-import { referenceOf } from './file/spelling.ts';
-import { loadFile } from './file/storing.ts';
+import { consequenceOf, type Described, kindOf, paysAtOnce, spentBy, titleOf } from './describe.ts';
+import { intendedOf, type Payment, totalsOf } from './file/orders.ts';
+import { cancellation, loadFile } from './file/storing.ts';
 import type { Labels } from './labels.ts';
 import { requestWords as t } from './request-words.ts';
 import { apply, findRequest, type Question, type Session } from './session.ts';
+import { voidedNotice } from './voided.tsx';
 import { termsOf } from './wire.ts';
+import { words } from './words.ts';
 
 export const isLastSigner = ({ weight }: Session, request: Api['ApprovalRequest']): boolean =>
   weight >= request.weight_missing;
@@ -21,21 +21,36 @@ export const isShort = ({ balances }: Session, spent: readonly { asset: string; 
     ([asset, total]) => total > BigInt(balances.find((each) => each.asset === asset)?.available ?? 0),
   );
 
-/** How many of a request's payments were made under another key since it was submitted. */
-async function countRepeats(
-  session: Session,
-  request: Api['ApprovalRequest'],
-  own: readonly Payment[],
-): Promise<number> {
-  if (own.length === 0) return 0;
-  const names = (each: Payment): string[] =>
-    [each.endToEndId, each.id].flatMap((id) => referenceOf(id) ?? []).map((id) => `${moneyOf(each)} ${id}`);
-  const keyOf = ({ run, id }: Payment): string => JSON.stringify([run, id]);
-  const keys = new Set(own.filter(({ id }) => id !== undefined).map(keyOf));
-  const recent = await recentPayments(session.client, session.account);
-  const since = recent.filter((each) => Number(each.time ?? 0) >= Number(request.submitted) && !keys.has(keyOf(each)));
-  const paid = new Set(since.flatMap(names));
-  return own.filter((each) => names(each).some((name) => paid.has(name))).length;
+const REPEATS_NAMED = 10;
+
+/** Whether a payment under another key may be the same one. The ledger itself refuses a repeat under the same key. */
+const isRepeat = ({ status, reason, payment }: Check): boolean =>
+  status === 'resembles' ? payment !== undefined : reason === 'decision';
+
+/** Checks stored or submitted payments, for the confirmation of their next step. `recheck` throws if it finds more. */
+export async function findRepeats(session: Session, all: readonly Payment[], options: CheckOptions) {
+  const payments = all.filter((each) => each.id ?? each.endToEndId).map((each) => intendedOf(session.account, each));
+  const find = () => checkPayments(session.client, payments, options).catch(asStop);
+  const first = await find();
+  const [checks, stop] = first instanceof Error ? [[], first] : [first];
+  const accepted = new Set(checks.filter(isRepeat).map(otherOf));
+  const recheck = async (): Promise<void> => {
+    const now = await find();
+    if (now instanceof Error) {
+      if (!stop) throw now;
+    } else if (now.some((check) => isRepeat(check) && !accepted.has(otherOf(check)))) throw new UserError(t.changed);
+  };
+  const names = checks.flatMap((check, place) =>
+    isRepeat(check) ? [payments[place]?.order ?? payments[place]?.end_to_end_id] : [],
+  );
+  if (!stop && names.length === 0) return { recheck };
+  const shown = names.slice(0, REPEATS_NAMED).join(', ') + (names.length > REPEATS_NAMED ? '…' : '');
+  const notice = (
+    <Notice tone="danger">
+      <Text>{stop?.message ?? t.repeats(names.length, shown)}</Text>
+    </Notice>
+  );
+  return { notice, consent: stop ? words.insist : t.payAgain, recheck };
 }
 
 const summaryOf = ({ steps }: Described, labels: Labels): Fact[] =>
@@ -51,12 +66,17 @@ export async function signingQuestion(
   const { request, steps } = described;
   const { reference } = request.terms;
   const [isLast, spent] = [isLastSigner(session, request), spentBy(steps)];
-  const repeats = await countRepeats(session, request, payments);
+  const repeats = await findRepeats(session, payments, {
+    file: steps.some(({ kind }) => kind === 'file'),
+    paid_since: request.submitted,
+  });
+  const voided = steps.some(({ kind }) => kind === 'signers') && (await voidedNotice(session, reference));
   // Another officer may sign while the confirmation is open, and so make this signature the one that pays.
   const check = async (): Promise<void> => {
     const now = await findRequest(session, reference);
     const isSame = now?.status === 'pending' && isLastSigner(session, now) === isLast;
-    if (!isSame || (await countRepeats(session, request, payments)) > repeats) throw new UserError(t.changed);
+    if (!isSame) throw new UserError(t.changed);
+    await repeats.recheck();
   };
   return {
     title: t.signTitle,
@@ -71,11 +91,11 @@ export async function signingQuestion(
         {isShort(session, spent) && (
           <Notice tone="warning">{kindOf(steps) === 'file' ? t.shortFile : t.shortPayment}</Notice>
         )}
-        {steps.some(({ kind }) => kind === 'signers') && <Notice tone="warning">{t.keysRule}</Notice>}
-        {repeats > 0 && <Notice tone="danger">{t.repeats(repeats)}</Notice>}
+        {voided}
+        {repeats.notice}
       </>
     ),
-    consent: repeats > 0 ? t.payAgain : undefined,
+    consent: repeats.consent,
     run: async (since) => {
       const instructions = [approve(termsOf(request), session.signer.publicKey)];
       await apply(session, { id: `approve:${reference}`, since, instructions, check }).catch((error: unknown) => {
@@ -93,8 +113,7 @@ export function rejectionQuestion(session: Session, described: Described, labels
     const instructions: Instruction[] = [rejectApproval(terms, session.signer.publicKey)];
     for (const step of described.steps) {
       const file = step.kind === 'file' ? await loadFile(session, step.payout).catch(unlessMissing) : undefined;
-      if (file?.status !== 'awaiting-approval') continue;
-      instructions.push({ type: 'Payout', value: { type: 'Cancel', payer: session.account, opened: file.payout } });
+      if (file?.status === 'awaiting-approval') instructions.push(cancellation(file));
     }
     await apply(session, { id: `reject:${terms.reference}`, since, instructions });
   };

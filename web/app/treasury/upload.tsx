@@ -1,38 +1,77 @@
 // Choosing a payment file, and saying how it is to be read.
 import type { JSX } from 'preact';
-import { useState } from 'preact/hooks';
+import { useRef, useState } from 'preact/hooks';
 import { UserError } from '../shared/errors.ts';
-import { useAction, useElementId } from '../shared/hooks.ts';
-import { Button, ErrorNotice, Field, Form, Icon, Select, Text } from '../shared/ui/index.ts';
+import { useAction, useElementId, useLoad } from '../shared/hooks.ts';
+import { language } from '../shared/i18n.ts';
+import { cached, ledgerNow } from '../shared/ledger.ts';
+import {
+  Button,
+  Checkbox,
+  ErrorNotice,
+  Field,
+  Form,
+  Icon,
+  Loaded,
+  Loading,
+  Notice,
+  Select,
+  Text,
+} from '../shared/ui/index.ts';
 import { fileWords as t } from './file-words.ts';
-import { type Entries, entriesOf, statedAsset } from './file/entries.ts';
-import { isXml, type Message, messageOf } from './file/pain.ts';
+import { readWithAccounts } from './file/accounts.ts';
+import { ordersOf } from './file/orders.ts';
 import {
   BYTES_MAX,
-  type Column,
-  COLUMNS,
-  inferLayout,
-  type Layout,
-  type Table,
-  tableOf,
-  textOf,
-} from './file/table.ts';
+  faultText,
+  isContradiction,
+  type PaymentFile,
+  readFile,
+  type Reading,
+  type ReadOptions,
+  type Role,
+} from './file/reader.ts';
+import readerUrl from './file/reader.wasm';
 import { faults } from './file/words.ts';
+import { PagedTable } from './paged-table.tsx';
 import { Preview } from './preview.tsx';
-import { useTreasury } from './session.ts';
+import { type Session, useTreasury } from './session.ts';
 import { fits } from './wire.ts';
 import { words } from './words.ts';
 
 const RUN_BYTES_MAX = 35;
-const REQUIRED: readonly Column[] = ['id', 'payee', 'amount'];
+const REQUIRED: readonly Role[] = ['id', 'payee', 'amount'];
 
 interface Draft {
-  source: { table: Table } | { message: Message };
-  layout: Layout;
+  file: PaymentFile;
+  /** What the file says before the user has chosen anything. */
+  inferred: Reading;
+  options: ReadOptions;
   run: string;
-  asset: string;
   /** For the rows without a date. */
   date: string;
+  uniqueReferences: boolean;
+}
+
+interface DraftProps {
+  draft: Draft;
+  onDraft: (draft: Draft) => void;
+}
+
+const readers = new Map<string, Promise<WebAssembly.Module>>();
+
+const loadReader = (): Promise<WebAssembly.Module> =>
+  cached(readers, readerUrl, async () => {
+    try {
+      return await WebAssembly.compile(await (await fetch(new URL(readerUrl, import.meta.url))).arrayBuffer());
+    } catch {
+      throw new UserError(faults.noReader);
+    }
+  });
+
+function today(): string {
+  const now = new Date(ledgerNow());
+  return new Date(now.getTime() - now.getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
 }
 
 /** The shared file field gives only text, and the encoding has to be found from the bytes. */
@@ -62,124 +101,196 @@ function FilePicker({ onFile }: { onFile: (file: File) => void }): JSX.Element {
   );
 }
 
-interface ColumnsProps {
-  table: Table;
-  layout: Layout;
-  onLayout: (layout: Layout) => void;
-}
-
-function Columns({ table, layout, onLayout }: ColumnsProps): JSX.Element {
-  const headings = table.headings.slice(0, 1024).map((heading) => heading.slice(0, 60));
-  const options = headings.map((label, place) => ({ value: String(place), label })).filter(({ label }) => label);
-  const unused = options.filter(({ value }) => !Object.values(layout).includes(Number(value)));
-  const choice = (column: Column) => (
+function TableSettings({ draft, onDraft }: DraftProps): JSX.Element {
+  const { balances } = useTreasury();
+  const { file, inferred, options } = draft;
+  const set = (change: Partial<ReadOptions>): void => onDraft({ ...draft, options: { ...options, ...change } });
+  // One column can change what is inferred for the others. The last reading stays until the next is there.
+  const reread = async () => options.columns && readFile(file, { ...options, asset: undefined });
+  const reading = useRef(inferred);
+  reading.current = useLoad(reread, [options.columns]).data ?? reading.current;
+  const columns = { ...reading.current.columns, ...options.columns };
+  const headings = [...new Set(reading.current.headings.slice(0, 1024))].filter(Boolean);
+  const choice = (role: Role) => (
     <Select
-      key={column}
-      label={t.columns[column]}
-      value={String(layout[column] ?? '')}
-      options={[{ value: '', label: t.notInFile }, ...options]}
-      onValue={(place) => onLayout({ ...layout, [column]: place === '' ? undefined : Number(place) })}
+      key={role}
+      label={t.columns[role]}
+      value={columns[role] ?? ''}
+      options={[{ value: '', label: t.notInFile }, ...headings.map((value) => ({ value, label: value.slice(0, 60) }))]}
+      onValue={(heading) => set({ columns: { ...options.columns, [role]: heading || null } })}
     />
   );
   return (
-    <section class="card stack">
-      <h3>{t.columnsTitle}</h3>
-      <p class="muted small">{t.columnsHint}</p>
-      <div class="grid">{REQUIRED.map(choice)}</div>
-      <details>
-        <summary>{t.allColumns}</summary>
-        <div class="grid">{COLUMNS.filter((column) => !REQUIRED.includes(column)).map(choice)}</div>
-      </details>
-      {unused.length > 0 && (
-        <p class="muted small">
-          <Text>{t.unused(unused.map(({ label }) => label).join(', '))}</Text>
-        </p>
+    <>
+      {!columns.asset && !reading.current.asset && (
+        <Select
+          label={words.currency}
+          value={options.asset ?? ''}
+          options={balances.map(({ asset }) => ({ value: asset, label: asset }))}
+          onValue={(asset) => set({ asset })}
+        />
       )}
+      <Field
+        label={words.payOn}
+        type="date"
+        hint={t.dateHint}
+        value={draft.date}
+        onValue={(date) => onDraft({ ...draft, date })}
+      />
+      <section class="card stack">
+        <h3>{t.columnsTitle}</h3>
+        <p class="muted small">{t.columnsHint}</p>
+        <div class="grid">{REQUIRED.map(choice)}</div>
+        <details>
+          <summary>{t.allColumns}</summary>
+          <div class="grid">
+            {(Object.keys(t.columns) as Role[]).filter((role) => !REQUIRED.includes(role)).map(choice)}
+            <Select
+              label={t.dateOrder}
+              value={options.dateOrder ?? ''}
+              options={Object.entries(t.dateOrders).map(([value, label]) => ({ value, label }))}
+              onValue={(order) => set({ dateOrder: order || undefined })}
+            />
+          </div>
+        </details>
+      </section>
+    </>
+  );
+}
+
+async function understand({ client, account: payer, balances }: Session, { file, options, date }: Draft) {
+  const { reading, directory } = await readWithAccounts(client, file, options);
+  const columns = { ...reading.columns, ...options.columns };
+  if (reading.columns.amount && REQUIRED.some((role) => !columns[role])) throw new UserError(t.needsColumns);
+  const entries = reading.entries.map((entry) => ({ ...entry, date: entry.date || date }));
+  const decimals = new Map(balances.map((each) => [each.asset, each.decimals]));
+  return { reading, ...ordersOf({ ...reading, entries }, { payer, decimals, directory, now: ledgerNow() }) };
+}
+
+/** A box for each column or title that contradicts the rows, or that the user has chosen to ignore. */
+function Contradictions({ draft, onDraft, reading }: DraftProps & { reading: Reading }): JSX.Element {
+  const { ignore = [], ignoreTitles } = draft.options;
+  // The empty heading stands for the titles.
+  const ignored = ignoreTitles ? [...ignore, ''] : ignore;
+  const found = reading.faults.concat(reading.refusal ?? []).filter(isContradiction);
+  const toggle = (heading: string, isIgnored: boolean): void => {
+    const next = isIgnored ? [...ignored, heading] : ignored.filter((each) => each !== heading);
+    onDraft({ ...draft, options: { ...draft.options, ignore: next.filter(Boolean), ignoreTitles: next.includes('') } });
+  };
+  return (
+    <>
+      {found.length > 0 && <p>{t.contradictionHint}</p>}
+      {[...new Set([...ignored, ...found.map(({ column }) => column)])].map((heading) => (
+        <Checkbox
+          key={heading}
+          label={<Text>{heading ? t.ignoreColumn(heading) : t.ignoreTitles}</Text>}
+          checked={ignored.includes(heading)}
+          onValue={(isIgnored) => toggle(heading, isIgnored)}
+        />
+      ))}
+    </>
+  );
+}
+
+function Understood({ draft, onDraft }: DraftProps): JSX.Element {
+  const treasury = useTreasury();
+  const loaded = useLoad(() => understand(treasury, draft), [draft, language()]);
+  const content = ({ reading, orders, faults: bad }: Awaited<ReturnType<typeof understand>>) => {
+    const { unusedColumns, warnings, refusal, messageId } = reading;
+    const run = draft.run.trim();
+    const options = { run_is_generated: run === messageId, unique_references: draft.uniqueReferences };
+    const others = warnings.filter((warning) => !warning.includes('(BtchBookg)'));
+    return (
+      <>
+        {unusedColumns.length > 0 && (
+          <p class="muted small">
+            <Text>{t.unused(unusedColumns.join(', '))}</Text>
+          </p>
+        )}
+        {others.map((warning) => (
+          <Notice key={warning} tone="warning">
+            <Text>{warning}</Text>
+          </Notice>
+        ))}
+        {bad.length > 0 && (
+          <>
+            <Notice tone="danger">{refusal ? t.badFile : t.badRows(bad.length)}</Notice>
+            <PagedTable
+              label={t.problem}
+              rows={bad}
+              columns={[
+                { heading: t.line, cell: ({ line }) => line || '' },
+                { heading: t.problem, cell: ({ reason }) => <Text>{reason}</Text> },
+              ]}
+            />
+          </>
+        )}
+        <Contradictions draft={draft} onDraft={onDraft} reading={reading} />
+        {bad.length === 0 && (
+          <Preview run={run} orders={orders} options={options} asksBatchBooking={others.length < warnings.length} />
+        )}
+      </>
+    );
+  };
+  return (
+    <section class="card stack">
+      <h3>{t.understood}</h3>
+      <Loaded of={loaded}>{content}</Loaded>
     </section>
   );
 }
 
-function entriesOfDraft({ source, layout, asset, date }: Draft): Entries {
-  if ('message' in source) return { entries: source.message.entries, faults: [] };
-  if (REQUIRED.some((column) => layout[column] === undefined)) throw new UserError(t.needsColumns);
-  const read = entriesOf(source.table, layout, asset);
-  return { ...read, entries: read.entries.map((entry) => ({ ...entry, date: entry.date || date })) };
-}
-
 export function Upload(): JSX.Element {
-  const { balances } = useTreasury();
+  const { account, balances } = useTreasury();
   const [draft, setDraft] = useState<Draft>();
-  const [checked, setChecked] = useState<{ run: string; file: Entries }>();
+  const [isChecked, setIsChecked] = useState(false);
   const check = useAction((current: Draft) => {
     const run = current.run.trim();
-    setChecked(undefined);
     if (run === '' || !fits(run, RUN_BYTES_MAX)) throw new UserError(t.runInvalid);
-    setChecked({ run, file: entriesOfDraft(current) });
+    // A copy is checked anew.
+    setDraft({ ...current });
+    setIsChecked(true);
   });
   const edit = (next: Draft | undefined): void => {
     setDraft(next);
-    setChecked(undefined);
+    setIsChecked(false);
     check.clear();
   };
-  const read = useAction(async (file: File) => {
-    // A corrected table keeps its run. A message has its own.
-    const kept = draft && 'table' in draft.source ? draft : { run: '', date: '', asset: balances[0]?.asset ?? '' };
+  const read = useAction(async (chosen: File) => {
     edit(undefined);
-    if (file.size > BYTES_MAX) throw new UserError(faults.tooLarge);
-    const text = textOf(new Uint8Array(await file.arrayBuffer()));
-    if (isXml(text)) {
-      const message = messageOf(text);
-      return edit({ source: { message }, layout: {}, run: message.id, asset: '', date: '' });
-    }
-    const table = tableOf(text);
-    const layout = inferLayout(table);
-    edit({ ...kept, source: { table }, layout, asset: statedAsset(table, layout) ?? kept.asset });
+    if (chosen.size > BYTES_MAX) throw new UserError(faults.codes.too_large);
+    const file = { reader: await loadReader(), bytes: new Uint8Array(await chosen.arrayBuffer()) };
+    const options = { payer: account, today: today() };
+    const inferred = await readFile(file, options);
+    if (inferred.refusal && inferred.headings.length === 0) throw new UserError(faultText(inferred.refusal));
+    // A corrected table keeps its run. A message has its own.
+    const kept = inferred.messageId === null && draft?.inferred.messageId === null ? draft : undefined;
+    const { run = inferred.messageId ?? '', date = '', uniqueReferences = false } = kept ?? {};
+    const asset = kept?.options.asset ?? balances[0]?.asset;
+    edit({ file, inferred, options: { ...options, asset }, run, date, uniqueReferences });
   });
-  const form = (current: Draft) => {
-    const { source, layout, run, asset, date } = current;
-    const set = (change: Partial<Draft>): void => edit({ ...current, ...change });
-    const assets = [...new Set([asset, ...balances.map((each) => each.asset)])].map((value) => ({
-      value,
-      label: value,
-    }));
-    return (
-      <Form onSubmit={() => check.run(current)}>
-        <Field label={words.run} hint={t.runHint} value={run} onValue={(value) => set({ run: value })} />
-        {'table' in source && (
-          <>
-            {layout.asset === undefined && (
-              <Select
-                label={words.currency}
-                value={asset}
-                options={assets}
-                onValue={(value) => set({ asset: value })}
-              />
-            )}
-            <Field
-              label={words.payOn}
-              type="date"
-              hint={t.dateHint}
-              value={date}
-              onValue={(value) => set({ date: value })}
-            />
-            <Columns table={source.table} layout={layout} onLayout={(value) => set({ layout: value })} />
-          </>
-        )}
-        <ErrorNotice error={check.error} />
-        <Button type="submit" kind={checked ? 'secondary' : 'primary'} block>
-          {t.check}
-        </Button>
-      </Form>
-    );
-  };
-  const asksBatchBooking = draft !== undefined && 'message' in draft.source && draft.source.message.asksBatchBooking;
   return (
     <>
       <h2>{t.upload}</h2>
       <FilePicker onFile={read.run} />
+      {read.busy && <Loading />}
       <ErrorNotice error={read.error} />
-      {draft && form(draft)}
-      {checked && <Preview {...checked} asksBatchBooking={asksBatchBooking} />}
+      {draft && (
+        <Form onSubmit={() => check.run(draft)}>
+          <Field label={words.run} hint={t.runHint} value={draft.run} onValue={(run) => edit({ ...draft, run })} />
+          {draft.inferred.headings.length > 0 && <TableSettings draft={draft} onDraft={edit} />}
+          <Checkbox
+            label={t.uniqueReferences}
+            checked={draft.uniqueReferences}
+            onValue={(uniqueReferences) => edit({ ...draft, uniqueReferences })}
+          />
+          <ErrorNotice error={check.error} />
+          <Button type="submit" kind={isChecked ? 'secondary' : 'primary'} block>
+            {t.check}
+          </Button>
+        </Form>
+      )}
+      {draft && isChecked && <Understood draft={draft} onDraft={setDraft} />}
     </>
   );
 }

@@ -1,12 +1,9 @@
 // The wire values behind approval requests and stored files. The page shows only what it decoded from the signed bytes.
 import type { Api, ApprovalsTerms, PayoutHeader, PayoutLine } from '@syndic/sdk';
 import { encode, fromHex, hash, toHex } from '@syndic/sdk';
-import { text, tuple } from '../../../sdk/typescript/src/codec.ts';
-import { digestOf } from '../../../sdk/typescript/src/identifiers.ts';
+import { text } from '../../../sdk/typescript/src/codec.ts';
 
 export { CHUNK_LINES, payoutTree, slices } from '../../../sdk/typescript/src/tasks/payout-tree.ts';
-
-const NAME_CONTEXT = 'syndic 2026 name v1';
 
 export const termsOf = ({ terms }: Api['ApprovalRequest']): ApprovalsTerms => ({
   ...terms,
@@ -35,10 +32,6 @@ export const lineOf = (json: Api['PayoutLine']): PayoutLine => ({
   endToEndId: json.end_to_end_id,
   remittance: json.remittance,
 });
-
-/** The digest that the ledger keeps of a remittance text. */
-export const remittanceDigest = (remittance: string | undefined): string | undefined =>
-  remittance ? digestOf(NAME_CONTEXT, tuple(text(16), text(560)), ['remittance', remittance]) : undefined;
 
 /** A short name for some content, the same on every device. */
 export const fingerprint = (content: string, digits: number): string =>

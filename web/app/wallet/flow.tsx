@@ -6,7 +6,7 @@ import { errorText } from '../shared/errors.ts';
 import { dateTime } from '../shared/format.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { common, defineMessages } from '../shared/i18n.ts';
-import { chainId, ledgerNow } from '../shared/ledger.ts';
+import { chainId } from '../shared/ledger.ts';
 import { acknowledge, type Outcome, submitOnce, unfinished } from '../shared/once.ts';
 import { checkSimilar, type Outgoing, SimilarPaymentError } from '../shared/similar.ts';
 import { ConfirmSheet, Notice, ResultScreen, Text, toast } from '../shared/ui/index.ts';
@@ -86,7 +86,7 @@ export interface Intent {
   isDangerous?: boolean;
   /** What leaves the available balance. */
   spends?: Sum[];
-  /** The payment that it makes, to be compared with those of the last five days before it is signed. */
+  /** The payment that it makes, for the duplicate check before it is signed. */
   pays?: Outgoing;
 }
 
@@ -105,6 +105,8 @@ export interface Flow {
   /** `accepted` is the finding of a similar payment that the user chose to pay despite. */
   perform: (intent: Intent, accepted?: string) => void;
   dismiss: () => void;
+  /** A warning about an older payment with the intent's reference. */
+  warningFor: (intent: Intent) => Promise<string | undefined>;
 }
 
 const receiptOf = (note: unknown) => (note ?? undefined) as Receipt | undefined;
@@ -166,7 +168,7 @@ export function useFlow({ account, identity, client }: Session, route: string, g
   function perform(intent: Intent, accepted?: string): void {
     const { id, receipt, instructions, pays } = intent;
     const build = async () => {
-      if (pays) await checkSimilar(client, pays, ledgerNow(), accepted);
+      if (pays) await checkSimilar(client, [pays], accepted);
       return {
         instructions: Array.isArray(instructions) ? instructions : await instructions(),
         signers: [identity.signer],
@@ -189,7 +191,9 @@ export function useFlow({ account, identity, client }: Session, route: string, g
     else setStage({ name: 'idle' });
   }
 
-  return { stage, round, review, perform, dismiss };
+  const warningFor = ({ pays }: Intent) => checkSimilar(client, pays ? [pays] : []);
+
+  return { stage, round, review, perform, dismiss, warningFor };
 }
 
 /** Whether a result covers the screen. The screen stays mounted, so a refused form keeps its input. */
@@ -230,6 +234,8 @@ interface ReviewProps extends ViewProps {
 
 function Review({ flow, uncovers, intent, stop }: ReviewProps): JSX.Element {
   const [accepted, setAccepted] = useState<string>();
+  // What stops a payment is reported when it is confirmed, because a retry needs no check.
+  const warning = useLoad(async () => (stop ? undefined : flow.warningFor(intent)), [intent]).data;
   return (
     <ConfirmSheet
       title={intent.title ?? common.confirm}
@@ -244,6 +250,11 @@ function Review({ flow, uncovers, intent, stop }: ReviewProps): JSX.Element {
     >
       {intent.details}
       {uncovers(intent.spends ?? []) && <Notice tone="danger">{t.uncovers}</Notice>}
+      {warning && (
+        <Notice tone="warning">
+          <Text>{warning}</Text>
+        </Notice>
+      )}
       {stop && <SimilarQuestion stop={stop} accepted={accepted} onAccept={setAccepted} />}
     </ConfirmSheet>
   );

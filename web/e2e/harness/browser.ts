@@ -101,7 +101,9 @@ after(async () => (await launching)?.close());
 
 /** Serves the pages from a directory, with the Content Security Policy that the node sends. */
 async function servePages(context: BrowserContext, directory: string): Promise<void> {
-  const policy = (await fetch(`${network.loopbackUrl}/gift`)).headers.get('content-security-policy') ?? '';
+  const policyOf = async (page: string) =>
+    (await fetch(`${network.loopbackUrl}/${page}`)).headers.get('content-security-policy') ?? '';
+  const [usual, treasury] = await Promise.all([policyOf('gift'), policyOf('treasury')]);
   const pattern =
     /^https?:\/\/[^/]+(?:\/ledger)?\/(|gift|wallet|cashier|merchant|console|treasury|service-worker\.js|pages\/[\w.-]+)(?:[?#].*)?$/;
   await context.route(pattern, async (route) => {
@@ -109,6 +111,7 @@ async function servePages(context: BrowserContext, directory: string): Promise<v
     const path = join(directory, name.includes('.') ? name : `${name}.html`);
     const contentType = name.endsWith('.js') ? 'text/javascript' : undefined;
     if (!existsSync(path)) return route.fulfill({ status: 404 });
+    const policy = name === 'treasury' ? treasury : usual;
     await route.fulfill({ path, contentType, headers: { 'content-security-policy': policy } });
   });
 }

@@ -2,8 +2,7 @@
 import { accountId, type Client, parseAccount } from '@syndic/sdk';
 import { UserError } from '../../shared/user-error.ts';
 import { slices } from '../wire.ts';
-import type { Entry } from './entries.ts';
-import { isRounded } from './spelling.ts';
+import { type PaymentFile, readFile, type Reading, type ReadOptions } from './reader.ts';
 import { faults } from './words.ts';
 
 const ALIASES_AT_ONCE = 50;
@@ -15,6 +14,8 @@ const isCode = (text: string): boolean => /^[A-Z]{2,8}$/.test(text);
 const isBic = (text: string): boolean => /^[A-Z\d]{4}[A-Z]{2}[A-Z\d]{2}([A-Z\d]{3})?$/.test(text);
 const isId = (text: string): boolean => /^\p{L}[^-]*-/u.test(text);
 const isLikeIban = (text: string): boolean => /^[A-Z]{2}\d\d[^-]{11,}$/i.test(text);
+/** Whether a number has more digits than a spreadsheet keeps, and only zeros after those. */
+const isRounded = (number: string): boolean => /^\d{15}0+$/.test(number);
 const withoutApostrophe = (text: string): string => text.replace(/^'+/, '');
 
 /** The form in which the ledger keeps an alias; empty if the text cannot be one. */
@@ -24,22 +25,49 @@ function aliasOf(text: string): string {
   return /^[A-Z\d/.-]{1,40}$/.test(alias) ? alias : '';
 }
 
+const aliasOfAccount = (text: string): string => (isId(text) ? '' : aliasOf(text));
 const bankAliases = (bank: string): string[] => [aliasOf(bank), isBic(bank) ? bank.slice(0, 8) : ''];
 
-/** Looks up the aliases that the entries use. A file of account ids needs no request. */
-export async function loadDirectory(client: Client, entries: readonly Entry[]): Promise<Directory> {
-  const wanted = new Set<string>();
-  for (const { payer, payee, payerBank, payeeBank } of entries) {
-    for (const text of [payer, payee].map(withoutApostrophe)) if (!isId(text)) wanted.add(aliasOf(text));
-    for (const alias of [payerBank, payeeBank].flatMap(bankAliases)) wanted.add(alias);
+type Named = [bank: string, account: string];
+
+/** The accounts that a file names, including those in unused columns that may be aliases of a row's own. */
+const namedIn = (reading: Reading): Named[] => [
+  ...reading.entries.flatMap((entry): Named[] => [
+    [entry.payerBank, entry.payer],
+    [entry.payeeBank, entry.payee],
+  ]),
+  ...reading.faults
+    .concat(reading.refusal ?? [])
+    .filter(({ code }) => code === 'other_account')
+    .map(({ value }): Named => ['', value]),
+];
+
+/**
+ * Reads a file and looks up its aliases. The reader compares accounts and derives order ids from them, so it reads again
+ * whenever more are known. A file of account ids needs no request.
+ */
+export async function readWithAccounts(client: Client, file: PaymentFile, options: ReadOptions) {
+  const [directory, accounts] = [new Map<string, readonly string[]>(), new Map<string, string>()];
+  for (;;) {
+    const reading = await readFile(file, { ...options, accounts: Object.fromEntries(accounts) });
+    const [named, known] = [namedIn(reading), accounts.size];
+    const aliases = named.flatMap(([bank, cell]) => [...bankAliases(bank), aliasOfAccount(withoutApostrophe(cell))]);
+    const wanted = [...new Set(aliases)].filter((alias) => alias && !directory.has(alias));
+    for (const some of slices(wanted, ALIASES_AT_ONCE)) {
+      const { owners } = await client.get('/v1/aliases/query', { query: { aliases: some.join(',') } });
+      some.forEach((alias, place) => directory.set(alias, owners[place] ?? []));
+    }
+    for (const [bank, cell] of named) {
+      try {
+        const account = accountOf(directory, bank, cell);
+        if (account !== cell) accounts.set(cell, account);
+      } catch (error) {
+        // It is reported with its row.
+        if (!(error instanceof UserError)) throw error;
+      }
+    }
+    if (accounts.size === known) return { reading, directory };
   }
-  wanted.delete('');
-  const directory = new Map<string, readonly string[]>();
-  for (const some of slices([...wanted], ALIASES_AT_ONCE)) {
-    const { owners } = await client.get('/v1/aliases/query', { query: { aliases: some.join(',') } });
-    some.forEach((alias, place) => directory.set(alias, owners[place] ?? []));
-  }
-  return directory;
 }
 
 /** The institution that a code, a BIC or a bank code names; none if nobody has registered it. */
@@ -68,7 +96,7 @@ export function accountOf(directory: Directory, bank: string, cell: string): str
   // Only an id or an IBAN means the same at every bank.
   if (bank && !institution && !isId(text) && !isLikeIban(text)) throw wrongBank();
   const isAtBank = (account: string): boolean => !institution || parseAccount(account).institution === institution;
-  const alias = isId(text) ? '' : aliasOf(text);
+  const alias = aliasOfAccount(text);
   const registered = directory.get(alias)?.filter((owner) => !isCode(owner)) ?? [];
   const [first, second] = registered.filter(isAtBank);
   if (second) throw new UserError(faults.ambiguousAccount(shown));

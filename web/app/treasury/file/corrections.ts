@@ -1,8 +1,9 @@
-// The lines that a file did not pay, and that another upload of its run has paid.
+// The lines that a file did not pay, and that were paid later under their keys or by a recorded decision.
 import type { Api } from '@syndic/sdk';
+import { type Check, checkPayments, wasPaid } from '../../shared/similar.ts';
 import type { Session } from '../session.ts';
 import { headerOf } from '../wire.ts';
-import { runOrders } from './history.ts';
+import { intendedOf, paymentOfLine } from './orders.ts';
 import { checkedLines } from './storing.ts';
 
 export interface Corrections {
@@ -17,17 +18,21 @@ const FILES_KEPT = 200;
 const KEPT_FOR = 60_000;
 const kept = new Map<string, { version: string; until: number; corrections: Corrections }>();
 
+/** A line that was corrected, such as in its account, was paid under its key with other details. */
+const isPaid = (check: Check): boolean =>
+  check.status === 'paid' || (check.status === 'key-conflict' && wasPaid(check));
+
 /** A change of `version` discards the kept answer. */
 export async function correctionsOf(session: Session, file: Api['StoredFile'], version = ''): Promise<Corrections> {
   const { payout, header } = file;
   const known = kept.get(payout);
   if (known?.version === version && Date.now() < known.until) return known.corrections;
   const lines = await checkedLines(session, payout, headerOf(header));
-  const orders = await runOrders(session.client, session.account, header.run);
-  const debited = new Set(orders.filter(({ run }) => run === header.run).map(({ id }) => id));
-  const unpaid = lines.filter(({ status }) => status !== 'paid').map(({ line }) => line.order);
-  const paid = new Set(unpaid.filter((id) => debited.has(id)));
-  const corrections = { paid, isComplete: unpaid.every((id) => paid.has(id)) };
+  const unpaid = lines.filter(({ status }) => status !== 'paid');
+  const payments = unpaid.map((line) => intendedOf(session.account, paymentOfLine(line, header.from)));
+  const checks = await checkPayments(session.client, payments, { ignore: [payout] });
+  const paid = new Set(checks.flatMap((check, place) => (isPaid(check) && unpaid[place]?.line.order) || []));
+  const corrections = { paid, isComplete: checks.every(isPaid) };
   if (kept.size >= FILES_KEPT) kept.clear();
   kept.set(payout, { version, until: Date.now() + KEPT_FOR, corrections });
   return corrections;

@@ -1,22 +1,29 @@
 // From entries to orders. Every entry is either one order or a fault, and no two orders have the same id.
-import type { PayoutLine } from '@syndic/sdk';
+import type { Api, PayoutLine } from '@syndic/sdk';
+import { parseAmount } from '../../shared/format.ts';
 import { UserError } from '../../shared/user-error.ts';
-import { fits } from '../wire.ts';
+import { fits, lineOf } from '../wire.ts';
 import { accountOf, type Directory } from './accounts.ts';
-import { unitsOf } from './amounts.ts';
-import { attempt, type Entries, type Entry, type Fault } from './entries.ts';
+import { type Entry, faultText, type Reading } from './reader.ts';
 import { faults } from './words.ts';
 
-export interface Order {
-  line: number;
-  id: string;
+export interface Payment {
   payee: string;
-  /** Shown and checked, but never put on the chain. */
-  payeeName: string;
   asset: string;
   amount: bigint;
+  run?: string | undefined;
+  id?: string | undefined;
   endToEndId?: string | undefined;
   remittance?: string | undefined;
+  /** The time that its file asks for, in milliseconds, even if that has passed. */
+  requested?: number;
+}
+
+export interface Order extends Payment {
+  line: number;
+  id: string;
+  /** Shown and checked, but never put on the chain. */
+  payeeName: string;
   /** When it is to be paid, in milliseconds; 0 for as soon as it is approved. */
   due: number;
 }
@@ -29,22 +36,11 @@ export interface Known {
   now: number;
 }
 
-const AT_ONCE = ['', '1999-01-01', 'asap', 'now', 'immediate', 'immediately', 'sofort', '立即', '实时'];
-const DATE =
-  /^(\d{4})[-/.年](\d\d?)[-/.月](\d\d?)日?(?:[T ]+(\d\d?):(\d\d)(?::(\d\d)(?:\.\d+)?)?)? ?(Z|[+-]\d\d:\d\d)?$/;
-
 /** A date without a time is the start of that day, and one without an offset is in this device's time zone. */
-export function timeOf(cell: string): number {
-  if (AT_ONCE.includes(cell.toLowerCase())) return 0;
-  const parts = DATE.exec(cell.replace(/^(\d\d?)\.(\d\d?)\.(\d{4})\b/, '$3-$2-$1'));
-  const [, year = '', month, day, hour, minute, second, offset = ''] = parts ?? [];
-  const two = (digits = '0'): string => digits.padStart(2, '0');
-  const date = `${year}-${two(month)}-${two(day)}`;
-  const time = Date.parse(`${date}T${two(hour)}:${two(minute)}:${two(second)}${hour === undefined ? '' : offset}`);
-  // Browsers take 30 February for a day in March.
-  const isReal = parts && new Date(`${date}T00:00:00Z`).getUTCDate() === Number(day);
-  if (!isReal || Number.isNaN(time)) throw new UserError(faults.date(cell.slice(0, 40)));
-  return time;
+function timeOf(date: string): number {
+  const time = date === '' ? 0 : Date.parse(date.includes('T') ? date : `${date}T00:00`);
+  if (Number.isNaN(time)) throw new UserError(faults.codes.date);
+  return Math.max(time, 0);
 }
 
 function checked(text: string, bytes: number): string {
@@ -56,8 +52,8 @@ function orderOf(entry: Entry, { payer, decimals, directory, now }: Known): Orde
   const { line, asset } = entry;
   const places = decimals.get(asset);
   if (places === undefined) throw new UserError(faults.asset(asset.slice(0, 20)));
-  const amount = unitsOf(entry.amount, places);
-  if (!amount || amount >> 64n) throw new UserError(faults.amount(entry.amount.slice(0, 40)));
+  const amount = parseAmount(entry.amount, places);
+  if (!amount) throw new UserError(faults.amount(entry.amount.slice(0, 40)));
   if (entry.id === '') throw new UserError(faults.noId);
   const from = entry.payer ? accountOf(directory, entry.payerBank, entry.payer) : payer;
   if (from !== payer) throw new UserError(faults.otherPayer(from));
@@ -73,19 +69,24 @@ function orderOf(entry: Entry, { payer, decimals, directory, now }: Known): Orde
     amount,
     endToEndId: checked(entry.endToEndId, 36) || undefined,
     remittance: checked(entry.remittance, 560) || undefined,
+    requested: due,
     due: due > now ? due : 0,
   };
 }
 
-export function ordersOf(file: Entries, known: Known): { orders: Order[]; faults: Fault[] } {
-  const [orders, found] = [new Map<string, Order>(), [...file.faults]];
+export function ordersOf(file: Reading, known: Known): { orders: Order[]; faults: { line: number; reason: string }[] } {
+  const orders = new Map<string, Order>();
+  const found = file.faults.concat(file.refusal ?? []).map((fault) => ({ line: fault.line, reason: faultText(fault) }));
   for (const entry of file.entries) {
-    attempt(entry.line, found, () => {
+    try {
       const order = orderOf(entry, known);
       const first = orders.get(order.id);
       if (first) throw new UserError(faults.repeatedId(first.line));
       orders.set(order.id, order);
-    });
+    } catch (error) {
+      if (!(error instanceof UserError)) throw error;
+      found.push({ line: entry.line, reason: error.message });
+    }
   }
   return { orders: [...orders.values()], faults: found.sort((left, right) => left.line - right.line) };
 }
@@ -93,6 +94,17 @@ export function ordersOf(file: Entries, known: Known): { orders: Order[]; faults
 export function payoutLine(payer: string, run: string, order: Order): PayoutLine {
   const { payee, asset, amount, id, endToEndId, remittance } = order;
   return { payer, payee, asset, amount, order: { run, id }, endToEndId, remittance };
+}
+
+export function paymentOfLine({ line }: Api['StoredLine'], from: bigint | string): Payment {
+  const { order, ...details } = lineOf(line);
+  return { ...details, ...order, requested: Number(from) };
+}
+
+export function intendedOf(payer: string, payment: Payment): Api['IntendedPayment'] {
+  const { payee, asset, amount, run, id, endToEndId, remittance, requested } = payment;
+  const due = requested ? String(new Date(requested).setHours(0, 0, 0, 0)) : undefined;
+  return { payer, payee, asset, amount: String(amount), run, order: id, end_to_end_id: endToEndId, remittance, due };
 }
 
 /** The sum of each asset, in the ledger's order of assets. */

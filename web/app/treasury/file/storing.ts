@@ -1,14 +1,21 @@
 // Stores orders in the ledger and submits their release for approval, with the same steps, order keys and reference as
 // `syndic pay-file --for-approval`. A repeat continues after the last step that was done.
-import { type Api, paymentId, type PayoutHeader, type PayoutLine, randomBytes } from '@syndic/sdk';
+import {
+  type Api,
+  idempotencyKey,
+  type Instruction,
+  paymentId,
+  type PayoutHeader,
+  type PayoutLine,
+  randomBytes,
+  rejectApproval,
+} from '@syndic/sdk';
 import { RefusalError, UserError } from '../../shared/errors.ts';
 import { ledger, ledgerNow } from '../../shared/ledger.ts';
 import { isAt, otherBanks } from '../../shared/other-banks.ts';
+import { describe, releasedBy } from '../describe.ts';
 import { apply, collect, DAY, LIFETIME, type Session, submitRequest } from '../session.ts';
 import { CHUNK_LINES, fingerprint, headerOf, lineOf, payoutTree, slices } from '../wire.ts';
-import { earlierPayments } from './history.ts';
-import { judge, type Verdict } from './judge.ts';
-import type { Earlier } from './matching.ts';
 import { type Order, payoutLine, totalsOf } from './orders.ts';
 import { faults } from './words.ts';
 
@@ -16,6 +23,12 @@ import { faults } from './words.ts';
 const LATE_MAX = 7 * DAY;
 const TOTALS_MAX = 8;
 const CHUNKS_AT_ONCE = 4;
+/** A transaction has 64 instructions, and a decision takes two. */
+const DECISIONS_AT_ONCE = 32;
+const REQUEST_INSTRUCTIONS_MAX = 63;
+const KEY_BYTES_MAX = 64;
+/** A request to replace a scheduled file expires this long before that file is due. */
+const REPLACEMENT_MARGIN = 1000;
 const NAME_CHECK_WAIT = 10_000;
 
 export const listFiles = ({ client, account }: Session, run?: string): Promise<Api['StoredFile'][]> =>
@@ -48,16 +61,47 @@ export const referenceOfFile = ({ header, payout }: Api['StoredFile']): string =
   `${header.run.replace(/^[- ]+/, '')}.${payout.slice(0, 8)}`;
 
 /** All times that have come are the same. */
-const dueOf = ({ header }: Api['StoredFile']): number => (Number(header.from) > ledgerNow() ? Number(header.from) : 0);
+export const dueOf = ({ header }: Api['StoredFile']): number =>
+  Number(header.from) > ledgerNow() ? Number(header.from) : 0;
 
-/** Compares orders with the ledger. The lines of an interrupted upload of the run do not count: storing resumes it. */
-export async function review(session: Session, run: string, orders: readonly Order[]): Promise<Verdict> {
-  const files = new Map((await listFiles(session, run)).map((file) => [file.payout, file]));
-  const counted = (await earlierPayments(session.client, session.account, run)).flatMap((each): Earlier[] => {
-    const file = each.time === undefined ? files.get(each.payment) : undefined;
-    return file?.status === 'preparing' ? [] : [{ ...each, due: file && dueOf(file) }];
-  });
-  return judge(run, orders, counted);
+/** The open requests, each with the ids of the files that it releases. */
+export async function openReleases({ client, account }: Session) {
+  const requests = await collect(client.list('/v1/approvals', 'requests', { query: { owner: account, open: true } }));
+  return requests.map((request) => ({ request, payouts: releasedBy(describe(request).steps) }));
+}
+
+/** Whether this key alone can record a decision. Before protocol 5, that needs the same signatures as a payment. */
+export const canRecord = async ({ client, weight, details }: Session): Promise<boolean> =>
+  weight >= details.threshold || (await client.status()).protocol.in_force >= 5;
+
+export async function recordDecisions(session: Session, decisions: readonly string[][], since: number): Promise<void> {
+  for (const keys of slices(decisions, DECISIONS_AT_ONCE).map((some) => some.flat())) {
+    const instructions = keys.map((key) => idempotencyKey({ by: session.account, key }));
+    await apply(session, { id: `decide:${fingerprint(keys.join(), 32)}`, since, instructions });
+  }
+}
+
+export const cancellation = ({ header, payout }: Api['StoredFile']): Instruction => ({
+  type: 'Payout',
+  value: { type: 'Cancel', payer: header.payer, opened: payout },
+});
+
+const replacement = (file: Api['StoredFile']): Instruction[] => [
+  cancellation(file),
+  idempotencyKey({ by: file.header.payer, key: `decision:replaced:${file.payout}`.slice(0, KEY_BYTES_MAX) }),
+];
+
+/** Cancels a replaced file that is not released, and rejects its request. */
+async function withdraw(session: Session, file: Api['StoredFile'], since: number): Promise<void> {
+  const { weight, signer } = session;
+  const rejections = (await openReleases(session))
+    .filter(
+      ({ request, payouts }) =>
+        payouts.includes(file.payout) && (weight > 0 || request.submitted_by === signer.publicKey),
+    )
+    .map(({ request }) => rejectApproval(request.terms, signer.publicKey));
+  const instructions = rejections.concat((await canRecord(session)) ? replacement(file) : cancellation(file));
+  await apply(session, { id: `replace:${file.payout}`, since, instructions });
 }
 
 type Payee = Pick<Order, 'payee' | 'payeeName'>;
@@ -84,7 +128,7 @@ export async function openPayees({ client, account: payer }: Session, all: reado
   return disputed;
 }
 
-/** The orders of each date, the earliest first. Each date becomes one file with its own request. */
+/** The orders of each date, the earliest first. Each date becomes one file. */
 export function byDate<T extends Order>(orders: readonly T[]): [number, T[]][] {
   const groups = new Map<number, T[]>();
   for (const order of orders) if (groups.get(order.due)?.push(order) === undefined) groups.set(order.due, [order]);
@@ -116,15 +160,46 @@ async function upload(session: Session, file: Api['StoredFile'], lines: readonly
   }
 }
 
-export async function submitFile(session: Session, file: Api['StoredFile'], since: number): Promise<string> {
-  const [header, reference] = [headerOf(file.header), referenceOfFile(file)];
-  const value = { type: 'Release', payout: { payer: session.account, opened: file.payout }, header } as const;
-  await submitRequest(session, { reference, since, expires: header.until, instructions: [{ type: 'Payout', value }] });
+/** Submits one request that cancels the scheduled files `replaced`, and releases `files`. Returns its reference. */
+export async function submitFiles(
+  session: Session,
+  files: readonly [Api['StoredFile'], ...Api['StoredFile'][]],
+  since: number,
+  replaced: readonly Api['StoredFile'][] = [],
+): Promise<string> {
+  const releases = files.map(({ payout, header }): Instruction => {
+    const value = {
+      type: 'Release',
+      payout: { payer: session.account, opened: payout },
+      header: headerOf(header),
+    } as const;
+    return { type: 'Payout', value };
+  });
+  const reference = referenceOfFile(files[0]);
+  const expires = BigInt(
+    Math.min(...files.map(({ header }) => Number(header.until)), ...replaced.map(replaceableUntil)),
+  );
+  await submitRequest(session, {
+    reference,
+    since,
+    expires,
+    instructions: [...replaced.flatMap(replacement), ...releases],
+  });
   return reference;
 }
 
+/** A file can still be cancelled while it runs, and its paid lines would then be paid again. */
+const replaceableUntil = ({ header }: Api['StoredFile']): number => Number(header.from) - REPLACEMENT_MARGIN;
+
+interface Storing {
+  run: string;
+  orders: readonly Order[];
+  replaced: readonly Api['StoredFile'][];
+  since: number;
+}
+
 /** Returns the references of the requests. Every check comes before the first transaction. */
-export async function storeOrders(session: Session, run: string, orders: readonly Order[], since: number) {
+export async function storeOrders(session: Session, { run, orders, replaced, since }: Storing): Promise<string[]> {
   const { account, signer } = session;
   const interrupted = (await listFiles(session, run)).filter(({ status }) => status === 'preparing');
   const jobs = byDate(orders).map(([due, own]) => {
@@ -135,7 +210,13 @@ export async function storeOrders(session: Session, run: string, orders: readonl
     return { lines, found, header: newHeader(account, run, due, lines) };
   });
   if (interrupted.some((file) => !jobs.some(({ found }) => found === file))) throw new UserError(faults.incomplete);
+  const scheduled = replaced.filter(({ status }) => status === 'scheduled');
+  if (scheduled.some((file) => replaceableUntil(file) <= ledgerNow())) throw new UserError(faults.tooLate);
+  if (scheduled.length > 0 && 2 * scheduled.length + jobs.length > REQUEST_INSTRUCTIONS_MAX)
+    throw new UserError(faults.tooManyDates);
+  for (const file of replaced) if (!scheduled.includes(file)) await withdraw(session, file, since);
   const references: string[] = [];
+  const together: Api['StoredFile'][] = [];
   for (const { lines, found, header } of jobs) {
     let file = found;
     if (!file) {
@@ -146,7 +227,10 @@ export async function storeOrders(session: Session, run: string, orders: readonl
       file = await loadFile(session, paymentId(prepared.id, 0));
     }
     if (file.status === 'preparing') await upload(session, file, lines);
-    references.push(await submitFile(session, file, since));
+    // With a request for each date, one could be approved while the old file stays scheduled.
+    if (scheduled.length > 0) together.push(file);
+    else references.push(await submitFiles(session, [file], since));
   }
-  return references;
+  const [first, ...others] = together;
+  return first ? [await submitFiles(session, [first, ...others], since, scheduled)] : references;
 }

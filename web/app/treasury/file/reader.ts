@@ -1,0 +1,97 @@
+// Calls the reader of `syndic pay-file`, compiled to WebAssembly. client/payment-files/src/json.rs is its other side.
+import { UserError } from '../../shared/user-error.ts';
+import { faults } from './words.ts';
+
+export const BYTES_MAX = 8 * 1024 * 1024;
+const ROWS_MAX = 10_000;
+
+type Text = 'id' | 'payer' | 'payerBank' | 'payee' | 'payeeBank' | 'payeeName' | 'asset' | 'remittance' | 'endToEndId';
+export type Role = Text | 'amount' | 'creditorReference' | 'date' | 'time';
+
+/** The texts of one payment. Absent ones are empty. */
+export interface Entry extends Record<Text, string> {
+  /** For a pain.001 file, the transaction's position. */
+  line: number;
+  /** Digits with a decimal point. */
+  amount: string;
+  /** In ISO 8601. */
+  date: string;
+}
+
+export interface ReaderFault {
+  code: string;
+  line: number;
+  column: string;
+  value: string;
+  /** In English. */
+  reason: string;
+}
+
+export interface ReadOptions {
+  payer: string;
+  today: string;
+  /** The currency, if the file states none. */
+  asset?: string;
+  /** The headings that the user chose. Other roles are inferred. */
+  columns?: Partial<Record<Role, string | null>>;
+  /** The headings of unused columns that may contradict the rows. */
+  ignore?: string[];
+  ignoreTitles?: boolean;
+  dateOrder?: string;
+  /** The ids of accounts that the file names in another way. */
+  accounts?: Record<string, string>;
+}
+
+export interface Reading {
+  messageId: string | null;
+  /** Empty for a pain.001 file. */
+  headings: string[];
+  columns: Partial<Record<Role, string>>;
+  unusedColumns: string[];
+  /** The currency of all rows, unless a column has it. */
+  asset: string | null;
+  warnings: string[];
+  entries: Entry[];
+  faults: ReaderFault[];
+  /** Why the whole file is refused. */
+  refusal: ReaderFault | null;
+}
+
+export interface PaymentFile {
+  reader: WebAssembly.Module;
+  bytes: Uint8Array;
+}
+
+type Exports = {
+  memory: WebAssembly.Memory;
+  input: (length: number) => number;
+  read: (requestLength: number) => number;
+  output: () => number;
+};
+
+export async function readFile({ reader, bytes }: PaymentFile, options: ReadOptions): Promise<Reading> {
+  const { memory, input, read, output } = (await WebAssembly.instantiate(reader)).exports as Exports;
+  const request = new TextEncoder().encode(JSON.stringify({ ...options, rowsMax: ROWS_MAX }));
+  // A call can grow the memory, which replaces its buffer.
+  const view = (start: number, length?: number) => new Uint8Array(memory.buffer, start, length);
+  try {
+    const buffer = view(input(request.length + bytes.length));
+    buffer.set(request);
+    buffer.set(bytes, request.length);
+    const length = read(request.length);
+    return JSON.parse(new TextDecoder().decode(view(output(), length))) as Reading;
+  } catch (error) {
+    throw error instanceof WebAssembly.RuntimeError ? new UserError(faults.unreadable(error.message)) : error;
+  }
+}
+
+/** Whether an unused column, or else a title, contradicts what would be paid. The user can choose to ignore it. */
+export const isContradiction = ({ code }: ReaderFault): boolean => code.startsWith('other_');
+
+export function faultText(fault: ReaderFault): string {
+  const { code, column, value, reason } = fault;
+  const codes: Partial<Record<string, string>> = faults.codes;
+  const cause = codes[code] ?? faults.unreadable(reason);
+  if (column) return faults.inColumn(column, value, cause);
+  return isContradiction(fault) ? faults.inTitle(value, cause) : cause;
+}
