@@ -51,7 +51,7 @@ func TestAPayoutSendsOnlyUnpaidLines(t *testing.T) {
 }
 
 func TestAChangedListSendsNothing(t *testing.T) {
-	result, err := clientOf(scripted(t, dem, checks("new"), checks("new", "different"), checks("new"))).PayOut(t.Context(), payOutRequest(2))
+	result, err := clientOf(scripted(t, dem, checks("new"), checks("new", "different"), checks("new", "key-conflict"))).PayOut(t.Context(), payOutRequest(2))
 	if got := describeLines(result.Lines); got != "0=refused/not_sent/true 1=key_conflict/order_repeated/true" || err == nil {
 		t.Errorf("got %s, %v", got, err)
 	}

@@ -52,7 +52,7 @@ class PayoutTest {
 
     @Test
     void oneConflictStopsTheWholeList() {
-        node.reply(200, checks("new", "different", "pending")).reply(200, checks("new"));
+        node.reply(200, checks("new", "different", "pending")).reply(200, checks("new", "key-conflict"));
         PayoutResult result = client.payOut(request(3));
         assertEquals(List.of("refused not_sent", "key_conflict order_repeated", "unknown order_pending"), of(result));
         assertEquals(TaskOutcome.KEY_CONFLICT, result.outcome());
