@@ -381,7 +381,9 @@ impl<'a> Matcher<'a> {
                     claimed * 2 >= all || is_dated || (pair.payment.is_pending() && pair.row.due.is_some())
                 }
             };
-            is_related && !pair.texts_differ() && (pair.row.reference.is_none() || pair.has_same_run())
+            // A row with a reference is a new invoice, unless the file repeats the run in another format.
+            let may_be_same = pair.row.reference.is_none() || pair.has_same_run() || claimed * 2 >= all;
+            is_related && !pair.texts_differ() && may_be_same
         };
         let parties = |each: &'a Terms<'a>| each.key.map(|_| each.parties);
         self.round((Reason::Correction, Effect::Claims), parties, &|pair| {

@@ -160,6 +160,7 @@ fn moved_and_corrected_rows_are_never_new_and_equal_rows_are_counted() {
         ("Nov:1,2,20 | Nov:2,3,30", "1,2,20 | 2,3,35", "?details ?correction"),
         ("A1,1,5", "A1,1,5 | A2,1,5", "paid warning"),
         ("A1,1,5", "A2,1,6", "new"),
+        ("Nov:11,2,20 | Nov:12,3,30", "11,2,20,11 | 12,3,35,12", "?reference ?correction"),
     ]);
     let with_new_id = |request: &mut PaymentChecksRequest, evidence: &mut Evidence| {
         let id = matching::check(request, evidence)[0].free_order.clone().unwrap().0;
