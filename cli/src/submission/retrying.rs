@@ -26,7 +26,7 @@ pub(crate) async fn instructions_of(client: &Client, transaction: TransactionId)
     Ok(keys::instructions_in(&client.transaction(transaction, None, Duration::ZERO).await?))
 }
 
-/// What was done under the command's idempotency key; nothing if it is free.
+/// The instructions that used the command's idempotency key; none if it is free.
 pub(crate) async fn first_request(client: &Client, signing: &SigningArguments) -> Result<Vec<Instruction>, Failure> {
     let Some(first) = first_use(client, signing.idempotency_key.as_ref()).await? else { return Ok(Vec::new()) };
     let mut instructions = instructions_of(client, first).await?;

@@ -17,7 +17,7 @@ const DAY_MIN: u64 = DAY - 60 * 60 * 1000;
 /// The owner of an order key, and whether it is the key of a collection.
 pub(super) type Owner = (AccountId, bool);
 
-/// What is compared of a row or of an existing payment.
+/// The compared details of a row or of an existing payment.
 pub(super) struct Terms<'a> {
     pub(super) owner: Owner,
     pub(super) parties: (AccountId, Option<AccountId>),

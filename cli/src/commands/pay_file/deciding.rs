@@ -44,7 +44,7 @@ const WARNINGS_MAX: usize = 10_000;
 /// What the check and the answers have settled. Rows are named by their places.
 #[derive(Default)]
 pub(super) struct Decided {
-    /// What was asked about each row.
+    /// The question about each row.
     pub(super) questions: BTreeMap<usize, String>,
     /// The rows that a person has decided, now or earlier.
     pub(super) rows: BTreeSet<usize>,

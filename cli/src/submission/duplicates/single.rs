@@ -68,7 +68,7 @@ pub(crate) async fn check(
     }
     let accepts_gaps = signing.is_repeat() || signing.unsigned.is_some();
     let checker = Checker { client, patience: Duration::from_secs(signing.timeout), accepts_gaps };
-    // Whoever types a payment of a cancelled file means to pay it.
+    // A single command for a row of a cancelled file is an explicit choice to pay it.
     let rows = |place: usize| payments.get(place).map(IntendedPayment::from);
     let findings = checker.check_reviving(PaymentChecksRequest::default(), &rows, true).await?;
     for (payment, check) in findings.checks.iter().filter_map(|(place, check)| Some((payments.get(*place)?, check))) {
