@@ -49,6 +49,7 @@ mod dev {
     mod dates;
     mod debits;
     mod dev_network;
+    mod earlier_nodes;
     mod events;
     mod file_contents;
     mod files;

@@ -197,18 +197,39 @@ impl<'a> Clerk<'a> {
                 hint.split([' ', ',', ';']).find(|word| word.starts_with("--")).filter(|word| !command.contains(*word));
             command =
                 format!("{command} {}", option.unwrap_or_else(|| panic!("the hint leads nowhere: {}", self.story)));
+            if option == Some("--decisions") {
+                self.answer(hint.split_once("--decisions ").unwrap().1.split(';').next().unwrap());
+                command.push_str(" answers.csv");
+            }
             hints += 1;
         }
         self.check(&self.office.read(&result));
         hints
     }
 
-    fn check(&self, result: &str) {
+    /// Answers each question of a file from the account's statement.
+    fn answer(&self, file: &str) {
+        let (questions, paid) = (self.office.read(file), self.debits());
+        let (headings, rows) = questions.split_once('\n').unwrap();
+        let mut answers = format!("{headings}\n");
+        for row in rows.lines() {
+            let is_paid = paid.iter().any(|(payee, _)| row.split(',').nth(3) == Some(payee));
+            writeln!(answers, "{},{}", if is_paid { "same" } else { "pay" }, row.split_once(',').unwrap().1).unwrap();
+        }
+        self.office.write("answers.csv", &answers);
+    }
+
+    /// The payee and the amount of each payment.
+    fn debits(&self) -> Vec<(String, String)> {
         let found = self.office.json(&format!("syndic payments --account {} --limit 1000 --json", self.payer));
         let debits = found["payments"].as_array().unwrap().iter().filter(|payment| payment["direction"] == "debit");
-        let mut paid: Vec<(String, String)> = debits
+        debits
             .map(|payment| (text(payment, "counterparty"), text(payment, "amount").trim_start_matches('-').to_owned()))
-            .collect();
+            .collect()
+    }
+
+    fn check(&self, result: &str) {
+        let mut paid = self.debits();
         for (payee, rows) in &self.written {
             let count = paid.iter().filter(|(own, _)| own == payee).count();
             assert!(count <= *rows, "{payee} was paid twice: {}", self.story);
