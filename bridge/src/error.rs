@@ -43,6 +43,12 @@ impl From<ClientError> for Error {
     }
 }
 
+impl From<syndic_postgres::Error> for Error {
+    fn from(error: syndic_postgres::Error) -> Self {
+        Self::new(error.to_string())
+    }
+}
+
 pub(crate) trait Context<T> {
     /// Puts what was being done in front of an error and its causes. The result's remedy is [`Remedy::Retry`].
     fn context(self, doing: impl std::fmt::Display) -> Result<T, Error>;
@@ -50,12 +56,6 @@ pub(crate) trait Context<T> {
 
 impl<T, E: std::error::Error> Context<T> for Result<T, E> {
     fn context(self, doing: impl std::fmt::Display) -> Result<T, Error> {
-        self.map_err(|error| {
-            let causes = std::iter::successors(error.source(), |cause| cause.source()).map(ToString::to_string);
-            // Some errors repeat their cause in their own message.
-            Error::new(causes.fold(format!("{doing}: {error}"), |text, cause| {
-                if text.contains(&cause) { text } else { format!("{text}: {cause}") }
-            }))
-        })
+        self.map_err(|error| Error::new(syndic_postgres::with_causes(doing, &error)))
     }
 }

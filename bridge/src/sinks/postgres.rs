@@ -3,23 +3,20 @@
 //! That transaction moves the cursor only from the value that the bridge last saw. Of several bridges, those that lose
 //! this race stand by for as long as the cursor keeps moving.
 
-mod conninfo;
 mod directory;
 mod rows;
-mod server;
 mod setup;
-mod tls;
 
 use super::{STANDBY_INTERVAL, Sink};
 use crate::config::PostgresConfig;
 use crate::cursor::Position;
 use crate::error::{Context, Error};
 use crate::metrics::Progress;
-use server::{Driver, Server};
 use std::collections::BTreeSet;
 use std::time::Duration;
 use syndic_client::api::event::Event;
 use syndic_client::client::Client;
+use syndic_postgres::{Driver, Server, Settings};
 use tokio::time::Instant;
 
 pub(crate) use setup::SCHEMA;
@@ -99,7 +96,16 @@ impl Mirror {
         if !(1..=63).contains(&config.schema.len()) || !config.schema.bytes().all(is_plain) {
             return Err(Error::new("`schema` must be 1 to 63 of a-z, 0-9 and _"));
         }
-        Ok(Self { server: Server::new(config)?, schema: config.schema.clone(), session: None, is_standby: false })
+        let server = Server::new(&Settings {
+            key: "url",
+            text: &config.url,
+            ca: config.ca.as_deref(),
+            password_file: config.password_file.as_deref(),
+            directory: &config.directory,
+            application: "syndic-bridge",
+            needs_tls: false,
+        })?;
+        Ok(Self { server, schema: config.schema.clone(), session: None, is_standby: false })
     }
 
     fn session(&mut self) -> Result<&mut Session, Error> {
@@ -111,7 +117,7 @@ impl Sink for Mirror {
     const BATCH_MAX: usize = 10_000;
 
     async fn resume(&mut self, progress: &Progress) -> Result<Option<Position>, Error> {
-        let (database, _driver) = self.server.connect().await?;
+        let (database, _driver) = self.server.connect(PATIENCE).await?;
         setup::prepare(&database, &self.schema).await?;
         if self.is_standby {
             watch(&database, progress).await?;

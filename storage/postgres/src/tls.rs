@@ -1,8 +1,7 @@
 //! libpq's TLS modes and files. OpenSSL checks the certificates, as it does for libpq.
 
-use super::conninfo::Parameters;
-use crate::config::read_text;
-use crate::error::{Context, Error};
+use crate::conninfo::Parameters;
+use crate::error::{Context, Error, read_text};
 use openssl::pkey::PKey;
 use openssl::ssl::{SslConnector, SslConnectorBuilder, SslFiletype, SslMethod, SslVerifyMode, SslVersion};
 use openssl::x509::X509;
@@ -117,7 +116,7 @@ impl Tls {
         }
     }
 
-    /// Reads the files again, so that they can be replaced while the bridge runs.
+    /// Reads the files again, so that they can be replaced while the program runs.
     pub(super) fn connector(&self) -> Result<MakeTlsConnector, Error> {
         let mut builder = SslConnector::builder(SslMethod::tls_client()).context(SETTING_UP)?;
         builder.set_min_proto_version(Some(self.version_min)).context(SETTING_UP)?;

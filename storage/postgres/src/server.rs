@@ -1,0 +1,179 @@
+//! A database server, and connecting to it.
+
+use crate::conninfo::{self, Parameters};
+use crate::error::{Context, Error, read_text, with_causes};
+use crate::tls::Tls;
+use std::net::IpAddr;
+use std::path::Path;
+use std::time::Duration;
+use tokio::task::JoinSet;
+use tokio_postgres::config::SslMode;
+
+/// Where Debian's libpq looks for the server if no host is given.
+const SOCKET_DIRECTORY: &str = "/var/run/postgresql";
+/// Keywords that change nothing here. Text is always UTF-8.
+const WITHOUT_EFFECT: [&str; 5] =
+    ["client_encoding", "fallback_application_name", "sslcompression", "krbsrvname", "gsslib"];
+
+/// The task that drives a connection. Dropping it closes the connection.
+pub type Driver = JoinSet<Result<(), tokio_postgres::Error>>;
+
+/// How a configuration names a server.
+pub struct Settings<'a> {
+    /// The configuration key of `text`, for messages.
+    pub key: &'a str,
+    /// A connection string or URL.
+    pub text: &'a str,
+    /// The certificates with which to verify the server.
+    pub ca: Option<&'a Path>,
+    /// The file that has the password.
+    pub password_file: Option<&'a Path>,
+    /// The directory to which the paths in `text` are relative.
+    pub directory: &'a Path,
+    /// The default `application_name`.
+    pub application: &'a str,
+    /// Whether the default for a server on another machine is verified TLS, instead of libpq's `prefer`.
+    pub needs_tls: bool,
+}
+
+/// A server, or several to try in turn.
+pub struct Server {
+    settings: tokio_postgres::Config,
+    tls: Tls,
+    attempts: &'static [SslMode],
+}
+
+/// Rewrites libpq's keywords and defaults into those of tokio-postgres.
+fn translate(parameters: &mut Parameters) -> Result<(), Error> {
+    parameters.retain(|key, _| !WITHOUT_EFFECT.contains(&key.as_str()));
+    if parameters.remove("gssencmode").is_some_and(|mode| mode == "require") {
+        return Err(Error::new("gssencmode=require is not supported: encrypt with sslmode instead"));
+    }
+    if parameters.contains_key("passfile") {
+        return Err(Error::new("passfile is not supported: put the password alone into `password_file`"));
+    }
+    if let Some(count) = parameters.remove("keepalives_count") {
+        parameters.insert("keepalives_retries".into(), count);
+    }
+    if let Some(wanted) = parameters.get_mut("target_session_attrs").filter(|wanted| wanted.as_str() == "primary") {
+        *wanted = "read-write".into();
+    }
+    // TLS needs a host name, even if it is an address.
+    let host = parameters.get("hostaddr").map_or(SOCKET_DIRECTORY, String::as_str).to_owned();
+    parameters.entry("host".into()).or_insert(host);
+    Ok(())
+}
+
+fn require_tls(parameters: &mut Parameters) -> Result<(), Error> {
+    let is_local = |host: &str| {
+        host.starts_with('/')
+            || host == "localhost"
+            || host.parse::<IpAddr>().is_ok_and(|address| address.is_loopback())
+    };
+    let mut hosts =
+        ["host", "hostaddr"].into_iter().filter_map(|key| parameters.get(key)).flat_map(|all| all.split(','));
+    let is_remote = !hosts.all(is_local);
+    match parameters.get("sslmode").map(String::as_str) {
+        None if parameters.contains_key("sslrootcert") => {
+            drop(parameters.insert("sslmode".into(), "verify-full".into()))
+        }
+        None | Some("allow" | "prefer") if is_remote => {
+            return Err(Error::new(
+                "a server on another machine needs TLS: set sslmode=verify-full, with sslrootcert=FILE or sslrootcert=system",
+            ));
+        }
+        _ => {}
+    }
+    Ok(())
+}
+
+impl Server {
+    /// Checks the settings and their files, without connecting.
+    pub fn new(config: &Settings<'_>) -> Result<Self, Error> {
+        let key = format!("`{}`", config.key);
+        let mut parameters = conninfo::parse(config.text).context(&key)?;
+        if config.needs_tls {
+            require_tls(&mut parameters).context(&key)?;
+        }
+        parameters.entry("application_name".into()).or_insert_with(|| config.application.into());
+        let tls = Tls::take(&mut parameters, config.ca, config.directory).context(&key)?;
+        translate(&mut parameters).context(&key)?;
+        let mut settings: tokio_postgres::Config = conninfo::write(&parameters).parse().context(&key)?;
+        if let Some(path) = config.password_file {
+            settings.password(read_text(path)?);
+        }
+        tls.connector()?;
+        // Like libpq, ignore sslmode for Unix-domain sockets.
+        let is_local = !parameters.contains_key("hostaddr")
+            && parameters.get("host").is_some_and(|hosts| hosts.split(',').all(|host| host.starts_with('/')));
+        let attempts: &'static [SslMode] = if is_local { &[SslMode::Disable] } else { tls.attempts() };
+        Ok(Self { settings, tls, attempts })
+    }
+
+    /// Connects, waiting at most `patience` for each attempt.
+    pub async fn connect(&self, patience: Duration) -> Result<(tokio_postgres::Client, Driver), Error> {
+        let (connector, mut reasons) = (self.tls.connector()?, Vec::new());
+        for mode in self.attempts {
+            let mut settings = self.settings.clone();
+            settings.ssl_mode(*mode);
+            match tokio::time::timeout(patience, settings.connect(connector.clone())).await {
+                Ok(Ok((database, connection))) => return Ok((database, JoinSet::from_iter([connection]))),
+                Ok(Err(error)) => reasons.push(with_causes("PostgreSQL", &error)),
+                Err(_) => reasons.push(format!("PostgreSQL did not answer within {} seconds", patience.as_secs())),
+            }
+        }
+        reasons.dedup();
+        Err(Error::new(reasons.join("; then ")))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn server(url: &str) -> Result<Server, Error> {
+        Server::new(&settings(url))
+    }
+
+    fn settings(text: &str) -> Settings<'_> {
+        Settings {
+            key: "url",
+            text,
+            ca: None,
+            password_file: None,
+            directory: Path::new(""),
+            application: "a",
+            needs_tls: false,
+        }
+    }
+
+    #[test]
+    fn a_remote_server_that_needs_tls_never_falls_back_to_plain_text() {
+        let attempts = |text| Server::new(&Settings { needs_tls: true, ..settings(text) }).ok().map(|own| own.attempts);
+        for text in ["host=db", "host=localhost,db sslmode=prefer", "host=localhost hostaddr=192.0.2.1"] {
+            assert_eq!(attempts(text), None, "{text}");
+        }
+        assert_eq!(attempts("host=db sslrootcert=system").unwrap(), [SslMode::Require]);
+        assert!(attempts("host=127.0.0.1").is_some());
+    }
+
+    #[test]
+    fn the_usual_keywords_of_libpq_are_accepted_and_an_unknown_one_is_named() {
+        let usual = "postgresql://a:1,b:2/r?sslmode=require&sslsni=1&gssencmode=disable&client_encoding=LATIN1\
+                     &target_session_attrs=primary&keepalives_count=3&connect_timeout=5&channel_binding=require";
+        let Server { settings, attempts, .. } = server(usual).unwrap();
+        assert_eq!(settings.get_ports(), [1, 2]);
+        assert_eq!(settings.get_keepalives_retries(), Some(3));
+        assert_eq!(attempts, [SslMode::Require]);
+        assert_eq!(server("dbname=r sslmode=require").unwrap().attempts, [SslMode::Disable]);
+        assert_eq!(server(r"host=db password='a \'b'").unwrap().settings.get_password(), Some(&b"a 'b"[..]));
+        for (url, expected) in [
+            ("host=db sslmod=require", "sslmod"),
+            ("host=db passfile=a", "`password_file`"),
+            ("host=db sslmode=verify-full sslrootcert=missing.pem", "cannot read missing.pem"),
+        ] {
+            let error = server(url).err().unwrap().to_string();
+            assert!(error.contains(expected), "{error}");
+        }
+    }
+}
