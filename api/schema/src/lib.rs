@@ -18,6 +18,8 @@ mod asset_kind;
 pub mod auction;
 pub mod audit;
 pub mod bank;
+#[doc(hidden)]
+pub mod bank_records;
 pub mod block;
 pub mod booking;
 pub mod coverage;

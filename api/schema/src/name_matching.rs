@@ -26,7 +26,7 @@ pub fn best(given: &str, recorded: &[Box<str>]) -> NameMatch {
 }
 
 /// The words of a name, once with `ü` as `u` and, if that differs, once as `ue`.
-fn spellings(name: &str) -> Vec<Vec<String>> {
+pub fn spellings(name: &str) -> Vec<Vec<String>> {
     let text = DecomposingNormalizerBorrowed::new_nfkd().normalize(name).to_lowercase();
     let mut both = vec![words(&text, false), words(&text, true)];
     both.dedup();

@@ -24,6 +24,7 @@ const IMPORTS: &[(&str, &[&str])] = &[
     ("api", &["types", "consensus", "ledger", "storage", "network", "api-schema", "node-core", "web", "grpc"]),
     ("node", &["types", "consensus", "ledger", "storage", "network", "api-schema", "client", "node-core", "api"]),
     ("storage/postgres", &[]),
+    ("storage/bank", &["api-schema", "postgres"]),
     ("bridge", &["types", "client", "postgres"]),
     ("gateway", &["types", "client", "iso20022"]),
     ("cli/iso20022", &[]),

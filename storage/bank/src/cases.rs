@@ -1,0 +1,119 @@
+//! Cases and their steps. Blocks are copied in any order, so a status follows from the set of steps, not from their sequence.
+
+use crate::session::{Error, LAST, Page, Row, Session, Value, place, values};
+use syndic_api_schema::bank_records::{BankCase, CaseStep};
+use syndic_api_schema::number::Whole;
+use syndic_api_schema::text::{AccountText, AssetText};
+
+const COLUMNS: &str = "id, kind, account, transaction_id, opened, asset, amount, reference, place";
+
+/// The case with the status that follows from its steps.
+pub fn with_status(case: BankCase) -> BankCase {
+    let step = |kind: &str| case.steps.iter().find(|step| step.kind == kind);
+    let status = match (step("closed"), step("return")) {
+        _ if step("returned").is_some() => "returned",
+        (Some(_), _) if case.amount.is_none() => "closed",
+        // Only the one transaction that claims `closed` decides between paying and returning.
+        (Some(closed), Some(back)) if closed.transaction == back.transaction => "returning",
+        (Some(_), _) => "paid",
+        (None, _) if step("claimed").is_some() => "claimed",
+        (None, _) => "open",
+    };
+    let return_key =
+        (status == "returning").then(|| match case.steps.iter().filter(|step| step.kind == "void").count() {
+            0 => format!("{}:returned", case.id),
+            used => format!("{}:returned:{}", case.id, used + 1),
+        });
+    BankCase {
+        status: status.to_owned(),
+        is_open: matches!(status, "open" | "claimed" | "returning"),
+        return_key,
+        ..case
+    }
+}
+
+impl Session {
+    /// Opens a case, unless it exists.
+    pub fn open_case(&self, case: &BankCase, height: u64) -> Result<(), Error> {
+        let BankCase { id, kind, account, transaction, opened, reference, .. } = case;
+        let (asset, amount) =
+            (case.asset.as_ref().map(|asset| asset.0.to_string()), case.amount.map(|amount| amount.0.to_string()));
+        let (place, account) = (place(opened.0, id), account.0.to_string());
+        self.add(
+            "cases",
+            values![id, &place, height, kind, &account, transaction, opened.0, &asset, &amount, reference, 1],
+        )?;
+        self.review_case(id)
+    }
+
+    /// Adds a step, also to a case that is not known yet. `credits` has a line `ACCOUNT ASSET AMOUNT` for each credit of a return.
+    pub fn add_step(&self, id: &str, step: &CaseStep, height: u64, credits: &str) -> Result<(), Error> {
+        self.add(
+            "case_steps",
+            values![id, &step.kind, step.time.0, &step.by, &step.transaction, height, &step.text, credits],
+        )?;
+        self.review_case(id)
+    }
+
+    pub(crate) fn review_case(&self, id: &str) -> Result<(), Error> {
+        let Some(case) = self.case(id)? else { return Ok(()) };
+        self.run("UPDATE cases SET is_open = $2 WHERE id = $1 AND is_open <> $2", values![id, u64::from(case.is_open)])
+    }
+
+    /// A case, without its request.
+    pub fn case(&self, id: &str) -> Result<Option<BankCase>, Error> {
+        Ok(self
+            .all(&format!("SELECT {COLUMNS} FROM cases WHERE id = $1"), values![id], |row| self.read_case(row))?
+            .pop())
+    }
+
+    /// The open cases, oldest first, or all, newest first.
+    pub fn cases(&self, account: Option<&str>, only_open: bool, after: Option<&str>) -> Result<Page<BankCase>, Error> {
+        let (order, start) = if only_open {
+            ("is_open = 1 AND place > $1 ORDER BY place", "")
+        } else {
+            ("place < $1 ORDER BY place DESC", LAST)
+        };
+        let values = [after.unwrap_or(start)].into_iter().chain(account).map(Value::from).collect();
+        let sql = format!("SELECT {COLUMNS} FROM cases WHERE {} {order}", account.map_or("", |_| "account = $2 AND"));
+        self.page(&sql, values, |row| self.read_case(row))
+    }
+
+    fn read_case(&self, row: &mut Row) -> Result<BankCase, Error> {
+        let mut case = BankCase {
+            id: row.text()?,
+            kind: row.text()?,
+            account: AccountText(row.parsed()?),
+            transaction: row.text()?,
+            opened: Whole(row.number()?),
+            asset: row.optional()?.map(AssetText),
+            amount: row.optional()?.map(Whole),
+            reference: row.optional()?,
+            status: String::new(),
+            is_open: true,
+            request: None,
+            return_key: None,
+            steps: Vec::new(),
+        };
+        let owed = case
+            .asset
+            .as_ref()
+            .zip(case.amount)
+            .map(|(asset, amount)| format!("{} {} {}", case.account.0, asset.0, amount.0));
+        let sql = "SELECT kind, credits, time, actor, transaction_id, note FROM case_steps WHERE case_id = $1 ORDER BY time, kind";
+        case.steps = self.all(sql, values![&case.id], |row| {
+            let (kind, credits, time, by) = (row.text()?, row.text()?, row.number()?, row.text()?);
+            let is_void = kind == "returned" && !credits.lines().any(|line| Some(line) == owed.as_deref());
+            let kind = if is_void { "void".to_owned() } else { kind };
+            Ok(CaseStep {
+                kind,
+                time: Whole(time),
+                desk: self.desk(&by, time)?,
+                by,
+                transaction: row.optional()?,
+                text: row.optional()?,
+            })
+        })?;
+        Ok(with_status(case))
+    }
+}

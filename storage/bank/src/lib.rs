@@ -1,0 +1,29 @@
+//! The bank store: a bank's own records, in SQLite or in PostgreSQL. Internal: no part of Syndic's public interface.
+//!
+//! - both databases run the same SQL, and one write transaction at a time;
+//! - a write is durable when it returns, and can be repeated, because its answer can be lost;
+//! - it decides nothing about money: cases and staff actions are copied from final blocks;
+//! - every call blocks, for a bounded time.
+#![doc(hidden)]
+
+mod actions;
+mod cases;
+mod coverage;
+mod customers;
+mod merge;
+mod requests;
+mod revocations;
+mod search;
+mod session;
+mod store;
+mod tills;
+
+#[cfg(test)]
+mod tests;
+
+pub use actions::Action;
+pub use cases::with_status;
+pub use requests::{Request, RequestState};
+pub use session::{Error, PAGE_LENGTH, Page, Session};
+pub use store::{DIRECTORY, Postgres, Store};
+pub use syndic_postgres::{Server, Settings};

@@ -1,0 +1,48 @@
+//! Tills' sales and closes.
+
+use crate::session::{Error, Page, Row, Session, damaged, place, values};
+use syndic_api_schema::bank_records::{TillRecord, TillRecordsQuery};
+use syndic_api_schema::number::Whole;
+use syndic_api_schema::text::AccountText;
+
+/// Only a later version of a sale replaces a record.
+pub(crate) const IF_LATER: &str = "(account, till, kind, id) DO UPDATE SET version = excluded.version, body = excluded.body \
+    WHERE excluded.version > till_records.version AND excluded.kind = 'sale'";
+
+fn read(row: &mut Row) -> Result<TillRecord, Error> {
+    Ok(TillRecord {
+        account: AccountText(row.parsed()?),
+        till: row.text()?,
+        kind: row.text()?,
+        id: row.text()?,
+        version: row.number()?.try_into().map_err(|_| damaged())?,
+        time: Whole(row.number()?),
+        body: row.text()?,
+    })
+}
+
+impl Session {
+    /// Offers a record, and returns the one that is stored afterwards.
+    pub fn put_till_record(&self, record: &TillRecord) -> Result<TillRecord, Error> {
+        let TillRecord { account, till, kind, id, version, time, body } = record;
+        let key = values![&account.0.to_string(), till, kind, id];
+        let rest = values![u64::from(*version), time.0, body, &place(time.0, &format!("{till}.{kind}.{id}"))];
+        self.insert("till_records", &[[key.clone(), rest].concat()], IF_LATER)?;
+        self.all("SELECT * FROM till_records WHERE (account, till, kind, id) = ($1, $2, $3, $4)", key, read)?
+            .pop()
+            .ok_or_else(damaged)
+    }
+
+    /// A shop's records, oldest first.
+    pub fn till_records(&self, query: &TillRecordsQuery) -> Result<Page<TillRecord>, Error> {
+        let start = query.after.clone().unwrap_or_default().max(place(query.from.unwrap_or_default().0, ""));
+        let sql = "SELECT * FROM till_records WHERE account = $1 AND place > $2 AND $3 IN ('', till) ORDER BY place";
+        self.page(sql, values![&query.account.0.to_string(), &start, &query.till], read)
+    }
+
+    /// Deletes some of the records from before a time.
+    pub fn sweep_till_records(&self, before: u64) -> Result<(), Error> {
+        let sql = "DELETE FROM till_records WHERE time IN (SELECT time FROM till_records WHERE time < $1 LIMIT 10000)";
+        self.run(sql, values![before])
+    }
+}
