@@ -4,9 +4,14 @@
 //! - a handler that returns the data of several accounts narrows its answer with the caller's [`Scope`];
 //! - a reload that fails changes no certificate, and [`Access::warnings`] reports it until one succeeds.
 
+#[doc(hidden)]
+pub mod bank_store;
 pub mod credentials;
+#[doc(hidden)]
+pub mod revocations;
 
 pub(crate) mod allowances;
+pub(crate) mod author;
 pub(crate) mod caller;
 pub(crate) mod enforce;
 pub(crate) mod gateways;
@@ -64,6 +69,8 @@ impl Listener {
 pub struct Access {
     pub(crate) config: AccessConfig,
     credentials: CredentialStore,
+    pub(crate) revocations: revocations::Revocations,
+    pub(crate) bank_store: bank_store::StoreSettings,
     oidc: Option<oidc::Provider>,
     tls: Vec<(Listener, Tls)>,
     limits: rate_limit::Limits,
@@ -87,6 +94,8 @@ impl Default for Access {
         Self {
             config: AccessConfig::default(),
             credentials: CredentialStore::default(),
+            revocations: revocations::Revocations::default(),
+            bank_store: bank_store::StoreSettings::default(),
             oidc: None,
             tls: Vec::new(),
             limits: rate_limit::Limits::default(),
@@ -120,7 +129,12 @@ impl Access {
     pub fn load_for(config: &Config) -> Result<Self, RunError> {
         let access = Self::load_with(&config.access, oidc::Options::of(config).map_err(said)?)?;
         let member_urls = config.member_urls().map_err(|error| said(error.to_string()))?;
-        Ok(Self { gateways: gateways::Gateways::of(config).map_err(said)?, member_urls, ..access })
+        Ok(Self {
+            gateways: gateways::Gateways::of(config).map_err(said)?,
+            member_urls,
+            bank_store: bank_store::StoreSettings::of(config)?,
+            ..access
+        })
     }
 
     fn load_with(config: &AccessConfig, options: oidc::Options) -> Result<Self, RunError> {
@@ -175,7 +189,8 @@ impl Access {
     /// As for [`Self::open`].
     #[doc(hidden)]
     pub fn open_for(config: &Config) -> Result<Self, RunError> {
-        Self::load_for(config)?.with_log()
+        let revocations = revocations::Revocations::read(&config.data).map_err(said)?;
+        Self { revocations, ..Self::load_for(config)? }.with_log()
     }
 
     fn with_log(self) -> Result<Self, RunError> {
@@ -255,6 +270,7 @@ impl Access {
         let all = [
             ("reload", reload),
             ("credentials", credentials),
+            ("bank store", self.bank_store.fault()),
             ("certificate", self.certificate_fault()),
             ("gateway", self.gateways.as_ref().and_then(gateways::Gateways::fault)),
             ("oidc", self.oidc.as_ref().and_then(oidc::Provider::fault)),
@@ -286,6 +302,10 @@ impl Access {
 
     pub(crate) fn log_lines_dropped(&self) -> u64 {
         self.log.as_ref().map_or(0, log::AccessLog::dropped)
+    }
+
+    fn credential(&self, proof: &credentials::Proof) -> Option<std::sync::Arc<credentials::Credential>> {
+        self.credentials.find(proof).filter(|credential| !self.revocations.has(credential))
     }
 
     fn tls_of(&self, listener: Listener) -> Option<&Tls> {

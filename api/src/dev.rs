@@ -68,6 +68,7 @@ impl Sockets {
         api.readiness = api.readiness.without_peers();
         let api = Arc::new(api);
         tokio::spawn(crate::query::search::maintain(Arc::downgrade(&api)));
+        tokio::spawn(crate::bank::upkeep::run(Arc::downgrade(&api)));
         let faults = Arc::new(faults::Faults::default());
         let with_faults = |router: Router| router.layer(from_fn_with_state(faults.clone(), faults::inject));
         let control = control::router(control::Control { description, commands, faults: faults.clone() });

@@ -8,6 +8,8 @@
 #![cfg_attr(not(feature = "openapi"), allow(unused_imports, dead_code, reason = "used by the OpenAPI description"))]
 
 #[doc(hidden)]
+pub mod bank;
+#[doc(hidden)]
 pub mod dev;
 mod listener;
 mod routes;

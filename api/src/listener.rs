@@ -102,7 +102,7 @@ impl Listeners {
         let Self { access, sockets, grpc } = self;
         let (own_api, mut visitors, mut tasks) = (Arc::new(Api::new(shared.clone(), access.clone())), None, Vec::new());
         workers.spawn(crate::query::search::maintain(Arc::downgrade(&own_api)));
-        workers.spawn(crate::query::request_queue::keep_swept(Arc::downgrade(&own_api)));
+        workers.spawn(crate::bank::upkeep::run(Arc::downgrade(&own_api)));
         let mut spawn = |workers: &Handle, service: Service, socket| {
             let (stopping, board) = (stopping.clone(), shared.board.clone());
             let task = workers.spawn(async move {

@@ -23,7 +23,6 @@ pub(crate) mod pagination;
 pub(crate) mod readiness;
 pub(crate) mod recent_payments;
 mod references;
-pub(crate) mod request_queue;
 mod same_request;
 pub(crate) mod search;
 mod singles;
@@ -46,6 +45,8 @@ use tokio::time::Instant;
 pub(crate) const LONG_READS_MAX: usize = 8;
 /// Single transactions that are verified at a time, also of those who hung up; a further one waits.
 pub(crate) const SINGLES_MAX: usize = 16;
+/// Requests of one listener that use the bank store at a time. If it hangs, they leave threads for the other requests.
+const BANK_TURNS_MAX: usize = 2;
 /// Audits that run at a time; a further one is told to try later.
 pub(crate) const AUDITS_MAX: usize = 1;
 /// Event streams at a time; a further one is told to try later.
@@ -80,7 +81,8 @@ pub(crate) struct Api {
     /// Shared by all listeners, because the index can be opened only once.
     pub(crate) search: Arc<search::Search>,
     /// Shared by all listeners.
-    pub(crate) bank_requests: Arc<request_queue::RequestQueue>,
+    pub(crate) bank_store: Arc<syndic_bank_store::Store>,
+    pub(crate) bank_turns: Arc<Semaphore>,
     pub(crate) last_way: LastWay,
     pub(crate) disk: DiskCache,
     pub(crate) readiness: readiness::Readiness,
@@ -116,7 +118,8 @@ impl Api {
             leaders: leaders::Leaders::default(),
             accounts: account_index::AccountIndex::default(),
             search: Arc::default(),
-            bank_requests: Arc::new(request_queue::RequestQueue::in_data(&shared.data)),
+            bank_store: Arc::new(access.bank_store.store(&shared.data, shared.institution, shared.chain)),
+            bank_turns: Arc::new(Semaphore::new(BANK_TURNS_MAX)),
             last_way: LastWay::default(),
             disk: DiskCache::default(),
             readiness: readiness::Readiness::new(shared.ready),
@@ -127,8 +130,8 @@ impl Api {
 
     /// The same node for the public listener, with queues and caches of its own.
     pub(crate) fn for_visitors(&self) -> Self {
-        let (search, bank_requests) = (self.search.clone(), self.bank_requests.clone());
-        Self { search, bank_requests, ..Self::new(self.shared.clone(), self.access.clone()) }
+        let (search, bank_store) = (self.search.clone(), self.bank_store.clone());
+        Self { search, bank_store, ..Self::new(self.shared.clone(), self.access.clone()) }
     }
 
     /// Runs a read that goes through all objects of a kind, in its turn.

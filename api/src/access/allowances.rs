@@ -23,6 +23,8 @@ pub(crate) struct Allowances {
     pub(crate) code_grants: Allowance,
     /// For each visitor, whether or not the code is valid.
     pub(crate) code_payments: Allowance,
+    /// For each account.
+    pub(crate) till_kilobytes: Allowance,
 }
 
 impl Default for Allowances {
@@ -30,6 +32,7 @@ impl Default for Allowances {
         Self {
             sign_ups: Allowance::new("sign-ups and recoveries from this address", 30, Duration::from_secs(600)),
             account_requests: Allowance::new("requests to the bank from this address", 60, Duration::from_secs(10)),
+            till_kilobytes: Allowance::new("till records for this account", 20_000, Duration::from_secs(1)),
             code_grants: Allowance::new("payment codes for this account", 30, Duration::from_secs(5)),
             code_payments: Allowance::new("payments with codes from this address", 60, Duration::from_millis(500)),
         }

@@ -3,6 +3,7 @@
 //! An event stream ends within [`RECHECK`] once its credential is revoked or has expired.
 
 use super::allowances::Visitor;
+use super::author::{Signer, takes_signed_body};
 use super::caller::{Caller, Role, Scope, forbidden, unauthenticated};
 use super::credentials::{Proof, TOKEN_PREFIX};
 use super::observe::{Identified, client_of};
@@ -149,6 +150,11 @@ impl Gate {
         rule.check(&caller, matches!(presented, Presented::Signed(_)), &subjects)?;
         self.await_height(request.headers()).await?;
         request.extensions_mut().insert(caller);
+        match &presented {
+            Presented::Signed(read) => request.extensions_mut().insert(Signer(read.signature.key().public())),
+            Presented::Staff(read) => request.extensions_mut().insert(Signer(read.signature.key().public())),
+            _ => None,
+        };
         Ok((presented, open))
     }
 
@@ -161,14 +167,14 @@ impl Gate {
                 return Ok(Verified { name, role, scope, rate_limit: None });
             }
             (Presented::Bearer(token), _) => {
-                let found = access.credentials.find(&Proof::of_token(token));
+                let found = access.credential(&Proof::of_token(token));
                 found.ok_or_else(|| unauthenticated("the token is unknown or was revoked"))?
             }
             (Presented::Certificate(chain), _) => {
                 let tls = access.tls_of(self.listener).ok_or_else(no_credential)?;
                 let invalid = |reason| unauthenticated(format!("the client certificate is not accepted: {reason}"));
                 let names = tls.verify_client(chain).map_err(invalid)?;
-                let found = names.into_iter().find_map(|name| access.credentials.find(&Proof::CertificateName(name)));
+                let found = names.into_iter().find_map(|name| access.credential(&Proof::CertificateName(name)));
                 found.ok_or_else(|| invalid("its name has no role on this node, or was revoked".to_owned()))?
             }
             (Presented::Nothing | Presented::Signed(_) | Presented::Staff(_), _) => return Err(no_credential()),
@@ -199,7 +205,9 @@ impl Gate {
 
     fn visitor(&self, request: &Request, identified: &mut Identified) -> Result<(Presented, Caller), Failure> {
         // The duplicate check only reads, but its question is too long for a URL.
-        let is_read = request.method() == Method::GET || request.uri().path() == PAYMENT_CHECKS;
+        let is_read = request.method() == Method::GET
+            || request.uri().path() == PAYMENT_CHECKS
+            || takes_signed_body(request.uri().path());
         let signed = authorization(request.headers(), SIGNED_READ_SCHEME).filter(|_| is_read);
         let (Some(signed), Some(public)) = (signed, &self.access.config.public) else {
             return Ok((Presented::Nothing, Caller { role: None, scope: Scope::of_accounts([]) }));

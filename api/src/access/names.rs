@@ -4,16 +4,18 @@
 //! - a file that cannot be read leaves the previous records in force.
 
 use crate::server::error::Failure;
-use std::collections::HashMap;
+use std::collections::{BTreeMap, HashMap};
 use std::fs::File;
 use std::io::Read;
 use std::path::Path;
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 use syndic_api_schema::name::{NAME_CHARACTERS_MAX, NameMatch};
 use syndic_api_schema::name_matching;
 use syndic_api_schema::problem::ProblemKind;
 use syndic_types::account::AccountId;
+use syndic_types::hash::{Context, hash};
 use syndic_types::institution::InstitutionCode;
 use tokio::time::Instant;
 
@@ -25,8 +27,8 @@ const NAMES_PER_ACCOUNT_MAX: usize = 16;
 const GUESSES_MAX: usize = 10_000;
 const GUESS_PERIOD: Duration = Duration::from_secs(60 * 60);
 
-/// The names of each account, in the order of the file.
-pub(crate) struct Records(HashMap<AccountId, Vec<Box<str>>>);
+/// The names of each account, in the order of the file, and the file's digest.
+pub(crate) struct Records(HashMap<AccountId, Vec<Box<str>>>, String);
 
 impl Records {
     fn read(path: &Path, institution: InstitutionCode) -> Result<Self, String> {
@@ -84,7 +86,18 @@ impl Records {
             names.reserve_exact(1);
             names.push(name.into());
         }
-        Ok(Self(records))
+        Ok(Self(records, hash(Context::Name, text.as_bytes()).to_string()))
+    }
+
+    pub(crate) fn digest(&self) -> &str {
+        &self.1
+    }
+
+    pub(crate) fn by_account(&self) -> BTreeMap<String, Vec<String>> {
+        self.0
+            .iter()
+            .map(|(account, names)| (account.to_string(), names.iter().map(ToString::to_string).collect()))
+            .collect()
     }
 
     /// The name that statements show.
@@ -109,6 +122,9 @@ fn line_of(row: &csv::StringRecord, text: &str) -> usize {
 #[derive(Default)]
 pub(crate) struct CustomerNames {
     records: Mutex<Option<Arc<Records>>>,
+    /// How often they were loaded, and which of those loads the bank store has.
+    loads: AtomicU64,
+    imported: AtomicU64,
     guesses: Mutex<HashMap<String, (Instant, usize)>>,
 }
 
@@ -120,7 +136,17 @@ impl CustomerNames {
         };
         let records = path.map(read).transpose()?.map(Arc::new);
         *self.records.lock().unwrap_or_else(PoisonError::into_inner) = records;
+        self.loads.fetch_add(1, Ordering::SeqCst);
         Ok(())
+    }
+
+    /// The number of the last load, unless the bank store has it.
+    pub(crate) fn unimported(&self) -> Option<u64> {
+        Some(self.loads.load(Ordering::SeqCst)).filter(|load| *load != self.imported.load(Ordering::SeqCst))
+    }
+
+    pub(crate) fn note_imported(&self, load: u64) {
+        self.imported.store(load, Ordering::SeqCst);
     }
 
     pub(crate) fn records(&self) -> Option<Arc<Records>> {

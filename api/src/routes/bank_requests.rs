@@ -1,35 +1,35 @@
 //! Requests to the bank: sign-ups, top-ups, pay-outs and recoveries. Personal fields go only to the bank's own staff.
 
-mod checks;
-mod outcome;
-mod status;
+pub(super) mod checks;
 
 use super::openapi::Problems;
 use crate::access::allowances::Visitor;
 use crate::access::caller::{Caller, forbidden};
+use crate::bank::requests;
 use crate::query::Api;
 use crate::query::ledger_view::LedgerView;
-use crate::query::request_queue::Entry;
 use crate::server::error::{Failure, parsed};
 use crate::server::extract::{Arguments, JsonBody, Segment};
 use axum::extract::State;
+use axum::http::HeaderValue;
+use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
-use std::cmp::Reverse;
 use std::sync::Arc;
-use syndic_api_schema::bank::{
-    BANK_REQUEST, BANK_REQUESTS, BankRequest, BankRequestPage, BankRequestsQuery, SignedBankRequest,
-};
+use syndic_api_schema::bank::{BANK_REQUEST, BANK_REQUESTS, BankRequest, BankRequestsQuery, SignedBankRequest};
+use syndic_api_schema::bank::{BankRequestStatus, reference_of};
+use syndic_api_schema::bank_records::{MarkedRequestPage, PARTIAL_HEADER, REQUEST_BY_REFERENCE};
 use syndic_api_schema::problem::ProblemKind;
+use syndic_api_schema::text::AccountText;
+use syndic_bank_store::{PAGE_LENGTH, Store};
 use syndic_node_core::process::clock;
+use syndic_types::account::AccountId;
 use syndic_types::hash::Digest;
 use syndic_types::instruction::Actor;
 use tokio::time::Instant;
 
-const PAGE_LENGTH: usize = 100;
-
 /// Sends a request to the bank that runs this node.
 ///
-/// The request waits at this node, off the chain. Sending the same signed request again is safe, and returns its status.
+/// The request waits in the bank store, off the chain. Sending the same signed request again is safe, and returns its status.
 #[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = BANK_REQUESTS,
@@ -42,12 +42,11 @@ pub(crate) async fn send_bank_request(
     visitor: Option<Extension<Visitor>>,
     JsonBody(signed): JsonBody<SignedBankRequest>,
 ) -> Result<Json<BankRequest>, Failure> {
-    let store = move |api: &Api| {
+    let send = move |api: &Api, store: &Store| {
         let (verified, now) = (checks::verify(api.shared.chain, &signed)?, clock::now());
-        let known = api.bank_requests.get(&verified.id, now)?;
-        let view = LedgerView::of(api)?;
-        if let Some(known) = known {
-            return status::describe(api, &view, &known, now)?.ok_or_else(unknown_outcome);
+        let reference = reference_of(&verified.id);
+        if store.read(|session| session.request(&reference))?.is_some() {
+            return find(api, &reference, false);
         }
         let request = checks::admit(api, verified, now)?;
         if let Some(Extension(Visitor(name))) = &visitor {
@@ -55,10 +54,10 @@ pub(crate) async fn send_bank_request(
             let limit = if request.holder().is_some() { &limits.account_requests } else { &limits.sign_ups };
             limit.take(name, Instant::now())?;
         }
-        let stored = api.bank_requests.add(request, signed, |earlier| status::is_open(&view, earlier, now))?;
-        status::describe(api, &view, &stored, now)?.ok_or_else(unknown_outcome)
+        requests::add(api, &request.into_row(signed)?)?;
+        find(api, &reference, false)
     };
-    api.long_read(store).await.map(Json)
+    api.with_bank_store(send).await.map(Json)
 }
 
 /// Returns a request to the bank, without its personal fields.
@@ -74,13 +73,24 @@ pub(crate) async fn get_bank_request(
     Segment(id): Segment,
 ) -> Result<Json<BankRequest>, Failure> {
     let id: Digest = parsed("request", &id)?;
-    let read = move |api: &Api| {
-        let now = clock::now();
-        let missing = || Failure::not_found("request not found: it does not exist, or its retention period has passed");
-        let entry = api.bank_requests.get(&id, now)?.ok_or_else(missing)?;
-        status::describe(api, &LedgerView::of(api)?, &entry, now)?.ok_or_else(unknown_outcome)
-    };
-    api.long_read(read).await.map(Json)
+    api.with_bank_store(move |api, _| find(api, &reference_of(&id), false)).await.map(Json)
+}
+
+/// Returns a request with its personal fields, by its reference on the ledger.
+#[cfg_attr(feature = "openapi", utoipa::path(
+    get,
+    path = REQUEST_BY_REFERENCE,
+    tag = "bank",
+    params(("reference" = String, Path, description = "The request's reference.")),
+    responses((status = 200, description = "The request.", body = BankRequest), Problems)
+))]
+pub(crate) async fn find_bank_request(
+    State(api): State<Arc<Api>>,
+    caller: Caller,
+    Segment(reference): Segment,
+) -> Result<Json<BankRequest>, Failure> {
+    check_staff(&api, &caller)?;
+    api.with_bank_store(move |api, _| find(api, &reference, true)).await.map(Json)
 }
 
 /// Lists the requests to the bank.
@@ -92,70 +102,103 @@ pub(crate) async fn get_bank_request(
     path = BANK_REQUESTS,
     tag = "bank",
     params(BankRequestsQuery),
-    responses((status = 200, description = "A page of requests.", body = BankRequestPage), Problems)
+    responses((status = 200, description = "A page of requests.", body = MarkedRequestPage), Problems)
 ))]
 pub(crate) async fn list_bank_requests(
     State(api): State<Arc<Api>>,
     caller: Caller,
     Arguments(query): Arguments<BankRequestsQuery>,
-) -> Result<Json<BankRequestPage>, Failure> {
-    let is_staff = caller.scope.covers(Actor::Institution(api.access.bank(&api.shared)?));
-    match &query.account {
-        Some(account) => caller.scope.check(Actor::Account(account.0))?,
-        None if is_staff => {}
-        None => return Err(forbidden("`account` must name an account in the scope of this credential")),
-    }
+) -> Result<Response, Failure> {
+    let is_staff = is_staff(&api, &caller, query.account.as_ref())?;
     let bad_cursor = || Failure::malformed("after: expected the `next` of a page").with_field("after");
     let after = query.after.as_deref().map(|text| read_cursor(text).ok_or_else(bad_cursor)).transpose()?;
-    api.scan(move |api| page(api, &query, after, is_staff)).await.map(Json)
+    api.with_bank_store(move |api, _| page(api, &query, after, is_staff)).await.map(marked)
 }
 
-fn unknown_outcome() -> Failure {
-    Failure::new(ProblemKind::NotReady, "the bank has decided this request, but this node cannot read the transaction")
+/// Whether the caller's scope has the whole bank. Any other caller must name one of its accounts.
+pub(super) fn is_staff(api: &Api, caller: &Caller, account: Option<&AccountText>) -> Result<bool, Failure> {
+    let is_staff = check_staff(api, caller).is_ok();
+    match account {
+        Some(account) => caller.scope.check(Actor::Account(account.0)).map(|()| is_staff),
+        None if is_staff => Ok(true),
+        None => Err(forbidden("`account` must name an account in the scope of this credential")),
+    }
+}
+
+pub(super) fn check_staff(api: &Api, caller: &Caller) -> Result<(), Failure> {
+    caller.scope.check(Actor::Institution(api.access.bank(&api.shared)?))
+}
+
+pub(super) fn check_bank(api: &Api, account: AccountId) -> Result<(), Failure> {
+    match api.access.bank(&api.shared)? {
+        bank if bank == account.institution => Ok(()),
+        bank => {
+            Err(Failure::malformed(format!("account: this node has only the records of {bank}")).with_field("account"))
+        }
+    }
+}
+
+/// An answer that repeats its field `partial` as a header.
+pub(super) fn marked(answer: impl serde::Serialize) -> Response {
+    let answer = serde_json::json!(answer);
+    let reason = answer.get("partial").and_then(|reason| HeaderValue::try_from(reason.as_str()?).ok());
+    (reason.map(|reason| [(PARTIAL_HEADER, reason)]), Json(answer)).into_response()
+}
+
+fn find(api: &Api, reference: &str, is_for_staff: bool) -> Result<BankRequest, Failure> {
+    let Some(row) = api.bank_store.read(|session| session.request(reference))? else {
+        let reason = api.unshared_records();
+        let kind =
+            if reason.is_some() && api.bank_store.is_shared() { ProblemKind::NotReady } else { ProblemKind::NotFound };
+        let reason = reason.as_deref().unwrap_or("it does not exist, or its retention period has passed");
+        return Err(Failure::new(kind, format!("request not found: {reason}")));
+    };
+    requests::describe(api, &LedgerView::of(api)?, &row, is_for_staff)?.ok_or_else(|| {
+        Failure::new(
+            ProblemKind::NotReady,
+            "the bank has decided this request, but this node cannot read the transaction",
+        )
         .with_hint("do not send a new request before you have checked the account's history")
+    })
 }
 
-/// A request's place in the list: when it was received, and its id.
-type Place = (u64, Digest);
-
-fn place_of(entry: &Entry) -> Place {
-    (entry.received.0, entry.id.0)
-}
-
-fn read_cursor(text: &str) -> Option<Place> {
+fn read_cursor(text: &str) -> Option<String> {
     let (received, id) = text.split_once('.')?;
-    Some((received.parse().ok()?, id.parse().ok()?))
+    Some(format!("{:020}.{}", received.parse::<u64>().ok()?, id.parse::<Digest>().ok()?))
 }
 
 fn page(
     api: &Api,
     query: &BankRequestsQuery,
-    after: Option<Place>,
+    mut after: Option<String>,
     is_staff: bool,
-) -> Result<BankRequestPage, Failure> {
-    let now = clock::now();
-    let mut entries = api.bank_requests.all(now)?;
-    entries.retain(|entry| {
-        after.is_none_or(|after| place_of(entry) < after)
-            && (query.account.is_none() || query.account == entry.content.account)
-            && (is_staff || entry.holder().is_some())
-    });
-    entries.sort_unstable_by_key(|entry| Reverse(place_of(entry)));
-    let (view, mut requests) = (LedgerView::of(api)?, Vec::<BankRequest>::new());
-    for entry in &entries {
-        if query.open == Some(true) && !status::is_open(&view, entry, now)? {
-            continue;
+) -> Result<MarkedRequestPage, Failure> {
+    let (view, account) = (LedgerView::of(api)?, query.account.as_ref().map(|account| account.0.to_string()));
+    let open_at = (query.open == Some(true)).then(|| clock::now().get());
+    let mut page = MarkedRequestPage { requests: Vec::new(), next: None, partial: api.unshared_records() };
+    loop {
+        let (rows, next) =
+            api.bank_store.read(|session| session.requests(account.as_deref(), open_at, after.as_deref()))?;
+        for row in rows.iter().filter(|row| is_staff || row.sender == row.account) {
+            let Some(request) = requests::describe(api, &view, row, is_staff)? else {
+                let reason = "this node lacks the transactions that decided some requests, and leaves those out";
+                page.partial = page.partial.or(open_at.is_none().then(|| reason.to_owned()));
+                continue;
+            };
+            let is_open = matches!(request.status, BankRequestStatus::Pending | BankRequestStatus::AwaitingApproval);
+            if (open_at.is_some() && !is_open) || (account.is_some() && request.is_new_account) {
+                continue;
+            }
+            if page.requests.len() == PAGE_LENGTH {
+                // The cursor names a request that the caller has seen, because an id lets anyone read its request.
+                page.next = page.requests.last().map(|last| format!("{}.{}", last.received, last.id.0));
+                return Ok(page);
+            }
+            page.requests.push(request);
         }
-        if requests.len() == PAGE_LENGTH {
-            let next = requests.last().map(|last| format!("{}.{}", last.received, last.id.0));
-            return Ok(BankRequestPage { requests, next });
+        if next.is_none() {
+            return Ok(page);
         }
-        let Some(mut request) = status::describe(api, &view, entry, now)? else { continue };
-        if is_staff {
-            let content = entry.content.clone();
-            (request.name, request.contact, request.note) = (content.name, content.contact, content.note);
-        }
-        requests.push(request);
+        after = next;
     }
-    Ok(BankRequestPage { requests, next: None })
 }

@@ -218,6 +218,11 @@ pub(crate) fn render_service(service: &Service<'_>, board: &StatusBoard) -> Stri
         "0 if the last reload (SIGHUP) failed or the credentials file is unreadable, otherwise 1.",
         u8::from(!access.has_failed_reload()),
     );
+    page.gauge(
+        "bank_store_up",
+        "0 if the bank store cannot be used, otherwise 1.",
+        u8::from(access.bank_store.fault().is_none()),
+    );
     page.counter("access_log_lines_dropped", "Access log lines that could not be written.", access.log_lines_dropped());
     static PROCESS: std::sync::LazyLock<ProcessCollector> = std::sync::LazyLock::new(ProcessCollector::for_self);
     page.0.extend([board.latencies.collect(), access.requests.collect(), PROCESS.collect()].concat());

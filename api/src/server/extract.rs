@@ -116,11 +116,15 @@ impl<T: DeserializeOwned, S: Send + Sync> FromRequest<S> for JsonBody<T> {
 
     async fn from_request(request: Request, _: &S) -> Result<Self, Failure> {
         let (parts, body) = request.into_parts();
-        if MediaType::of(&parts.headers)? != MediaType::Json {
-            return Err(unsupported("the Content-Type must be application/json"));
-        }
-        read_json(&read_body(&parts, body, BODY_BYTES_MAX).await?.bytes).map(Self)
+        read_json(&json_bytes(&parts, body).await?.bytes).map(Self)
     }
+}
+
+pub(crate) async fn json_bytes(parts: &Parts, body: Body) -> Result<Arrived, Failure> {
+    if MediaType::of(&parts.headers)? != MediaType::Json {
+        return Err(unsupported("the Content-Type must be application/json"));
+    }
+    read_body(parts, body, BODY_BYTES_MAX).await
 }
 
 /// The query; a parameter that is not known is refused by its shape.

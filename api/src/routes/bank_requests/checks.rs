@@ -1,13 +1,12 @@
 //! What a request must satisfy before it is stored: its signature, its fields, its age and the ledger's state.
 
 use crate::access::caller::unauthenticated;
+use crate::bank::requests::Entry;
 use crate::query::Api;
-use crate::query::request_queue::Entry;
 use crate::routes::bank::open_cash_account;
 use crate::routes::proposals::parameters;
 use crate::server::error::{Failure, parsed};
 use std::fmt::Display;
-use std::sync::atomic::AtomicBool;
 use syndic_api_schema::bank::{BankRequestContent, BankRequestKind, SignedBankRequest, request_message};
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::text::{DigestText, PublicKeyText};
@@ -87,19 +86,23 @@ fn check_fields(content: &BankRequestContent) -> Result<(), Failure> {
         ("contact", &content.contact, NAME_BYTES_MAX),
         ("note", &content.note, NOTE_BYTES_MAX),
     ] {
-        let Some(text) = text else { continue };
-        if text.trim().is_empty() || text.len() > bytes_max {
-            return Err(invalid(field, format!("expected 1 to {bytes_max} bytes of UTF-8")));
-        }
-        // The overrides would make staff approve a name that reads as another one.
-        if text.contains(|each: char| each.is_control() || matches!(each, '\u{202d}' | '\u{202e}')) {
-            return Err(invalid(field, "control characters and directional overrides are not allowed"));
-        }
+        text.iter().try_for_each(|text| check_text(field, text, bytes_max))?;
     }
     if content.amount == Some(Whole(0)) {
         return Err(invalid("amount", "it must be more than 0"));
     }
     parse_hex::<16>(&content.nonce).map(drop).ok_or_else(|| invalid("nonce", "expected 32 hexadecimal digits"))
+}
+
+pub(crate) fn check_text(field: &str, text: &str, bytes_max: usize) -> Result<(), Failure> {
+    if text.trim().is_empty() || text.len() > bytes_max {
+        return Err(invalid(field, format!("expected 1 to {bytes_max} bytes of UTF-8")));
+    }
+    // The overrides would make staff approve a name that reads as another one.
+    if text.contains(|each: char| each.is_control() || matches!(each, '\u{202d}' | '\u{202e}')) {
+        return Err(invalid(field, "control characters and directional overrides are not allowed"));
+    }
+    Ok(())
 }
 
 /// Checks a new request against the time and the ledger.
@@ -126,7 +129,6 @@ pub(super) fn admit(api: &Api, Verified { id, key, content }: Verified, now: Tim
         received: Whole(now.get()),
         expires: Whole(after(OPEN_MILLISECONDS).get()),
         kept_until: Whole(after(KEPT_MILLISECONDS).get()),
-        is_decided: AtomicBool::new(false),
     };
     entry.holder().map_or(Ok(()), |account| check_holder(api, account, key))?;
     entry.is_for_cash_account = needs_cash_account(api, &entry.content)?;

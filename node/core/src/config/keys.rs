@@ -122,6 +122,22 @@ pub const KEYS: &[Key] = &[
         meaning: "requests per second for each credential that has no limit of its own; 0 disables the limit",
     },
     Key {
+        name: "bank_database",
+        default: Some(""),
+        meaning: "connection string or URL of the PostgreSQL database in which all machines of the bank keep its own records; \
+                  without it they are in `data/bank-store`",
+    },
+    Key {
+        name: "bank_database_password",
+        default: Some(""),
+        meaning: "path of the file that holds the password for `bank_database`",
+    },
+    Key {
+        name: "bank_retention",
+        default: Some("1825d"),
+        meaning: "how long after an account's closing its holder's data cannot be erased, and how long tills' sales are kept",
+    },
+    Key {
         name: "customer_names",
         default: Some(""),
         meaning: "path of a CSV file with the columns `account` and `name`: the institution's own account holders, for \

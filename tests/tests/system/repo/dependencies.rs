@@ -55,16 +55,20 @@ fn is_allowed(expression: &str) -> bool {
 }
 
 #[test]
-fn the_node_and_the_command_line_link_no_client_of_an_outside_system() {
+fn the_node_links_no_kafka_client_and_the_command_line_no_client_of_an_outside_system() {
+    check_links_none("syndic-node", &["rdkafka-sys"]);
+    check_links_none("syndic-cli", &["rdkafka-sys", "openssl-sys", "tokio-postgres"]);
+}
+
+fn check_links_none(package: &str, unwanted: &[&str]) {
     let tree = Command::new(env!("CARGO"))
-        .args(["tree", "--locked", "--prefix", "none", "-e", "normal", "-p", "syndic-node", "-p", "syndic-cli"])
+        .args(["tree", "--locked", "--prefix", "none", "-e", "normal", "-p", package])
         .current_dir(env!("CARGO_MANIFEST_DIR"))
         .output()
         .unwrap();
     let tree = String::from_utf8_lossy(&tree.stdout);
     let names: Vec<&str> = tree.lines().filter_map(|line| line.split(' ').next()).collect();
-    let of_the_bridge = ["rdkafka-sys", "openssl-sys", "tokio-postgres"];
-    assert!(names.contains(&"libp2p") && !names.iter().any(|name| of_the_bridge.contains(name)), "{tree}");
+    assert!(names.contains(&"tokio") && !names.iter().any(|name| unwanted.contains(name)), "{tree}");
 }
 
 #[test]

@@ -1,15 +1,15 @@
 //! What the ledger says about a request: its decision, an approval request for it, and the account to open.
 
 use super::outcome::{Verdict, judge};
+use super::requests::Entry;
 use crate::query::Api;
 use crate::query::ledger_view::LedgerView;
-use crate::query::request_queue::Entry;
 use crate::server::error::{Failure, unreadable};
-use std::sync::atomic::Ordering;
 use syndic_api_schema::bank::{
     BankRequest, BankRequestKind, BankRequestStatus, DeclineReason, cash_account, reference_of,
 };
 use syndic_api_schema::text::{AccountText, DigestText};
+use syndic_node_core::process::clock;
 use syndic_types::account::{AccountId, KeySet};
 use syndic_types::codec::Text;
 use syndic_types::families::restricted_key::Key;
@@ -29,16 +29,17 @@ const SHOP_NUMBER_FIRST: u64 = 1_000_000;
 const SHOP_NUMBERS: u64 = 9_000_000;
 const SHOP_NUMBERS_TRIED: u8 = 64;
 
-enum Progress {
+pub(super) enum Progress {
     Undecided,
     AwaitingApproval,
     Approved(TransactionId),
     Declined(TransactionId, DeclineReason),
 }
 
-pub(super) fn is_open(view: &LedgerView<'_>, entry: &Entry, now: Timestamp) -> Result<bool, Failure> {
-    Ok(entry.may_be_open(now)
-        && matches!(progress(view, entry, now)?, Progress::Undecided | Progress::AwaitingApproval))
+impl Progress {
+    pub(super) const fn is_decided(&self) -> bool {
+        matches!(self, Self::Approved(_) | Self::Declined(..))
+    }
 }
 
 /// The request without its personal fields; none if the node does not have the transaction that decided it.
@@ -46,15 +47,11 @@ pub(super) fn describe(
     api: &Api,
     view: &LedgerView<'_>,
     entry: &Entry,
-    now: Timestamp,
+    progress: Progress,
 ) -> Result<Option<BankRequest>, Failure> {
     let content = &entry.content;
-    let mut account = match &content.account {
-        Some(account) => account.0,
-        None if content.kind == BankRequestKind::Shop => shop_account(view, entry)?,
-        None => Receiver::New { institution: content.bank.0, keys: KeySet::single(entry.key.0) }.account(),
-    };
-    let (status, transaction, reason) = match progress(view, entry, now)? {
+    let (mut account, now) = (account_of(view, entry)?, clock::now());
+    let (status, transaction, reason) = match progress {
         Progress::Approved(transaction) => match judge(api, view, entry, account, transaction)? {
             Verdict::CarriedOut(own) => {
                 account = own;
@@ -90,21 +87,36 @@ pub(super) fn describe(
     }))
 }
 
-fn decider(entry: &Entry) -> Actor {
+/// The account that a request names, or the one to open for it.
+fn account_of(view: &LedgerView<'_>, entry: &Entry) -> Result<AccountId, Failure> {
+    let content = &entry.content;
+    Ok(match &content.account {
+        Some(account) => account.0,
+        None if content.kind == BankRequestKind::Shop => shop_account(view, entry)?,
+        None => Receiver::New { institution: content.bank.0, keys: KeySet::single(entry.key.0) }.account(),
+    })
+}
+
+/// The same, if it exists and has the sender's key.
+pub(super) fn account_with_key(view: &LedgerView<'_>, entry: &Entry) -> Result<Option<AccountId>, Failure> {
+    let account = account_of(view, entry)?;
+    let Some(StateValue::Account(state)) = view.snapshot.get(&StateKey::Account(account))? else { return Ok(None) };
+    Ok(state.keys.keys.iter().any(|own| own.key == entry.key.0).then_some(account))
+}
+
+pub(super) fn decider(entry: &Entry) -> Actor {
     let bank = entry.content.bank.0;
     if entry.is_for_cash_account { Actor::Account(cash_account(bank)) } else { Actor::Institution(bank) }
 }
 
-fn progress(view: &LedgerView<'_>, entry: &Entry, now: Timestamp) -> Result<Progress, Failure> {
+pub(super) fn progress(view: &LedgerView<'_>, entry: &Entry) -> Result<Progress, Failure> {
     let (owner, reference) = (decider(entry), reference_of(&entry.id.0));
     // An executed approval request comes first: its money has moved, even if it claimed no key.
-    let progress = match (approval(view, owner, &reference, now)?, claim(view, owner, &reference)?) {
+    Ok(match (approval(view, owner, &reference, clock::now())?, claim(view, owner, &reference)?) {
         (approved @ Progress::Approved(_), _) => approved,
         (_, Some(transaction)) => decision(view, owner, &reference, transaction)?,
-        (undecided, None) => return Ok(undecided),
-    };
-    entry.is_decided.store(true, Ordering::Relaxed);
-    Ok(progress)
+        (undecided, None) => undecided,
+    })
 }
 
 fn decision(
@@ -123,8 +135,16 @@ fn decision(
 
 /// The transaction that claimed an idempotency key.
 fn claim(view: &LedgerView<'_>, owner: Actor, key: &str) -> Result<Option<TransactionId>, Failure> {
+    Ok(claim_state(view, owner, key)?.map(|state| state.transaction))
+}
+
+pub(super) fn claim_state(
+    view: &LedgerView<'_>,
+    owner: Actor,
+    key: &str,
+) -> Result<Option<idempotency::State>, Failure> {
     Ok(match find_claim(idempotency::Key::of(owner, &text(key)?), |entry| view.snapshot.get(entry))? {
-        Some(StateValue::Idempotency(state)) => Some(state.transaction),
+        Some(StateValue::Idempotency(state)) => Some(*state),
         _ => None,
     })
 }

@@ -1,11 +1,11 @@
 //! Whether the transaction that decided a request carried it out. One member of staff can claim a request's key alone.
 
+use super::requests::Entry;
 use crate::query::Api;
 use crate::query::account_opening::was_opened_for;
 use crate::query::content::BatchReader;
 use crate::query::ledger_view::LedgerView;
 use crate::query::outcome::postings_of;
-use crate::query::request_queue::Entry;
 use crate::server::error::Failure;
 use syndic_api_schema::bank::{BankRequestKind, cash_account};
 use syndic_types::account::{AccountId, KeySet};

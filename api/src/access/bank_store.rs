@@ -1,0 +1,78 @@
+//! Where a configuration keeps the bank store, and whether it works. Internal to Syndic's crates.
+
+use std::path::Path;
+use std::sync::{Arc, Mutex, PoisonError};
+use syndic_api_schema::time_text::duration;
+use syndic_bank_store::{Error, Postgres, Server, Settings, Store};
+use syndic_node_core::config::Config;
+use syndic_node_core::keys::identity::read_chain;
+use syndic_node_core::process::run_error::{RunError, said};
+use syndic_types::calendar::DAY;
+use syndic_types::genesis::ChainId;
+use syndic_types::institution::InstitutionCode;
+
+pub(crate) struct StoreSettings {
+    server: Option<Arc<Server>>,
+    is_private_ledger: bool,
+    /// How long a closed account's records and tills' records are kept, in milliseconds.
+    pub(crate) retention: u64,
+    fault: Mutex<Option<String>>,
+}
+
+impl Default for StoreSettings {
+    fn default() -> Self {
+        Self { server: None, is_private_ledger: false, retention: 1825 * DAY, fault: Mutex::default() }
+    }
+}
+
+/// The store of a configuration.
+///
+/// # Errors
+/// Its settings or the genesis cannot be used.
+pub fn store_of(config: &Config) -> Result<Store, RunError> {
+    Ok(StoreSettings::of(config)?.store(&config.data, config.institution, read_chain(config)?))
+}
+
+impl StoreSettings {
+    pub(super) fn of(config: &Config) -> Result<Self, RunError> {
+        let password_file = config.setting_path("bank_database_password");
+        let settings = Settings {
+            key: "bank_database",
+            text: config.setting("bank_database"),
+            ca: None,
+            password_file: password_file.as_deref(),
+            directory: config.file.as_deref().and_then(Path::parent).unwrap_or(Path::new(".")),
+            application: "syndic-node",
+            needs_tls: true,
+        };
+        let retention = duration(config.setting("bank_retention"));
+        Ok(Self {
+            server: (!settings.text.is_empty())
+                .then(|| Server::new(&settings).map(Arc::new))
+                .transpose()
+                .map_err(said)?,
+            is_private_ledger: !config.setting("gateways").is_empty(),
+            retention: retention.map_err(|reason| said(config.bad_setting("bank_retention", reason)))?,
+            fault: Mutex::default(),
+        })
+    }
+
+    pub(crate) fn store(&self, data: &Path, institution: InstitutionCode, chain: ChainId) -> Store {
+        let (schema, owner) = if self.is_private_ledger {
+            (format!("syndic_private_{:.8}", chain.to_string()), format!("chain {chain}"))
+        } else {
+            (format!("syndic_{institution}").to_lowercase(), format!("bank {institution} on chain {chain}"))
+        };
+        Store::new(self.server.clone().map(|server| Postgres { server, schema }), data, &owner)
+    }
+
+    pub(crate) fn note_fault(&self, error: Option<&Error>) {
+        let text =
+            |error| format!("customers' requests and the console's lists fail, because the bank store does: {error}");
+        *self.fault.lock().unwrap_or_else(PoisonError::into_inner) = error.map(text);
+    }
+
+    pub(crate) fn fault(&self) -> Option<String> {
+        self.fault.lock().unwrap_or_else(PoisonError::into_inner).clone()
+    }
+}

@@ -1,0 +1,98 @@
+//! The machine's durable copy of the bank's revoked credentials. Internal to Syndic's crates.
+//!
+//! Authentication reads only this copy, and never waits for the bank store. The file is only appended to, a line for each.
+
+use super::credentials::{Credential, Proof};
+use std::collections::BTreeSet;
+use std::fs::File;
+use std::io::{self, ErrorKind, Write};
+use std::os::unix::fs::OpenOptionsExt;
+use std::path::{Path, PathBuf};
+use std::sync::{Mutex, MutexGuard, PoisonError};
+use syndic_bank_store::{Error, Store};
+
+/// A proof, and the time up to which the credentials that were created with it are revoked.
+type Revocation = (String, u64);
+
+/// The revocations that a machine knows.
+#[derive(Default)]
+pub struct Revocations {
+    path: Option<PathBuf>,
+    known: Mutex<BTreeSet<Revocation>>,
+}
+
+fn name_of(proof: &Proof) -> String {
+    match proof {
+        Proof::TokenSha256(hash) => format!("token {hash}"),
+        Proof::CertificateName(name) => format!("certificate {name}"),
+    }
+}
+
+impl Revocations {
+    /// Reads those of a data directory.
+    ///
+    /// # Errors
+    /// The disk fails.
+    pub fn read(data: &Path) -> io::Result<Self> {
+        let own = Self { path: Some(data.join("revoked-credentials")), known: Mutex::default() };
+        own.reread().map(|_| own)
+    }
+
+    fn known(&self) -> MutexGuard<'_, BTreeSet<Revocation>> {
+        self.known.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Returns those in the file.
+    fn reread(&self) -> io::Result<BTreeSet<Revocation>> {
+        let Some(path) = &self.path else { return Ok(BTreeSet::new()) };
+        let bytes = match std::fs::read(path) {
+            Err(error) if matches!(error.kind(), ErrorKind::NotFound | ErrorKind::NotADirectory) => Vec::new(),
+            read => read.map_err(|error| io::Error::other(format!("{}: {error}", path.display())))?,
+        };
+        // A line that a crash has cut was never acknowledged.
+        let stored = BTreeSet::from_iter(
+            bytes.split(|byte| *byte == b'\n').filter_map(|line| serde_json::from_slice(line).ok()),
+        );
+        self.known().extend(stored.iter().cloned());
+        Ok(stored)
+    }
+
+    fn append(&self, new: &[Revocation]) -> io::Result<()> {
+        self.known().extend(new.iter().cloned());
+        let Some(path) = self.path.as_ref().filter(|_| !new.is_empty()) else { return Ok(()) };
+        let lines: String = new.iter().map(|each| format!("\n{}", serde_json::json!(each))).collect();
+        let mut file = File::options().append(true).create(true).mode(0o600).open(path)?;
+        file.write_all(lines.as_bytes()).and_then(|()| file.sync_all())?;
+        path.parent().map_or(Ok(()), |data| File::open(data)?.sync_all())
+    }
+
+    /// Whether the machine has recorded any.
+    pub fn exist(&self) -> bool {
+        self.path.as_deref().is_some_and(Path::exists)
+    }
+
+    /// Whether a credential is revoked. A certificate's name can be granted again afterwards.
+    pub fn has(&self, credential: &Credential) -> bool {
+        let name = name_of(&credential.proof);
+        self.known().range((name.clone(), credential.created.0)..=(name, u64::MAX)).next().is_some()
+    }
+
+    /// Revokes a credential on this machine.
+    ///
+    /// # Errors
+    /// The disk fails. [`Self::exchange`] still sends it.
+    pub fn add(&self, credential: &Credential) -> io::Result<()> {
+        self.append(&[(name_of(&credential.proof), super::real_time().get().max(credential.created.0))])
+    }
+
+    /// Sends this machine's revocations to the store, and takes over those of the others.
+    ///
+    /// # Errors
+    /// The disk or the store fails.
+    pub fn exchange(&self, store: &Store) -> Result<(), Error> {
+        let (stored, known) = (self.reread()?, self.known().clone());
+        let mut new = store.exchange_revocations(&known)?;
+        new.extend(known.difference(&stored).cloned());
+        Ok(self.append(&new)?)
+    }
+}

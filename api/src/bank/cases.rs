@@ -1,0 +1,138 @@
+//! How transactions open cases and move them on. Each step is an idempotency key, so the ledger lets it happen once.
+
+use super::follow::Applied;
+use super::{requests, status};
+use crate::query::Api;
+use crate::query::ledger_view::LedgerView;
+use crate::query::outcome::postings_of;
+use crate::server::error::Failure;
+use syndic_api_schema::bank::{BankRequestKind, cash_account};
+use syndic_api_schema::bank_records::{BankCase, CaseStep};
+use syndic_api_schema::number::Whole;
+use syndic_api_schema::text::{AccountText, AssetText};
+use syndic_bank_store::{Error, Session};
+use syndic_types::families::key_recovery;
+use syndic_types::institution::InstitutionCode;
+use syndic_types::instruction::{Actor, Instruction};
+use syndic_types::payment_record::Leg;
+
+const PAY_OUT: &str = "handover-";
+const DISPUTE: &str = "dispute-";
+/// The steps that the bank's own keys take, by what follows the case's id.
+const STEPS: [(&str, &str); 3] = [("", "claimed"), (":closed", "closed"), (":return", "return")];
+
+pub(crate) fn step(kind: &str, time: u64, by: String, transaction: Option<String>) -> CaseStep {
+    CaseStep { kind: kind.to_owned(), time: Whole(time), by, desk: None, transaction, text: None }
+}
+
+/// Stores the cases that a transaction opens, and the steps that it takes.
+pub(super) fn record(session: &Session, bank: InstitutionCode, applied: &Applied) -> Result<(), Error> {
+    let (postings, transaction) = (postings_of(&applied.receipt), applied.receipt.transaction.to_string());
+    let (legs, cash, mut count) = (Leg::all_of(postings), cash_account(bank), 0);
+    for (place, instruction) in (0..=u8::MAX).zip(&applied.content.instructions) {
+        let is_own = |leg: &&Leg| postings.get(leg.postings.1).is_some_and(|credit| credit.instruction == place);
+        let debit = legs.iter().filter(is_own).find(|leg| leg.to == Some(cash));
+        let (prefix, kind, account, reference) = match instruction {
+            Instruction::Hold(own) if debit.is_some() && own.hold.payer != cash => {
+                (PAY_OUT, "pay-out", own.hold.payer, Some(own.hold.reference.to_string()))
+            }
+            Instruction::KeyRecovery(own)
+                if own.account.institution == bank && own.action == key_recovery::Action::Object =>
+            {
+                (DISPUTE, "disputed-recovery", own.account, None)
+            }
+            _ => continue,
+        };
+        count += 1;
+        let case = BankCase {
+            // The first has the key that the console of release 0.3.0 claims.
+            id: if count == 1 {
+                format!("{prefix}{transaction:.32}")
+            } else {
+                format!("{prefix}{transaction:.32}-{count}")
+            },
+            kind: kind.to_owned(),
+            status: String::new(),
+            is_open: true,
+            account: AccountText(account),
+            transaction: transaction.clone(),
+            opened: Whole(applied.time),
+            asset: debit.map(|leg| AssetText(leg.asset)),
+            amount: debit.map(|leg| Whole(leg.amount.get())),
+            reference,
+            request: None,
+            return_key: None,
+            steps: Vec::new(),
+        };
+        session.open_case(&case, applied.height)?;
+    }
+    let from_bank = legs.iter().filter(|leg| leg.from.is_none_or(|from| from == cash));
+    let credits: String =
+        from_bank.filter_map(|leg| Some(format!("{} {} {}\n", leg.to?, leg.asset, leg.amount.get()))).collect();
+    for (owner, key) in applied.claims(bank).filter(|(_, key)| key.starts_with(PAY_OUT) || key.starts_with(DISPUTE)) {
+        let (id, suffix) = key.split_at(key.find(':').unwrap_or(key.len()));
+        let kind = match STEPS.iter().find(|(own, _)| *own == suffix) {
+            Some((_, kind)) if owner == Actor::Institution(bank) => kind,
+            None if suffix.starts_with(":returned") => "returned",
+            _ => continue,
+        };
+        session.add_step(
+            id,
+            &step(kind, applied.time, applied.signer(), Some(transaction.clone())),
+            applied.height,
+            &credits,
+        )?;
+    }
+    Ok(())
+}
+
+/// Adds the steps that only the state shows, because this node lacks their blocks. Otherwise a case could be paid again once
+/// the ledger has forgotten its keys.
+pub(super) fn record_from_state(api: &Api, bank: InstitutionCode, case: &BankCase) -> Result<(), Failure> {
+    let (view, own) = (LedgerView::of(api)?, Actor::Institution(bank));
+    let steps = STEPS.map(|(suffix, kind)| (own, format!("{}{suffix}", case.id), kind));
+    let return_key = case.return_key.clone().unwrap_or_else(|| format!("{}:returned", case.id));
+    let returns = [own, Actor::Account(cash_account(bank))].map(|owner| (owner, return_key.clone(), "returned"));
+    let (kept, mut found) = (api.heights_kept()?, Vec::new());
+    for (owner, key, kind) in steps.into_iter().chain(returns) {
+        let Some(claim) = status::claim_state(&view, owner, &key)? else { continue };
+        let transaction = Some(claim.transaction.to_string());
+        let is_kept =
+            api.shared.store.transaction_location(&claim.transaction)?.is_some_and(|at| kept.contains(&at.height));
+        if !is_kept && case.steps.iter().all(|step| step.transaction != transaction) {
+            let time = claim.until.saturating_sub(api.shared.genesis.parameters.order_retention);
+            found.push(step(kind, time.get(), String::new(), transaction));
+        }
+    }
+    let owed = case
+        .asset
+        .as_ref()
+        .zip(case.amount)
+        .map(|(asset, amount)| format!("{} {} {}", case.account.0, asset.0, amount.0));
+    if !found.is_empty() {
+        let credits = owed.unwrap_or_default();
+        api.bank_store
+            .write(|session| found.iter().try_for_each(|step| session.add_step(&case.id, step, 0, &credits)))?;
+    }
+    Ok(())
+}
+
+/// A case for staff, with its request, or for its customer, without the steps.
+pub(crate) fn describe(
+    api: &Api,
+    view: &LedgerView<'_>,
+    mut case: BankCase,
+    is_for_staff: bool,
+) -> Result<BankCase, Failure> {
+    if !is_for_staff {
+        return Ok(BankCase { steps: Vec::new(), ..case });
+    }
+    if let Some(reference) = &case.reference
+        && let Some(row) = api.bank_store.read(|session| session.request(reference))?
+    {
+        // Any account can give its hold the reference of another customer's request.
+        let request = requests::describe(api, view, &row, true)?;
+        case.request = request.filter(|own| own.account == case.account && own.kind == BankRequestKind::PayOut);
+    }
+    Ok(case)
+}

@@ -1,0 +1,281 @@
+//! Copying the bank's own transactions from the chain to the bank store: decisions, cases and staff actions.
+//!
+//! It starts at the block that opened the cash account, so a node whose bank has no staff reads no blocks. The newest come first.
+
+use super::status::Progress;
+use super::{all_pages, cases, requests};
+use crate::query::Api;
+use crate::query::history::missing_history;
+use crate::query::ledger_view::LedgerView;
+use crate::server::error::Failure;
+use std::collections::BTreeSet;
+use std::ops::Range;
+use std::time::Duration;
+use syndic_api_schema::bank::{DeclineReason, cash_account};
+use syndic_api_schema::number::Whole;
+use syndic_bank_store::{Action, Error, Session};
+use syndic_types::codec::encode;
+use syndic_types::families::{approvals, hold, idempotency, restricted_key};
+use syndic_types::institution::InstitutionCode;
+use syndic_types::instruction::{Actor, Instruction};
+use syndic_types::numbers::{Height, Timestamp};
+use syndic_types::parties::NamesParties;
+use syndic_types::receipt::{Outcome, Receipt};
+use syndic_types::state::{StateKey, StateValue};
+use syndic_types::transaction::Transaction;
+use tokio::time::Instant;
+
+/// For how long one call reads blocks.
+const READING_MAX: Duration = Duration::from_secs(1);
+/// How many transactions are written together.
+const STEP: usize = 100;
+/// The setting that has the height and the digest of a recent block that was copied.
+const TIP: &str = "tip";
+/// How many blocks are copied again if a disaster recovery has replaced that one.
+const REWIND_BLOCKS: u64 = 10_000;
+
+/// A transaction that the ledger applied.
+pub(super) struct Applied {
+    pub(super) height: u64,
+    pub(super) time: u64,
+    pub(super) content: Transaction,
+    pub(super) receipt: Receipt,
+}
+
+/// How much of the chain the store reflects.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Coverage {
+    Complete,
+    /// The bank has never had a cash account, and so has no cases.
+    NoStaff,
+    Reading,
+    /// This node lacks the rest, which ends with this block.
+    Lacking(u64),
+}
+
+impl Coverage {
+    /// Why cases and staff actions may be missing.
+    pub(crate) fn gap(self) -> Option<String> {
+        match self {
+            Self::Complete | Self::NoStaff => None,
+            Self::Reading => Some("the node is still reading older blocks".to_owned()),
+            Self::Lacking(height) => Some(format!(
+                "pay-outs and staff actions up to block {height} may be missing, because this node lacks that history: backfill it"
+            )),
+        }
+    }
+}
+
+fn is_bank(bank: InstitutionCode, actor: Actor) -> bool {
+    actor == Actor::Institution(bank) || actor == Actor::Account(cash_account(bank))
+}
+
+impl Applied {
+    /// The signer; empty for the execution of an approved request, which anyone may send.
+    pub(super) fn signer(&self) -> String {
+        match self.content.instructions.first() {
+            Some(Instruction::Approvals(step)) if matches!(**step, approvals::Instruction::Execute { .. }) => {
+                String::new()
+            }
+            _ => self.content.signers.first().map(ToString::to_string).unwrap_or_default(),
+        }
+    }
+
+    /// The idempotency keys of a bank and of its cash account that it claims.
+    pub(super) fn claims(&self, bank: InstitutionCode) -> impl Iterator<Item = (Actor, &str)> {
+        self.content.instructions.iter().filter_map(move |instruction| {
+            let Instruction::Idempotency(claim) = instruction else { return None };
+            let idempotency::Instruction::Claim { by, key } = &**claim;
+            is_bank(bank, *by).then_some((*by, key.as_str()))
+        })
+    }
+}
+
+/// When the bank's cash account was opened.
+pub(super) fn staffed_since(api: &Api) -> Result<Option<Timestamp>, Failure> {
+    let cash = api.shared.store.state(&StateKey::Account(cash_account(api.access.bank(&api.shared)?)))?;
+    Ok(if let Some(StateValue::Account(state)) = cash { Some(state.opened) } else { None })
+}
+
+/// Copies the blocks that the store lacks, for a limited time.
+pub(crate) fn catch_up(api: &Api) -> Result<Coverage, Failure> {
+    let (store, bank, deadline) = (&api.bank_store, api.access.bank(&api.shared)?, Instant::now() + READING_MAX);
+    let Some(since) = staffed_since(api)? else { return requests::conclude_all(api).map(|()| Coverage::NoStaff) };
+    let (kept, missing) = (api.heights_kept()?, missing_history(&api.shared.store)?);
+    let mut floor = missing.map_or(1, |missing| missing.through.get() + 1);
+    let gaps = || store.read(|session| session.gaps(1..kept.end.get()));
+    if gaps()?.first().is_some_and(|gap| gap.start == 1)
+        && missing.is_none_or(|missing| missing.time.is_some_and(|time| time < since))
+    {
+        let start = api.first_height_from(since, &kept)?;
+        store.write(|session| session.cover(0..start.get()))?;
+    }
+    while let Some(gap) = gaps()?.pop() {
+        if gap.end <= floor {
+            return Ok(Coverage::Lacking(gap.end - 1));
+        }
+        if Instant::now() >= deadline {
+            return Ok(Coverage::Reading);
+        }
+        let (mut found, mut start) = (Vec::new(), gap.end);
+        while start > gap.start.max(floor) && found.len() < STEP && Instant::now() < deadline {
+            match read_block(api, bank, Height::new(start - 1))? {
+                Some(own) => {
+                    found.extend(own);
+                    start -= 1;
+                }
+                None => floor = start,
+            }
+        }
+        copy(api, bank, &found, start..gap.end)?;
+    }
+    Ok(Coverage::Complete)
+}
+
+/// Makes up for missing blocks as far as the state allows.
+pub(super) fn bridge_gap(api: &Api) -> Result<(), Failure> {
+    let open = api.bank_store.read(|session| all_pages(|after| session.cases(None, true, after)))?;
+    open.iter().try_for_each(|case| cases::record_from_state(api, api.access.bank(&api.shared)?, case))
+}
+
+fn mark(api: &Api, height: u64) -> Result<Option<String>, Failure> {
+    Ok(api.shared.store.block(Height::new(height))?.map(|block| format!("{height:020} {}", block.digest())))
+}
+
+/// Forgets the newest blocks if this chain has others in their place. Only a current node may call it.
+pub(super) fn check_chain(api: &Api, now: u64) -> Result<(), Failure> {
+    let tip = api.bank_store.read(|session| session.setting(TIP))?;
+    if let Some(height) = replaced(api, &tip)? {
+        let from = height.saturating_sub(REWIND_BLOCKS).max(api.heights_kept()?.start.get());
+        api.bank_store.write(|session| session.rewind(from, now).and_then(|()| session.set(TIP, "")))?;
+    }
+    Ok(())
+}
+
+/// The height of the tip, if this node has another block there.
+fn replaced(api: &Api, tip: &str) -> Result<Option<u64>, Failure> {
+    let Some(height) = tip.split(' ').next().and_then(|digits| digits.parse().ok()) else { return Ok(None) };
+    Ok(mark(api, height)?.filter(|own| own != tip).map(|_| height))
+}
+
+/// Whether the bank's staff or operator can have signed an instruction, or it opens a case.
+fn concerns(api: &Api, bank: InstitutionCode, instruction: &Instruction) -> bool {
+    let is_issuer = |asset| {
+        matches!(api.shared.store.state(&StateKey::Asset(asset)), Ok(Some(StateValue::Asset(own)))
+        if own.issuer == bank && own.kind == syndic_types::asset::AssetKind::Currency)
+    };
+    match instruction {
+        Instruction::Transfer(transfer) => transfer.from == cash_account(bank),
+        Instruction::AccountOpen { account, .. }
+        | Instruction::AccountFreeze { account, .. }
+        | Instruction::AccountUnfreeze { account }
+        | Instruction::AccountClose { account } => account.institution == bank,
+        Instruction::AssetMint { asset, .. } | Instruction::AssetFreezeHolder { asset, .. } => is_issuer(*asset),
+        Instruction::AssetBurn { from, .. } => *from == cash_account(bank),
+        Instruction::Sponsor { by, .. } | Instruction::Vote { by, .. } => *by == bank,
+        Instruction::KeyRecovery(own) => own.account.institution == bank,
+        Instruction::Hold(own) => {
+            own.hold.payee == cash_account(bank) && !matches!(own.action, hold::Action::Reserve { .. })
+        }
+        Instruction::Approvals(step) => is_bank(bank, step.key().owner),
+        Instruction::Idempotency(_) | Instruction::RestrictedKey(_) => {
+            instruction.named_parties().into_iter().any(|actor| is_bank(bank, actor))
+        }
+        _ => false,
+    }
+}
+
+/// The bank's transactions in a block; none if this node lacks a part of the block.
+fn read_block(api: &Api, bank: InstitutionCode, height: Height) -> Result<Option<Vec<Applied>>, Failure> {
+    let Some(block) = api.shared.store.block(height)? else { return Ok(None) };
+    let mut own = std::collections::BTreeMap::new();
+    for digest in &block.batches {
+        let Some(batch) = api.shared.batches.get(digest)? else { return Ok(None) };
+        for (id, signed) in batch.ids.iter().zip(&batch.batch.content.transactions) {
+            if signed.content.instructions.iter().any(|instruction| concerns(api, bank, instruction)) {
+                own.insert(*id, signed.content.clone());
+            }
+        }
+    }
+    let receipts = if own.is_empty() { Some(Vec::new()) } else { api.shared.store.receipts(height)? };
+    let applied = |receipt: Receipt| {
+        let content =
+            own.remove(&receipt.transaction).filter(|_| matches!(receipt.outcome, Outcome::Applied { .. }))?;
+        Some(Applied { height: height.get(), time: block.timestamp.get(), content, receipt })
+    };
+    Ok(receipts.map(|all| all.into_iter().filter_map(applied).collect()))
+}
+
+fn copy(api: &Api, bank: InstitutionCode, found: &[Applied], heights: Range<u64>) -> Result<(), Failure> {
+    let (store, view) = (&api.bank_store, LedgerView::of(api)?);
+    for some in found.chunks(STEP) {
+        store.write(|session| some.iter().try_for_each(|applied| record(session, bank, applied)))?;
+    }
+    for applied in found {
+        for (owner, key) in applied.claims(bank) {
+            let Some(row) = store.read(|session| session.request(key))?.filter(|row| row.outcome.is_empty()) else {
+                continue;
+            };
+            let is_given = |name: &str| applied.claims(bank).any(|(_, other)| other == format!("{key}:{name}"));
+            let seen = match DeclineReason::ALL.into_iter().find(|(_, name)| is_given(name)) {
+                Some((reason, _)) => Progress::Declined(applied.receipt.transaction, reason),
+                None => Progress::Approved(applied.receipt.transaction),
+            };
+            requests::conclude(api, &view, row, Some((owner, seen)))?;
+        }
+    }
+    let newest = mark(api, heights.end - 1)?.unwrap_or_default();
+    store.write(|session| {
+        let tip = session.setting(TIP)?;
+        if newest > tip && replaced(api, &tip)?.is_none() {
+            session.set(TIP, &newest)?;
+        }
+        Ok(if heights.is_empty() { Ok(()) } else { session.cover(heights) }?)
+    })
+}
+
+fn record(session: &Session, bank: InstitutionCode, applied: &Applied) -> Result<(), Error> {
+    let Applied { height, time, content, receipt } = applied;
+    let mut parties = BTreeSet::new();
+    for instruction in &content.instructions {
+        parties.extend(instruction.named_parties());
+        match instruction {
+            Instruction::Approvals(step) => {
+                if let approvals::Instruction::Submit { terms, .. } | approvals::Instruction::Approve { terms, .. } =
+                    &**step
+                {
+                    parties.extend(terms.decoded().iter().flatten().flat_map(NamesParties::named_parties));
+                }
+            }
+            Instruction::RestrictedKey(change) => {
+                if let restricted_key::Instruction::Grant(key, terms) = &**change
+                    && key.owner == Actor::Institution(bank)
+                {
+                    session.name_desk(&key.key.to_string(), *time, terms.label.as_str())?;
+                }
+            }
+            Instruction::AccountClose { account } if account.institution == bank => {
+                session
+                    .change_customers(&[account.to_string()], &|_, customer| customer.closed = Some(Whole(*time)))?;
+            }
+            _ => {}
+        }
+    }
+    cases::record(session, bank, applied)?;
+    let mut subjects = Vec::from_iter(content.signers.iter().map(ToString::to_string));
+    subjects.extend(
+        parties
+            .iter()
+            .filter_map(|party| if let Actor::Account(account) = party { Some(account.to_string()) } else { None }),
+    );
+    for (_, key) in applied.claims(bank) {
+        let name = key.split(':').next().unwrap_or(key);
+        subjects.extend(session.case(name)?.map(|case| case.account.0.to_string()));
+        subjects.extend(session.request(name)?.map(|request| request.account));
+    }
+    let (object, content) = (receipt.transaction.to_string(), hex::encode(encode(content)));
+    session.log(
+        &Action { height: *height, time: *time, kind: "transaction".to_owned(), by: applied.signer(), object, content },
+        &subjects,
+    )
+}

@@ -1,0 +1,292 @@
+//! Requests to the bank, in the bank store.
+//!
+//! - a request is stored before it is acknowledged. Its status is the ledger's, of which the store keeps a copy;
+//! - an approved request stays with the customer's record. Any other is deleted at `kept_until`;
+//! - account holders' requests, sign-ups and recoveries each have their own limit, so a flood of one blocks no other.
+
+use super::all_pages;
+use super::status::{self, Progress};
+use crate::query::Api;
+use crate::query::ledger_view::LedgerView;
+use crate::server::error::Failure;
+use serde::{Deserialize, Serialize};
+use std::fs::{self, File};
+use std::io::ErrorKind;
+use std::path::Path;
+use syndic_api_schema::bank::{
+    BankRequest, BankRequestContent, BankRequestKind, BankRequestStatus, SignedBankRequest, reference_of,
+};
+use syndic_api_schema::number::Whole;
+use syndic_api_schema::problem::ProblemKind;
+use syndic_api_schema::text::{DigestText, PublicKeyText};
+use syndic_bank_store::{Error, PAGE_LENGTH, Request, RequestState, Store};
+use syndic_node_core::process::clock;
+use syndic_types::account::AccountId;
+use syndic_types::instruction::Actor;
+
+/// The directory in which release 0.3.0 kept a file for each request.
+pub const FILES: &str = "bank-requests";
+const FORMAT: u32 = 1;
+
+#[derive(Clone, Copy)]
+struct Bounds {
+    /// The open requests of one key or account.
+    open_per_sender: u64,
+    /// The open requests from account holders, and as many sign-ups and as many recoveries.
+    open: u64,
+    /// The requests that were not approved. The oldest closed one makes room for a new one.
+    kept: u64,
+}
+
+const BOUNDS: Bounds = Bounds { open_per_sender: 5, open: 5_000, kept: 20_000 };
+
+/// A request whose signature and content were checked.
+#[derive(Debug, Serialize, Deserialize)]
+pub(crate) struct Entry {
+    pub(crate) id: DigestText,
+    pub(crate) key: PublicKeyText,
+    pub(crate) content: BankRequestContent,
+    /// Whether the bank's cash account decides it, instead of the bank.
+    pub(crate) is_for_cash_account: bool,
+    pub(crate) received: Whole,
+    pub(crate) expires: Whole,
+    pub(crate) kept_until: Whole,
+}
+
+/// A request with its signed text, which is kept as evidence.
+#[derive(Serialize, Deserialize)]
+struct Document {
+    format: u32,
+    request: Entry,
+    signed: SignedBankRequest,
+}
+
+impl Entry {
+    fn of(row: &Request) -> Result<Self, Error> {
+        Ok(serde_json::from_str::<Document>(&row.document)?.request)
+    }
+
+    /// The account whose own key signed it. A recovery names an account, but proves nothing.
+    pub(crate) fn holder(&self) -> Option<AccountId> {
+        let account = self.content.account.as_ref().filter(|_| self.content.kind != BankRequestKind::Recovery);
+        account.map(|account| account.0)
+    }
+
+    pub(crate) fn into_row(self, signed: SignedBankRequest) -> Result<Request, Error> {
+        let (class, sender) = match (self.holder(), self.content.kind) {
+            (Some(account), _) => ("holder", account.to_string()),
+            (None, BankRequestKind::Recovery) => ("recovery", self.key.0.to_string()),
+            (None, _) => ("sign-up", self.key.0.to_string()),
+        };
+        Ok(Request {
+            reference: reference_of(&self.id.0),
+            place: format!("{:020}.{}", self.received.0, self.id.0),
+            account: self.content.account.as_ref().map(|account| account.0.to_string()).unwrap_or_default(),
+            class: class.to_owned(),
+            sender,
+            expires: self.expires.0,
+            kept_until: self.kept_until.0,
+            state: RequestState::Undecided,
+            document: serde_json::to_string(&Document { format: FORMAT, request: self, signed })?,
+            outcome: String::new(),
+        })
+    }
+}
+
+/// Stores a new request.
+pub(crate) fn add(api: &Api, row: &Request) -> Result<(), Failure> {
+    let attempt = || add_within(&api.bank_store, row, BOUNDS, clock::now().get());
+    if attempt()?.is_ok() {
+        return Ok(());
+    }
+    // The counts include requests that were decided a moment ago.
+    super::follow::catch_up(api)?;
+    attempt()?
+}
+
+fn add_within(store: &Store, row: &Request, bounds: Bounds, now: u64) -> Result<Result<(), Failure>, Error> {
+    store.write(|session| {
+        let [of_sender, of_class, all] = session.count_like(row, now)?;
+        Ok(if session.request(&row.reference)?.is_some() {
+            Ok(())
+        } else if of_sender >= bounds.open_per_sender {
+            let detail = format!("key: this key or account already has {} open requests", bounds.open_per_sender);
+            Err(Failure::malformed(detail).with_field("key").with_hint("wait until the bank has decided one"))
+        } else if of_class >= bounds.open || (all >= bounds.kept && !session.evict_request(now)?) {
+            Err(Failure::new(ProblemKind::TryLater, "the bank has too many open requests")
+                .with_hint("nothing was stored; try again later, or contact the bank"))
+        } else {
+            Ok(session.put_request(row)?)
+        })
+    })
+}
+
+/// A request as the API shows it; none if it was decided by a transaction that this node lacks.
+pub(crate) fn describe(
+    api: &Api,
+    view: &LedgerView<'_>,
+    row: &Request,
+    is_for_staff: bool,
+) -> Result<Option<BankRequest>, Failure> {
+    let entry = Entry::of(row)?;
+    let request = match status::progress(view, &entry)? {
+        _ if !row.outcome.is_empty() => serde_json::from_str(&row.outcome).map_err(Error::from)?,
+        Progress::Undecided if row.state != RequestState::Undecided => None,
+        progress => status::describe(api, view, &entry, progress)?,
+    };
+    let BankRequestContent { name, contact, note, .. } = entry.content;
+    Ok(request.map(|request| if is_for_staff { BankRequest { name, contact, note, ..request } } else { request }))
+}
+
+/// Copies a request's decision to the store, and records the customer of an approved sign-up. `seen` is the decision that a
+/// block shows, for a request that the state has forgotten.
+pub(super) fn conclude(
+    api: &Api,
+    view: &LedgerView<'_>,
+    row: Request,
+    seen: Option<(Actor, Progress)>,
+) -> Result<(), Failure> {
+    let entry = Entry::of(&row)?;
+    let seen =
+        seen.filter(|(owner, _)| *owner == status::decider(&entry)).map_or(Progress::Undecided, |(_, seen)| seen);
+    let Some(progress) = [status::progress(view, &entry)?, seen].into_iter().find(Progress::is_decided) else {
+        return Ok(());
+    };
+    let outcome = status::describe(api, view, &entry, progress)?;
+    let is_declined = outcome.as_ref().is_some_and(|request| request.status == BankRequestStatus::Declined);
+    let opened = match &outcome {
+        Some(request) => Some(request.account.0).filter(|_| !is_declined),
+        None => status::account_with_key(view, &entry)?,
+    };
+    let row = Request {
+        account: opened.map_or(row.account, |account| account.to_string()),
+        state: if is_declined { RequestState::Declined } else { RequestState::Kept },
+        outcome: outcome.as_ref().map(serde_json::to_string).transpose().map_err(Error::from)?.unwrap_or_default(),
+        ..row
+    };
+    let content = &entry.content;
+    let holder = opened.filter(|_| matches!(content.kind, BankRequestKind::Account | BankRequestKind::Shop));
+    Ok(api.bank_store.write(|session| {
+        session.put_request(&row)?;
+        session.change_customers(holder.map(|account| account.to_string()).as_slice(), &|_, customer| {
+            // A later sign-up with the account's key, which may be stolen, does not replace the holder.
+            if customer.changed.is_none() && customer.since.is_none_or(|since| entry.received < since) {
+                customer.names = content.name.iter().chain(&content.shop_name).cloned().collect();
+                (customer.contact, customer.since) = (content.contact.clone(), Some(entry.received));
+            }
+        })
+    })?)
+}
+
+/// Concludes every request that the state shows as decided.
+pub(super) fn conclude_all(api: &Api) -> Result<(), Failure> {
+    let undecided = api.bank_store.read(|session| all_pages(|after| session.requests(None, Some(0), after)))?;
+    let view = LedgerView::of(api)?;
+    undecided.into_iter().try_for_each(|row| conclude(api, &view, row, None))
+}
+
+/// Copies or moves the request files of release 0.3.0 from a data directory or a backup into a store. Returns their number.
+///
+/// # Errors
+/// A disk or the store fails. It can be repeated.
+pub fn import_files(store: &Store, data: &Path, is_move: bool) -> Result<usize, Error> {
+    let directory = data.join(FILES);
+    let opened =
+        File::open(&directory).and_then(|lock| lock.lock().and(fs::read_dir(&directory)).map(|files| (lock, files)));
+    let (_lock, files) = match opened {
+        Err(error) if error.kind() == ErrorKind::NotFound => return Ok(0),
+        opened => opened?,
+    };
+    let (mut rows, mut paths) = (Vec::new(), Vec::new());
+    for file in files {
+        let path = file?.path();
+        match serde_json::from_slice(&fs::read(&path)?) {
+            // A crash interrupted its writing, so it was never acknowledged.
+            _ if path.extension().is_some_and(|extension| extension == "new") => {}
+            Ok(Document { format: FORMAT, request, signed }) => rows.push(request.into_row(signed)?),
+            _ => continue,
+        }
+        paths.push(path);
+    }
+    for some in rows.chunks(PAGE_LENGTH) {
+        store.write(|session| {
+            for row in some {
+                if row.account.is_empty() || session.customer(&row.account)?.erased.is_none() {
+                    session.put_request(row)?;
+                }
+            }
+            Ok::<_, Error>(())
+        })?;
+    }
+    if is_move {
+        paths.iter().try_for_each(fs::remove_file)?;
+        if fs::remove_dir(&directory).is_err() {
+            let aside = data.join(format!("{FILES}-unreadable-{}", clock::now().get()));
+            fs::rename(&directory, &aside)?;
+            tracing::warn!(
+                "the files in {} are not valid requests to the bank: look at them, and delete them",
+                aside.display()
+            );
+        }
+    }
+    Ok(rows.len())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use serde_json::{Value, json};
+    use syndic_node_core::testing::{account, key};
+
+    /// The file of a request that arrives at the time `number`.
+    fn file(kind: &str, number: u8, seed: u8, holder: Option<u64>) -> Value {
+        let account = holder.map(|holder| account(holder).to_string());
+        json!({"format": 1, "signed": {"content": "", "key": "", "signature": ""}, "request": {
+            "id": hex::encode([number; 32]), "key": key(seed).public().to_string(), "is_for_cash_account": false,
+            "content": {"kind": kind, "bank": "AA", "created": "0", "nonce": "", "account": account},
+            "received": number.to_string(), "expires": "100", "kept_until": "200"}})
+    }
+
+    fn rows(store: &Store) -> Vec<Request> {
+        store.read(|session| session.requests(None, None, None)).unwrap().0
+    }
+
+    fn received(store: &Store) -> Vec<u64> {
+        rows(store).iter().map(|row| Entry::of(row).unwrap().received.0).collect()
+    }
+
+    #[test]
+    fn a_flood_fills_only_the_places_of_its_own_class_and_decisions_make_room() {
+        let data = tempfile::tempdir().unwrap();
+        let store = Store::new(None, data.path(), "AA");
+        let add = |kind, number, seed, holder| {
+            let Document { request, signed, .. } = serde_json::from_value(file(kind, number, seed, holder)).unwrap();
+            let bounds = Bounds { open_per_sender: 2, open: 3, kept: 8 };
+            add_within(&store, &request.into_row(signed).unwrap(), bounds, 50)
+                .unwrap()
+                .map_or_else(|failure| failure.0.status, |()| 200)
+        };
+        let new_keys = [(1, 1), (2, 1), (2, 1), (3, 1), (4, 2), (5, 3)];
+        assert_eq!(new_keys.map(|(number, seed)| add("shop", number, seed, None)), [200, 200, 200, 400, 200, 429]);
+        assert_eq!([6, 7, 8, 9].map(|number| add("recovery", number, number, Some(1))), [200, 200, 200, 429]);
+        assert_eq!([10, 11, 12].map(|number| add("shop", number, number, Some(1))), [200, 200, 400]);
+        let declined = Request { state: RequestState::Declined, ..rows(&store).pop().unwrap() };
+        store.write(|session| session.put_request(&declined)).unwrap();
+        assert_eq!(add("shop", 13, 3, None), 200);
+        assert_eq!(received(&store), [13, 11, 10, 8, 7, 6, 4, 2]);
+    }
+
+    #[test]
+    fn the_files_of_the_earlier_release_move_once_and_a_damaged_one_is_set_aside() {
+        let data = tempfile::tempdir().unwrap();
+        let (store, directory) = (Store::new(None, data.path(), "AA"), data.path().join(FILES));
+        fs::create_dir(&directory).unwrap();
+        for (name, number) in [("a.json", 1), ("b.json", 2), ("interrupted.new", 3)] {
+            fs::write(directory.join(name), file("shop", number, 1, None).to_string()).unwrap();
+        }
+        fs::write(directory.join("damaged.json"), "{").unwrap();
+        assert_eq!([false, true, true].map(|is_move| import_files(&store, data.path(), is_move).unwrap()), [2, 2, 0]);
+        assert_eq!(received(&store), [2, 1]);
+        assert!(fs::read_dir(data.path()).unwrap().any(|entry| entry.unwrap().path().join("damaged.json").exists()));
+    }
+}
