@@ -10,6 +10,8 @@ pub mod doctor;
 pub mod init;
 #[doc(hidden)]
 pub mod move_journal;
+#[doc(hidden)]
+pub mod move_records;
 pub mod new_node_key;
 pub mod new_vote_key;
 pub mod recover;

@@ -4,8 +4,8 @@ use clap::{CommandFactory, Parser, Subcommand};
 use std::path::PathBuf;
 use std::process::ExitCode;
 use syndic_node::commands::{
-    backup, certificate, check_backup, check_config, check_user, dev, doctor, init, move_journal, new_node_key,
-    new_vote_key, recover, restore, run, take_over, token, verify, wrap_keys,
+    backup, certificate, check_backup, check_config, check_user, dev, doctor, init, move_journal, move_records,
+    new_node_key, new_vote_key, recover, restore, run, take_over, token, verify, wrap_keys,
 };
 use syndic_node::config::Config;
 use syndic_node::run::RunError;
@@ -141,6 +141,14 @@ enum Command {
         #[arg(long, value_name = "DIR")]
         from: Option<PathBuf>,
     },
+    /// Move the bank's records from the embedded store to the PostgreSQL database of `bank_database`. It can be repeated.
+    MoveRecords {
+        #[command(flatten)]
+        place: Place,
+        /// Also merge the records in another machine's data directory, or in a backup; repeat for several.
+        #[arg(long, value_name = "DIR")]
+        from: Vec<PathBuf>,
+    },
     /// Wrap the vote, node and link keys with the PKCS#11 key that `key_wrap` names, and generate that key if it does not
     /// exist. Stop the node first.
     WrapKeys {
@@ -248,6 +256,9 @@ fn main() -> ExitCode {
         Command::NewNodeKey(place) => load(&place).and_then(|config| new_node_key::execute(&config)),
         Command::MoveJournal { place, from } => {
             load_for_stores(&place).and_then(|config| move_journal::execute(&config, from.as_deref()))
+        }
+        Command::MoveRecords { place, from } => {
+            load_for_stores(&place).and_then(|config| move_records::execute(&config, &from))
         }
         Command::WrapKeys { place, unwrap } => {
             load_for_stores(&place).and_then(|config| wrap_keys::execute(&config, !unwrap))

@@ -22,6 +22,8 @@ pub fn print_keys() {
 /// What would keep the node from starting, or a certificate that clients would refuse.
 pub fn execute(config: &Config) -> Result<(), RunError> {
     for (key, value, source) in &config.effective {
+        let may_be_secret = *key == "bank_database" && (value.contains("password") || value.contains('@'));
+        let value = if may_be_secret { "(not shown: it may have a password)" } else { value };
         say!("{key:<22} {value:<40} {source}");
     }
     let access = syndic_api::access::Access::load_for(config)?;

@@ -1,5 +1,6 @@
 //! `syndic-node doctor`: checks what a node needs from its machine and its network, whether it runs or not.
 
+mod bank_store;
 mod key_files;
 pub(super) mod running;
 
@@ -79,6 +80,7 @@ pub fn execute(config: &Config, is_json: bool) -> Result<(), RunError> {
     doctor.indexes();
     doctor.certificates();
     doctor.key_files();
+    doctor.bank_store();
     doctor.links(identity.as_ref().ok());
     let count = |verdict| doctor.findings.iter().filter(|finding| finding.result == verdict).count();
     let (failed, warnings) = (count(Verdict::Failed), count(Verdict::Warning));

@@ -3,7 +3,9 @@
 use crate::output::say;
 use serde_json::json;
 use std::collections::BTreeSet;
+use syndic_api::access::bank_store::store_of;
 use syndic_api::access::credentials::{self, Credential, Proof, TOKEN_PREFIX};
+use syndic_api::access::revocations::Revocations;
 use syndic_api::access::{Role, Scope, real_time};
 use syndic_api_schema::genesis_file;
 use syndic_api_schema::number::Whole;
@@ -34,7 +36,7 @@ pub enum Token {
         #[arg(long)]
         json: bool,
     },
-    /// Revoke a token or client certificate at once.
+    /// Revoke a token or client certificate at once, and with `bank_database` on the bank's other machines too.
     Revoke {
         /// The name that it was created with.
         name: String,
@@ -89,19 +91,51 @@ pub fn execute(config: &Config, command: &Token) -> Result<(), RunError> {
             Ok(())
         }
         Token::List { json } => list(config, *json),
-        Token::Revoke { name } => {
-            let revoke = |all: &mut Vec<Credential>| {
-                let place = all.iter().position(|credential| credential.name == *name);
-                all.remove(
-                    place.ok_or_else(|| format!("no credential is named {name:?}; see `syndic-node token list`"))?,
-                );
-                Ok(())
-            };
-            credentials::update(&config.access.credentials, revoke).map_err(said)?;
-            say!("revoked {name}");
-            Ok(())
-        }
+        Token::Revoke { name } => revoke(config, name),
     }
+}
+
+/// The credentials that no machine of the bank has revoked.
+fn valid(config: &Config) -> Result<Vec<Credential>, RunError> {
+    let (mut all, revoked) =
+        (credentials::read(&config.access.credentials).map_err(said)?, Revocations::read(&config.data).map_err(said)?);
+    all.retain(|credential| !revoked.has(credential));
+    Ok(all)
+}
+
+fn revoke(config: &Config, name: &str) -> Result<(), RunError> {
+    let path = &config.access.credentials;
+    let found = credentials::read(path).map_err(said)?.into_iter().find(|credential| credential.name == name);
+    let credential = found.ok_or_else(|| {
+        said(format!("{}: no credential is named {name:?}; see `syndic-node token list`", path.display()))
+    })?;
+    // Either record is enough here: the disk may be full, and the credentials may be a read-only Secret.
+    let revocations = Revocations::read(&config.data).unwrap_or_default();
+    let is_recorded = revocations.add(&credential).is_ok() && revocations.exist();
+    let removed = credentials::update(path, |all| {
+        all.retain(|other| *other != credential);
+        Ok(())
+    });
+    match removed {
+        Err(error) if is_recorded => {
+            eprintln!("note: the node refuses it within seconds, although it stays in {error}")
+        }
+        removed => removed.map_err(said)?,
+    }
+    say!("revoked {name}");
+    if config.setting("bank_database").is_empty() {
+        if super::move_records::has_other_machines(config) {
+            eprintln!(
+                "warning: it still works on the bank's other machines: revoke it on each, or set `bank_database` on all"
+            );
+        }
+    } else if let Err(error) = store_of(config).and_then(|store| revocations.exchange(&store).map_err(said)) {
+        let later = if is_recorded { ", until this node has reached the database" } else { "" };
+        eprintln!("warning: it may still work on the bank's other machines{later}; revoke it on each: {error}");
+    } else {
+        eprintln!("every machine that can reach the bank's database refuses it within seconds");
+    }
+    Ok(())
 }
 
 /// Adds a credential to the file, and says what it may do.
@@ -123,7 +157,9 @@ pub(super) fn register(config: &Config, grant: &Grant, proof: Proof) -> Result<(
     let (created, expires) = (Whole(now.get()), Whole(until.get()));
     let credential =
         Credential { name: name.clone(), proof, role: *role, scope, created, expires, rate_limit: *rate_limit };
+    let revoked = Revocations::read(&config.data).map_err(said)?;
     let add = |all: &mut Vec<Credential>| {
+        all.retain(|other| !revoked.has(other));
         if let Some(other) = all.iter().find(|other| other.name == *name || other.proof == credential.proof) {
             return Err(format!(
                 "the credential {0} already exists: choose another name, or run `syndic-node token revoke {0}`",
@@ -173,7 +209,7 @@ fn unknown_institutions(config: &Config, scope: &Scope) -> BTreeSet<InstitutionC
 }
 
 fn list(config: &Config, is_json: bool) -> Result<(), RunError> {
-    let all = credentials::read(&config.access.credentials).map_err(said)?;
+    let all = valid(config)?;
     let certificate_name = |credential: &Credential| match &credential.proof {
         Proof::CertificateName(name) => Some(name.clone()),
         Proof::TokenSha256(_) => None,

@@ -1,0 +1,36 @@
+//! Whether the bank store works, and whether all machines of the bank share it.
+
+use super::{Doctor, Verdict};
+use crate::commands::move_records::has_other_machines;
+use syndic_api::access::bank_store::store_of;
+use syndic_api::bank::NOT_SHARED;
+use syndic_bank_store::Store;
+
+impl Doctor<'_> {
+    pub(super) fn bank_store(&mut self) {
+        // Other checks report a configuration that cannot be used.
+        let Ok(store) = store_of(self.config) else { return };
+        let embedded = Store::found_in(&self.config.data);
+        let checked = embedded
+            .iter()
+            .try_for_each(|own| own.verify().and_then(|()| own.read(|session| store.check_owner(session))));
+        let reached = if store.is_shared() { store.write(|session| session.set("doctor", "")) } else { Ok(()) };
+        let (verdict, detail) = match (checked, reached, store.is_shared()) {
+            (Err(error), ..) => (
+                Verdict::Failed,
+                format!(
+                    "{error}: stop the node, move data/bank-store aside, and run `syndic-node move-records --from BACKUP`"
+                ),
+            ),
+            (_, Err(error), _) => (Verdict::Failed, format!("{error}; check `bank_database` and its server")),
+            (.., true) if embedded.is_some() => (
+                Verdict::Warning,
+                "some records are still in the embedded store: restart the node, which moves them".to_owned(),
+            ),
+            (.., true) => (Verdict::Ok, "PostgreSQL; it is not in the node's backups".to_owned()),
+            _ if has_other_machines(self.config) => (Verdict::Warning, NOT_SHARED.to_owned()),
+            _ => (Verdict::Ok, "embedded".to_owned()),
+        };
+        self.add("bank store", verdict, detail);
+    }
+}
