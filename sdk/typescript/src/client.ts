@@ -10,6 +10,7 @@ import { checkOptions } from './misplaced.js';
 import { otherCount, otherSubject } from './responses.js';
 import type { Reader } from './signed-read.js';
 import type { Signer } from './signer.js';
+import { isTimeless } from './staleness.js';
 import { type SubmitOptions, type SubmitOutcome, Submission } from './submission.js';
 import { type Signed, decodeTransaction, signTransaction } from './transaction.js';
 import { type Call, type NodeInfo, Transport, type TransportOptions } from './transport.js';
@@ -40,6 +41,8 @@ const isClaim = ({ type }: Instruction): boolean => type === 'Idempotency';
 export class Client {
   protected readonly options: ClientOptions;
   protected transport: Transport;
+  /** Whether reads fail if no node is current, as those of tasks do. */
+  protected requiresCurrent = false;
 
   constructor(options: ClientOptions) {
     if (options.readAs && !/^[A-Z]{2,8}$/.test(options.readAs.account)) parseAccount(options.readAs.account);
@@ -60,7 +63,10 @@ export class Client {
   }
 
   status(signal?: AbortSignal): Promise<Api['Status']> {
-    return this.transport.retry(async (node) => (await this.transport.status(node, signal))[0], signal);
+    return this.transport.preferCurrent(
+      async (node, stale) => (await this.transport.status(node, signal, stale))[0],
+      signal,
+    );
   }
 
   /** The node's time in milliseconds since 1970. The local clock can be wrong. */
@@ -87,7 +93,7 @@ export class Client {
     const call: Call = { route: path, body: JSON.stringify(body), afterWrites: true, wait, signal };
     if (path === '/v1/payment-checks') call.reader = this.options.readAs;
     call.mismatch = (answer) => otherCount(path, body as Values, answer);
-    return this.transport.retry((node) => this.transport.request(node, call), signal);
+    return this.readFromNodes(call);
   }
 
   /** The entries of the list `name` on all pages. A page is requested only when the iteration reaches it. */
@@ -175,6 +181,14 @@ export class Client {
       after !== undefined && String(body['next']) === String(after)
         ? 'the next page would repeat this one'
         : otherSubject(template, { ...path, ...query }, body);
-    return this.transport.retry((node) => this.transport.request<T>(node, call), signal);
+    return this.readFromNodes(call);
+  }
+
+  private readFromNodes<T>(call: Call): Promise<T> {
+    const { transport } = this;
+    const request = (node: string, stale: Call['stale']): Promise<T> => transport.request(node, { ...call, stale });
+    return this.requiresCurrent && !isTimeless(call.route)
+      ? transport.retry((node) => request(node, 'reject'), call.signal)
+      : transport.preferCurrent(request, call.signal);
   }
 }

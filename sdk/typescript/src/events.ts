@@ -24,6 +24,8 @@ export interface EventOptions {
 
 /** Nodes send a keep-alive comment every 15 s. */
 const SILENCE_MAX = 45_000;
+/** The colon that begins that comment. */
+const KEEP_ALIVE = 0x3a;
 /** How often nodes may refuse the cursor while the remaining nodes are unreachable. */
 const REFUSALS_MAX = 5;
 
@@ -96,7 +98,7 @@ export class EventStream implements AsyncIterable<Api['Event']> {
     const { account, transactions, details } = this.options;
     const route = routeOf('/v1/events', {}, { after: this.cursor, chain: this.chain, account, transactions, details });
     const { headers, body } = await watchdog
-      .limit(transport.timeout, () => transport.open(node, { route, reader }, watchdog.signal))
+      .limit(transport.timeout, () => transport.open(node, { route, reader, stale: 'reject' }, watchdog.signal))
       .catch((error: unknown) => {
         throw error instanceof ProblemError && error.status === 404 ? new CursorError(error.problem) : error;
       });
@@ -120,6 +122,8 @@ export class EventStream implements AsyncIterable<Api['Event']> {
         const { done, value } = await watchdog.limit(SILENCE_MAX, () => chunks.read());
         if (done) return;
         for (const data of parser.push(value)) yield parseEvent(node, data);
+        if (value[0] === KEEP_ALIVE && this.transport.nodes.length > 1)
+          await this.transport.checkCurrent(node, watchdog.signal);
       }
     } catch (error) {
       throw new ConnectionError(node, messageOf(error));

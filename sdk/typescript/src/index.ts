@@ -13,6 +13,7 @@ export {
   MissingHistoryError,
   ProblemError,
 } from './errors.js';
+export { staleReason } from './staleness.js';
 export type { EventOptions, EventStream } from './events.js';
 export * as codecs from './generated/codecs.js';
 export type * from './generated/types.js';

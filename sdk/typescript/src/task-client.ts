@@ -36,7 +36,7 @@ export class TaskClient extends Client {
 
   /** The duplicate check of each intended payment, in order. */
   async checkPayments(request: Api['PaymentChecksRequest'], signal?: AbortSignal): Promise<Api['PaymentCheck'][]> {
-    return [...(await this.post('/v1/payment-checks', request, signal)).checks];
+    return [...(await this.ledger().client.post('/v1/payment-checks', request, signal)).checks];
   }
 
   /** On a private ledger: opens a payee at another bank, and asks that bank whether the name is the holder's. */
@@ -101,6 +101,9 @@ export class TaskClient extends Client {
 
   private ledger(): Ledger {
     const { chain, readAs, token } = this.options;
-    return { client: this, transport: this.transport, chain, signsReads: readAs !== undefined && !token };
+    const client = new TaskClient(this.options);
+    client.transport = this.transport;
+    client.requiresCurrent = true;
+    return { client, transport: this.transport, chain, signsReads: readAs !== undefined && !token };
   }
 }

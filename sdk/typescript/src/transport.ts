@@ -4,6 +4,7 @@ import type { Api } from './api.js';
 import { ConnectionError, ProblemError, messageOf } from './errors.js';
 import { BODY_BYTES_MAX, ERROR_BYTES_MAX, readJson } from './responses.js';
 import { type Reader, signedReadHeader } from './signed-read.js';
+import { StaleError, reportsExpiry, staleReason } from './staleness.js';
 import { Watchdog, backoff, sleep, throwIfAborted } from './timing.js';
 
 export type Fetch = (url: string, init: RequestInit) => Promise<Response>;
@@ -16,6 +17,8 @@ export interface TransportOptions {
   /** The time limit of each request in milliseconds, in addition to any `wait`. The default is 15,000. */
   timeout?: number | undefined;
   fetch?: Fetch | undefined;
+  /** Called before a read returns a stale answer, which it does only if no node is current. */
+  onStale?: ((route: string, reason: string) => void) | undefined;
 }
 
 export interface Call {
@@ -25,6 +28,10 @@ export interface Call {
   reader?: Reader | undefined;
   /** Whether the node must have executed this client's latest write before it responds. */
   afterWrites?: boolean;
+  /** What a read does with a stale answer. Submissions leave it unset, because a receipt is final on any node. */
+  stale?: 'reject' | 'report' | undefined;
+  /** Asks the node to answer only if it is current. */
+  requireCurrent?: boolean;
   /** How long the node was asked to wait, in milliseconds. */
   wait?: number;
   /** Says why a response does not answer this request. */
@@ -108,8 +115,8 @@ export class Transport {
     if (height > this.minHeight) this.minHeight = height;
   }
 
-  async status(node: string, signal?: AbortSignal): Promise<[Api['Status'], NodeInfo]> {
-    const status = await this.request<Api['Status']>(node, { route: '/v1/status', signal });
+  async status(node: string, signal?: AbortSignal, stale?: Call['stale']): Promise<[Api['Status'], NodeInfo]> {
+    const status = await this.request<Api['Status']>(node, { route: '/v1/status', signal, stale });
     const received = Date.now();
     const clockOffset = Number(status.node_time) - received;
     if (!Number.isSafeInteger(clockOffset)) throw new ConnectionError(node, 'this is not a Syndic node');
@@ -155,11 +162,43 @@ export class Transport {
         if (typeof body !== 'object' || body === null) throw new ConnectionError(node, 'expected a JSON object');
         const mismatch = call.mismatch?.(body);
         if (mismatch) throw new ConnectionError(node, mismatch);
+        const reason = staleReason(response.headers);
+        if (reason !== undefined) {
+          if (reportsExpiry(call.route, body)) throw new ConnectionError(node, `it is not current: ${reason}`);
+          if (call.stale) this.options.onStale?.(call.route, reason);
+        }
         return body as T;
       });
     } finally {
       watchdog.close();
     }
+  }
+
+  /** Throws if the node is not current. Nodes of 0.3.0 mark neither their errors nor a stream that is open. */
+  async checkCurrent(node: string, signal: AbortSignal): Promise<void> {
+    try {
+      await this.request(node, { route: '/v1/status', stale: 'reject', requireCurrent: true, signal });
+    } catch (error) {
+      throw error instanceof StaleError ? new ProblemError(error.problem) : error;
+    }
+  }
+
+  /** Like `retry`, but settles for a stale answer once every node has failed to give a current one. */
+  preferCurrent<T>(operation: (node: string, stale: Call['stale']) => Promise<T>, signal?: AbortSignal): Promise<T> {
+    const failures = new Map<string, unknown>();
+    return this.retry(async (node) => {
+      if (this.nodes.length === 1) return operation(node, 'report');
+      try {
+        return await operation(node, 'reject');
+      } catch (error) {
+        // A busy node may well be current.
+        if (!isTransient(error) || (error instanceof ProblemError && error.status === 429)) throw error;
+        failures.set(node, error);
+        const fallback = [...failures].find(([, failure]) => failure instanceof StaleError && failure.hasAnswer);
+        if (!fallback || failures.size < this.nodes.length) throw error;
+        return operation(fallback[0], 'report');
+      }
+    }, signal);
   }
 
   /** Repeats an operation that is safe to repeat, on each node in turn. */
@@ -198,6 +237,7 @@ export class Transport {
     if (authorization) headers['Authorization'] = authorization;
     if (body) headers['Content-Type'] = typeof body === 'string' ? 'application/json' : 'application/octet-stream';
     if (call.afterWrites && this.minHeight > 0n) headers['Syndic-Min-Height'] = String(this.minHeight);
+    if (call.requireCurrent) headers['Syndic-Require-Current'] = 'true';
     const response = await (this.options.fetch ?? fetch)(node + call.route, {
       method: body ? 'POST' : 'GET',
       headers,
@@ -209,7 +249,20 @@ export class Transport {
     }).catch((error: unknown) => {
       throw connectionError(node, error, signal);
     });
-    if (!response.ok) throw await errorOf(node, response);
+    await this.check(node, call, response, signal);
     return response;
+  }
+
+  private async check(node: string, call: Call, response: Response, signal: AbortSignal): Promise<void> {
+    const reason = staleReason(response.headers);
+    const isAbsent = response.status === 404 && !['/v1/status', '/v1/gateway'].includes(call.route);
+    if (reason !== undefined && (isAbsent ? call.stale : response.ok && call.stale === 'reject')) {
+      await response.body?.cancel().catch(() => undefined);
+      throw new StaleError(node, reason, response.ok);
+    }
+    if (response.ok) return;
+    const error = await errorOf(node, response);
+    if (isAbsent && call.stale === 'reject') await this.checkCurrent(node, signal);
+    throw error;
   }
 }

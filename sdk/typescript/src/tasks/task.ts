@@ -140,8 +140,8 @@ export class Task {
 
   private status(): Promise<Api['Status']> {
     const { transport, chain } = this.ledger;
-    return transport.retry(async (node) => {
-      const [status] = await transport.status(node, this.signal);
+    return transport.preferCurrent(async (node, stale) => {
+      const [status] = await transport.status(node, this.signal, stale);
       if (status.chain === (chain ?? status.chain)) return status;
       throw new ConnectionError(node, `it serves another chain, ${status.chain}`, false);
     }, this.signal);
