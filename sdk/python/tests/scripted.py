@@ -23,6 +23,8 @@ class ScriptedNode(HTTPServer):
         self.responses: list[Response] = []
         #: The answer to `/v1/gateway`, which is not among the responses or the requests.
         self.gateway = problem(404, "not-found")
+        #: Headers that mark its answers as stale.
+        self.marks: dict[str, str] = {}
         self.requests: list[Handler] = []
 
 
@@ -33,6 +35,8 @@ class Handler(BaseHTTPRequestHandler):
         self.body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
         if self.path == "/v1/gateway":
             status, content = self.server.gateway
+        elif "Syndic-Require-Current" in self.headers:
+            status, content = 200, {}
         else:
             self.server.requests.append(self)
             status, content = self.server.responses.pop(0) if self.server.responses[1:] else self.server.responses[0]
@@ -42,6 +46,9 @@ class Handler(BaseHTTPRequestHandler):
         self.send_header("Content-Type", "text/event-stream" if isinstance(content, str) else "application/json")
         self.send_header("Syndic-Chain", CHAIN)
         self.send_header("Syndic-Cursor", "4:0")
+        for name, value in self.server.marks.items():
+            if status == 200 or name != "Syndic-Cut-Off":
+                self.send_header(name, value)
         self.end_headers()
         self.wfile.write((content if isinstance(content, str) else json.dumps(content)).encode())
 

@@ -38,7 +38,14 @@ class Pages(AsyncIterator[T]):
     """The items of a paged route. Unlike an asynchronous generator, it needs no event loop to finalise it."""
 
     def __init__(
-        self, transport: Transport, path: str, query: Query, items: Callable[[Any], list[T]], *, allow_gaps: bool
+        self,
+        transport: Transport,
+        path: str,
+        query: Query,
+        items: Callable[[Any], list[T]],
+        *,
+        allow_gaps: bool,
+        allow_stale: bool = False,
     ) -> None:
         #: The last block that the node lacks, if a page has said so.
         self.missing_through: int | None = None
@@ -47,12 +54,15 @@ class Pages(AsyncIterator[T]):
         self._query = query
         self._read_items = items
         self._allow_gaps = allow_gaps
+        self._allow_stale = allow_stale
         self._items: deque[T] = deque()
         self._has_more = True
 
     async def __anext__(self) -> T:
         while not self._items and self._has_more:
-            items, after = await self._transport.read(self._path, self._query, self._read_page)
+            items, after = await self._transport.read(
+                self._path, self._query, self._read_page, allow_stale=self._allow_stale
+            )
             self._items.extend(items)
             self._query, self._has_more = {**self._query, "after": after}, after is not None
         if not self._items:
@@ -200,12 +210,17 @@ class Session:
         transaction = bytes.fromhex(transaction).hex()
         query = {"valid_until": valid_until, "wait": int(wait * 1000)}
         convert = partial(parse_outcome, transaction)
-        outcome = await self._transport.read(f"/v1/transactions/{transaction}", query, convert, wait=wait)
+        outcome = await self._transport.read(
+            f"/v1/transactions/{transaction}", query, convert, wait=wait, allow_stale=True
+        )
         self._note(outcome)
         return outcome
 
     async def get(self, path: str, /, **query: object) -> Any:
         """Reads any route of the API, with retries and failover, and returns its JSON. Omits `None` parameters."""
+        return await self._transport.read(path, query, lambda document: document, allow_stale=True)
+
+    async def _get_current(self, path: str, /, **query: object) -> Any:
         return await self._transport.read(path, query, lambda document: document)
 
     async def status(self) -> Status:
@@ -232,7 +247,7 @@ class Session:
             require_subject("account", page["account"], owner)
             return [_json.parse(Balance, item) for item in page["balances"]]
 
-        return Pages(self._transport, f"/v1/accounts/{owner}/balances", {}, items, allow_gaps=False)
+        return Pages(self._transport, f"/v1/accounts/{owner}/balances", {}, items, allow_gaps=False, allow_stale=True)
 
     async def balance(self, account: AccountId | str, asset: str) -> Balance:
         """The balance of one asset, which is zero if the account does not hold it."""
@@ -258,9 +273,9 @@ class Session:
         query: dict[str, object] = {name.removesuffix("_"): value for name, value in filters.items()}
         query["account"] = None if account is None else AccountId.parse(account)
         query |= {"newest_first": newest_first, "limit": page_size}
-        return self._bookings(query, allow_gaps=allow_gaps)
+        return self._bookings(query, allow_gaps=allow_gaps, allow_stale=True)
 
-    def _bookings(self, query: Query, *, allow_gaps: bool) -> Pages[Booking]:
+    def _bookings(self, query: Query, *, allow_gaps: bool, allow_stale: bool = False) -> Pages[Booking]:
         def items(page: Any) -> list[Booking]:
             bookings = [_json.parse(Booking, item) for item in page["bookings"]]
             for booking in bookings:
@@ -268,7 +283,7 @@ class Session:
                 require_subject("asset", booking.asset, query.get("asset") or booking.asset)
             return bookings
 
-        return Pages(self._transport, "/v1/bookings", query, items, allow_gaps=allow_gaps)
+        return Pages(self._transport, "/v1/bookings", query, items, allow_gaps=allow_gaps, allow_stale=allow_stale)
 
     def events(
         self,

@@ -14,6 +14,7 @@ import httpx
 
 from syndic import _json
 from syndic._io import Io
+from syndic._staleness import OnStale, Policy, StaleError, is_timeless, reports_expiry, stale_error, stale_reason
 from syndic.errors import ApiError, NodeError
 from syndic.models import Problem
 
@@ -78,7 +79,14 @@ class Node:
 class Transport:
     """Stays with one node until it fails. Safe to share between threads."""
 
-    def __init__(self, nodes: Sequence[str], token: str | Callable[[str], str] | None, io: Io, timeout: float) -> None:
+    def __init__(
+        self,
+        nodes: Sequence[str],
+        token: str | Callable[[str], str] | None,
+        io: Io,
+        timeout: float,
+        on_stale: OnStale | None = None,
+    ) -> None:
         if not nodes:
             raise ValueError("at least one node URL is required")
         self.nodes = [Node(node, has_token=token is not None) for node in nodes]
@@ -86,6 +94,7 @@ class Transport:
         self._token = token
         self._timeout = timeout
         self._min_height = 0
+        self._on_stale = on_stale
         self.io = io
 
     def leave(self, node: Node) -> None:
@@ -114,7 +123,17 @@ class Transport:
             headers["Syndic-Min-Height"] = str(self._min_height)
         return headers
 
-    async def open(self, node: Node, path: str, query: Query, body: object, timeout: float) -> httpx.Response:
+    async def open(
+        self,
+        node: Node,
+        path: str,
+        query: Query,
+        body: object,
+        timeout: float,
+        *,
+        stale: Policy = None,
+        require_current: bool = False,
+    ) -> httpx.Response:
         """Sends one request: a GET, or a POST of bytes or JSON. The caller reads and closes the response."""
         if not path.startswith("/"):
             raise ValueError(f"the path {path!r} must start with a slash")
@@ -131,11 +150,19 @@ class Transport:
             content=body if body is None or isinstance(body, bytes) else json.dumps(body),
             extensions={"timeout": httpx.Timeout(timeout, connect=min(timeout, CONNECT_TIMEOUT)).as_dict()},
         )
+        if require_current:
+            request.headers["Syndic-Require-Current"] = "true"
         with node_errors(node):
             response = await self.io.send(request, node.basic_auth)
             if (encoding := response.headers.get("Content-Encoding", "identity")) != "identity":
                 await self.io.release(response)
                 raise ValueError(f"it has the encoding {encoding!r}, which the client did not accept")
+            is_absent = response.status_code == httpx.codes.NOT_FOUND and path not in ("/v1/status", "/v1/gateway")
+            lacks_answer = is_absent or response.status_code == httpx.codes.SERVICE_UNAVAILABLE
+            reason = stale_reason(response.headers)
+            if stale and reason is not None and (lacks_answer or (response.is_success and stale == "reject")):
+                await self.io.release(response)
+                raise stale_error(node.url, reason, has_answer=response.is_success)
             if response.is_success:
                 return response
             content = await self._body(response, PROBLEM_BYTES_MAX, timeout)
@@ -145,8 +172,22 @@ class Transport:
             raise NodeError(
                 node.url, f"unexpected response with status {response.status_code}", was_sent=True
             ) from None
+        if stale and is_absent:
+            await self.check_current(node)
         retry_after = response.headers.get("Retry-After", "")
         raise ApiError(problem, min(float(retry_after), RETRY_AFTER_MAX) if retry_after.isdecimal() else 0)
+
+    async def check_current(self, node: Node) -> None:
+        """Raises if the node is not current. Nodes of 0.3.0 mark neither their errors nor a stream that is open."""
+        try:
+            response = await self.open(
+                node, "/v1/status", {}, None, self._timeout, stale="reject", require_current=True
+            )
+        except StaleError as error:
+            error.has_answer = False
+            raise
+        with node_errors(node):
+            await self._body(response, RESPONSE_BYTES_MAX, self._timeout)
 
     async def _body(self, response: httpx.Response, limit: int, timeout: float) -> bytearray:
         content, read, deadline = bytearray(), self.io.chunks(response), time.monotonic() + timeout
@@ -162,28 +203,57 @@ class Transport:
         return content
 
     async def call(
-        self, node: Node, path: str, query: Query, body: object, timeout: float, convert: Callable[[Any], T]
+        self,
+        node: Node,
+        path: str,
+        query: Query,
+        body: object,
+        timeout: float,
+        convert: Callable[[Any], T],
+        *,
+        stale: Policy = None,
     ) -> T:
         """Sends one request to one node, and converts its JSON."""
-        response = await self.open(node, path, query, body, timeout)
+        response = await self.open(node, path, query, body, timeout, stale=stale)
         with node_errors(node):
             content = await self._body(response, RESPONSE_BYTES_MAX, timeout)
+        if (reason := stale_reason(response.headers)) is not None:
+            if reports_expiry(path, content):
+                raise NodeError(node.url, f"not current: {reason}", was_sent=True)
+            if stale and self._on_stale:
+                self._on_stale(path, reason)
+        with node_errors(node):
             try:
                 return convert(json.loads(content))
             except (KeyError, TypeError, AttributeError) as error:
                 raise ValueError(repr(error)) from error
 
     async def read(
-        self, path: str, query: Query, convert: Callable[[Any], T], body: object = None, wait: float = 0
+        self,
+        path: str,
+        query: Query,
+        convert: Callable[[Any], T],
+        body: object = None,
+        wait: float = 0,
+        *,
+        allow_stale: bool = False,
     ) -> T:
-        """Sends a request that is safe to repeat. `wait` is how long the node was asked to wait."""
+        """Sends a request that is safe to repeat. `wait` is how long the node was asked to wait.
+
+        With `allow_stale`, it settles for a stale answer once every node has failed to give a current one.
+        """
+        allow_stale = allow_stale or is_timeless(path)
+        #: For each node that failed, whether it has a stale answer.
+        failed: dict[Node, bool] = {}
         backoff = pauses(0.02, 0.5)
         deadline = time.monotonic() + wait + self._timeout
         attempts, unreachable = 0, set()
         while True:
-            node = self.current
+            fallback = next(filter(failed.get, failed), None) if len(failed) == len(self.nodes) else None
+            node = fallback or self.current
+            stale: Policy = "report" if fallback or (allow_stale and len(self.nodes) == 1) else "reject"
             try:
-                return await self.call(node, path, query, body, wait + self._timeout, convert)
+                return await self.call(node, path, query, body, wait + self._timeout, convert, stale=stale)
             except (NodeError, ApiError) as error:
                 attempts += 1
                 if isinstance(error, ApiError) and error.code not in TRANSIENT_CODES:
@@ -191,6 +261,11 @@ class Transport:
                 if isinstance(error, NodeError) and not error.was_sent:
                     unreachable.add(node)
                 self.leave(node)
+                # A busy node may well be current.
+                if allow_stale and not (isinstance(error, ApiError) and error.code == "try-later"):
+                    failed[node] = isinstance(error, StaleError) and error.has_answer
+                    if len(failed) == len(self.nodes) and any(failed.values()):
+                        continue
                 # Every node gets one attempt, however long that takes.
                 if attempts < len(self.nodes):
                     continue

@@ -8,6 +8,7 @@ from typing import Any, Concatenate, ParamSpec, TypeVar
 from syndic._identifiers import AccountId
 from syndic._io import AsyncIo, BlockingIo, FilePath, Io, complete
 from syndic._session import events_query
+from syndic._staleness import OnStale
 from syndic._tasks import Tasks
 from syndic._transport import Transport
 from syndic.events import EventStream, Stream
@@ -18,9 +19,13 @@ P = ParamSpec("P")
 
 
 def _transport(
-    nodes: str | Sequence[str], token: str | Callable[[str], str] | None, io: Io, timeout: float
+    nodes: str | Sequence[str],
+    token: str | Callable[[str], str] | None,
+    io: Io,
+    timeout: float,
+    on_stale: OnStale | None,
 ) -> Transport:
-    return Transport([nodes] if isinstance(nodes, str) else nodes, token, io, timeout)
+    return Transport([nodes] if isinstance(nodes, str) else nodes, token, io, timeout, on_stale)
 
 
 class AsyncClient(Tasks):
@@ -39,8 +44,11 @@ class AsyncClient(Tasks):
         client_key: FilePath | None = None,
         chain: str | None = None,
         read_timeout: float = 30.0,
+        on_stale: OnStale | None = None,
     ) -> None:
-        super().__init__(_transport(nodes, token, AsyncIo(ca, client_certificate, client_key), read_timeout), chain)
+        super().__init__(
+            _transport(nodes, token, AsyncIo(ca, client_certificate, client_key), read_timeout, on_stale), chain
+        )
 
     async def __aenter__(self) -> "AsyncClient":
         return self
@@ -82,7 +90,8 @@ class Client:
 
     `token` is an API token or JWT, or a function that returns the one for a node's URL before each request. `ca` is a
     PEM file to trust instead of the system's roots. With `chain`, the client signs for that chain id and never asks a
-    node for it. Timeouts are in seconds, except that tasks take a `timedelta`.
+    node for it. Timeouts are in seconds, except that tasks take a `timedelta`. `on_stale(path, reason)` is called
+    before a read returns a stale answer, which it does only if no node is current.
     """
 
     def __init__(
@@ -95,9 +104,10 @@ class Client:
         client_key: FilePath | None = None,
         chain: str | None = None,
         read_timeout: float = 30.0,
+        on_stale: OnStale | None = None,
     ) -> None:
         io = BlockingIo(ca, client_certificate, client_key)
-        self._session = Tasks(_transport(nodes, token, io, read_timeout), chain)
+        self._session = Tasks(_transport(nodes, token, io, read_timeout, on_stale), chain)
 
     def __enter__(self) -> "Client":
         return self

@@ -12,6 +12,7 @@ import httpx
 
 from syndic import _json
 from syndic._io import complete, interrupt
+from syndic._staleness import StaleError
 from syndic._transport import TRANSIENT_CODES, Node, Query, Transport, node_errors, pauses
 from syndic.errors import ApiError, CursorUnavailableError, NodeError
 from syndic.models import BlockEvent, Event, TransactionEvent
@@ -194,11 +195,14 @@ class AsyncStream(Generic[T]):
             for each in errors:
                 if isinstance(each, ApiError) and each.code == "not-found":
                     raise CursorUnavailableError(each.problem) if self.cursor else each
+            if any(isinstance(each, StaleError) for each in errors):
+                # A halt can take any time, and does not count towards `retry_for`.
+                self._failing_since = None
             await self._pause_or_raise(errors[-1])
 
     async def _open(self, node: Node) -> _Connection:
         query = {**self._query, "after": self.cursor, "chain": self.chain}
-        response = await self._transport.open(node, "/v1/events", query, None, SILENCE_MAX)
+        response = await self._transport.open(node, "/v1/events", query, None, SILENCE_MAX, stale="reject")
         if not response.headers.get("Content-Type", "").startswith("text/event-stream"):
             await self._transport.io.release(response)
             raise NodeError(node.url, "the response is not an event stream", was_sent=True)
@@ -215,6 +219,8 @@ class AsyncStream(Generic[T]):
                 with node_errors(connection.node):
                     cursor, data = await connection.message()
                     event = _parse_event(data) if data.strip() else None
+                if cursor is None and not data and len(self._transport.nodes) > 1:
+                    await self._transport.check_current(connection.node)
                 item = None if event is None else await self._convert(event)
             except (NodeError, ApiError) as error:
                 if isinstance(error, ApiError) and error.code not in TRANSIENT_CODES:

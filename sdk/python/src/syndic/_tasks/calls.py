@@ -203,7 +203,9 @@ class Tasks(Session):
         hold = _hold_id(payer, payee, reference)
         result = await call.perform(hold.payee, _hold(hold, wire.HoldActionRelease(by=wire.HoldParty.PAYEE)))
         try:
-            is_fence = result.is_done and (await self.get("/v1/holds/lookup", **vars(hold)))["status"] == "fenced"
+            is_fence = (
+                result.is_done and (await self._get_current("/v1/holds/lookup", **vars(hold)))["status"] == "fenced"
+            )
         except Exception:
             return replace(result, details_known=False)
         return replace(result, code="no_hold", message=NO_HOLD) if is_fence else result

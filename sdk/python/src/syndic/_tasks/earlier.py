@@ -44,7 +44,7 @@ async def collection_order(session: Session, creditor: AccountId, key: str) -> w
             "/v1/payment-checks/keys", {}, lambda answer: answer["checks"][0].get("transaction"), body
         )
     if first:
-        if not (content := (await session.get(f"/v1/transactions/{first}")).get("content")):
+        if not (content := (await session._get_current(f"/v1/transactions/{first}")).get("content")):
             raise ValueError(f"this node lacks transaction {first}, which used the key: call an archive node")
         for each in content["instructions"]:
             if each["kind"] == "mandate-collect":

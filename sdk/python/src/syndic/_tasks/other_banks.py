@@ -152,7 +152,7 @@ async def delivered(call: Call, result: TaskResult, instruction: int, payee: Acc
     if result.outcome is TaskOutcome.ALREADY_DONE:
         # Another client may have put its key elsewhere.
         with suppress(Exception):
-            postings = (await call.session.get(f"/v1/transactions/{result.transaction}"))["postings"]
+            postings = (await call.session._get_current(f"/v1/transactions/{result.transaction}"))["postings"]
             instruction = next(each["instruction"] for each in postings if each.get("account") == str(payee))
     payment = f"{result.transaction}:{instruction}.0"
     return (await _await_outcomes(call, {payment: (payee, result)}))[payment]
