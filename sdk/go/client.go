@@ -39,6 +39,7 @@ type Client struct {
 	nodes     []*node
 	http      *http.Client
 	token     TokenSource
+	onStale   StaleHandler
 	current   atomic.Int64
 	chain     atomic.Pointer[wire.ChainID]
 	minHeight atomic.Uint64
@@ -63,9 +64,10 @@ type TokenSource func(ctx context.Context, node string) (string, error)
 type Option func(*settings) error
 
 type settings struct {
-	tls   *tls.Config
-	token TokenSource
-	chain *wire.ChainID
+	tls     *tls.Config
+	token   TokenSource
+	chain   *wire.ChainID
+	onStale StaleHandler
 }
 
 // WithToken sends the same API token or JWT to every node.
@@ -142,7 +144,7 @@ func NewClient(urls []string, options ...Option) (*Client, error) {
 			return nil, err
 		}
 	}
-	client := &Client{token: s.token, isChainConfigured: s.chain != nil, http: &http.Client{
+	client := &Client{token: s.token, onStale: s.onStale, isChainConfigured: s.chain != nil, http: &http.Client{
 		Transport: &http.Transport{
 			Proxy:               http.ProxyFromEnvironment,
 			DialContext:         (&net.Dialer{Timeout: connectTimeout}).DialContext,

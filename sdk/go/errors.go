@@ -54,6 +54,8 @@ type Problem struct {
 	Refusal *Refusal `json:"refusal"`
 
 	retryAfter time.Duration
+	// isStale marks a node that is not current, and hasStaleAnswer one that answered all the same.
+	isStale, hasStaleAnswer bool
 }
 
 func (p *Problem) Error() string {

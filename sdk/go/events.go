@@ -116,6 +116,9 @@ func (s *eventStream) run(ctx context.Context) error {
 			missing = fmt.Errorf("%w: %q: %w", ErrCursorUnavailable, s.query.After, err)
 		} else if err == errStopped || isFinal(err) {
 			return err
+		} else if problem != nil && problem.isStale {
+			// A halt can take any time.
+			lost = time.Now()
 		}
 		if missing != nil {
 			if tried++; tried >= len(c.nodes) {
@@ -140,7 +143,7 @@ func (s *eventStream) follow(ctx context.Context, n *node, chain wire.ChainID) e
 	defer cancel(nil)
 	watchdog := time.AfterFunc(answerTimeout, func() { cancel(errors.New("the node has stopped sending")) })
 	defer watchdog.Stop()
-	response, err := s.client.open(ctx, n, request{path: "/v1/events", query: query})
+	response, err := s.client.open(ctx, n, request{path: "/v1/events", query: query, stale: rejectStale})
 	if err != nil {
 		return err
 	}
@@ -168,6 +171,10 @@ func (s *eventStream) follow(ctx context.Context, n *node, chain wire.ChainID) e
 			}
 			if s.query.After = event.Cursor; !s.yield(event, nil) {
 				return errStopped
+			}
+		} else if len(s.client.nodes) > 1 {
+			if err := s.client.checkCurrent(ctx, n); err != nil {
+				return err
 			}
 		}
 		s.received++

@@ -50,6 +50,10 @@ func scriptedWith(t *testing.T, gateway http.HandlerFunc, answers ...http.Handle
 			gateway(w, r)
 			return
 		}
+		if r.Header.Get("Syndic-Require-Current") != "" {
+			fmt.Fprint(w, "{}")
+			return
+		}
 		mutex.Lock()
 		if len(answers) == 0 {
 			mutex.Unlock()

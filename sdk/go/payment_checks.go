@@ -68,6 +68,7 @@ type ExistingPayment struct {
 
 // CheckPayments returns the duplicate check of each of up to 5000 intended payments, in order.
 func (c *Client) CheckPayments(ctx context.Context, r CheckPaymentsRequest) ([]PaymentCheck, error) {
+	ctx = requireCurrent(ctx)
 	return postChecks[PaymentCheck](ctx, c, "/v1/payment-checks", r, len(r.Payments))
 }
 

@@ -30,6 +30,7 @@ type HoldRequest struct {
 
 // Hold reserves an amount until the payee captures or releases it, or it expires. The payer signs.
 func (c *Client) Hold(ctx context.Context, r HoldRequest) (TaskResult, error) {
+	ctx = requireCurrent(ctx)
 	hold, err := holdID(r.Payer, r.Payee, r.Reference)
 	if err := cmp.Or(err, checkValidity(r.ValidFor)); err != nil {
 		return TaskResult{}, err
@@ -58,6 +59,7 @@ type CaptureRequest struct {
 
 // Capture pays an amount from a hold, and releases the rest. The payee signs.
 func (c *Client) Capture(ctx context.Context, r CaptureRequest) (TaskResult, error) {
+	ctx = requireCurrent(ctx)
 	hold, err := holdID(r.Payer, r.Payee, r.Reference)
 	if err != nil {
 		return TaskResult{}, err
@@ -87,6 +89,7 @@ type ReleaseRequest struct {
 
 // Release ends a hold without a payment. The payee signs. If there was none, the result has the Code "no_hold".
 func (c *Client) Release(ctx context.Context, r ReleaseRequest) (TaskResult, error) {
+	ctx = requireCurrent(ctx)
 	hold, err := holdID(r.Payer, r.Payee, r.Reference)
 	if err != nil {
 		return TaskResult{}, err

@@ -31,6 +31,7 @@ type GrantMandateRequest struct {
 
 // GrantMandate allows a creditor to collect direct debits. The payer signs.
 func (c *Client) GrantMandate(ctx context.Context, r GrantMandateRequest) (TaskResult, error) {
+	ctx = requireCurrent(ctx)
 	err := cmp.Or(checkAccount("Payer", r.Payer), checkAccount("Creditor", r.Creditor), checkValidity(r.ValidFor))
 	if err != nil {
 		return TaskResult{}, err
@@ -76,6 +77,7 @@ type CollectRequest struct {
 
 // Collect makes a direct debit under a mandate. The creditor signs.
 func (c *Client) Collect(ctx context.Context, r CollectRequest) (TaskResult, error) {
+	ctx = requireCurrent(ctx)
 	if err := cmp.Or(checkAuthority(r.Signers, r.IdempotencyKey), checkAccount("Payer", r.Payer), checkAccount("Creditor", r.Creditor)); err != nil {
 		return TaskResult{}, err
 	}

@@ -55,6 +55,7 @@ type PayeeCheck struct {
 // ConfirmPayee opens a payee at another bank on a private ledger, and asks that bank whether the name is the holder's.
 // Without a deadline, it waits for [DefaultTaskTimeout].
 func (c *Client) ConfirmPayee(ctx context.Context, r ConfirmPayeeRequest) (PayeeCheck, error) {
+	ctx = requireCurrent(ctx)
 	if err := cmp.Or(checkAccount("Payer", r.Payer), checkAccount("Payee", r.Payee)); err != nil {
 		return PayeeCheck{}, err
 	}

@@ -27,6 +27,7 @@ type OpenAccountRequest struct {
 
 // OpenAccount opens an account. The operator of its institution signs. See [TaskResult] for the results of all tasks.
 func (c *Client) OpenAccount(ctx context.Context, r OpenAccountRequest) (TaskResult, error) {
+	ctx = requireCurrent(ctx)
 	if err := checkAccount("Account", r.Account); err != nil {
 		return TaskResult{}, err
 	}
@@ -56,6 +57,7 @@ type PayRequest struct {
 // Pay transfers an amount. The payer signs. For a customer of another bank, it waits until the payment is settled or
 // returned.
 func (c *Client) Pay(ctx context.Context, r PayRequest) (TaskResult, error) {
+	ctx = requireCurrent(ctx)
 	if err := cmp.Or(checkAccount("Payer", r.Payer), checkAccount("Payee", r.Payee)); err != nil {
 		return TaskResult{}, err
 	}
@@ -107,6 +109,7 @@ const maxReturns = 100
 
 // ReturnPayment gives a payment back, in full or in part. The payee signs.
 func (c *Client) ReturnPayment(ctx context.Context, r ReturnPaymentRequest) (TaskResult, error) {
+	ctx = requireCurrent(ctx)
 	if err := checkAccount("Payee", r.Payee); err != nil {
 		return TaskResult{}, err
 	}

@@ -89,6 +89,7 @@ type payoutItem struct {
 // PayOut pays a list, line by line. The payer signs. Calling it again pays only the lines that are still unpaid. The
 // errors are those of a [TaskResult].
 func (c *Client) PayOut(ctx context.Context, r PayOutRequest) (PayoutResult, error) {
+	ctx = requireCurrent(ctx)
 	result := PayoutResult{Lines: make([]PayoutLineResult, len(r.Lines))}
 	items, err := c.payoutItems(ctx, r, result.Lines)
 	var banks otherBanks

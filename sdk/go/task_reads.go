@@ -58,6 +58,7 @@ type Statement struct {
 
 // Statement returns the statement of a period. The error wraps [ErrHistoryMissing] if the node has pruned part of it.
 func (c *Client) Statement(ctx context.Context, r StatementRequest) (Statement, error) {
+	ctx = requireCurrent(ctx)
 	if err := checkAccount("Account", r.Account); err != nil {
 		return Statement{}, err
 	}

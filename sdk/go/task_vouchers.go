@@ -38,6 +38,7 @@ type IssueVoucherRequest struct {
 
 // IssueVoucher creates a kind of voucher, and issues a number of them. The issuer's operator and the fund sign.
 func (c *Client) IssueVoucher(ctx context.Context, r IssueVoucherRequest) (TaskResult, error) {
+	ctx = requireCurrent(ctx)
 	holder := cmp.Or(r.Holder, r.Fund)
 	if err := cmp.Or(checkAccount("Fund", r.Fund), checkAccount("Holder", holder), checkValidity(r.ValidFor)); err != nil {
 		return TaskResult{}, err
@@ -103,6 +104,7 @@ type PresentVoucherRequest struct {
 
 // PresentVoucher lets a merchant that knows the code redeem one of the holder's vouchers. The holder signs.
 func (c *Client) PresentVoucher(ctx context.Context, r PresentVoucherRequest) (TaskResult, error) {
+	ctx = requireCurrent(ctx)
 	key, err := voucherKey(r.Code)
 	if err := cmp.Or(err, checkAccount("Holder", r.Holder), checkValidity(r.ValidFor)); err != nil {
 		return TaskResult{}, err
@@ -130,6 +132,7 @@ type RedeemVoucherRequest struct {
 
 // RedeemVoucher pays the value of a presented voucher to a merchant. The merchant signs.
 func (c *Client) RedeemVoucher(ctx context.Context, r RedeemVoucherRequest) (TaskResult, error) {
+	ctx = requireCurrent(ctx)
 	key, err := voucherKey(r.Code)
 	if err := cmp.Or(err, checkAccount("Merchant", r.Merchant), checkAuthority(r.Signers, r.IdempotencyKey)); err != nil {
 		return TaskResult{}, err

@@ -11,6 +11,7 @@ import (
 	"net/http/httptrace"
 	"net/url"
 	"strconv"
+	"strings"
 	"sync/atomic"
 	"time"
 )
@@ -36,6 +37,9 @@ type request struct {
 	contentType string
 	// isRead marks a POST that only reads, and must see the client's own writes.
 	isRead bool
+	stale  stalePolicy
+	// requiresCurrent asks the node to answer only if it is current.
+	requiresCurrent bool
 }
 
 // open sends a request to one node, and returns the response if its status is 2xx.
@@ -58,7 +62,17 @@ func (c *Client) open(ctx context.Context, n *node, r request) (*http.Response, 
 		}
 		return nil, err
 	}
-	if response.StatusCode/100 == 2 {
+	isSuccess, reason := response.StatusCode/100 == 2, staleReason(response.Header)
+	isAbsent := r.stale != acceptStale && response.StatusCode == http.StatusNotFound &&
+		r.path != "/v1/status" && r.path != "/v1/gateway"
+	if reason != "" && (isAbsent || isSuccess && r.stale == rejectStale) {
+		response.Body.Close()
+		return nil, &Problem{
+			Status: http.StatusServiceUnavailable, Code: ProblemNotReady, Detail: n.url + " is not current: " + reason,
+			isStale: true, hasStaleAnswer: isSuccess,
+		}
+	}
+	if isSuccess {
 		return response, nil
 	}
 	defer response.Body.Close()
@@ -66,6 +80,12 @@ func (c *Client) open(ctx context.Context, n *node, r request) (*http.Response, 
 	if readJSON(response.Body, maxProblemSize, problem) != nil || problem.Code == "" || problem.Status != response.StatusCode {
 		return nil, fmt.Errorf("%s: HTTP status %d without a problem document", n.url, response.StatusCode)
 	}
+	if isAbsent {
+		if err := c.checkCurrent(ctx, n); err != nil {
+			return nil, err
+		}
+	}
+	problem.isStale = reason != ""
 	if seconds, err := strconv.ParseUint(response.Header.Get("Retry-After"), 10, 16); err == nil {
 		problem.retryAfter = time.Duration(seconds) * time.Second
 	}
@@ -89,6 +109,9 @@ func (c *Client) prepare(ctx context.Context, n *node, r request) (*http.Request
 	}
 	if height := c.minHeight.Load(); height > 0 && (r.body == nil || r.isRead) {
 		prepared.Header.Set("Syndic-Min-Height", strconv.FormatUint(height, 10))
+	}
+	if r.requiresCurrent {
+		prepared.Header.Set("Syndic-Require-Current", "true")
 	}
 	if n.user != nil {
 		password, _ := n.user.Password()
@@ -116,8 +139,20 @@ func call[T any](ctx context.Context, c *Client, n *node, r request, timeout tim
 		return zero, err
 	}
 	defer response.Body.Close()
-	if err := readJSON(response.Body, maxAnswerSize, &answer); err != nil {
+	var data json.RawMessage
+	if err = readJSON(response.Body, maxAnswerSize, &data); err == nil {
+		err = json.Unmarshal(data, &answer)
+	}
+	if err != nil {
 		return zero, fmt.Errorf("%s: unreadable answer: %w", n.url, err)
+	}
+	if reason := staleReason(response.Header); reason != "" {
+		if strings.HasPrefix(r.path, "/v1/transactions") && expiredState.Match(data) {
+			return zero, fmt.Errorf("%s is not current: %s", n.url, reason)
+		}
+		if r.stale == reportStale && c.onStale != nil {
+			c.onStale(ctx, r.path, reason)
+		}
 	}
 	return answer, nil
 }
@@ -147,10 +182,19 @@ func read[T any](ctx context.Context, c *Client, r request, check func(T) error)
 	var zero T
 	ctx, cancel := withDefaultTimeout(ctx)
 	defer cancel()
-	retry := retrier{client: c}
+	retry, failed, mayBeStale := retrier{client: c}, failedNodes{}, allowsStale(ctx, r.path)
 	for {
 		n := c.node()
+		if r.stale = rejectStale; mayBeStale && len(c.nodes) == 1 {
+			r.stale = reportStale
+		}
 		answer, err := call[T](ctx, c, n, r, answerTimeout)
+		if mayBeStale && err != nil && !isFinal(err) {
+			if fallback := failed.fallback(c.nodes, n, err); fallback != nil {
+				r.stale = reportStale
+				answer, err = call[T](ctx, c, fallback, r, answerTimeout)
+			}
+		}
 		if err == nil {
 			if err = check(answer); err != nil {
 				err = fmt.Errorf("%s: invalid answer to %s: %w", n.url, r.path, err)
