@@ -51,10 +51,17 @@ public final class Client {
     private final boolean signsOffline;
 
     Client(Transport transport, Digest chain) {
+        this(transport, new NodeClock(transport, chain), chain != null);
+    }
+
+    private Client(Transport transport, NodeClock clock, boolean signsOffline) {
         this.transport = transport;
-        this.clock = new NodeClock(transport, chain);
-        this.tasks = new TaskContext(this, transport, clock);
-        this.signsOffline = chain != null;
+        this.clock = clock;
+        this.signsOffline = signsOffline;
+        // Tasks read through a client that accepts no stale answer.
+        Transport strict = transport.requiringCurrent();
+        Client reader = strict == transport ? this : new Client(strict, clock, signsOffline);
+        this.tasks = new TaskContext(reader, strict, clock);
     }
 
     /** Returns a client of nodes that need no credential. It uses the next node when one fails. */
@@ -86,7 +93,7 @@ public final class Client {
     public List<PaymentCheck> checkPayments(List<Map<String, String>> payments, Map<String, ?> options) {
         Map<String, Object> body = new HashMap<>(options);
         body.put("payments", payments);
-        return transport.read(Request.post("/v1/payment-checks", Json.of(body)), json -> {
+        return tasks.transport().read(Request.post("/v1/payment-checks", Json.of(body)), json -> {
             if (json.path("checks").size() != payments.size()) {
                 throw new NoResponseException("the response does not have one check for each payment");
             }

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
@@ -20,6 +21,7 @@ public final class ClientBuilder {
     private TrustManager[] trust;
     private KeyManager[] identity;
     private Duration timeout = Duration.ofSeconds(30);
+    private BiConsumer<String, String> onStale = (route, reason) -> { };
     private Digest chain;
 
     ClientBuilder() { }
@@ -83,6 +85,12 @@ public final class ClientBuilder {
         return this;
     }
 
+    /** Calls the handler with the route and the node's reason before a read returns a stale answer. */
+    public ClientBuilder onStale(BiConsumer<String, String> handler) {
+        onStale = handler;
+        return this;
+    }
+
     /** Creates the client. It does not connect yet. */
     public Client build() {
         if (nodes.isEmpty()) {
@@ -94,6 +102,6 @@ public final class ClientBuilder {
         }
         List<Node> all = nodes.stream().map(node -> new Node(node.url(), node.token().or(() -> token))).toList();
         Optional<SSLContext> context = hasPemFiles ? Optional.of(Tls.context(identity, trust)) : tls;
-        return new Client(new Transport(all, context, timeout), chain);
+        return new Client(new Transport(all, context, timeout, onStale), chain);
     }
 }

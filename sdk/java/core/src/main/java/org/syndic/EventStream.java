@@ -32,14 +32,14 @@ public final class EventStream implements AutoCloseable {
         this.cursor = query.cursor();
         this.chain = query.chain();
         this.node = transport.current();
-        connect();
+        connect(false);
     }
 
     /**
      * Waits for the next event.
      *
      * @throws CursorUnavailableException if continuing would skip events
-     * @throws SyndicException if no node serves the stream within the client's request timeout, or an event is invalid
+     * @throws SyndicException if no node answers within the client's request timeout, or an event is invalid
      * @throws IllegalStateException if the stream is closed
      */
     public Event next() {
@@ -61,8 +61,9 @@ public final class EventStream implements AutoCloseable {
         Backoff backoff = new Backoff(20, 2000);
         do {
             requireOpen();
-            if (body == null) {
-                connect();
+            if (body == null && !connect(true)) {
+                backoff.pause(deadline);
+                continue;
             }
             try {
                 Optional<JsonNode> json = parser.poll().or(() -> receive(deadline)).map(Json::parse);
@@ -111,24 +112,40 @@ public final class EventStream implements AutoCloseable {
         if (chunk.length > 0) {
             silence = new Deadline(SILENCE_MAX);
             parser.feed(chunk);
+            boolean isKeepAlive = chunk[0] == ':';
+            if (isKeepAlive && transport.nodeCount() > 1 && !isCurrent()) {
+                disconnect();
+                return Optional.empty();
+            }
         } else if (body.hasEnded() || silence.hasPassed()) {
             disconnect();
         }
         return parser.poll();
     }
 
-    private void connect() {
+    private boolean isCurrent() {
+        try {
+            transport.checkCurrent(node);
+            return true;
+        } catch (UnreachableException | NoResponseException | ProblemException e) {
+            return false;
+        }
+    }
+
+    /** With {@code outlastsHalt}, it returns false instead of failing if the nodes answer, but none is current. */
+    private boolean connect(boolean outlastsHalt) {
         Deadline deadline = new Deadline(transport.timeout());
         Backoff backoff = new Backoff(20, 2000);
         while (true) {
             SyndicException failure = null;
             Problem notFound = null;
             boolean mayRecover = false;
+            boolean isHalted = false;
             for (int tried = 0; tried < transport.nodeCount(); tried++) {
                 requireOpen();
                 try {
                     open();
-                    return;
+                    return true;
                 } catch (UnreachableException | NoResponseException e) {
                     failure = e;
                     mayRecover |= e instanceof NoResponseException;
@@ -139,6 +156,7 @@ public final class EventStream implements AutoCloseable {
                         notFound = e.problem();
                     } else if (Transport.isTemporary(e.problem())) {
                         mayRecover = true;
+                        isHalted |= e instanceof StaleException;
                     } else {
                         throw e;
                     }
@@ -147,6 +165,9 @@ public final class EventStream implements AutoCloseable {
             }
             if (notFound != null && (!mayRecover || deadline.hasPassed())) {
                 throw new CursorUnavailableException(cursor(), notFound);
+            }
+            if (outlastsHalt && isHalted && notFound == null) {
+                return false;
             }
             if (deadline.hasPassed()) {
                 throw failure;
@@ -158,7 +179,8 @@ public final class EventStream implements AutoCloseable {
     private void open() {
         Request resumed = cursor.map(after -> request.with("after", after)).orElse(request);
         Transport.Response response = transport.open(
-                node, chain.map(id -> resumed.with("chain", id)).orElse(resumed), new Deadline(transport.timeout()));
+                node, chain.map(id -> resumed.with("chain", id)).orElse(resumed), new Deadline(transport.timeout()),
+                Transport.Stale.REJECT);
         Optional<String> start = cursor.or(() -> response.headers().firstValue("Syndic-Cursor"));
         Optional<Digest> served = chain.or(() -> response.headers().firstValue("Syndic-Chain").map(Digest::parse));
         if (start.isEmpty() || served.isEmpty()) {

@@ -16,7 +16,9 @@ import java.util.Optional;
 import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 import org.syndic.api.Problem;
@@ -27,17 +29,31 @@ final class Transport {
     private static final int READ_ROUNDS_MAX = 11;
     private static final int RESPONSE_BYTES_MAX = 32 * 1024 * 1024;
     private static final int PROBLEM_BYTES_MAX = 1024 * 1024;
+    /** Tasks read these routes only for the clock and for facts that do not change. */
+    private static final Pattern TIMELESS = Pattern.compile("/v1/(status|gateway|assets/[^/]+)");
 
     private final HttpClient http;
     private final List<Node> nodes;
     private final Duration timeout;
-    private final AtomicInteger current = new AtomicInteger();
-    private final AtomicLong minHeight = new AtomicLong();
+    private final AtomicInteger current;
+    private final AtomicLong minHeight;
+    private final BiConsumer<String, String> onStale;
+    private final boolean requiresCurrent;
+
+    /** What a request does with a stale answer. */
+    enum Stale {
+        /** For submissions, because a receipt is final on any node. */
+        ACCEPT,
+        REPORT,
+        REJECT,
+        /** Also asks the node to answer only if it is current. */
+        PROBE
+    }
 
     /** A successful response whose body is still to be read. */
     record Response(HttpHeaders headers, Body body) { }
 
-    Transport(List<Node> nodes, Optional<SSLContext> tls, Duration timeout) {
+    Transport(List<Node> nodes, Optional<SSLContext> tls, Duration timeout, BiConsumer<String, String> onStale) {
         HttpClient.Builder builder = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
                 .proxy(HttpClient.Builder.NO_PROXY)
@@ -46,6 +62,25 @@ final class Transport {
         this.http = builder.build();
         this.nodes = List.copyOf(nodes);
         this.timeout = timeout;
+        this.current = new AtomicInteger();
+        this.minHeight = new AtomicLong();
+        this.onStale = onStale;
+        this.requiresCurrent = false;
+    }
+
+    private Transport(Transport shared) {
+        this.http = shared.http;
+        this.nodes = shared.nodes;
+        this.timeout = shared.timeout;
+        this.current = shared.current;
+        this.minHeight = shared.minHeight;
+        this.onStale = shared.onStale;
+        this.requiresCurrent = true;
+    }
+
+    /** Returns a view for tasks, whose reads fail if no node is current. */
+    Transport requiringCurrent() {
+        return requiresCurrent ? this : new Transport(this);
     }
 
     int nodeCount() {
@@ -77,13 +112,17 @@ final class Transport {
         // Each node gets one full timeout, and one node gets a second.
         Deadline deadline = new Deadline(timeout.multipliedBy(nodes.size() + 1));
         Backoff backoff = new Backoff(20, 500);
+        boolean allowsStale = !requiresCurrent || TIMELESS.matcher(request.target()).matches();
+        Stale policy = allowsStale && nodes.size() == 1 ? Stale.REPORT : Stale.REJECT;
         int node = current();
         for (int round = 1;; round++) {
             SyndicException failure = null;
             boolean mayRecover = false;
+            boolean isBusy = false;
+            int fallback = -1;
             for (int tried = 0; tried < nodes.size(); tried++) {
                 try {
-                    return convert.apply(call(node, request, timeout));
+                    return convert.apply(call(node, request, timeout, policy));
                 } catch (UnreachableException e) {
                     failure = failure == null ? e : failure;
                 } catch (NoResponseException e) {
@@ -93,10 +132,18 @@ final class Transport {
                     if (!isTemporary(e.problem())) {
                         throw e;
                     }
+                    isBusy |= e.problem().status() == 429;
+                    if (e instanceof StaleException stale && stale.hasAnswer()) {
+                        fallback = node;
+                    }
                     failure = e;
                     mayRecover = true;
                 }
                 node = failOver(node);
+            }
+            // A busy node may well be current.
+            if (allowsStale && fallback >= 0 && !isBusy) {
+                return convert.apply(call(fallback, request, timeout, Stale.REPORT));
             }
             if (!mayRecover || round == READ_ROUNDS_MAX || deadline.hasPassed()) {
                 throw failure;
@@ -123,18 +170,52 @@ final class Transport {
 
     /** Sends a request once, to one node. */
     JsonNode call(int node, Request request, Duration limit) {
+        return call(node, request, limit, Stale.ACCEPT);
+    }
+
+    private JsonNode call(int node, Request request, Duration limit, Stale policy) {
         Deadline deadline = new Deadline(limit);
-        try (Body body = open(node, request, deadline).body()) {
-            return Json.parse(body.readAll(deadline, RESPONSE_BYTES_MAX));
+        Response response = open(node, request, deadline, policy);
+        try (Body body = response.body()) {
+            JsonNode json = Json.parse(body.readAll(deadline, RESPONSE_BYTES_MAX));
+            StaleException.reason(response.headers()).ifPresent(reason -> {
+                if (request.target().startsWith("/v1/transactions")
+                        && json.findValuesAsText("state").contains("expired")) {
+                    throw new NoResponseException(nodes.get(node).url() + " is not current: " + reason);
+                }
+                if (policy == Stale.REPORT) {
+                    onStale.accept(request.target(), reason);
+                }
+            });
+            return json;
+        }
+    }
+
+    /** Throws if the node is not current. Nodes of 0.3.0 mark neither their errors nor a stream that is open. */
+    void checkCurrent(int node) {
+        call(node, Request.get("/v1/status"), timeout, Stale.PROBE);
+    }
+
+    private void checkStaleness(int node, Request request, HttpResponse<?> response, Stale policy) {
+        int status = response.statusCode();
+        boolean isSuccess = status / 100 == 2;
+        boolean isAbsent = status == 404 && !List.of("/v1/status", "/v1/gateway").contains(request.target());
+        Optional<String> reason = StaleException.reason(response.headers());
+        if (reason.isPresent() && (isAbsent || status == 503 || isSuccess && policy != Stale.REPORT)) {
+            throw new StaleException(
+                    nodes.get(node).url() + " is not current: " + reason.get(), isSuccess && policy == Stale.REJECT);
+        }
+        if (isAbsent) {
+            checkCurrent(node);
         }
     }
 
     /** Sends a request once, to one node, and waits for the headers. */
-    Response open(int index, Request request, Deadline deadline) {
+    Response open(int index, Request request, Deadline deadline, Stale policy) {
         Node node = nodes.get(index);
         HttpResponse<Flow.Publisher<List<ByteBuffer>>> response;
         try {
-            response = http.send(build(node, request, deadline), HttpResponse.BodyHandlers.ofPublisher());
+            response = http.send(build(node, request, deadline, policy), HttpResponse.BodyHandlers.ofPublisher());
         } catch (ConnectException | HttpConnectTimeoutException | SSLHandshakeException e) {
             throw new UnreachableException("cannot connect to " + node.url() + ": " + e, e);
         } catch (IOException e) {
@@ -144,6 +225,14 @@ final class Transport {
         }
         Body body = new Body();
         response.body().subscribe(body);
+        if (policy != Stale.ACCEPT) {
+            try {
+                checkStaleness(index, request, response, policy);
+            } catch (RuntimeException e) {
+                body.close();
+                throw e;
+            }
+        }
         if (response.statusCode() / 100 == 2) {
             return new Response(response.headers(), body);
         }
@@ -156,10 +245,13 @@ final class Transport {
         }
     }
 
-    private HttpRequest build(Node node, Request request, Deadline deadline) {
+    private HttpRequest build(Node node, Request request, Deadline deadline, Stale policy) {
         HttpRequest.Builder builder = HttpRequest.newBuilder(URI.create(node.url() + request.target()))
                 .timeout(deadline.left().plusMillis(1));
         node.authorization().ifPresent(value -> builder.header("Authorization", value));
+        if (policy == Stale.PROBE) {
+            builder.header("Syndic-Require-Current", "true");
+        }
         if (minHeight.get() > 0) {
             builder.header("Syndic-Min-Height", minHeight.toString());
         }

@@ -18,6 +18,7 @@ import org.syndic.wire.Wire;
 /** Gives scripted responses on loopback, for faults that a real node cannot be made to show on demand. */
 final class ScriptedNode implements AutoCloseable {
     private final HttpServer server;
+    private volatile boolean isCutOff;
     private final Queue<Reply> replies = new ConcurrentLinkedQueue<>();
     private final List<Received> received = new CopyOnWriteArrayList<>();
     /** The reply about the ledger's gateway. Such requests are outside the script. */
@@ -42,6 +43,11 @@ final class ScriptedNode implements AutoCloseable {
         }
         server.createContext("/", this::respond);
         server.start();
+    }
+
+    ScriptedNode cutOff(boolean value) {
+        isCutOff = value;
+        return this;
     }
 
     String url() {
@@ -101,7 +107,9 @@ final class ScriptedNode implements AutoCloseable {
         try (exchange) {
             Bytes request = Bytes.of(exchange.getRequestBody().readAllBytes());
             Reply reply = gateway;
-            if (!"/v1/gateway".equals(exchange.getRequestURI().getPath())) {
+            if (exchange.getRequestHeaders().containsKey("Syndic-Require-Current")) {
+                reply = new Reply(200, body -> "{}");
+            } else if (!"/v1/gateway".equals(exchange.getRequestURI().getPath())) {
                 received.add(new Received(exchange.getRequestURI().toString(),
                         exchange.getRequestHeaders().getFirst("Syndic-Min-Height"), request));
                 reply = replies.poll();
@@ -109,6 +117,9 @@ final class ScriptedNode implements AutoCloseable {
             if (reply != null && reply.status() != 0) {
                 exchange.getResponseHeaders().add("Syndic-Chain", "11".repeat(32));
                 exchange.getResponseHeaders().add("Syndic-Cursor", "7:0");
+                if (isCutOff && reply.status() == 200) {
+                    exchange.getResponseHeaders().add("Syndic-Cut-Off", "true");
+                }
                 exchange.sendResponseHeaders(reply.status(), 0);
                 exchange.getResponseBody().write(reply.body().apply(request).getBytes(StandardCharsets.UTF_8));
             }
