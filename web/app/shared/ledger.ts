@@ -1,5 +1,5 @@
 // The connection to the node that served the page.
-import { Client, type Signer, toHex } from '@syndic/sdk';
+import { Client, type Signer, staleReason, toHex } from '@syndic/sdk';
 import type { Unit } from './format.ts';
 import { language } from './i18n.ts';
 import { senderPart } from './links.ts';
@@ -11,11 +11,17 @@ export const nodeUrl = new URL('.', location.href).href.replace(/\/$/, '');
 
 export const isConnected = new Observable(true);
 
+/** Whether the node has marked its latest answer as out of date. */
+export const isStale = new Observable(false);
+
 export const watchedFetch: typeof fetch = async (input, init) => {
   try {
     const response = await fetch(input, init);
     // These come from a proxy that cannot reach the node.
     isConnected.set(response.status !== 502 && response.status !== 504);
+    const isMarked = staleReason(response.headers) !== undefined;
+    // An unmarked error may come from a proxy.
+    if (isMarked || response.ok) isStale.set(isMarked);
     return response;
   } catch (error) {
     if (error instanceof TypeError) isConnected.set(false);
@@ -29,10 +35,10 @@ export const ledgerAs = (account: string, signer: Signer): Client => ledger.read
 
 export const ledgerWithToken = (token: string): Client => new Client({ nodes: [nodeUrl], token, fetch: watchedFetch });
 
-/** Notices a lost connection at once, and its return even if the page makes no request. */
+/** Notices a lost connection at once, and the end of that or of stale answers even if the page makes no request. */
 export function watchConnection(): void {
   const probe = (): void => {
-    if (!isConnected.value) watchedFetch(`${nodeUrl}/v1/status`).catch(() => undefined);
+    if (!isConnected.value || isStale.value) watchedFetch(`${nodeUrl}/v1/status`).catch(() => undefined);
   };
   addEventListener('offline', () => isConnected.set(false));
   addEventListener('online', probe);

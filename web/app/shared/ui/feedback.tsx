@@ -3,13 +3,16 @@ import { useLayoutEffect, useState } from 'preact/hooks';
 import { errorText } from '../errors.ts';
 import { type Load, useObservable } from '../hooks.ts';
 import { common, defineMessages } from '../i18n.ts';
-import { isConnected } from '../ledger.ts';
+import { isConnected, isStale } from '../ledger.ts';
 import { Observable } from '../observable.ts';
 import { Button } from './button.tsx';
 import type { Tone } from './content.tsx';
 import { Icon } from './icon.tsx';
 
-const t = defineMessages({ offline: 'Connection lost. Reconnecting…' }, { offline: '网络已断开，正在重新连接…' });
+const t = defineMessages(
+  { offline: 'Connection lost. Reconnecting…', stale: 'This page may be out of date. Recent payments may be missing.' },
+  { offline: '网络已断开，正在重新连接…', stale: '本页内容可能不是最新的，最近的付款可能尚未显示。' },
+);
 
 const ICONS = { info: 'info', success: 'check', warning: 'alert', danger: 'alert' } as const;
 
@@ -87,7 +90,7 @@ export function toast(text: string): void {
 /** A modal dialog covers the page, so the page and each dialog are hosts, and the newest host shows the messages. */
 const hosts = new Observable<object[]>([]);
 
-/** The offline banner and the toast. */
+/** The banner for a lost connection or stale answers, and the toast. */
 export function Messages() {
   const [host] = useState({});
   useLayoutEffect(() => {
@@ -95,9 +98,10 @@ export function Messages() {
     return () => hosts.set(hosts.value.filter((other) => other !== host));
   }, [host]);
   const [[top], connected, text] = [useObservable(hosts), useObservable(isConnected), useObservable(toastText)];
+  const stale = useObservable(isStale);
   return (
     <div class="messages no-print" aria-live="polite">
-      {top === host && !connected && <div class="offline-banner">{t.offline}</div>}
+      {top === host && (!connected || stale) && <div class="offline-banner">{connected ? t.stale : t.offline}</div>}
       {top === host && text && <div class="toast">{text}</div>}
     </div>
   );
