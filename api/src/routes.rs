@@ -57,6 +57,7 @@ pub(crate) mod quotes;
 pub(crate) mod records;
 pub(crate) mod returns;
 pub(crate) mod settlement;
+mod shop_grants;
 pub(crate) mod shops;
 pub(crate) mod standbys;
 pub(crate) mod status;
@@ -89,7 +90,7 @@ use syndic_api_schema::families::kyc::KYC;
 use syndic_api_schema::families::settlement::views;
 use syndic_api_schema::families::{
     agreement, alias, approvals, attestation, campaign, contract, distribution, entitlement, firm_quote, fx, hold,
-    key_recovery, mandate, payout, policy, restricted_key, sealed, standby, standing_order,
+    key_recovery, mandate, payout, policy, restricted_key, rights, sealed, standby, standing_order,
 };
 use syndic_api_schema::gateway::{GATEWAY, OUTBOUND, OUTBOUND_PROOF, OUTBOUND_QUERY, PAYEES};
 use syndic_api_schema::history::HISTORY_RANGE;
@@ -205,6 +206,9 @@ routed! {
     get hold::HOLD => holds::get_hold (Read, OfQuery(&["payer", "payee"]), Signed);
     get restricted_key::RESTRICTED_KEYS => account_keys::list_restricted_keys (Read, OfQuery(&["owner"]), Signed);
     get key_recovery::KEY_RECOVERY => account_keys::get_key_recovery (Read, OfPath, Signed);
+    get rights::RECOVERY_TERMS => account_keys::get_recovery_terms (Read, OfPath, Signed);
+    get rights::RECOVERY_PROGRESS => account_keys::get_recovery_progress (Read, Open, Public);
+    get rights::SHOP_GRANTS => shop_grants::list_shop_grants (Read, OfQuery(&["owner"]), Signed);
     get booking::BOOKINGS => bookings::list_bookings (Read, Scoped, Signed);
     get payment_record::PAYMENTS => bookings::list_payments (Read, Scoped, Signed);
     get payment_status::RETURNED_PAYMENTS => payment_statuses::list_returned_payments (Read, Scoped, Signed);

@@ -52,6 +52,7 @@ pub(crate) mod restricted_key;
 pub(crate) mod scheduled;
 pub(crate) mod sealing_key;
 pub(crate) mod settlement;
+pub(crate) mod shop;
 pub(crate) mod sign;
 pub(crate) mod split;
 pub(crate) mod staff;
@@ -121,6 +122,9 @@ pub(crate) enum Command {
     /// Enrol and remove the staff who use a bank's console
     #[command(subcommand)]
     Staff(staff::StaffCommand),
+    /// Grant, list, convert and revoke shops' public names and rights to issue
+    #[command(subcommand)]
+    Shop(shop::ShopCommand),
     /// Replace an account's lost keys, after a delay in which its holder can object
     #[command(subcommand)]
     KeyRecovery(key_recovery::KeyRecoveryCommand),
@@ -281,6 +285,7 @@ async fn run_command(global: &GlobalArguments, command: Command) -> Result<(), F
         Command::Keys(keys) => keys::run(global, &keys),
         Command::Profile(command) => profile::run(global, &command),
         Command::Found(command) => found::run(global, &command).await,
+        Command::Shop(command) => shop::run(global, &command).await,
         Command::Staff(command) => staff::run(global, &command).await,
         Command::RestrictedKey(command) => restricted_key::run(global, &command).await,
         Command::KeyRecovery(command) => key_recovery::run(global, &command).await,

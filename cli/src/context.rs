@@ -211,6 +211,15 @@ pub(crate) async fn has_protocol_4(client: &Client) -> Result<bool, Failure> {
     Ok(client.status().await?.protocol.in_force >= 4)
 }
 
+/// Stops a command that needs protocol 5 before it is in force. Nodes of earlier releases would only call it malformed.
+pub(crate) async fn require_protocol_5(client: &Client, what: &str) -> Result<(), Failure> {
+    if client.status().await?.protocol.in_force >= 5 {
+        return Ok(());
+    }
+    Err(Failure::usage(format!("{what} needs protocol 5, which is not in force on this network; nothing was sent"))
+        .code("protocol_not_active"))
+}
+
 /// The failure of an option that the network does not have yet.
 pub(crate) fn needs_protocol_4(option: &str) -> Failure {
     Failure::usage(format!("{option} needs protocol 4, which is not in force on this network; nothing was sent"))

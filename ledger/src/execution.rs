@@ -11,12 +11,14 @@ mod delivery;
 pub(crate) mod expiry;
 pub(crate) mod holding;
 pub(crate) mod movements;
+pub(crate) mod officers;
 pub(crate) mod orders;
 pub(crate) mod payment_code;
 pub(crate) mod policy;
 mod record;
 pub(crate) mod restricted;
 pub(crate) mod returns;
+pub(crate) mod rights;
 pub(crate) mod signers;
 pub(crate) mod staff;
 mod supply;
@@ -89,6 +91,8 @@ pub(crate) struct Execution<'o, 'a> {
     pub(crate) forgone: Option<(AssetCode, Amount)>,
     /// What the signer of the present instruction promised to pay without reserving it.
     pub(crate) promised: Option<(AssetCode, Amount)>,
+    /// Set if the transaction executes a request that an officer with daily limits approved.
+    approvers: Option<officers::Approvers>,
 }
 
 /// An account that exists, and whether it can act.
@@ -152,6 +156,7 @@ impl<'o, 'a> Execution<'o, 'a> {
             work: 0,
             forgone: None,
             promised: None,
+            approvers: None,
         })
     }
 

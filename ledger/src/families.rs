@@ -36,6 +36,7 @@ mod record;
 mod replay;
 mod request;
 mod restricted_key;
+mod rights;
 mod sealed;
 pub(crate) mod settlement;
 mod standby;

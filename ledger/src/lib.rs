@@ -69,7 +69,8 @@ pub use partition::Partition;
 pub use preview::{is_void, preview};
 #[doc(hidden)]
 pub use queries::{
-    administrator, distribution_need, foreign_bank_code, is_suspended, keys_digest, officers_can_approve, reserved_by,
+    administrator, consent_until, distribution_need, foreign_bank_code, is_dismissed, is_suspended, keys_digest,
+    last_recovery, officers_can_approve, reserved_by, valid_shop,
 };
 pub use quota::quota_used;
 pub use sandbox::Sandbox;

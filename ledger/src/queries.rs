@@ -2,18 +2,19 @@
 //! could not be read.
 
 use crate::context::BlockContext;
-use crate::execution::{Execution, authority, staff};
+use crate::execution::{Execution, authority, rights, staff};
 use crate::families::{self, alias};
 use crate::state::{Overlay, StateRead, Unreadable};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::families::alias::Alias;
-use syndic_types::families::approvals;
+use syndic_types::families::rights::{Recovery, Shop};
+use syndic_types::families::{approvals, restricted_key};
 use syndic_types::hash::Digest;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::Actor;
 use syndic_types::numbers::{Amount, Epoch, Timestamp};
-use syndic_types::protocol::PROTOCOL_NEWEST;
+use syndic_types::protocol::{PROTOCOL_NEWEST, ProtocolConfig};
 use syndic_types::state::{StateKey, StateValue};
 use syndic_types::transaction::TransactionId;
 
@@ -25,6 +26,34 @@ pub fn keys_digest(state: &impl StateRead, actor: Actor) -> Result<Option<Digest
 /// Whether two officers can approve a request in place of its owner's own keys.
 pub fn officers_can_approve(terms: &approvals::Terms) -> bool {
     staff::officers_can_approve(terms)
+}
+
+/// Whether a key is void because it is an officer's of a cash account, but not of that account's bank.
+pub fn is_dismissed(
+    state: &impl StateRead,
+    moment: BlockContext,
+    key: restricted_key::Key,
+) -> Result<bool, Unreadable> {
+    staff::is_dismissed(&mut Overlay::new(state), key, moment.now, ProtocolConfig::for_version(moment.protocol))
+}
+
+/// An account's grant, if it has not expired and its institution has kept its operator keys.
+pub fn valid_shop(state: &impl StateRead, account: AccountId, now: Timestamp) -> Result<Option<Shop>, Unreadable> {
+    rights::valid_shop(&mut Overlay::new(state), account, now)
+}
+
+/// An account's last key recovery. Before protocol 5, one that has ended leaves no trace.
+pub fn last_recovery(state: &impl StateRead, account: AccountId) -> Result<Option<Recovery>, Unreadable> {
+    rights::last_recovery(&mut Overlay::new(state), account)
+}
+
+/// When a holder's consent to recoveries ends, if it is in force; [`Timestamp::MAX`] unless it was withdrawn.
+pub fn consent_until(
+    state: &impl StateRead,
+    account: AccountId,
+    now: Timestamp,
+) -> Result<Option<Timestamp>, Unreadable> {
+    rights::consent_until(&mut Overlay::new(state), account, now)
 }
 
 /// Whether an account has suspended its mandate, standing order or quote with this key.

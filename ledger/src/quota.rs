@@ -4,12 +4,15 @@
 
 use crate::context::BlockContext;
 use crate::execution::expiry::{self, is_over};
+use crate::execution::rights::{is_banks_own, put};
+use crate::execution::staff::is_staff;
 use crate::families::{self, Class};
 use crate::growth::{DAY_MILLISECONDS, Growth};
 use crate::state::{Overlay, StateRead, Touched, Unreadable};
 use syndic_types::account::AccountId;
 use syndic_types::codec::{self, Version};
-use syndic_types::families::{authority, interbank, payment_order};
+use syndic_types::families::staff::is_cash;
+use syndic_types::families::{authority, interbank, payment_order, restricted_key, rights};
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::{Actor, Instruction};
 use syndic_types::numbers::Timestamp;
@@ -51,12 +54,13 @@ pub(crate) fn growth_at(
 }
 
 /// Charges what the present transaction added. Returns false if it must be refused, and has then charged nothing. `growth` is
-/// read from the state if it is needed and not given.
+/// read from the state if it is needed and not given. `delegate` is the restricted key that signed for the payer, if one did.
 pub(crate) fn charge(
     overlay: &mut Overlay<'_>,
     growth: &mut Option<Growth>,
     moment: BlockContext,
     payer: Actor,
+    delegate: Option<restricted_key::Key>,
     instructions: &[Instruction],
 ) -> Result<bool, Unreadable> {
     let (holdings, others) = added(&overlay.touched());
@@ -80,18 +84,29 @@ pub(crate) fn charge(
     let factor =
         if config.corrections_have_reserve && instructions.iter().all(corrects) { CORRECTION_FACTOR } else { 1 };
     let operator_part = (quota / OPERATOR_DIVISOR).checked_div(factor).unwrap_or_default();
-    let fits = match payer {
-        Actor::Institution(_) if instructions.iter().all(|instruction| class(instruction) == Class::Governance) => {
+    let delegate = delegate.filter(|_| config.staff_roles_are_enforced && used > quota / UNCOUNTED_DIVISOR);
+    let fits = match (payer, staff_counter(overlay, delegate, moment.now)?) {
+        // Each member of staff has the daily limit of an account, so none can use up the operator's part or the cash account's.
+        (_, Some(key)) => {
+            let limit = if used <= quota / 2 { quota / 2 } else { quota / ACCOUNT_DIVISOR };
+            used <= quota && charge_staff(overlay, moment.now, key, entries, limit)?
+        }
+        // A teller can create any number of shops' keys.
+        (Actor::Institution(_), None) if delegate.is_some() => used <= quota.saturating_sub(operator_part),
+        (Actor::Institution(_), None)
+            if instructions.iter().all(|instruction| class(instruction) == Class::Governance) =>
+        {
             used <= quota.saturating_add(config.governance_reserve)
         }
-        Actor::Institution(_) => used <= quota,
-        Actor::Account(_) if used <= quota / UNCOUNTED_DIVISOR => true,
+        (Actor::Institution(_), None) => used <= quota,
+        (Actor::Account(_), None) if used <= quota / UNCOUNTED_DIVISOR => true,
         // Less than drains in a day, so that no account can keep the level up by itself.
-        Actor::Account(account) if used <= quota / 2 => {
+        (Actor::Account(account), None) if used <= quota / 2 => {
             charge_account(overlay, moment.now, account, entries, quota / 2)?
         }
-        Actor::Account(account) => {
-            used <= quota.saturating_sub(operator_part)
+        (Actor::Account(account), None) => {
+            (used <= quota.saturating_sub(operator_part)
+                || (config.staff_roles_are_enforced && used <= quota && is_banks_own(overlay, account)?))
                 && charge_account(
                     overlay,
                     moment.now,
@@ -146,14 +161,48 @@ fn added(touched: &[Touched<'_>]) -> (u64, u64) {
     (made.saturating_sub(emptied), others)
 }
 
-/// Whether an entry is bounded by others that were charged. No full quota may keep a stolen key in force, and each of those two
-/// counts exists once for an account. A channel has at most 16 bundles, and would use up any quota at several a second.
+/// Whether an entry is bounded by others that were charged. No full quota may keep a stolen key in force, and each of those
+/// records exists once for an account. A channel has at most 16 bundles, and would use up any quota at several a second.
 const fn is_free(key: &StateKey) -> bool {
     matches!(
         key,
         StateKey::Authority(authority::Key::KeyChanges(_) | authority::Key::Suspensions(_))
+            | StateKey::Rights(rights::Key::Recovery(_) | rights::Key::Settles(_))
             | StateKey::Interbank(interbank::Key::Bundle(..))
     )
+}
+
+/// The entry that counts a key's use, if it is a staff key of an institution or of its cash account.
+fn staff_counter(
+    overlay: &mut Overlay<'_>,
+    signer: Option<restricted_key::Key>,
+    now: Timestamp,
+) -> Result<Option<rights::Key>, Unreadable> {
+    let Some(signer) = signer else { return Ok(None) };
+    let bank = match signer.owner {
+        Actor::Institution(code) => code,
+        Actor::Account(account) if is_cash(account) => account.institution,
+        Actor::Account(_) => return Ok(None),
+    };
+    Ok(is_staff(overlay, signer, now)?.then_some(rights::Key::Quota(bank, signer.key)))
+}
+
+/// Counts entries against a staff key's daily limit, if they fit.
+fn charge_staff(
+    overlay: &mut Overlay<'_>,
+    now: Timestamp,
+    key: rights::Key,
+    more: u64,
+    limit: u64,
+) -> Result<bool, Unreadable> {
+    let (entries, until) = match overlay.rights(key)? {
+        Some(&rights::State::Quota { entries, until }) if !is_over(until, now) => (entries.saturating_add(more), until),
+        _ => (more, now.saturating_add(DAY_MILLISECONDS)),
+    };
+    if entries <= limit {
+        put(overlay, key, rights::State::Quota { entries, until })?;
+    }
+    Ok(entries <= limit)
 }
 
 /// Counts entries against an account's daily limit, if they fit.

@@ -106,7 +106,11 @@ pub(crate) fn key(name: &str) -> PublicKey {
 }
 
 pub(crate) fn actor(name: &str) -> Actor {
-    if name.len() == 1 { Actor::Account(account(name)) } else { Actor::Institution(name.parse().unwrap()) }
+    if name.len() == 1 || name.ends_with(|last: char| last.is_ascii_digit()) {
+        Actor::Account(account(name))
+    } else {
+        Actor::Institution(name.parse().unwrap())
+    }
 }
 
 pub(crate) fn asset(code: &str) -> AssetCode {

@@ -89,7 +89,8 @@ pub(crate) fn run_transaction(
         }
     }
     let Signers { met, restricted, in_part, missing, .. } = signers;
-    let signer = met.first().copied().or_else(|| restricted.first().map(|(_, key)| key.owner)).or(in_part);
+    let delegate = restricted.first().map(|(_, key)| *key).filter(|_| met.is_empty());
+    let signer = met.first().copied().or(delegate.map(|key| key.owner)).or(in_part);
     let accounts = met.into_iter().chain(restricted.iter().map(|(_, key)| key.owner)).filter_map(|actor| match actor {
         Actor::Account(account) => Some(account),
         Actor::Institution(_) => None,
@@ -103,7 +104,7 @@ pub(crate) fn run_transaction(
     if let Ok(applied) = &result
         && ProtocolConfig::for_version(moment.protocol).state_quotas
         && let Some(payer) = signer.or_else(|| applied.first_account().map(Actor::Account))
-        && !quota::charge(overlay, growth, moment, payer, instructions)?
+        && !quota::charge(overlay, growth, moment, payer, delegate, instructions)?
     {
         let last = u8::try_from(instructions.len().saturating_sub(1)).unwrap_or(u8::MAX);
         result = Err(Refusal { instruction: last, reason: RefusalReason::StateFull });
@@ -144,7 +145,7 @@ fn run_instructions(
         let posted = execution.postings.len();
         let applied = match spender {
             Some((_, key)) => execution.charged_to(*key, |execution| families::apply(instruction, execution)),
-            None => families::apply(instruction, &mut execution),
+            None => execution.charged_to_officers(instruction, |execution| families::apply(instruction, execution)),
         };
         *work = execution.work;
         match applied.and_then(|()| execution.count_payments(posted)) {

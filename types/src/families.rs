@@ -33,6 +33,7 @@ pub mod policy;
 pub mod record;
 pub mod request;
 pub mod restricted_key;
+pub mod rights;
 pub mod sealed;
 pub mod settlement;
 pub mod standby;
@@ -81,7 +82,8 @@ macro_rules! with_families {
                 Approvals approvals,
                 PaymentOrder payment_order,
                 Standby standby,
-                Interbank interbank
+                Interbank interbank,
+                Rights rights
             ]
             $($arguments)*
         }

@@ -207,7 +207,7 @@ intend_nothing! {
     &families::idempotency::Instruction, &families::restricted_key::Instruction, &families::key_recovery::Instruction,
     &families::alias::Instruction, &families::attestation::Instruction, &families::kyc::Instruction,
     &families::sealed::Instruction, &families::campaign::Instruction, &families::authority::Instruction,
-    &families::standby::Instruction, &families::firm_quote::Instruction,
+    &families::standby::Instruction, &families::firm_quote::Instruction, &families::rights::Instruction,
     // These execute a right that exists: a voucher, a claim or a claw-back.
     instruction::VoucherInstruction<'_>, &families::entitlement::Instruction, &families::policy::Instruction,
     // These are between institutions, and name no accounts.

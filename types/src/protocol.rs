@@ -99,6 +99,12 @@ pub struct ProtocolConfig {
     pub restricted_keys_can_claim: bool,
     /// Whether any one own key of an account can claim an idempotency key that records a decision.
     pub one_key_can_record_decisions: bool,
+    /// Whether one member of staff is kept from blocking a revocation or the bank's own accounts, and from an officer's decisions.
+    pub staff_roles_are_enforced: bool,
+    /// Whether a bank's cash account gets its new operator keys, stays open, and has only the bank's officers.
+    pub cash_follows_operator: bool,
+    /// Whether the outcome of an account's last key recovery is stored.
+    pub recoveries_are_recorded: bool,
 }
 
 const V1: ProtocolConfig = ProtocolConfig {
@@ -144,6 +150,9 @@ const V1: ProtocolConfig = ProtocolConfig {
     collections_share_idempotency_keys: false,
     restricted_keys_can_claim: false,
     one_key_can_record_decisions: false,
+    staff_roles_are_enforced: false,
+    cash_follows_operator: false,
+    recoveries_are_recorded: false,
 };
 
 const V2: ProtocolConfig = ProtocolConfig { version: 2, proposal_retention: Some(30 * DAY), ..V1 };
@@ -201,6 +210,9 @@ const V5: ProtocolConfig = ProtocolConfig {
     collections_share_idempotency_keys: true,
     restricted_keys_can_claim: true,
     one_key_can_record_decisions: true,
+    staff_roles_are_enforced: true,
+    cash_follows_operator: true,
+    recoveries_are_recorded: true,
     ..V4
 };
 

@@ -9,6 +9,7 @@ use crate::text::{AccountText, AssetText, DigestText, InstitutionText, PublicKey
 use crate::voucher::Shop;
 use syndic_api_schema_derive::json;
 use syndic_types::account::AccountId;
+use syndic_types::families::staff::{self, OFFICER_PREFIX, SUSPENSE_NUMBER};
 use syndic_types::genesis::ChainId;
 use syndic_types::hash::{self, Context, Digest};
 use syndic_types::institution::InstitutionCode;
@@ -27,9 +28,6 @@ pub const SHOPS: &str = "/v1/shops";
 /// The most accounts in one [`ShopsQuery`].
 pub const SHOPS_PER_REQUEST_MAX: usize = 100;
 
-const SUSPENSE_NUMBER: u64 = 9_999_999_999_999_999_902;
-const CASH_NUMBER: u64 = 9_999_999_999_999_999_903;
-
 /// The account that holds money which a gateway could not deliver.
 pub fn suspense_account(bank: InstitutionCode) -> AccountId {
     AccountId { institution: bank, number: SUSPENSE_NUMBER.into() }
@@ -37,7 +35,7 @@ pub fn suspense_account(bank: InstitutionCode) -> AccountId {
 
 /// The account through which a bank's staff take in and pay out cash. It counts only while it has the operator's keys.
 pub fn cash_account(bank: InstitutionCode) -> AccountId {
-    AccountId { institution: bank, number: CASH_NUMBER.into() }
+    staff::cash_account(bank)
 }
 
 /// What a key signs to send a request. This is also the request's id.
@@ -51,6 +49,11 @@ pub fn request_message(chain: ChainId, key: &FullKey, content: &str) -> Digest {
 pub fn reference_of(id: &Digest) -> String {
     let digits: String = hash::hash(Context::Name, id.as_bytes()).to_string().chars().take(32).collect();
     format!("request-{digits}")
+}
+
+/// The name on the ledger of a request that only officers may decide. From protocol 5 on, a teller cannot claim it.
+pub fn officer_reference_of(id: &Digest) -> String {
+    reference_of(id).replacen("request-", OFFICER_PREFIX, 1)
 }
 
 /// The bank that runs this node.

@@ -23,6 +23,7 @@ pub mod payment_return;
 pub mod payout;
 pub mod policy;
 pub mod restricted_key;
+pub mod rights;
 pub mod sealed;
 pub mod settlement;
 pub mod standby;

@@ -146,29 +146,35 @@ extended! {
         pub valid_until: Whole,
         /// The client's reference, 32 hexadecimal digits.
         pub reference: String,
-        /// The instructions. In JSON it is empty if `all_instructions` is present.
+        /// The instructions. In JSON it is empty if `all_instructions` or `instructions_v5` is present.
         pub instructions: Vec<InstructionFields>,
         /// A human-readable description of each instruction.
         pub meaning: Vec<String>,
     }
     struct ContentJson = "ContentJson" {
-        /// The instructions, if one of them needs protocol 4 or later, which clients of release 0.2.0 cannot read.
+        /// The instructions, if the newest of them needs protocol 4, which clients of release 0.2.0 cannot read.
         all_instructions: Option<Vec<InstructionFields>>,
+        /// The instructions, if one of them needs protocol 5, which clients of release 0.3.0 cannot read.
+        instructions_v5: Option<Vec<InstructionFields>>,
     }
     struct ContentView;
 }
 
-/// Whether clients of release 0.2.0 would refuse a whole answer for this instruction.
-fn needs_newer_client(fields: &InstructionFields) -> bool {
-    (fields.added.is_some() || fields.changes.is_some())
-        && Instruction::try_from(fields).is_ok_and(|instruction| instruction.since() >= 4)
+/// Whether one of some instructions needs at least this protocol. Older clients would refuse a whole answer for it.
+pub(crate) fn need_protocol(version: u32, instructions: &[InstructionFields]) -> bool {
+    instructions.iter().any(|fields| {
+        (fields.added.is_some() || fields.changes.is_some())
+            && Instruction::try_from(fields).is_ok_and(|instruction| instruction.since() >= version)
+    })
 }
 
 impl Serialize for TransactionContent {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let (none, mut view) = (Vec::new(), ContentView::of(self));
         // All or none, so that no index names another instruction.
-        if self.instructions.iter().any(needs_newer_client) {
+        if need_protocol(5, &self.instructions) {
+            (view.instructions, view.instructions_v5) = (&none, Some(&self.instructions));
+        } else if need_protocol(4, &self.instructions) {
             (view.instructions, view.all_instructions) = (&none, Some(&self.instructions));
         }
         view.serialize(serializer)
@@ -177,7 +183,7 @@ impl Serialize for TransactionContent {
 
 impl From<ContentJson> for TransactionContent {
     fn from(mut json: ContentJson) -> Self {
-        json.instructions = json.all_instructions.take().unwrap_or(json.instructions);
+        json.instructions = json.instructions_v5.take().or(json.all_instructions.take()).unwrap_or(json.instructions);
         json.released()
     }
 }

@@ -130,8 +130,13 @@ pub(crate) fn is_granted(
     else {
         return Ok(false);
     };
+    let moment = shared.epoch().moment(clock::now());
     Ok(Some(granted.granted_by) == keys_digest(shared, owner)?
-        && clock::now() < granted.terms.until
+        && moment.now < granted.terms.until
+        && !shared
+            .store
+            .with_state(|state| syndic_ledger::is_dismissed(state, moment, Key { owner, key }))
+            .map_err(unreadable)?
         && granted.terms.permissions.contains(&permission))
 }
 

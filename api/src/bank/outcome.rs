@@ -10,7 +10,7 @@ use crate::server::error::Failure;
 use syndic_api_schema::bank::{BankRequestKind, cash_account};
 use syndic_types::account::{AccountId, KeySet};
 use syndic_types::families::restricted_key::{self, Key, Permission};
-use syndic_types::families::{hold, key_recovery};
+use syndic_types::families::{hold, key_recovery, rights};
 use syndic_types::instruction::{Actor, Instruction};
 use syndic_types::payment_record::Leg;
 use syndic_types::receipt::Receipt;
@@ -88,6 +88,11 @@ fn is_step(entry: &Entry, account: AccountId, instruction: &Instruction) -> bool
         (BankRequestKind::Recovery, Instruction::KeyRecovery(step)) => {
             step.account == account
                 && matches!(&step.action, key_recovery::Action::Start { keys, .. } if *keys == KeySet::single(key))
+        }
+        (BankRequestKind::Shop, Instruction::Rights(step)) => {
+            // Staff may choose a new shop's number. The caller then requires an account that is opened for the sender's key.
+            matches!(**step, rights::Instruction::Grant { account: granted, .. }
+                if granted == account || (entry.content.account.is_none() && granted.institution == account.institution))
         }
         (BankRequestKind::Shop, Instruction::RestrictedKey(step)) => {
             let restricted_key::Instruction::Grant(granted, terms) = &**step else { return false };

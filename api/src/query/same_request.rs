@@ -113,6 +113,12 @@ impl Comparison<'_> {
                 self.start(first.from, &mut terms.from);
                 self.deadline(first.until, &mut terms.until);
             }
+            (Instruction::Rights(first), Instruction::Rights(again)) => {
+                use syndic_types::families::rights::Instruction::Grant;
+                if let (Grant { until: first, .. }, Grant { until, .. }) = (&**first, &mut **again) {
+                    self.deadline(*first, until);
+                }
+            }
             (Instruction::RestrictedKey(first), Instruction::RestrictedKey(again)) => {
                 use restricted_key::Instruction::Grant;
                 if let (Grant(_, first), Grant(_, again)) = (&**first, &mut **again) {

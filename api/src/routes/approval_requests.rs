@@ -156,7 +156,8 @@ fn request_of(
                 awaited.push(WeightedKey { key: each.key.to_string(), weight: each.weight });
             }
         }
-        if let Some(of_officers) = officers::awaited(view, state, &own)? {
+        let moment = api.shared.epoch().moment(ledger_time(&view.snapshot)?);
+        if let Some(of_officers) = officers::awaited(view, state, &own, moment)? {
             (awaited, weight_missing) = of_officers;
         }
     }

@@ -10,12 +10,14 @@ use std::sync::Arc;
 use syndic_api_schema::bank::{ALERTS, Alert, Alerts, BANK, Bank, MemberWallet, cash_account, suspense_account};
 use syndic_api_schema::text::{AccountText, InstitutionText};
 use syndic_node_core::context::NodeContext;
+use syndic_node_core::process::clock;
 use syndic_node_core::process::status::Health;
 use syndic_types::account::{AccountId, KeySet};
 use syndic_types::families::key_recovery;
 use syndic_types::governance::Change;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::Actor;
+use syndic_types::protocol::ProtocolConfig;
 use syndic_types::state::{AccountStatus, InstitutionState, InstitutionStatus, StateKey, StateValue};
 
 /// The codes of the faults that keep a node from following the chain.
@@ -54,7 +56,7 @@ fn institution(shared: &NodeContext, code: InstitutionCode) -> Result<Option<Ins
     })
 }
 
-/// The cash account, if it has the operator's keys. Two officers could open an account of that number for any key.
+/// The cash account, if it has the operator's keys. Under protocol 4, two officers could open an account of that number for any key.
 pub(super) fn open_cash_account(shared: &NodeContext, bank: InstitutionCode) -> Result<Option<AccountId>, Failure> {
     let account = cash_account(bank);
     let Some(StateValue::Account(state)) = shared.store.state(&StateKey::Account(account))? else { return Ok(None) };
@@ -71,6 +73,9 @@ fn are_same(one: &KeySet, other: &KeySet) -> bool {
 /// A warning if a change of operator keys would leave other keys in control of the bank's cash account.
 pub(super) fn cash_left_behind(shared: &NodeContext, change: &Change) -> Result<Option<String>, Failure> {
     let Change::SetOperatorKeys { institution, operator } = change else { return Ok(None) };
+    if ProtocolConfig::for_version(shared.epoch().moment(clock::now()).protocol).cash_follows_operator {
+        return Ok(None);
+    }
     let account = cash_account(*institution);
     let Some(StateValue::Account(state)) = shared.store.state(&StateKey::Account(account))? else { return Ok(None) };
     let recovery = shared.store.state(&StateKey::KeyRecovery(key_recovery::Key(account)))?;
@@ -111,6 +116,14 @@ pub(crate) async fn list_alerts(State(api): State<Arc<Api>>, caller: Caller) -> 
             alerts.push(alert("cash account", text));
         }
         let suspense = suspense_account(bank);
+        for (name, account) in [("cash account", cash_account(bank)), ("suspense account", suspense)] {
+            if let Some(StateValue::Account(state)) = shared.store.state(&StateKey::Account(account))?
+                && matches!(state.status, AccountStatus::Frozen { .. })
+            {
+                let text = format!("the {name} {account} is frozen: two officers or the operator can unfreeze it");
+                alerts.push(alert(&format!("{name} frozen"), text));
+            }
+        }
         if api.access.gateways.is_some()
             && let Some(StateValue::Account(state)) = shared.store.state(&StateKey::Account(suspense))?
             && state.holdings > 0

@@ -60,6 +60,12 @@ pub(crate) async fn get_campaigns(
 }
 
 fn grant_of(api: &Api, account: AccountId) -> Result<Option<CampaignGrant>, Failure> {
+    let shop = api.shared.store.with_state(|state| syndic_ledger::valid_shop(state, account, clock::now()));
+    if let Some(shop) = shop.map_err(unreadable)? {
+        let (asset_prefix, until) = (shop.asset_prefix.to_string(), Whole(shop.until.get()));
+        let key = api.account_state(account)?.keys.keys.iter().rev().max_by_key(|own| own.weight).map(|own| own.key);
+        return Ok(key.map(|key| CampaignGrant { key: PublicKeyText(key), asset_prefix, until }));
+    }
     let institution = Actor::Institution(account.institution);
     let operator =
         api.shared.store.with_state(|state| syndic_ledger::keys_digest(state, institution)).map_err(unreadable)?;

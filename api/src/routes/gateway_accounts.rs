@@ -89,6 +89,7 @@ fn credits_nothing(instruction: &Instruction) -> bool {
             | Instruction::RestrictedKey(_)
             | Instruction::KeyRecovery(_)
             | Instruction::Authority(_)
+            | Instruction::Rights(_)
             | Instruction::Kyc(_)
             | Instruction::Hold(_)
             | Instruction::Agreement(_)

@@ -9,16 +9,18 @@ use axum::extract::State;
 use std::sync::Arc;
 use syndic_api_schema::bank::{SHOPS, SHOPS_PER_REQUEST_MAX, ShopList, ShopsQuery};
 use syndic_api_schema::voucher::Shop;
+use syndic_node_core::process::clock;
 use syndic_types::account::AccountId;
 use syndic_types::families::restricted_key::{Key, LABEL_BYTES_MAX, Permission};
+use syndic_types::families::rights;
 use syndic_types::families::staff::shop_prefix;
 use syndic_types::instruction::Actor;
-use syndic_types::state::{StateKey, StateValue};
+use syndic_types::state::{AccountStatus, StateKey, StateValue};
 
 /// Returns the public names of those accounts that are shops.
 ///
-/// A shop is an account whose institution has let its key run campaigns. Its name is the account's label, while the
-/// label of that grant repeats it. Other accounts are left out, whether or not they exist.
+/// A shop's name is the one that its institution granted to the account. With a grant to its key, it is the account's label,
+/// while the label of that grant repeats it. Other accounts are left out, whether or not they exist.
 #[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = SHOPS,
@@ -46,12 +48,18 @@ pub(crate) async fn list_shops(
     api.long_read(read).await.map(Json)
 }
 
-/// Any account can list a shop's key among its own, and choose its own label. So the grant must repeat the label. It must
+/// Any account can list a shop's key among its own, and choose its own label. So a grant to a key must repeat the label. It must
 /// also name the account by its prefix, or else the account must never have been able to act without granted keys.
 pub(super) fn public_name(api: &Api, account: AccountId) -> Result<Option<String>, Failure> {
     let Some(StateValue::Account(state)) = api.shared.store.state(&StateKey::Account(account))? else {
         return Ok(None);
     };
+    if let Some(StateValue::Rights(granted)) = api.shared.store.state(&StateKey::Rights(rights::Key::Shop(account)))?
+        && let rights::State::Shop(shop) = *granted
+        && clock::now() < shop.until
+    {
+        return Ok(Some(shop.name.to_string()).filter(|name| !name.is_empty() && state.status != AccountStatus::Closed));
+    }
     let (owner, own_prefix) = (Actor::Institution(account.institution), shop_prefix(account));
     let (mut is_named, mut other_keys) = (false, Vec::new());
     for own in &state.keys.keys {
@@ -77,7 +85,7 @@ pub(super) fn public_name(api: &Api, account: AccountId) -> Result<Option<String
 }
 
 /// As much of a name as a grant's label holds.
-fn grant_label(name: &str) -> &str {
+pub(super) fn grant_label(name: &str) -> &str {
     (0..=LABEL_BYTES_MAX).rev().find_map(|end| name.get(..end)).unwrap_or_default()
 }
 

@@ -226,7 +226,10 @@ impl Session<'_> {
         if keys.is_empty() && is_alive {
             return self.answer_approved("already approved", &shown, signing).await;
         }
-        if shown.request.status != ApprovalStatus::Pending {
+        let needs_another_officer = shown.request.blocked.as_ref().is_some_and(|blocked| {
+            matches!(blocked.code.as_str(), "key_daily_limit" | "key_not_permitted" | "approval_incomplete")
+        });
+        if shown.request.status != ApprovalStatus::Pending && !needs_another_officer {
             let error = format!("the request takes no more approvals: {}", shown.next_step());
             return Err(Failure::new(Exit::Refused, error).code("approval_not_pending"));
         }

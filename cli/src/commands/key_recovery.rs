@@ -2,26 +2,36 @@
 
 use super::account::Holder;
 use super::account::consents::Suspension;
-use crate::context::{AssetBook, GlobalArguments};
+use super::shop::{granted_keys, revocation};
+use crate::context::{AssetBook, GlobalArguments, require_protocol_5};
+use crate::signing::key_file;
 use crate::submission::acting::{Signed, SigningArguments, act, act_signed};
+use crate::submission::outcomes;
+use crate::submission::retrying::first_request;
 use crate::terminal::failure::Failure;
+use crate::terminal::output;
 use crate::terminal::showing::key_text;
 use clap::{Args, Subcommand};
+use std::path::{Path, PathBuf};
 use syndic_client::api::account::AccountsQuery;
 use syndic_client::api::families::key_recovery::{KEY_RECOVERY, KeyRecovery};
+use syndic_client::api::families::rights::{
+    RECOVERY_PROGRESS, RECOVERY_TERMS, RecoveryProgress, RecoveryQuery, RecoveryStatus, RecoveryTerms,
+};
 use syndic_client::api::routes::path;
 use syndic_client::client::Client;
 use syndic_client::time_text::{duration, utc};
 use syndic_types::account::AccountId;
-use syndic_types::families::authority;
 use syndic_types::families::key_recovery::{Action, Instruction};
+use syndic_types::families::{authority, rights};
 use syndic_types::institution::InstitutionCode;
+use syndic_types::instruction::Instruction as AnyInstruction;
 use syndic_types::numbers::Timestamp;
 
 /// Replace an account's lost keys, after a delay in which its holder can object
 #[derive(Debug, Subcommand)]
 pub(crate) enum KeyRecoveryCommand {
-    /// Announce new keys for an account; the institution's operator key signs
+    /// Announce new keys for an account, and revoke the shop grants to its keys; the institution's operator key signs
     Start {
         #[command(flatten)]
         step: Step,
@@ -31,7 +41,7 @@ pub(crate) enum KeyRecoveryCommand {
         #[arg(long, default_value = "7d", value_name = "TIME", value_parser = duration)]
         delay: u64,
     },
-    /// Stop a recovery; the account's current keys sign
+    /// Stop a recovery, or delay it if the account is frozen and has consented; the account's current keys sign
     Object(Step),
     /// Cancel a recovery; the institution's operator key signs
     #[command(visible_alias = "withdraw")]
@@ -48,6 +58,23 @@ pub(crate) enum KeyRecoveryCommand {
     List {
         /// Institution code
         institution: InstitutionCode,
+    },
+    /// Agree that a recovery of the frozen account prevails 30 days after an objection, so that a thief cannot stop it; the
+    /// account's keys sign. Needs protocol 5
+    Consent {
+        #[command(flatten)]
+        step: Step,
+        /// Withdraw the consent; it then ends after 90 days
+        #[arg(long)]
+        withdraw: bool,
+    },
+    /// Show an account's consent, and whether its last recovery was objected to
+    Status {
+        /// Account id
+        account: AccountId,
+        /// Show only the recovery to this public key or key file, which needs no access to the account
+        #[arg(long, value_name = "KEY")]
+        new_key: Option<PathBuf>,
     },
     /// Show an account's pending recovery
     Show {
@@ -68,7 +95,15 @@ pub(crate) async fn run(global: &GlobalArguments, command: &KeyRecoveryCommand) 
     let client = global.client()?;
     let (step, action) = match command {
         KeyRecoveryCommand::Start { step, holder, delay } => {
-            (step, Action::Start { keys: holder.keys()?, delay: *delay })
+            return start(global, &client, step, Action::Start { keys: holder.keys()?, delay: *delay }).await;
+        }
+        KeyRecoveryCommand::Consent { step, withdraw } => {
+            require_protocol_5(&client, "a recovery consent").await?;
+            let consent = rights::Instruction::Consent { account: step.account, is_given: !withdraw };
+            return act(global, &client, &step.signing, &AssetBook::default(), vec![consent.into()]).await;
+        }
+        KeyRecoveryCommand::Status { account, new_key } => {
+            return status(global, &client, *account, new_key.as_deref()).await;
         }
         KeyRecoveryCommand::Object(step) => (step, Action::Object),
         KeyRecoveryCommand::Cancel(step) => (step, Action::Withdraw),
@@ -94,6 +129,61 @@ pub(crate) async fn run(global: &GlobalArguments, command: &KeyRecoveryCommand) 
     };
     let instruction = Instruction { account: step.account, action }.into();
     act(global, &client, &step.signing, &AssetBook::default(), vec![instruction]).await
+}
+
+async fn start(global: &GlobalArguments, client: &Client, step: &Step, action: Action) -> Result<(), Failure> {
+    let (account, book) = (step.account, AssetBook::default());
+    let mut instructions = vec![AnyInstruction::from(Instruction { account, action })];
+    // A repeat finds the grants revoked, and must still send what the first attempt sent.
+    let first = first_request(client, &step.signing).await?;
+    if first.starts_with(&instructions)
+        && first.iter().skip(1).all(|each| matches!(each, AnyInstruction::RestrictedKey(_)))
+    {
+        return act(global, client, &step.signing, &book, first).await;
+    }
+    for (key, prefix) in granted_keys(client, account).await? {
+        output::note(format_args!(
+            "note:  this revokes the grant to {key}; `syndic shop grant {account} --asset-prefix {prefix}` gives it to the account"
+        ));
+        instructions.push(revocation(account, Some(key)));
+    }
+    act(global, client, &step.signing, &book, instructions).await
+}
+
+async fn status(
+    global: &GlobalArguments,
+    client: &Client,
+    account: AccountId,
+    new_key: Option<&Path>,
+) -> Result<(), Failure> {
+    if let Some(key) = new_key {
+        let query = RecoveryQuery::of(account, key_file::public_key(key)?);
+        let recovery: RecoveryProgress = client.fetch(RECOVERY_PROGRESS, &query).await?;
+        global.answer(&recovery, || progress_text(&recovery));
+        return Ok(());
+    }
+    let terms: RecoveryTerms = client.fetch(&path(RECOVERY_TERMS, &account.to_string()), &()).await?;
+    let consent = match terms.consent_until {
+        Some(end) => format!("withdrawn; in force until {}", utc(Timestamp::new(end.0))),
+        None if terms.has_consent => "given".to_owned(),
+        None => "none: an objection stops a new recovery".to_owned(),
+    };
+    let recovery = terms.recovery.as_ref().map_or_else(|| "recovery  none recorded".to_owned(), progress_text);
+    global.answer(&terms, || format!("consent   {consent}\n{recovery}"));
+    Ok(())
+}
+
+fn progress_text(recovery: &RecoveryProgress) -> String {
+    let [from, until] = [recovery.effective, recovery.until].map(|time| utc(Timestamp::new(time.0)));
+    let objected = recovery.objected.map(|at| format!("\nobjected  {}", utc(Timestamp::new(at.0)))).unwrap_or_default();
+    let next = match recovery.status {
+        RecoveryStatus::Pending => format!("\nthe new keys can take over from {from} until {until}"),
+        RecoveryStatus::Disputed => {
+            format!("\nif the account is frozen, the new keys can take over from {from} until {until}")
+        }
+        _ => String::new(),
+    };
+    format!("recovery  {}{objected}{next}", outcomes::word(&recovery.status))
 }
 
 /// The new keys can suspend the account's consents only once they are its keys, so that takes a second transaction.
@@ -146,7 +236,7 @@ async fn list(global: &GlobalArguments, client: &Client, institution: Institutio
         if query.after.is_none() {
             break;
         }
-        crate::terminal::output::note(format_args!("note:  read {read} accounts"));
+        output::note(format_args!("note:  read {read} accounts"));
     }
     global.answer(&serde_json::json!({"accounts": pending, "accounts_read": read}), || {
         let lines: String = pending.iter().map(|account| format!("{account}\n")).collect();

@@ -11,8 +11,8 @@ use clap::builder::{PossibleValue, PossibleValuesParser};
 use clap::{Args, Subcommand};
 use std::path::PathBuf;
 use syndic_client::api::families::restricted_key::{
-    AssetPrefixText, DailyAmount, KeyLabelText, KeyPermission, KeyTerms, RESTRICTED_KEYS, RestrictedKeyPage,
-    RestrictedKeysQuery,
+    AssetPrefixText, DailyAmount, KeyLabelText, KeyPermission, KeyTerms, RESTRICTED_KEYS, RestrictedKey,
+    RestrictedKeyPage, RestrictedKeysQuery,
 };
 use syndic_client::api::instruction::parse_actor;
 use syndic_client::api::number::Whole;
@@ -127,13 +127,9 @@ impl Grant {
                 "--asset-prefix {prefix:?}: expected capital letters and digits, such as CAFE"
             )));
         }
-        let limit = |text: &String| {
-            leg("--daily-limit", text, book)
-                .map(|leg| DailyAmount { asset: AssetText(leg.asset), amount: Whole(leg.amount.get()) })
-        };
         Ok(KeyTerms {
             permissions,
-            daily_limits: self.daily_limit.iter().map(limit).collect::<Result<_, _>>()?,
+            daily_limits: daily_limits(&self.daily_limit, book)?,
             asset_prefix: self
                 .asset_prefix
                 .as_ref()
@@ -149,24 +145,34 @@ impl Grant {
     }
 }
 
+/// Reads the values of `--daily-limit`.
+pub(super) fn daily_limits(texts: &[String], book: &AssetBook) -> Result<Vec<DailyAmount>, Failure> {
+    let limit = |text: &String| {
+        leg("--daily-limit", text, book)
+            .map(|leg| DailyAmount { asset: AssetText(leg.asset), amount: Whole(leg.amount.get()) })
+    };
+    texts.iter().map(limit).collect()
+}
+
+/// What a key has used of each of its limits today.
+pub(super) fn spent_text(key: &RestrictedKey, book: &AssetBook) -> String {
+    let money = |daily: &DailyAmount| book.text(daily.amount.0, daily.asset.0.as_str());
+    let pairs = key.spent_today.iter().zip(&key.terms.daily_limits);
+    pairs.map(|(spent, limit)| format!("{} of {}", money(spent), money(limit))).collect::<Vec<_>>().join(", ")
+}
+
 async fn list(global: &GlobalArguments, client: &Client, book: &AssetBook, owner: Actor) -> Result<(), Failure> {
     let query = RestrictedKeysQuery { owner: owner.into(), after: None };
     let RestrictedKeyPage { keys, .. } = client.pages(RESTRICTED_KEYS, &query).all().await?;
     let mut rows = table(["key", "label", "permissions", "spent today", "expires"]);
     for key in &keys {
-        let KeyTerms { permissions, daily_limits, asset_prefix, until, label } = &key.terms;
+        let KeyTerms { permissions, asset_prefix, until, label, .. } = &key.terms;
         let names = permissions.iter().map(|permission| permission.name()).collect::<Vec<_>>().join(",");
-        let money = |daily: &DailyAmount| book.text(daily.amount.0, daily.asset.0.as_str());
-        let spent = key
-            .spent_today
-            .iter()
-            .zip(daily_limits)
-            .map(|(spent, limit)| format!("{} of {}", money(spent), money(limit)));
         rows.add_row([
             key_text(&key.key.0.to_string()),
             label.as_ref().map(|label| label.0.to_string()).unwrap_or_default(),
             asset_prefix.as_ref().map_or(names.clone(), |prefix| format!("{names} ({}*)", prefix.0)),
-            spent.collect::<Vec<_>>().join(", "),
+            spent_text(key, book),
             utc(Timestamp::new(until.0)),
         ]);
     }

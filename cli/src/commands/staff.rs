@@ -2,19 +2,22 @@
 //!
 //! A staff key is a restricted key of the institution. An officer's is also one of the bank's cash account.
 
-use crate::context::{AssetBook, GlobalArguments};
+use super::restricted_key::{daily_limits, spent_text};
+use crate::context::{AssetBook, GlobalArguments, require_protocol_5};
 use crate::signing::key_file;
 use crate::submission::acting::{SigningArguments, act, parse, with_reference};
 use crate::submission::retrying::first_request;
 use crate::terminal::display_names::normalised;
 use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::output;
 use crate::terminal::showing::{key_text, table, text};
 use clap::{Args, Subcommand, ValueEnum};
 use std::path::PathBuf;
-use syndic_client::api::account::{Account, WeightedKey};
+use syndic_client::api::account::{Account, AccountStatus, WeightedKey};
 use syndic_client::api::bank::cash_account;
 use syndic_client::api::families::restricted_key::{
-    KeyLabelText, KeyPermission, KeyTerms, RESTRICTED_KEYS, RestrictedKey, RestrictedKeyPage, RestrictedKeysQuery,
+    DailyAmount, KeyLabelText, KeyPermission, KeyTerms, RESTRICTED_KEYS, RestrictedKey, RestrictedKeyPage,
+    RestrictedKeysQuery,
 };
 use syndic_client::api::number::Whole;
 use syndic_client::client::Client;
@@ -25,6 +28,7 @@ use syndic_types::families::restricted_key::{self, Key};
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::{Actor, Instruction};
 use syndic_types::numbers::Timestamp;
+use syndic_types::protocol::ProtocolConfig;
 use syndic_types::signature::PublicKey;
 
 /// Enrol and remove the staff who use a bank's console
@@ -32,7 +36,7 @@ use syndic_types::signature::PublicKey;
 pub(crate) enum StaffCommand {
     /// Enrol a key, or change its role or expiry; the operator signs. Opens the bank's cash account if it is missing
     Add(Add),
-    /// Revoke a staff key at once; the operator signs
+    /// Revoke a staff key at once; the operator signs, or from protocol 5 two officers
     Remove {
         #[command(flatten)]
         member: Member,
@@ -66,6 +70,13 @@ pub(crate) struct Add {
     /// A name for the key, such as 'Officer 1'. Every member can read it, so do not use a personal name
     #[arg(long, alias = "name")]
     label: Option<String>,
+    /// The most that an officer approves per day (UTC), such as '50000 EUR': once for mints, and once for the cash account.
+    /// Repeat it for other assets; the officer can move no others. Needs protocol 5 [default: the key's present limits]
+    #[arg(long, value_name = "AMOUNT ASSET")]
+    daily_limit: Vec<String>,
+    /// Remove an officer's daily limits
+    #[arg(long, conflicts_with = "daily_limit")]
+    unlimited: bool,
     /// How long the key is valid, such as 12h or 90d
     #[arg(long = "for", default_value = "90d", value_name = "TIME", value_parser = duration)]
     lasts: u64,
@@ -88,12 +99,13 @@ pub(crate) async fn run(global: &GlobalArguments, command: &StaffCommand) -> Res
         StaffCommand::Add(add) => {
             let signing = with_reference(&client, &add.signing).await?;
             let until = signing.begun().saturating_add(add.lasts);
-            let instructions = enrolment(&client, add, until).await?;
+            let limits = limits(&client, add, &book).await?;
+            let instructions = enrolment(&client, add, limits.as_deref(), until).await?;
             match act(global, &client, &signing, &book, instructions).await {
                 // The cash account was opened since it was looked up. The refusal has freed the reference, and the
                 // enrolment now checks that account's keys instead of opening it.
                 Err(failure) if failure.has_code("account_exists") => {
-                    let instructions = enrolment(&client, add, until).await?;
+                    let instructions = enrolment(&client, add, limits.as_deref(), until).await?;
                     act(global, &client, &signing, &book, instructions).await
                 }
                 outcome => outcome,
@@ -114,11 +126,41 @@ pub(crate) async fn run(global: &GlobalArguments, command: &StaffCommand) -> Res
                 .await
                 .map_err(|failure| failure.hint_for("unauthorised", hint))
         }
-        StaffCommand::List { institution } => list(global, &client, *institution).await,
+        StaffCommand::List { institution } => list(global, &client, &book, *institution).await,
     }
 }
 
-async fn enrolment(client: &Client, add: &Add, until: Timestamp) -> Result<Vec<Instruction>, Failure> {
+/// An officer's daily limits; none for a teller or an unlimited officer. A renewal keeps them.
+async fn limits(client: &Client, add: &Add, book: &AssetBook) -> Result<Option<Vec<DailyAmount>>, Failure> {
+    if !add.daily_limit.is_empty() {
+        if add.role == Role::Teller {
+            return Err(Failure::usage("--daily-limit needs --role officer: a teller moves no money"));
+        }
+        require_protocol_5(client, "--daily-limit").await?;
+        return daily_limits(&add.daily_limit, book).map(Some);
+    }
+    if add.role == Role::Teller || add.unlimited {
+        return Ok(None);
+    }
+    let key =
+        Key { owner: Actor::Institution(add.member.institution), key: key_file::public_key(&add.member.staff_key)? };
+    let kept = granted(client, key).await?.filter(is_capped).map(|known| known.terms.daily_limits);
+    if kept.is_none() {
+        output::note("warning: without --daily-limit, this officer and a second one can mint or pay any amount");
+    }
+    Ok(kept)
+}
+
+fn is_capped(key: &RestrictedKey) -> bool {
+    key.terms.permissions.contains(&KeyPermission::Capped)
+}
+
+async fn enrolment(
+    client: &Client,
+    add: &Add,
+    limits: Option<&[DailyAmount]>,
+    until: Timestamp,
+) -> Result<Vec<Instruction>, Failure> {
     let (code, key) = (add.member.institution, key_file::public_key(&add.member.staff_key)?);
     let (bank, cash) = (Key { owner: Actor::Institution(code), key }, cash_key(code, key));
     if granted(client, bank).await?.is_some_and(|known| role_of(&known).is_none()) {
@@ -131,12 +173,20 @@ async fn enrolment(client: &Client, add: &Add, until: Timestamp) -> Result<Vec<I
         Some(label) => Some(KeyLabelText(parse("--label", &normalised("--label", label)?)?)),
         None => None,
     };
-    let grant = |key: Key, permissions: Vec<KeyPermission>| -> Result<Instruction, Failure> {
+    let grant = |key: Key, mut permissions: Vec<KeyPermission>| -> Result<Instruction, Failure> {
         let (until, label) = (Whole(until.get()), label.clone());
-        let terms = KeyTerms { permissions, daily_limits: Vec::new(), asset_prefix: None, until, label };
+        permissions.extend(limits.map(|_| KeyPermission::Capped));
+        let terms = KeyTerms {
+            permissions,
+            daily_limits: limits.unwrap_or_default().to_vec(),
+            asset_prefix: None,
+            until,
+            label,
+        };
         Ok(restricted_key::Instruction::Grant(key, terms.read().map_err(Failure::usage)?).into())
     };
-    let opening = cash_account_opening(client, code).await?;
+    let is_closed = find_cash_account(client, code).await?.is_some_and(|found| found.status == AccountStatus::Closed);
+    let opening = if is_closed { None } else { cash_account_opening(client, code).await? };
     let has_cash_key = opening.is_none() && granted(client, cash).await?.is_some();
     let mut instructions = Vec::from_iter(opening);
     match add.role {
@@ -148,7 +198,9 @@ async fn enrolment(client: &Client, add: &Add, until: Timestamp) -> Result<Vec<I
         }
         Role::Officer => {
             instructions.push(grant(bank, vec![KeyPermission::Teller, KeyPermission::Officer])?);
-            instructions.push(grant(cash, vec![KeyPermission::Read, KeyPermission::Officer])?);
+            if !is_closed {
+                instructions.push(grant(cash, vec![KeyPermission::Read, KeyPermission::Officer])?);
+            }
         }
     }
     // A repeat finds the cash account open and its key revoked, and must still send what the first attempt sent.
@@ -206,7 +258,8 @@ async fn cash_account_opening(client: &Client, code: InstitutionCode) -> Result<
 async fn removal(client: &Client, member: &Member, signing: &SigningArguments) -> Result<Vec<Instruction>, Failure> {
     let (code, key) = (member.institution, key_file::public_key(&member.staff_key)?);
     let mut keys = vec![Key { owner: Actor::Institution(code), key }];
-    if find_cash_account(client, code).await?.is_some() {
+    let ends_both = ProtocolConfig::for_version(client.status().await?.protocol.in_force).cash_follows_operator;
+    if !ends_both && find_cash_account(client, code).await?.is_some() {
         keys.push(cash_key(code, key));
     }
     let mut instructions: Vec<Instruction> = Vec::new();
@@ -241,9 +294,20 @@ async fn staff(client: &Client, code: InstitutionCode) -> Result<Vec<RestrictedK
     Ok(keys)
 }
 
-async fn list(global: &GlobalArguments, client: &Client, code: InstitutionCode) -> Result<(), Failure> {
+async fn list(
+    global: &GlobalArguments,
+    client: &Client,
+    book: &AssetBook,
+    code: InstitutionCode,
+) -> Result<(), Failure> {
     let keys = staff(client, code).await?;
-    let mut rows = table(["key", "label", "role", "expires"]);
+    let has_cash = find_cash_account(client, code).await?.is_some();
+    let of_cash = if has_cash { keys_of(client, Actor::Account(cash_account(code))).await? } else { Vec::new() };
+    let used = |key: &RestrictedKey| match role_of(key) {
+        Some(Role::Officer) if !is_capped(key) => "no limit".to_owned(),
+        _ => spent_text(key, book),
+    };
+    let mut rows = table(["key", "label", "role", "expires", "minted today", "cash today"]);
     for key in &keys {
         rows.add_row([
             key_text(&key.key.0.to_string()),
@@ -255,6 +319,8 @@ async fn list(global: &GlobalArguments, client: &Client, code: InstitutionCode) 
             }
             .to_owned(),
             utc(Timestamp::new(key.terms.until.0)),
+            if is_of_cash(key) { String::new() } else { used(key) },
+            of_cash.iter().find(|cash| cash.key == key.key).map(used).unwrap_or_default(),
         ]);
     }
     let shown = if keys.is_empty() { format!("{code} has no staff keys") } else { text(&rows) };

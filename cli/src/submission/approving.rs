@@ -306,8 +306,15 @@ async fn only_owner(
     let mut parties: Vec<Actor> = instructions.iter().flat_map(NamesParties::named_parties).collect();
     parties.sort_unstable();
     parties.dedup();
-    for party in parties {
+    for &party in &parties {
         found.extend(key_of(client, party, keys).await?.map(|key| (party, key)));
+    }
+    // Staff act on accounts without naming their bank.
+    for party in parties {
+        if let (true, Actor::Account(account)) = (found.is_empty(), party) {
+            let bank = Actor::Institution(account.institution);
+            found.extend(key_of(client, bank, keys).await?.map(|key| (bank, key)));
+        }
     }
     let names: Vec<String> = found.keys().map(ToString::to_string).collect();
     let reason = match found.pop_first() {
@@ -405,6 +412,11 @@ impl Shown {
                 command("approve", &self.terms)
             ),
             ApprovalStatus::Approved => match &request.blocked {
+                Some(refusal) if refusal.code == "key_daily_limit" => format!(
+                    "approved, but not executed: {}. It executes when two approvers have room, which may be after midnight \
+                     UTC; reject it if that is not wanted",
+                    refusal.message
+                ),
                 Some(refusal) => format!(
                     "approved, but not executed: {}. Nodes keep trying until it expires or is rejected",
                     refusal.message

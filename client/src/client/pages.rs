@@ -6,7 +6,7 @@ use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
 use std::marker::PhantomData;
 use syndic_api_schema::families::{
-    agreement, authority, contract, entitlement, fx, hold, interbank, mandate, payout, policy, restricted_key,
+    agreement, authority, contract, entitlement, fx, hold, interbank, mandate, payout, policy, restricted_key, rights,
     settlement, standing_order,
 };
 use syndic_api_schema::outstanding::OutstandingPage;
@@ -67,6 +67,7 @@ pages! {
     payout::stored::StoredLinePage: lines "after",
     policy::ReservationPage: reservations "after",
     restricted_key::RestrictedKeyPage: keys "after",
+    rights::ShopGrantPage: grants "after",
     settlement::views::ObligationPage: obligations "after",
     standing_order::StandingOrderPage: standing_orders "after",
     voucher::VoucherList: vouchers "after",

@@ -35,7 +35,7 @@ pub(crate) enum Need {
 }
 
 impl Need {
-    /// Whether terms meet it. An asset that is not stored is judged by every instruction of the transaction that creates it.
+    /// Whether terms meet it.
     pub(crate) fn is_met_by(
         self,
         terms: &Terms,
@@ -50,12 +50,9 @@ impl Need {
                 [Transfer, Refund, Hold, Gift, Offer, Auction].iter().any(|each| terms.permissions.contains(each))
             }
             Self::Campaign(wanted) => {
-                let creates_currency = |instruction: &Instruction| matches!(instruction, Instruction::AssetCreate { asset, kind: AssetKind::Currency, .. } if *asset == wanted);
                 terms.permissions.contains(&Permission::Campaign)
                     && wanted.as_str().starts_with(terms.asset_prefix.as_str())
-                    && overlay.asset(wanted)?.is_none_or(|state| state.kind != AssetKind::Currency)
-                    && !matches!(overlay.policy(policy::Key::Policy(wanted))?, Some(policy::State::Policy(own)) if own.terms.is_security)
-                    && !instructions.iter().any(creates_currency)
+                    && is_campaign_asset(overlay, wanted, instructions)?
             }
         })
     }
@@ -64,6 +61,19 @@ impl Need {
     pub(crate) const fn counts_as_spending(self) -> bool {
         !matches!(self, Self::Permission(Permission::Redeem | Permission::Reverse))
     }
+}
+
+/// Whether an asset is neither a currency nor a security. One that is not stored is judged by every instruction of the
+/// transaction that creates it.
+pub(super) fn is_campaign_asset(
+    overlay: &mut Overlay<'_>,
+    wanted: AssetCode,
+    instructions: &[Instruction],
+) -> Result<bool, Unreadable> {
+    let creates_currency = |instruction: &Instruction| matches!(instruction, Instruction::AssetCreate { asset, kind: AssetKind::Currency, .. } if *asset == wanted);
+    Ok(overlay.asset(wanted)?.is_none_or(|state| state.kind != AssetKind::Currency)
+        && !matches!(overlay.policy(policy::Key::Policy(wanted))?, Some(policy::State::Policy(own)) if own.terms.is_security)
+        && !instructions.iter().any(creates_currency))
 }
 
 pub(crate) fn stored(overlay: &mut Overlay<'_>, key: Key) -> Result<Option<State>, Unreadable> {
@@ -101,16 +111,19 @@ impl Execution<'_, '_> {
                 self.charge(key, asset, amount)?;
             }
         }
-        for (asset, at_start, now) in self.written_holdings(account) {
-            let before = earlier.iter().find(|(other, ..)| *other == asset).map_or(at_start, |(_, _, then)| *then);
-            if before > now {
-                self.charge(key, asset, Amount::new(before.get().saturating_sub(now.get())))?;
-            }
-        }
-        Ok(())
+        self.decreases(account, &earlier).into_iter().try_for_each(|(asset, amount)| self.charge(key, asset, amount))
     }
 
-    fn written_holdings(&self, owner: AccountId) -> Vec<Written> {
+    /// By how much an account's available balances have fallen since it had the `earlier` written holdings.
+    pub(super) fn decreases(&self, account: AccountId, earlier: &[Written]) -> Vec<(AssetCode, Amount)> {
+        let fallen = self.written_holdings(account).into_iter().filter_map(|(asset, at_start, now)| {
+            let before = earlier.iter().find(|(other, ..)| *other == asset).map_or(at_start, |(_, _, then)| *then);
+            (before > now).then(|| (asset, before.saturating_sub(now.get())))
+        });
+        fallen.collect()
+    }
+
+    pub(super) fn written_holdings(&self, owner: AccountId) -> Vec<Written> {
         let available = |value: Option<&StateValue>| {
             if let Some(StateValue::Holding(holding)) = value { holding.available } else { Amount::ZERO }
         };
@@ -122,7 +135,7 @@ impl Execution<'_, '_> {
         written.collect()
     }
 
-    fn charge(&mut self, key: Key, asset: AssetCode, wanted: Amount) -> Result<(), Stop> {
+    pub(super) fn charge(&mut self, key: Key, asset: AssetCode, wanted: Amount) -> Result<(), Stop> {
         let mut state = stored(self.overlay, key)?.ok_or(RefusalReason::RestrictedKey(Refusal::Unknown))?;
         let limit = state.terms.daily_limits.iter().find(|limit| limit.asset == asset);
         let spent = state.spent_on(self.now, asset);

@@ -9,6 +9,7 @@ use super::authority::{administrator, keys_digest, own_keys};
 use super::expiry::{Expires, is_over};
 use super::payment_code::is_payment_code;
 use super::restricted::{self, Need};
+use super::staff::{is_dismissed, staff_key_among};
 use crate::state::{Overlay, Unreadable};
 use syndic_types::account::{AccountId, KeySet};
 use syndic_types::asset::AssetCode;
@@ -249,6 +250,9 @@ impl<'c, 'a> Signers<'c, 'a> {
             },
         };
         if !is_met && self.approved != Some(actor) {
+            if let Some(shop) = self.shop_for(actor)? {
+                return self.active_account(shop);
+            }
             let signed = self.keys;
             return self.restricted_key_of(actor, signed);
         }
@@ -264,7 +268,9 @@ impl<'c, 'a> Signers<'c, 'a> {
         }
         for key in signed.iter().map(|key| restricted_key::Key { owner, key: *key }) {
             let Some(state) = restricted::stored(self.overlay, key)? else { continue };
-            if Some(state.granted_by) != keys_digest(self.overlay, owner)? {
+            if Some(state.granted_by) != keys_digest(self.overlay, owner)?
+                || is_dismissed(self.overlay, key, self.now, self.config)?
+            {
                 continue;
             }
             let verdict = if is_payment_code(&state.terms) {
@@ -282,6 +288,12 @@ impl<'c, 'a> Signers<'c, 'a> {
             match verdict {
                 Ok(()) => {
                     self.restricted.push((self.place, key));
+                    if let Some(Instruction::AccountOpen { keys, .. }) = self.present()
+                        && self.config.staff_roles_are_enforced
+                        && let Some(reason) = staff_key_among(self.overlay, owner, keys, self.now)?
+                    {
+                        return self.refuse(reason);
+                    }
                     return Ok(());
                 }
                 Err(refusal) => fault = RefusalReason::RestrictedKey(refusal),

@@ -14,12 +14,15 @@ use crate::families::{Class, Family, Nothing, Profile};
 use crate::state::Unreadable;
 use syndic_types::account::{AccountId, FreezeGrade, KeySet, Label};
 use syndic_types::codec::{Text, Version};
+use syndic_types::families::rights;
+use syndic_types::families::staff::{cash_account, is_cash};
+use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::AccountInstruction;
 use syndic_types::instruction::Actor;
 use syndic_types::numbers::Timestamp;
 use syndic_types::receipt::Invariant;
 use syndic_types::receipt::RefusalReason;
-use syndic_types::state::{AccountState, AccountStatus, StateKey, StateValue};
+use syndic_types::state::{AccountState, AccountStatus, InstitutionStatus, StateKey, StateValue};
 
 /// An account that was just opened.
 pub(crate) const fn opened(keys: KeySet, label: Label, now: Timestamp) -> AccountState {
@@ -94,7 +97,7 @@ impl Execution<'_, '_> {
         let standing = self.standing(account)?.not_closed()?;
         self.check_keys(keys)?;
         standing.may_act()?;
-        super::key_recovery::end(self.overlay, account)?;
+        super::key_recovery::end(self, account)?;
         self.replace_keys(account, keys)
     }
 
@@ -103,6 +106,18 @@ impl Execution<'_, '_> {
             self.note_key_change(Actor::Account(account))?;
         }
         self.change_account(account, |state| state.keys = keys.clone())
+    }
+
+    /// Gives a bank's cash account the bank's new operator keys, whatever keys it has.
+    pub(super) fn hand_over_cash(&mut self, bank: InstitutionCode, operator: &KeySet) -> Result<(), Stop> {
+        let cash = cash_account(bank);
+        if self.config.cash_follows_operator
+            && self.overlay.account(cash)?.is_some_and(|state| state.status != AccountStatus::Closed)
+        {
+            self.concerned.push(cash);
+            self.replace_keys(cash, operator)?;
+        }
+        Ok(())
     }
 
     fn account_freeze(&mut self, account: AccountId, grade: FreezeGrade, reason: &Text<140>) -> Result<(), Stop> {
@@ -120,6 +135,15 @@ impl Execution<'_, '_> {
 
     fn account_close(&mut self, account: AccountId) -> Result<(), Stop> {
         self.standing(account)?.not_closed()?;
+        if self.config.cash_follows_operator
+            && is_cash(account)
+            && self
+                .overlay
+                .institution(account.institution)?
+                .is_some_and(|bank| bank.status != InstitutionStatus::Removed)
+        {
+            return Err(RefusalReason::Rights(rights::Refusal::CashAccount).into());
+        }
         let holdings = self.overlay.account(account)?.map_or(0, |state| state.holdings);
         if holdings > 0 {
             return Err(RefusalReason::AccountNotEmpty { account, holdings }.into());

@@ -14,15 +14,17 @@ use crate::execution::authority::{keys_digest, own_keys};
 use crate::execution::expiry::{self, HOUR_MILLISECONDS, Reservation, is_over};
 use crate::execution::restricted::Need;
 use crate::execution::signers::Signers;
-use crate::execution::staff::{is_officer, officers_have_approved};
+use crate::execution::staff::{officers_among, officers_can_approve, only_revokes};
 use crate::execution::{Execution, Stop, listed};
 use crate::state::{Overlay, Unreadable};
 use syndic_types::account::{AccountId, AccountNumber, KEYS_MAX};
 use syndic_types::codec::{List, Version};
 use syndic_types::families::approvals::{Instruction, Key, Refusal, State, Status, Terms};
-use syndic_types::families::restricted_key::{self, Permission};
+use syndic_types::families::restricted_key::Permission;
+use syndic_types::families::staff::OFFICERS_NEEDED;
 use syndic_types::instruction::{Actor, Instruction as AnyInstruction};
 use syndic_types::numbers::Timestamp;
+use syndic_types::protocol::ProtocolConfig;
 use syndic_types::receipt::{Invariant, RefusalReason};
 use syndic_types::signature::PublicKey;
 use syndic_types::state::{EndingKey, KeyPrefix, StateKey, StateValue};
@@ -74,7 +76,8 @@ impl Family for Rules {
                 signers.key_of(key.owner, *by)
             }
             Instruction::Execute { .. } => {
-                match executable(signers.overlay, key, signers.place, signers.instructions, signers.now) {
+                match executable(signers.overlay, key, signers.place, signers.instructions, signers.now, signers.config)
+                {
                     Ok(_) => signers.act_as_approved(key.owner),
                     Err(Stop::Refused(reason)) => signers.refuse(reason),
                     Err(Stop::Unreadable) => Err(Unreadable),
@@ -97,7 +100,17 @@ impl Family for Rules {
                 State { status: Status::Rejected(*by), ..state }
             }
             Instruction::Execute { .. } => {
-                let state = executable(execution.overlay, key, execution.instruction, execution.instructions, now)?;
+                let state = executable(
+                    execution.overlay,
+                    key,
+                    execution.instruction,
+                    execution.instructions,
+                    now,
+                    execution.config,
+                )?;
+                if !is_approved_by_owner(execution.overlay, key.owner, &state.approvals)? {
+                    execution.rely_on_officers(&state)?;
+                }
                 State { status: Status::Executed(execution.transaction), ..state }
             }
         };
@@ -180,10 +193,11 @@ fn executable(
     place: u8,
     instructions: &[AnyInstruction],
     now: Timestamp,
+    config: &ProtocolConfig,
 ) -> Result<State, Stop> {
     let state = remembered(overlay, key, now)?.ok_or(refused(Refusal::Unknown))?;
     check_live(overlay, &state, now)?;
-    if !is_approved(overlay, &state.terms, &state.approvals, now)? {
+    if !is_approved(overlay, &state.terms, &state.approvals, now, config)? {
         return Err(refused(Refusal::Incomplete));
     }
     let is_as_approved =
@@ -196,13 +210,21 @@ fn is_approved(
     terms: &Terms,
     approvals: &[PublicKey],
     now: Timestamp,
+    config: &ProtocolConfig,
 ) -> Result<bool, Unreadable> {
-    Ok(own_keys(overlay, terms.owner)?.is_some_and(|own| own.is_met_by(approvals))
-        || officers_have_approved(overlay, terms, approvals, now)?)
+    Ok(is_approved_by_owner(overlay, terms.owner, approvals)?
+        || (officers_among(overlay, terms.owner, approvals, now, config)?.len() >= OFFICERS_NEEDED
+            && officers_can_approve(terms)))
 }
 
-fn check_may_act(execution: &mut Execution<'_, '_>, owner: Actor) -> Result<(), Stop> {
-    if let Actor::Account(account) = owner {
+fn is_approved_by_owner(overlay: &mut Overlay<'_>, owner: Actor, approvals: &[PublicKey]) -> Result<bool, Unreadable> {
+    Ok(own_keys(overlay, owner)?.is_some_and(|own| own.is_met_by(approvals)))
+}
+
+fn check_may_act(execution: &mut Execution<'_, '_>, terms: &Terms) -> Result<(), Stop> {
+    if let Actor::Account(account) = terms.owner
+        && !(execution.config.staff_roles_are_enforced && only_revokes(terms))
+    {
         execution.standing(account)?.not_closed()?.may_act()?;
     }
     Ok(())
@@ -224,7 +246,7 @@ fn submit(execution: &mut Execution<'_, '_>, terms: &Terms, by: PublicKey) -> Re
         return Err(refused(Refusal::Malformed));
     }
     execution.check_deadline(terms.expires)?;
-    check_may_act(execution, terms.owner)?;
+    check_may_act(execution, terms)?;
     let until = terms.expires.saturating_add(execution.parameters.order_retention.max(RETENTION_MIN));
     expiry::note(execution.overlay, until, EndingKey::Entry(StateKey::Approvals(key)))?;
     Ok(State {
@@ -247,15 +269,19 @@ fn approve(execution: &mut Execution<'_, '_>, terms: &Terms, keys: &[PublicKey])
         return Err(refused(Refusal::Conflict(state.transaction)));
     }
     check_live(execution.overlay, &state, now)?;
-    check_may_act(execution, terms.owner)?;
+    check_may_act(execution, terms)?;
     // The signers were checked against the keys at the start of the transaction, which may have replaced them since.
     let owner = terms.owner;
     let own = own_keys(execution.overlay, owner)?.ok_or(RefusalReason::Unauthorised(owner))?;
     let mut approvals = state.approvals.to_vec();
     for key in keys {
         let is_own = own.keys.iter().any(|each| each.key == *key);
-        if !is_own && !is_officer(execution.overlay, restricted_key::Key { owner, key: *key }, now)? {
-            return Err(RefusalReason::Unauthorised(owner).into());
+        if !is_own {
+            let officer = officers_among(execution.overlay, owner, &[*key], now, execution.config)?.pop();
+            execution.check_officer(
+                officer.ok_or(RefusalReason::Unauthorised(owner))?,
+                &terms.decoded().unwrap_or_default(),
+            )?;
         }
         if !approvals.contains(key) {
             approvals.push(*key);
@@ -268,7 +294,7 @@ fn approve(execution: &mut Execution<'_, '_>, terms: &Terms, keys: &[PublicKey])
     if approvals.len() == state.approvals.len() {
         return Err(refused(Refusal::AlreadyGiven));
     }
-    if state.status == Status::Pending && is_approved(execution.overlay, terms, &approvals, now)? {
+    if state.status == Status::Pending && is_approved(execution.overlay, terms, &approvals, now, execution.config)? {
         state.status = Status::Approved(now);
         expiry::note(execution.overlay, terms.expires, EndingKey::Entry(StateKey::Approvals(key)))?;
     }

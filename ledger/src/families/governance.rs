@@ -212,8 +212,9 @@ impl Execution<'_, '_> {
         let before = self.candidates()?;
         let needed_before = self.validators_min()?;
         for change in changes {
-            if let Change::SetOperatorKeys { institution, .. } = change {
+            if let Change::SetOperatorKeys { institution, operator } = change {
                 self.note_key_change(Actor::Institution(*institution))?;
+                self.hand_over_cash(*institution, operator)?;
             }
             for (key, value) in self.writes_of(change)? {
                 self.overlay.set(key, Some(value))?;

@@ -1,6 +1,7 @@
 //! Key recovery: start, object, withdraw, complete.
 //!
 //! - the keys change only after the whole delay, and only if the holder neither objected nor changed them meanwhile;
+//! - with the holder's earlier consent, an objection from a frozen account only lengthens the delay, once;
 //! - the institution can't keep the holder from objecting: neither a freeze nor a full state refuses that;
 //! - every step shows in the account's history and events.
 
@@ -10,12 +11,15 @@ use super::{Class, Expiry, Family, HoldingKey, Nothing, Profile};
 use crate::checks::{Rule, TransactionChange};
 use crate::execution::expiry::{self, Reservation, is_over};
 use crate::execution::restricted::Need;
+use crate::execution::rights::{consent_until, last_recovery, put, started_recovery};
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop};
 use crate::state::{Overlay, Unreadable};
 use syndic_types::account::{AccountId, KeySet};
 use syndic_types::codec::Version;
 use syndic_types::families::key_recovery::{Action, DELAY_MAX, DELAY_MIN, Instruction, Key, Refusal, State};
+use syndic_types::families::rights::{self, DISPUTE_DELAY, Recovery, Stage};
+use syndic_types::families::staff::is_cash;
 use syndic_types::numbers::Timestamp;
 use syndic_types::receipt::{Invariant, RefusalReason};
 use syndic_types::state::{EndingKey, KeyPrefix, StateKey, StateValue};
@@ -49,8 +53,14 @@ impl Family for Rules {
             Action::Object => signers.account(account),
             Action::Complete => match pending(signers.overlay, account, signers.now)? {
                 None => signers.refuse(RefusalReason::KeyRecovery(Refusal::Unknown(account))),
-                Some(state) if state.keys.is_met_by(signers.keys) => Ok(()),
-                Some(_) => signers.refuse(RefusalReason::KeyRecovery(Refusal::NewKeysMissing)),
+                Some(state) if !state.keys.is_met_by(signers.keys) => {
+                    signers.refuse(RefusalReason::KeyRecovery(Refusal::NewKeysMissing))
+                }
+                // Operator keys that were replaced since may have started it.
+                Some(_) if signers.config.cash_follows_operator && is_cash(account) => {
+                    signers.administrator_of(account.institution)
+                }
+                Some(_) => Ok(()),
             },
         }
     }
@@ -58,18 +68,32 @@ impl Family for Rules {
     fn apply(instruction: &Instruction, execution: &mut Execution<'_, '_>) -> Result<(), Stop> {
         let (account, refuse) = (instruction.account, |refusal| Err(RefusalReason::KeyRecovery(refusal).into()));
         execution.concerned.push(account);
-        execution.standing(account)?.not_closed()?;
-        match (&instruction.action, pending(execution.overlay, account, execution.now)?) {
-            (Action::Start { keys, delay }, None) => return start(execution, account, keys, *delay),
-            (Action::Start { .. }, Some(_)) => return refuse(Refusal::Pending(account)),
-            (_, None) => return refuse(Refusal::Unknown(account)),
-            (Action::Object | Action::Withdraw, Some(_)) => {}
-            (Action::Complete, Some(state)) if execution.now < state.effective => {
-                return refuse(Refusal::TooEarly(state.effective));
+        let (is_frozen, now) = (execution.standing(account)?.not_closed()?.may_act().is_err(), execution.now);
+        let Some(mut recovery) = pending(execution.overlay, account, now)? else {
+            let Action::Start { keys, delay } = &instruction.action else { return refuse(Refusal::Unknown(account)) };
+            return start(execution, account, keys, *delay);
+        };
+        let is_disputed = matches!(recovery.stage, Stage::Disputed(_));
+        recovery.stage = match instruction.action {
+            Action::Start { .. } => return refuse(Refusal::Pending(account)),
+            Action::Object if is_frozen && is_disputed => {
+                return Err(RefusalReason::Rights(rights::Refusal::Disputed(recovery.effective)).into());
             }
-            (Action::Complete, Some(state)) => execution.replace_keys(account, &state.keys)?,
-        }
-        Ok(execution.overlay.set(StateKey::KeyRecovery(Key(account)), None)?)
+            Action::Object if is_frozen && recovery.has_consent => {
+                recovery.effective = recovery.effective.max(now.saturating_add(DISPUTE_DELAY));
+                Stage::Disputed(now)
+            }
+            Action::Object => Stage::Stopped(now),
+            Action::Withdraw => Stage::Withdrawn,
+            Action::Complete if now < recovery.effective => return refuse(Refusal::TooEarly(recovery.effective)),
+            Action::Complete if is_disputed && !is_frozen => return Err(RefusalReason::NotFrozen(account).into()),
+            Action::Complete => {
+                execution.replace_keys(account, &recovery.keys)?;
+                Stage::Completed
+            }
+        };
+        record(execution, account, recovery)?;
+        Ok(execution.overlay.remove(StateKey::KeyRecovery(Key(account)))?)
     }
 }
 
@@ -79,27 +103,39 @@ fn start(execution: &mut Execution<'_, '_>, account: AccountId, keys: &KeySet, d
         return Err(RefusalReason::KeyRecovery(Refusal::Delay).into());
     }
     let state = State { version: Version, keys: keys.clone(), effective: execution.now.saturating_add(delay) };
+    let has_consent = consent_until(execution.overlay, account, execution.now)?.is_some();
+    let recovery = Recovery {
+        version: Version,
+        keys: keys.clone(),
+        effective: state.effective,
+        has_consent,
+        stage: Stage::Started,
+    };
+    record(execution, account, recovery)?;
     let (key, until) = (StateKey::KeyRecovery(Key(account)), state.until());
     execution.overlay.set(key, Some(StateValue::KeyRecovery(Box::new(state))))?;
     Ok(expiry::note(execution.overlay, until, EndingKey::Entry(key))?)
 }
 
-fn stored(overlay: &mut Overlay<'_>, account: AccountId) -> Result<Option<State>, Unreadable> {
-    match overlay.get(StateKey::KeyRecovery(Key(account)))? {
-        None => Ok(None),
-        Some(StateValue::KeyRecovery(state)) => Ok(Some((**state).clone())),
-        Some(_) => Err(Unreadable),
+fn record(execution: &mut Execution<'_, '_>, account: AccountId, recovery: Recovery) -> Result<(), Unreadable> {
+    if execution.config.recoveries_are_recorded {
+        put(execution.overlay, rights::Key::Recovery(account), rights::State::Recovery(recovery))?;
     }
+    Ok(())
 }
 
-fn pending(overlay: &mut Overlay<'_>, account: AccountId, now: Timestamp) -> Result<Option<State>, Unreadable> {
-    Ok(stored(overlay, account)?.filter(|state| !is_over(state.until(), now)))
+fn pending(overlay: &mut Overlay<'_>, account: AccountId, now: Timestamp) -> Result<Option<Recovery>, Unreadable> {
+    Ok(last_recovery(overlay, account)?.filter(|recovery| recovery.is_pending(now)))
 }
 
 /// Ends the recovery of an account whose holder has shown that the keys are not lost.
-pub(super) fn end(overlay: &mut Overlay<'_>, account: AccountId) -> Result<(), Unreadable> {
+pub(super) fn end(execution: &mut Execution<'_, '_>, account: AccountId) -> Result<(), Unreadable> {
+    let now = execution.now;
+    if let Some(recovery) = pending(execution.overlay, account, now)? {
+        record(execution, account, Recovery { stage: Stage::Stopped(now), ..recovery })?;
+    }
     // Without one nothing is written, as in the protocols that have no recoveries.
-    stored(overlay, account)?.map_or(Ok(()), |_| overlay.set(StateKey::KeyRecovery(Key(account)), None))
+    execution.overlay.remove(StateKey::KeyRecovery(Key(account)))
 }
 
 impl Expiry for Rules {
@@ -111,7 +147,7 @@ impl Expiry for Rules {
 
     fn can_forget(overlay: &mut Overlay<'_>, key: StateKey, now: Timestamp) -> Result<bool, Unreadable> {
         let StateKey::KeyRecovery(Key(account)) = key else { return Ok(false) };
-        Ok(stored(overlay, account)?.is_some_and(|state| is_over(state.until(), now)))
+        Ok(started_recovery(overlay, account)?.is_some_and(|state| is_over(state.until(), now)))
     }
 
     fn check_closing(_: &mut Overlay<'_>, _: AccountId) -> Result<(), Stop> {

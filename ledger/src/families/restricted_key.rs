@@ -19,6 +19,7 @@ use syndic_types::codec::{List, Version};
 use syndic_types::families::restricted_key::{
     Instruction, Key, PAYMENT_CODE_MILLISECONDS_MAX, Permission, Refusal, State, Terms,
 };
+use syndic_types::families::staff::is_cash;
 use syndic_types::instruction::Actor;
 use syndic_types::numbers::Timestamp;
 use syndic_types::receipt::{Invariant, RefusalReason};
@@ -73,7 +74,14 @@ impl Family for Rules {
 
 fn grant(execution: &mut Execution<'_, '_>, key: Key, terms: &Terms) -> Result<(), Stop> {
     if let Actor::Account(account) = key.owner {
-        execution.standing(account)?.not_closed()?.may_act()?;
+        let standing = execution.standing(account)?.not_closed()?;
+        // A bank must be able to enrol the officers who will unfreeze its cash account.
+        if !(execution.config.cash_follows_operator
+            && is_cash(account)
+            && terms.permissions.contains(&Permission::Officer))
+        {
+            standing.may_act()?;
+        }
     }
     execution.check_keys(&KeySet::single(key.key))?;
     if !is_well_formed(key.owner, terms) {
@@ -97,15 +105,17 @@ fn grant(execution: &mut Execution<'_, '_>, key: Key, terms: &Terms) -> Result<(
 
 fn is_well_formed(owner: Actor, terms: &Terms) -> bool {
     let runs_campaigns = terms.permissions.contains(&Permission::Campaign);
+    let is_capped = terms.permissions.contains(&Permission::Capped);
     let suits_owner = match owner {
         Actor::Account(_) => !runs_campaigns && !terms.permissions.contains(&Permission::Teller),
         Actor::Institution(_) => {
-            use Permission::{Campaign, Officer, Record, Teller};
-            terms.daily_limits.is_empty()
-                && terms.permissions.iter().all(|each| matches!(each, Campaign | Record | Teller | Officer))
+            use Permission::{Campaign, Capped, Officer, Record, Teller};
+            (is_capped || terms.daily_limits.is_empty())
+                && terms.permissions.iter().all(|each| matches!(each, Campaign | Record | Teller | Officer | Capped))
         }
     };
     suits_owner
+        && (!is_capped || terms.permissions.contains(&Permission::Officer))
         && (!is_payment_code(terms) || (terms.permissions.len() == 1 && terms.daily_limits.len() == 1))
         && !terms.permissions.is_empty()
         && terms.permissions.is_sorted_by(|one, next| one < next)
@@ -160,4 +170,4 @@ mod payment_code_tests;
 #[cfg(test)]
 mod staff_tests;
 #[cfg(test)]
-mod tests;
+pub(super) mod tests;

@@ -106,7 +106,11 @@ impl Family for Rules {
                 execution.put_settlement(Key::Member(currency, by), Some(State::Member(member)))
             }
             Instruction::CloseOut { currency, by, defaulter } => execution.close_out(currency, by, defaulter),
-            Instruction::Close { currency, cycle } => execution.close_cycle(currency, cycle),
+            Instruction::Close { currency, cycle } => {
+                execution.close_cycle(currency, cycle)?;
+                let members = execution.clearing(currency)?.members;
+                Ok(members.iter().try_for_each(|account| execution.mark_settlement_account(*account))?)
+            }
             Instruction::Voucher { currency, by, voucher, is_cleared } => {
                 execution.clear_voucher(currency, by, voucher, is_cleared)
             }
@@ -183,7 +187,10 @@ impl Execution<'_, '_> {
 
     /// A member's settlement account.
     pub(super) fn member_account(&mut self, currency: AssetCode, member: InstitutionCode) -> Result<AccountId, Stop> {
-        self.clearing(currency)?.account_of(member).ok_or(refused(Refusal::NoMember(member)))
+        let account = self.clearing(currency)?.account_of(member).ok_or(refused(Refusal::NoMember(member)))?;
+        // It may have joined before protocol 5.
+        self.mark_settlement_account(account)?;
+        Ok(account)
     }
 
     fn clearing_member(&mut self, currency: AssetCode, institution: InstitutionCode) -> Result<Member, Stop> {
@@ -261,6 +268,7 @@ impl Execution<'_, '_> {
         members.sort();
         let members = List::try_from(members).map_err(|_| refused(Refusal::TooManyMembers))?;
         self.move_sender(currency, account)?;
+        self.mark_settlement_account(account)?;
         self.emit(EventKind::Settlement(Event::Membership { currency, institution, is_member: true }));
         self.put_settlement(Key::Clearing(currency), Some(State::Clearing(Clearing { members, ..clearing })))
     }

@@ -54,6 +54,7 @@ pub(super) const FAMILIES: Declarations = Declarations {
     campaign: None,
     authority: None,
     standby: None,
+    rights: None,
 };
 
 const NOT_ALLOWED: &str = "payment_not_allowed";

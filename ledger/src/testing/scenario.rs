@@ -11,13 +11,17 @@
 //! - `quit A` abandons all that A has available, and closes it;
 //! - `room 640` sets the state quota.
 
-use super::{START, Script, World, account, after, asset, key};
+use super::{START, Script, World, account, actor, after, asset, key};
 use crate::checks::{Rule, TransactionChange};
+use crate::execution::listed;
 use crate::state::Touched;
 use crate::{Effects, Reservation, audit, reservation};
+use syndic_types::families::approvals;
 use syndic_types::genesis::Parameters;
+use syndic_types::instruction::Instruction;
 use syndic_types::numbers::Timestamp;
 use syndic_types::receipt::{Change, Outcome, Place, Receipt};
+use syndic_types::signature::PublicKey;
 use syndic_types::state::{StateKey, StateValue};
 
 impl Script {
@@ -56,6 +60,40 @@ impl World {
         }
         assert!(wrong.is_empty(), "{}", wrong.join("\n"));
         self
+    }
+
+    /// Has some keys submit and approve instructions as a request, and executes it. `expected` is the first refusal's code.
+    #[track_caller]
+    pub(crate) fn ask(&mut self, owner: &str, approvers: &str, text: &str, expected: &str) -> &mut Self {
+        let terms = self.request(owner, text);
+        let keys: Vec<_> = approvers.split(',').map(key).collect();
+        let submit = approvals::Instruction::Submit { terms: terms.clone(), by: keys[0] };
+        let approve = |by: PublicKey| approvals::Instruction::Approve { terms: terms.clone(), keys: listed([by]) };
+        let mut steps = vec![(vec![Instruction::from(submit)], keys[0])];
+        steps.extend(keys.iter().map(|by| (vec![approve(*by).into()], *by)));
+        steps.push(([vec![terms.execute().into()], terms.decoded().unwrap()].concat(), key("node of YZ")));
+        let refusal = steps.into_iter().map(|(all, by)| self.outcome(all, by)).find(|code| code != "applied");
+        assert_eq!(refusal.as_deref().unwrap_or("applied"), expected, "{approvers}: {text}");
+        self
+    }
+
+    /// The terms of a new approval request.
+    pub(crate) fn request(&self, owner: &str, text: &str) -> approvals::Terms {
+        let all: Vec<_> = text.split(';').map(|each| self.instruction(each.trim())).collect();
+        approvals::Terms {
+            owner: actor(owner),
+            reference: self.count.to_string().parse().unwrap(),
+            note: "".parse().unwrap(),
+            instructions: approvals::Terms::encode_instructions(&all).unwrap(),
+            expires: after("3d"),
+        }
+    }
+
+    /// Sends instructions with one signature, and gives `applied` or the refusal's code.
+    pub(crate) fn outcome(&mut self, instructions: Vec<Instruction>, by: PublicKey) -> String {
+        self.now += 1;
+        let transaction = self.signed(instructions, vec![by]);
+        self.send(transaction).rsplit(' ').next().unwrap().to_owned()
     }
 
     fn scenario_step(&mut self, step: &str) -> String {

@@ -64,6 +64,7 @@ mod dev {
     pub(crate) mod paying_twice;
     mod payouts;
     mod proofs;
+    mod rights;
     mod signing;
     mod simulations;
     mod statements;

@@ -63,12 +63,17 @@ pub enum Permission {
     Teller,
     /// For staff: approving requests together with a second officer. From protocol 4.
     Officer,
+    /// Beside `Officer`: the requests that the key approves count against its daily limits. From protocol 5.
+    Capped,
 }
 
 impl Permission {
     /// The first protocol version in which it can be granted. Internal to Syndic's crates.
     #[doc(hidden)]
     pub const fn since(self) -> u32 {
+        if matches!(self, Self::Capped) {
+            return 5;
+        }
         if matches!(self, Self::Interbank | Self::PayOnce | Self::Teller | Self::Officer) { 4 } else { 3 }
     }
 }
@@ -208,7 +213,8 @@ refusals! { Refusal, money;
     Malformed => "key_terms_malformed", Permanent, Public,
         "invalid terms: a restricted key needs sorted permissions and limits without repeats; `campaign` and `teller` \
          are for institutions, and `campaign` needs an asset prefix; an institution's key can otherwise have only \
-         `record` and `officer`; `payonce` stands alone, with one limit";
+         `record`, `officer` and `capped`, and limits only with `capped`, which needs `officer`; \
+         `payonce` stands alone, with one limit";
     Unknown => "no_restricted_key", Transient, Public, "the owner has no such restricted key";
     CodeUsed => "payment_code_used", Permanent, Public, "the payment code has already paid";
     CodeLimit { asset, limit } => "payment_code_limit", Permanent, Public,

@@ -79,7 +79,7 @@ pub struct CampaignsQuery {
 /// An institution's permission for one of a merchant's keys to create vouchers and points.
 #[json]
 pub struct CampaignGrant {
-    /// The merchant's key.
+    /// The merchant's key. For a grant to the account, its key with the greatest weight.
     pub key: PublicKeyText,
     /// The prefix that its asset codes must have.
     pub asset_prefix: String,

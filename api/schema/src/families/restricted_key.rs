@@ -102,6 +102,8 @@ permissions! {
     Teller "teller",
     /// Approve requests together with a second officer. Needs protocol 4.
     Officer "officer",
+    /// Beside `officer`: what the approved requests mint or pay counts against the daily limits. Needs protocol 5.
+    Capped "capped",
 }
 
 /// An amount of an asset per day.
@@ -284,8 +286,10 @@ extended! {
         pub spent_today: Vec<DailyAmount>,
     }
     struct RestrictedKeyJson = "RestrictedKeyJson" {
-        /// All permissions, if one of them needs protocol 4 or later, which clients of release 0.2.0 cannot read.
+        /// All permissions but `capped`, if one of them needs protocol 4 or later, which clients of release 0.2.0 cannot read.
         all_permissions: Option<Vec<KeyPermission>>,
+        /// True if it also has the permission `capped`, which clients of release 0.3.0 cannot read.
+        is_capped: Option<bool>,
     }
     struct RestrictedKeyView;
 }
@@ -299,13 +303,16 @@ impl Serialize for RestrictedKey {
         }
         let mut terms = self.terms.clone();
         terms.permissions.retain(is_released);
-        RestrictedKeyView { terms: &terms, all_permissions: Some(all), ..view }.serialize(serializer)
+        let is_capped = all.contains(&KeyPermission::Capped).then_some(&true);
+        let others: Vec<_> = all.iter().copied().filter(|each| *each != KeyPermission::Capped).collect();
+        RestrictedKeyView { terms: &terms, all_permissions: Some(&others), is_capped, ..view }.serialize(serializer)
     }
 }
 
 impl From<RestrictedKeyJson> for RestrictedKey {
     fn from(mut json: RestrictedKeyJson) -> Self {
         json.terms.permissions = json.all_permissions.take().unwrap_or(json.terms.permissions);
+        json.terms.permissions.extend((json.is_capped == Some(true)).then_some(KeyPermission::Capped));
         json.released()
     }
 }

@@ -3,11 +3,12 @@
 use crate::query::ledger_view::LedgerView;
 use crate::query::pagination::{PageLimit, scan_page};
 use crate::query::stored_files::ledger_time;
-use crate::server::error::Failure;
+use crate::server::error::{Failure, unreadable};
 use syndic_api_schema::account::WeightedKey;
+use syndic_ledger::BlockContext;
 use syndic_types::account::KeySet;
 use syndic_types::families::approvals::State;
-use syndic_types::families::restricted_key::Permission;
+use syndic_types::families::restricted_key::{Key, Permission};
 use syndic_types::families::staff::OFFICERS_NEEDED;
 use syndic_types::signature::PublicKey;
 use syndic_types::state::{KeyPrefix, StateKey, StateValue};
@@ -18,12 +19,18 @@ pub(super) fn awaited(
     view: &LedgerView<'_>,
     request: &State,
     own: &KeySet,
+    moment: BlockContext,
 ) -> Result<Option<(Vec<WeightedKey>, u32)>, Failure> {
     let is_from_own_key = own.keys.iter().any(|each| each.key == request.submitted_by);
     if is_from_own_key || !syndic_ledger::officers_can_approve(&request.terms) {
         return Ok(None);
     }
-    let staff = staff_of(view, request)?;
+    let mut staff = Vec::new();
+    for (key, is_officer) in staff_of(view, request)? {
+        if !syndic_ledger::is_dismissed(view, moment, Key { owner: request.terms.owner, key }).map_err(unreadable)? {
+            staff.push((key, is_officer));
+        }
+    }
     let officers = staff.iter().filter_map(|(key, is_officer)| is_officer.then_some(*key));
     let (approved, awaited): (Vec<_>, Vec<_>) = officers.partition(|key| request.approvals.contains(key));
     if approved.is_empty() && !staff.iter().any(|(key, _)| *key == request.submitted_by) {

@@ -1,13 +1,14 @@
 //! What outlives a change of an account's keys: listing it, and deciding whether to suspend it.
 
 use crate::back_office::outstanding::{groups, is_authorised, sender};
+use crate::commands::shop::granted_keys;
 use crate::context::{AssetBook, GlobalArguments, has_protocol_4, needs_protocol_4};
 use crate::terminal::failure::Failure;
 use crate::terminal::output;
 use crate::terminal::showing::{table, text};
 use crate::terms::signed_terms::confirm;
 use clap::Args;
-use futures::future::{join, join3};
+use futures::future::join3;
 use serde::Deserialize;
 use std::io::IsTerminal;
 use std::time::Duration;
@@ -179,6 +180,17 @@ async fn review_payments(client: &Client, account: AccountId) -> bool {
     all.iter().any(is_authorised)
 }
 
+/// Lists the bank's grants that stay with a key instead of following the account.
+async fn review_grants(client: &Client, account: AccountId) {
+    let keys = in_time(granted_keys(client, account)).await;
+    let lines = keys.map(|keys| keys.iter().map(|(key, prefix)| format!("{key} ({prefix}*)")).collect::<Vec<_>>());
+    if tell("keys with a grant from the bank", "can still issue the shop's vouchers and points", lines) {
+        output::note(format_args!(
+            "hint:  ask the bank to run `syndic shop convert {account}` or `syndic shop revoke {account}`"
+        ));
+    }
+}
+
 fn is_wanted() -> bool {
     output::note("Suspend them until you confirm each one? Do so if a key was stolen. Type yes or no:");
     let mut answer = String::new();
@@ -194,7 +206,12 @@ impl Suspension {
         if self.suspend_consents && !can_suspend {
             return Err(needs_protocol_4("--suspend-consents"));
         }
-        let (has_consents, voids) = join(review(client, account, can_suspend), review_payments(client, account)).await;
+        let (has_consents, voids, ()) = join3(
+            review(client, account, can_suspend),
+            review_payments(client, account),
+            review_grants(client, account),
+        )
+        .await;
         if voids && may_ask && !self.allow_unpaid && std::io::stdin().is_terminal() && std::io::stderr().is_terminal() {
             confirm("Change the keys and void these payments? Type yes:")?;
         }

@@ -4,7 +4,7 @@ use proptest::prelude::*;
 use syndic_types::families::restricted_key::Limit;
 
 /// `grant A till transfer,gift 30CZK until 60000`, with a prefix such as `TEA*` or `-` in place of the limit; `revoke A till`.
-pub(super) const SCRIPT: Script = Script {
+pub(in crate::families) const SCRIPT: Script = Script {
     protocol: 3,
     verbs: |words| match *words {
         ["grant", owner, name, permissions, limit, "until", until] => {
@@ -31,7 +31,10 @@ pub(super) const SCRIPT: Script = Script {
 fn permission(name: &str) -> Permission {
     use Permission::*;
     let all = [Read, Transfer, Refund, Hold, Gift, Offer, Auction, Request, Present, Redeem, Reverse, Record, Campaign];
-    all.into_iter().chain([PayOnce, Teller, Officer]).find(|each| format!("{each:?}").to_lowercase() == name).unwrap()
+    all.into_iter()
+        .chain([PayOnce, Teller, Officer, Capped])
+        .find(|each| format!("{each:?}").to_lowercase() == name)
+        .unwrap()
 }
 
 const CAMPAIGN: &str = "create TEA BK 0 voucher; terms TEA 5 from C at B until 60000; mint 2 TEA A";

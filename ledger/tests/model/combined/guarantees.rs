@@ -57,8 +57,8 @@ use ledger::{Ledger, Sent, Step};
 use syndic_types::families::restricted_key::Permission;
 use syndic_types::families::{
     agreement, alias, approval, approvals, authority, contract, distribution, entitlement, firm_quote, fx, hold,
-    interbank, key_recovery, mandate, payment_order, payment_return, payout, policy, restricted_key, settlement,
-    standing_order,
+    interbank, key_recovery, mandate, payment_order, payment_return, payout, policy, restricted_key, rights,
+    settlement, standing_order,
 };
 use syndic_types::governance::Change;
 use syndic_types::instruction::{FamilyInstruction as Family, Transfer, TransferAmount};

@@ -27,8 +27,9 @@ macro_rules! kinds {
                     | payout::Instruction::Store(_)
                     | payout::Instruction::Release { .. }
                 ) => None,
-                // The checkers of the guarantees cover what protocol 4 adds.
+                // The checkers of the guarantees cover what protocols 4 and 5 add.
                 Family::Authority(_) | Family::Entitlement(_) | Family::FirmQuote(_) | Family::Interbank(_)
+                | Family::Rights(_)
                 | Family::Agreement(agreement::Instruction::Refund { .. })
                 | Family::Distribution(distribution::Instruction::Limit { .. })
                 | Family::Distribution(distribution::Instruction::Defer { .. })

@@ -10,31 +10,36 @@ use syndic_types::account::AccountId;
 const NAMES: &str = "A=AB11-1001 B=CD23-2002 S=AB83-3003 ALICE='--key net/keys/alice.key' \
                      BOB='--key net/keys/bob.key'";
 
-struct Scene {
+pub(super) struct Scene {
     network: TestNetwork,
     shell: Shell,
 }
 
 impl Scene {
-    fn start() -> Self {
+    pub(super) fn start() -> Self {
+        Self::under(syndic_types::protocol::PROTOCOL_NEWEST)
+    }
+
+    fn under(protocol: u32) -> Self {
+        let protocol = protocol.to_string();
         let shell = Shell::installed();
         let directory = shell.path("net");
-        let arguments = ["--dir", directory.to_str().unwrap()];
+        let arguments = ["--dir", directory.to_str().unwrap(), "--protocol", &protocol];
         Self { network: TestNetwork::start_with(programs().join("syndic-node"), &arguments).unwrap(), shell }
     }
 
-    fn run(&self, command: &str) -> Said {
+    pub(super) fn run(&self, command: &str) -> Said {
         let node = self.network.client().node();
         self.shell.run(&format!("export SYNDIC_NODE={node} no_proxy='*'; {NAMES}; syndic {command}"))
     }
 
     #[track_caller]
-    fn done(&self, command: &str) -> Value {
+    pub(super) fn done(&self, command: &str) -> Value {
         self.run(&format!("{command} --json")).done().json()
     }
 
     #[track_caller]
-    fn refused(&self, command: &str, code: &str) {
+    pub(super) fn refused(&self, command: &str, code: &str) {
         assert_eq!(self.run(&format!("{command} --json")).json()["code"], code, "{command}");
     }
 
@@ -162,7 +167,7 @@ fn two_first_enrolments_at_once_both_succeed() {
 
 #[test]
 fn two_roles_at_once_do_not_hide_a_tellers_power_over_cash() {
-    let scene = Scene::start();
+    let scene = Scene::under(4);
     let add = |name: &str, role: &str| format!("staff add AB net/keys/{name}.key --role {role} --key net/keys/AB.key");
     scene.done(&add("bob", "teller"));
     assert_eq!(scene.race(&add("carol", "officer"), &add("carol", "teller")), "0 1");
@@ -174,7 +179,7 @@ fn two_roles_at_once_do_not_hide_a_tellers_power_over_cash() {
 
 #[test]
 fn new_operator_keys_are_not_approved_unawares_while_the_old_ones_keep_the_cash_account() {
-    let scene = Scene::start();
+    let scene = Scene::under(4);
     scene.done("staff add AB net/keys/bob.key --role officer --key net/keys/AB.key");
     let new = scene.run("keys new --unprotected --out new.key").done().out.trim().to_owned();
     scene.done(&format!("proposal create --by AB --key net/keys/AB.key --operator-key AB={new}"));
@@ -193,7 +198,7 @@ fn new_operator_keys_are_not_approved_unawares_while_the_old_ones_keep_the_cash_
 
 #[test]
 fn a_proposal_of_operator_keys_warns_until_only_they_can_control_the_cash_account() {
-    let scene = Scene::start();
+    let scene = Scene::under(4);
     scene.done("staff add AB net/keys/bob.key --key net/keys/AB.key");
     let (old, cash) =
         (scene.network.operator("AB").unwrap().public(), syndic_client::api::bank::cash_account("AB".parse().unwrap()));

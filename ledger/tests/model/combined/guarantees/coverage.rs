@@ -109,10 +109,17 @@ impl Default for Coverage {
     fn default() -> Self {
         let mut kinds = BTreeSet::new();
         collect(&Any::SHAPE, &mut kinds);
-        // That permission signs no instruction.
-        kinds.extend(permissions::all().into_iter().filter(|each| *each != Permission::Read).map(signature_with));
+        // These permissions sign no instruction.
+        kinds.extend(
+            permissions::all()
+                .into_iter()
+                .filter(|each| !matches!(each, Permission::Read | Permission::Capped))
+                .map(signature_with),
+        );
         kinds.extend(bundle_cases(None).map(|(case, _)| case.to_owned()));
-        kinds.extend([signatures::BY_OFFICERS, payouts::FILE_PAID, schedules::DATE_PAID].map(String::from));
+        kinds.extend(
+            [signatures::BY_OFFICERS, signatures::BY_SHOP, payouts::FILE_PAID, schedules::DATE_PAID].map(String::from),
+        );
         Self(kinds.into_iter().map(|kind| (kind, 0)).collect())
     }
 }

@@ -16,7 +16,9 @@ pub(super) fn officers() -> [PublicKey; 2] {
 
 pub(super) fn grant(signer: Key, permission: Permission, limits: &[Limit], prefix: &str, until: Timestamp) -> Any {
     let terms = restricted_key::Terms {
-        permissions: list([permission]),
+        permissions: list(
+            (permission == Permission::Capped).then_some(Permission::Officer).into_iter().chain([permission]),
+        ),
         daily_limits: list(limits.iter().copied()),
         asset_prefix: text(prefix),
         until,
@@ -82,6 +84,16 @@ pub(super) fn by_request(dice: &Dice, ledger: &Ledger, all: &[Any]) -> Option<(a
     let (mut cues, mut approvers) = (Vec::new(), ledger.members(owner));
     if dice.chance(if permissions::is_for_officers(&terms) { 55 } else { 10 }) {
         cues.push(appoint_officers(owner, dice.mostly(dice.much_later(), 30, dice.later())));
+        if ledger.protocol >= 5 && dice.chance(40) {
+            let limit = Limit { asset: asset(EUR), amount: Amount::new(8) };
+            cues.push(send(grant(
+                Key { owner, key: officers()[0] },
+                Permission::Capped,
+                &[limit],
+                "",
+                dice.much_later(),
+            )));
+        }
         approvers = dice.mostly(officers(), 10, [officers()[0], *approvers.first()?]).to_vec();
     }
     cues.push(submit(&terms, *approvers.first()?));
@@ -155,7 +167,35 @@ pub(super) fn recovery(dice: &Dice, ledger: &Ledger) -> Vec<Cue> {
     let cue = |action: key_recovery::Action| send(key_recovery::Instruction { account: account(number), action });
     let start = cue(Start { keys: account_keys(number, 3), delay });
     if dice.chance(55) {
-        return vec![start, cue(dice.pick(&[Object, Withdraw]))];
+        let consent = rights::Instruction::Consent { account: account(number), is_given: dice.chance(80) };
+        return vec![send(consent), start, cue(dice.pick(&[Object, Withdraw]))];
     }
     vec![start, Cue::Until(ledger.now + delay), cue(Complete)]
+}
+
+/// A shop's first key tries to create assets, while its account or its grant changes.
+pub(super) fn shop(dice: &Dice, _: &Ledger) -> Vec<Cue> {
+    let (account, until) =
+        (AccountId { institution: institution(0), number: (4_712_000 + dice.below(50)).into() }, dice.later());
+    let attempt = || {
+        let code = format!("{}{}", dice.mostly("SHOP", 15, "SHIP"), dice.below(1_000)).parse().unwrap();
+        Cue::Signed(
+            vec![generators::create(code, dice.mostly(AssetKind::Points, 15, AssetKind::Currency))],
+            vec![key(98)],
+        )
+    };
+    let event = dice.pick(&[
+        send(Any::AccountSetKeys { account, keys: key_set(2, &[97, 98]) }),
+        send(Any::AccountFreeze { account, grade: dice.grade(), reason: text("") }),
+        Cue::Until(until.get()),
+    ]);
+    vec![
+        send(Any::AccountOpen { account, keys: key_set(1, &[98]), label: text("") }),
+        send(rights::Instruction::Grant { account, asset_prefix: text("SHOP"), name: text(""), until }),
+        attempt(),
+        event,
+        attempt(),
+        send(rights::Instruction::Revoke { account }),
+        attempt(),
+    ]
 }

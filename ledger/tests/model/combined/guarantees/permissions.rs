@@ -15,7 +15,7 @@ pub(super) fn all() -> Vec<Permission> {
 pub(super) fn is_for(permission: Permission, any: &Any) -> bool {
     let family = any.family();
     match permission {
-        Permission::Read => false,
+        Permission::Read | Permission::Capped => false,
         Permission::Transfer => {
             matches!(any, Any::Transfer(_) | Any::Split { .. } | Any::RequestPay { .. })
                 || matches!(
@@ -44,6 +44,7 @@ pub(super) fn is_for(permission: Permission, any: &Any) -> bool {
         Permission::Teller => match any {
             Any::AccountOpen { .. } | Any::AccountFreeze { .. } | Any::Sponsor { .. } => true,
             Any::KeyRecovery(own) => matches!(own.action, key_recovery::Action::Withdraw),
+            Any::Rights(own) => matches!(**own, rights::Instruction::Grant { .. }),
             _ => grants_campaigns(any),
         },
         Permission::Officer => match any {
@@ -86,6 +87,9 @@ pub(super) fn allows(
         (_, Family::RestrictedKey(restricted_key::Instruction::Grant(_, terms))) => sent.all.iter().any(|other| {
             matches!(other, Any::AccountOpen { account, .. } if shop_prefix(*account) == terms.asset_prefix.as_str())
         }),
+        (_, Family::Rights(rights::Instruction::Grant { account, asset_prefix, .. })) => {
+            before.key_set(*account).is_none() && shop_prefix(*account) == asset_prefix.as_str()
+        }
         _ => campaign_asset(any).is_none_or(|asset| {
             asset.as_str().starts_with(prefix)
                 && after.asset(asset).is_some_and(|state| state.kind != AssetKind::Currency)
@@ -99,6 +103,7 @@ pub(super) fn is_for_officers(terms: &approvals::Terms) -> bool {
     terms.decoded().unwrap().iter().all(|any| match any {
         Any::Idempotency(_) => true,
         Any::RestrictedKey(own) => matches!(**own, restricted_key::Instruction::Revoke(_)) || grants_campaigns(any),
+        Any::Rights(own) => !is_account && !matches!(**own, rights::Instruction::Consent { .. }),
         Any::Transfer(_) | Any::AssetBurn { .. } => is_account,
         Any::Hold(own) => {
             is_account && matches!(own.action, hold::Action::Capture { .. } | hold::Action::Release { .. })

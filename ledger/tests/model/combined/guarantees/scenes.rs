@@ -28,7 +28,8 @@ const SCENES: [Scene; 10] =
     [dividend, dividend, pledged_redemption, long_pause, new_keys, escrow, escrow, stale_offer, departure, bank_codes];
 
 /// These bring their own [`interference`], so their cues are played without a break.
-pub(super) const UNBROKEN: [Scene; 17] = [
+pub(super) const UNBROKEN: [Scene; 18] = [
+    delegation::shop,
     delegation::recovery,
     delegation::teller,
     delegation::till,

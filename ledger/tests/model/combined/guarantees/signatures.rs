@@ -7,6 +7,7 @@ use syndic_types::families::idempotency::Instruction::Claim;
 
 const GUARANTEE: Guarantee = Guarantee::BoundedAuthority;
 pub(super) const BY_OFFICERS: &str = "a request that officers approved";
+pub(super) const BY_SHOP: &str = "an asset that a shop's account issued";
 
 struct Grant {
     terms: restricted_key::Terms,
@@ -17,6 +18,8 @@ struct Grant {
 #[derive(Default)]
 pub(super) struct Checker {
     grants: BTreeMap<Key, Grant>,
+    /// The asset prefix and expiry of each shop.
+    shops: BTreeMap<AccountId, (String, u64)>,
     /// The requests that can still execute, with the keys that approved them.
     requests: BTreeMap<approvals::Key, (approvals::Terms, BTreeSet<PublicKey>)>,
 }
@@ -25,6 +28,7 @@ pub(super) struct Checker {
 pub(super) enum Basis {
     OwnKeys,
     Officers,
+    Shop,
     Restricted(Key, Permission),
 }
 
@@ -56,6 +60,25 @@ impl Checker {
         let needed = if needs_one_key(before, any) { 1 } else { own.threshold };
         if weight(own, |key| sent.signers.contains(key)) >= needed {
             return Some(Basis::OwnKeys);
+        }
+        let may_issue = |(shop, (prefix, until)): (&AccountId, &(String, u64))| {
+            owner == Actor::Institution(shop.institution)
+                && before.now < *until
+                && before.account_freeze(*shop).is_none()
+                && permissions::campaign_asset(any).is_some()
+                && before.key_set(*shop).is_some_and(|keys| {
+                    weight(keys, |key| sent.signers.contains(key)) >= keys.threshold
+                        && permissions::allows(
+                            step,
+                            Key { owner, key: keys.keys[0].key },
+                            Permission::Campaign,
+                            prefix,
+                            any,
+                        )
+                })
+        };
+        if self.shops.iter().any(may_issue) {
+            return Some(Basis::Shop);
         }
         sent.signers.iter().find_map(|&key| {
             let signer = Key { owner, key };
@@ -92,6 +115,7 @@ impl Checker {
                 match self.basis(step, owner, any) {
                     None => after.report(GUARANTEE, "an instruction lacked authority", &format!("{owner:?}: {any:?}")),
                     Some(Basis::OwnKeys) => {}
+                    Some(Basis::Shop) => coverage.add(BY_SHOP),
                     Some(Basis::Officers) => coverage.add(BY_OFFICERS),
                     Some(Basis::Restricted(signer, permission)) => {
                         if permissions::is_for(permission, any) {
@@ -108,10 +132,16 @@ impl Checker {
         for (signer, places) in signed {
             self.charge(step, signer, &places);
         }
+        if let Some(request) =
+            sent.executed().filter(|request| matches!(self.approval(step, *request), Some(Basis::Officers)))
+        {
+            self.charge_officers(step, request);
+        }
         for any in &sent.all {
             self.note(any, &sent.signers);
         }
         self.grants.retain(|signer, _| !step.changes_keys_of(signer.owner));
+        self.shops.retain(|shop, _| !step.changes_keys_of(Actor::Institution(shop.institution)));
         self.requests.retain(|request, _| !step.changes_keys_of(request.owner));
     }
 
@@ -148,6 +178,33 @@ impl Checker {
         }
     }
 
+    /// Adds what a request minted or took to the day's spending of its approvers, of which the generators use two.
+    fn charge_officers(&mut self, Step { before, after, sent }: Step<'_>, request: approvals::Key) {
+        let mut taken: Vec<(AssetCode, u64)> = Vec::new();
+        if let Actor::Account(owner) = request.owner {
+            taken.extend(before.falls(after, owner));
+        }
+        for any in &sent.all {
+            if let Any::AssetMint { asset, amount, .. } = any {
+                taken.push((*asset, amount.get()));
+            }
+        }
+        for &key in &self.requests[&request].1 {
+            let Some(Grant { terms, spent }) = self.grants.get_mut(&Key { owner: request.owner, key }) else {
+                continue;
+            };
+            for &(asset, amount) in taken.iter().filter(|_| terms.permissions.contains(&Permission::Capped)) {
+                let today = spent.entry((before.now / DAY, asset)).or_default();
+                *today += amount;
+                if *today
+                    > terms.daily_limits.iter().find(|each| each.asset == asset).map_or(0, |each| each.amount.get())
+                {
+                    after.report(GUARANTEE, "an officer exceeded the limit", &format!("{today} {asset}: {terms:?}"));
+                }
+            }
+        }
+    }
+
     fn note(&mut self, any: &Any, signers: &[PublicKey]) {
         match any.family() {
             Family::RestrictedKey(restricted_key::Instruction::Grant(signer, terms)) => {
@@ -162,6 +219,10 @@ impl Checker {
                     approvers.extend(keys.iter().copied().filter(|key| signers.contains(key)));
                 }
             }
+            Family::Rights(rights::Instruction::Grant { account, asset_prefix, until, .. }) => {
+                self.shops.insert(*account, (asset_prefix.to_string(), until.get()));
+            }
+            Family::Rights(rights::Instruction::Revoke { account }) => _ = self.shops.remove(account),
             Family::Approvals(ending) => _ = self.requests.remove(&ending.key()),
             _ => {}
         }

@@ -1,0 +1,47 @@
+//! Shops' grants, disputed recoveries and officers' limits through the command line, on `syndic-node dev`.
+#![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't reach its network has failed")]
+
+use super::command_retries::Scene;
+use serde_json::json;
+
+const BANK: &str = "--key net/keys/AB.key";
+
+#[test]
+fn a_grant_to_a_key_is_found_after_a_key_change_and_ends_with_a_recovery() {
+    let scene = Scene::start();
+    let new = scene.run("keys new --unprotected --out new.key").done().out.trim().to_owned();
+    let old =
+        format!("restricted-key grant AB net/keys/alice.key --allow campaign --asset-prefix TEA --label Tea {BANK}");
+    scene.done("account label $A Tea $ALICE");
+    scene.done("key-recovery consent $A $ALICE");
+    scene.done(&old);
+    assert!(scene.run(&format!("account set-keys $A --holder {new} $ALICE")).done().err.contains("(TEA*)"));
+    assert_eq!(scene.done("shop list AB")["grants"][0]["account"], "AB11-1001");
+    scene.done(&format!("shop convert $A {BANK}"));
+    let converted = scene.done("shop list AB");
+    assert!(converted["grants"][0]["key"].is_null() && converted["grants"][1].is_null(), "{converted}");
+    scene.done(&old);
+    scene.done(&format!("account freeze $A {BANK}"));
+    let phone = scene.run("keys new --unprotected --out phone.key").done().out.trim().to_owned();
+    scene.done(&format!("key-recovery start $A --holder {phone} {BANK}"));
+    assert_eq!(scene.done("shop list AB"), converted);
+    scene.done("key-recovery object $A --key new.key");
+    assert_eq!(scene.done("key-recovery status $A --new-key phone.key")["status"], "disputed");
+    assert_ne!(scene.run("key-recovery status $A --new-key new.key").status, 0);
+    scene.refused("key-recovery object $A --key new.key", "key_recovery_disputed");
+    scene.done(&format!("shop revoke $A {BANK}"));
+    assert_eq!(scene.done("shop list AB")["grants"], json!([]));
+}
+
+#[test]
+fn a_renewed_officer_keeps_the_limit_and_a_blocked_request_says_so() {
+    let scene = Scene::start();
+    let add = |name: &str| format!("staff add AB net/keys/{name}.key --role officer {BANK}");
+    assert!(scene.run(&add("carol")).done().err.contains("any amount"));
+    scene.done(&format!("{} --daily-limit '10 EUR'", add("bob")));
+    scene.done(&add("bob"));
+    assert!(scene.run("staff list AB").done().out.contains("of 10.00 EUR"));
+    scene.run("asset mint EUR 11 --to $A --for-approval big $BOB");
+    scene.run("approval approve AB big --yes $BOB --key net/keys/carol.key");
+    assert_eq!(scene.done("approval show AB big")["blocked"]["code"], "key_daily_limit");
+}
