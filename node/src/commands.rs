@@ -14,6 +14,8 @@ pub mod move_journal;
 pub mod move_records;
 pub mod new_node_key;
 pub mod new_vote_key;
+#[doc(hidden)]
+pub mod promote;
 pub mod recover;
 pub mod restore;
 pub mod run;

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 use syndic_node::commands::{
     backup, certificate, check_backup, check_config, check_user, dev, doctor, init, move_journal, move_records,
-    new_node_key, new_vote_key, recover, restore, run, take_over, token, verify, wrap_keys,
+    new_node_key, new_vote_key, promote, recover, restore, run, take_over, token, verify, wrap_keys,
 };
 use syndic_node::config::Config;
 use syndic_node::run::RunError;
@@ -98,7 +98,7 @@ enum Command {
         #[arg(long)]
         no_record: bool,
     },
-    /// Set the time of the last successful backup in the node's metrics to now, after `backup --no-record`.
+    /// Count the last `backup --no-record` as successful in the node's metrics.
     RecordBackup(Place),
     /// Check that a backup is intact and print the history that it holds. Needs no node or configuration.
     CheckBackup {
@@ -129,6 +129,13 @@ enum Command {
         /// Keep voting with the current key until the new key is elected, without stopping the node.
         #[arg(long)]
         while_running: bool,
+    },
+    /// Turn a stopped replica or observer into its institution's voting node, after that node was lost.
+    Promote {
+        #[command(flatten)]
+        place: Place,
+        #[command(flatten)]
+        options: promote::Promotion,
     },
     /// Create a new node key, even while the node runs. The node keeps its current key until the members approve the
     /// new one.
@@ -252,6 +259,9 @@ fn main() -> ExitCode {
         }
         Command::NewVoteKey { place, while_running } => {
             load_for_stores(&place).and_then(|config| new_vote_key::execute(&config, while_running))
+        }
+        Command::Promote { place, options } => {
+            load_for_stores(&place).and_then(|config| promote::execute(&config, &options))
         }
         Command::NewNodeKey(place) => load(&place).and_then(|config| new_node_key::execute(&config)),
         Command::MoveJournal { place, from } => {

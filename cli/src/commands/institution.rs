@@ -16,7 +16,7 @@ use std::path::PathBuf;
 use std::time::Duration;
 use syndic_client::api::election::{ElectionQuery, TrialElection};
 use syndic_client::api::families::authority::{SUCCESSORS, Successors};
-use syndic_client::api::families::standby::{STANDBYS, Standbys};
+use syndic_client::api::families::standby::{STANDBYS, StandbyFile, Standbys};
 use syndic_client::api::institution::{Institution, InstitutionStatus};
 use syndic_client::client::Client;
 use syndic_client::genesis_file::InstitutionEntry;
@@ -138,11 +138,11 @@ pub(crate) async fn run(global: &GlobalArguments, command: &InstitutionCommand) 
         }
         InstitutionCommand::Stand(stand) => {
             let by = parse::<InstitutionCode>("institution", &stand.institution)?;
-            let candidate = stand.file.as_deref().map(read_candidate).transpose()?;
+            let candidate = stand.file.as_deref().map(read_candidate).transpose()?.map(|(_, candidate)| candidate);
             note_lost_quorum(global, &client).await;
             if !stand.force {
-                if candidate.is_some() && !stand.validator {
-                    check_no_standby(&client, by).await?;
+                if let Some(candidate) = candidate.as_ref().filter(|_| !stand.validator) {
+                    check_no_standby(&client, by, candidate).await?;
                 }
                 look_ahead(global, &client, by, candidate.as_ref()).await?;
             }
@@ -164,12 +164,21 @@ pub(crate) async fn run(global: &GlobalArguments, command: &InstitutionCommand) 
 }
 
 /// A file does not tell which machine wrote it, and registering the standby's leaves the validator's machine without a key.
-async fn check_no_standby(client: &Client, by: InstitutionCode) -> Result<(), Failure> {
+async fn check_no_standby(client: &Client, by: InstitutionCode, candidate: &Candidate) -> Result<(), Failure> {
     if !has_protocol_4(client).await? {
         return Ok(());
     }
     let all = client.fetch::<Standbys>(STANDBYS, &()).await?;
-    if all.standbys.iter().all(|each| each.institution.0 != by) {
+    let Some(standby) = all.standbys.iter().find(|each| each.institution.0 == by) else { return Ok(()) };
+    if standby.vote_key.0 == candidate.vote_key {
+        return Err(Failure::usage(format!(
+            "this vote key is already registered for the standby of {by}; nothing was sent"
+        ))
+        .hint("to make it the candidate, run `syndic-node take-over` on that machine"));
+    }
+    // A disaster recovery has given this key the seat, so its machine is the validator.
+    let vote_key = candidate.vote_key.to_string();
+    if client.validators().await?.validators.iter().any(|seat| seat.vote_key == vote_key) {
         return Ok(());
     }
     Err(Failure::usage(format!(
@@ -318,13 +327,22 @@ fn describe(institution: &Institution) -> String {
     lines.join("\n")
 }
 
-fn read_candidate(file: &std::path::Path) -> Result<Candidate, Failure> {
+/// The institution and the vote key in an institution.json or a standby.json.
+pub(super) fn read_candidate(file: &std::path::Path) -> Result<(InstitutionCode, Candidate), Failure> {
     let fault = |reason: String| Failure::usage(format!("{}: {reason}", file.display()));
     let bytes = reading::bytes(file, reading::SMALL_BYTES_MAX).map_err(|error| fault(error.to_string()))?;
-    let entry: InstitutionEntry = serde_json::from_slice(&bytes).map_err(|error| fault(error.to_string()))?;
-    let candidate =
-        entry.candidate.ok_or_else(|| fault("no vote key: this file belongs to an observer node".to_owned()))?;
-    candidate.read("candidate").map_err(|error| fault(error.to_string()))
+    if let Ok(standby) = serde_json::from_slice::<StandbyFile>(&bytes) {
+        let registration = standby.registration().map_err(|error| fault(error.to_string()))?;
+        return Ok((standby.institution.0, registration.candidate));
+    }
+    let entry: InstitutionEntry = serde_json::from_slice(&bytes).map_err(|error| {
+        fault(error.to_string()).hint("expected an institution.json or standby.json written by `syndic-node`")
+    })?;
+    let candidate = entry.candidate.ok_or_else(|| {
+        fault("no vote key: this file belongs to an observer node".to_owned())
+            .hint("run `syndic-node new-vote-key` there")
+    })?;
+    Ok((parse("code", &entry.code)?, candidate.read("candidate").map_err(|error| fault(error.to_string()))?))
 }
 
 #[cfg(test)]

@@ -12,13 +12,11 @@ use clap::{Args, Subcommand};
 use std::path::{Path, PathBuf};
 use syndic_client::api::institution::{Institution, InstitutionStatus};
 use syndic_client::client::Client;
-use syndic_client::genesis_file::InstitutionEntry;
 use syndic_client::recovery_file::RecoveryFile;
 use syndic_client::signer::sign_message;
 use syndic_client::time_text;
 use syndic_types::codec::{List, Version};
-use syndic_types::genesis::{Candidate, ChainId};
-use syndic_types::institution::InstitutionCode;
+use syndic_types::genesis::ChainId;
 use syndic_types::numbers::{Epoch, Height};
 use syndic_types::recovery::{Recovery, SignedRecovery};
 use syndic_types::signature::PublicKey;
@@ -42,8 +40,8 @@ pub(crate) enum RecoveryCommand {
 /// new validator set
 #[derive(Debug, Args)]
 pub(crate) struct New {
-    /// The institution.json of a working node, written by `syndic-node init` or `new-vote-key`; repeat for each
-    /// validator (at least 4)
+    /// The institution.json or standby.json of a working node, written by `syndic-node init`, `new-vote-key` or
+    /// `promote`; repeat for each validator (at least 4)
     #[arg(long, value_name = "FILE", required = true)]
     validator: Vec<PathBuf>,
     /// Sequence number of the recovery. Set it to supersede a recovery that nodes have applied but that produced no
@@ -87,17 +85,6 @@ fn write(file: &Path, recovery: &SignedRecovery) -> Result<(), Failure> {
     std::fs::write(file, text).map_err(|error| Failure::usage(format!("{}: {error}", file.display())))
 }
 
-fn candidate(file: &Path) -> Result<(InstitutionCode, Candidate), Failure> {
-    let fault = |reason: String| Failure::usage(format!("{}: {reason}", file.display()));
-    let text = reading::text(file, reading::SMALL_BYTES_MAX).map_err(|error| fault(error.to_string()))?;
-    let entry: InstitutionEntry = serde_json::from_str(&text)
-        .map_err(|error| fault(error.to_string()).hint("expected an institution.json written by `syndic-node init`"))?;
-    let entry = entry.admission().map_err(|error| fault(error.to_string()))?;
-    let candidate =
-        entry.candidate.ok_or_else(|| fault("no vote key: this file belongs to an observer node".to_owned()))?;
-    Ok((entry.institution, candidate))
-}
-
 async fn make(global: &GlobalArguments, new: &New) -> Result<(), Failure> {
     if new.out.exists() {
         let failure = Failure::usage(format!("{} already exists", new.out.display()));
@@ -105,7 +92,8 @@ async fn make(global: &GlobalArguments, new: &New) -> Result<(), Failure> {
     }
     let client = global.client()?;
     let status = client.status().await?;
-    let mut validators = new.validator.iter().map(|file| candidate(file)).collect::<Result<Vec<_>, _>>()?;
+    let mut validators =
+        new.validator.iter().map(|file| super::institution::read_candidate(file)).collect::<Result<Vec<_>, _>>()?;
     validators.sort_by_key(|(code, _)| *code);
     if let Some([(code, _), _]) =
         validators.windows(2).find(|pair| matches!(pair, [(left, _), (right, _)] if left == right))

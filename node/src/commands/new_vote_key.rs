@@ -5,6 +5,7 @@ use super::doctor::running::ask_locally;
 use super::init;
 use crate::output::say;
 use std::path::{Path, PathBuf};
+use syndic_api_schema::families::standby::StandbyFile;
 use syndic_api_schema::genesis_file::{CandidateEntry, InstitutionEntry, KeysEntry};
 use syndic_api_schema::node::NodeRole;
 use syndic_api_schema::number::Whole;
@@ -50,6 +51,7 @@ pub fn execute(config: &Config, is_running: bool) -> Result<(), RunError> {
     };
     let candidate = make_vote_key(config, if is_running { &next } else { &directory }, init::REVEAL_LINKS_DEFAULT)?;
     let vote_key = candidate.vote_key.clone();
+    update_standby_file(config, &candidate)?;
     let file: PathBuf = config.data.with_file_name("institution.json");
     let known = std::fs::read(&file).ok().and_then(|bytes| serde_json::from_slice::<InstitutionEntry>(&bytes).ok());
     let code = config.institution.to_string();
@@ -72,6 +74,16 @@ pub fn execute(config: &Config, is_running: bool) -> Result<(), RunError> {
         );
     }
     Ok(())
+}
+
+/// A standby.json with the retired key would give a seat to a key that no machine has.
+fn update_standby_file(config: &Config, candidate: &CandidateEntry) -> Result<(), RunError> {
+    let file = config.data.with_file_name("standby.json");
+    let known = std::fs::read(&file).ok().and_then(|bytes| serde_json::from_slice::<StandbyFile>(&bytes).ok());
+    let Some(mut registration) = known.and_then(|known| known.registration().ok()) else { return Ok(()) };
+    registration.candidate = candidate.read("candidate").map_err(said)?;
+    let text = serde_json::to_string_pretty(&StandbyFile::new(config.institution, &registration)).map_err(said)?;
+    std::fs::write(&file, format!("{text}\n")).map_err(|error| said(format!("{}: {error}", file.display())))
 }
 
 /// How to register the key. `role` is `None` if the node cannot be asked.

@@ -87,3 +87,58 @@ fn the_standby_takes_the_seat_and_the_former_validator_returns_as_the_standby() 
     assert!(network.nodes.iter().all(|node| !node.log().contains("equivocated")), "{}", network.logs());
     network.check_logs();
 }
+
+#[test]
+fn a_standby_and_a_replica_take_the_seats_of_their_lost_validators_in_a_recovery() {
+    let mut network = Cluster::found_with(&CODES, "idle_interval = 500\nepoch_length = 600000");
+    network.start_all();
+    add_standby(&mut network);
+    let upstreams = [network.as_upstream(0)];
+    let replica = network.add_replica(&upstreams);
+    network.nodes[0].serve_replicas(&[&replica]);
+    network.nodes[replica.place].start();
+    for place in [SECOND, replica.place] {
+        wait_following(&network, place);
+    }
+    assert!(network.nodes[replica.place].stop().success());
+    network.nodes[0].kill();
+    network.nodes[FIRST].kill();
+
+    let file_of = |place: usize, name: &str| network.nodes[place].directory.join(name).display().to_string();
+    let (own_key, other_key) = (file_of(0, "node.key"), file_of(2, "node.key"));
+    let survivors = [replica.place, SECOND, 2, 3];
+    let files =
+        survivors.map(|place| file_of(place, if place == SECOND { "standby.json" } else { "institution.json" }));
+    let peers = format!("EF=127.0.0.1:{},GH=127.0.0.1:{}", network.nodes[2].listen, network.nodes[3].listen);
+    let promoted = &network.nodes[replica.place];
+    let refused = promoted.maintain(&["promote", "--node-key", &other_key, "--peers", &peers]);
+    assert!(refused.status == 1 && refused.err.contains("not the registered node key of AB"), "{refused:?}");
+    let listen = format!("127.0.0.1:{}", network.nodes[0].listen);
+    promoted.maintain(&["promote", "--node-key", &own_key, "--peers", &peers, "--listen", &listen]).done();
+    assert!(network.nodes[SECOND].stop().success());
+    network.nodes[SECOND].maintain(&["new-vote-key"]).done();
+    network.nodes[SECOND].start();
+    network.nodes[replica.place].start();
+    network.wait("all have the same last block", || {
+        survivors.iter().all(|place| network.nodes[*place].height() == network.nodes[2].height()).then_some(())
+    });
+
+    let (recovery, url) = (network.argument("recovery.json"), network.nodes[2].url());
+    let keys = CODES.map(|code| network.argument(&format!("{code}.key")));
+    let mut new = vec!["recovery", "new", "--out", &recovery, "--node", &url];
+    files.iter().for_each(|file| new.extend(["--validator", file]));
+    network.syndic(&new).done();
+    network.syndic(&["recovery", "sign", &recovery, "--key", &keys.join(","), "--node", &url]).done();
+    for place in survivors {
+        assert!(network.nodes[place].stop().success());
+        network.nodes[place].maintain(&["recover", &recovery]).done();
+        network.nodes[place].start();
+    }
+    for place in survivors {
+        wait_voting(&network, place);
+    }
+    for ((code, file), key) in CODES.into_iter().zip(&files).zip(&keys).take(2) {
+        network.syndic(&["institution", "stand", code, "--file", file, "--key", key, "--node", &url]).done();
+    }
+    network.check_logs();
+}
