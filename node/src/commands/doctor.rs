@@ -348,6 +348,11 @@ fn link(config: &Config, code: &str, is_connected: Option<bool>) -> Finding {
             let causes = "it may be another program, or have another genesis or node key; see the node's log";
             (Verdict::Failed, format!("not connected, although {address} accepts connections: {causes}"))
         }
+        (None, Some(Err(reason))) => {
+            let cure =
+                "check that its node runs, and the firewalls; if it is no longer a member, delete it from `peers`";
+            (Verdict::Failed, format!("{reason}; {cure}"))
+        }
         (_, Some(Err(reason))) => (Verdict::Failed, format!("{reason}; check that its node runs, and the firewalls")),
         (None, None) => (Verdict::Warning, "`peers` has no address for it, so it must connect to this node".to_owned()),
         (Some(false), None) => (Verdict::Failed, "not connected, and `peers` has no address for it".to_owned()),

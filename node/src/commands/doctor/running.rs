@@ -3,6 +3,7 @@
 use super::{Doctor, Verdict};
 use std::time::Duration;
 use syndic_api_schema::history::{HISTORY_RANGE, HistoryRange};
+use syndic_api_schema::institution::InstitutionStatus;
 use syndic_api_schema::node::{Membership, NODE, NodeInfo};
 use syndic_api_schema::status::Status;
 use syndic_client::client::{Client, ClientError};
@@ -15,6 +16,8 @@ const JOINING_TIMEOUT: Duration = Duration::from_secs(3);
 const JOINING: &str = "the node is joining";
 /// What a joining replica says while it has no link.
 const NO_UPSTREAM: &str = "no upstream has accepted";
+/// How the warning about a damaged store begins.
+const DAMAGED: &str = "damaged: ";
 
 fn block_on<T>(work: impl Future<Output = Result<T, String>>) -> Result<T, String> {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
@@ -34,7 +37,12 @@ fn joining(endpoint: &Endpoint) -> Option<String> {
 /// A node of release 0.2.0, which may still run after an upgrade of the binary, serves only the status.
 async fn ask(endpoint: &Endpoint) -> Result<(Status, Option<NodeInfo>, Option<HistoryRange>), ClientError> {
     let client = Client::new(&endpoint.to_string())?;
-    Ok((client.status().await?, client.fetch(NODE, &()).await.ok(), client.fetch(HISTORY_RANGE, &()).await.ok()))
+    let mut status = client.status().await?;
+    // Suspended and removed members are refused, so no link to them is expected.
+    let members = client.institutions().await.map(|list| list.institutions).unwrap_or_default();
+    let is_out = |code: &str| members.iter().any(|each| each.code == code && each.status != InstitutionStatus::Active);
+    status.peers.retain(|peer| peer.is_connected || !is_out(&peer.institution));
+    Ok((status, client.fetch(NODE, &()).await.ok(), client.fetch(HISTORY_RANGE, &()).await.ok()))
 }
 
 /// What the running node says of itself, if it answers without a credential.
@@ -81,7 +89,7 @@ impl Doctor<'_> {
         let running = format!("running, at block {}; {}", status.height, status.voting.reason);
         self.note("node", status.lacks.clone().or(status.problem.clone()).map_or(Ok(running), Err));
         for warning in &status.warnings {
-            let is_failure = warning.starts_with(NO_FAILOVER) || warning.starts_with(NO_NODE_KEY);
+            let is_failure = [NO_FAILOVER, NO_NODE_KEY, DAMAGED].iter().any(|start| warning.starts_with(*start));
             self.add("node", if is_failure { Verdict::Failed } else { Verdict::Warning }, warning);
         }
         info.iter().for_each(|info| self.role(info));
@@ -119,7 +127,7 @@ impl Doctor<'_> {
             self.add("history", Verdict::Ok, history.held_text());
         }
         if let Some(text) = history.backfill_text() {
-            self.add("backfill", if history.backfill.state == "stuck" { Verdict::Warning } else { Verdict::Ok }, text);
+            self.add("backfill", if history.backfill.reason.is_some() { Verdict::Warning } else { Verdict::Ok }, text);
         }
     }
 }

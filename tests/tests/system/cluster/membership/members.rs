@@ -67,6 +67,8 @@ fn an_institution_joins_votes_gets_a_new_key_and_leaves_while_payments_go_on() {
     assert!(network.nodes[joined].stop().success());
     network.nodes.remove(joined);
     lateness.check("JK joined, got a new vote key and left", &payer);
+    let checks = network.nodes[0].maintain(&["doctor"]).out;
+    assert!(checks.contains("link to CD") && !checks.contains("link to JK"), "{checks}");
 
     assert!(payer.finish(&network) > 0);
     network.check_same_chain();
