@@ -7,6 +7,7 @@
 
 mod backfill;
 mod backup;
+mod history;
 mod inspection;
 mod pruning;
 
@@ -27,7 +28,7 @@ pub mod decoders;
 pub use backfill::Extension;
 pub use backup::DATA_FORMAT;
 #[doc(hidden)]
-pub use backup::record::{last_backup, record_backup};
+pub use backup::record::{last_backup, record_backup, set_unrecorded_backup, unrecorded_backup};
 #[doc(hidden)]
 pub use backup::verification::{BackupContent, verify_backup};
 pub use batches::store::{BatchInfo, BatchStore, StoredBatch};

@@ -108,7 +108,7 @@ impl SearchIndex {
                 if !matches!(error, StorageError::Locked { .. } | StorageError::Disk { .. }) && path.is_dir() =>
             {
                 tracing::warn!("rebuilding the search index, which cannot be opened: {error}");
-                std::fs::remove_dir_all(&path).map_err(|error| disk_error(&path, &error))?;
+                Self::delete(data_directory)?;
                 open()?
             }
             opened => opened?,
@@ -142,6 +142,22 @@ impl SearchIndex {
     #[doc(hidden)]
     pub fn add_blocks(&self, last: Height, block: Digest, terms: Vec<(Term, Height, u32)>) -> Result<(), StorageError> {
         self.write(LAST, (last, block), terms)
+    }
+
+    /// The first damage that a read has met since the store was opened. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub fn damage(&self) -> Option<&StorageError> {
+        self.database.damage()
+    }
+
+    /// Deletes the closed index of a data directory, so that it is built again. Internal to Syndic's crates.
+    ///
+    /// # Errors
+    /// The disk fails.
+    #[doc(hidden)]
+    pub fn delete(data_directory: &Path) -> Result<(), StorageError> {
+        let path = data_directory.join(Instance::Search.directory_name());
+        if path.is_dir() { std::fs::remove_dir_all(&path).map_err(|error| disk_error(&path, &error)) } else { Ok(()) }
     }
 
     /// Whether a data directory has an index. Internal to Syndic's crates.

@@ -33,6 +33,8 @@ pub mod calendar;
 pub mod certificate;
 pub mod epoch;
 pub mod evidence;
+#[doc(hidden)]
+pub mod history;
 pub mod message;
 pub mod recovery;
 pub mod reveal;

@@ -126,6 +126,8 @@ pub enum Request {
         /// The key.
         key: StateKey,
     },
+    /// An encoded query for past blocks and their results. Releases up to 0.3.0 must not be sent one.
+    History(Option<Bytes<256>>),
 }
 
 /// The answer to a request; empty where the asked node does not have it.
@@ -150,4 +152,6 @@ pub enum Response {
     SnapshotParts(List<Bytes<PART_BYTES_MAX>, ASKED_PARTS_MAX>),
     /// To `Receipt` and `State`.
     Statement(Option<Box<Statement>>),
+    /// To `History`: the encoded answer.
+    History(Option<Bytes<ANSWER_BYTES_MAX>>),
 }

@@ -33,13 +33,14 @@ pub struct HistoryPoint {
 /// The progress of a backfill.
 #[json]
 pub struct BackfillProgress {
-    /// The `backfill` setting: `off`, `genesis`, or a time in RFC 3339 format.
+    /// The `backfill` setting: `off`, `genesis`, or a time in RFC 3339 format. While the node reports on recent history
+    /// or missing batches, the time at which recent history begins.
     pub target: String,
-    /// One of `off`, `executing`, `storing`, `stuck` and `done`.
+    /// One of `off`, `fetching`, `executing`, `storing`, `stuck` and `done`.
     pub state: String,
     /// The last block that the backfill has executed, on its way from the genesis to `missing_through`.
     pub executed_height: Option<Whole>,
-    /// Why the backfill is stuck, and what to do.
+    /// The progress of `fetching`; otherwise why history is still missing, and what to do.
     pub reason: Option<String>,
     /// Whether the backfill stops short of its target because the `keep` setting would prune older blocks.
     pub is_limited_by_keep: bool,

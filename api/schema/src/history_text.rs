@@ -28,6 +28,7 @@ impl HistoryRange {
         let (target, executed) = (&backfill.target, backfill.executed_height.unwrap_or_default());
         let text = match (backfill.state.as_str(), &backfill.reason) {
             ("off", _) => return Some("off; set `backfill` in the node's configuration to fetch them".to_owned()),
+            ("fetching" | "done", Some(reason)) => reason.clone(),
             ("executing", _) => format!("to {target}: executed {executed} of {} blocks", last.height),
             (state, Some(reason)) => format!("to {target}: {state}: {reason}"),
             (state, None) => format!("to {target}: {state}"),

@@ -143,7 +143,7 @@ impl Api {
 
     /// The heights of the blocks whose receipts this node has.
     pub(crate) fn heights_kept(&self) -> Result<Range<Height>, Failure> {
-        let origin = self.shared.store.origin()?.map_or(Height::ZERO, |origin| origin.height);
+        let origin = self.shared.store.history_start()?.map_or(Height::ZERO, |origin| origin.height);
         Ok(origin.saturating_add(1)..self.shared.store.head().height.saturating_add(1))
     }
 

@@ -4,9 +4,9 @@ use crate::server::error::Failure;
 use syndic_api_schema::coverage::{MISSING_HISTORY_HINT, MissingHistory};
 use syndic_storage::ChainStore;
 
-/// The blocks that this node lacks; none if it has the whole chain.
+/// The blocks that this node lacks, or whose batches it has lost; none if it has the whole chain.
 pub(crate) fn missing_history(store: &ChainStore) -> Result<Option<MissingHistory>, Failure> {
-    Ok(store.origin()?.map(|origin| MissingHistory::new(origin.height, Some(origin.timestamp))))
+    Ok(store.history_start()?.map(|origin| MissingHistory::new(origin.height, Some(origin.timestamp))))
 }
 
 /// The failure for something that the history does not have. If blocks are missing, it says so instead of claiming absence.

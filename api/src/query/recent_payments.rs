@@ -152,7 +152,7 @@ impl Api {
 
     /// The last block that this node lacks, if one of the accounts can have paid in it within the period.
     fn recent_gap(&self, accounts: &[AccountId], since: Timestamp) -> Result<Option<Whole>, Failure> {
-        let Some(origin) = self.shared.store.origin()?.filter(|origin| origin.timestamp >= since) else {
+        let Some(origin) = self.shared.store.history_start()?.filter(|origin| origin.timestamp >= since) else {
             return Ok(None);
         };
         for account in accounts {

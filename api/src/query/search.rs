@@ -220,13 +220,18 @@ impl Api {
     /// Works on the index alone. After a failure the index is closed, so that it is opened again once its disk works.
     fn with_index<T>(&self, work: impl FnOnce(&Arc<SearchIndex>) -> Result<T, Failure>) -> Result<T, Failure> {
         let mut open = self.search.0.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some(damaged) = open.take_if(|index| index.damage().is_some() && Arc::strong_count(index) == 1) {
+            tracing::warn!("rebuilding the search index, which has a checksum error");
+            drop(damaged);
+            SearchIndex::delete(&self.shared.data).map_err(unavailable)?;
+        }
         let index = match open.take() {
             Some(index) => index,
             None => Arc::new(SearchIndex::open(&self.shared.data, self.shared.chain).map_err(unavailable)?),
         };
         let result = work(&index);
         // While a reader still has it, it could not be opened again.
-        if result.is_ok() || Arc::strong_count(&index) > 1 {
+        if result.is_ok() || index.damage().is_some() || Arc::strong_count(&index) > 1 {
             *open = Some(index);
         }
         result

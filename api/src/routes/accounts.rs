@@ -266,7 +266,7 @@ impl Api {
         self.account_state(account)?;
         let store = self.indexed_store()?;
         // A backfill may add blocks that this page has not read, and pruning may take some.
-        let missing = || store.origin().map(|origin| origin.map(|origin| Whole(origin.height.get())));
+        let missing = || store.history_start().map(|origin| origin.map(|origin| Whole(origin.height.get())));
         let missing_before = missing()?;
         let mut places = match before {
             Some((height, Some(_))) => store.history(&account, height.next(), limit)?,

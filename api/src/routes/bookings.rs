@@ -178,7 +178,7 @@ impl Search {
     ) -> Result<Page<T>, Failure> {
         self.query.account.iter().try_for_each(|account| api.account_state(account.0).map(drop))?;
         let from = Timestamp::new(self.query.from.unwrap_or_default().0);
-        let missing = api.shared.store.origin()?.filter(|origin| origin.timestamp >= from);
+        let missing = api.shared.store.history_start()?.filter(|origin| origin.timestamp >= from);
         let missing_through = missing.map(|origin| Whole(origin.height.get()));
         let mut page = Page { items: Vec::new(), next: None, missing_through };
         let (mut reader, limit) =

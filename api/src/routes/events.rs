@@ -153,7 +153,7 @@ impl Feed {
         if account.is_some() {
             api.indexed_store()?;
         }
-        if api.shared.store.origin()?.is_some_and(|origin| next.0 <= origin.height.get()) {
+        if api.shared.store.history_start()?.is_some_and(|origin| next.0 <= origin.height.get()) {
             api.long_read(move |api| api.executed_block(Height::new(next.0))).await?;
         }
         let permit = Arc::clone(&api.event_streams)

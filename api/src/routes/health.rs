@@ -66,7 +66,12 @@ pub(crate) async fn get_ready(State(api): State<Arc<Api>>) -> Result<&'static st
     let observed = Observed {
         stops: *shared.stopping.borrow(),
         fault: shared.board.fault().map(|fault| fault.report),
-        lack: shared.board.lack().or(Health::of(shared).problem).or_else(|| shared.node_key_fault()),
+        lack: shared
+            .board
+            .lack()
+            .or(Health::of(shared).problem)
+            .or_else(|| shared.node_key_fault())
+            .or_else(|| shared.data_fault()),
         blocks_behind: standing.blocks_behind,
         idle: now.since(standing.head.timestamp),
         idle_interval: shared.epoch().terms.parameters.idle_interval,

@@ -21,7 +21,7 @@ pub(crate) async fn get_history_range(State(api): State<Arc<Api>>) -> Result<Jso
     let read = |api: &Api| {
         // The report is read first, so that `done` never comes with an older range.
         let report = api.shared.board.backfill.report();
-        let (origin, head) = (api.shared.store.origin()?, api.shared.store.head());
+        let (origin, head) = (api.shared.store.history_start()?, api.shared.store.head());
         Ok(HistoryRange {
             is_complete: origin.is_none(),
             missing_through: origin.map(|origin| point(origin.height, origin.timestamp)),

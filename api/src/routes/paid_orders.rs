@@ -101,7 +101,7 @@ impl Api {
         let store = self.indexed_store()?;
         let since = store.head().timestamp.saturating_sub(parameters(&self.shared).order_retention);
         // A backfill may add blocks that this page has not read, and pruning may take some.
-        let origin_before = store.origin()?;
+        let origin_before = store.history_start()?;
         let places = store.history(&payer, before, limit)?;
         let mut page = PaidOrderPage { orders: Vec::new(), next: None, missing_through: None };
         let mut reader = OrderReader::new(self);
@@ -125,7 +125,7 @@ impl Api {
         if places.len() >= limit {
             page.next = places.last().map(|(height, _)| height.to_string());
         } else if let Some(origin) =
-            store.origin()?.into_iter().chain(origin_before).find(|origin| origin.timestamp >= since)
+            store.history_start()?.into_iter().chain(origin_before).find(|origin| origin.timestamp >= since)
         {
             page.missing_through = page.missing_through.or(Some(Whole(origin.height.get())));
         }

@@ -182,12 +182,12 @@ fn listed(
 ) -> Result<TrackedPaymentPage, Failure> {
     let from = Timestamp::new(search.query.from.unwrap_or_default().0);
     // Before the heights, which a backfill may extend meanwhile.
-    let missing = api.shared.store.origin()?.filter(|origin| origin.timestamp >= from);
+    let missing = api.shared.store.history_start()?.filter(|origin| origin.timestamp >= from);
     // The heights come first, so that the index has them all.
     let heights = search.heights(api, from)?;
     let mut tracker = Tracker::new(api, &search.scope)?;
     tracker.missing_through = missing.map(|origin| origin.height);
-    if api.shared.store.origin()?.is_some_and(|origin| origin.timestamp >= from) {
+    if api.shared.store.history_start()?.is_some_and(|origin| origin.timestamp >= from) {
         tracker.note_pruned();
     }
     let mut places = Vec::new();

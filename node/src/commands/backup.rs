@@ -16,7 +16,8 @@ use syndic_node_core::config::Config;
 use syndic_node_core::process::clock;
 use syndic_node_core::process::run_error::RunError;
 use syndic_node_core::process::run_error::said;
-use syndic_storage::{BatchStore, ChainStart, ChainStore, record_backup};
+use syndic_storage::{BatchStore, ChainStart, ChainStore, record_backup, set_unrecorded_backup, unrecorded_backup};
+use syndic_types::numbers::Timestamp;
 
 /// Makes and verifies a backup in a directory that is new or empty.
 ///
@@ -31,20 +32,21 @@ pub fn execute(config: &Config, directory: &Path) -> Result<(), RunError> {
 /// # Errors
 /// As for [`execute`].
 pub fn execute_for(config: &Config, directory: &Path, recipients: &[Recipient]) -> Result<(), RunError> {
-    execute_unrecorded(config, directory, recipients)?;
+    let time = make(config, directory, recipients)?;
     // The backup is good all the same, and monitoring will report it as overdue.
-    if let Err(error) = record(config) {
+    if let Err(error) = record_backup(&config.data, time).and_then(|()| set_unrecorded_backup(&config.data, None)) {
         eprintln!("warning: the time of this backup could not be recorded: {error}");
     }
     Ok(())
 }
 
-/// Records the present time as that of the last successful backup, for the node's metrics.
+/// Counts the backup of [`execute_unrecorded`] in the node's metrics. Without one, the operator has made a backup by other
+/// means, and the present time is recorded.
 ///
 /// # Errors
 /// The disk fails.
 pub fn record(config: &Config) -> Result<(), RunError> {
-    Ok(record_backup(&config.data, clock::now())?)
+    Ok(record_backup(&config.data, unrecorded_backup(&config.data).unwrap_or_else(clock::now))?)
 }
 
 /// [`execute_for`] without [`record`], for a backup that counts only once it is uploaded.
@@ -52,6 +54,12 @@ pub fn record(config: &Config) -> Result<(), RunError> {
 /// # Errors
 /// As for [`execute`].
 pub fn execute_unrecorded(config: &Config, directory: &Path, recipients: &[Recipient]) -> Result<(), RunError> {
+    let time = make(config, directory, recipients)?;
+    Ok(set_unrecorded_backup(&config.data, Some(time))?)
+}
+
+/// Returns the time of the backup's last block.
+fn make(config: &Config, directory: &Path, recipients: &[Recipient]) -> Result<Timestamp, RunError> {
     let (data, is_stream) = (&config.data, encrypted_backup::is_stream(directory));
     if !ChainStore::is_there(data)? {
         return Err(said(format!("{} has no chain yet, so there is nothing to back up", data.display())));
@@ -63,8 +71,7 @@ pub fn execute_unrecorded(config: &Config, directory: &Path, recipients: &[Recip
     } else {
         return Err(said(format!("{} is not empty: use a new directory for each backup", directory.display())));
     }
-    if config.is_replica()
-        && ChainStore::is_in_use(data)
+    if ChainStore::is_in_use(data)
         && let Some(problem) = super::doctor::running::ask_locally(config).and_then(|(status, _)| status.problem)
     {
         eprintln!("warning: this backup may lack the newest blocks: {problem}");
@@ -99,7 +106,7 @@ pub fn execute_unrecorded(config: &Config, directory: &Path, recipients: &[Recip
         }
         manifest.write(directory).map_err(at(directory))?;
         report(data, directory, &manifest, is_moved, "");
-        return Ok(());
+        return Ok(manifest.time());
     }
     std::fs::remove_file(copy.join(manifest::NAME)).and_then(|()| manifest.write(&copy)).map_err(at(&copy))?;
     let parts = STORES.into_iter().chain([manifest::NAME]).map(|name| copy.join(name)).chain(recoveries);
@@ -107,13 +114,15 @@ pub fn execute_unrecorded(config: &Config, directory: &Path, recipients: &[Recip
     if is_stream {
         encrypted_backup::stream(&parts, recipients, || request.check_standing())?;
         eprintln!("backed up the chain and its batches up to block {} to standard output", manifest.height);
+        // `syndic-backup` names its object by these two lines.
+        eprintln!("last block: {}", manifest.made);
         eprintln!("{}", manifest.history_text());
     } else {
         encrypted_backup::write(directory, &parts, recipients, || request.check_standing())?;
         let disk = |path: &Path| std::fs::metadata(path).map(|found| found.dev()).ok();
         report(data, directory, &manifest, disk(directory) == disk(data), " --identity FILE");
     }
-    Ok(())
+    Ok(manifest.time())
 }
 
 fn check_stream(recipients: &[Recipient]) -> Result<(), RunError> {
@@ -142,6 +151,7 @@ fn verify_copy(data: &Path, copy: &Path) -> Result<Manifest, RunError> {
 fn report(data: &Path, directory: &Path, manifest: &Manifest, is_on_same_disk: bool, restore_options: &str) {
     let place = directory.display();
     say!("backed up the chain and its batches up to block {} to {place}", manifest.height);
+    say!("last block: {}", manifest.made);
     say!("{}", manifest.history_text());
     if is_on_same_disk {
         say!("the backup is on the same disk as the node's data: copy it to another disk");

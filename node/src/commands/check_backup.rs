@@ -38,7 +38,7 @@ pub fn execute(path: &Path, identity: Option<&Path>, scratch: Option<&Path>) -> 
         }
     };
     say!(
-        "the backup is intact: chain {} up to block {}, made at {}",
+        "the backup is intact: chain {} up to block {}, dated {}",
         manifest.chain(source.name)?,
         manifest.height,
         manifest.made

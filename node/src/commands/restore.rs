@@ -195,7 +195,8 @@ mod tests {
         let key = SecretKey::from_seed(&[1; 32]);
         let (chain, author) = (genesis.chain(), "AB".parse().unwrap());
         let label = BatchLabel { chain, epoch: Epoch::ZERO, author, created: genesis.created, sequence: 0 };
-        batches.put_all(&[&seal(label, Vec::new(), &key).unwrap()]).unwrap();
+        let batch = seal(label, Vec::new(), &key).unwrap();
+        batches.put_all(&[&batch]).unwrap();
         let before = names(&config.data.join("batches"));
         batches.close().unwrap();
         drop(batches);
@@ -211,6 +212,9 @@ mod tests {
         assert!(error.contains("no backup was made") && error.contains(".sst"), "{error}");
         assert!(names(&target).is_empty() && !backup::copy(&config.data).exists());
         assert_eq!(last_backup(&config.data), None);
+        // A store remembers the error, for the node's health.
+        let batches = BatchStore::open(&config.data, chain).unwrap();
+        assert!(batches.get(&batch.digest).is_err() && batches.damage().is_some());
     }
 
     #[test]

@@ -14,7 +14,7 @@ use syndic_node_core::keys::next_vote_key::NextKey;
 use syndic_node_core::process::entropy;
 use syndic_node_core::process::run_error::RunError;
 use syndic_node_core::process::run_error::said;
-use syndic_storage::{BatchStore, ChainStart, ChainStore, JournalContent, VoteJournal};
+use syndic_storage::{BatchStore, ChainStart, ChainStore, JournalContent, SearchIndex, StorageError, VoteJournal};
 use syndic_types::genesis::ChainId;
 
 /// The stores of a node.
@@ -48,6 +48,14 @@ fn apply_indexes(config: &Config, chain: ChainId) -> Result<(), RunError> {
     }
 }
 
+/// Notes lost batches before the API answers. Older blocks are checked in the background, which also reports a failure.
+fn check_newest_batches(config: &Config, chain: &ChainStore, batches: &BatchStore) -> Result<(), StorageError> {
+    let known = chain.lost_batches()?;
+    chain.check_batches(batches, chain.head().height)?;
+    // An earlier release may have indexed those blocks without their transactions.
+    if chain.lost_batches()? > known { SearchIndex::delete(&config.data) } else { Ok(()) }
+}
+
 impl Stores {
     pub(super) fn open(config: &Config, identity: &Identity) -> Result<Self, RunError> {
         let chain_id = identity.set.chain();
@@ -70,10 +78,10 @@ impl Stores {
         let has_executed = super::startup_log::report(&chain, &start)?;
         let (batches, is_new) = BatchStore::open_or_begin(&config.data, chain_id).map_err(said)?;
         if is_new && has_executed {
-            tracing::warn!(
-                "the batches of earlier blocks are missing: this node cannot serve them to peers or show their \
-                 transactions"
-            );
+            tracing::warn!("the batches of earlier blocks are missing: this node will fetch them from its peers");
+        }
+        if let Err(error) = check_newest_batches(config, &chain, &batches) {
+            tracing::warn!("{error}");
         }
         let has_crashed = matches!(start, ChainStart::Resumed { clean: false, .. });
         let recoveries = Recoveries::read(&config.data, chain_id).map_err(said)?;

@@ -195,6 +195,7 @@ pub(super) fn wire(
     }
     pipeline::gossip(shared.clone(), incoming.batches, keep, stopper);
     let mut threads = vec![backfill::start(shared.clone(), config, identity.terms.clone(), stopper).map_err(said)?];
+    threads.push(backfill::recent::start(shared.clone(), config, identity.terms.clone(), stopper).map_err(said)?);
     let steps = BlockingSteps {
         shared: shared.clone(),
         keep: (keeper, keep_queue),

@@ -1,5 +1,7 @@
 //! Answers peers' requests for blocks, batches, snapshots and proofs from local storage.
 
+pub(crate) mod history;
+
 use std::sync::Arc;
 use syndic_network::InboundRequest;
 use syndic_node_core::context::NodeContext;
@@ -8,6 +10,7 @@ use syndic_types::batch::Batch;
 use syndic_types::block::Block;
 use syndic_types::codec::{Bytes, List};
 use syndic_types::hash::Digest;
+use syndic_types::history::PROBE;
 use syndic_types::message::{ANSWER_BLOCKS_MAX, ANSWER_BYTES_MAX, ASKED_PARTS_MAX, Request, Response};
 use syndic_types::proof::Statement;
 use syndic_types::snapshot::PART_BYTES_MAX;
@@ -41,7 +44,11 @@ pub async fn requests(shared: Arc<NodeContext>, open: OpenBlocks, mut incoming: 
 }
 
 fn answer(shared: &NodeContext, open: &OpenBlocks, request: Request) -> Result<Response, StorageError> {
+    if request == PROBE {
+        return Ok(Response::History(None));
+    }
     match request {
+        Request::History(query) => history::answer(&shared.store, query.as_deref().unwrap_or_default()),
         Request::FinalBlocks { after } => {
             let (blocks, finality) = shared.store.final_blocks_after(after, ANSWER_BLOCKS_MAX)?;
             Ok(Response::FinalBlocks { blocks: List::try_from(blocks).unwrap_or_default(), finality })

@@ -8,7 +8,10 @@
 //! - One thread does the work. It pauses as long as it computes, and whenever the node has a backlog of its own blocks.
 //! - Blocks that `keep` would prune are executed but not added.
 
+mod batches;
 pub(crate) mod certificates;
+mod copy;
+pub(crate) mod recent;
 mod replay;
 mod sources;
 
@@ -196,7 +199,7 @@ impl Task<'_> {
                  older blocks; raise `keep` to hold more"
             ),
             Phase::Done => tracing::info!("backfill complete: the history begins after block {missing_through}"),
-            Phase::Off | Phase::Storing | Phase::Stuck => {}
+            Phase::Off | Phase::Fetching | Phase::Storing | Phase::Stuck => {}
         }
     }
 
@@ -206,11 +209,25 @@ impl Task<'_> {
 
     /// Sleeps, unless the target changes or the node shuts down.
     fn pause(&self, duration: Duration) {
-        let begun = Instant::now();
-        while self.is_current() && begun.elapsed() < duration {
-            host::sleep(duration.saturating_sub(begun.elapsed()).min(POLL));
-        }
+        pause(duration, || self.is_current());
     }
+}
+
+fn pause(duration: Duration, goes_on: impl Fn() -> bool) {
+    let begun = Instant::now();
+    while goes_on() && begun.elapsed() < duration {
+        host::sleep(duration.saturating_sub(begun.elapsed()).min(POLL));
+    }
+}
+
+fn check_room(data: &Path) -> Result<(), StepError> {
+    if free_bytes(data).is_ok_and(|free| free < FREE_BYTES_MIN) {
+        return Err(StepError::Unavailable(format!(
+            "{} has less than 1 GiB of free disk space; free some",
+            data.display()
+        )));
+    }
+    Ok(())
 }
 
 /// A backfill that advances in short steps.
@@ -237,12 +254,7 @@ impl<'a, L: Link> Job<'a, L> {
             node.store.sync()?;
             return self.discard().map(|()| Phase::Done);
         };
-        if free_bytes(node.data).is_ok_and(|free| free < FREE_BYTES_MIN) {
-            return Err(StepError::Unavailable(format!(
-                "{} has less than 1 GiB of free disk space; free some, or set `backfill = \"off\"`",
-                node.data.display()
-            )));
-        }
+        check_room(node.data)?;
         let replay = match self.replay.take() {
             Some(replay) => replay,
             None => Replay::open(node)?,

@@ -29,8 +29,10 @@ const BATCH_TABLES: [Family; 3] = [Family::of::<BatchBodies>(), Family::of::<Bat
 pub struct BackupContent {
     /// The last block.
     pub head: Head,
-    /// The height and time of the block after which the history begins; `None` if it is complete.
+    /// The height and time of the block after which its chain begins; `None` for the genesis.
     pub begins_after: Option<(Height, Timestamp)>,
+    /// The height and time of the newest later block that lacks a batch.
+    pub lost_batches: Option<(Height, Timestamp)>,
     /// Whether it has account histories, and all its transactions by id.
     pub has_indexes: bool,
 }
@@ -55,7 +57,7 @@ pub fn verify_backup(
         database.read_all(|entries| tell(instance.directory_name(), entries))?;
         Ok(database)
     };
-    read(Instance::Batches, &BATCH_TABLES, "its batches are missing")?;
+    let batches = read(Instance::Batches, &BATCH_TABLES, "its batches are missing")?;
     let database = read(Instance::Chain, &TABLES, "its chain is missing")?;
     let head = last_block(&database)?;
     check_state(&database, &head, scratch)?;
@@ -65,9 +67,29 @@ pub fn verify_backup(
         .map_err(|cause| database.damaged(format!("the record of the first stored block: {cause}")))?;
     Ok(BackupContent {
         head,
+        lost_batches: lost_batches(&database, &batches, origin.as_ref().map_or(Height::ZERO, |origin| origin.0))?,
         begins_after: origin.map(|(height, time, _)| (height, time)),
         has_indexes: !database.is_lean(),
     })
+}
+
+/// Looks up every batch that the blocks above the origin list, and returns the newest block that lacks one.
+fn lost_batches(
+    chain: &Database,
+    batches: &Database,
+    origin: Height,
+) -> Result<Option<(Height, Timestamp)>, StorageError> {
+    let range = KeyRange { from: Some(tables::encode_height(&origin.saturating_add(1))), to: None, is_read_once: true };
+    for entry in chain.scan::<Blocks>(&range, Direction::Reverse)? {
+        let (height, block) = entry?;
+        for digest in &block.batches {
+            match batches.get::<BatchIndex>(digest)? {
+                Some((created, ..)) if batches.contains::<BatchBodies>(&(created, *digest))? => {}
+                _ => return Ok(Some((height, block.timestamp))),
+            }
+        }
+    }
+    Ok(None)
 }
 
 /// The block that the head record names.

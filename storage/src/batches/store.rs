@@ -121,6 +121,12 @@ impl BatchStore {
         Ok(Some(StoredBatch(CheckedBatch { digest: *digest, ids, batch, bytes: body.len() })))
     }
 
+    /// The first damage that a read has met since the store was opened. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub fn damage(&self) -> Option<&StorageError> {
+        self.database.damage()
+    }
+
     /// Whether a batch is stored.
     ///
     /// # Errors

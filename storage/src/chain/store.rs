@@ -310,7 +310,14 @@ impl ChainStore {
         self.read_failure.lock().unwrap_or_else(PoisonError::into_inner).take()
     }
 
+    /// The first damage that a read has met since the store was opened. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub fn damage(&self) -> Option<&StorageError> {
+        self.database.damage()
+    }
+
     pub(crate) fn note_read_failure(&self, error: StorageError) {
+        self.database.note_damage(&error);
         *self.read_failure.lock().unwrap_or_else(PoisonError::into_inner) = Some(error);
     }
 

@@ -66,6 +66,8 @@ pub(crate) struct Database {
     floor: Option<lean::Floor>,
     /// Why the first write failed.
     failed: OnceLock<StorageError>,
+    /// The first checksum error since the instance was opened.
+    damage: OnceLock<StorageError>,
     /// How the write-ahead logs ended that the start replayed.
     logs: LogsEnd,
     /// See [`Database::exclude_files`].
@@ -170,7 +172,19 @@ impl Database {
     }
 
     pub(crate) fn error(&self, error: &rocksdb::Error) -> StorageError {
-        library_error(&self.path, error)
+        let error = library_error(&self.path, error);
+        self.note_damage(&error);
+        error
+    }
+
+    pub(crate) fn note_damage(&self, error: &StorageError) {
+        if matches!(error, StorageError::Damaged { .. }) {
+            self.damage.get_or_init(|| error.clone());
+        }
+    }
+
+    pub(crate) fn damage(&self) -> Option<&StorageError> {
+        self.damage.get()
     }
 
     pub(crate) fn family<T: Table>(&self) -> Result<Handle<'_>, StorageError> {

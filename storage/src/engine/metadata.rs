@@ -28,6 +28,8 @@ pub(crate) const FLOOR: &str = "floor";
 pub(crate) const FOLLOWED: &str = "followed";
 /// The snapshot with which the chain began, if it was not the genesis.
 pub(crate) const ORIGIN: &str = "origin";
+/// The newest block that may lack a batch.
+pub(crate) const LOST_BATCHES: &str = "lost_batches";
 /// How far the batches were looked through for abandoned ones.
 pub(crate) const LOOKED_THROUGH: &str = "looked_through";
 
@@ -50,7 +52,7 @@ impl Table for Metadata {
     }
 
     fn decode_key(bytes: &[u8]) -> Option<&'static str> {
-        [FORMAT, CHAIN, HEAD, CLEAN, VOTE_KEY, STARTS, FLOOR, FOLLOWED, ORIGIN, LOOKED_THROUGH]
+        [FORMAT, CHAIN, HEAD, CLEAN, VOTE_KEY, STARTS, FLOOR, FOLLOWED, ORIGIN, LOST_BATCHES, LOOKED_THROUGH]
             .into_iter()
             .find(|name| name.as_bytes() == bytes)
     }

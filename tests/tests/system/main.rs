@@ -30,6 +30,7 @@ mod cluster {
     mod sync {
         mod backfill;
         mod divergence;
+        mod history;
         mod lean;
         mod replicas;
         mod restore;

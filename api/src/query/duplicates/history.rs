@@ -94,7 +94,7 @@ impl Gathering<'_> {
         // Last, because the node may have pruned its history meanwhile; and a backfill may have added blocks that were not read.
         let store = &self.api.shared.store;
         let before = store.block(kept.start.saturating_sub(1))?.filter(|_| kept.start.get() > 1);
-        let lacking = store.origin()?.map(|origin| origin.timestamp).max(before.map(|block| block.timestamp));
+        let lacking = store.history_start()?.map(|origin| origin.timestamp).max(before.map(|block| block.timestamp));
         for (payer, _) in lookups.needed.iter().filter(|(_, since)| lacking.is_some_and(|time| time.get() >= **since)) {
             if let Some(StateValue::Account(account)) = self.snapshot.get(&StateKey::Account(*payer))?
                 && Some(account.opened) <= lacking
@@ -268,7 +268,7 @@ impl Gathering<'_> {
     /// Reads which payment each decision names, if this node has the history in which that payment must be.
     fn read_targets(&mut self) -> Result<(), Failure> {
         let mut reader = BookingReader::new(self.api);
-        let (first, is_whole) = (self.api.heights_kept()?.start, self.api.shared.store.origin()?.is_none());
+        let (first, is_whole) = (self.api.heights_kept()?.start, self.api.shared.store.history_start()?.is_none());
         let known: BTreeSet<String> = self
             .paid
             .values()

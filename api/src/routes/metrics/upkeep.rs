@@ -22,7 +22,7 @@ pub(crate) fn render(shared: &NodeContext, access: &Access) -> String {
     let seconds = |time: Option<Timestamp>| time.map_or(0, |time| time.get() / 1000);
     page.gauge(
         "backup_last_success_timestamp_seconds",
-        "Unix time of the last successful backup of this node; 0 if there was none.",
+        "Unix time of the newest block in the last successful backup of this node; 0 if there was none.",
         seconds(syndic_storage::last_backup(&shared.data)),
     );
     let credentials = access.credential_expiries().into_iter().map(|(_, expires)| expires);
@@ -64,7 +64,7 @@ fn machines(page: &mut Page, shared: &NodeContext) {
 }
 
 fn history(page: &mut Page, shared: &NodeContext) {
-    if let Ok(origin) = shared.store.origin() {
+    if let Ok(origin) = shared.store.history_start() {
         let first = origin.map_or(0, |origin| origin.height.get().saturating_add(1));
         page.gauge("history_first_height", "First block of the node's history; 0 if the history is complete.", first);
     }

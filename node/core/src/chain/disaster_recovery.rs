@@ -15,12 +15,14 @@ use syndic_api_schema::recovery_file::RecoveryFile;
 use syndic_consensus::recovery::{self, RecoveryError, Vouched};
 use syndic_storage::{ChainStore, JournalError, StorageError, VoteJournal};
 use syndic_types::block::Block;
+use syndic_types::epoch::EpochTerms;
 use syndic_types::genesis::ChainId;
 use syndic_types::hash::Digest;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::numbers::{Epoch, Height};
 use syndic_types::recovery::{Recovery, SignedRecovery};
 use syndic_types::state::InstitutionState;
+use syndic_types::validator_set::Validator;
 
 /// Where they lie in a data directory.
 pub const RECOVERIES: &str = "recoveries";
@@ -196,6 +198,19 @@ impl Recoveries {
     /// The next one that a chain of some height comes to.
     pub fn first_above(&self, height: Height) -> Option<&SignedRecovery> {
         self.0.iter().find(|recovery| recovery.content.height > height)
+    }
+
+    /// Whether a recovery names these validators. If enough operators signed it only the state tells from which it went on.
+    /// Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub fn appoints(&self, next: &EpochTerms) -> bool {
+        let Some(recovery) = self.of_epoch(next.epoch()) else { return false };
+        let content = &recovery.content;
+        let is_listed = |validator: &Validator| {
+            let listed = content.validators.iter().find(|(code, _)| *code == validator.institution);
+            listed.is_some_and(|(_, candidate)| candidate.vote_key == validator.vote_key)
+        };
+        content.height == next.after && next.validators.validators.iter().all(is_listed) && recovery.signers().is_ok()
     }
 
     /// The one with which an epoch begins.

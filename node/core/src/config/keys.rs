@@ -277,6 +277,12 @@ pub const KEYS: &[Key] = &[
                   the date (YYYY-MM-DD) from which it is needed",
     },
     Key {
+        name: "recent_history_days",
+        default: Some("62"),
+        meaning: "days of history that a replica or standby copies from the other machines of its institution \
+                  before it is ready, within `keep`; 0 copies none",
+    },
+    Key {
         name: "rejoin_after",
         default: Some("cheaper"),
         meaning: "when a node with limited retention resyncs from a snapshot instead of catching up block by block: \

@@ -52,6 +52,20 @@ impl Health {
     }
 }
 
+impl NodeContext {
+    /// Why ordinary requests would fail although the state is current: a store is damaged, or recent history is still being
+    /// fetched. It makes the node unready, and never keeps it from voting. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub fn data_fault(&self) -> Option<String> {
+        let damaged = self.damage().map(|_| "a store of this node is damaged: see its status".to_owned());
+        damaged.or_else(|| self.board.backfill.awaited())
+    }
+
+    fn damage(&self) -> Option<String> {
+        self.store.damage().or(self.batches.damage()).map(ToString::to_string)
+    }
+}
+
 fn stalled(silence: Duration) -> String {
     format!("the node has been stalled for {} s: check its disk and load, and restart it", silence.as_secs())
 }
@@ -102,6 +116,8 @@ impl Monitor {
 
         let mut found = Warnings::new();
         found.extend(shared.board.access_warnings());
+        found.extend(shared.damage().map(|text| ("damage".to_owned(), text)));
+        found.extend(shared.board.backfill.recent_failure().map(|text| ("history".to_owned(), text)));
         warnings::of_clock(&shared, now, &mut found);
         let upstreams = shared.board.machines().upstreams;
         if upstreams.is_empty() {

@@ -53,6 +53,8 @@ pub enum Phase {
     /// It is switched off.
     #[default]
     Off,
+    /// It fetches recent history or missing batches.
+    Fetching,
     /// It fetches and executes blocks.
     Executing,
     /// It adds the verified blocks to the node's history.
@@ -68,6 +70,7 @@ impl Phase {
     pub const fn name(self) -> &'static str {
         match self {
             Self::Off => "off",
+            Self::Fetching => "fetching",
             Self::Executing => "executing",
             Self::Storing => "storing",
             Self::Stuck => "stuck",
@@ -96,6 +99,8 @@ pub struct Report {
 pub struct Backfill {
     target: Mutex<Target>,
     report: Mutex<Report>,
+    /// The report on recent history and missing batches, and whether readiness waits for them.
+    recent: Mutex<(Option<Report>, bool)>,
 }
 
 fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
@@ -113,9 +118,31 @@ impl Backfill {
         *lock(&self.target) = target;
     }
 
-    /// The latest report.
+    /// Replaces the report on recent history and missing batches.
+    pub fn post_recent(&self, report: Option<Report>, is_awaited: bool) {
+        *lock(&self.recent) = (report, is_awaited);
+    }
+
+    /// The progress of the history that readiness waits for.
+    pub fn awaited(&self) -> Option<String> {
+        let (report, is_awaited) = lock(&self.recent).clone();
+        report.filter(|_| is_awaited)?.reason
+    }
+
+    /// Why recent history or missing batches cannot be fetched.
+    pub fn recent_failure(&self) -> Option<String> {
+        lock(&self.recent).0.clone().filter(|report| report.phase == Phase::Stuck)?.reason
+    }
+
+    /// The latest report of a running backfill, or else that on recent history and missing batches.
     pub fn report(&self) -> Report {
-        lock(&self.report).clone()
+        let configured = lock(&self.report).clone();
+        let recent = lock(&self.recent).0.clone();
+        match recent {
+            Some(recent) if configured.phase == Phase::Off => recent,
+            Some(recent) if configured.phase == Phase::Done && recent.phase != Phase::Done => recent,
+            _ => configured,
+        }
     }
 
     /// Replaces the report.

@@ -10,7 +10,7 @@ use syndic_types::epoch::EpochTerms;
 use syndic_types::hash::Digest;
 use syndic_types::numbers::Height;
 use syndic_types::recovery::Recovery;
-use syndic_types::validator_set::{Validator, ValidatorSet};
+use syndic_types::validator_set::ValidatorSet;
 
 /// What was found whole.
 #[derive(Debug, Default, Clone, PartialEq, Eq)]
@@ -124,7 +124,7 @@ fn led_to(stored: &Stored<'_>, genesis: &ValidatorSet, origin: &Origin) -> Resul
 fn follower(stored: &Stored<'_>, before: &EpochInForce) -> Result<Option<EpochInForce>, RunError> {
     let mut epoch = before.terms.epoch();
     while let Some(next) = stored.store.epoch_after(epoch).map_err(said)? {
-        if is_named(stored, before, &next)? || is_recovered(stored, &next) {
+        if is_named(stored, before, &next)? || stored.recoveries.appoints(&next) {
             return EpochInForce::of(next).map(Some).map_err(said);
         }
         // It was elected and never began: a recovery came between.
@@ -137,15 +137,4 @@ fn is_named(stored: &Stored<'_>, before: &EpochInForce, next: &EpochTerms) -> Re
     let last = stored.store.attested(next.after).map_err(said)?;
     let last = last.filter(|last| last.attestation.next_terms == Some(next.digest()));
     Ok(last.is_some_and(|last| last.verify(&before.set).is_ok()))
-}
-
-/// Whether a recovery names these validators. If enough operators signed it only the state tells from which it went on.
-fn is_recovered(stored: &Stored<'_>, next: &EpochTerms) -> bool {
-    let Some(recovery) = stored.recoveries.of_epoch(next.epoch()) else { return false };
-    let content = &recovery.content;
-    let is_listed = |validator: &Validator| {
-        let listed = content.validators.iter().find(|(code, _)| *code == validator.institution);
-        listed.is_some_and(|(_, candidate)| candidate.vote_key == validator.vote_key)
-    };
-    content.height == next.after && next.validators.validators.iter().all(is_listed) && recovery.signers().is_ok()
 }

@@ -5,7 +5,7 @@
 //! - The validators of each epoch come from this execution, never from a peer.
 //! - Every stored attestation certificate is valid and agrees with the result.
 
-use super::sources::{Checked, Link, Sources};
+use super::sources::{Checked, Link, Sources, wrong_kind};
 use super::{Node, StepError};
 use std::collections::{BTreeMap, VecDeque};
 use std::time::Duration;
@@ -13,15 +13,13 @@ use syndic_consensus::turns::Turns;
 use syndic_node_core::chain::disaster_recovery::{self, LostQuorumError, Recoveries};
 use syndic_node_core::chain::epochs::{self, EpochInForce};
 use syndic_storage::{BatchStore, ChainStore, Commit, StorageError};
-use syndic_types::batch::{Batch, CheckedBatch};
+use syndic_types::batch::CheckedBatch;
 use syndic_types::block::Block;
 use syndic_types::certificate::{AttestationCertificate, Finality};
-use syndic_types::codec::List;
 use syndic_types::hash::Digest;
 use syndic_types::message::{ASKED_BATCHES_MAX, Request, Response};
 use syndic_types::numbers::{Height, Timestamp};
 use syndic_types::recovery::Recovery;
-use syndic_types::verified::Verified;
 use tokio::time::Instant;
 
 /// Memory for the state tree of the temporary store, in bytes.
@@ -227,40 +225,16 @@ impl<'a> Replay<'a> {
         loop {
             let missing = digests.iter().map(|(digest, _)| *digest).filter(|digest| !held.contains_key(digest));
             let missing: Vec<Digest> = missing.take(ASKED_BATCHES_MAX).collect();
-            let Some(first) = missing.first() else { return Ok(held) };
-            let request = Request::Batches(List::try_from(missing.clone()).unwrap_or_default());
-            let fetched = sources.require(&format!("batch {first}"), &request, |response| match response {
-                Response::Batches(batches) => self.check_batches(batches.into_vec(), &missing),
-                _ => Ok(wrong_kind()),
-            })?;
+            if missing.is_empty() {
+                return Ok(held);
+            }
+            let fetched = super::batches::fetch(sources, &self.store, &missing)?;
             let kept: Vec<_> = fetched.iter().filter(|batch| digests.contains(&(batch.digest, true))).collect();
             if !kept.is_empty() {
                 self.node.batches.put_all(&kept)?;
             }
             held.extend(fetched.into_iter().map(|batch| (batch.digest, batch.into_inner())));
         }
-    }
-
-    fn check_batches(
-        &self,
-        batches: Vec<Batch>,
-        asked: &[Digest],
-    ) -> Result<Checked<Vec<Verified<CheckedBatch>>>, StepError> {
-        let mut checked = Vec::new();
-        for batch in batches {
-            let (digest, epoch) = (batch.content.digest(), batch.content.epoch);
-            if !asked.contains(&digest) {
-                return Ok(Checked::False("it sent a batch that was not requested".to_owned()));
-            }
-            let unknown = || StepError::Contradiction(format!("batch {digest} names the unknown epoch {epoch}"));
-            let terms = self.store.epoch(epoch)?.ok_or_else(unknown)?;
-            // The digest does not cover the author's signature, and this node will serve the batch to others.
-            match batch.verify_in(terms.validators.chain, terms.parameters.protocol, |code| terms.node_key_of(code)) {
-                Ok(batch) => checked.push(batch),
-                Err(invalid) => return Ok(Checked::False(format!("its batch {digest} is invalid: {invalid}"))),
-            }
-        }
-        Ok(if checked.is_empty() { Checked::Lacking } else { Checked::Good(checked) })
     }
 
     /// The attestation certificate of a block, if proofs or peers will need it and a peer has it.
@@ -350,8 +324,4 @@ impl<'a> Replay<'a> {
         }
         Ok(digest)
     }
-}
-
-fn wrong_kind<T>() -> Checked<T> {
-    Checked::False("it answered a different request".to_owned())
 }

@@ -194,8 +194,9 @@ impl<L: Link> Sources<L> {
 
 fn unavailable(what: &str, reasons: &[String]) -> StepError {
     let reasons = if reasons.is_empty() { "no peer is connected".to_owned() } else { reasons.join("; ") };
-    StepError::Unavailable(format!(
-        "cannot fetch {what}: {reasons}. A backfill needs a connected peer that holds the history from the genesis, \
-         and continues when there is one"
-    ))
+    StepError::Unavailable(format!("cannot fetch {what}: {reasons}. The node continues when a connected peer has it"))
+}
+
+pub(super) fn wrong_kind<T>() -> Checked<T> {
+    Checked::False("it answered a different request".to_owned())
 }

@@ -1,5 +1,6 @@
 //! A pruned chain backfills from an identical archive, through peers that may lie or lack history.
 
+use super::recent::{OwnMachines, Step, Work};
 use super::*;
 use crate::sync::test_chain::{CREATED, World, account, key};
 use syndic_consensus::election;
@@ -7,8 +8,9 @@ use syndic_consensus::turns::Turns;
 use syndic_node_core::chain::disaster_recovery::Recoveries;
 use syndic_types::block::Block;
 use syndic_types::certificate::Finality;
-use syndic_types::codec::{List, Version};
+use syndic_types::codec::{self, List, Version};
 use syndic_types::hash::Digest;
+use syndic_types::history::{self, Page, PastBlock};
 use syndic_types::message::{Request, Response};
 use syndic_types::numbers::Epoch;
 use syndic_types::recovery::{Recovery, SignedRecovery};
@@ -41,6 +43,8 @@ impl Link for Peers<'_> {
             }
             Request::Block(digest) => Response::Block(world.store.block_by_digest(&digest).unwrap()),
             Request::Attested { from } => Response::Attested(world.store.attested_from(from).unwrap()),
+            Request::History(query) => crate::steps::serve::history::answer(&world.store, &query.unwrap()).unwrap(),
+            probe if probe == history::PROBE => Response::History(None),
             other => panic!("unexpected request {other:?}"),
         };
         forge(&mut response);
@@ -279,4 +283,77 @@ fn a_replica_fetches_the_certificates_that_it_missed_and_takes_no_false_one() {
     assert_eq!((step(&[(&archive, forged)], Duration::MAX), held()), (1, 0));
     assert_eq!((step(&[(&archive, forged)], Duration::ZERO), held()), (7, 0), "it gives up what nobody has");
     assert_eq!((step(&[(&archive, forged), (&archive, HONEST)], Duration::MAX), held()), (7, 6));
+}
+
+/// Fetches lost batches and the history of the last milliseconds in at most so many steps; returns the last outcome.
+fn fetch_recent(own: &World, peer: (&World, Forgery), window: u64, steps: usize) -> Result<Step, String> {
+    let (data, first) = (own.directory.path().join("data"), election::genesis_terms(&own.genesis).unwrap());
+    let genesis = || Err::<Genesis, _>("a copy executes nothing".to_owned());
+    let node = Node { data: &data, store: &own.store, batches: &own.batches, first: &first, genesis: &genesis };
+    let is_own = |_: &PublicKey| true;
+    let mut work = Work::new(node, Peers(vec![peer]), OwnMachines { link: Peers(vec![peer]), is_own: &is_own });
+    (0..steps).try_fold(Step::Waiting, |_, _| work.step(Some(window))).map_err(|error| error.to_string())
+}
+
+#[test]
+fn an_interrupted_copy_claims_nothing_and_ends_with_the_history_of_the_archive() {
+    let (archive, own) = (archive(), pruned(archive()));
+    fetch_recent(&own, (&archive, HONEST), u64::MAX, 3).unwrap();
+    assert!(origin(&own) == Some(8) && own.store.has_receipts(Height::new(1)).unwrap());
+    assert_eq!(fetch_recent(&own, (&archive, HONEST), u64::MAX, 9), Ok(Step::Complete));
+    assert_same_history(&own, &archive);
+}
+
+#[test]
+fn a_copy_ends_with_its_period_or_with_the_history_of_a_pruned_source() {
+    let (source, own) = (archive(), pruned(archive()));
+    assert_eq!((fetch_recent(&own, (&source, HONEST), 8000, 9), origin(&own)), (Ok(Step::Complete), Some(4)));
+    source.store.prune(&source.batches, 9500, || true).unwrap();
+    let own = pruned(archive());
+    assert_eq!((fetch_recent(&own, (&source, HONEST), u64::MAX, 9), origin(&own)), (Ok(Step::Denied), Some(4)));
+    let bookings = |world: &World| world.store.history_from(&account(2), Height::new(5), usize::MAX).unwrap();
+    assert_eq!(bookings(&own), bookings(&source));
+}
+
+#[test]
+fn an_older_release_supplies_lost_batches_and_gets_no_request_for_history() {
+    let older: Forgery = |response| {
+        if let Response::History(answer) = response {
+            assert!(answer.is_none(), "it would ban the sender");
+            *response = Response::SnapshotParts(List::new());
+        }
+    };
+    let (archive, own) = (archive(), pruned(archive()));
+    let start = || own.store.history_start().unwrap().unwrap().height.get();
+    assert!(fetch_recent(&own, (&own, HONEST), u64::MAX, 9).unwrap_err().contains("cannot fetch batch"));
+    assert_eq!(start(), 14);
+    assert_eq!((fetch_recent(&own, (&archive, older), u64::MAX, 9), start()), (Ok(Step::Denied), 8));
+}
+
+fn change_past(response: &mut Response, change: fn(&mut PastBlock)) {
+    let Response::History(Some(bytes)) = &*response else { return };
+    let Ok(page) = codec::decode::<Page<PastBlock>>(bytes, bytes.len()) else { return };
+    let mut blocks = page.into_vec();
+    change(blocks.last_mut().unwrap());
+    *response = history::response(Page::try_from(blocks).ok());
+}
+
+#[test]
+fn a_copy_refuses_altered_blocks_and_asks_for_receipts_that_did_not_fit() {
+    let forgeries: [(Forgery, &str); 3] = [
+        (|sent| change_past(sent, |past| past.block.batches = List::new()), "P0 is excluded"),
+        (|sent| change_past(sent, |past| past.roots.1 = Digest::ZERO), "the result of block 1"),
+        (
+            |sent| change_past(sent, |past| (past.receipts, past.receipt_count) = (List::new(), 0)),
+            "receipts of block 1",
+        ),
+    ];
+    let (archive, own) = (archive(), pruned(archive()));
+    for (forgery, expected) in forgeries {
+        let error = fetch_recent(&own, (&archive, forgery), u64::MAX, 9).unwrap_err();
+        assert!(error.contains(expected) && origin(&own) == Some(8), "{error}");
+    }
+    let cut: Forgery = |sent| change_past(sent, |past| past.receipts = List::new());
+    assert_eq!(fetch_recent(&own, (&archive, cut), u64::MAX, 9), Ok(Step::Complete));
+    assert_same_history(&own, &archive);
 }

@@ -6,11 +6,11 @@ use std::io::{ErrorKind, Write};
 use std::path::Path;
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::time_text::utc;
-use syndic_node_core::process::clock;
 use syndic_node_core::process::run_error::RunError;
 use syndic_node_core::process::run_error::said;
 use syndic_storage::{BackupContent, DATA_FORMAT, Head};
 use syndic_types::genesis::ChainId;
+use syndic_types::numbers::{Height, Timestamp};
 
 pub(crate) const NAME: &str = "backup.json";
 
@@ -27,8 +27,11 @@ pub(crate) struct Manifest {
     block: String,
     /// The root of the state after it.
     state_root: String,
-    /// When it was made, in UTC.
+    /// The time of that block, in UTC. Releases up to 0.3.0 wrote the time of the copy, which verification corrects.
     pub(crate) made: String,
+    /// What verification found.
+    #[serde(skip)]
+    content: Option<BackupContent>,
     /// The history that it holds. Verification adds this; backups of releases 0.1.0 and 0.2.0 lack it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     history: Option<History>,
@@ -59,7 +62,8 @@ impl Manifest {
             height: Whole(head.height.get()),
             block: head.block.to_string(),
             state_root: head.state_root.to_string(),
-            made: utc(clock::now()),
+            made: utc(head.timestamp),
+            content: None,
             history: None,
         }
     }
@@ -136,16 +140,23 @@ impl Manifest {
         if !self.ends_with(&content.head) {
             return Err(format!("its last block (height {}) does not match its manifest", content.head.height));
         }
-        let history = History {
-            complete: content.begins_after.is_none(),
-            after_height: content.begins_after.map(|(height, _)| Whole(height.get())),
-            after_time: content.begins_after.map(|(_, time)| utc(time)),
+        let after = |start: Option<(Height, Timestamp)>| History {
+            complete: start.is_none(),
+            after_height: start.map(|(height, _)| Whole(height.get())),
+            after_time: start.map(|(_, time)| utc(time)),
             lacks_indexes: !content.has_indexes,
         };
-        if self.history.as_ref().is_some_and(|stated| *stated != history) {
+        let history = after(content.lost_batches.or(content.begins_after));
+        // Release 0.3.0 did not look for missing batches.
+        if self.history.as_ref().is_some_and(|stated| *stated != history && *stated != after(content.begins_after)) {
             return Err("its history does not match its manifest".to_owned());
         }
-        Ok(Self { history: Some(history), ..self.clone() })
+        Ok(Self { history: Some(history), made: utc(content.head.timestamp), content: Some(*content), ..self.clone() })
+    }
+
+    /// The time of a verified backup's last block.
+    pub(crate) fn time(&self) -> Timestamp {
+        self.content.map_or(Timestamp::ZERO, |content| content.head.timestamp)
     }
 
     /// Whether a verified backup is from a node with `indexes = false`.
@@ -155,7 +166,7 @@ impl Manifest {
 
     /// One line about the history of a verified backup.
     pub(crate) fn history_text(&self) -> String {
-        let text = match &self.history {
+        let mut text = match &self.history {
             Some(History { after_height: Some(height), after_time: Some(time), .. }) => format!(
                 "history: partial; it begins after block {} ({time}), and earlier payments are not in this backup",
                 height.0
@@ -163,6 +174,9 @@ impl Manifest {
             Some(History { complete: true, .. }) => "history: complete, from the genesis".to_owned(),
             _ => "history: unknown".to_owned(),
         };
+        if self.content.is_some_and(|content| content.lost_batches.is_some()) {
+            text += "; batches are missing, so keep your earlier backups";
+        }
         if self.lacks_indexes() {
             text + "; it has no indexes, so only a node with `indexes = false` can use it"
         } else {

@@ -116,7 +116,19 @@ impl Database {
         logs: LogsEnd,
     ) -> Self {
         let (failed, adding, generations) = (OnceLock::new(), Mutex::new(()), RwLock::new(generations));
-        Self { db, path: path.to_owned(), instance, cache, families, generations, floor, failed, logs, adding }
+        Self {
+            db,
+            path: path.to_owned(),
+            instance,
+            cache,
+            families,
+            generations,
+            floor,
+            failed,
+            damage: OnceLock::new(),
+            logs,
+            adding,
+        }
     }
 
     /// Whether an instance exists and is lean, without opening it.

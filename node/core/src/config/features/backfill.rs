@@ -1,4 +1,4 @@
-//! The `backfill` setting.
+//! The settings `backfill` and `recent_history_days`.
 
 use crate::config::{Config, ConfigError};
 use crate::process::backfill::Target;
@@ -9,9 +9,20 @@ impl Config {
     pub fn backfill(&self) -> Target {
         Target::parse(self.setting("backfill")).unwrap_or_default()
     }
+
+    /// The age up to which readiness waits for history, within `keep`. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub fn recent_history_milliseconds(&self) -> u64 {
+        let seconds = self.setting("recent_history_days").parse::<u64>().unwrap_or(0).saturating_mul(24 * 60 * 60);
+        let kept = if self.keep == 0 { seconds } else { seconds.min(self.keep) };
+        kept.saturating_mul(1000)
+    }
 }
 
 pub(super) fn check(config: &Config) -> Result<(), ConfigError> {
+    if config.setting("recent_history_days").parse::<u64>().is_err() {
+        return Err(config.bad_setting("recent_history_days", "expected a number of days"));
+    }
     match Target::parse(config.setting("backfill")) {
         Some(_) => Ok(()),
         None => Err(config.bad_setting("backfill", "expected \"off\", \"genesis\" or a date such as \"2026-01-31\"")),

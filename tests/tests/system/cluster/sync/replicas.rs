@@ -93,7 +93,7 @@ fn a_replica_follows_pays_and_fails_over_and_is_served_only_while_its_key_is_lis
 }
 
 #[test]
-fn a_new_replica_starts_from_the_snapshot_of_its_upstream() {
+fn a_new_replica_starts_from_the_snapshot_of_its_upstream_and_is_ready_only_with_its_history() {
     let mut network = Cluster::found_with(&["AB", "CD", "EF", "GH"], PARAMETERS);
     network.nodes[0].configure("snapshot_every = \"4\"");
     network.start_all();
@@ -102,6 +102,7 @@ fn a_new_replica_starts_from_the_snapshot_of_its_upstream() {
     for height in (0..=260).step_by(20) {
         network.wait("the chain grows", || (network.nodes[0].height() > height).then_some(()));
     }
+    let account = payer.payer().to_string();
     assert!(payer.finish(&network) > 0);
     // Twice, because the newest one may be unfinished.
     for _ in 0..2 {
@@ -114,6 +115,13 @@ fn a_new_replica_starts_from_the_snapshot_of_its_upstream() {
     network.nodes[replica.place].start();
     wait_ready(&network, replica.place);
     assert!(network.nodes[replica.place].log().contains("state sync complete"));
+    let (_, history) = network.nodes[replica.place].get("/v1/history").unwrap();
+    assert!(history.contains("\"is_complete\":true"), "{history}");
+    let statement =
+        |place: usize| syndic(&network.nodes[place], &["statement", &account, "--format", "csv"]).done().out;
+    assert_eq!(statement(replica.place), statement(0));
     network.wait_height(network.height() + 5);
+    assert!(network.nodes[replica.place].stop().success());
+    network.nodes[replica.place].maintain(&["verify"]).done();
     network.check_logs();
 }
