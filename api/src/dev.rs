@@ -64,9 +64,7 @@ impl Sockets {
         description: serde_json::Value,
         commands: mpsc::Sender<Command>,
     ) -> io::Result<()> {
-        let mut api = Api::new(shared.clone(), Arc::default());
-        api.readiness = api.readiness.without_peers();
-        let api = Arc::new(api);
+        let api = Arc::new(Api::new(shared.clone(), Arc::default()));
         tokio::spawn(crate::query::search::maintain(Arc::downgrade(&api)));
         tokio::spawn(crate::bank::upkeep::run(Arc::downgrade(&api)));
         let faults = Arc::new(faults::Faults::default());

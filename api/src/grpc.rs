@@ -7,14 +7,14 @@ mod service;
 mod submit;
 
 use crate::access::Listener;
-use crate::access::enforce::{Gate, Rules, enforce};
+use crate::access::enforce::{Gate, enforce};
 use crate::access::observe::observe;
 use crate::access::policy::Data::{Open, Scoped};
 use crate::access::policy::Right::{Read, Submit};
 use crate::access::policy::Rule;
 use crate::access::policy::Visitors::Private;
 use crate::query::Api;
-use crate::routes::coverage;
+use crate::routes::freshness::{self, Declarations, Need};
 use crate::routes::health::get_ready;
 use crate::server::connection_limit::Seat;
 use crate::server::error::Failure;
@@ -30,6 +30,7 @@ use axum::routing::post_service;
 use std::io;
 use std::sync::Arc;
 use std::time::Duration;
+use syndic_api_schema::node::STALE_HEADER;
 use syndic_api_schema::problem::{PROBLEM_MEDIA_TYPE, Problem, ProblemKind};
 use syndic_grpc::ledger_server::{LedgerServer, SERVICE_NAME};
 use syndic_grpc::payment_checks_server::PaymentChecksServer;
@@ -54,22 +55,32 @@ const HEALTH_WATCH: &str = "/grpc.health.v1.Health/Watch";
 const REFLECTION: &str = "/grpc.reflection.v1.ServerReflection/ServerReflectionInfo";
 const REFLECTION_ALPHA: &str = "/grpc.reflection.v1alpha.ServerReflection/ServerReflectionInfo";
 
-/// The access rule of each method of the service `Ledger`. A method that is not listed is not served.
-pub(crate) const METHODS: &[(&str, Rule)] = &[
-    ("/syndic.v1.Ledger/Submit", Rule(Submit, Scoped, Private)),
-    (syndic_grpc::SUBMIT_STREAM, Rule(Submit, Scoped, Private)),
-    ("/syndic.v1.Ledger/GetOutcome", Rule(Read, Scoped, Private)),
-    ("/syndic.v1.Ledger/GetBalances", Rule(Read, Scoped, Private)),
-    ("/syndic.v1.Ledger/GetHistory", Rule(Read, Scoped, Private)),
-    (syndic_grpc::STREAM_EVENTS, Rule(Read, Scoped, Private)),
+/// The access rule and the need of each method of the service `Ledger`. A method that is not listed is not served.
+pub(crate) const METHODS: &[(&str, Rule, Need)] = &[
+    ("/syndic.v1.Ledger/Submit", Rule(Submit, Scoped, Private), Need::State),
+    (syndic_grpc::SUBMIT_STREAM, Rule(Submit, Scoped, Private), Need::State),
+    ("/syndic.v1.Ledger/GetOutcome", Rule(Read, Scoped, Private), Need::History),
+    ("/syndic.v1.Ledger/GetBalances", Rule(Read, Scoped, Private), Need::State),
+    ("/syndic.v1.Ledger/GetHistory", Rule(Read, Scoped, Private), Need::History),
+    (syndic_grpc::STREAM_EVENTS, Rule(Read, Scoped, Private), Need::Stream),
 ];
 
-fn rule_of(_: &Method, route: &str) -> Option<Rule> {
-    let standard = matches!(route, REFLECTION | REFLECTION_ALPHA | HEALTH_WATCH).then_some(Rule(Read, Open, Private));
-    let checks = (route == CHECK_KEYS).then_some(Rule(Read, Scoped, Private));
-    let submissions =
-        matches!(route, SUBMISSIONS_SUBMIT | syndic_grpc::SUBMISSIONS_STREAM).then_some(Rule(Submit, Scoped, Private));
-    METHODS.iter().find(|(path, _)| *path == route).map(|(_, rule)| *rule).or(checks).or(submissions).or(standard)
+/// The same for the other services.
+const OTHER_METHODS: &[(&str, Rule, Need)] = &[
+    (CHECK_KEYS, Rule(Read, Scoped, Private), Need::Current),
+    (SUBMISSIONS_SUBMIT, Rule(Submit, Scoped, Private), Need::State),
+    (syndic_grpc::SUBMISSIONS_STREAM, Rule(Submit, Scoped, Private), Need::State),
+    (REFLECTION, Rule(Read, Open, Private), Need::Nothing),
+    (REFLECTION_ALPHA, Rule(Read, Open, Private), Need::Nothing),
+    (HEALTH_WATCH, Rule(Read, Open, Private), Need::Nothing),
+];
+
+fn rule_of(method: &Method, route: &str) -> Option<Rule> {
+    declaration_of(method, route).map(|(rule, _)| rule)
+}
+
+fn declaration_of(_: &Method, route: &str) -> Option<(Rule, Need)> {
+    METHODS.iter().chain(OTHER_METHODS).find(|(path, ..)| *path == route).map(|(_, rule, need)| (*rule, *need))
 }
 
 pub(crate) async fn router(api: Arc<Api>, listener: Listener) -> io::Result<Router> {
@@ -89,9 +100,9 @@ pub(crate) async fn router(api: Arc<Api>, listener: Listener) -> io::Result<Rout
     let checks = PaymentChecksServer::new(checks::Service(api.clone())).max_decoding_message_size(BODY_BYTES_MAX);
     let submissions =
         SubmissionsServer::new(service::Service(api.clone())).max_decoding_message_size(MESSAGE_BYTES_MAX);
-    let ledger = LedgerServer::new(service::Service(api)).max_decoding_message_size(MESSAGE_BYTES_MAX);
-    let rules: Rules = rule_of;
-    let methods = METHODS.iter().fold(Router::new(), |router, (path, _)| router.route_service(path, ledger.clone()));
+    let ledger = LedgerServer::new(service::Service(api.clone())).max_decoding_message_size(MESSAGE_BYTES_MAX);
+    let declarations: Declarations = declaration_of;
+    let methods = METHODS.iter().fold(Router::new(), |router, (path, ..)| router.route_service(path, ledger.clone()));
     Ok(methods
         .route_service(CHECK_KEYS, checks)
         .route_service(SUBMISSIONS_SUBMIT, submissions.clone())
@@ -100,8 +111,9 @@ pub(crate) async fn router(api: Arc<Api>, listener: Listener) -> io::Result<Rout
         .route_service(REFLECTION_ALPHA, reflection_alpha.max_decoding_message_size(SMALL_MESSAGE_BYTES_MAX))
         .route_service(HEALTH_WATCH, health.clone())
         .layer(map_request(keep_seat))
-        .layer(from_fn_with_state((shared.clone(), rules), coverage::describe))
-        .layer(from_fn_with_state(Arc::new(Gate::new(access.clone(), listener, shared, rule_of)), enforce))
+        .layer(from_fn_with_state((api, declarations), freshness::enforce))
+        .layer(from_fn_with_state(Arc::new(Gate::new(access.clone(), listener, shared.clone(), rule_of)), enforce))
+        .layer(from_fn_with_state(shared, freshness::judge))
         // Load balancers and probes have no credential, and learn only whether the node is ready.
         .route("/grpc.health.v1.Health/Check", post_service(health).layer(probes))
         .fallback(async |uri: Uri| {
@@ -149,8 +161,13 @@ async fn problem_as_status(response: Response) -> Response {
     if response.headers().get(header::CONTENT_TYPE).is_none_or(|kind| kind != PROBLEM_MEDIA_TYPE) {
         return response;
     }
+    let stale = response.headers().get(STALE_HEADER).cloned();
     let body = axum::body::to_bytes(response.into_body(), usize::MAX).await.unwrap_or_default();
     let failure =
         serde_json::from_slice::<Box<Problem>>(&body).map_or_else(|_| Failure::failed("the call failed"), Failure);
-    Status::from(failure).into_http()
+    let mut response: Response = Status::from(failure).into_http();
+    if let Some(reason) = stale {
+        response.headers_mut().insert(STALE_HEADER, reason);
+    }
+    response
 }

@@ -5,6 +5,8 @@ pub(crate) mod account_opening;
 pub(crate) mod block_cache;
 pub(crate) mod bookings;
 pub(crate) mod content;
+pub(crate) mod current;
+pub(crate) mod cursor;
 mod debtors;
 pub(crate) mod due_work;
 mod duplicates;
@@ -72,6 +74,8 @@ pub(crate) struct Api {
     pub(crate) singles: Arc<Semaphore>,
     backlog: singles::Backlog,
     pub(crate) waits: eviction::Places,
+    /// For requests that wait until the node is current.
+    pub(crate) recovery_waits: Semaphore,
     pub(crate) validities: outcome::Validities,
     pub(crate) executed: block_cache::ExecutedBlocks,
     debtors: debtors::Debtors,
@@ -111,6 +115,7 @@ impl Api {
             singles: Arc::new(Semaphore::new(SINGLES_MAX)),
             backlog: singles::Backlog::default(),
             waits: eviction::Places::default(),
+            recovery_waits: Semaphore::new(current::WAITS_MAX),
             validities: outcome::Validities::default(),
             executed: block_cache::ExecutedBlocks::default(),
             debtors: debtors::Debtors::default(),

@@ -1,6 +1,7 @@
 //! The route table, and one module of handlers for each resource.
 //!
 //! Each route states its access rule: the right that a role needs, whose data it shows, and whether visitors may call it.
+//! Then it states its [`Need`], which decides whether a node that is not current may answer.
 
 pub(crate) mod account_keys;
 pub(crate) mod accounts;
@@ -18,7 +19,6 @@ pub(crate) mod blocks;
 pub(crate) mod bookings;
 pub(crate) mod campaigns;
 mod cases;
-pub(crate) mod coverage;
 mod customers;
 #[cfg(feature = "openapi")]
 pub(crate) mod description;
@@ -26,6 +26,7 @@ mod duplicates;
 pub(crate) mod elections;
 pub(crate) mod entitlements;
 pub(crate) mod events;
+pub(crate) mod freshness;
 pub(crate) mod gateway;
 mod gateway_accounts;
 pub(crate) mod gifts;
@@ -68,8 +69,9 @@ pub(crate) mod validators;
 pub(crate) mod vouchers;
 pub(crate) mod wallets;
 
+use self::freshness::{Declarations, Need};
 use crate::access::Listener;
-use crate::access::enforce::{Gate, Rules, enforce};
+use crate::access::enforce::{Gate, enforce};
 use crate::access::observe::observe;
 use crate::access::policy::Data::{Everybody, OfPath, OfQuery, Open, Scoped};
 use crate::access::policy::Right::{Audit, Monitor, Read, Submit};
@@ -102,7 +104,7 @@ use syndic_api_schema::{booking, name, open_item, payment_check, payment_record,
 use syndic_node_core::context::NodeContext;
 
 macro_rules! routed {
-    ($($method:ident $path:expr => $module:ident::$handler:ident $rule:tt;)*) => {
+    ($($method:ident $path:expr => $module:ident::$handler:ident $rule:tt $need:ident;)*) => {
         /// The OpenAPI description of every route.
         #[cfg(feature = "openapi")]
         #[derive(utoipa::OpenApi)]
@@ -119,8 +121,9 @@ macro_rules! routed {
         )]
         pub(crate) struct Description;
 
-        /// Method, path and access rule of every route.
-        pub(crate) const ROUTED: &[(&str, &str, Rule)] = &[$((stringify!($method), $path, Rule $rule),)*];
+        /// Method, path, need and access rule of every route.
+        pub(crate) const ROUTED: &[(&str, &str, Need, Rule)] =
+            &[$((stringify!($method), $path, Need::$need, Rule $rule),)*];
 
         fn routed() -> Router<Arc<Api>> {
             Router::new()$(.route($path, axum::routing::$method($module::$handler)))*
@@ -129,154 +132,158 @@ macro_rules! routed {
 }
 
 routed! {
-    get routes::STATUS => status::get_status (Read, Scoped, Public);
-    get NODE => node::get_node (Read, Open, Private);
-    post routes::TRANSACTIONS => transactions::submit_transaction (Submit, Scoped, Public);
-    post routes::TRANSACTIONS_BATCH => transactions::submit_batch (Submit, Scoped, Private);
-    post routes::TRANSACTIONS_QUERY => transactions::query_transactions (Read, Scoped, Private);
-    post routes::TRANSACTIONS_PREPARE => transactions::prepare_transaction (Submit, Scoped, Public);
-    get routes::TRANSACTION => transactions::get_transaction (Read, Scoped, Public);
-    get routes::ACCOUNTS => accounts::list_accounts (Read, Scoped, Private);
-    post routes::ACCOUNTS_QUERY => accounts::query_accounts (Read, Scoped, Private);
-    get routes::ACCOUNT => accounts::get_account (Read, OfPath, Signed);
-    get routes::ACCOUNT_BALANCES => accounts::get_balances (Read, OfPath, Signed);
-    get routes::ACCOUNT_HISTORY => accounts::get_history (Read, OfPath, Signed);
-    get routes::ACCOUNT_ORDERS => paid_orders::list_paid_orders (Read, OfPath, Signed);
-    get routes::ASSETS => assets::list_assets (Read, Open, Public);
-    get routes::ASSET => assets::get_asset (Read, Open, Public);
-    get routes::ASSET_HOLDERS => assets::list_holders (Read, Scoped, Private);
-    get routes::INSTITUTIONS => institutions::list_institutions (Read, Open, Private);
-    get standby::STANDBYS => standbys::list_standbys (Read, Open, Private);
-    get routes::PROPOSALS => proposals::list_proposals (Read, Open, Private);
-    post routes::PROPOSALS_TRIAL => proposals::try_proposal (Read, Open, Private);
-    get routes::PROPOSAL => proposals::get_proposal (Read, Open, Private);
-    get routes::PARAMETERS => proposals::get_parameters (Read, Open, Private);
-    get HISTORY_RANGE => history_range::get_history_range (Read, Open, Private);
-    get routes::BLOCKS => blocks::list_blocks (Read, Open, Private);
-    get routes::BLOCK => blocks::get_block (Read, Scoped, Private);
-    get routes::VALIDATORS => validators::list_validators (Read, Open, Private);
-    get routes::ELECTION => elections::hold_election (Read, Open, Private);
-    get routes::PROOF_BALANCE => proofs::prove_balance (Read, OfQuery(&["account"]), Private);
-    get routes::PROOF_RECEIPT => proofs::prove_receipt (Read, Scoped, Signed);
-    get routes::PROOF_STEPS => proofs::list_steps (Read, Open, Public);
-    get routes::AUDIT => audit::get_audit (Audit, Everybody, Private);
-    get routes::ORDERS => orders::get_order (Read, OfQuery(&["payer"]), Signed);
-    post routes::ORDERS_QUERY => orders::query_orders (Read, Scoped, Private);
-    post syndic_api_schema::duplicates::PAYMENT_CHECKS => duplicates::check_payments (Read, Scoped, Signed);
-    post payment_check::KEY_CHECKS => payment_checks::check_keys (Read, Scoped, Private);
-    get payment_check::ORDER_CHECK => payment_checks::check_order (Read, OfQuery(&["payer"]), Signed);
-    post payment_check::RUN_ORDERS => payment_checks::query_run_orders (Read, Scoped, Private);
-    get payment_check::RUN_ORDERS => payment_checks::list_run_orders (Read, OfQuery(&["account"]), Signed);
-    post payment_check::RECENT_PAYMENTS_QUERY => payment_checks::query_recent_payments (Read, Scoped, Private);
-    get payment_check::RECENT_PAYMENTS => payment_checks::list_recent_payments (Read, OfQuery(&["account"]), Signed);
-    post payment_check::PAYERS => payment_checks::query_payers (Read, Scoped, Private);
-    get routes::GIFT => gifts::get_gift (Read, Open, Public);
-    get routes::OFFERS => offers::list_offers (Read, Scoped, Public);
-    get routes::OFFER => offers::get_offer (Read, Open, Public);
-    get routes::VOUCHERS => vouchers::list_vouchers (Read, Scoped, Public);
-    get routes::VOUCHER => vouchers::get_voucher (Read, Scoped, Public);
-    get routes::REQUESTS => payment_requests::list_requests (Read, OfQuery(&["account"]), Signed);
-    get routes::REQUEST => payment_requests::get_request (Read, Open, Public);
-    get routes::SHOWN => vouchers::get_shown (Read, Scoped, Public);
-    get redemption::REDEMPTIONS => campaigns::list_redemptions (Read, OfQuery(&["account"]), Signed);
-    get campaign::CAMPAIGNS => campaigns::get_campaigns (Read, OfQuery(&["account"]), Signed);
-    get wallet::WALLET => wallets::get_wallet (Read, Open, Public);
-    get wallet::RESERVATIONS => wallets::list_reservations (Read, OfQuery(&["account"]), Signed);
-    get BANK => bank::get_bank (Read, Open, Public);
-    get ALERTS => bank::list_alerts (Read, Open, Private);
-    post BANK_REQUESTS => bank_requests::send_bank_request (Submit, Open, Public);
-    get BANK_REQUESTS => bank_requests::list_bank_requests (Read, Scoped, Signed);
-    get BANK_REQUEST => bank_requests::get_bank_request (Read, Open, Public);
-    get bank_records::REQUEST_BY_REFERENCE => bank_requests::find_bank_request (Read, Scoped, Private);
-    post bank_records::CUSTOMERS_QUERY => customers::search_customers (Read, Scoped, Private);
-    get bank_records::CUSTOMER => customers::get_customer (Read, OfPath, Private);
-    post bank_records::CUSTOMER => customers::change_customer (Read, OfPath, Private);
-    post bank_records::CUSTOMER_EXPORT => customers::export_customer (Read, OfPath, Private);
-    post bank_records::CUSTOMER_ERASURE => customers::erase_customer (Read, OfPath, Private);
-    get bank_records::CASES => cases::list_cases (Read, Scoped, Signed);
-    get bank_records::CASE => cases::get_case (Read, Scoped, Private);
-    post bank_records::CASE => cases::add_case_note (Read, Scoped, Private);
-    get bank_records::ACTIONS => cases::list_staff_actions (Read, Scoped, Private);
-    post bank_records::TILL_RECORDS => till_records::put_till_record (Submit, Scoped, Signed);
-    get bank_records::TILL_RECORDS => till_records::list_till_records (Read, OfQuery(&["account"]), Signed);
-    get SHOPS => shops::list_shops (Read, Open, Public);
-    get routes::AUCTIONS => auctions::list_auctions (Read, Open, Public);
-    get routes::AUCTION => auctions::get_auction (Read, Open, Public);
-    get hold::HOLDS => holds::list_holds (Read, OfQuery(&["payer", "payee"]), Signed);
-    get hold::HOLD => holds::get_hold (Read, OfQuery(&["payer", "payee"]), Signed);
-    get restricted_key::RESTRICTED_KEYS => account_keys::list_restricted_keys (Read, OfQuery(&["owner"]), Signed);
-    get key_recovery::KEY_RECOVERY => account_keys::get_key_recovery (Read, OfPath, Signed);
-    get rights::RECOVERY_TERMS => account_keys::get_recovery_terms (Read, OfPath, Signed);
-    get rights::RECOVERY_PROGRESS => account_keys::get_recovery_progress (Read, Open, Public);
-    get rights::SHOP_GRANTS => shop_grants::list_shop_grants (Read, OfQuery(&["owner"]), Signed);
-    get booking::BOOKINGS => bookings::list_bookings (Read, Scoped, Signed);
-    get payment_record::PAYMENTS => bookings::list_payments (Read, Scoped, Signed);
-    get payment_status::RETURNED_PAYMENTS => payment_statuses::list_returned_payments (Read, Scoped, Signed);
-    get payment_status::REFUSED_PAYMENTS => payment_statuses::list_refused_payments (Read, Scoped, Private);
-    get payment_status::PENDING_PAYMENTS => payment_statuses::list_pending_payments (Read, Scoped, Private);
-    post payment_status::PAYMENT_STATUSES => payment_statuses::query_payment_statuses (Read, Scoped, Private);
-    get OUTSTANDING_PAYMENTS => outstanding::list_outstanding_payments (Read, Scoped, Signed);
-    get open_item::OPEN_ITEMS => open_items::list_open_items (Read, Scoped, Private);
-    post booking::PROOF_TRANSACTIONS => proofs::prove_transactions (Read, Scoped, Private);
-    get alias::ALIASES => aliases::list_aliases (Read, OfQuery(&["owner"]), Signed);
-    post alias::ALIASES_QUERY => aliases::query_aliases (Read, Open, Private);
-    get alias::ALIASES_QUERY => aliases::resolve_aliases (Read, Open, Signed);
-    post name::NAMES_CHECK => names::check_names (Read, Scoped, Private);
-    post name::NAMES_QUERY => names::query_names (Read, Scoped, Private);
-    get payout::PAYOUTS => payouts::list_payouts (Read, OfQuery(&["payer"]), Signed);
-    get payout::PROOF_LINE => payouts::prove_line (Read, Scoped, Private);
-    get payout::stored::STORED_FILES => stored_files::list_stored_files (Read, OfQuery(&["payer"]), Signed);
-    get payout::stored::STORED_LINES => stored_files::list_stored_lines (Read, OfQuery(&["payer"]), Signed);
-    get approvals::APPROVALS => approval_requests::list_approvals (Read, Scoped, Signed);
-    get approvals::APPROVAL => approval_requests::get_approval (Read, OfQuery(&["owner"]), Signed);
-    get mandate::MANDATES => mandates::list_mandates (Read, OfQuery(&["payer", "creditor"]), Signed);
-    post mandate::COLLECTIONS_QUERY => orders::query_collections (Read, Scoped, Private);
-    get standing_order::STANDING_ORDERS => mandates::list_standing_orders (Read, OfQuery(&["payer"]), Signed);
-    get agreement::AGREEMENTS => agreements::list_agreements (Read, Scoped, Signed);
-    get agreement::AWARDS => agreements::list_awards (Read, Scoped, Private);
-    get attestation::ATTESTATIONS => agreements::get_attestation (Read, Open, Private);
-    get contract::CONTRACTS => agreements::list_contracts (Read, Scoped, Signed);
-    get contract::MODULES => agreements::get_module (Read, Open, Private);
-    get contract::RECORDS => agreements::get_contract_record (Read, OfQuery(&["account"]), Signed);
-    get views::SETTLEMENT => settlement::get_clearing (Read, Scoped, Private);
-    get views::OBLIGATIONS => settlement::list_obligations (Read, Scoped, Private);
-    get views::REPORTS => settlement::get_report (Read, Scoped, Private);
-    get views::TARIFFS => settlement::get_tariff (Read, Open, Private);
-    get CHANNELS => interbank::list_interbank_channels (Read, Scoped, Private);
-    get BUNDLES => interbank::list_interbank_bundles (Read, Scoped, Private);
-    get fx::QUOTES => quotes::list_quotes (Read, Scoped, Private);
-    get firm_quote::QUOTE_STATUS => quotes::get_quote_status (Read, Open, Private);
-    get policy::HOLDERS => assets::get_holder (Read, OfQuery(&["account"]), Signed);
-    get distribution::DISTRIBUTIONS => assets::get_distribution (Read, Scoped, Signed);
-    get policy::ATTESTERS => assets::get_attesters (Read, Open, Private);
-    get policy::RESERVATIONS => assets::list_reserved_units (Read, Scoped, Signed);
-    get entitlement::DISTRIBUTION_FUNDING => entitlements::get_funding (Read, Open, Private);
-    get entitlement::CLAIMS => entitlements::list_claims (Read, OfQuery(&["account"]), Signed);
-    get CONSENTS => authority::list_consents (Read, OfQuery(&["account"]), Signed);
-    get SUCCESSORS => authority::list_successors (Read, Open, Private);
-    get KYC => kyc::get_kyc (Read, Scoped, Signed);
-    get sealed::SEALING_KEYS => kyc::list_sealing_keys (Read, Open, Public);
-    get GATEWAY => gateway::get_gateway (Read, Open, Public);
-    post PAYEES => gateway::add_payee (Submit, Scoped, Private);
-    get PAYEES => gateway::get_payee (Submit, OfQuery(&["payer"]), Signed);
-    get OUTBOUND => gateway::get_outbound (Read, Scoped, Signed);
-    post OUTBOUND_QUERY => gateway::query_outbound (Read, Scoped, Private);
-    get OUTBOUND_PROOF => gateway::prove_outbound (Read, Scoped, Signed);
-    get routes::RECORDS => records::get_record (Read, Open, Private);
-    get routes::EVENTS => events::stream_events (Read, Scoped, Signed);
-    get routes::GENESIS => openapi::get_genesis (Read, Everybody, Private);
-    get openapi::OPENAPI => openapi::get_openapi (Read, Open, Public);
-    get health::METRICS => health::get_metrics (Monitor, Open, Private);
-    get health::LIVE => health::get_live (Monitor, Open, Private);
-    get health::READY => health::get_ready (Monitor, Open, Private);
-    get health::SERVING => health::get_serving (Monitor, Open, Private);
+    get routes::STATUS => status::get_status (Read, Scoped, Public) Nothing;
+    get NODE => node::get_node (Read, Open, Private) Nothing;
+    post routes::TRANSACTIONS => transactions::submit_transaction (Submit, Scoped, Public) State;
+    post routes::TRANSACTIONS_BATCH => transactions::submit_batch (Submit, Scoped, Private) State;
+    post routes::TRANSACTIONS_QUERY => transactions::query_transactions (Read, Scoped, Private) History;
+    post routes::TRANSACTIONS_PREPARE => transactions::prepare_transaction (Submit, Scoped, Public) State;
+    get routes::TRANSACTION => transactions::get_transaction (Read, Scoped, Public) History;
+    get routes::ACCOUNTS => accounts::list_accounts (Read, Scoped, Private) State;
+    post routes::ACCOUNTS_QUERY => accounts::query_accounts (Read, Scoped, Private) State;
+    get routes::ACCOUNT => accounts::get_account (Read, OfPath, Signed) State;
+    get routes::ACCOUNT_BALANCES => accounts::get_balances (Read, OfPath, Signed) State;
+    get routes::ACCOUNT_HISTORY => accounts::get_history (Read, OfPath, Signed) History;
+    get routes::ACCOUNT_ORDERS => paid_orders::list_paid_orders (Read, OfPath, Signed) History;
+    get routes::ASSETS => assets::list_assets (Read, Open, Public) State;
+    get routes::ASSET => assets::get_asset (Read, Open, Public) State;
+    get routes::ASSET_HOLDERS => assets::list_holders (Read, Scoped, Private) State;
+    get routes::INSTITUTIONS => institutions::list_institutions (Read, Open, Private) State;
+    get standby::STANDBYS => standbys::list_standbys (Read, Open, Private) State;
+    get routes::PROPOSALS => proposals::list_proposals (Read, Open, Private) History;
+    post routes::PROPOSALS_TRIAL => proposals::try_proposal (Read, Open, Private) State;
+    get routes::PROPOSAL => proposals::get_proposal (Read, Open, Private) History;
+    get routes::PARAMETERS => proposals::get_parameters (Read, Open, Private) State;
+    get HISTORY_RANGE => history_range::get_history_range (Read, Open, Private) Nothing;
+    get routes::BLOCKS => blocks::list_blocks (Read, Open, Private) History;
+    get routes::BLOCK => blocks::get_block (Read, Scoped, Private) History;
+    get routes::VALIDATORS => validators::list_validators (Read, Open, Private) History;
+    get routes::ELECTION => elections::hold_election (Read, Open, Private) State;
+    get routes::PROOF_BALANCE => proofs::prove_balance (Read, OfQuery(&["account"]), Private) State;
+    get routes::PROOF_RECEIPT => proofs::prove_receipt (Read, Scoped, Signed) History;
+    get routes::PROOF_STEPS => proofs::list_steps (Read, Open, Public) History;
+    get routes::AUDIT => audit::get_audit (Audit, Everybody, Private) History;
+    get routes::ORDERS => orders::get_order (Read, OfQuery(&["payer"]), Signed) Orders;
+    post routes::ORDERS_QUERY => orders::query_orders (Read, Scoped, Private) Orders;
+    post syndic_api_schema::duplicates::PAYMENT_CHECKS => duplicates::check_payments (Read, Scoped, Signed) History;
+    post payment_check::KEY_CHECKS => payment_checks::check_keys (Read, Scoped, Private) Current;
+    get payment_check::ORDER_CHECK => payment_checks::check_order (Read, OfQuery(&["payer"]), Signed) Current;
+    post payment_check::RUN_ORDERS => payment_checks::query_run_orders (Read, Scoped, Private) Current;
+    get payment_check::RUN_ORDERS => payment_checks::list_run_orders (Read, OfQuery(&["account"]), Signed) Current;
+    post payment_check::RECENT_PAYMENTS_QUERY => payment_checks::query_recent_payments (Read, Scoped, Private) Current;
+    get payment_check::RECENT_PAYMENTS => payment_checks::list_recent_payments (Read, OfQuery(&["account"]), Signed) Current;
+    post payment_check::PAYERS => payment_checks::query_payers (Read, Scoped, Private) State;
+    get routes::GIFT => gifts::get_gift (Read, Open, Public) State;
+    get routes::OFFERS => offers::list_offers (Read, Scoped, Public) State;
+    get routes::OFFER => offers::get_offer (Read, Open, Public) State;
+    get routes::VOUCHERS => vouchers::list_vouchers (Read, Scoped, Public) State;
+    get routes::VOUCHER => vouchers::get_voucher (Read, Scoped, Public) State;
+    get routes::REQUESTS => payment_requests::list_requests (Read, OfQuery(&["account"]), Signed) State;
+    get routes::REQUEST => payment_requests::get_request (Read, Open, Public) State;
+    get routes::SHOWN => vouchers::get_shown (Read, Scoped, Public) State;
+    get redemption::REDEMPTIONS => campaigns::list_redemptions (Read, OfQuery(&["account"]), Signed) History;
+    get campaign::CAMPAIGNS => campaigns::get_campaigns (Read, OfQuery(&["account"]), Signed) History;
+    get wallet::WALLET => wallets::get_wallet (Read, Open, Public) State;
+    get wallet::RESERVATIONS => wallets::list_reservations (Read, OfQuery(&["account"]), Signed) State;
+    get BANK => bank::get_bank (Read, Open, Public) State;
+    get ALERTS => bank::list_alerts (Read, Open, Private) Nothing;
+    post BANK_REQUESTS => bank_requests::send_bank_request (Submit, Open, Public) Keys;
+    get BANK_REQUESTS => bank_requests::list_bank_requests (Read, Scoped, Signed) State;
+    get BANK_REQUEST => bank_requests::get_bank_request (Read, Open, Public) State;
+    get bank_records::REQUEST_BY_REFERENCE => bank_requests::find_bank_request (Read, Scoped, Private) State;
+    post bank_records::CUSTOMERS_QUERY => customers::search_customers (Read, Scoped, Private) State;
+    get bank_records::CUSTOMER => customers::get_customer (Read, OfPath, Private) State;
+    post bank_records::CUSTOMER => customers::change_customer (Read, OfPath, Private) Current;
+    post bank_records::CUSTOMER_EXPORT => customers::export_customer (Read, OfPath, Private) Current;
+    post bank_records::CUSTOMER_ERASURE => customers::erase_customer (Read, OfPath, Private) Current;
+    get bank_records::CASES => cases::list_cases (Read, Scoped, Signed) State;
+    get bank_records::CASE => cases::get_case (Read, Scoped, Private) State;
+    post bank_records::CASE => cases::add_case_note (Read, Scoped, Private) State;
+    get bank_records::ACTIONS => cases::list_staff_actions (Read, Scoped, Private) State;
+    post bank_records::TILL_RECORDS => till_records::put_till_record (Submit, Scoped, Signed) State;
+    get bank_records::TILL_RECORDS => till_records::list_till_records (Read, OfQuery(&["account"]), Signed) State;
+    get SHOPS => shops::list_shops (Read, Open, Public) State;
+    get routes::AUCTIONS => auctions::list_auctions (Read, Open, Public) State;
+    get routes::AUCTION => auctions::get_auction (Read, Open, Public) State;
+    get hold::HOLDS => holds::list_holds (Read, OfQuery(&["payer", "payee"]), Signed) State;
+    get hold::HOLD => holds::get_hold (Read, OfQuery(&["payer", "payee"]), Signed) State;
+    get restricted_key::RESTRICTED_KEYS => account_keys::list_restricted_keys (Read, OfQuery(&["owner"]), Signed) State;
+    get key_recovery::KEY_RECOVERY => account_keys::get_key_recovery (Read, OfPath, Signed) State;
+    get rights::RECOVERY_TERMS => account_keys::get_recovery_terms (Read, OfPath, Signed) State;
+    get rights::RECOVERY_PROGRESS => account_keys::get_recovery_progress (Read, Open, Public) State;
+    get rights::SHOP_GRANTS => shop_grants::list_shop_grants (Read, OfQuery(&["owner"]), Signed) State;
+    get booking::BOOKINGS => bookings::list_bookings (Read, Scoped, Signed) History;
+    get payment_record::PAYMENTS => bookings::list_payments (Read, Scoped, Signed) History;
+    get payment_status::RETURNED_PAYMENTS => payment_statuses::list_returned_payments (Read, Scoped, Signed) History;
+    get payment_status::REFUSED_PAYMENTS => payment_statuses::list_refused_payments (Read, Scoped, Private) History;
+    get payment_status::PENDING_PAYMENTS => payment_statuses::list_pending_payments (Read, Scoped, Private) State;
+    post payment_status::PAYMENT_STATUSES => payment_statuses::query_payment_statuses (Read, Scoped, Private) History;
+    get OUTSTANDING_PAYMENTS => outstanding::list_outstanding_payments (Read, Scoped, Signed) History;
+    get open_item::OPEN_ITEMS => open_items::list_open_items (Read, Scoped, Private) State;
+    post booking::PROOF_TRANSACTIONS => proofs::prove_transactions (Read, Scoped, Private) History;
+    get alias::ALIASES => aliases::list_aliases (Read, OfQuery(&["owner"]), Signed) State;
+    post alias::ALIASES_QUERY => aliases::query_aliases (Read, Open, Private) State;
+    get alias::ALIASES_QUERY => aliases::resolve_aliases (Read, Open, Signed) State;
+    post name::NAMES_CHECK => names::check_names (Read, Scoped, Private) State;
+    post name::NAMES_QUERY => names::query_names (Read, Scoped, Private) State;
+    get payout::PAYOUTS => payouts::list_payouts (Read, OfQuery(&["payer"]), Signed) State;
+    get payout::PROOF_LINE => payouts::prove_line (Read, Scoped, Private) History;
+    get payout::stored::STORED_FILES => stored_files::list_stored_files (Read, OfQuery(&["payer"]), Signed) State;
+    get payout::stored::STORED_LINES => stored_files::list_stored_lines (Read, OfQuery(&["payer"]), Signed) State;
+    get approvals::APPROVALS => approval_requests::list_approvals (Read, Scoped, Signed) State;
+    get approvals::APPROVAL => approval_requests::get_approval (Read, OfQuery(&["owner"]), Signed) State;
+    get mandate::MANDATES => mandates::list_mandates (Read, OfQuery(&["payer", "creditor"]), Signed) State;
+    post mandate::COLLECTIONS_QUERY => orders::query_collections (Read, Scoped, Private) Orders;
+    get standing_order::STANDING_ORDERS => mandates::list_standing_orders (Read, OfQuery(&["payer"]), Signed) State;
+    get agreement::AGREEMENTS => agreements::list_agreements (Read, Scoped, Signed) State;
+    get agreement::AWARDS => agreements::list_awards (Read, Scoped, Private) State;
+    get attestation::ATTESTATIONS => agreements::get_attestation (Read, Open, Private) State;
+    get contract::CONTRACTS => agreements::list_contracts (Read, Scoped, Signed) State;
+    get contract::MODULES => agreements::get_module (Read, Open, Private) State;
+    get contract::RECORDS => agreements::get_contract_record (Read, OfQuery(&["account"]), Signed) State;
+    get views::SETTLEMENT => settlement::get_clearing (Read, Scoped, Private) State;
+    get views::OBLIGATIONS => settlement::list_obligations (Read, Scoped, Private) State;
+    get views::REPORTS => settlement::get_report (Read, Scoped, Private) State;
+    get views::TARIFFS => settlement::get_tariff (Read, Open, Private) State;
+    get CHANNELS => interbank::list_interbank_channels (Read, Scoped, Private) State;
+    get BUNDLES => interbank::list_interbank_bundles (Read, Scoped, Private) State;
+    get fx::QUOTES => quotes::list_quotes (Read, Scoped, Private) State;
+    get firm_quote::QUOTE_STATUS => quotes::get_quote_status (Read, Open, Private) State;
+    get policy::HOLDERS => assets::get_holder (Read, OfQuery(&["account"]), Signed) State;
+    get distribution::DISTRIBUTIONS => assets::get_distribution (Read, Scoped, Signed) State;
+    get policy::ATTESTERS => assets::get_attesters (Read, Open, Private) State;
+    get policy::RESERVATIONS => assets::list_reserved_units (Read, Scoped, Signed) State;
+    get entitlement::DISTRIBUTION_FUNDING => entitlements::get_funding (Read, Open, Private) State;
+    get entitlement::CLAIMS => entitlements::list_claims (Read, OfQuery(&["account"]), Signed) State;
+    get CONSENTS => authority::list_consents (Read, OfQuery(&["account"]), Signed) State;
+    get SUCCESSORS => authority::list_successors (Read, Open, Private) State;
+    get KYC => kyc::get_kyc (Read, Scoped, Signed) State;
+    get sealed::SEALING_KEYS => kyc::list_sealing_keys (Read, Open, Public) State;
+    get GATEWAY => gateway::get_gateway (Read, Open, Public) Nothing;
+    post PAYEES => gateway::add_payee (Submit, Scoped, Private) State;
+    get PAYEES => gateway::get_payee (Submit, OfQuery(&["payer"]), Signed) State;
+    get OUTBOUND => gateway::get_outbound (Read, Scoped, Signed) State;
+    post OUTBOUND_QUERY => gateway::query_outbound (Read, Scoped, Private) State;
+    get OUTBOUND_PROOF => gateway::prove_outbound (Read, Scoped, Signed) State;
+    get routes::RECORDS => records::get_record (Read, Open, Private) State;
+    get routes::EVENTS => events::stream_events (Read, Scoped, Signed) Stream;
+    get routes::GENESIS => openapi::get_genesis (Read, Everybody, Private) Nothing;
+    get openapi::OPENAPI => openapi::get_openapi (Read, Open, Public) Nothing;
+    get health::METRICS => health::get_metrics (Monitor, Open, Private) Nothing;
+    get health::LIVE => health::get_live (Monitor, Open, Private) Nothing;
+    get health::READY => health::get_ready (Monitor, Open, Private) Nothing;
+    get health::SERVING => health::get_serving (Monitor, Open, Private) Nothing;
 }
 
 fn rule_of(method: &Method, route: &str) -> Option<Rule> {
+    declaration_of(method, route).map(|(rule, _)| rule)
+}
+
+fn declaration_of(method: &Method, route: &str) -> Option<(Rule, Need)> {
     let method = if method == Method::HEAD { "get" } else { method.as_str() };
-    let routed = ROUTED.iter().find(|(own, path, _)| *path == route && own.eq_ignore_ascii_case(method));
-    let page = || pages::is_page(route).then_some(Rule(Read, Open, Public));
-    routed.map(|(.., rule)| *rule).or_else(page)
+    let routed = ROUTED.iter().find(|(own, path, ..)| *path == route && own.eq_ignore_ascii_case(method));
+    let page = || pages::is_page(route).then_some((Rule(Read, Open, Public), Need::Nothing));
+    routed.map(|(.., need, rule)| (*rule, *need)).or_else(page)
 }
 
 /// The API of a running node, for loopback hosts only.
@@ -287,9 +294,9 @@ pub fn router(shared: Arc<NodeContext>) -> Router {
 pub(crate) fn router_for(api: Arc<Api>, listener: Listener, hosts: Hosts) -> Router {
     let access = api.access.clone();
     let gate = Arc::new(Gate::new(access.clone(), listener, api.shared.clone(), rule_of));
-    let rules: Rules = rule_of;
-    let coverage = from_fn_with_state((api.shared.clone(), rules), coverage::describe);
-    let age = from_fn_with_state(api.shared.clone(), health::add_block_age);
+    let declarations: Declarations = declaration_of;
+    let needs = from_fn_with_state((api.clone(), declarations), freshness::enforce);
+    let judge = from_fn_with_state(api.shared.clone(), freshness::judge);
     // A browser cannot send a token with its request for a page: the page asks for one once it is loaded.
     let (admitted, open) = match listener {
         Listener::Protected => (routed(), pages::routes()),
@@ -298,8 +305,9 @@ pub(crate) fn router_for(api: Arc<Api>, listener: Listener, hosts: Hosts) -> Rou
             (routed().merge(pages::routes::<Arc<Api>>().route_layer(previews)), Router::new())
         }
     };
-    let routes = with_fallbacks(admitted.with_state(api)).layer(coverage).layer(age);
-    let routes = routes.layer(from_fn_with_state(gate, enforce)).merge(open).layer(from_fn(pages::repair_link));
+    let routes = with_fallbacks(admitted.with_state(api)).layer(needs);
+    let routes =
+        routes.layer(from_fn_with_state(gate, enforce)).layer(judge).merge(open).layer(from_fn(pages::repair_link));
     guarded(routes, hosts).layer(from_fn_with_state((access, listener), observe))
 }
 

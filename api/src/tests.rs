@@ -37,7 +37,7 @@ fn the_description_has_every_route_and_no_other() {
             methods.as_object().unwrap().keys().map(move |method| (method.clone(), path.clone()))
         })
         .collect();
-    let routed = ROUTED.iter().map(|(method, path, _)| ((*method).to_owned(), (*path).to_owned())).collect();
+    let routed = ROUTED.iter().map(|(method, path, ..)| ((*method).to_owned(), (*path).to_owned())).collect();
     assert_eq!(found, routed);
 }
 

@@ -9,7 +9,7 @@ pub const HISTORY_RANGE: &str = "/v1/history";
 /// The range of history that a node holds.
 #[json]
 pub struct HistoryRange {
-    /// Whether the node holds every block since the genesis.
+    /// Whether the node is current and holds every block since the genesis.
     pub is_complete: bool,
     /// The last block whose transactions the node lacks; it holds all later ones. Absent if the history is complete.
     pub missing_through: Option<HistoryPoint>,

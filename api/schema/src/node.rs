@@ -12,6 +12,12 @@ pub const BLOCK_AGE_HEADER: &str = "syndic-block-age";
 /// A response header of a replica that is not connected to any upstream, so that its answer may be out of date.
 pub const CUT_OFF_HEADER: &str = "syndic-cut-off";
 
+/// A response header of a node that is not current: the reason, in words.
+pub const STALE_HEADER: &str = "syndic-stale";
+
+/// A request header. With the value `true`, a node that is not current answers 503 and does nothing.
+pub const REQUIRE_CURRENT_HEADER: &str = "syndic-require-current";
+
 /// The role of a node, and its links to the other machines of its institution.
 #[json]
 pub struct NodeInfo {
@@ -96,7 +102,9 @@ impl LinkedMachine {
     /// The link in words.
     pub fn summary(&self) -> String {
         let address = self.address.as_ref().map(|address| format!(" at {address}")).unwrap_or_default();
-        let lag = self.blocks_behind.map(|blocks| format!(", {blocks} block(s) behind this node")).unwrap_or_default();
+        // A machine that is ahead is also 0 blocks behind.
+        let lag = self.blocks_behind.filter(|blocks| blocks.0 > 0);
+        let lag = lag.map(|blocks| format!(", {blocks} block(s) behind this node")).unwrap_or_default();
         format!("{}{address}: {}{lag}", self.key, if self.is_connected { "connected" } else { "NOT connected" })
     }
 }

@@ -10,6 +10,7 @@ use super::observe::{Identified, client_of};
 use super::policy::{Data, Right, Rule, Visitors};
 use super::rate_limit::{OpenRequest, OpenRequests};
 use super::{Access, Listener, real_time, signed_read};
+use crate::query::current::{admits_keys, recovered};
 use crate::server::connection_limit::is_endless;
 use crate::server::error::{Failure, parsed};
 use crate::server::guard;
@@ -31,6 +32,7 @@ use syndic_api_schema::number::Whole;
 use syndic_api_schema::problem::ProblemKind;
 use syndic_api_schema::routes;
 use syndic_node_core::context::NodeContext;
+use syndic_node_core::context::freshness::Stale;
 use syndic_types::instruction::Actor;
 use tokio::sync::Semaphore;
 
@@ -140,7 +142,7 @@ impl Gate {
                 let open = enter(&self.limit_visitor(request)?, OPEN_PER_VISITOR_MAX)?;
                 // The wait comes first: the account or its key may be new in that block.
                 self.await_height(request.headers()).await?;
-                (self.visitor(request, identified)?, open)
+                (self.visitor_by_recent_state(request, rule, identified).await?, open)
             }
         };
         let Some(route) = route else { return Err(guard::no_such_path(request.uri().clone()).await) };
@@ -201,6 +203,33 @@ impl Gate {
             request.extensions_mut().insert(Visitor(name.clone()));
         }
         self.access.limits.check(name.clone(), rate).map(|()| name)
+    }
+
+    /// A stale node admits keys for a bounded time, and calls none unknown: the key may be newer than its state.
+    async fn visitor_by_recent_state(
+        &self,
+        request: &mut Request,
+        rule: Option<Rule>,
+        identified: &mut Identified,
+    ) -> Result<(Presented, Caller), Failure> {
+        if request.extensions().get::<Stale>().is_none()
+            || authorization(request.headers(), SIGNED_READ_SCHEME).is_none()
+        {
+            return self.visitor(request, identified);
+        }
+        if admits_keys(&self.shared) {
+            let admitted = self.visitor(request, identified);
+            if !admitted.as_ref().is_err_and(|failure| failure.0.code == ProblemKind::NotAllowed) {
+                return admitted;
+            }
+        }
+        if matches!(rule, Some(Rule(.., Visitors::Public))) {
+            // Clients sign all their reads, also those that need no key.
+            request.headers_mut().remove(header::AUTHORIZATION);
+        } else {
+            recovered(&self.shared, &self.height_waits).await?;
+        }
+        self.visitor(request, identified)
     }
 
     fn visitor(&self, request: &Request, identified: &mut Identified) -> Result<(Presented, Caller), Failure> {

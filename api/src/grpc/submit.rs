@@ -67,7 +67,7 @@ pub(super) async fn submit(
         for (((place, asked), orders), error) in errors {
             if let Some(result) = results.get_mut(place).filter(|_| !has_outcome(api, asked, &error)) {
                 let error = api.explain_authority(&scope, error, &orders);
-                let mut failure = Failure::from(scope.refusal(error)).with_instance(asked.0);
+                let mut failure = api.rejection(scope.refusal(error)).with_instance(asked.0);
                 reader.explain_problem(&scope, &mut failure.0, &orders);
                 *result = Err((Some(asked.0), failure));
             }

@@ -1,8 +1,10 @@
 //! Pages of state entries. A member can create entries by the million, so no answer lists or reads more than a bounded number.
 
+use super::cursor::ScanCursor;
 use crate::server::error::{Failure, parsed};
 use std::collections::BTreeMap;
 use syndic_api_schema::page::{AfterQuery, PAGE_LIMIT_MAX};
+use syndic_node_core::process::entropy;
 use syndic_storage::{StatePrefix, StateSnapshot};
 use syndic_types::asset::AssetCode;
 use syndic_types::codec;
@@ -28,6 +30,7 @@ impl PageLimit {
 /// reached the end.
 ///
 /// `visit` returns an entry's cursor, with its JSON if the query selects it; or nothing for an entry of another kind.
+/// If the caller may not see every entry under `prefix`, the cursor must pass through [`ScanCursor`].
 pub(crate) fn scan_page<T, C>(
     snapshot: &StateSnapshot<'_>,
     prefix: KeyPrefix,
@@ -35,12 +38,16 @@ pub(crate) fn scan_page<T, C>(
     limit: PageLimit,
     visit: impl Fn(StateKey, StateValue) -> Option<(C, Option<T>)>,
 ) -> Result<(Vec<T>, Option<C>), Failure> {
+    // With a fixed number, a caller could find a hidden key by bisection: it chooses the start, and sees whether a page follows.
+    let [a, b, c, d] = entropy::bytes::<4>().map_err(|error| Failure::failed(error.to_string()))?;
+    let jitter = |bytes| usize::from(u16::from_le_bytes(bytes)) % (limit.read / 4 + 1);
+    let unlisted_max = limit.read - jitter([a, b]) - jitter([c, d]);
     let mut listed = Vec::new();
     for (read, entry) in (1..).zip(snapshot.scan(StatePrefix::Of(prefix), after.as_ref())?) {
         let (key, value) = entry?;
         let Some((cursor, json)) = visit(key, value) else { continue };
         listed.extend(json);
-        if listed.len() >= limit.listed || read >= limit.read {
+        if listed.len() >= limit.listed || read >= limit.read || read >= unlisted_max + listed.len() {
             return Ok((listed, Some(cursor)));
         }
     }
@@ -48,7 +55,7 @@ pub(crate) fn scan_page<T, C>(
 }
 
 /// Like [`scan_page`], for the entries under several prefixes in turn, none of which may begin with another. The cursor is
-/// that of [`key_cursor`], and `limit.read` applies to each prefix.
+/// a [`ScanCursor`], which names only selected entries, and `limit.read` applies to each prefix.
 pub(crate) fn scan_prefixes<T>(
     snapshot: &StateSnapshot<'_>,
     prefixes: &[KeyPrefix],
@@ -56,19 +63,22 @@ pub(crate) fn scan_prefixes<T>(
     limit: PageLimit,
     select: impl Fn(StateKey, StateValue) -> Option<T>,
 ) -> Result<(Vec<T>, Option<String>), Failure> {
-    let mut after = after.map(read_key_cursor).transpose()?;
+    let cursor = ScanCursor::read(after);
+    let mut after = cursor.position().map(read_key_cursor).transpose()?;
     let first = match after.as_ref().map(codec::encode) {
         Some(key) => prefixes.iter().position(|prefix| key.starts_with(prefix.as_bytes())).ok_or_else(bad_cursor)?,
         None => 0,
     };
-    let mut listed = Vec::new();
+    let (mut listed, mut last) = (Vec::new(), None);
     for prefix in prefixes.iter().skip(first) {
         let rest = PageLimit { listed: limit.listed - listed.len(), ..limit };
-        let (found, next) =
-            scan_page(snapshot, *prefix, after.take(), rest, |key, value| Some((key, select(key, value))))?;
-        listed.extend(found);
+        let (found, next) = scan_page(snapshot, *prefix, after.take(), rest, |key, value| {
+            Some((key, select(key, value).map(|json| (key, json))))
+        })?;
+        last = found.last().map(|(key, _)| key_cursor(key)).or(last);
+        listed.extend(found.into_iter().map(|(_, json)| json));
         if let Some(next) = next {
-            return Ok((listed, Some(key_cursor(&next))));
+            return Ok((listed, cursor.next(last, Some(key_cursor(&next)))?));
         }
     }
     Ok((listed, None))

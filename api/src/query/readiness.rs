@@ -1,25 +1,13 @@
-//! The readiness probe's verdict, and whether the node is current enough to report that something is absent.
+//! The readiness probe's verdict.
 
-use super::Api;
-use crate::server::error::Failure;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::time::Duration;
-use syndic_api_schema::problem::ProblemKind;
 use syndic_node_core::config::{BLOCKS_BEHIND_SYNCED, ReadyBounds};
-use syndic_node_core::context::sync_status::{self, Standing};
-use syndic_node_core::process::clock;
-use syndic_node_core::process::status::Health;
-use syndic_types::numbers::Timestamp;
-
-/// How long an answer waits for blocks that are final but not yet executed here.
-const CATCH_UP_WAIT: Duration = Duration::from_secs(2);
 
 /// Whether the node was ready when it was last asked: the bounds for becoming ready are tighter than those for
 /// staying so, so that a node at a bound does not flap.
 pub(crate) struct Readiness {
     bounds: ReadyBounds,
     was_ready: AtomicBool,
-    started: Timestamp,
 }
 
 /// What readiness is judged by.
@@ -37,13 +25,8 @@ pub(crate) struct Observed {
 }
 
 impl Readiness {
-    pub(crate) fn new(bounds: ReadyBounds) -> Self {
-        Self { bounds, was_ready: AtomicBool::new(false), started: clock::now() }
-    }
-
-    /// The same for a development node, which makes every block itself.
-    pub(crate) const fn without_peers(self) -> Self {
-        Self { started: Timestamp::ZERO, ..self }
+    pub(crate) const fn new(bounds: ReadyBounds) -> Self {
+        Self { bounds, was_ready: AtomicBool::new(false) }
     }
 
     /// Whether the node is ready, and if not, why.
@@ -51,30 +34,6 @@ impl Readiness {
         let verdict = judge(self.bounds, self.was_ready.load(Ordering::Relaxed), observed);
         self.was_ready.store(verdict.is_ok(), Ordering::Relaxed);
         verdict
-    }
-}
-
-impl Api {
-    /// Waits briefly for the blocks that are known to be final. Fails if the node is further behind, or cannot know.
-    pub(crate) async fn await_current(&self) -> Result<(), Failure> {
-        let (shared, mut executed) = (&self.shared, self.shared.executed.clone());
-        // A node that has just connected, and has heard no heights yet, does not know that it is behind.
-        let is_informed = shared.board.machines().upstreams.iter().any(|link| link.is_connected)
-            || shared.store.head().timestamp >= self.readiness.started
-            // Without a health monitor, the API runs outside a network.
-            || shared.board.health().is_none()
-            || sync_status::has_reports(shared, clock::now());
-        let standing = Standing::of(shared, clock::now());
-        let wanted = standing.head.height.saturating_add(standing.blocks_behind).get();
-        let reason = match Health::of(shared).problem.or(shared.board.fault().map(|fault| fault.report)) {
-            Some(problem) => problem,
-            None if !is_informed => "the node has just started, and has not heard from its peers".to_owned(),
-            None => match tokio::time::timeout(CATCH_UP_WAIT, executed.wait_for(|height| *height >= wanted)).await {
-                Ok(Ok(_)) => return Ok(()),
-                _ => format!("the node is {} blocks behind and catching up", standing.blocks_behind),
-            },
-        };
-        Err(Failure::new(ProblemKind::NotReady, reason).with_hint("retry, or use another node"))
     }
 }
 

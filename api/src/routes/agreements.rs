@@ -30,6 +30,8 @@ use syndic_types::state::{KeyPrefix, StateKey, StateValue};
 const PAGE_LIMIT: PageLimit = PageLimit { listed: 100, read: 10_000 };
 /// The tag of the keys of agreements and of contracts within their families.
 const FIRST_TAG: u8 = 0;
+/// Enough leading bytes of an id to tell it from its neighbours.
+const CURSOR_BYTES: usize = 8;
 
 /// Reads the entry that a query names, or a page of all. `shown` gives an entry's id, and its JSON if it is wanted.
 fn page<T>(
@@ -45,8 +47,16 @@ fn page<T>(
         return Ok((snapshot.get(&key(id.0))?.and_then(shown).and_then(|(_, json)| json).into_iter().collect(), None));
     }
     let after = query.after.as_ref().map(|after| key(after.0));
-    let (found, next) = scan_page(&snapshot, kind.then(&FIRST_TAG), after, PAGE_LIMIT, |_, value| shown(value))?;
+    let visit = |_, value| shown(value).map(|(id, json)| (if json.is_some() { id } else { truncated(id) }, json));
+    let (found, next) = scan_page(&snapshot, kind.then(&FIRST_TAG), after, PAGE_LIMIT, visit)?;
     Ok((found, next.map(DigestText)))
+}
+
+/// A position just before an id that the caller may not learn. These cursors are digests, so there is no room to encrypt one.
+fn truncated(id: Digest) -> Digest {
+    let mut bytes = *id.as_bytes();
+    bytes.iter_mut().skip(CURSOR_BYTES).for_each(|byte| *byte = 0);
+    Digest::from_bytes(bytes)
 }
 
 fn is_wanted(caller: &Caller, query: &SignedTermsQuery, account: AccountId) -> bool {

@@ -104,7 +104,7 @@ fn owner_of(text: &ActorText) -> Result<Actor, Failure> {
     text.read("owner").map_err(|error| Failure::malformed(error.to_string()).with_field("owner"))
 }
 
-/// The prefixes of the requests in a scope. A cursor is a state key, so the scan must not pass over those of other owners.
+/// The prefixes of the requests in a scope.
 fn prefixes_of(scope: &Scope) -> Vec<KeyPrefix> {
     let all = KeyPrefix::Approvals;
     match scope {

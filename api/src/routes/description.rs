@@ -33,7 +33,7 @@ fn describe_access(document: &mut Value) {
     if let Some(components) = document.get_mut("components").and_then(Value::as_object_mut) {
         components.insert("securitySchemes".to_owned(), schemes);
     }
-    for (method, path, Rule(right, _, visitors)) in super::ROUTED {
+    for (method, path, need, Rule(right, _, visitors)) in super::ROUTED {
         let operation =
             document.get_mut("paths").and_then(|paths| paths.get_mut(path)?.get_mut(method)?.as_object_mut());
         let Some(operation) = operation else { continue };
@@ -46,6 +46,7 @@ fn describe_access(document: &mut Value) {
         operation.insert("security".to_owned(), security);
         operation.insert("x-roles".to_owned(), json!(right.role_names()));
         operation.insert("x-public".to_owned(), json!(public));
+        operation.insert("x-needs".to_owned(), json!(format!("{need:?}").to_lowercase()));
         if *right == Right::Read
             && let Some(parameters) = operation.entry("parameters").or_insert(json!([])).as_array_mut()
         {

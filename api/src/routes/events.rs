@@ -7,6 +7,7 @@ use super::blocks::{applied, count};
 use super::openapi::Problems;
 use crate::access::caller::{Caller, Scope};
 use crate::query::Api;
+use crate::query::current::PATIENCE;
 use crate::query::outcome::state_of;
 use crate::server::error::{Failure, parsed};
 use crate::server::extract::Arguments;
@@ -24,9 +25,9 @@ use syndic_api_schema::number::Whole;
 use syndic_api_schema::problem::ProblemKind;
 use syndic_api_schema::routes;
 use syndic_api_schema::text::AccountText;
+use syndic_node_core::context::freshness::Stale;
 use syndic_node_core::context::sync_status::Standing;
 use syndic_node_core::process::clock;
-use syndic_node_core::process::status::Health;
 use syndic_types::account::AccountId;
 use syndic_types::block::Block;
 use syndic_types::instruction::Actor;
@@ -38,6 +39,8 @@ use tokio::time::Instant;
 
 /// How often a stream without events shows that it lives; clients give up after a minute.
 const KEEP_ALIVE: Duration = Duration::from_secs(15);
+/// How often a stream checks that the node is current.
+const CHECK_EVERY: Duration = Duration::from_secs(1);
 /// How long a cursor from the future is waited for: it may come from a node that is a moment ahead.
 const CURSOR_PATIENCE: Duration = Duration::from_secs(5);
 /// A position after every event of a block.
@@ -51,7 +54,8 @@ const TURN: Duration = Duration::from_millis(2);
 /// message's `data` is an event in JSON. Without a cursor, the stream starts with the next block, and its first message
 /// is an `id` without data. That id, which is also in the `Syndic-Cursor` header, is the cursor to reconnect with until
 /// the first event arrives. The node returns 404 if the cursor is before its first block or after its latest block, or
-/// if `chain` does not match. A node that is still catching up to the cursor returns 503.
+/// if `chain` does not match. A node that is still catching up to the cursor returns 503. A node that has not been
+/// current for 5 seconds ends the stream.
 #[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = routes::EVENTS,
@@ -119,6 +123,8 @@ pub(crate) struct Feed {
     ready: VecDeque<Event>,
     executed: watch::Receiver<u64>,
     stopping: watch::Receiver<bool>,
+    /// When the stream last found the node current, or else when it began.
+    current_at: Instant,
     _permit: OwnedSemaphorePermit,
 }
 
@@ -172,15 +178,16 @@ impl Feed {
             executed: api.shared.executed.clone(),
             stopping: api.shared.stopping.clone(),
             api,
+            current_at: Instant::now(),
             _permit: permit,
         };
         Ok((cursor, feed))
     }
 
-    /// The next event; none when the node stops or can't read on. The client comes back with its cursor.
+    /// The next event; none when the node stops, stays stale or can't read on. The client comes back with its cursor.
     pub(crate) async fn next(&mut self) -> Option<Event> {
         loop {
-            if *self.stopping.borrow() {
+            if self.stays_stale() || *self.stopping.borrow() {
                 return None;
             }
             if let Some(event) = self.ready.pop_front() {
@@ -190,6 +197,7 @@ impl Feed {
             if height > *self.executed.borrow_and_update() {
                 tokio::select! {
                     changed = self.executed.changed() => changed.ok()?,
+                    () = tokio::time::sleep(CHECK_EVERY) => {}
                     _ = self.stopping.wait_for(|stops| *stops) => return None,
                 }
                 continue;
@@ -200,6 +208,13 @@ impl Feed {
             let (events, last) = read.ok()?;
             (self.ready, self.next) = (events, (last.checked_add(1)?, 0));
         }
+    }
+
+    fn stays_stale(&mut self) -> bool {
+        if self.current_at.elapsed() >= CHECK_EVERY && Stale::of(&self.api.shared).is_none() {
+            self.current_at = Instant::now();
+        }
+        self.current_at.elapsed() >= PATIENCE
     }
 }
 
@@ -214,7 +229,7 @@ impl Api {
             return Ok(if position > END_OF_BLOCK { (height.saturating_add(1), 0) } else { (height, position) });
         }
         let detail = format!("the cursor is in block {height}, but this node's latest block is {newest}");
-        Err(if standing.is_synced() && Health::of(&self.shared).problem.is_none() {
+        Err(if standing.is_synced() && Stale::of(&self.shared).is_none() {
             Failure::not_found(detail).with_field("after").with_hint("check that the cursor is from this chain")
         } else {
             Failure::new(ProblemKind::NotReady, detail)

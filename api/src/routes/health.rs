@@ -8,14 +8,14 @@ use crate::query::Api;
 use crate::query::readiness::Observed;
 use crate::routes::metrics::{self, Facts};
 use crate::server::error::Failure;
-use axum::extract::{Request, State};
-use axum::http::{HeaderValue, header};
-use axum::middleware::Next;
-use axum::response::{IntoResponse, Response};
+use axum::extract::State;
+use axum::http::header;
+use axum::response::IntoResponse;
 use std::sync::Arc;
-use syndic_api_schema::node::{BLOCK_AGE_HEADER, CUT_OFF_HEADER, NodeRole};
+use syndic_api_schema::node::NodeRole;
 use syndic_api_schema::problem::ProblemKind;
 use syndic_node_core::context::NodeContext;
+use syndic_node_core::context::freshness::Stale;
 use syndic_node_core::context::health::presence;
 use syndic_node_core::context::protocol;
 use syndic_node_core::context::sync_status::Standing;
@@ -76,10 +76,13 @@ pub(crate) async fn get_ready(State(api): State<Arc<Api>>) -> Result<&'static st
         idle: now.since(standing.head.timestamp),
         idle_interval: shared.epoch().terms.parameters.idle_interval,
     };
-    api.readiness.judge(&observed).map(|()| "ready\n").map_err(|reason| Failure::new(ProblemKind::NotReady, reason))
+    api.readiness.judge(&observed).map_err(|reason| Failure::new(ProblemKind::NotReady, reason))?;
+    Stale::of(shared).map_or(Ok("ready\n"), |stale| Err(stale.into()))
 }
 
 /// Serving probe: checks that the node can answer reads, even while the chain is halted or the node is read-only.
+///
+/// It fails on a node that is behind or has no connection, because other nodes probably have newer data.
 #[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = SERVING,
@@ -93,24 +96,16 @@ pub(crate) async fn get_serving(State(api): State<Arc<Api>>) -> Result<&'static 
         Some(Fault { is_passing: false, report }) => report,
         _ if *shared.stopping.borrow() => "the node is shutting down".to_owned(),
         // Other nodes have newer data, so reads belong there.
-        _ if behind > shared.ready.behind => format!("the node is {behind} blocks behind and catching up"),
-        _ => return Ok("serving\n"),
+        _ if behind > shared.ready.behind => Stale::Behind(behind).to_string(),
+        _ => match Stale::of(shared) {
+            Some(stale @ (Stale::NoUpstream | Stale::NoPeers | Stale::Uninformed | Stale::Behind(_))) => {
+                stale.to_string()
+            }
+            // While the chain is halted, no other node has more.
+            None | Some(Stale::Upstream | Stale::Halted | Stale::Fault) => return Ok("serving\n"),
+        },
     };
     Err(Failure::new(ProblemKind::NotReady, reason))
-}
-
-/// Adds the age of the newest executed block to a successful response. The handler reads that block or a later one.
-pub(crate) async fn add_block_age(State(shared): State<Arc<NodeContext>>, request: Request, next: Next) -> Response {
-    let age = clock::now().since(shared.store.head().timestamp);
-    let mut response = next.run(request).await;
-    if response.status().is_success() {
-        response.headers_mut().insert(BLOCK_AGE_HEADER, HeaderValue::from(age));
-        let upstreams = shared.board.machines().upstreams;
-        if !upstreams.is_empty() && upstreams.iter().all(|upstream| !upstream.is_connected) {
-            response.headers_mut().insert(CUT_OFF_HEADER, HeaderValue::from_static("true"));
-        }
-    }
-    response
 }
 
 /// Returns metrics in the Prometheus text format.
@@ -147,7 +142,7 @@ pub(crate) async fn get_metrics(State(api): State<Arc<Api>>) -> impl IntoRespons
         height: standing.head.height.get(),
         block_time: standing.head.timestamp.get(),
         final_height: standing.final_height.get(),
-        is_synced: standing.is_synced() && health.problem.is_none(),
+        is_synced: standing.is_synced() && Stale::of(shared).is_none(),
         can_vote: health.keeps_from_voting().is_none() && shared.board.fault().is_none(),
         has_problem: health.problem.is_some(),
         warnings: health.warnings.len(),

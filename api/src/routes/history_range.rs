@@ -8,6 +8,7 @@ use axum::extract::State;
 use std::sync::Arc;
 use syndic_api_schema::history::{BackfillProgress, HISTORY_RANGE, HistoryPoint, HistoryRange};
 use syndic_api_schema::number::Whole;
+use syndic_node_core::context::freshness::Stale;
 use syndic_types::numbers::{Height, Timestamp};
 
 /// Returns the range of history that the node holds, and the progress of its backfill.
@@ -23,7 +24,7 @@ pub(crate) async fn get_history_range(State(api): State<Arc<Api>>) -> Result<Jso
         let report = api.shared.board.backfill.report();
         let (origin, head) = (api.shared.store.history_start()?, api.shared.store.head());
         Ok(HistoryRange {
-            is_complete: origin.is_none(),
+            is_complete: origin.is_none() && Stale::of(&api.shared).is_none(),
             missing_through: origin.map(|origin| point(origin.height, origin.timestamp)),
             has_indexes: api.shared.store.has_indexes(),
             head: point(head.height, head.timestamp),

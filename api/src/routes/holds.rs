@@ -3,6 +3,7 @@
 use super::openapi::Problems;
 use crate::access::caller::{Caller, forbidden};
 use crate::query::Api;
+use crate::query::cursor::ScanCursor;
 use crate::query::pagination::{PageLimit, dotted_cursor, scan_page};
 use crate::server::error::Failure;
 use crate::server::extract::{Arguments, page_limit};
@@ -33,11 +34,12 @@ pub(crate) async fn list_holds(
     caller: Caller,
     Arguments(query): Arguments<HoldsQuery>,
 ) -> Result<Json<HoldPage>, Failure> {
-    // Any other filter has a cursor that names other payers.
+    // Any other filter reads the holds of all payers.
     if caller.role.is_none() && query.payer.as_ref().is_none_or(|payer| !caller.scope.has(payer.0)) {
         return Err(forbidden("at the public listener, `payer` must be the account that signs the read"));
     }
-    let after = dotted_cursor(query.after.as_deref(), |[payer, digest]| {
+    let cursor = ScanCursor::read(query.after.as_deref());
+    let after = dotted_cursor(cursor.position(), |[payer, digest]| {
         Some(StateKey::Hold(Key::Hold(payer.parse().ok()?, digest.parse().ok()?)))
     })?;
     let read = move |api: &Api| {
@@ -49,11 +51,13 @@ pub(crate) async fn list_holds(
         };
         let snapshot = api.shared.store.snapshot()?;
         let limit = PageLimit { listed: page_limit(query.limit), ..PageLimit::SPARSE };
-        let (holds, next) = scan_page(&snapshot, prefix, after, limit, |key, value| {
+        let (found, next) = scan_page(&snapshot, prefix, after, limit, |key, value| {
             let (StateKey::Hold(Key::Hold(payer, digest)), StateValue::Hold(state)) = (key, value) else { return None };
-            Some(((payer, digest), Hold::of(&state).filter(is_wanted)))
+            Some(((payer, digest), Hold::of(&state).filter(is_wanted).map(|hold| (format!("{payer}.{digest}"), hold))))
         })?;
-        Ok(HoldPage { holds, next: next.map(|(payer, digest)| format!("{payer}.{digest}")) })
+        let last = found.last().map(|(position, _)| position.clone());
+        let next = cursor.next(last, next.map(|(payer, digest)| format!("{payer}.{digest}")))?;
+        Ok(HoldPage { holds: found.into_iter().map(|(_, hold)| hold).collect(), next })
     };
     api.scan(read).await.map(Json)
 }

@@ -97,15 +97,10 @@ fn page<T>(
     let (found, next) = scan_prefixes(snapshot, &[prefix], query.after.as_deref(), PageLimit::SPARSE, |key, value| {
         let (StateKey::Interbank(key), StateValue::Interbank(entry)) = (key, value) else { return None };
         let (Key::Channel(channel) | Key::Bundle(channel, _)) = key else { return None };
-        if query.selects(channel) { Some((channel, json(key, &entry)?)) } else { None }
+        let json = query.selects(channel).then(|| json(key, &entry)).flatten()?;
+        sees(snapshot, scope, channel).map(|is_seen| is_seen.then_some(json)).transpose()
     })?;
-    let mut seen = Vec::new();
-    for (channel, entry) in found {
-        if sees(snapshot, scope, channel)? {
-            seen.push(entry);
-        }
-    }
-    Ok((seen, next))
+    Ok((found.into_iter().collect::<Result<_, _>>()?, next))
 }
 
 fn sees(snapshot: &StateSnapshot<'_>, scope: &Scope, channel: Channel) -> Result<bool, Failure> {

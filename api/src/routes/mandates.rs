@@ -2,6 +2,7 @@
 
 use super::openapi::Problems;
 use crate::query::Api;
+use crate::query::cursor::ScanCursor;
 use crate::query::ledger_view::LedgerView;
 use crate::query::pagination::{PageLimit, dotted_cursor, scan_page};
 use crate::server::error::{Failure, unreadable};
@@ -44,7 +45,8 @@ pub(crate) async fn list_mandates(
     State(api): State<Arc<Api>>,
     Arguments(query): Arguments<MandatesQuery>,
 ) -> Result<Json<MandatePage>, Failure> {
-    let after = dotted_cursor(query.after.as_deref(), |[payer, digest]| {
+    let cursor = ScanCursor::read(query.after.as_deref());
+    let after = dotted_cursor(cursor.position(), |[payer, digest]| {
         Some(StateKey::Mandate(Key::Mandate(payer.parse().ok()?, digest.parse().ok()?)))
     })?;
     let read = move |api: &Api| {
@@ -60,7 +62,7 @@ pub(crate) async fn list_mandates(
             return Ok(page);
         }
         // A query that also names a creditor may be that creditor's, who must not learn what the others collect.
-        if let (Some(payer), None, None) = (payer, creditor, after) {
+        if let (Some(payer), None, None) = (payer, creditor, &query.after) {
             page.ceilings = ceilings_of(snapshot, payer)?;
         }
         let all = KeyPrefix::Mandate.then(&MANDATES_TAG);
@@ -72,7 +74,9 @@ pub(crate) async fn list_mandates(
             Some((found.id.clone(), is_wanted.then_some(found)))
         })?;
         let mandates = found.iter().map(|found| listed(&view, found)).collect::<Result<_, _>>()?;
-        Ok(MandatePage { mandates, next: next.map(|id| format!("{}.{}", id.payer, id.digest())), ..page })
+        let position = |id: &MandateId| format!("{}.{}", id.payer, id.digest());
+        let next = cursor.next(found.last().map(|last| position(&last.id)), next.as_ref().map(position))?;
+        Ok(MandatePage { mandates, next, ..page })
     };
     api.scan(read).await.map(Json)
 }

@@ -123,10 +123,12 @@ impl Reader<'_, '_> {
                 if matches!(key, StateKey::StandingOrder(own) if !self.caller.scope.has(own.0)) {
                     continue;
                 }
-                if read >= READ_MAX || self.trials.len() >= TRIALS_MAX {
+                let all = api.outstanding_of(snapshot, key)?;
+                let is_full = read >= READ_MAX || self.trials.len() >= TRIALS_MAX;
+                // Nor may it name any other entry that the caller cannot see.
+                if is_full && all.iter().any(|each| self.listed_under(each).is_some()) {
                     return Ok(Some((account, key, 0)));
                 }
-                let all = api.outstanding_of(snapshot, key)?;
                 read += all.len() + 1;
                 for each in all {
                     let place = Some((account, key, each.position));

@@ -3,6 +3,7 @@
 use super::openapi::Problems;
 use crate::access::caller::Caller;
 use crate::query::Api;
+use crate::query::cursor::ScanCursor;
 use crate::query::ledger_view::LedgerView;
 use crate::query::pagination::{PageLimit, dotted_cursor, scan_page};
 use crate::server::error::{Failure, unreadable};
@@ -39,7 +40,8 @@ pub(crate) async fn list_quotes(
     Arguments(query): Arguments<ProviderQuotesQuery>,
 ) -> Result<Json<QuotePage>, Failure> {
     let read = move |api: &Api| {
-        let after = dotted_cursor(query.after.as_deref(), |[from, to, provider]| {
+        let cursor = ScanCursor::read(query.after.as_deref());
+        let after = dotted_cursor(cursor.position(), |[from, to, provider]| {
             Some(StateKey::Fx(fx::Key(from.parse().ok()?, to.parse().ok()?, provider.parse().ok()?)))
         })?;
         let prefix = query.from_asset.map_or(KeyPrefix::Fx, |asset| KeyPrefix::Fx.then(&asset.0));
@@ -51,8 +53,10 @@ pub(crate) async fn list_quotes(
             Some((key, is_wanted.then_some((key, state.quote))))
         })?;
         let (is_own, mut quotes) = (wanted.is_some_and(|provider| caller.scope.has(provider)), Vec::new());
+        let mut last = None;
         for (key, quote) in found {
             if is_own || payable(&view, key)?.is_some_and(|amount| !amount.is_zero()) {
+                last = Some(key);
                 quotes.push(ListedQuote {
                     provider: AccountText(key.2),
                     from_asset: AssetText(key.0),
@@ -61,7 +65,8 @@ pub(crate) async fn list_quotes(
                 });
             }
         }
-        Ok(QuotePage { quotes, next: next.map(|fx::Key(from, to, provider)| format!("{from}.{to}.{provider}")) })
+        let position = |fx::Key(from, to, provider)| format!("{from}.{to}.{provider}");
+        Ok(QuotePage { quotes, next: cursor.next(last.map(position), next.map(position))? })
     };
     api.scan(read).await.map(Json)
 }

@@ -20,6 +20,7 @@ use syndic_api_schema::status::{
 use syndic_consensus::agreement::{ViewEnd, VotingState};
 use syndic_network::PeerState;
 use syndic_node_core::context::NodeContext;
+use syndic_node_core::context::freshness::Stale;
 use syndic_node_core::context::health::membership::{self, WITHOUT_QUORUM};
 use syndic_node_core::context::health::presence::{self, Neighbour};
 use syndic_node_core::context::protocol;
@@ -53,6 +54,7 @@ pub(crate) async fn get_status(State(api): State<Arc<Api>>, caller: Caller) -> J
     let Standing { head, final_height, .. } = standing;
     let agreement = shared.board.agreement();
     let (connections, health, neighbours) = (shared.peers(), Health::of(shared), presence::neighbours(shared, now));
+    let stale = Stale::of(shared);
     Json(caller.status(Status {
         chain: shared.chain.to_string(),
         name: shared.genesis.name.to_string(),
@@ -69,10 +71,10 @@ pub(crate) async fn get_status(State(api): State<Arc<Api>>, caller: Caller) -> J
         protocol: protocol::report(shared),
         view: Whole(agreement.as_ref().map_or(head.view, |report| report.view).get()),
         node_time: Whole(now.get()),
-        is_synced: standing.is_synced() && health.problem.is_none(),
+        is_synced: standing.is_synced() && stale.is_none(),
         lacks: shared.board.lack(),
         voting: voting(shared, &health, &neighbours),
-        problem: health.problem,
+        problem: health.problem.or_else(|| stale.map(|stale| stale.to_string())),
         warnings: health.warnings,
         clock_offset_milliseconds: shared.board.clock_offset(now).map(milliseconds),
         invalid_batches_of: invalid_batches::authors(&shared.data),

@@ -161,7 +161,7 @@ impl Api {
         error: SubmitError,
         wait: Duration,
     ) -> Result<TransactionStatus, Failure> {
-        let failure = |error: SubmitError| Failure::from(error).with_instance(asked.0);
+        let failure = |error: SubmitError| self.rejection(error).with_instance(asked.0);
         if matches!(error, SubmitError::Malformed(_)) {
             return Err(failure(error));
         }
@@ -354,7 +354,7 @@ impl Api {
             (Some(Found::Expired), Some((id, _))) if !matches!(error, SubmitError::ReferenceReused(_)) => {
                 Failure::expired(id)
             }
-            _ => Failure::from(error),
+            _ => self.rejection(error),
         };
         let mut problem = *failure.0;
         problem.instance = asked.map(|(id, _)| id.to_string());

@@ -3,6 +3,7 @@
 use super::openapi::Problems;
 use crate::query::Api;
 use crate::query::account_opening::was_opened_for;
+use crate::query::cursor::ScanCursor;
 use crate::query::ledger_view::LedgerView;
 use crate::query::pagination::{key_cursor, read_key_cursor};
 use crate::server::error::{Failure, parsed};
@@ -64,22 +65,24 @@ pub(crate) async fn list_reservations(
     State(api): State<Arc<Api>>,
     Arguments(query): Arguments<AllReservationsQuery>,
 ) -> Result<Json<ReservationPage>, Failure> {
-    let (after, limit) = (query.after.as_deref().map(read_key_cursor).transpose()?, PAGE_LIMIT_MAX as usize);
+    let cursor = ScanCursor::read(query.after.as_deref());
+    let (after, limit) = (cursor.position().map(read_key_cursor).transpose()?, PAGE_LIMIT_MAX as usize);
     let read = move |api: &Api| {
         let (keys, next) = api.shared.reservations.of_account(&api.shared.store, query.account.0, after, limit)?;
-        let mut reservations = Vec::new();
+        let (mut reservations, mut last) = (Vec::new(), None);
         for key in keys.iter().filter(|key| !is_waiting_work(key)) {
             let open = api.shared.store.state(key)?.and_then(|value| syndic_ledger::reservation(key, &value));
             // Clients of release 0.2.0 cannot read the instructions of protocol 4. A deferred capture repeats its hold.
             let is_deferred = matches!(key, StateKey::Hold(hold::Key::Deferred(..)));
             let open = open.filter(|open| query.all == Some(true) || (open.release.since() < 4 && !is_deferred));
+            last = open.is_some().then_some(key).or(last);
             reservations.extend(open.map(|open| Reservation {
                 until: Whole(open.until.get()),
                 release: (&open.release).into(),
                 name: open.name,
             }));
         }
-        Ok(ReservationPage { reservations, next: next.as_ref().map(key_cursor) })
+        Ok(ReservationPage { reservations, next: cursor.next(last.map(key_cursor), next.as_ref().map(key_cursor))? })
     };
     api.long_read(read).await.map(Json)
 }

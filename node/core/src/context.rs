@@ -1,5 +1,7 @@
 //! The state shared by all parts of a running node. Only the executor changes the chain; the other parts read it.
 
+#[doc(hidden)]
+pub mod freshness;
 pub mod health;
 pub mod protocol;
 pub mod sync_status;

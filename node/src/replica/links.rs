@@ -72,7 +72,10 @@ impl Links {
         };
         let replicas: Vec<MachineLink> = replicas.into_iter().map(replica).collect();
         heard.retain(|key, _| upstreams.iter().chain(&replicas).any(|link| link.key == *key));
+        let is_current =
+            |link: &MachineLink| link.is_connected && heard.get(&link.key).is_some_and(|last| last.is_healthy);
         self.shared.board.post_machines(|machines| {
+            machines.are_upstreams_stale = !upstreams.iter().any(is_current);
             machines.upstreams = upstreams;
             machines.replicas = replicas;
         });

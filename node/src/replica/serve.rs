@@ -11,11 +11,11 @@ use std::sync::atomic::Ordering;
 use std::time::Duration;
 use syndic_network::InboundCall;
 use syndic_node_core::context::NodeContext;
+use syndic_node_core::context::freshness::Stale;
 use syndic_node_core::context::sync_status::Standing;
 use syndic_node_core::mempool::forwarding::Answer;
 use syndic_node_core::mempool::submit::SubmitError;
 use syndic_node_core::process::clock;
-use syndic_node_core::process::status::Health;
 use syndic_storage::StorageError;
 use syndic_types::codec::List;
 use syndic_types::message::{ANSWER_BLOCKS_MAX, NodeStatus};
@@ -75,7 +75,7 @@ async fn answer_poll(links: &Links, reads: &Semaphore, call: InboundCall) {
 }
 
 fn update(shared: &NodeContext, news: News) -> Vec<u8> {
-    let (now, health) = (clock::now(), Health::of(shared));
+    let (now, is_healthy) = (clock::now(), Stale::of(shared).is_none());
     let standing = Standing::of(shared, now);
     let status = NodeStatus {
         epoch: shared.epoch().terms.epoch(),
@@ -83,7 +83,6 @@ fn update(shared: &NodeContext, news: News) -> Vec<u8> {
         height: standing.head.height.saturating_add(standing.blocks_behind),
         clock: now,
     };
-    let is_healthy = health.problem.is_none() && !health.is_far_behind && shared.board.fault().is_none();
     Update { status, is_healthy, news }.encode()
 }
 

@@ -3,6 +3,7 @@
 mod back_office;
 mod bank;
 mod coverage;
+mod freshness;
 mod gateway;
 mod grpc;
 mod names;

@@ -6,6 +6,7 @@ pub mod presence;
 mod warnings;
 
 use crate::context::NodeContext;
+use crate::context::freshness::Tracker;
 use crate::context::sync_status::Standing;
 use crate::process::clock;
 use crate::process::machines::MachineLink;
@@ -33,6 +34,8 @@ const LOGGED_AFTER: Duration = Duration::from_secs(5);
 const LOGGED_EVERY: Duration = Duration::from_secs(10 * 60);
 /// For so long after an epoch begins, a peer's report that it does not vote may still be about the previous epoch.
 const HANDOVER: Duration = Duration::from_secs(5);
+/// The key of the finding that the node is connected to no peer.
+pub(super) const NO_PEERS: &str = "no peers";
 
 impl Health {
     /// The newest judgement. The monitor itself may be among what is stalled.
@@ -73,7 +76,8 @@ fn stalled(silence: Duration) -> String {
 /// Judges the node now, and from now on.
 pub fn start(shared: Arc<NodeContext>, stopper: &Supervisor) {
     let epoch = (shared.epoch().terms.epoch(), None);
-    let mut monitor = Monitor { shared, epoch, quorum_lost_at: None, seen: BTreeMap::new() };
+    let mut monitor =
+        Monitor { freshness: Tracker::start(&shared), shared, epoch, quorum_lost_at: None, seen: BTreeMap::new() };
     monitor.look();
     stopper.task("health", async move {
         let mut stopping = monitor.shared.stopping.clone();
@@ -84,6 +88,7 @@ pub fn start(shared: Arc<NodeContext>, stopper: &Supervisor) {
 }
 
 struct Monitor {
+    freshness: Tracker,
     shared: Arc<NodeContext>,
     /// The current epoch, and when it began if that was during this process.
     epoch: (Epoch, Option<Instant>),
@@ -142,6 +147,7 @@ impl Monitor {
         self.log(&found);
         let problem = problem.map(|(_, text)| text);
         shared.board.post_health(Health { problem, is_dead: false, is_far_behind, warnings, reveal_links_left });
+        self.freshness.look(&shared);
     }
 
     fn is_handing_over(&self) -> bool {
@@ -185,7 +191,7 @@ impl Monitor {
             return Some(("no upstream", text.to_owned()));
         }
         if !is_replica && peers.is_empty() {
-            return Some(("no peers", isolation(shared)));
+            return Some((NO_PEERS, isolation(shared)));
         }
         let parameters = &epoch.terms.parameters;
         let ahead = standing.head.timestamp.since(now);

@@ -2,6 +2,8 @@
 
 use crate::config::BLOCKS_BEHIND_SYNCED;
 use crate::context::NodeContext;
+use crate::context::health::presence::SILENCE_MAX;
+use std::collections::BTreeSet;
 use syndic_consensus::progress::reached_by_a_third;
 use syndic_storage::Head;
 use syndic_types::numbers::{Height, Timestamp, Weight};
@@ -50,7 +52,10 @@ fn reported_height(shared: &NodeContext, now: Timestamp) -> Height {
 }
 
 /// Whether enough validators have reported their heights for [`Standing`] to tell that this node is behind.
-#[doc(hidden)]
-pub fn has_reports(shared: &NodeContext, now: Timestamp) -> bool {
-    reported_height(shared, now) > Height::ZERO
+pub(super) fn has_reports(shared: &NodeContext, now: Timestamp) -> bool {
+    let (reports, epoch) = (shared.board.peers(), shared.epoch());
+    let fresh = reports.iter().filter(|(_, report)| now.since(report.heard) <= SILENCE_MAX);
+    let heard = fresh.filter_map(|(key, _)| shared.institution_of(key)).chain([shared.institution]);
+    let heard: BTreeSet<_> = heard.collect();
+    epoch.set.is_quorum(heard.into_iter().filter_map(|code| epoch.set.index_of(code)))
 }

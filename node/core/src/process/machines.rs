@@ -33,6 +33,8 @@ pub enum Holding {
 pub struct Machines {
     /// The nodes that this one follows. A node is a replica if it has any.
     pub upstreams: Vec<MachineLink>,
+    /// Whether no connected upstream says that it is current.
+    pub are_upstreams_stale: bool,
     /// The replicas that may follow this node.
     pub replicas: Vec<MachineLink>,
     /// The other machine of a validator and its standby.

@@ -2,6 +2,7 @@
 //! the publishing thread to respond.
 
 use super::machines::Machines;
+use crate::context::freshness::Progress;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::sync::Mutex;
@@ -137,6 +138,7 @@ pub struct StatusBoard {
     agreement: Mutex<Option<AgreementReport>>,
     reported: Mutex<Option<Instant>>,
     health: Mutex<Option<(Instant, Health)>>,
+    progress: Mutex<Option<Progress>>,
     turns: Mutex<Option<(Epoch, Turns)>>,
     peers: Mutex<BTreeMap<PublicKey, PeerReport>>,
     evidence: Mutex<Vec<Evidence>>,
@@ -330,6 +332,14 @@ impl StatusBoard {
     #[doc(hidden)]
     pub fn post_access_warnings(&self, warnings: Vec<(String, String)>) {
         write(&self.access_warnings, |place| *place = warnings);
+    }
+
+    pub(crate) fn post_progress(&self, progress: Progress) {
+        write(&self.progress, |place| *place = Some(progress));
+    }
+
+    pub(crate) fn progress(&self) -> Option<Progress> {
+        read(&self.progress).flatten()
     }
 
     pub(crate) fn post_findings(&self, findings: Vec<(String, String)>) {

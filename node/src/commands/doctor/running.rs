@@ -119,7 +119,7 @@ impl Doctor<'_> {
     }
 
     fn history(&mut self, history: &HistoryRange) {
-        if !history.is_complete && is_archive(self.config) {
+        if history.missing_through.is_some() && is_archive(self.config) {
             let cure = "`begin` and `keep` ask for the full history: set `backfill = \"genesis\"`, and let no peer prune \
                         until it is complete";
             self.add("history", Verdict::Warning, format!("{}; {cure}", history.held_text()));

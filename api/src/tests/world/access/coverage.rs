@@ -15,7 +15,7 @@ const GAP: &str = "no history up to block 3 (";
 async fn header_of_reads(doors: &Doors, token: &str, name: &str) -> Vec<(String, Data, Option<String>)> {
     let mut found = Vec::new();
     for (route, path, body) in operations(account(1)) {
-        let (.., Rule(right, data, _)) = ROUTED.iter().find(|(_, own, _)| *own == route).unwrap();
+        let (.., Rule(right, data, _)) = ROUTED.iter().find(|(_, own, ..)| *own == route).unwrap();
         if matches!(right, Right::Read | Right::Audit) && route != routes::STATUS {
             let response = open(&doors.api, &path, &[("authorization", token)], body.as_ref()).await;
             let value = response.headers().get(name).map(|value| value.to_str().unwrap().to_owned());

@@ -8,7 +8,7 @@ use syndic_types::institution::{INSTITUTIONS_MAX, InstitutionCode};
 use syndic_types::numbers::Timestamp;
 
 /// A peer sends its status every second. One that has not for so many milliseconds is frozen or cut off.
-const SILENCE_MAX: u64 = 8_000;
+pub(crate) const SILENCE_MAX: u64 = 8_000;
 
 type Codes = List<InstitutionCode, INSTITUTIONS_MAX>;
 

@@ -20,7 +20,7 @@ fn a_node_without_a_quorum_or_peers_is_not_healthy_and_logs_the_halt() {
     let mut network = Cluster::found_with(&CODES, "idle_interval = 500");
     network.start_all();
     Node::kill_all(&mut network.nodes[2..]);
-    let check = |network: &Network, cause: &str| {
+    let check = |network: &Network, cause: &str, serving: u16| {
         let node = &network.nodes[0];
         wait_status(network, node, cause);
         let (status, metrics) = (node.status().unwrap(), node.get("/metrics").unwrap().1);
@@ -29,13 +29,13 @@ fn a_node_without_a_quorum_or_peers_is_not_healthy_and_logs_the_halt() {
             ["synced 0", "voting 0", "problem 1"].iter().all(|line| metrics.contains(&format!("\nsyndic_{line}\n")))
         );
         assert_eq!([node.get("/health/ready").unwrap().0, node.get("/health/live").unwrap().0], [503, 200]);
-        assert_eq!(node.get("/health/serving").unwrap().0, 200);
+        assert_eq!(node.get("/health/serving").unwrap().0, serving);
     };
-    check(&network, "not connected or not voting: EF, GH");
+    check(&network, "not connected or not voting: EF, GH", 200);
     wait_status(&network, &network.nodes[0], "disaster-recovery.md");
     network.wait_log(&network.nodes[0], "the chain is halted");
     network.nodes[1].kill();
-    check(&network, "not connected to any peer");
+    check(&network, "not connected to any peer", 503);
     network.nodes[1..].iter_mut().for_each(Node::start);
     network.wait_ready();
 }
