@@ -114,6 +114,11 @@ async fn run<S: Sink>(
 async fn check_filter(client: &Client, filter: &Filter, sink: &str) -> Result<(), Interruption> {
     let unmatched = scope::unmatched(filter, client).await.map_err(Error::from)?;
     let reasons = unmatched.reasons.join("; ");
+    if unmatched.is_all && client.coverage().is_stale {
+        return Err(
+            Error::new(format!("the node {} is not current, and cannot check the filter", client.node())).into()
+        );
+    }
     if unmatched.is_all {
         let error = Error::new(format!("the filter can match no event: {reasons}"));
         return Err(Interruption::Unavailable(error, ADVICE_ON_FILTER));
@@ -145,8 +150,8 @@ async fn next_batch(client: &Client, events: &mut Events<'_>, size_max: usize) -
         if let Ok(event) = timeout(SILENCE, events.next()).await {
             break event?;
         }
-        // A node that is cut off keeps the stream open.
-        if let Some(problem) = client.status().await?.problem {
+        // Up to release 0.3.0, a node that is cut off keeps the stream open.
+        if let Some(problem) = client.staleness().await? {
             return Err(Error::new(format!("the node {} is not following the chain: {problem}", client.node())));
         }
     };

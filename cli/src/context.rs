@@ -74,7 +74,16 @@ impl GlobalArguments {
     /// Answers: the object with `--json`, else the text, and then whether it is filtered or stale. Says whether somebody
     /// still reads.
     pub(crate) fn answer<T: Serialize>(&self, object: &T, text: impl FnOnce() -> String) -> bool {
-        let is_read = self.print(object, text).unwrap_or_else(|error| {
+        self.answer_marked(object, text, self.connection.coverage.get().is_stale)
+    }
+
+    /// The same for a file format, which allows no further field.
+    pub(crate) fn answer_document<T: Serialize>(&self, object: &T, text: impl FnOnce() -> String) -> bool {
+        self.answer_marked(object, text, false)
+    }
+
+    fn answer_marked<T: Serialize>(&self, object: &T, text: impl FnOnce() -> String, is_stale: bool) -> bool {
+        let is_read = self.print(object, text, is_stale).unwrap_or_else(|error| {
             let _ = self.lost.set(error.to_string());
             false
         });
@@ -88,7 +97,7 @@ impl GlobalArguments {
     /// Answers what was done. It has happened: the exit status says so, whether or not this can be written, lest
     /// somebody does it again.
     pub(crate) fn answer_done<T: Serialize>(&self, object: &T, text: impl FnOnce() -> String) {
-        if let Err(error) = self.print(object, text) {
+        if let Err(error) = self.print(object, text, false) {
             output::note(format_args!(
                 "error: the operation was carried out, but its result cannot be written: {error}"
             ));
@@ -103,12 +112,13 @@ impl GlobalArguments {
         }
     }
 
-    fn print<T: Serialize>(&self, object: &T, text: impl FnOnce() -> String) -> io::Result<bool> {
+    fn print<T: Serialize>(&self, object: &T, text: impl FnOnce() -> String, is_stale: bool) -> io::Result<bool> {
         if self.is_quiet {
             output::note(text());
             return Ok(true);
         }
         let answer = if self.json { serde_json::to_string(object).unwrap_or_default() } else { text() };
+        let answer = if self.json && is_stale { crate::coverage::marked_stale(answer) } else { answer };
         output::print(&format!("{}\n", answer.trim_end()))
     }
 }

@@ -2,25 +2,35 @@
 //! stale node has not seen.
 
 use crate::terminal::failure::Failure;
-use std::time::Duration;
 use syndic_client::api::coverage::{MISSING_HISTORY_HINT, MissingHistory};
 use syndic_client::client::{Client, Coverage};
 use syndic_types::numbers::Height;
-
-/// With the default `idle_interval`, a node calls the chain halted when its newest block is older than this.
-const STALE_AFTER: Duration = Duration::from_secs(65);
 
 /// The lines that follow an answer which is filtered or stale.
 pub(crate) fn notes(coverage: &Coverage) -> Vec<String> {
     let filtered =
         coverage.filter.map(|filter| format!("note:  this view is filtered: the credential sees only {filter}"));
-    let stale = coverage.block_age.filter(|age| *age > STALE_AFTER).map(|age| {
-        format!("warning: the node's newest block is {} seconds old, so this answer may be out of date", age.as_secs())
-    });
-    let cut_off = coverage
-        .is_cut_off
-        .then(|| "warning: the replica is not connected to any upstream, so this answer may be out of date".to_owned());
-    filtered.into_iter().chain(stale).chain(cut_off).collect()
+    filtered
+        .into_iter()
+        .chain(staleness(coverage).map(|reason| format!("warning: {reason}, so this answer may be out of date")))
+        .collect()
+}
+
+/// Why the answers so far may lack the newest blocks.
+pub(crate) fn staleness(coverage: &Coverage) -> Option<String> {
+    if coverage.is_cut_off {
+        return Some("the replica is not connected to any upstream".to_owned());
+    }
+    let age = coverage.block_age.map(|age| format!(" (its newest block is {} seconds old)", age.as_secs()));
+    coverage.is_stale.then(|| format!("the node is not current{}", age.unwrap_or_default()))
+}
+
+/// Adds `"is_stale":true` to the text of a JSON object.
+pub(crate) fn marked_stale(json: String) -> String {
+    match json.strip_suffix('}') {
+        Some(fields) => format!("{fields}{}\"is_stale\":true}}", if fields == "{" { "" } else { "," }),
+        None => json,
+    }
 }
 
 /// The text of an empty list, which claims no more than the credential can see.
@@ -44,14 +54,15 @@ pub(crate) fn not_in_history(subject: &str, missing: MissingHistory) -> Failure 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use std::time::Duration;
     use syndic_client::api::coverage::Filter;
 
     #[test]
     fn only_a_filtered_or_stale_answer_gets_a_note() {
         let mut coverage = Coverage::default();
-        coverage.block_age = Some(STALE_AFTER);
+        coverage.block_age = Some(Duration::from_secs(90));
         assert_eq!(notes(&coverage), Vec::<String>::new());
-        (coverage.filter, coverage.block_age) = (Some(Filter::Accounts(1)), Some(Duration::from_secs(90)));
+        (coverage.filter, coverage.is_stale) = (Some(Filter::Accounts(1)), true);
         let said = notes(&coverage).join("\n");
         assert!(said.contains("sees only the data of one account") && said.contains("90 seconds old"), "{said}");
         coverage.is_cut_off = true;

@@ -1,6 +1,6 @@
 //! One or several nodes' HTTP API, asked one request at a time.
 //!
-//! - reading asks the next node when one can't be reached, or can't answer yet, and asks again when an answer is lost;
+//! - reading asks the next node when one can't be reached, can't answer yet or is stale, and asks again when an answer is lost;
 //! - what was sent and not answered is told apart from what never left: [`ClientError::Unreachable`] means that
 //!   nothing was sent, [`ClientError::Interrupted`] that nobody knows.
 

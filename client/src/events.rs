@@ -5,6 +5,7 @@ use std::collections::VecDeque;
 use std::time::Duration;
 use syndic_api_schema::coverage::NO_INDEXES_STATUS;
 use syndic_api_schema::event::{CHAIN_HEADER, CURSOR_HEADER, Event, EventsQuery};
+use syndic_api_schema::problem::ProblemKind;
 use syndic_api_schema::routes;
 
 /// The longest event that is read, in bytes.
@@ -17,7 +18,7 @@ const SILENCE_MAX: Duration = Duration::from_secs(60);
 pub struct Events<'a> {
     client: &'a Client,
     node: String,
-    /// The nodes to try if that one has no indexes.
+    /// The nodes to try if that one cannot serve the stream.
     others: Vec<String>,
     url: String,
     last: Option<String>,
@@ -28,11 +29,11 @@ pub struct Events<'a> {
 }
 
 impl Client {
-    /// The events of the present node, or of another if it lacks the indexes that the query needs. Nothing is asked until the
-    /// first [`Events::next`].
+    /// The events of the present node, or of another if it is unreachable, is not current or lacks the indexes that the query
+    /// needs. Nothing is asked until the first [`Events::next`].
     pub fn events(&self, query: &EventsQuery) -> Events<'_> {
         let events = self.events_of(self.node(), query);
-        Events { others: self.nodes().iter().rev().filter(|node| **node != events.node).cloned().collect(), ..events }
+        Events { others: self.nodes().iter().filter(|node| **node != events.node).cloned().collect(), ..events }
     }
 
     /// The events of a node of the list by its address.
@@ -94,16 +95,38 @@ impl Events<'_> {
         Ok(())
     }
 
+    /// Opens the stream at a current node or, if there is none, at any node that serves it.
     async fn open(&mut self) -> Result<reqwest::Response, ClientError> {
-        loop {
-            let opened = self.client.open_stream(&self.node, &self.url, self.last.as_deref()).await;
-            let lacks_indexes =
-                matches!(&opened, Err(ClientError::Problem(problem)) if problem.status == NO_INDEXES_STATUS);
-            match self.others.pop_if(|_| lacks_indexes) {
-                Some(other) => self.node = other,
-                None => return opened,
+        if !self.others.is_empty()
+            && let Ok(response) = self.open_any(true).await
+        {
+            return Ok(response);
+        }
+        self.open_any(false).await
+    }
+
+    async fn open_any(&mut self, requires_current: bool) -> Result<reqwest::Response, ClientError> {
+        let (client, last) = (self.client, self.last.as_deref());
+        let lacks_indexes = |error: &ClientError| error.problem().is_some_and(|own| own.status == NO_INDEXES_STATUS);
+        let mut error = match client.open_stream(&self.node, &self.url, last, requires_current).await {
+            Err(error)
+                if lacks_indexes(&error) || error.problem().is_none_or(|own| own.code == ProblemKind::NotReady) =>
+            {
+                error
+            }
+            opened => return opened,
+        };
+        for other in &mut self.others {
+            match client.open_stream(other, &self.url, last, requires_current).await {
+                Ok(response) => {
+                    std::mem::swap(&mut self.node, other);
+                    return Ok(response);
+                }
+                Err(next) if lacks_indexes(&error) => error = next,
+                Err(_) => {}
             }
         }
+        Err(error)
     }
 
     async fn receive(&mut self) -> Result<(), ClientError> {

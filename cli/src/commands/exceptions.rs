@@ -50,7 +50,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &Exceptions) -> Resul
         protocol: status.protocol.in_force,
     };
     let mut findings = inquiry.findings().await?;
-    if !status.is_synced {
+    if !status.is_synced || client.coverage().is_stale {
         findings.add_gap(format!(
             "this node is behind the network: its last block is of {}",
             given.timezone.text(inquiry.now)

@@ -151,7 +151,7 @@ pub(crate) fn run(global: &GlobalArguments, command: &Genesis) -> Result<(), Fai
         }
         Genesis::Show { file } => {
             let genesis = read_genesis(file)?;
-            global.answer(&GenesisFile::from(&genesis), || describe(&genesis));
+            global.answer_document(&GenesisFile::from(&genesis), || describe(&genesis));
             Ok(())
         }
     }

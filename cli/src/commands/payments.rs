@@ -388,7 +388,7 @@ pub(crate) async fn run(global: &GlobalArguments, search: &Payments) -> Result<(
         has_more,
         unpaid: not_made,
         has_more_unpaid,
-        is_complete: gap.is_none(),
+        is_complete: gap.is_none() && !client.coverage().is_stale,
         missing_through: gap.map(Whole),
     };
     global.answer(&found, || {

@@ -170,7 +170,7 @@ async fn show(
         members().filter(|each| counts(each)).map(|each| u128::from(each.stake.0)).sum::<u128>()
     };
     let (signed, total) = (stake(&|each| has_signed(each, &signers)), stake(&|_| true));
-    global.answer(&RecoveryFile::of(recovery), || {
+    global.answer_document(&RecoveryFile::of(recovery), || {
         let content = &recovery.content;
         let mut rows = table(["institution", "stake", "vote key", "signed"]);
         for institution in members() {

@@ -37,7 +37,7 @@ struct Report {
 }
 
 pub(crate) async fn run(global: &GlobalArguments, command: &StatusCommand) -> Result<(), Failure> {
-    let client = global.client()?;
+    let client = global.client()?.accepting_stale();
     let status = client.status().await?;
     let node: Option<NodeInfo> = optional(&client, &status, NODE).await?;
     if command.if_stopped {

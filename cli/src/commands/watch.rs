@@ -6,6 +6,7 @@ use crate::terminal::output;
 use clap::Args;
 use std::time::Duration;
 use syndic_client::api::event::{Event, EventKind, EventsQuery};
+use syndic_client::api::problem::ProblemKind;
 use syndic_client::api::transaction::TransactionState;
 use syndic_client::client::ClientError;
 use syndic_client::time_text::utc;
@@ -52,13 +53,22 @@ pub(crate) async fn run(global: &GlobalArguments, watch: &Watch) -> Result<(), F
                 left = left.saturating_sub(1);
             }
             Err(ClientError::Interrupted { reason, .. } | ClientError::Unreachable { reason, .. }) => {
-                output::note(format_args!("note:  {reason}; reconnecting and resuming from the last event"));
-                tokio::time::sleep(PAUSE).await;
+                pause(&reason).await
+            }
+            Err(ClientError::Problem(problem))
+                if matches!(problem.code, ProblemKind::NotReady | ProblemKind::TryLater) =>
+            {
+                pause(&problem.detail).await;
             }
             Err(other) => return Err(other.into()),
         }
     }
     Ok(())
+}
+
+async fn pause(reason: &str) {
+    output::note(format_args!("note:  {reason}; reconnecting and resuming from the last event"));
+    tokio::time::sleep(PAUSE).await;
 }
 
 fn line(event: &Event) -> String {

@@ -22,6 +22,7 @@ pub struct ClientOptions {
     identity: Option<Vec<u8>>,
     reader: Option<(AccountId, Arc<dyn Signer>)>,
     pub(super) coverage: CoverageRecorder,
+    pub(super) accepts_stale: bool,
 }
 
 impl fmt::Debug for ClientOptions {

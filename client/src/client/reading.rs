@@ -34,14 +34,43 @@ impl Retries {
 }
 
 impl Client {
-    /// Asks the present node, then each of the others, and goes round again while answers are being lost.
+    /// Stays with a node that is not current, for questions about that node. Internal to Syndic's crates.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn accepting_stale(mut self) -> Self {
+        self.options.accepts_stale = true;
+        self
+    }
+
+    /// Why the node in use is not current, by its status. Nodes up to release 0.3.0 neither refuse checks nor end event
+    /// streams then. Internal to Syndic's crates.
+    ///
+    /// # Errors
+    /// No answer.
+    #[doc(hidden)]
+    pub async fn staleness(&self) -> Result<Option<String>, ClientError> {
+        let status = self.status().await?;
+        Ok(status.problem.or_else(|| (!status.is_synced).then(|| "the node is catching up".to_owned())))
+    }
+
+    /// The answer of a current node or, if none answers, that of a stale one.
     pub(super) async fn read(&self, url: &str, body: Body, wait: Duration) -> Result<Answer, ClientError> {
         let method = if matches!(body, Body::Nothing) { "GET" } else { "POST" };
         // Each request goes round by itself: many that fail at once would lead each other back to the node that failed.
         let mut turn = self.current.load(Ordering::Relaxed);
-        let (mut untried, mut retries, mut lost) = (self.nodes.len(), Retries::new(), None);
+        let (mut untried, mut retries, mut lost) = (self.nodes.len(), Retries::new(), None::<String>);
+        let (mut requires_current, mut first_stale) = (self.nodes.len() > 1 && !self.options.accepts_stale, None);
         loop {
-            let result = self.ask(self.node_at(turn), method, url, body.clone(), wait).await;
+            let node = self.node_at(turn);
+            let result = if requires_current {
+                self.ask_if_current(node, method, url, body.clone(), wait).await.transpose()
+            } else {
+                Some(self.ask(node, method, url, body.clone(), wait).await)
+            };
+            let result = result.unwrap_or_else(|| {
+                first_stale = first_stale.or(Some(turn));
+                Err(ClientError::Unreachable { url: node.to_owned(), reason: "it is not current".to_owned() })
+            });
             match &result {
                 Err(ClientError::Interrupted { reason, .. }) => lost = Some(reason.clone()),
                 Err(ClientError::Unreachable { .. }) => {}
@@ -52,13 +81,17 @@ impl Client {
                 _ => return result,
             }
             untried = untried.saturating_sub(1);
+            let mut next = turn.wrapping_add(1);
             if untried == 0 {
-                match lost.take() {
-                    Some(reason) if retries.allow(&reason).await => untried = self.nodes.len(),
+                untried = self.nodes.len();
+                // A second timeout is too long to wait if a stale node would answer.
+                let lost = lost.take().filter(|reason| first_stale.is_none() || reason != TIMED_OUT);
+                match (lost, first_stale.take()) {
+                    (Some(reason), _) if retries.allow(&reason).await => {}
+                    (_, Some(stale)) => (next, requires_current, retries) = (stale, false, Retries::new()),
                     _ => return result,
                 }
             }
-            let next = turn.wrapping_add(1);
             let _ = self.current.compare_exchange(turn, next, Ordering::Relaxed, Ordering::Relaxed);
             turn = next;
         }

@@ -1,5 +1,6 @@
 //! One request to one node, and what its answer or its absence means.
 
+use super::coverage::is_stale;
 use super::{Body, Client, ClientError, TIMED_OUT, chain_of, timed_out};
 use crate::proof_file::PROOF_FILE_BYTES_MAX;
 use serde::de::DeserializeOwned;
@@ -7,6 +8,7 @@ use std::sync::atomic::Ordering;
 use std::time::Duration;
 use syndic_api_schema::access::MIN_HEIGHT_HEADER;
 use syndic_api_schema::duplicates::PAYMENT_CHECKS;
+use syndic_api_schema::node::REQUIRE_CURRENT_HEADER;
 use syndic_api_schema::problem::Problem;
 use syndic_api_schema::routes;
 
@@ -51,16 +53,32 @@ impl Client {
         body: Body,
         wait: Duration,
     ) -> Result<Answer, ClientError> {
-        let request = self.begin_request(node, method, url)?;
-        let request = match body {
-            Body::Nothing => request,
-            Body::Json(bytes) => request.header("content-type", "application/json").body(bytes),
-            Body::Bytes(bytes) => request.header("content-type", "application/octet-stream").body(bytes),
-        };
-        let sent = request.timeout(ANSWER_TIMEOUT.saturating_add(wait)).send().await;
-        let response = sent.map_err(|error| not_answered(node, &error))?;
+        let response = send(node, self.begin_request(node, method, url)?, body, wait).await?;
+        self.answer_of(node, url, response).await
+    }
+
+    /// The same, but `None` if the node is not current.
+    pub(super) async fn ask_if_current(
+        &self,
+        node: &str,
+        method: &str,
+        url: &str,
+        body: Body,
+        wait: Duration,
+    ) -> Result<Option<Answer>, ClientError> {
+        let request = self.begin_request(node, method, url)?.header(REQUIRE_CURRENT_HEADER, "true");
+        let response = send(node, request, body, wait).await?;
+        if is_stale(response.headers()) {
+            return Ok(None);
+        }
+        self.answer_of(node, url, response).await.map(Some)
+    }
+
+    async fn answer_of(&self, node: &str, url: &str, response: reqwest::Response) -> Result<Answer, ClientError> {
         let status = response.status();
-        self.options.coverage.record(response.headers());
+        if status != reqwest::StatusCode::SERVICE_UNAVAILABLE {
+            self.options.coverage.record(response.headers());
+        }
         let bytes = limited_body(node, response, answer_bytes_max(url)).await?;
         if status.is_success() {
             return Ok(Answer { node: node.to_owned(), bytes });
@@ -81,14 +99,21 @@ impl Client {
         node: &str,
         url: &str,
         last: Option<&str>,
+        requires_current: bool,
     ) -> Result<reqwest::Response, ClientError> {
         let mut request = self.begin_request(node, "GET", url)?.header("accept", "text/event-stream");
         if let Some(last) = last {
             request = request.header("last-event-id", last);
         }
+        if requires_current {
+            request = request.header(REQUIRE_CURRENT_HEADER, "true");
+        }
         // For the head alone: the body has no end.
         let sent = tokio::time::timeout(ANSWER_TIMEOUT, request.send()).await.map_err(|_| timed_out(node))?;
         let response = sent.map_err(|error| not_answered(node, &error))?;
+        if requires_current && is_stale(response.headers()) {
+            return Err(ClientError::Interrupted { url: node.to_owned(), reason: "it is not current".to_owned() });
+        }
         if response.status().is_success() {
             return Ok(response);
         }
@@ -98,6 +123,20 @@ impl Client {
             Err(error) => Err(ClientError::Answer { url: node.to_owned(), reason: error.to_string() }),
         }
     }
+}
+
+async fn send(
+    node: &str,
+    request: reqwest::RequestBuilder,
+    body: Body,
+    wait: Duration,
+) -> Result<reqwest::Response, ClientError> {
+    let request = match body {
+        Body::Nothing => request,
+        Body::Json(bytes) => request.header("content-type", "application/json").body(bytes),
+        Body::Bytes(bytes) => request.header("content-type", "application/octet-stream").body(bytes),
+    };
+    request.timeout(ANSWER_TIMEOUT.saturating_add(wait)).send().await.map_err(|error| not_answered(node, &error))
 }
 
 fn answer_bytes_max(url: &str) -> usize {

@@ -37,8 +37,6 @@ const VALIDITY: Duration = Duration::from_secs(120);
 /// How long a submitted transaction may take before the next node is tried.
 const OUTCOME_WAIT: Duration = Duration::from_secs(5);
 const BLOCK_WAIT: Duration = Duration::from_secs(1);
-/// A node whose newest block is older may be cut off from the others.
-const BLOCK_AGE_MAX: Duration = Duration::from_secs(30);
 const ACCOUNTS_PER_REQUEST_MAX: usize = 2_000;
 const RETENTION_FRESH_FOR: Duration = Duration::from_secs(60);
 
@@ -225,11 +223,7 @@ impl Ledger for Nodes {
     }
 
     async fn tip(&self) -> Result<Block, Fault> {
-        let tip = self.block_before(None).await?;
-        if Duration::from_millis(self.now().since(tip.time)) > BLOCK_AGE_MAX {
-            self.probe.use_next_node();
-        }
-        Ok(tip)
+        self.block_before(None).await
     }
 
     async fn block(&self, height: u64) -> Result<Option<Block>, Fault> {

@@ -271,11 +271,9 @@ impl SharedNodes {
 
     /// Checks that silence means an idle ledger, and not a node that is cut off.
     async fn check_node(&self) -> Result<(), Fault> {
-        let status = self.client.status().await.map_err(unavailable)?;
-        if !status.is_synced {
+        if let Some(problem) = self.client.staleness().await.map_err(unavailable)? {
             let node = self.client.node().to_owned();
             self.client.use_next_node();
-            let problem = status.problem.unwrap_or_else(|| "it is not in step with the network".to_owned());
             return Err(Fault::unavailable(format!("the shared ledger's node {node} has no new blocks: {problem}")));
         }
         Ok(())

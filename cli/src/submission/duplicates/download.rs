@@ -39,9 +39,7 @@ impl Checker<'_> {
     pub(super) async fn check_here(&self, request: &PaymentChecksRequest) -> Result<Vec<PaymentCheck>, Failure> {
         let (client, mut waiting, mut nodes_left) = (self.client, Waiting::default(), self.client.nodes().len());
         let mut evidence = loop {
-            let status = client.status().await?;
-            let behind = (!status.is_synced).then(|| "the node is catching up".to_owned());
-            if let Some(problem) = status.problem.or(behind).filter(|_| !self.accepts_gaps) {
+            if let Some(problem) = client.staleness().await? {
                 waiting.pause(problem, self.patience).await?;
             } else {
                 let mut evidence = Evidence { now: now().get(), ..Evidence::default() };
