@@ -4,7 +4,7 @@ pub mod accounts;
 pub mod cluster;
 pub mod dev;
 pub mod fixture;
-mod http;
+pub mod http;
 pub mod market;
 pub mod members;
 pub mod meters;

@@ -6,7 +6,7 @@ use crate::network::time::block_on;
 use std::sync::LazyLock;
 
 /// Each request has a connection of its own, since tests kill nodes and count connections.
-static CLIENT: LazyLock<reqwest::Client> = LazyLock::new(|| {
+pub static CLIENT: LazyLock<reqwest::Client> = LazyLock::new(|| {
     let _ = rustls::crypto::ring::default_provider().install_default();
     reqwest::Client::builder().no_proxy().pool_max_idle_per_host(0).timeout(PATIENCE).build().unwrap()
 });

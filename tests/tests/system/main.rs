@@ -31,6 +31,7 @@ mod cluster {
         mod backfill;
         mod divergence;
         mod history;
+        mod freshness;
         mod lean;
         mod replicas;
         mod restore;
