@@ -23,6 +23,7 @@ use syndic_api_schema::gateway::{
 use syndic_api_schema::name::NAME_CHARACTERS_MAX;
 use syndic_api_schema::problem::ProblemKind;
 use syndic_api_schema::routes::path;
+use syndic_node_core::context::freshness::Stale;
 use syndic_types::instruction::Actor;
 use tokio_util::sync::CancellationToken;
 
@@ -36,7 +37,9 @@ use tokio_util::sync::CancellationToken;
     responses((status = 200, description = "The bank that owns this ledger, and the others.", body = GatewayInfo), Problems)
 ))]
 pub(crate) async fn get_gateway(State(api): State<Arc<Api>>) -> Result<Json<GatewayInfo>, Failure> {
-    other_banks(&api)?.map(Json).ok_or_else(not_private)
+    // The state of a node with gateways may be older than their registration.
+    let stale = api.access.gateways.as_ref().and_then(|_| Stale::of(&api.shared));
+    other_banks(&api)?.map(Json).ok_or_else(|| stale.map_or_else(not_private, Failure::from))
 }
 
 fn not_private() -> Failure {
