@@ -26,6 +26,7 @@ pub mod verify;
 #[doc(hidden)]
 pub mod wrap_keys;
 
+mod backup_records;
 mod backup_source;
 mod copying;
 pub(crate) mod encrypted_backup;

@@ -97,6 +97,9 @@ enum Command {
         /// Do not count this backup in the node's metrics. Run `syndic-node record-backup` once it is uploaded.
         #[arg(long)]
         no_record: bool,
+        /// Leave out the bank's own records, for a backup that goes to another member. It does not count in the metrics.
+        #[arg(long)]
+        chain_only: bool,
     },
     /// Count the last `backup --no-record` as successful in the node's metrics.
     RecordBackup(Place),
@@ -246,8 +249,14 @@ fn main() -> ExitCode {
             .and_then(|()| load(&place))
             .and_then(run::execute),
         Command::Verify(place) => load_with_logs(&place).and_then(|config| verify::execute(&config)),
-        Command::Backup { place, directory, encrypt_to, no_record } => {
-            let execute = if no_record { backup::execute_unrecorded } else { backup::execute_for };
+        Command::Backup { place, directory, encrypt_to, no_record, chain_only } => {
+            let execute = if chain_only {
+                backup::execute_for_chain
+            } else if no_record {
+                backup::execute_unrecorded
+            } else {
+                backup::execute_for
+            };
             load_with_logs(&place).and_then(|config| execute(&config, &directory, &encrypt_to))
         }
         Command::RecordBackup(place) => load_for_stores(&place).and_then(|config| backup::record(&config)),

@@ -33,7 +33,19 @@ pub fn store_of(config: &Config) -> Result<Store, RunError> {
     Ok(StoreSettings::of(config)?.store(&config.data, config.institution, read_chain(config)?))
 }
 
+/// Its embedded store, even if it names a database.
+///
+/// # Errors
+/// As for [`store_of`].
+pub fn embedded_store_of(config: &Config) -> Result<Store, RunError> {
+    Ok(StoreSettings::embedded(config).store(&config.data, config.institution, read_chain(config)?))
+}
+
 impl StoreSettings {
+    fn embedded(config: &Config) -> Self {
+        Self { is_private_ledger: !config.setting("gateways").is_empty(), ..Self::default() }
+    }
+
     pub(super) fn of(config: &Config) -> Result<Self, RunError> {
         let password_file = config.setting_path("bank_database_password");
         let settings = Settings {
@@ -51,9 +63,8 @@ impl StoreSettings {
                 .then(|| Server::new(&settings).map(Arc::new))
                 .transpose()
                 .map_err(said)?,
-            is_private_ledger: !config.setting("gateways").is_empty(),
             retention: retention.map_err(|reason| said(config.bad_setting("bank_retention", reason)))?,
-            fault: Mutex::default(),
+            ..Self::embedded(config)
         })
     }
 

@@ -1,6 +1,7 @@
 //! `syndic-node backup`: chain and batches as they are now, in a directory of their own, also while the node runs. Neither the
 //! vote journal nor a key is ever in it.
 
+use super::backup_records;
 use super::backup_source;
 use super::copying::{self, STORES, at};
 use super::encrypted_backup;
@@ -32,7 +33,7 @@ pub fn execute(config: &Config, directory: &Path) -> Result<(), RunError> {
 /// # Errors
 /// As for [`execute`].
 pub fn execute_for(config: &Config, directory: &Path, recipients: &[Recipient]) -> Result<(), RunError> {
-    let time = make(config, directory, recipients)?;
+    let time = make(config, directory, recipients, true)?;
     // The backup is good all the same, and monitoring will report it as overdue.
     if let Err(error) = record_backup(&config.data, time).and_then(|()| set_unrecorded_backup(&config.data, None)) {
         eprintln!("warning: the time of this backup could not be recorded: {error}");
@@ -54,12 +55,21 @@ pub fn record(config: &Config) -> Result<(), RunError> {
 /// # Errors
 /// As for [`execute`].
 pub fn execute_unrecorded(config: &Config, directory: &Path, recipients: &[Recipient]) -> Result<(), RunError> {
-    let time = make(config, directory, recipients)?;
+    let time = make(config, directory, recipients, true)?;
     Ok(set_unrecorded_backup(&config.data, Some(time))?)
 }
 
+/// Makes a backup without the bank's own records, which does not count as the node's last one. Internal to Syndic's crates.
+///
+/// # Errors
+/// As for [`execute`].
+#[doc(hidden)]
+pub fn execute_for_chain(config: &Config, directory: &Path, recipients: &[Recipient]) -> Result<(), RunError> {
+    make(config, directory, recipients, false).map(drop)
+}
+
 /// Returns the time of the backup's last block.
-fn make(config: &Config, directory: &Path, recipients: &[Recipient]) -> Result<Timestamp, RunError> {
+fn make(config: &Config, directory: &Path, recipients: &[Recipient], has_records: bool) -> Result<Timestamp, RunError> {
     let (data, is_stream) = (&config.data, encrypted_backup::is_stream(directory));
     if !ChainStore::is_there(data)? {
         return Err(said(format!("{} has no chain yet, so there is nothing to back up", data.display())));
@@ -86,7 +96,10 @@ fn make(config: &Config, directory: &Path, recipients: &[Recipient]) -> Result<T
     let verified = verify_copy(data, &copy);
     // A node that turns read-only deletes the copy, which then looks damaged.
     request.check_standing()?;
-    let manifest = verified?;
+    let mut manifest = verified?;
+    if has_records {
+        manifest.bank_store = backup_records::add(config, if recipients.is_empty() { directory } else { &copy })?;
+    }
     // Without them nobody can follow a chain that went on after a lost quorum.
     let recoveries = Some(data.join(RECOVERIES)).filter(|path| path.exists());
     if recipients.is_empty() {
@@ -109,7 +122,12 @@ fn make(config: &Config, directory: &Path, recipients: &[Recipient]) -> Result<T
         return Ok(manifest.time());
     }
     std::fs::remove_file(copy.join(manifest::NAME)).and_then(|()| manifest.write(&copy)).map_err(at(&copy))?;
-    let parts = STORES.into_iter().chain([manifest::NAME]).map(|name| copy.join(name)).chain(recoveries);
+    let parts = STORES
+        .into_iter()
+        .chain(backup_records::parts_in(&copy))
+        .chain([manifest::NAME])
+        .map(|name| copy.join(name))
+        .chain(recoveries);
     let parts: Vec<_> = parts.collect();
     if is_stream {
         encrypted_backup::stream(&parts, recipients, || request.check_standing())?;

@@ -57,6 +57,9 @@ pub(super) fn verify(
             eprintln!("read {entries} entries of the {store}");
         }
     };
+    if manifest.bank_store.is_some() && syndic_bank_store::Store::digest_in(stores).ok() != manifest.bank_store {
+        return Err(damaged("its bank store is missing or was changed"));
+    }
     let cause = match verify_backup(stores, manifest.chain(stores)?, scratch, tell) {
         Ok(content) => return manifest.confirmed_by(&content).map_err(|cause| damaged(&cause)),
         // The advice that comes with these errors is for the stores of a node.

@@ -1,6 +1,7 @@
 //! `syndic-node restore`: a backup where a chain was lost. The chain is there whole and checked, or not at all; the vote journal
 //! stays as it is, and none is made.
 
+use super::backup_records;
 use super::backup_source::{self, Source};
 use super::copying::{self, STORES, at};
 use super::encrypted_backup;
@@ -58,7 +59,12 @@ pub fn execute_with(config: &Config, directory: &Path, identity: Option<&Path>) 
             Some((archive, identity)) => {
                 encrypted_backup::read(archive, identity, &unfinished).and_then(|()| manifest_in(&unfinished))
             }
-            None => copying::copy(directory, &unfinished, &parts_in(directory)).and_then(|()| manifest_in(directory)),
+            None => copying::copy(
+                directory,
+                &unfinished,
+                &[parts_in(directory), backup_records::parts_in(directory)].concat(),
+            )
+            .and_then(|()| manifest_in(directory)),
         }?;
         let advice = "use another backup, or start the node without one to fetch the chain from its peers";
         let verified =
@@ -69,6 +75,7 @@ pub fn execute_with(config: &Config, directory: &Path, identity: Option<&Path>) 
                 source.name.display()
             )));
         }
+        backup_records::restore(config, &unfinished)?;
         Ok(verified)
     };
     let manifest = prepare().inspect_err(|_| drop(backup::remove(&unfinished)))?;
@@ -178,6 +185,31 @@ mod tests {
         drop(journal);
         lose_chain(&config);
         execute(&config, &backup).unwrap();
+    }
+
+    #[test]
+    fn a_backup_has_the_bank_store_and_a_restore_keeps_newer_records() {
+        let directory = tempfile::tempdir().unwrap();
+        let (config, ..) = backed_up(directory.path());
+        let store = || syndic_api::access::bank_store::store_of(&config).unwrap();
+        let desks = || ["old", "new"].map(|key| store().read(|session| session.desk(key, 1)).unwrap().is_some());
+        let [backup, shared] = ["whole", "chain"].map(|name| directory.path().join(name));
+        store().write(|session| session.name_desk("old", 1, "Desk")).unwrap();
+        crate::commands::backup::execute(&config, &backup).unwrap();
+        crate::commands::backup::execute_for_chain(&config, &shared, &[]).unwrap();
+        assert!(!names(&shared).contains("bank-store"));
+        for has_newer in [false, true] {
+            lose_chain(&config);
+            std::fs::remove_dir_all(config.data.join("bank-store")).unwrap();
+            if has_newer {
+                store().write(|session| session.name_desk("new", 1, "Desk")).unwrap();
+            }
+            execute(&config, &backup).unwrap();
+            assert_eq!(desks(), [true, has_newer]);
+        }
+        lose_chain(&config);
+        std::fs::write(backup.join("bank-store/records.sqlite"), "").unwrap();
+        check_refused(&config, &backup, "its bank store is missing or was changed");
     }
 
     #[test]

@@ -216,6 +216,11 @@ impl Store {
         Ok(File::open(backup.join(DIRECTORY))?.sync_all()?)
     }
 
+    /// The hash of a backup's store. SQLite itself has no checksums.
+    pub fn digest_in(backup: &Path) -> Result<String, Error> {
+        Ok(blake3::Hasher::new().update_reader(File::open(file_in(backup))?)?.finalize().to_string())
+    }
+
     /// Checks the structure of an embedded store.
     pub fn verify(&self) -> Result<(), Error> {
         match self.read(|session| session.all("PRAGMA integrity_check(1)", values![], Row::text))?.pop() {

@@ -29,7 +29,10 @@ pub(crate) struct Manifest {
     state_root: String,
     /// The time of that block, in UTC. Releases up to 0.3.0 wrote the time of the copy, which verification corrects.
     pub(crate) made: String,
-    /// What verification found.
+    /// The hash of its bank store, if it has one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) bank_store: Option<String>,
+    /// The result of its verification.
     #[serde(skip)]
     content: Option<BackupContent>,
     /// The history that it holds. Verification adds this; backups of releases 0.1.0 and 0.2.0 lack it.
@@ -64,6 +67,7 @@ impl Manifest {
             state_root: head.state_root.to_string(),
             made: utc(head.timestamp),
             content: None,
+            bank_store: None,
             history: None,
         }
     }
