@@ -15,7 +15,7 @@ use syndic_api_schema::bank::{DeclineReason, cash_account};
 use syndic_api_schema::number::Whole;
 use syndic_bank_store::{Action, Error, Session};
 use syndic_types::codec::encode;
-use syndic_types::families::{approvals, hold, idempotency, restricted_key};
+use syndic_types::families::{approvals, hold, idempotency, restricted_key, rights};
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::{Actor, Instruction};
 use syndic_types::numbers::{Height, Timestamp};
@@ -177,6 +177,10 @@ fn concerns(api: &Api, bank: InstitutionCode, instruction: &Instruction) -> bool
         Instruction::Hold(own) => {
             own.hold.payee == cash_account(bank) && !matches!(own.action, hold::Action::Reserve { .. })
         }
+        Instruction::Rights(own) => {
+            matches!(**own, rights::Instruction::Grant { account, .. } | rights::Instruction::Revoke { account }
+            if account.institution == bank)
+        }
         Instruction::Approvals(step) => is_bank(bank, step.key().owner),
         Instruction::Idempotency(_) | Instruction::RestrictedKey(_) => {
             instruction.named_parties().into_iter().any(|actor| is_bank(bank, actor))
@@ -213,7 +217,8 @@ fn copy(api: &Api, bank: InstitutionCode, found: &[Applied], heights: Range<u64>
     }
     for applied in found {
         for (owner, key) in applied.claims(bank) {
-            let Some(row) = store.read(|session| session.request(key))?.filter(|row| row.outcome.is_empty()) else {
+            let Some(row) = store.read(|session| requests::named(session, key))?.filter(|row| row.outcome.is_empty())
+            else {
                 continue;
             };
             let is_given = |name: &str| applied.claims(bank).any(|(_, other)| other == format!("{key}:{name}"));
@@ -221,7 +226,7 @@ fn copy(api: &Api, bank: InstitutionCode, found: &[Applied], heights: Range<u64>
                 Some((reason, _)) => Progress::Declined(applied.receipt.transaction, reason),
                 None => Progress::Approved(applied.receipt.transaction),
             };
-            requests::conclude(api, &view, row, Some((owner, seen)))?;
+            requests::conclude(api, &view, row, Some((owner, key, seen)))?;
         }
     }
     let newest = mark(api, heights.end - 1)?.unwrap_or_default();
@@ -271,7 +276,7 @@ fn record(session: &Session, bank: InstitutionCode, applied: &Applied) -> Result
     for (_, key) in applied.claims(bank) {
         let name = key.split(':').next().unwrap_or(key);
         subjects.extend(session.case(name)?.map(|case| case.account.0.to_string()));
-        subjects.extend(session.request(name)?.map(|request| request.account));
+        subjects.extend(requests::named(session, name)?.map(|request| request.account));
     }
     let (object, content) = (receipt.transaction.to_string(), hex::encode(encode(content)));
     session.log(

@@ -14,14 +14,16 @@ use std::fs::{self, File};
 use std::io::ErrorKind;
 use std::path::Path;
 use syndic_api_schema::bank::{
-    BankRequest, BankRequestContent, BankRequestKind, BankRequestStatus, SignedBankRequest, reference_of,
+    BankRequest, BankRequestContent, BankRequestKind, BankRequestStatus, SignedBankRequest, officer_reference_of,
+    reference_of,
 };
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::problem::ProblemKind;
 use syndic_api_schema::text::{DigestText, PublicKeyText};
-use syndic_bank_store::{Error, PAGE_LENGTH, Request, RequestState, Store};
+use syndic_bank_store::{Error, PAGE_LENGTH, Request, RequestState, Session, Store};
 use syndic_node_core::process::clock;
 use syndic_types::account::AccountId;
+use syndic_types::families::staff::OFFICER_PREFIX;
 use syndic_types::instruction::Actor;
 
 /// The directory in which release 0.3.0 kept a file for each request.
@@ -48,6 +50,9 @@ pub(crate) struct Entry {
     pub(crate) content: BankRequestContent,
     /// Whether the bank's cash account decides it, instead of the bank.
     pub(crate) is_for_cash_account: bool,
+    /// Whether its reference is one that a teller cannot claim.
+    #[serde(default)]
+    pub(crate) is_for_officers: bool,
     pub(crate) received: Whole,
     pub(crate) expires: Whole,
     pub(crate) kept_until: Whole,
@@ -64,6 +69,10 @@ struct Document {
 impl Entry {
     fn of(row: &Request) -> Result<Self, Error> {
         Ok(serde_json::from_str::<Document>(&row.document)?.request)
+    }
+
+    pub(super) fn reference(&self) -> String {
+        if self.is_for_officers { officer_reference_of(&self.id.0) } else { reference_of(&self.id.0) }
     }
 
     /// The account whose own key signed it. A recovery names an account, but proves nothing.
@@ -91,6 +100,11 @@ impl Entry {
             outcome: String::new(),
         })
     }
+}
+
+/// The stored request with a reference of either form.
+pub(crate) fn named(session: &Session, reference: &str) -> Result<Option<Request>, Error> {
+    session.request(&reference.replacen(OFFICER_PREFIX, "request-", 1))
 }
 
 /// Stores a new request.
@@ -129,7 +143,7 @@ pub(crate) fn describe(
     is_for_staff: bool,
 ) -> Result<Option<BankRequest>, Failure> {
     let entry = Entry::of(row)?;
-    let request = match status::progress(view, &entry)? {
+    let request = match status::progress(api, view, &entry)? {
         _ if !row.outcome.is_empty() => serde_json::from_str(&row.outcome).map_err(Error::from)?,
         Progress::Undecided if row.state != RequestState::Undecided => None,
         progress => status::describe(api, view, &entry, progress)?,
@@ -144,12 +158,13 @@ pub(super) fn conclude(
     api: &Api,
     view: &LedgerView<'_>,
     row: Request,
-    seen: Option<(Actor, Progress)>,
+    seen: Option<(Actor, &str, Progress)>,
 ) -> Result<(), Failure> {
     let entry = Entry::of(&row)?;
-    let seen =
-        seen.filter(|(owner, _)| *owner == status::decider(&entry)).map_or(Progress::Undecided, |(_, seen)| seen);
-    let Some(progress) = [status::progress(view, &entry)?, seen].into_iter().find(Progress::is_decided) else {
+    let seen = seen
+        .filter(|(owner, key, _)| *owner == status::decider(&entry) && *key == entry.reference())
+        .map_or(Progress::Undecided, |(.., seen)| seen);
+    let Some(progress) = [status::progress(api, view, &entry)?, seen].into_iter().find(Progress::is_decided) else {
         return Ok(());
     };
     let outcome = status::describe(api, view, &entry, progress)?;

@@ -67,7 +67,7 @@ pub(super) fn describe(
     };
     Ok(Some(BankRequest {
         id: entry.id.clone(),
-        reference: reference_of(&entry.id.0),
+        reference: entry.reference(),
         decided_by: decider(entry).into(),
         kind: content.kind,
         status,
@@ -109,8 +109,20 @@ pub(super) fn decider(entry: &Entry) -> Actor {
     if entry.is_for_cash_account { Actor::Account(cash_account(bank)) } else { Actor::Institution(bank) }
 }
 
-pub(super) fn progress(view: &LedgerView<'_>, entry: &Entry) -> Result<Progress, Failure> {
-    let (owner, reference) = (decider(entry), reference_of(&entry.id.0));
+pub(super) fn progress(api: &Api, view: &LedgerView<'_>, entry: &Entry) -> Result<Progress, Failure> {
+    // A program written for release 0.3.0 may compute the ordinary reference. A teller can claim that, so only a transaction that
+    // carried the request out counts.
+    if entry.is_for_officers
+        && let Progress::Approved(transaction) = progress_under(view, entry, reference_of(&entry.id.0))?
+        && matches!(judge(api, view, entry, account_of(view, entry)?, transaction)?, Verdict::CarriedOut(_))
+    {
+        return Ok(Progress::Approved(transaction));
+    }
+    progress_under(view, entry, entry.reference())
+}
+
+fn progress_under(view: &LedgerView<'_>, entry: &Entry, reference: String) -> Result<Progress, Failure> {
+    let owner = decider(entry);
     // An executed approval request comes first: its money has moved, even if it claimed no key.
     Ok(match (approval(view, owner, &reference, clock::now())?, claim(view, owner, &reference)?) {
         (approved @ Progress::Approved(_), _) => approved,

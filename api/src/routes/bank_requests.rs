@@ -146,7 +146,7 @@ pub(super) fn marked(answer: impl serde::Serialize) -> Response {
 }
 
 fn find(api: &Api, reference: &str, is_for_staff: bool) -> Result<BankRequest, Failure> {
-    let Some(row) = api.bank_store.read(|session| session.request(reference))? else {
+    let Some(row) = api.bank_store.read(|session| requests::named(session, reference))? else {
         let reason = api.unshared_records();
         let kind =
             if reason.is_some() && api.bank_store.is_shared() { ProblemKind::NotReady } else { ProblemKind::NotFound };

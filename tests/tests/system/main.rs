@@ -30,8 +30,8 @@ mod cluster {
     mod sync {
         mod backfill;
         mod divergence;
-        mod history;
         mod freshness;
+        mod history;
         mod lean;
         mod replicas;
         mod restore;

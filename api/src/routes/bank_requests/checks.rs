@@ -15,6 +15,7 @@ use syndic_types::asset::AssetKind;
 use syndic_types::genesis::ChainId;
 use syndic_types::hash::{Digest, parse_hex};
 use syndic_types::numbers::Timestamp;
+use syndic_types::protocol::ProtocolConfig;
 use syndic_types::scheme::{FullKey, FullSignature};
 use syndic_types::signature::PublicKey;
 use syndic_types::state::{AccountStatus, StateKey, StateValue};
@@ -124,6 +125,8 @@ pub(super) fn admit(api: &Api, Verified { id, key, content }: Verified, now: Tim
     let mut entry = Entry {
         id: DigestText(id),
         key: PublicKeyText(key),
+        is_for_officers: matches!(content.kind, BankRequestKind::TopUp | BankRequestKind::Recovery)
+            && ProtocolConfig::for_version(api.shared.epoch().moment(now).protocol).staff_roles_are_enforced,
         content,
         is_for_cash_account: false,
         received: Whole(now.get()),

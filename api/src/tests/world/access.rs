@@ -142,7 +142,8 @@ fn operations(about: AccountId) -> Vec<(String, String, Option<Value>)> {
             });
             let segment = if route.contains("{account}") { about.to_string() } else { "0".to_owned() };
             let path = format!("{}?{}", routes::path(route, &segment), query.collect::<Vec<_>>().join("&"));
-            all.push((route.clone(), path, (method == "post").then(|| json!({}))));
+            let body = if route.ends_with("customers/query") { json!({"name": "a"}) } else { json!({}) };
+            all.push((route.clone(), path, (method == "post").then_some(body)));
         }
     }
     assert!(all.len() > 45);
@@ -172,7 +173,10 @@ fn all_routes() -> BTreeSet<String> {
 
 // Written out here, and not taken from the route table: a new route fails these tests until somebody decides where it belongs.
 const SUBMITTING: &str =
-    "/v1/transactions /v1/transactions/batch /v1/transactions/prepare /v1/payees /v1/bank-requests";
+    "/v1/transactions /v1/transactions/batch /v1/transactions/prepare /v1/payees /v1/bank-requests /v1/till-records";
+const FOR_OFFICERS: &str = "/v1/bank/customers/{account}/export /v1/bank/customers/{account}/erasure";
+const FOR_STAFF: &str = "/v1/bank/customers/query /v1/bank/customers/{account} /v1/bank/cases/{case} /v1/bank/actions \
+    /v1/bank/requests/{reference}";
 const MONITORING: &str = "/metrics /health/live /health/ready /health/serving";
 const OUTBOUND: &str = "/v1/outbound/{payment} /v1/outbound/{payment}/proof";
 const OF_AN_ACCOUNT: &str = "/v1/accounts/{account} /v1/accounts/{account}/balances /v1/accounts/{account}/history \
@@ -182,6 +186,7 @@ const OF_AN_ACCOUNT: &str = "/v1/accounts/{account} /v1/accounts/{account}/balan
     /v1/shop-grants /v1/accounts/{account}/recovery-terms \
     /v1/campaigns /v1/reservations /v1/payments /v1/claims /v1/consents /v1/reserved-units \
     /v1/payment-checks/order /v1/payment-checks/recent /v1/approvals /v1/approval /v1/stored-files /v1/stored-files/lines \
+    /v1/bank/cases /v1/till-records \
     /v1/bank-requests /v1/holds /v1/payment-checks/run /v1/returned-payments /v1/outstanding-payments";
 const PUBLIC: &str = "/v1/status /v1/transactions /v1/transactions/prepare /v1/transactions/{transaction} /v1/assets \
     /v1/assets/{asset} /v1/proofs/steps /v1/gifts/{gift} /v1/offers /v1/offers/{offer} /v1/vouchers /v1/vouchers/{asset} \
@@ -228,9 +233,9 @@ async fn every_route_is_walked_with_every_role_and_a_narrow_scope() {
     let mut doors = Doors::new("").await;
     doors.world.step();
     for (role, refused) in [
-        (Role::Reader, set(&[SUBMITTING, MONITORING, "/v1/audit"])),
-        (Role::Submitter, set(&[MONITORING, "/v1/audit"])),
-        (Role::Auditor, set(&[SUBMITTING, MONITORING])),
+        (Role::Reader, set(&[SUBMITTING, MONITORING, FOR_OFFICERS, "/v1/audit"])),
+        (Role::Submitter, set(&[MONITORING, FOR_OFFICERS, "/v1/audit"])),
+        (Role::Auditor, set(&[SUBMITTING, MONITORING, FOR_OFFICERS])),
         (Role::Operator, set(&[])),
     ] {
         let token = doors.token(role, "all", |_| {});
@@ -241,11 +246,11 @@ async fn every_route_is_walked_with_every_role_and_a_narrow_scope() {
         let admitted = &all_routes() - &routes_with(&doors.api, &token, account(2), &[403]).await;
         assert_eq!(admitted, set(&[PUBLIC, FOR_ANY_CREDENTIAL, MONITORING, OUTBOUND, "/v1/outbound/query"]), "{scope}");
     }
-    for scope in [account(1).to_string(), "AA".to_owned()] {
+    for (scope, closed) in [(account(1).to_string(), set(&[FOR_STAFF, FOR_OFFICERS])), ("AA".to_owned(), set(&[]))] {
         let token = doors.token(Role::Operator, &scope, |_| {});
         assert_eq!(
             routes_with(&doors.api, &token, account(1), &[403]).await,
-            set(&["/v1/audit /v1/genesis"]),
+            &set(&["/v1/audit /v1/genesis"]) | &closed,
             "{scope}"
         );
     }

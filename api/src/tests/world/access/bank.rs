@@ -1,5 +1,7 @@
 //! Requests to the bank, staff reads, shops' names and the limits on payment codes, at the public listener.
 
+mod records;
+
 use super::back_office;
 use super::pages::{OPERATOR, apply};
 use super::*;
@@ -146,7 +148,7 @@ async fn a_request_is_approved_only_if_the_decision_carries_it_out() {
         Some(Instruction::AssetMint { asset: "CZK".parse().unwrap(), to: account(to), amount: Amount::new(amount) })
     };
     for (signer, step, status) in [
-        (TELLER, None, "declined"),
+        (OPERATOR, None, "declined"),
         (OPERATOR, mint(2, 500), "declined"),
         (OPERATOR, mint(1, 499), "declined"),
         (OPERATOR, mint(1, 500), "approved"),
@@ -230,7 +232,10 @@ async fn a_declined_request_cannot_also_be_approved() {
     let reference = request["reference"].as_str().unwrap();
     assert!(!request["id"].as_str().unwrap().contains(&reference["request-".len()..]));
     let decline = vec![claim(bank(), reference), claim(bank(), &format!("{reference}:funds"))];
-    apply(&mut doors.world, &[TELLER], decline).await;
+    assert!(reference.starts_with(staff::OFFICER_PREFIX));
+    apply(&mut doors.world, &[TELLER], vec![claim(bank(), &reference.replace("officer", "request"))]).await;
+    assert_eq!(reread(&doors, &request).await["status"], "pending");
+    apply(&mut doors.world, &[OPERATOR], decline).await;
     let declined = reread(&doors, &request).await;
     assert_eq!([&declined["status"], &declined["reason"]], [&json!("declined"), &json!("funds")]);
 
