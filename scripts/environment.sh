@@ -13,7 +13,7 @@ syndic_root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 # Build products live outside the checkout, so that a fresh clone reuses them.
 export CARGO_TARGET_DIR="${CARGO_TARGET_DIR:-${XDG_CACHE_HOME:-$HOME/.cache}/syndic/target}"
 
-# Cargo's arguments for a dev build, and those to add where it needs neither OpenSSL nor librdkafka.
+# Cargo's arguments for a dev build, and those to add where it needs neither the bridge nor the gateway.
 syndic_workspace=(--workspace --no-default-features --features syndic-tests/virtual-time)
 syndic_without_servers=(--exclude syndic-bridge --exclude syndic-gateway --exclude syndic-bench --exclude syndic-grpc-generate)
 
@@ -265,6 +265,9 @@ syndic_install() {
   fi
   command -v make > /dev/null || wanted+=(make) reasons+=', make for jemalloc'
   syndic_has_libclang || wanted+=(libclang-dev) reasons+=", libclang for RocksDB's bindings"
+  if [ -z "${OPENSSL_DIR:-}${OPENSSL_LIB_DIR:-}" ] && ! pkg-config --exists openssl 2> /dev/null; then
+    wanted+=(pkg-config libssl-dev) reasons+=', OpenSSL for connections to PostgreSQL'
+  fi
   [ "${#wanted[@]}" -gt 0 ] || return 0
   syndic_apt_try_install "the build needs ${reasons#, }" "${wanted[@]}" && return 0
   syndic_say "error: cannot install ${wanted[*]}: ${syndic_apt_obstacle:-apt-get failed}"
@@ -293,12 +296,6 @@ syndic_install_disk_tools() {
 syndic_install_browser() {
   command -v chromium > /dev/null && return 0
   syndic_apt_install 'to test the pages in a real browser' chromium
-}
-
-# What a build of the whole workspace needs beyond the node: the bridge and the gateway link to OpenSSL.
-syndic_install_bridge_tools() {
-  pkg-config --exists openssl 2> /dev/null && return 0
-  syndic_apt_install 'the bridge and the gateway need OpenSSL' pkg-config libssl-dev
 }
 
 # Cargo judges by file times whether a crate is up to date, and would take what another checkout has built into the same
@@ -410,7 +407,6 @@ syndic_build() {
   fi
   directory=$(syndic_program_directory) || return 1
   syndic_prepare || return 1
-  [[ " $* " != *' syndic-bridge '* && " $* " != *' syndic-gateway '* ]] || syndic_install_bridge_tools || return 1
   SYNDIC_BIN=$directory syndic_built_into=$directory
   for program in "$@"; do
     [ ! -x "$SYNDIC_BIN/$program" ] || continue
