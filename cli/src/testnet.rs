@@ -6,6 +6,7 @@
 mod bootstrap;
 mod programs;
 
+pub(crate) mod bank_database;
 pub(crate) mod directory;
 pub(crate) mod first_payment;
 pub(crate) mod gateway;

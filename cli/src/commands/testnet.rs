@@ -13,7 +13,7 @@ use crate::testnet::first_payment::{self, FirstPayment};
 use crate::testnet::membership::Change;
 use crate::testnet::private::{self, PrivateLedger};
 use crate::testnet::status::{self, Table};
-use crate::testnet::{Programs, failed, file_error, process};
+use crate::testnet::{Programs, bank_database, failed, file_error, process};
 use clap::{Args, Subcommand, ValueEnum};
 use rustix::process::Signal;
 use std::collections::BTreeSet;
@@ -39,6 +39,9 @@ pub(crate) struct TestnetCommand {
     /// With `up`: skip the demo payment
     #[arg(long, global = true)]
     no_payment: bool,
+    /// With `up`: keep the banks' records in this PostgreSQL database, on every node that starts from now on
+    #[arg(long, global = true, value_name = "CONNECTION", value_parser = clap::builder::NonEmptyStringValueParser::new())]
+    bank_database: Option<String>,
     /// With `logs`: print this many lines and exit; +N prints from line N on
     #[arg(long, global = true, value_name = "COUNT", value_parser = line_count)]
     lines: Option<String>,
@@ -232,6 +235,12 @@ fn up(global: &GlobalArguments, command: &TestnetCommand, testnet: &Testnet) -> 
             .hint(format!("choose another --dir, or delete this network: {}", testnet.command("reset"))));
     }
     let ledgers = private::choose(testnet, &programs, &members, &banks)?;
+    if let Some(connection) = &command.bank_database {
+        bank_database::record(testnet, connection)?;
+        if members.nodes.iter().any(|node| process::id(testnet, node).is_some()) {
+            output::note("running nodes keep their present database until they are restarted");
+        }
+    }
     members.nodes.iter().try_for_each(|node| process::start(testnet, &programs, node))?;
     status::wait_ready(testnet, &members.nodes)?;
     private::start_all(testnet, &programs, &members, &ledgers, command.epoch)?;

@@ -8,7 +8,7 @@ use super::directory::{API_PORT_OFFSET, Members, Node, Testnet};
 use super::first_payment::{FirstPayment, Steps, account, public_key};
 use super::gateway::{self, Gateway};
 use super::programs::{Programs, run};
-use super::{failed, file_error, process, status};
+use super::{bank_database, failed, file_error, process, status};
 use crate::terminal::failure::Failure;
 use crate::terminal::output;
 use rustix::process::Signal;
@@ -126,6 +126,9 @@ pub(crate) fn start_all(
         let _lock = ledger.network.lock()?;
         if !ledger.network.exists() {
             ledger.create(programs, members, epoch_seconds)?;
+        }
+        if let Some(connection) = bank_database::recorded(testnet)? {
+            bank_database::record(&ledger.network, &connection)?;
         }
         ledger.network.members()?.nodes.iter().try_for_each(|node| process::start(&ledger.network, programs, node))?;
     }

@@ -3,7 +3,7 @@
 
 use super::directory::{Node, Testnet};
 use super::programs::Programs;
-use super::{failed, file_error, poll};
+use super::{bank_database, failed, file_error, poll};
 use crate::terminal::failure::Failure;
 use rustix::process::{Pid, Signal};
 use std::ffi::OsStr;
@@ -101,6 +101,7 @@ pub(crate) fn start(testnet: &Testnet, programs: &Programs, node: &Node) -> Resu
         return Ok(());
     }
     check_ports(node)?;
+    bank_database::configure(testnet, node)?;
     process.spawn(programs.node(), &testnet.path(""))
 }
 
