@@ -26,6 +26,14 @@ filesSecret: ""
 # Further keys of node.toml for all nodes. Each role has `settings` too, which take precedence.
 settings: {}
 
+# The PostgreSQL database for the bank's records. With a standby or replicas and no database, staff see partial lists.
+bankDatabase:
+  # Without the password, such as: host=db user=syndic dbname=syndic sslrootcert=/etc/syndic/bank-database/ca.pem
+  connection: ""
+  # A Secret with the key password, and the files that `connection` names. It is mounted at /etc/syndic/bank-database.
+  secret: syndic-bank-database
+
+# Every `service` also accepts loadBalancerSourceRanges, sessionAffinity and externalTrafficPolicy.
 api:
   # A Secret with the keys tls.crt and tls.key.
   tlsSecret: syndic-tls
@@ -36,6 +44,13 @@ api:
     annotations: {}
   # Ports of the listeners that `settings` open, such as grpc: 7444.
   extraPorts: {}
+
+# The public listener, behind a Service of its own on port 443.
+public:
+  # The URL at which visitors reach it. "" leaves the listener and the Service out.
+  url: ""
+  # `Local` preserves the visitors' addresses, on which the affinity and the rate limits depend.
+  service: { type: ClusterIP, annotations: {}, sessionAffinity: ClientIP, externalTrafficPolicy: Local }
 
 # Every role also accepts nodeSelector, tolerations, affinity, priorityClassName, podLabels and podAnnotations.
 # Kubernetes cannot change `data` and `journal` after the installation.
@@ -56,6 +71,8 @@ standby:
   enabled: false
   # The public link key, from standby.json. With it, the replicas also follow the standby.
   linkKey: ""
+  # For the validator too. Neither is ready while the chain is halted, and AlwaysAllow would then let a drain evict both.
+  unhealthyPodEvictionPolicy: IfHealthyBudget
   maintenance: false
   settings: {}
   service: { type: ClusterIP, annotations: {} }
@@ -69,6 +86,8 @@ replicas:
   keys: []
   # /health/serving keeps the replicas in the API's Service while the chain is halted.
   readinessPath: /health/ready
+  # A replica that is not ready never blocks a drain.
+  unhealthyPodEvictionPolicy: AlwaysAllow
   maintenance: false
   settings: {}
   data: { size: 100Gi, storageClass: "" }

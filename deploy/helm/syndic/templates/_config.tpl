@@ -40,7 +40,12 @@ peers = {{ include "syndic.peers" $peers | quote }}
 standby_peers = {{ include "syndic.peers" $standbyPeers | quote }}
 replicas = {{ join "," $values.replicas.keys | quote }}
 {{- end }}
-{{- range $key, $value := mergeOverwrite (dict "log_format" "json") $values.settings .own.settings }}
+{{- $settings := mergeOverwrite (dict "log_format" "json") $values.settings .own.settings }}
+{{- with ($values.public).url }}
+{{- if or $settings.public $settings.public_url }}{{ fail "public.url replaces the settings public and public_url: remove them" }}{{ end }}
+{{- $_ := merge $settings (dict "public" "0.0.0.0:8443" "public_url" .) }}
+{{- end }}
+{{- range $key, $value := $settings }}
 {{ $key }} = {{ toJson $value }}
 {{- end }}
 {{- end }}

@@ -21,6 +21,11 @@ labels:
 {{ has .role (list "validator" "standby") | ternary "voter" .role }}
 {{- end }}
 
+{{/* Clients move to the replicas once these are admitted. */}}
+{{- define "syndic.servingGroup" -}}
+{{ if and .Values.replicas.count .Values.replicas.keys }}replica{{ else }}voter{{ end }}
+{{- end }}
+
 {{- define "syndic.podLabels" -}}
 {{- $labels := include "syndic.selector" . | fromYaml }}
 {{- $_ := set $labels "syndic/group" (include "syndic.group" .) }}
@@ -98,6 +103,12 @@ securityContext:
 
 {{- define "syndic.serviceType" -}}
 type: {{ .type }}
+{{- with .sessionAffinity }}
+sessionAffinity: {{ . }}
+{{- end }}
+{{- if and .externalTrafficPolicy (ne .type "ClusterIP") }}
+externalTrafficPolicy: {{ .externalTrafficPolicy }}
+{{- end }}
 {{- with .loadBalancerSourceRanges }}
 loadBalancerSourceRanges: {{ toJson . }}
 {{- end }}

@@ -8,6 +8,9 @@ credentials: {{ quote . }}
 {{- with $values.filesSecret }}
 files: {{ quote . }}
 {{- end }}
+{{- if ($values.bankDatabase).connection }}
+bank-database: {{ required "the database needs bankDatabase.secret" $values.bankDatabase.secret | quote }}
+{{- end }}
 {{- if and $values.nodeKeySecret (ne .role "replica") }}
 node-key: {{ quote $values.nodeKeySecret }}
 {{- end }}
@@ -26,6 +29,10 @@ env:
   {{- end }}
   {{- if $secrets.credentials }}
   - { name: SYNDIC_NODE_CREDENTIALS, value: /etc/syndic/credentials/credentials.json }
+  {{- end }}
+  {{- with (.top.Values.bankDatabase).connection }}
+  - { name: SYNDIC_NODE_BANK_DATABASE, value: {{ quote . }} }
+  - { name: SYNDIC_NODE_BANK_DATABASE_PASSWORD, value: /etc/syndic/bank-database/password }
   {{- end }}
 volumeMounts:
   - { name: data, mountPath: /var/lib/syndic }
@@ -171,6 +178,9 @@ metadata:
   {{- include "syndic.metadata" . | nindent 2 }}
 spec:
   maxUnavailable: 1
+  {{- with .own.unhealthyPodEvictionPolicy }}
+  unhealthyPodEvictionPolicy: {{ . }}
+  {{- end }}
   selector:
     matchLabels:
       {{- include "syndic.selector" (dict "top" .top) | nindent 6 }}
