@@ -809,6 +809,25 @@ tests:
               runbook: docs/operate/alerts.md#syndicbackfillstuck
 
   # The clock starts at 0, so -129000 is 35 hours and 50 minutes ago.
+  - name: SyndicBankStoreDown
+    interval: 1m
+    input_series:
+      - series: syndic_bank_store_up{job="syndic", instance="bad"}
+        values: 1 0x10
+      - series: syndic_bank_store_up{job="syndic", instance="good"}
+        values: 1 0 0 1x10
+    alert_rule_test:
+      - alertname: SyndicBankStoreDown
+        eval_time: 2m
+        exp_alerts: []
+      - alertname: SyndicBankStoreDown
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: syndic, instance: bad}
+            exp_annotations:
+              summary: "bad cannot use the bank store"
+              runbook: docs/operate/alerts.md#syndicbankstoredown
+
   - name: SyndicBackupOld
     interval: 1m
     input_series:

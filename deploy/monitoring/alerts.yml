@@ -351,6 +351,15 @@ groups:
           summary: "The backfill of {{ $labels.instance }} has made no progress for 1 hour"
           runbook: docs/operate/alerts.md#syndicbackfillstuck
 
+      - alert: SyndicBankStoreDown
+        expr: syndic_bank_store_up{job="syndic"} == 0
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} cannot use the bank store"
+          runbook: docs/operate/alerts.md#syndicbankstoredown
+
       # One backed-up node of an institution is enough.
       - alert: SyndicBackupOld
         expr: |
