@@ -10,6 +10,7 @@
 # `start` installs what is missing, keeps the data of an earlier run, and returns when the server is ready. `kill` sends
 # SIGKILL. `install` prints where the programs are. Each command is also a function, such as syndic_postgres_start, for
 # scripts that source this file after scripts/environment.sh. Settings in DIR/extra.properties override Kafka's.
+# With DIR/tls.crt and DIR/tls.key, PostgreSQL accepts only TLS connections.
 
 syndic_services_cache=${XDG_CACHE_HOME:-$HOME/.cache}/syndic/tools
 syndic_kafka_version=4.4.0
@@ -94,16 +95,16 @@ syndic_postgres_find() {
 syndic_postgres_install() {
   local setting=/etc/postgresql-common/createcluster.d/syndic.conf status=0
   syndic_postgres_find && return 0
-  syndic_apt_install 'the SQL mirror is tested against PostgreSQL' postgresql-common || return 1
+  syndic_apt_install 'tests and demonstrations run PostgreSQL' postgresql-common || return 1
   syndic_as_root mkdir -p "${setting%/*}" || return 1
   syndic_as_root tee "$setting" <<< 'create_main_cluster = false' > /dev/null || return 1
-  syndic_apt_install 'the SQL mirror is tested against PostgreSQL' postgresql || status=1
+  syndic_apt_install 'tests and demonstrations run PostgreSQL' postgresql || status=1
   syndic_as_root rm -f "$setting"
   [ "$status" = 0 ] && syndic_postgres_find
 }
 
 syndic_postgres_start() {
-  local dir port=$2 bin data outside as=()
+  local dir port=$2 bin data outside as=() tls=()
   bin=$(syndic_postgres_install) && mkdir -p -- "$1" && dir=$(realpath -- "$1") || return 1
   if syndic_service_pid "$dir" > /dev/null; then
     syndic_say "error: PostgreSQL is already running in $dir"
@@ -128,8 +129,13 @@ syndic_postgres_start() {
     ) >> "$dir/server.log" 2>&1 || { tail -n 20 "$dir/server.log" >&2; return 1; }
     echo 'host all all 127.0.0.1/32 scram-sha-256' > "$data/pg_hba.conf"
   fi
+  if [ -f "$dir/tls.crt" ]; then
+    install -m 600 -o "$(stat -c %u "$data")" "$dir"/tls.{crt,key} "$data" || return 1
+    echo 'hostssl all all 127.0.0.1/32 scram-sha-256' > "$data/pg_hba.conf"
+    tls=(-c ssl=on -c ssl_cert_file=tls.crt -c ssl_key_file=tls.key)
+  fi
   rm -f "$data/postmaster.pid"
-  syndic_service_launch "$dir" "${as[@]}" "$bin/postgres" -D "$data" -h 127.0.0.1 -p "$port" -k ''
+  syndic_service_launch "$dir" "${as[@]}" "$bin/postgres" -D "$data" -h 127.0.0.1 -p "$port" -k '' "${tls[@]}"
   syndic_service_await "$dir" Postgres grep -qs '^ready' "$data/postmaster.pid" || return 1
   printf 'host=127.0.0.1 port=%s user=syndic password=%s dbname=postgres\n' "$port" "$(< "$dir/password")"
 }

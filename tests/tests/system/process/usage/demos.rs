@@ -247,6 +247,13 @@ fn a_standby_takes_the_seat_under_load_and_a_backfilled_replica_gives_the_archiv
     for count in [&payments["without_validator"], &report["standby"]["led_block"], &backfill["payments"]] {
         assert!(count.as_u64().unwrap() > 0, "{report}");
     }
+    let (customers, pay_outs) = (&report["customers"], &report["pay_outs"]);
+    let own = serde_json::json!({"requests": customers["requests"], "paid_out": customers["paid_out"]});
+    assert_eq!(customers["at_replicas"], serde_json::json!([own, own]), "{report}");
+    assert!(customers["conflicting_decisions"].as_u64() > customers["requests"].as_u64(), "{report}");
+    for count in [&payments["without_database"], &pay_outs["without_replica"], &pay_outs["without_validator"]] {
+        assert!(count.as_u64().unwrap() > 0, "{report}");
+    }
     assert_eq!(report["old_machine"], serde_json::json!({"state": "observer", "last_vote_view": null}), "{report}");
 }
 
