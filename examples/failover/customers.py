@@ -91,11 +91,12 @@ class Bank:
                 return
             query["after"] = page["next"]
 
-    def has_block(self, replica: int, height: int) -> bool:
+    def has_block(self, replica: int, height: int) -> bool | None:
+        """Returns None if the replica is down."""
         with suppress(httpx.TransportError):
             response = self.http.get(f"{self.replicas[replica]}/v1/status")
             return response.is_success and int(response.json()["height"]) >= height
-        return False
+        return None
 
     def sign(self, key: Key, *instructions: wire.Instruction) -> wire.SignedTransaction:
         return sign_transaction(build_transaction(self.chain, instructions, [key.public_key]), [key])
@@ -200,6 +201,10 @@ class Customer:
         text = "\n".join(["POST", "/v1/bank-requests", bank.chain, key, content])
         digest = blake3(text.encode(), derive_key_context="syndic 2026 signed read v1").digest()
         signed = {"content": content, "key": key, "signature": f"ed25519:{self.key.sign(digest).hex()}"}
+        # A current replica can be a block behind, and would not know an account that was opened just now.
+        for _ in polling(f"the running replicas to have block {self.height}"):
+            if all(bank.has_block(replica, self.height) is not False for replica in (0, 1)):
+                break
         request = bank.call([bank.public_url], "/v1/bank-requests", signed)
         expect(f"a new request of {self.name}", (digest.hex(), "pending"), (request["id"], request["status"]))
         return request
