@@ -124,6 +124,9 @@ async fn answer_stale(
         let response = next.clone().run(Request::from_parts(parts.clone(), body)).await;
         if need == Need::Orders && response.status().is_success() {
             return if_all_paid(response).await.ok_or_else(|| stale.into());
+        } else if need == Need::Keys && matches!(response.status().as_u16(), 400 | 401) {
+            // The account, the key or the asset may be newer than this node's state.
+            return Err(stale.into());
         } else if !is_not_found(&response) {
             return Ok(response);
         } else if parts.method != Method::GET {
