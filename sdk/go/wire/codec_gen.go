@@ -4602,6 +4602,19 @@ func decodeEventKindInterbank(d *decoder) (v EventKindInterbank) {
 func (EventKindInterbank) isEventKind() {
 }
 
+func (v EventKindRights) encode(e *encoder) {
+	putUint[uint32](26, e)
+	put(e, "Value", v.Value, putVariant[RightsEvent])
+}
+
+func decodeEventKindRights(d *decoder) (v EventKindRights) {
+	v.Value = decodeRightsEvent(d)
+	return v
+}
+
+func (EventKindRights) isEventKind() {
+}
+
 func decodeEventKind(d *decoder) EventKind {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -4657,6 +4670,8 @@ func decodeEventKind(d *decoder) EventKind {
 		return decodeEventKindStandby(d)
 	case 25:
 		return decodeEventKindInterbank(d)
+	case 26:
+		return decodeEventKindRights(d)
 	default:
 		d.fail(checkTag("EventKind", tag))
 		return nil
@@ -7427,6 +7442,19 @@ func decodeInstructionInterbank(d *decoder) (v InstructionInterbank) {
 func (InstructionInterbank) isInstruction() {
 }
 
+func (v InstructionRights) encode(e *encoder) {
+	putUint[uint32](69, e)
+	put(e, "Value", v.Value, putVariant[RightsInstruction])
+}
+
+func decodeInstructionRights(d *decoder) (v InstructionRights) {
+	v.Value = decodeRightsInstruction(d)
+	return v
+}
+
+func (InstructionRights) isInstruction() {
+}
+
 func decodeInstruction(d *decoder) Instruction {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -7568,6 +7596,8 @@ func decodeInstruction(d *decoder) Instruction {
 		return decodeInstructionStandby(d)
 	case 68:
 		return decodeInstructionInterbank(d)
+	case 69:
+		return decodeInstructionRights(d)
 	default:
 		d.fail(checkTag("Instruction", tag))
 		return nil
@@ -14387,6 +14417,19 @@ func decodeRefusalReasonInterbank(d *decoder) (v RefusalReasonInterbank) {
 func (RefusalReasonInterbank) isRefusalReason() {
 }
 
+func (v RefusalReasonRights) encode(e *encoder) {
+	putUint[uint32](130, e)
+	put(e, "Value", v.Value, putVariant[RightsRefusal])
+}
+
+func decodeRefusalReasonRights(d *decoder) (v RefusalReasonRights) {
+	v.Value = decodeRightsRefusal(d)
+	return v
+}
+
+func (RefusalReasonRights) isRefusalReason() {
+}
+
 func decodeRefusalReason(d *decoder) RefusalReason {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -14650,6 +14693,8 @@ func decodeRefusalReason(d *decoder) RefusalReason {
 		return decodeRefusalReasonStandby(d)
 	case 129:
 		return decodeRefusalReasonInterbank(d)
+	case 130:
+		return decodeRefusalReasonRights(d)
 	default:
 		d.fail(checkTag("RefusalReason", tag))
 		return nil
@@ -14843,13 +14888,13 @@ func decodeRestrictedKeyLimit(d *decoder) (v RestrictedKeyLimit) {
 }
 
 func (v RestrictedKeyPermission) encode(e *encoder) {
-	e.fail(checkTag("RestrictedKeyPermission", v, 0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16))
+	e.fail(checkTag("RestrictedKeyPermission", v, 0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17))
 	putUint(v, e)
 }
 
 func decodeRestrictedKeyPermission(d *decoder) (v RestrictedKeyPermission) {
 	v = getUint[RestrictedKeyPermission](d)
-	d.fail(checkTag("RestrictedKeyPermission", v, 0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16))
+	d.fail(checkTag("RestrictedKeyPermission", v, 0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17))
 	return v
 }
 
@@ -15009,6 +15054,484 @@ func decodeRevealAnchor(d *decoder) (v RevealAnchor) {
 	v.Links = getUint[uint32](d)
 	v.Epoch = decodeEpoch(d)
 	return v
+}
+
+func decodeRightsEvent(d *decoder) RightsEvent {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	default:
+		d.fail(checkTag("RightsEvent", tag))
+		return nil
+	}
+}
+
+func (v RightsInstructionGrant) encode(e *encoder) {
+	putUint[uint32](0, e)
+	put(e, "Account", v.Account, AccountID.encode)
+	put(e, "AssetPrefix", v.AssetPrefix, putText(12))
+	put(e, "Name", v.Name, putText(70))
+	put(e, "Until", v.Until, Timestamp.encode)
+}
+
+func decodeRightsInstructionGrant(d *decoder) (v RightsInstructionGrant) {
+	v.Account = decodeAccountID(d)
+	v.AssetPrefix = getText(12)(d)
+	v.Name = getText(70)(d)
+	v.Until = decodeTimestamp(d)
+	return v
+}
+
+func (RightsInstructionGrant) isRightsInstruction() {
+}
+
+func (v RightsInstructionRevoke) encode(e *encoder) {
+	putUint[uint32](1, e)
+	put(e, "Account", v.Account, AccountID.encode)
+}
+
+func decodeRightsInstructionRevoke(d *decoder) (v RightsInstructionRevoke) {
+	v.Account = decodeAccountID(d)
+	return v
+}
+
+func (RightsInstructionRevoke) isRightsInstruction() {
+}
+
+func (v RightsInstructionConsent) encode(e *encoder) {
+	putUint[uint32](2, e)
+	put(e, "Account", v.Account, AccountID.encode)
+	put(e, "IsGiven", v.IsGiven, putBool)
+}
+
+func decodeRightsInstructionConsent(d *decoder) (v RightsInstructionConsent) {
+	v.Account = decodeAccountID(d)
+	v.IsGiven = getBool(d)
+	return v
+}
+
+func (RightsInstructionConsent) isRightsInstruction() {
+}
+
+func decodeRightsInstruction(d *decoder) RightsInstruction {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	case 0:
+		return decodeRightsInstructionGrant(d)
+	case 1:
+		return decodeRightsInstructionRevoke(d)
+	case 2:
+		return decodeRightsInstructionConsent(d)
+	default:
+		d.fail(checkTag("RightsInstruction", tag))
+		return nil
+	}
+}
+
+func (v RightsKeyShop) encode(e *encoder) {
+	putUint[uint32](0, e)
+	AccountID.encode(AccountID(v), e)
+}
+
+func decodeRightsKeyShop(d *decoder) (v RightsKeyShop) {
+	return RightsKeyShop(decodeAccountID(d))
+}
+
+func (RightsKeyShop) isRightsKey() {
+}
+
+func (v RightsKeyPrefix) encode(e *encoder) {
+	putUint[uint32](1, e)
+	put(e, "Institution", v.Institution, putInstitution)
+	put(e, "Digest", v.Digest, Digest.encode)
+}
+
+func decodeRightsKeyPrefix(d *decoder) (v RightsKeyPrefix) {
+	v.Institution = getInstitution(d)
+	v.Digest = decodeDigest(d)
+	return v
+}
+
+func (RightsKeyPrefix) isRightsKey() {
+}
+
+func (v RightsKeyConsent) encode(e *encoder) {
+	putUint[uint32](2, e)
+	AccountID.encode(AccountID(v), e)
+}
+
+func decodeRightsKeyConsent(d *decoder) (v RightsKeyConsent) {
+	return RightsKeyConsent(decodeAccountID(d))
+}
+
+func (RightsKeyConsent) isRightsKey() {
+}
+
+func (v RightsKeyRecovery) encode(e *encoder) {
+	putUint[uint32](3, e)
+	AccountID.encode(AccountID(v), e)
+}
+
+func decodeRightsKeyRecovery(d *decoder) (v RightsKeyRecovery) {
+	return RightsKeyRecovery(decodeAccountID(d))
+}
+
+func (RightsKeyRecovery) isRightsKey() {
+}
+
+func (v RightsKeySettles) encode(e *encoder) {
+	putUint[uint32](4, e)
+	AccountID.encode(AccountID(v), e)
+}
+
+func decodeRightsKeySettles(d *decoder) (v RightsKeySettles) {
+	return RightsKeySettles(decodeAccountID(d))
+}
+
+func (RightsKeySettles) isRightsKey() {
+}
+
+func (v RightsKeyQuota) encode(e *encoder) {
+	putUint[uint32](5, e)
+	put(e, "Institution", v.Institution, putInstitution)
+	put(e, "PublicKey", v.PublicKey, PublicKey.encode)
+}
+
+func decodeRightsKeyQuota(d *decoder) (v RightsKeyQuota) {
+	v.Institution = getInstitution(d)
+	v.PublicKey = decodePublicKey(d)
+	return v
+}
+
+func (RightsKeyQuota) isRightsKey() {
+}
+
+func decodeRightsKey(d *decoder) RightsKey {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	case 0:
+		return decodeRightsKeyShop(d)
+	case 1:
+		return decodeRightsKeyPrefix(d)
+	case 2:
+		return decodeRightsKeyConsent(d)
+	case 3:
+		return decodeRightsKeyRecovery(d)
+	case 4:
+		return decodeRightsKeySettles(d)
+	case 5:
+		return decodeRightsKeyQuota(d)
+	default:
+		d.fail(checkTag("RightsKey", tag))
+		return nil
+	}
+}
+
+func (v RightsRecovery) encode(e *encoder) {
+	putByte(1, e)
+	put(e, "Keys", v.Keys, KeySet.encode)
+	put(e, "Effective", v.Effective, Timestamp.encode)
+	put(e, "HasConsent", v.HasConsent, putBool)
+	put(e, "Stage", v.Stage, putVariant[RightsStage])
+}
+
+func decodeRightsRecovery(d *decoder) (v RightsRecovery) {
+	d.version(1)
+	v.Keys = decodeKeySet(d)
+	v.Effective = decodeTimestamp(d)
+	v.HasConsent = getBool(d)
+	v.Stage = decodeRightsStage(d)
+	return v
+}
+
+func (v RightsRefusalMalformed) encode(e *encoder) {
+	putUint[uint32](0, e)
+}
+
+func decodeRightsRefusalMalformed(d *decoder) (v RightsRefusalMalformed) {
+	return v
+}
+
+func (RightsRefusalMalformed) isRightsRefusal() {
+}
+
+func (v RightsRefusalPrefixTaken) encode(e *encoder) {
+	putUint[uint32](1, e)
+}
+
+func decodeRightsRefusalPrefixTaken(d *decoder) (v RightsRefusalPrefixTaken) {
+	return v
+}
+
+func (RightsRefusalPrefixTaken) isRightsRefusal() {
+}
+
+func (v RightsRefusalNoGrant) encode(e *encoder) {
+	putUint[uint32](2, e)
+}
+
+func decodeRightsRefusalNoGrant(d *decoder) (v RightsRefusalNoGrant) {
+	return v
+}
+
+func (RightsRefusalNoGrant) isRightsRefusal() {
+}
+
+func (v RightsRefusalNoConsent) encode(e *encoder) {
+	putUint[uint32](3, e)
+}
+
+func decodeRightsRefusalNoConsent(d *decoder) (v RightsRefusalNoConsent) {
+	return v
+}
+
+func (RightsRefusalNoConsent) isRightsRefusal() {
+}
+
+func (v RightsRefusalDisputed) encode(e *encoder) {
+	putUint[uint32](4, e)
+	Timestamp.encode(Timestamp(v), e)
+}
+
+func decodeRightsRefusalDisputed(d *decoder) (v RightsRefusalDisputed) {
+	return RightsRefusalDisputed(decodeTimestamp(d))
+}
+
+func (RightsRefusalDisputed) isRightsRefusal() {
+}
+
+func (v RightsRefusalStaffKey) encode(e *encoder) {
+	putUint[uint32](5, e)
+	PublicKey.encode(PublicKey(v), e)
+}
+
+func decodeRightsRefusalStaffKey(d *decoder) (v RightsRefusalStaffKey) {
+	return RightsRefusalStaffKey(decodePublicKey(d))
+}
+
+func (RightsRefusalStaffKey) isRightsRefusal() {
+}
+
+func (v RightsRefusalCashAccount) encode(e *encoder) {
+	putUint[uint32](6, e)
+}
+
+func decodeRightsRefusalCashAccount(d *decoder) (v RightsRefusalCashAccount) {
+	return v
+}
+
+func (RightsRefusalCashAccount) isRightsRefusal() {
+}
+
+func decodeRightsRefusal(d *decoder) RightsRefusal {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	case 0:
+		return decodeRightsRefusalMalformed(d)
+	case 1:
+		return decodeRightsRefusalPrefixTaken(d)
+	case 2:
+		return decodeRightsRefusalNoGrant(d)
+	case 3:
+		return decodeRightsRefusalNoConsent(d)
+	case 4:
+		return decodeRightsRefusalDisputed(d)
+	case 5:
+		return decodeRightsRefusalStaffKey(d)
+	case 6:
+		return decodeRightsRefusalCashAccount(d)
+	default:
+		d.fail(checkTag("RightsRefusal", tag))
+		return nil
+	}
+}
+
+func (v RightsShop) encode(e *encoder) {
+	putByte(1, e)
+	put(e, "GrantedBy", v.GrantedBy, Digest.encode)
+	put(e, "AssetPrefix", v.AssetPrefix, putText(12))
+	put(e, "Name", v.Name, putText(70))
+	put(e, "Until", v.Until, Timestamp.encode)
+}
+
+func decodeRightsShop(d *decoder) (v RightsShop) {
+	d.version(1)
+	v.GrantedBy = decodeDigest(d)
+	v.AssetPrefix = getText(12)(d)
+	v.Name = getText(70)(d)
+	v.Until = decodeTimestamp(d)
+	return v
+}
+
+func (v RightsStageStarted) encode(e *encoder) {
+	putUint[uint32](0, e)
+}
+
+func decodeRightsStageStarted(d *decoder) (v RightsStageStarted) {
+	return v
+}
+
+func (RightsStageStarted) isRightsStage() {
+}
+
+func (v RightsStageDisputed) encode(e *encoder) {
+	putUint[uint32](1, e)
+	Timestamp.encode(Timestamp(v), e)
+}
+
+func decodeRightsStageDisputed(d *decoder) (v RightsStageDisputed) {
+	return RightsStageDisputed(decodeTimestamp(d))
+}
+
+func (RightsStageDisputed) isRightsStage() {
+}
+
+func (v RightsStageStopped) encode(e *encoder) {
+	putUint[uint32](2, e)
+	Timestamp.encode(Timestamp(v), e)
+}
+
+func decodeRightsStageStopped(d *decoder) (v RightsStageStopped) {
+	return RightsStageStopped(decodeTimestamp(d))
+}
+
+func (RightsStageStopped) isRightsStage() {
+}
+
+func (v RightsStageWithdrawn) encode(e *encoder) {
+	putUint[uint32](3, e)
+}
+
+func decodeRightsStageWithdrawn(d *decoder) (v RightsStageWithdrawn) {
+	return v
+}
+
+func (RightsStageWithdrawn) isRightsStage() {
+}
+
+func (v RightsStageCompleted) encode(e *encoder) {
+	putUint[uint32](4, e)
+}
+
+func decodeRightsStageCompleted(d *decoder) (v RightsStageCompleted) {
+	return v
+}
+
+func (RightsStageCompleted) isRightsStage() {
+}
+
+func decodeRightsStage(d *decoder) RightsStage {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	case 0:
+		return decodeRightsStageStarted(d)
+	case 1:
+		return decodeRightsStageDisputed(d)
+	case 2:
+		return decodeRightsStageStopped(d)
+	case 3:
+		return decodeRightsStageWithdrawn(d)
+	case 4:
+		return decodeRightsStageCompleted(d)
+	default:
+		d.fail(checkTag("RightsStage", tag))
+		return nil
+	}
+}
+
+func (v RightsStateShop) encode(e *encoder) {
+	putUint[uint32](0, e)
+	RightsShop.encode(RightsShop(v), e)
+}
+
+func decodeRightsStateShop(d *decoder) (v RightsStateShop) {
+	return RightsStateShop(decodeRightsShop(d))
+}
+
+func (RightsStateShop) isRightsState() {
+}
+
+func (v RightsStatePrefix) encode(e *encoder) {
+	putUint[uint32](1, e)
+	AccountID.encode(AccountID(v), e)
+}
+
+func decodeRightsStatePrefix(d *decoder) (v RightsStatePrefix) {
+	return RightsStatePrefix(decodeAccountID(d))
+}
+
+func (RightsStatePrefix) isRightsState() {
+}
+
+func (v RightsStateConsent) encode(e *encoder) {
+	putUint[uint32](2, e)
+	put(e, "Value", v.Value, putOption(Timestamp.encode))
+}
+
+func decodeRightsStateConsent(d *decoder) (v RightsStateConsent) {
+	v.Value = getOption(decodeTimestamp)(d)
+	return v
+}
+
+func (RightsStateConsent) isRightsState() {
+}
+
+func (v RightsStateRecovery) encode(e *encoder) {
+	putUint[uint32](3, e)
+	RightsRecovery.encode(RightsRecovery(v), e)
+}
+
+func decodeRightsStateRecovery(d *decoder) (v RightsStateRecovery) {
+	return RightsStateRecovery(decodeRightsRecovery(d))
+}
+
+func (RightsStateRecovery) isRightsState() {
+}
+
+func (v RightsStateSettles) encode(e *encoder) {
+	putUint[uint32](4, e)
+}
+
+func decodeRightsStateSettles(d *decoder) (v RightsStateSettles) {
+	return v
+}
+
+func (RightsStateSettles) isRightsState() {
+}
+
+func (v RightsStateQuota) encode(e *encoder) {
+	putUint[uint32](5, e)
+	put(e, "Entries", v.Entries, putUint[uint64])
+	put(e, "Until", v.Until, Timestamp.encode)
+}
+
+func decodeRightsStateQuota(d *decoder) (v RightsStateQuota) {
+	v.Entries = getUint[uint64](d)
+	v.Until = decodeTimestamp(d)
+	return v
+}
+
+func (RightsStateQuota) isRightsState() {
+}
+
+func decodeRightsState(d *decoder) RightsState {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	case 0:
+		return decodeRightsStateShop(d)
+	case 1:
+		return decodeRightsStatePrefix(d)
+	case 2:
+		return decodeRightsStateConsent(d)
+	case 3:
+		return decodeRightsStateRecovery(d)
+	case 4:
+		return decodeRightsStateSettles(d)
+	case 5:
+		return decodeRightsStateQuota(d)
+	default:
+		d.fail(checkTag("RightsState", tag))
+		return nil
+	}
 }
 
 func (v RosterState) encode(e *encoder) {
@@ -17536,6 +18059,19 @@ func decodeStateKeyInterbank(d *decoder) (v StateKeyInterbank) {
 func (StateKeyInterbank) isStateKey() {
 }
 
+func (v StateKeyRights) encode(e *encoder) {
+	putUint[uint32](55, e)
+	put(e, "Value", v.Value, putVariant[RightsKey])
+}
+
+func decodeStateKeyRights(d *decoder) (v StateKeyRights) {
+	v.Value = decodeRightsKey(d)
+	return v
+}
+
+func (StateKeyRights) isStateKey() {
+}
+
 func decodeStateKey(d *decoder) StateKey {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -17649,6 +18185,8 @@ func decodeStateKey(d *decoder) StateKey {
 		return decodeStateKeyStandby(d)
 	case 54:
 		return decodeStateKeyInterbank(d)
+	case 55:
+		return decodeStateKeyRights(d)
 	default:
 		d.fail(checkTag("StateKey", tag))
 		return nil
@@ -18343,6 +18881,19 @@ func decodeStateValueInterbank(d *decoder) (v StateValueInterbank) {
 func (StateValueInterbank) isStateValue() {
 }
 
+func (v StateValueRights) encode(e *encoder) {
+	putUint[uint32](55, e)
+	put(e, "Value", v.Value, putVariant[RightsState])
+}
+
+func decodeStateValueRights(d *decoder) (v StateValueRights) {
+	v.Value = decodeRightsState(d)
+	return v
+}
+
+func (StateValueRights) isStateValue() {
+}
+
 func decodeStateValue(d *decoder) StateValue {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -18456,6 +19007,8 @@ func decodeStateValue(d *decoder) StateValue {
 		return decodeStateValueStandby(d)
 	case 54:
 		return decodeStateValueInterbank(d)
+	case 55:
+		return decodeStateValueRights(d)
 	default:
 		d.fail(checkTag("StateValue", tag))
 		return nil
@@ -19522,6 +20075,22 @@ func decodeInto(d *decoder, target any) {
 		*target = decodeRestrictedKeyTerms(d)
 	case *RevealAnchor:
 		*target = decodeRevealAnchor(d)
+	case *RightsEvent:
+		*target = decodeRightsEvent(d)
+	case *RightsInstruction:
+		*target = decodeRightsInstruction(d)
+	case *RightsKey:
+		*target = decodeRightsKey(d)
+	case *RightsRecovery:
+		*target = decodeRightsRecovery(d)
+	case *RightsRefusal:
+		*target = decodeRightsRefusal(d)
+	case *RightsShop:
+		*target = decodeRightsShop(d)
+	case *RightsStage:
+		*target = decodeRightsStage(d)
+	case *RightsState:
+		*target = decodeRightsState(d)
 	case *RosterState:
 		*target = decodeRosterState(d)
 	case *SaleState:

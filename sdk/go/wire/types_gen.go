@@ -2054,7 +2054,8 @@ type Event struct {
 // [EventKindMandate], [EventKindStandingOrder], [EventKindAttestation], [EventKindAgreement],
 // [EventKindSettlement], [EventKindFX], [EventKindPolicy], [EventKindDistribution], [EventKindKYC],
 // [EventKindSealed], [EventKindContract], [EventKindCampaign], [EventKindAuthority], [EventKindEntitlement],
-// [EventKindFirmQuote], [EventKindApprovals], [EventKindPaymentOrder], [EventKindStandby], [EventKindInterbank].
+// [EventKindFirmQuote], [EventKindApprovals], [EventKindPaymentOrder], [EventKindStandby], [EventKindInterbank],
+// [EventKindRights].
 type EventKind interface {
 	Value
 	isEventKind()
@@ -2178,6 +2179,11 @@ type EventKindStandby struct {
 // EventKindInterbank: Of `interbank`.
 type EventKindInterbank struct {
 	Value InterbankEvent
+}
+
+// EventKindRights: Of `rights`.
+type EventKindRights struct {
+	Value RightsEvent
 }
 
 // Failure: Why a payment failed in a transaction that was applied all the same: a line of a payout, or a date of a
@@ -3094,7 +3100,7 @@ const (
 // [InstructionAgreement], [InstructionSettlement], [InstructionFX], [InstructionPolicy],
 // [InstructionDistribution], [InstructionKYC], [InstructionSealed], [InstructionContract], [InstructionCampaign],
 // [InstructionAuthority], [InstructionEntitlement], [InstructionFirmQuote], [InstructionApprovals],
-// [InstructionPaymentOrder], [InstructionStandby], [InstructionInterbank].
+// [InstructionPaymentOrder], [InstructionStandby], [InstructionInterbank], [InstructionRights].
 type Instruction interface {
 	Value
 	isInstruction()
@@ -3582,6 +3588,11 @@ type InstructionStandby struct {
 // InstructionInterbank: An instruction of `interbank`.
 type InstructionInterbank struct {
 	Value InterbankInstruction
+}
+
+// InstructionRights: An instruction of `rights`.
+type InstructionRights struct {
+	Value RightsInstruction
 }
 
 // InterbankBundle: An open bundle.
@@ -6118,7 +6129,7 @@ type Refusal struct {
 // [RefusalReasonSettlement], [RefusalReasonFX], [RefusalReasonPolicy], [RefusalReasonDistribution],
 // [RefusalReasonKYC], [RefusalReasonSealed], [RefusalReasonContract], [RefusalReasonCampaign],
 // [RefusalReasonAuthority], [RefusalReasonEntitlement], [RefusalReasonFirmQuote], [RefusalReasonApprovals],
-// [RefusalReasonPaymentOrder], [RefusalReasonStandby], [RefusalReasonInterbank].
+// [RefusalReasonPaymentOrder], [RefusalReasonStandby], [RefusalReasonInterbank], [RefusalReasonRights].
 type RefusalReason interface {
 	Value
 	isRefusalReason()
@@ -6773,6 +6784,11 @@ type RefusalReasonInterbank struct {
 	Value InterbankRefusal
 }
 
+// RefusalReasonRights: Of `rights`.
+type RefusalReasonRights struct {
+	Value RightsRefusal
+}
+
 // RequestState: A request as the ledger keeps it.
 type RequestState struct {
 	// What is asked for.
@@ -6914,6 +6930,8 @@ const (
 	RestrictedKeyPermissionTeller RestrictedKeyPermission = 15
 	// For staff: approving requests together with a second officer. From protocol 4.
 	RestrictedKeyPermissionOfficer RestrictedKeyPermission = 16
+	// Beside `Officer`: the requests that the key approves count against its daily limits. From protocol 5.
+	RestrictedKeyPermissionCapped RestrictedKeyPermission = 17
 )
 
 // RestrictedKeyRefusal: Why a restricted key can't be used, granted or revoked. It is one of
@@ -6992,6 +7010,177 @@ type RevealAnchor struct {
 	Links uint32
 	// The epoch in which it was registered: which of its key's chains it is.
 	Epoch Epoch
+}
+
+// RightsEvent: There are none. It has no values.
+type RightsEvent interface {
+	Value
+	isRightsEvent()
+}
+
+// RightsInstruction: An instruction. It is one of [RightsInstructionGrant], [RightsInstructionRevoke],
+// [RightsInstructionConsent].
+type RightsInstruction interface {
+	Value
+	isRightsInstruction()
+}
+
+// RightsInstructionGrant: An institution gives its account a public name, and lets it issue vouchers and points.
+// It replaces an earlier grant.
+type RightsInstructionGrant struct {
+	Account     AccountID
+	AssetPrefix string
+	Name        string
+	Until       Timestamp
+}
+
+// RightsInstructionRevoke: The institution ends that grant.
+type RightsInstructionRevoke struct {
+	Account AccountID
+}
+
+// RightsInstructionConsent: The holder agrees that a recovery of the frozen account prevails over an objection, or
+// gives notice of the end of that.
+type RightsInstructionConsent struct {
+	Account AccountID
+	IsGiven bool
+}
+
+// RightsKey: A state key. It is one of [RightsKeyShop], [RightsKeyPrefix], [RightsKeyConsent],
+// [RightsKeyRecovery], [RightsKeySettles], [RightsKeyQuota].
+type RightsKey interface {
+	Value
+	isRightsKey()
+}
+
+// RightsKeyShop: A shop's grant.
+type RightsKeyShop AccountID
+
+// RightsKeyPrefix: The shop to which an institution has granted the asset prefix with this hash.
+type RightsKeyPrefix struct {
+	Institution Institution
+	Digest      Digest
+}
+
+// RightsKeyConsent: A holder's consent.
+type RightsKeyConsent AccountID
+
+// RightsKeyRecovery: An account's last key recovery.
+type RightsKeyRecovery AccountID
+
+// RightsKeySettles: An account that is or was a settlement account.
+type RightsKeySettles AccountID
+
+// RightsKeyQuota: What a staff key has used of its institution's state quota.
+type RightsKeyQuota struct {
+	Institution Institution
+	PublicKey   PublicKey
+}
+
+// RightsRecovery: An account's last key recovery. Internal to Syndic's crates.
+type RightsRecovery struct {
+	// The new keys.
+	Keys KeySet
+	// From when it can be completed.
+	Effective Timestamp
+	// Whether the holder's consent was in force at its start.
+	HasConsent bool
+	// How far it has come.
+	Stage RightsStage
+}
+
+// RightsRefusal: Why an instruction is refused. It is one of [RightsRefusalMalformed], [RightsRefusalPrefixTaken],
+// [RightsRefusalNoGrant], [RightsRefusalNoConsent], [RightsRefusalDisputed], [RightsRefusalStaffKey],
+// [RightsRefusalCashAccount].
+type RightsRefusal interface {
+	Value
+	isRightsRefusal()
+}
+
+// RightsRefusalMalformed: No asset code can begin with the prefix.
+type RightsRefusalMalformed struct{}
+
+// RightsRefusalPrefixTaken: Another account has the prefix.
+type RightsRefusalPrefixTaken struct{}
+
+// RightsRefusalNoGrant: The account has no grant.
+type RightsRefusalNoGrant struct{}
+
+// RightsRefusalNoConsent: There is no consent to withdraw.
+type RightsRefusalNoConsent struct{}
+
+// RightsRefusalDisputed: The recovery was objected to before, and can be completed from this time.
+type RightsRefusalDisputed Timestamp
+
+// RightsRefusalStaffKey: Staff would give an account this staff key.
+type RightsRefusalStaffKey PublicKey
+
+// RightsRefusalCashAccount: A member's cash account would be closed.
+type RightsRefusalCashAccount struct{}
+
+// RightsShop: A shop's grant. Internal to Syndic's crates.
+type RightsShop struct {
+	// The digest of the operator keys at the grant. The right to issue ends when they change.
+	GrantedBy Digest
+	// How the codes of its assets begin.
+	AssetPrefix string
+	// Its public name; empty for none.
+	Name string
+	// When it expires (exclusive).
+	Until Timestamp
+}
+
+// RightsStage: How far a recovery has come. A started or disputed one may have lapsed since. It is one of
+// [RightsStageStarted], [RightsStageDisputed], [RightsStageStopped], [RightsStageWithdrawn],
+// [RightsStageCompleted].
+type RightsStage interface {
+	Value
+	isRightsStage()
+}
+
+// RightsStageStarted: Nobody has objected.
+type RightsStageStarted struct{}
+
+// RightsStageDisputed: The account's keys objected at this time, which only delayed it.
+type RightsStageDisputed Timestamp
+
+// RightsStageStopped: The account's keys ended it at this time.
+type RightsStageStopped Timestamp
+
+// RightsStageWithdrawn: The institution ended it.
+type RightsStageWithdrawn struct{}
+
+// RightsStageCompleted: The new keys took over.
+type RightsStageCompleted struct{}
+
+// RightsState: A state entry, of the key with the same name. It is one of [RightsStateShop], [RightsStatePrefix],
+// [RightsStateConsent], [RightsStateRecovery], [RightsStateSettles], [RightsStateQuota].
+type RightsState interface {
+	Value
+	isRightsState()
+}
+
+// RightsStateShop: The grant.
+type RightsStateShop RightsShop
+
+// RightsStatePrefix: The shop.
+type RightsStatePrefix AccountID
+
+// RightsStateConsent: When it ends (exclusive), if it was withdrawn.
+type RightsStateConsent struct {
+	Value *Timestamp
+}
+
+// RightsStateRecovery: The recovery.
+type RightsStateRecovery RightsRecovery
+
+// RightsStateSettles: It has no content.
+type RightsStateSettles struct{}
+
+// RightsStateQuota: The entries that were added in the day that ends at `until`.
+type RightsStateQuota struct {
+	Entries uint64
+	Until   Timestamp
 }
 
 // RosterState: Who belongs to the consortium.
@@ -7850,7 +8039,7 @@ type StandingOrderTerms struct {
 // [StateKeyPaymentReturn], [StateKeyMandate], [StateKeyStandingOrder], [StateKeyAttestation], [StateKeyAgreement],
 // [StateKeySettlement], [StateKeyFX], [StateKeyPolicy], [StateKeyDistribution], [StateKeyKYC], [StateKeySealed],
 // [StateKeyContract], [StateKeyCampaign], [StateKeyAuthority], [StateKeyEntitlement], [StateKeyFirmQuote],
-// [StateKeyApprovals], [StateKeyPaymentOrder], [StateKeyStandby], [StateKeyInterbank].
+// [StateKeyApprovals], [StateKeyPaymentOrder], [StateKeyStandby], [StateKeyInterbank], [StateKeyRights].
 type StateKey interface {
 	Value
 	isStateKey()
@@ -8086,6 +8275,11 @@ type StateKeyInterbank struct {
 	Value InterbankKey
 }
 
+// StateKeyRights: Of `rights`.
+type StateKeyRights struct {
+	Value RightsKey
+}
+
 // StateProof: What the state says about one key, and the way to the state root.
 type StateProof struct {
 	// The key.
@@ -8111,7 +8305,7 @@ type StateProof struct {
 // [StateValueFX], [StateValuePolicy], [StateValueDistribution], [StateValueKYC], [StateValueSealed],
 // [StateValueContract], [StateValueCampaign], [StateValueAuthority], [StateValueEntitlement],
 // [StateValueFirmQuote], [StateValueApprovals], [StateValuePaymentOrder], [StateValueStandby],
-// [StateValueInterbank].
+// [StateValueInterbank], [StateValueRights].
 type StateValue interface {
 	Value
 	isStateValue()
@@ -8306,6 +8500,11 @@ type StateValueStandby StandbyState
 // StateValueInterbank: Of `interbank`.
 type StateValueInterbank struct {
 	Value InterbankState
+}
+
+// StateValueRights: Of `rights`.
+type StateValueRights struct {
+	Value RightsState
 }
 
 // Statement: What a proof is about. It is one of [StatementState], [StatementReceipt], [StatementLine].

@@ -2775,6 +2775,67 @@ INTERBANK_KEY: codec.Codec[InterbankKey] = codec.Union(
 
 
 @dataclass(frozen=True)
+class RightsKeyShop:
+    """A shop's grant."""
+
+    value: AccountId
+
+
+@dataclass(frozen=True, kw_only=True)
+class RightsKeyPrefix:
+    """The shop to which an institution has granted the asset prefix with this hash."""
+
+    institution: str
+    digest: Digest
+
+
+@dataclass(frozen=True)
+class RightsKeyConsent:
+    """A holder's consent."""
+
+    value: AccountId
+
+
+@dataclass(frozen=True)
+class RightsKeyRecovery:
+    """An account's last key recovery."""
+
+    value: AccountId
+
+
+@dataclass(frozen=True)
+class RightsKeySettles:
+    """An account that is or was a settlement account."""
+
+    value: AccountId
+
+
+@dataclass(frozen=True, kw_only=True)
+class RightsKeyQuota:
+    """What a staff key has used of its institution's state quota."""
+
+    institution: str
+    public_key: PublicKey
+
+
+#: A state key.
+RightsKey: TypeAlias = (
+    RightsKeyShop | RightsKeyPrefix | RightsKeyConsent | RightsKeyRecovery | RightsKeySettles | RightsKeyQuota
+)
+RIGHTS_KEY: codec.Codec[RightsKey] = codec.Union(
+    "RightsKey",
+    {
+        0: codec.Struct(RightsKeyShop, value=ACCOUNT_ID),
+        1: codec.Struct(RightsKeyPrefix, institution=codec.INSTITUTION, digest=DIGEST),
+        2: codec.Struct(RightsKeyConsent, value=ACCOUNT_ID),
+        3: codec.Struct(RightsKeyRecovery, value=ACCOUNT_ID),
+        4: codec.Struct(RightsKeySettles, value=ACCOUNT_ID),
+        5: codec.Struct(RightsKeyQuota, institution=codec.INSTITUTION, public_key=PUBLIC_KEY),
+    },
+)
+
+
+@dataclass(frozen=True)
 class StateKeyParameters:
     """The consortium's parameters."""
 
@@ -3157,6 +3218,13 @@ class StateKeyInterbank:
     value: InterbankKey
 
 
+@dataclass(frozen=True)
+class StateKeyRights:
+    """Of `rights`."""
+
+    value: RightsKey
+
+
 #: What a value of the state is about. The tags are part of the format.
 StateKey: TypeAlias = (
     StateKeyParameters
@@ -3214,6 +3282,7 @@ StateKey: TypeAlias = (
     | StateKeyPaymentOrder
     | StateKeyStandby
     | StateKeyInterbank
+    | StateKeyRights
 )
 STATE_KEY: codec.Codec[StateKey] = codec.Union(
     "StateKey",
@@ -3273,6 +3342,7 @@ STATE_KEY: codec.Codec[StateKey] = codec.Union(
         52: codec.Struct(StateKeyPaymentOrder, value=PAYMENT_ORDER_KEY),
         53: codec.Struct(StateKeyStandby, value=STANDBY_KEY),
         54: codec.Struct(StateKeyInterbank, value=INTERBANK_KEY),
+        55: codec.Struct(StateKeyRights, value=RIGHTS_KEY),
     },
 )
 
@@ -4388,6 +4458,11 @@ INTERBANK_EVENT: codec.Codec[InterbankEvent] = codec.Union(
 )
 
 
+#: There are none.
+RightsEvent: TypeAlias = NoReturn
+RIGHTS_EVENT: codec.Codec[RightsEvent] = codec.Union("RightsEvent", {})
+
+
 @dataclass(frozen=True)
 class EventKindIdempotency:
     """Of `idempotency`."""
@@ -4570,6 +4645,13 @@ class EventKindInterbank:
     value: InterbankEvent
 
 
+@dataclass(frozen=True)
+class EventKindRights:
+    """Of `rights`."""
+
+    value: RightsEvent
+
+
 #: An event, by its family.
 EventKind: TypeAlias = (
     EventKindIdempotency
@@ -4598,6 +4680,7 @@ EventKind: TypeAlias = (
     | EventKindPaymentOrder
     | EventKindStandby
     | EventKindInterbank
+    | EventKindRights
 )
 EVENT_KIND: codec.Codec[EventKind] = codec.Union(
     "EventKind",
@@ -4628,6 +4711,7 @@ EVENT_KIND: codec.Codec[EventKind] = codec.Union(
         23: codec.Struct(EventKindPaymentOrder, value=PAYMENT_ORDER_EVENT),
         24: codec.Struct(EventKindStandby, value=STANDBY_EVENT),
         25: codec.Struct(EventKindInterbank, value=INTERBANK_EVENT),
+        26: codec.Struct(EventKindRights, value=RIGHTS_EVENT),
     },
 )
 
@@ -7004,6 +7088,69 @@ STANDBY_REFUSAL: codec.Codec[StandbyRefusal] = codec.Union(
 
 
 @dataclass(frozen=True)
+class RightsRefusalMalformed:
+    """No asset code can begin with the prefix."""
+
+
+@dataclass(frozen=True)
+class RightsRefusalPrefixTaken:
+    """Another account has the prefix."""
+
+
+@dataclass(frozen=True)
+class RightsRefusalNoGrant:
+    """The account has no grant."""
+
+
+@dataclass(frozen=True)
+class RightsRefusalNoConsent:
+    """There is no consent to withdraw."""
+
+
+@dataclass(frozen=True)
+class RightsRefusalDisputed:
+    """The recovery was objected to before, and can be completed from this time."""
+
+    value: Timestamp
+
+
+@dataclass(frozen=True)
+class RightsRefusalStaffKey:
+    """Staff would give an account this staff key."""
+
+    value: PublicKey
+
+
+@dataclass(frozen=True)
+class RightsRefusalCashAccount:
+    """A member's cash account would be closed."""
+
+
+#: Why an instruction is refused.
+RightsRefusal: TypeAlias = (
+    RightsRefusalMalformed
+    | RightsRefusalPrefixTaken
+    | RightsRefusalNoGrant
+    | RightsRefusalNoConsent
+    | RightsRefusalDisputed
+    | RightsRefusalStaffKey
+    | RightsRefusalCashAccount
+)
+RIGHTS_REFUSAL: codec.Codec[RightsRefusal] = codec.Union(
+    "RightsRefusal",
+    {
+        0: codec.Struct(RightsRefusalMalformed),
+        1: codec.Struct(RightsRefusalPrefixTaken),
+        2: codec.Struct(RightsRefusalNoGrant),
+        3: codec.Struct(RightsRefusalNoConsent),
+        4: codec.Struct(RightsRefusalDisputed, value=TIMESTAMP),
+        5: codec.Struct(RightsRefusalStaffKey, value=PUBLIC_KEY),
+        6: codec.Struct(RightsRefusalCashAccount),
+    },
+)
+
+
+@dataclass(frozen=True)
 class RefusalReasonUnauthorised:
     """Signatures are missing."""
 
@@ -7979,6 +8126,13 @@ class RefusalReasonInterbank:
     value: InterbankRefusal
 
 
+@dataclass(frozen=True)
+class RefusalReasonRights:
+    """Of `rights`."""
+
+    value: RightsRefusal
+
+
 #: Why the ledger refused an instruction. The tags are part of the format: new ones are added at the end.
 RefusalReason: TypeAlias = (
     RefusalReasonUnauthorised
@@ -8111,6 +8265,7 @@ RefusalReason: TypeAlias = (
     | RefusalReasonPaymentOrder
     | RefusalReasonStandby
     | RefusalReasonInterbank
+    | RefusalReasonRights
 )
 REFUSAL_REASON: codec.Codec[RefusalReason] = codec.Union(
     "RefusalReason",
@@ -8257,6 +8412,7 @@ REFUSAL_REASON: codec.Codec[RefusalReason] = codec.Union(
         127: codec.Struct(RefusalReasonPaymentOrder, value=PAYMENT_ORDER_REFUSAL),
         128: codec.Struct(RefusalReasonStandby, value=STANDBY_REFUSAL),
         129: codec.Struct(RefusalReasonInterbank, value=INTERBANK_REFUSAL),
+        130: codec.Struct(RefusalReasonRights, value=RIGHTS_REFUSAL),
     },
 )
 
@@ -9263,6 +9419,162 @@ RESTRICTED_KEY_STATE: codec.Codec[RestrictedKeyState] = codec.Struct(
 )
 
 
+@dataclass(frozen=True)
+class RightsStageStarted:
+    """Nobody has objected."""
+
+
+@dataclass(frozen=True)
+class RightsStageDisputed:
+    """The account's keys objected at this time, which only delayed it."""
+
+    value: Timestamp
+
+
+@dataclass(frozen=True)
+class RightsStageStopped:
+    """The account's keys ended it at this time."""
+
+    value: Timestamp
+
+
+@dataclass(frozen=True)
+class RightsStageWithdrawn:
+    """The institution ended it."""
+
+
+@dataclass(frozen=True)
+class RightsStageCompleted:
+    """The new keys took over."""
+
+
+#: How far a recovery has come. A started or disputed one may have lapsed since.
+RightsStage: TypeAlias = (
+    RightsStageStarted | RightsStageDisputed | RightsStageStopped | RightsStageWithdrawn | RightsStageCompleted
+)
+RIGHTS_STAGE: codec.Codec[RightsStage] = codec.Union(
+    "RightsStage",
+    {
+        0: codec.Struct(RightsStageStarted),
+        1: codec.Struct(RightsStageDisputed, value=TIMESTAMP),
+        2: codec.Struct(RightsStageStopped, value=TIMESTAMP),
+        3: codec.Struct(RightsStageWithdrawn),
+        4: codec.Struct(RightsStageCompleted),
+    },
+)
+
+
+@dataclass(frozen=True, kw_only=True)
+class RightsRecovery:
+    """An account's last key recovery. Internal to Syndic's crates."""
+
+    #: The new keys.
+    keys: KeySet
+    #: From when it can be completed.
+    effective: Timestamp
+    #: Whether the holder's consent was in force at its start.
+    has_consent: bool
+    #: How far it has come.
+    stage: RightsStage
+
+
+RIGHTS_RECOVERY: codec.Codec[RightsRecovery] = codec.Struct(
+    RightsRecovery,
+    version=codec.Version(1),
+    keys=KEY_SET,
+    effective=TIMESTAMP,
+    has_consent=codec.BOOL,
+    stage=RIGHTS_STAGE,
+)
+
+
+@dataclass(frozen=True, kw_only=True)
+class RightsShop:
+    """A shop's grant. Internal to Syndic's crates."""
+
+    #: The digest of the operator keys at the grant. The right to issue ends when they change.
+    granted_by: Digest
+    #: How the codes of its assets begin.
+    asset_prefix: str
+    #: Its public name; empty for none.
+    name: str
+    #: When it expires (exclusive).
+    until: Timestamp
+
+
+RIGHTS_SHOP: codec.Codec[RightsShop] = codec.Struct(
+    RightsShop,
+    version=codec.Version(1),
+    granted_by=DIGEST,
+    asset_prefix=codec.Text(12),
+    name=codec.Text(70),
+    until=TIMESTAMP,
+)
+
+
+@dataclass(frozen=True)
+class RightsStateShop:
+    """The grant."""
+
+    value: RightsShop
+
+
+@dataclass(frozen=True)
+class RightsStatePrefix:
+    """The shop."""
+
+    value: AccountId
+
+
+@dataclass(frozen=True)
+class RightsStateConsent:
+    """When it ends (exclusive), if it was withdrawn."""
+
+    value: Timestamp | None = None
+
+
+@dataclass(frozen=True)
+class RightsStateRecovery:
+    """The recovery."""
+
+    value: RightsRecovery
+
+
+@dataclass(frozen=True)
+class RightsStateSettles:
+    """It has no content."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class RightsStateQuota:
+    """The entries that were added in the day that ends at `until`."""
+
+    entries: int
+    until: Timestamp
+
+
+#: A state entry, of the key with the same name.
+RightsState: TypeAlias = (
+    RightsStateShop
+    | RightsStatePrefix
+    | RightsStateConsent
+    | RightsStateRecovery
+    | RightsStateSettles
+    | RightsStateQuota
+)
+RIGHTS_STATE: codec.Codec[RightsState] = codec.Union(
+    "RightsState",
+    {
+        0: codec.Struct(RightsStateShop, value=RIGHTS_SHOP),
+        1: codec.Struct(RightsStatePrefix, value=ACCOUNT_ID),
+        2: codec.Struct(RightsStateConsent, value=codec.Option(TIMESTAMP)),
+        3: codec.Struct(RightsStateRecovery, value=RIGHTS_RECOVERY),
+        4: codec.Struct(RightsStateSettles),
+        5: codec.Struct(RightsStateQuota, entries=codec.U64, until=TIMESTAMP),
+    },
+)
+
+
 @dataclass(frozen=True, kw_only=True)
 class RosterState:
     """Who belongs to the consortium."""
@@ -10046,6 +10358,13 @@ class StateValueInterbank:
     value: InterbankState
 
 
+@dataclass(frozen=True)
+class StateValueRights:
+    """Of `rights`."""
+
+    value: RightsState
+
+
 #: A value of the state.
 StateValue: TypeAlias = (
     StateValueParameters
@@ -10103,6 +10422,7 @@ StateValue: TypeAlias = (
     | StateValuePaymentOrder
     | StateValueStandby
     | StateValueInterbank
+    | StateValueRights
 )
 STATE_VALUE: codec.Codec[StateValue] = codec.Union(
     "StateValue",
@@ -10162,5 +10482,6 @@ STATE_VALUE: codec.Codec[StateValue] = codec.Union(
         52: codec.Struct(StateValuePaymentOrder, value=PAYMENT_ORDER_STATE),
         53: codec.Struct(StateValueStandby, value=STANDBY_STATE),
         54: codec.Struct(StateValueInterbank, value=INTERBANK_STATE),
+        55: codec.Struct(StateValueRights, value=RIGHTS_STATE),
     },
 )

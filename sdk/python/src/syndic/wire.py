@@ -1351,6 +1351,8 @@ class RestrictedKeyPermission(enum.Enum):
     TELLER = 15
     #: For staff: approving requests together with a second officer. From protocol 4.
     OFFICER = 16
+    #: Beside `Officer`: the requests that the key approves count against its daily limits. From protocol 5.
+    CAPPED = 17
 
 
 RESTRICTED_KEY_PERMISSION: codec.Codec[RestrictedKeyPermission] = codec.Enum(RestrictedKeyPermission)
@@ -4044,6 +4046,53 @@ INTERBANK_INSTRUCTION: codec.Codec[InterbankInstruction] = codec.Union(
 
 
 @dataclass(frozen=True, kw_only=True)
+class RightsInstructionGrant:
+    """An institution gives its account a public name, and lets it issue vouchers and points. It replaces an earlier
+    grant.
+    """
+
+    account: AccountId
+    asset_prefix: str
+    name: str
+    until: Timestamp
+
+
+@dataclass(frozen=True)
+class RightsInstructionRevoke:
+    """The institution ends that grant."""
+
+    account: AccountId
+
+
+@dataclass(frozen=True, kw_only=True)
+class RightsInstructionConsent:
+    """The holder agrees that a recovery of the frozen account prevails over an objection, or gives notice of the end
+    of that.
+    """
+
+    account: AccountId
+    is_given: bool
+
+
+#: An instruction.
+RightsInstruction: TypeAlias = RightsInstructionGrant | RightsInstructionRevoke | RightsInstructionConsent
+RIGHTS_INSTRUCTION: codec.Codec[RightsInstruction] = codec.Union(
+    "RightsInstruction",
+    {
+        0: codec.Struct(
+            RightsInstructionGrant,
+            account=ACCOUNT_ID,
+            asset_prefix=codec.Text(12),
+            name=codec.Text(70),
+            until=TIMESTAMP,
+        ),
+        1: codec.Struct(RightsInstructionRevoke, account=ACCOUNT_ID),
+        2: codec.Struct(RightsInstructionConsent, account=ACCOUNT_ID, is_given=codec.BOOL),
+    },
+)
+
+
+@dataclass(frozen=True, kw_only=True)
 class InstructionAccountOpen:
     """An institution opens an account under its code."""
 
@@ -4686,6 +4735,13 @@ class InstructionInterbank:
     value: InterbankInstruction
 
 
+@dataclass(frozen=True)
+class InstructionRights:
+    """An instruction of `rights`."""
+
+    value: RightsInstruction
+
+
 #: What a transaction asks for. The order of the variants is part of the wire format.
 Instruction: TypeAlias = (
     InstructionAccountOpen
@@ -4757,6 +4813,7 @@ Instruction: TypeAlias = (
     | InstructionPaymentOrder
     | InstructionStandby
     | InstructionInterbank
+    | InstructionRights
 )
 INSTRUCTION: codec.Codec[Instruction] = codec.Union(
     "Instruction",
@@ -4880,6 +4937,7 @@ INSTRUCTION: codec.Codec[Instruction] = codec.Union(
         66: codec.Struct(InstructionPaymentOrder, value=PAYMENT_ORDER_INSTRUCTION),
         67: codec.Struct(InstructionStandby, value=STANDBY_INSTRUCTION),
         68: codec.Struct(InstructionInterbank, value=INTERBANK_INSTRUCTION),
+        69: codec.Struct(InstructionRights, value=RIGHTS_INSTRUCTION),
     },
 )
 

@@ -960,6 +960,7 @@ export const EventKind: c.Codec<t.EventKind> = /* @__PURE__ */ c.lazy(() =>
     PaymentOrder: [23, c.struct({ value: PaymentOrderEvent })],
     Standby: [24, c.struct({ value: StandbyEvent })],
     Interbank: [25, c.struct({ value: InterbankEvent })],
+    Rights: [26, c.struct({ value: RightsEvent })],
   }),
 );
 
@@ -1471,6 +1472,7 @@ export const Instruction: c.Codec<t.Instruction> = /* @__PURE__ */ c.lazy(() =>
     PaymentOrder: [66, c.struct({ value: PaymentOrderInstruction })],
     Standby: [67, c.struct({ value: StandbyInstruction })],
     Interbank: [68, c.struct({ value: InterbankInstruction })],
+    Rights: [69, c.struct({ value: RightsInstruction })],
   }),
 );
 
@@ -2805,6 +2807,7 @@ export const RefusalReason: c.Codec<t.RefusalReason> = /* @__PURE__ */ c.lazy(()
     PaymentOrder: [127, c.struct({ value: PaymentOrderRefusal })],
     Standby: [128, c.struct({ value: StandbyRefusal })],
     Interbank: [129, c.struct({ value: InterbankRefusal })],
+    Rights: [130, c.struct({ value: RightsRefusal })],
   }),
 );
 
@@ -2867,6 +2870,7 @@ export const RestrictedKeyPermission: c.Codec<t.RestrictedKeyPermission> = /* @_
     PayOnce: 14,
     Teller: 15,
     Officer: 16,
+    Capped: 17,
   }),
 );
 
@@ -2904,6 +2908,87 @@ export const RestrictedKeyTerms: c.Codec<t.RestrictedKeyTerms> = /* @__PURE__ */
 
 export const RevealAnchor: c.Codec<t.RevealAnchor> = /* @__PURE__ */ c.lazy(() =>
   c.struct({ anchor: Digest, links: c.u32, epoch: Epoch }),
+);
+
+export const RightsEvent: c.Codec<t.RightsEvent> = /* @__PURE__ */ c.lazy(() =>
+  c.names({}),
+);
+
+export const RightsInstruction: c.Codec<t.RightsInstruction> = /* @__PURE__ */ c.lazy(() =>
+  c.union({
+    Grant: [0, c.struct({
+      account: AccountId,
+      assetPrefix: c.text(12),
+      name: c.text(70),
+      until: Timestamp,
+    })],
+    Revoke: [1, c.struct({ account: AccountId })],
+    Consent: [2, c.struct({ account: AccountId, isGiven: c.bool })],
+  }),
+);
+
+export const RightsKey: c.Codec<t.RightsKey> = /* @__PURE__ */ c.lazy(() =>
+  c.union({
+    Shop: [0, c.struct({ value: AccountId })],
+    Prefix: [1, c.struct({ institution: w.institution, digest: Digest })],
+    Consent: [2, c.struct({ value: AccountId })],
+    Recovery: [3, c.struct({ value: AccountId })],
+    Settles: [4, c.struct({ value: AccountId })],
+    Quota: [5, c.struct({ institution: w.institution, publicKey: PublicKey })],
+  }),
+);
+
+export const RightsRecovery: c.Codec<t.RightsRecovery> = /* @__PURE__ */ c.lazy(() =>
+  c.struct({
+    version: c.version(1),
+    keys: KeySet,
+    effective: Timestamp,
+    hasConsent: c.bool,
+    stage: RightsStage,
+  }),
+);
+
+export const RightsRefusal: c.Codec<t.RightsRefusal> = /* @__PURE__ */ c.lazy(() =>
+  c.union({
+    Malformed: [0],
+    PrefixTaken: [1],
+    NoGrant: [2],
+    NoConsent: [3],
+    Disputed: [4, c.struct({ value: Timestamp })],
+    StaffKey: [5, c.struct({ value: PublicKey })],
+    CashAccount: [6],
+  }),
+);
+
+export const RightsShop: c.Codec<t.RightsShop> = /* @__PURE__ */ c.lazy(() =>
+  c.struct({
+    version: c.version(1),
+    grantedBy: Digest,
+    assetPrefix: c.text(12),
+    name: c.text(70),
+    until: Timestamp,
+  }),
+);
+
+export const RightsStage: c.Codec<t.RightsStage> = /* @__PURE__ */ c.lazy(() =>
+  c.union({
+    Started: [0],
+    Disputed: [1, c.struct({ value: Timestamp })],
+    Stopped: [2, c.struct({ value: Timestamp })],
+    Withdrawn: [3],
+    Completed: [4],
+  }),
+);
+
+export const RightsState: c.Codec<t.RightsState> = /* @__PURE__ */ c.lazy(() =>
+  c.union({
+    Shop: [0, RightsShop],
+    Prefix: [1, c.struct({ value: AccountId })],
+    Consent: [2, c.struct({ value: c.option(Timestamp) })],
+    Recovery: [3, RightsRecovery],
+    Settles: [4],
+    Quota: [5, c.struct({ entries: c.u64, until: Timestamp })],
+  }),
 );
 
 export const RosterState: c.Codec<t.RosterState> = /* @__PURE__ */ c.lazy(() =>
@@ -3401,6 +3486,7 @@ export const StateKey: c.Codec<t.StateKey> = /* @__PURE__ */ c.lazy(() =>
     PaymentOrder: [52, c.struct({ value: PaymentOrderKey })],
     Standby: [53, c.struct({ value: StandbyKey })],
     Interbank: [54, c.struct({ value: InterbankKey })],
+    Rights: [55, c.struct({ value: RightsKey })],
   }),
 );
 
@@ -3470,6 +3556,7 @@ export const StateValue: c.Codec<t.StateValue> = /* @__PURE__ */ c.lazy(() =>
     PaymentOrder: [52, c.struct({ value: PaymentOrderState })],
     Standby: [53, StandbyState],
     Interbank: [54, c.struct({ value: InterbankState })],
+    Rights: [55, c.struct({ value: RightsState })],
   }),
 );
 

@@ -42,7 +42,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Serving probe: checks that the node can answer reads, even while the chain is halted or the node is read-only. */
+        /**
+         * Serving probe: checks that the node can answer reads, even while the chain is halted or the node is read-only.
+         * @description It fails on a node that is behind or has no connection, because other nodes probably have newer data.
+         */
         get: operations["get_serving"];
         put?: never;
         post?: never;
@@ -205,6 +208,23 @@ export interface paths {
          *     history, in whole blocks.
          */
         get: operations["list_paid_orders"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/accounts/{account}/recovery-terms": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Returns whether an account's holder has consented to recoveries, and how its last recovery stands. */
+        get: operations["get_recovery_terms"];
         put?: never;
         post?: never;
         delete?: never;
@@ -496,7 +516,7 @@ export interface paths {
         put?: never;
         /**
          * Sends a request to the bank that runs this node.
-         * @description The request waits at this node, off the chain. Sending the same signed request again is safe, and returns its status.
+         * @description The request waits in the bank store, off the chain. Sending the same signed request again is safe, and returns its status.
          */
         post: operations["send_bank_request"];
         delete?: never;
@@ -522,6 +542,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/bank/actions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Lists the actions of the bank's staff and operator, from the enrolment of its first member of staff on. */
+        get: operations["list_staff_actions"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/bank/alerts": {
         parameters: {
             query?: never;
@@ -531,6 +568,136 @@ export interface paths {
         };
         /** Lists the faults of the node, and of the bank's cash and suspense accounts. */
         get: operations["list_alerts"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/bank/cases": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Lists the bank's cases: debited pay-outs, and recoveries to which the holder's key has objected.
+         * @description A caller whose scope has the whole bank sees all. Any other sees those of one account, without requests and steps.
+         */
+        get: operations["list_cases"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/bank/cases/{case}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Returns a case. */
+        get: operations["get_case"];
+        put?: never;
+        /** Adds a note to a case. It stays off the ledger. */
+        post: operations["add_case_note"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/bank/customers/query": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Finds the bank's customers by name. */
+        post: operations["search_customers"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/bank/customers/{account}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Returns the bank's record of an account's holder. */
+        get: operations["get_customer"];
+        put?: never;
+        /**
+         * Records the names and contact of an account's holder.
+         * @description Only an officer or the operator can replace a record, or add one to an account that is more than a day old.
+         */
+        post: operations["change_customer"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/bank/customers/{account}/erasure": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Erases a customer's personal data, and logs that. It needs an officer or the operator.
+         * @description The status is 409 while the record has `erasure_obstacles`.
+         */
+        post: operations["erase_customer"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/bank/customers/{account}/export": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Exports a customer's personal data, and logs that. It needs an officer or the operator. */
+        post: operations["export_customer"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/bank/requests/{reference}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Returns a request with its personal fields, by its reference on the ledger. */
+        get: operations["find_bank_request"];
         put?: never;
         post?: never;
         delete?: never;
@@ -796,7 +963,8 @@ export interface paths {
          *     message's `data` is an event in JSON. Without a cursor, the stream starts with the next block, and its first message
          *     is an `id` without data. That id, which is also in the `Syndic-Cursor` header, is the cursor to reconnect with until
          *     the first event arrives. The node returns 404 if the cursor is before its first block or after its latest block, or
-         *     if `chain` does not match. A node that is still catching up to the cursor returns 503.
+         *     if `chain` does not match. A node that is still catching up to the cursor returns 503. A node that has not been
+         *     current for 5 seconds ends the stream.
          */
         get: operations["stream_events"];
         put?: never;
@@ -991,6 +1159,26 @@ export interface paths {
          *     For a bank that has left the clearing, that is its last one.
          */
         get: operations["list_interbank_channels"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/key-recoveries": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Returns how an account's last key recovery stands, to a caller who knows one of its new keys.
+         * @description Any other key, and an unknown account, get the same 404.
+         */
+        get: operations["get_recovery_progress"];
         put?: never;
         post?: never;
         delete?: never;
@@ -1965,6 +2153,28 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/shop-grants": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Lists the rights to issue vouchers and points that a bank has granted, or those of one account.
+         * @description A grant to a key belongs to the account whose number is in its prefix. With another prefix, it belongs to the account that
+         *     funds its vouchers, has its key, or has its name and changed keys, in this order. An account's list also has every grant
+         *     with such a prefix to one of its keys.
+         */
+        get: operations["list_shop_grants"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/shops": {
         parameters: {
             query?: never;
@@ -1974,8 +2184,8 @@ export interface paths {
         };
         /**
          * Returns the public names of those accounts that are shops.
-         * @description A shop is an account whose institution has let its key run campaigns. Its name is the account's label, while the
-         *     label of that grant repeats it. Other accounts are left out, whether or not they exist.
+         * @description A shop's name is the one that its institution granted to the account. With a grant to its key, it is the account's label,
+         *     while the label of that grant repeats it. Other accounts are left out, whether or not they exist.
          */
         get: operations["list_shops"];
         put?: never;
@@ -2102,6 +2312,27 @@ export interface paths {
         get: operations["list_successors"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/till-records": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Lists the sales and closes of a shop's tills. */
+        get: operations["list_till_records"];
+        put?: never;
+        /**
+         * Stores a till's sale or close.
+         * @description It returns the stored record, which is another one if that has the same or a higher version. Repeating it is safe.
+         */
+        post: operations["put_till_record"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2970,8 +3201,10 @@ export interface components {
             blocked?: components["schemas"]["Obstacle"];
             /** @description The transaction that executed it. */
             executed_in?: components["schemas"]["DigestText"];
-            /** @description Its instructions, decoded from `terms`. */
+            /** @description Its instructions, decoded from `terms`. In JSON it is empty if `instructions_v5` is present. */
             instructions: components["schemas"]["InstructionFields"][];
+            /** @description The instructions, if one of them needs protocol 5, which clients of release 0.3.0 cannot read. */
+            instructions_v5?: components["schemas"]["InstructionFields"][];
             /** @description Each of its instructions in words. */
             meaning: string[];
             /** @description The key that rejected it. */
@@ -3666,11 +3899,14 @@ export interface components {
             executed_height?: components["schemas"]["Whole"];
             /** @description Whether the backfill stops short of its target because the `keep` setting would prune older blocks. */
             is_limited_by_keep: boolean;
-            /** @description Why the backfill is stuck, and what to do. */
+            /** @description The progress of `fetching`; otherwise why history is still missing, and what to do. */
             reason?: string;
-            /** @description One of `off`, `executing`, `storing`, `stuck` and `done`. */
+            /** @description One of `off`, `fetching`, `executing`, `storing`, `stuck` and `done`. */
             state: string;
-            /** @description The `backfill` setting: `off`, `genesis`, or a time in RFC 3339 format. */
+            /**
+             * @description The `backfill` setting: `off`, `genesis`, or a time in RFC 3339 format. While the node reports on recent history
+             *     or missing batches, the time at which recent history begins.
+             */
             target: string;
         };
         /** @description An account's balance of one asset. */
@@ -3722,6 +3958,44 @@ export interface components {
             /** @description The other members' public listeners, as this node's operator has configured them. */
             wallets: components["schemas"]["MemberWallet"][];
         };
+        /** @description Work that the bank owes a customer. */
+        BankCase: {
+            /** @description The customer's account. */
+            account: components["schemas"]["AccountText"];
+            /** @description The amount that was debited, in minor units. */
+            amount?: components["schemas"]["Whole"];
+            /** @description The currency of a pay-out. */
+            asset?: components["schemas"]["AssetText"];
+            /** @description Its id, with which the idempotency keys of its steps begin. */
+            id: string;
+            /** @description Whether it is in the work list. */
+            is_open: boolean;
+            /** @description `pay-out` or `disputed-recovery`. Later releases may add values. */
+            kind: string;
+            /** @description The time of that transaction, in milliseconds since 1970. */
+            opened: components["schemas"]["Whole"];
+            /** @description The reference of the pay-out's hold, which is also that of its request. */
+            reference?: string;
+            /** @description For staff: the request, with the destination in its `note`. If a pay-out has none, its record is missing. */
+            request?: components["schemas"]["BankRequest"];
+            /** @description While the status is `returning`: the idempotency key of the transaction that pays the amount back. */
+            return_key?: string;
+            /** @description `open`, `claimed` or `returning` while it is in the work list; then `paid`, `returned` or `closed`. */
+            status: string;
+            /** @description For staff: the steps, oldest first. */
+            steps: components["schemas"]["CaseStep"][];
+            /** @description The transaction that debited the account, or objected to the recovery. */
+            transaction: string;
+        };
+        /** @description A page of cases. It can be empty even if more pages follow. */
+        BankCasePage: {
+            /** @description The cases. */
+            cases: components["schemas"]["BankCase"][];
+            /** @description Pass it as `after` for the next page. Absent on the last page. */
+            next?: string;
+            /** @description Why records may be missing, if they may. */
+            partial?: string;
+        };
         /** @description A request to the bank. Only the bank's staff see `name`, `contact` and `note`. */
         BankRequest: {
             /** @description The account that it concerns, or the one to open for it. */
@@ -3770,6 +4044,8 @@ export interface components {
         BankRequestPage: {
             /** @description Pass it as `after` for the next page. Absent on the last page. */
             next?: string;
+            /** @description Why records may be missing, if they may. */
+            partial?: string;
             /** @description The requests. */
             requests: components["schemas"]["BankRequest"][];
         };
@@ -3961,7 +4237,7 @@ export interface components {
         CampaignGrant: {
             /** @description The prefix that its asset codes must have. */
             asset_prefix: string;
-            /** @description The merchant's key. */
+            /** @description The merchant's key. For a grant to the account, its key with the greatest weight. */
             key: components["schemas"]["PublicKeyText"];
             /** @description The expiry time, in milliseconds since 1970. */
             until: components["schemas"]["Whole"];
@@ -4029,6 +4305,26 @@ export interface components {
             reveal_links: number;
             /** @description The key with which the validator signs consensus messages. */
             vote_key: string;
+        };
+        /** @description A note, such as a destination or the reference of a payment outside the ledger. */
+        CaseNote: {
+            /** @description 1 to 500 bytes. Repeating one's own last note adds nothing. */
+            text: string;
+        };
+        /** @description A step of a case. */
+        CaseStep: {
+            /** @description The key or credential that took it; empty if this is not known. */
+            by: string;
+            /** @description That key's desk name. */
+            desk?: string;
+            /** @description `claimed`, `closed`, `return`, `returned`, `note`, or `void` for a use of `return_key` that did not pay the amount. */
+            kind: string;
+            /** @description The text of a note. */
+            text?: string;
+            /** @description When it was taken, in milliseconds since 1970. */
+            time: components["schemas"]["Whole"];
+            /** @description Its transaction. */
+            transaction?: string;
         };
         /** @description A payer's ceiling over all of its mandates. */
         Ceiling: {
@@ -4525,6 +4821,72 @@ export interface components {
             /** @description The party's account. */
             party: components["schemas"]["AccountText"];
         };
+        /** @description The holder of an account. */
+        Customer: {
+            /** @description The account. */
+            account: components["schemas"]["AccountText"];
+            /** @description When staff last changed the names or the contact. */
+            changed?: components["schemas"]["Whole"];
+            /** @description When the account was closed. */
+            closed?: components["schemas"]["Whole"];
+            /** @description How the bank can reach the holder. */
+            contact?: string;
+            /** @description When the personal data was erased. */
+            erased?: components["schemas"]["Whole"];
+            /** @description The names from the node's `customer_names` file. */
+            listed_names: string[];
+            /** @description The names from the sign-up, or as staff have recorded them. */
+            names: string[];
+            /** @description When the holder signed up, in milliseconds since 1970. */
+            since?: components["schemas"]["Whole"];
+        };
+        /** @description The holder's new details. */
+        CustomerChange: {
+            /** @description How the bank can reach the holder. */
+            contact?: string;
+            /** @description 1 to 16 names of at most 200 bytes. */
+            names: string[];
+        };
+        /** @description A customer's record. It has no names if the bank has recorded none. */
+        CustomerDetails: {
+            /** @description The record. */
+            customer: components["schemas"]["Customer"];
+            /** @description Why it cannot be erased yet: any of `money`, `open-account`, `case`, `request`, `retention` and `names-file`. */
+            erasure_obstacles: string[];
+            /** @description Why records may be missing, if they may. */
+            partial?: string;
+            /** @description When the retention period of a closed account ends. */
+            retained_until?: components["schemas"]["Whole"];
+        };
+        /** @description The records about one account. A shop's sales are listed by `/v1/till-records`, and payments by `/v1/bookings`. */
+        CustomerExport: {
+            /** @description The staff actions, without the content of their transactions, which can concern other customers too. */
+            actions: components["schemas"]["StaffAction"][];
+            /** @description The cases. */
+            cases: components["schemas"]["BankCase"][];
+            /** @description The holder. */
+            customer: components["schemas"]["Customer"];
+            /** @description Why records may be missing, if they may. */
+            partial?: string;
+            /** @description The holder's requests, with their personal fields. A recovery counts only if it was approved. */
+            requests: components["schemas"]["BankRequest"][];
+        };
+        /** @description A page of customers. It can be empty even if more pages follow. */
+        CustomerPage: {
+            /** @description The customers. */
+            customers: components["schemas"]["Customer"][];
+            /** @description Pass it as `after` for the next page. Absent on the last page. */
+            next?: string;
+            /** @description Why records may be missing, if they may. */
+            partial?: string;
+        };
+        /** @description A search. It is a body, so that no log has the name. */
+        CustomerSearch: {
+            /** @description The `next` of the page before. */
+            after?: string;
+            /** @description Words of a name, in any order, case and accents. The last one may be the beginning of a word. */
+            name: string;
+        };
         /** @description The report of a cycle. */
         CycleReport: {
             /** @description When it closed, in milliseconds since 1970. */
@@ -4761,6 +5123,8 @@ export interface components {
          * @enum {string}
          */
         ElectionEntry: "top" | "proportional";
+        /** @description A confirmation, which has no fields. */
+        EmptyBody: Record<string, never>;
         /**
          * Format: binary
          * @description The encoded signed transaction.
@@ -5528,7 +5892,7 @@ export interface components {
             has_indexes: boolean;
             /** @description The latest executed block. */
             head: components["schemas"]["HistoryPoint"];
-            /** @description Whether the node holds every block since the genesis. */
+            /** @description Whether the node is current and holds every block since the genesis. */
             is_complete: boolean;
             /** @description The last block whose transactions the node lacks; it holds all later ones. Absent if the history is complete. */
             missing_through?: components["schemas"]["HistoryPoint"];
@@ -5899,7 +6263,7 @@ export interface components {
             institution: string;
         };
         /** @description An instruction, by its `kind`. Later versions add kinds. */
-        Instruction: components["schemas"]["AccountCloseInstruction"] | components["schemas"]["AccountFreezeInstruction"] | components["schemas"]["AccountLabelInstruction"] | components["schemas"]["AccountOpenInstruction"] | components["schemas"]["AccountSetKeysInstruction"] | components["schemas"]["AccountUnfreezeInstruction"] | components["schemas"]["AccuseInstruction"] | components["schemas"]["AgreementApproveInstruction"] | components["schemas"]["AgreementCancelInstruction"] | components["schemas"]["AgreementDivideInstruction"] | components["schemas"]["AgreementRefundInstruction"] | components["schemas"]["AgreementRevealInstruction"] | components["schemas"]["AgreementRunInstruction"] | components["schemas"]["AgreementSignInstruction"] | components["schemas"]["AgreementWithdrawInstruction"] | components["schemas"]["AliasAddInstruction"] | components["schemas"]["AliasRemoveInstruction"] | components["schemas"]["ApprovalsApproveInstruction"] | components["schemas"]["ApprovalsExecuteInstruction"] | components["schemas"]["ApprovalsRejectInstruction"] | components["schemas"]["ApprovalsSubmitInstruction"] | components["schemas"]["AssetBurnInstruction"] | components["schemas"]["AssetCreateInstruction"] | components["schemas"]["AssetFreezeHolderInstruction"] | components["schemas"]["AssetMintInstruction"] | components["schemas"]["AttestationPublishInstruction"] | components["schemas"]["AuctionBidInstruction"] | components["schemas"]["AuctionCreateInstruction"] | components["schemas"]["AuctionRevealInstruction"] | components["schemas"]["AuctionSealInstruction"] | components["schemas"]["AuctionSettleInstruction"] | components["schemas"]["AuthoritySuspendInstruction"] | components["schemas"]["CampaignPauseInstruction"] | components["schemas"]["CampaignResumeInstruction"] | components["schemas"]["ContractCallInstruction"] | components["schemas"]["ContractCancelInstruction"] | components["schemas"]["ContractRunInstruction"] | components["schemas"]["ContractSignInstruction"] | components["schemas"]["ContractStopInstruction"] | components["schemas"]["ContractUploadInstruction"] | components["schemas"]["ContractWithdrawInstruction"] | components["schemas"]["DelegateInstruction"] | components["schemas"]["DistributionAnnounceInstruction"] | components["schemas"]["DistributionCancelInstruction"] | components["schemas"]["DistributionDeferInstruction"] | components["schemas"]["DistributionLimitInstruction"] | components["schemas"]["DistributionPayInstruction"] | components["schemas"]["EntitlementClaimInstruction"] | components["schemas"]["FirmQuoteExpireInstruction"] | components["schemas"]["FirmQuotePublishInstruction"] | components["schemas"]["FxPayInstruction"] | components["schemas"]["FxQuoteInstruction"] | components["schemas"]["FxWithdrawInstruction"] | components["schemas"]["GiftClaimInstruction"] | components["schemas"]["GiftCreateInstruction"] | components["schemas"]["GiftReturnInstruction"] | components["schemas"]["HoldCaptureInstruction"] | components["schemas"]["HoldDeferInstruction"] | components["schemas"]["HoldExpireInstruction"] | components["schemas"]["HoldIncreaseInstruction"] | components["schemas"]["HoldReleaseInstruction"] | components["schemas"]["HoldReserveInstruction"] | components["schemas"]["IdempotencyKeyInstruction"] | components["schemas"]["InterbankAcceptInstruction"] | components["schemas"]["InterbankExpireInstruction"] | components["schemas"]["InterbankRejectInstruction"] | components["schemas"]["InterbankSendInstruction"] | components["schemas"]["KeyRecoveryCompleteInstruction"] | components["schemas"]["KeyRecoveryObjectInstruction"] | components["schemas"]["KeyRecoveryStartInstruction"] | components["schemas"]["KeyRecoveryWithdrawInstruction"] | components["schemas"]["KycAttestInstruction"] | components["schemas"]["KycConsentInstruction"] | components["schemas"]["KycRelyInstruction"] | components["schemas"]["KycRevokeInstruction"] | components["schemas"]["KycWithdrawInstruction"] | components["schemas"]["MandateAmendInstruction"] | components["schemas"]["MandateAnnounceInstruction"] | components["schemas"]["MandateCeilingInstruction"] | components["schemas"]["MandateCollectInstruction"] | components["schemas"]["MandateGrantInstruction"] | components["schemas"]["MandateGuaranteeInstruction"] | components["schemas"]["MandatePauseInstruction"] | components["schemas"]["MandateRefundInstruction"] | components["schemas"]["MandateRefuseInstruction"] | components["schemas"]["MandateResumeInstruction"] | components["schemas"]["MandateRevokeInstruction"] | components["schemas"]["MandateSurrenderInstruction"] | components["schemas"]["OfferCreateInstruction"] | components["schemas"]["OfferReturnInstruction"] | components["schemas"]["OfferTakeInstruction"] | components["schemas"]["PaymentOrderCreateDatedInstruction"] | components["schemas"]["PaymentReturnPartInstruction"] | components["schemas"]["PaymentReturnRecallInstruction"] | components["schemas"]["PaymentReturnSendInstruction"] | components["schemas"]["PayoutCancelInstruction"] | components["schemas"]["PayoutChunkInstruction"] | components["schemas"]["PayoutLineInstruction"] | components["schemas"]["PayoutOpenInstruction"] | components["schemas"]["PayoutPrepareInstruction"] | components["schemas"]["PayoutReleaseInstruction"] | components["schemas"]["PayoutStoreInstruction"] | components["schemas"]["PolicyAbandonInstruction"] | components["schemas"]["PolicyAllowInstruction"] | components["schemas"]["PolicyClawBackInstruction"] | components["schemas"]["PolicyDeclareInstruction"] | components["schemas"]["PolicyEndReservationInstruction"] | components["schemas"]["PolicyExpireInstruction"] | components["schemas"]["PolicyPauseInstruction"] | components["schemas"]["PolicyRenounceInstruction"] | components["schemas"]["PolicyTrustInstruction"] | components["schemas"]["ProposeInstruction"] | components["schemas"]["ReadyInstruction"] | components["schemas"]["RecordBatchInstruction"] | components["schemas"]["RecordPutInstruction"] | components["schemas"]["RefundInstruction"] | components["schemas"]["RequestCancelInstruction"] | components["schemas"]["RequestCreateInstruction"] | components["schemas"]["RequestPayInstruction"] | components["schemas"]["RequireInstruction"] | components["schemas"]["RestrictedKeyGrantInstruction"] | components["schemas"]["RestrictedKeyRevokeInstruction"] | components["schemas"]["SealedAttachInstruction"] | components["schemas"]["SealedRegisterInstruction"] | components["schemas"]["SettlementCloseInstruction"] | components["schemas"]["SettlementCloseOutInstruction"] | components["schemas"]["SettlementConvertInstruction"] | components["schemas"]["SettlementEndTariffInstruction"] | components["schemas"]["SettlementJoinInstruction"] | components["schemas"]["SettlementLeaveInstruction"] | components["schemas"]["SettlementLimitInstruction"] | components["schemas"]["SettlementOpenInstruction"] | components["schemas"]["SettlementOweInstruction"] | components["schemas"]["SettlementReprioritiseInstruction"] | components["schemas"]["SettlementTariffInstruction"] | components["schemas"]["SettlementVoucherInstruction"] | components["schemas"]["SettlementWaiveInstruction"] | components["schemas"]["SplitInstruction"] | components["schemas"]["SponsorInstruction"] | components["schemas"]["StandInstruction"] | components["schemas"]["StandbySetInstruction"] | components["schemas"]["StandbyTakeOverInstruction"] | components["schemas"]["StandingOrderCancelInstruction"] | components["schemas"]["StandingOrderCreateInstruction"] | components["schemas"]["StandingOrderResumeInstruction"] | components["schemas"]["StandingOrderRunInstruction"] | components["schemas"]["TransferInstruction"] | components["schemas"]["UnjailInstruction"] | components["schemas"]["VoteInstruction"] | components["schemas"]["VoucherAcceptInstruction"] | components["schemas"]["VoucherReverseInstruction"] | components["schemas"]["VoucherShowInstruction"] | components["schemas"]["VoucherTermsInstruction"] | components["schemas"]["VoucherWithdrawInstruction"];
+        Instruction: components["schemas"]["AccountCloseInstruction"] | components["schemas"]["AccountFreezeInstruction"] | components["schemas"]["AccountLabelInstruction"] | components["schemas"]["AccountOpenInstruction"] | components["schemas"]["AccountSetKeysInstruction"] | components["schemas"]["AccountUnfreezeInstruction"] | components["schemas"]["AccuseInstruction"] | components["schemas"]["AgreementApproveInstruction"] | components["schemas"]["AgreementCancelInstruction"] | components["schemas"]["AgreementDivideInstruction"] | components["schemas"]["AgreementRefundInstruction"] | components["schemas"]["AgreementRevealInstruction"] | components["schemas"]["AgreementRunInstruction"] | components["schemas"]["AgreementSignInstruction"] | components["schemas"]["AgreementWithdrawInstruction"] | components["schemas"]["AliasAddInstruction"] | components["schemas"]["AliasRemoveInstruction"] | components["schemas"]["ApprovalsApproveInstruction"] | components["schemas"]["ApprovalsExecuteInstruction"] | components["schemas"]["ApprovalsRejectInstruction"] | components["schemas"]["ApprovalsSubmitInstruction"] | components["schemas"]["AssetBurnInstruction"] | components["schemas"]["AssetCreateInstruction"] | components["schemas"]["AssetFreezeHolderInstruction"] | components["schemas"]["AssetMintInstruction"] | components["schemas"]["AttestationPublishInstruction"] | components["schemas"]["AuctionBidInstruction"] | components["schemas"]["AuctionCreateInstruction"] | components["schemas"]["AuctionRevealInstruction"] | components["schemas"]["AuctionSealInstruction"] | components["schemas"]["AuctionSettleInstruction"] | components["schemas"]["AuthoritySuspendInstruction"] | components["schemas"]["CampaignPauseInstruction"] | components["schemas"]["CampaignResumeInstruction"] | components["schemas"]["ContractCallInstruction"] | components["schemas"]["ContractCancelInstruction"] | components["schemas"]["ContractRunInstruction"] | components["schemas"]["ContractSignInstruction"] | components["schemas"]["ContractStopInstruction"] | components["schemas"]["ContractUploadInstruction"] | components["schemas"]["ContractWithdrawInstruction"] | components["schemas"]["DelegateInstruction"] | components["schemas"]["DistributionAnnounceInstruction"] | components["schemas"]["DistributionCancelInstruction"] | components["schemas"]["DistributionDeferInstruction"] | components["schemas"]["DistributionLimitInstruction"] | components["schemas"]["DistributionPayInstruction"] | components["schemas"]["EntitlementClaimInstruction"] | components["schemas"]["FirmQuoteExpireInstruction"] | components["schemas"]["FirmQuotePublishInstruction"] | components["schemas"]["FxPayInstruction"] | components["schemas"]["FxQuoteInstruction"] | components["schemas"]["FxWithdrawInstruction"] | components["schemas"]["GiftClaimInstruction"] | components["schemas"]["GiftCreateInstruction"] | components["schemas"]["GiftReturnInstruction"] | components["schemas"]["HoldCaptureInstruction"] | components["schemas"]["HoldDeferInstruction"] | components["schemas"]["HoldExpireInstruction"] | components["schemas"]["HoldIncreaseInstruction"] | components["schemas"]["HoldReleaseInstruction"] | components["schemas"]["HoldReserveInstruction"] | components["schemas"]["IdempotencyKeyInstruction"] | components["schemas"]["InterbankAcceptInstruction"] | components["schemas"]["InterbankExpireInstruction"] | components["schemas"]["InterbankRejectInstruction"] | components["schemas"]["InterbankSendInstruction"] | components["schemas"]["KeyRecoveryCompleteInstruction"] | components["schemas"]["KeyRecoveryObjectInstruction"] | components["schemas"]["KeyRecoveryStartInstruction"] | components["schemas"]["KeyRecoveryWithdrawInstruction"] | components["schemas"]["KycAttestInstruction"] | components["schemas"]["KycConsentInstruction"] | components["schemas"]["KycRelyInstruction"] | components["schemas"]["KycRevokeInstruction"] | components["schemas"]["KycWithdrawInstruction"] | components["schemas"]["MandateAmendInstruction"] | components["schemas"]["MandateAnnounceInstruction"] | components["schemas"]["MandateCeilingInstruction"] | components["schemas"]["MandateCollectInstruction"] | components["schemas"]["MandateGrantInstruction"] | components["schemas"]["MandateGuaranteeInstruction"] | components["schemas"]["MandatePauseInstruction"] | components["schemas"]["MandateRefundInstruction"] | components["schemas"]["MandateRefuseInstruction"] | components["schemas"]["MandateResumeInstruction"] | components["schemas"]["MandateRevokeInstruction"] | components["schemas"]["MandateSurrenderInstruction"] | components["schemas"]["OfferCreateInstruction"] | components["schemas"]["OfferReturnInstruction"] | components["schemas"]["OfferTakeInstruction"] | components["schemas"]["PaymentOrderCreateDatedInstruction"] | components["schemas"]["PaymentReturnPartInstruction"] | components["schemas"]["PaymentReturnRecallInstruction"] | components["schemas"]["PaymentReturnSendInstruction"] | components["schemas"]["PayoutCancelInstruction"] | components["schemas"]["PayoutChunkInstruction"] | components["schemas"]["PayoutLineInstruction"] | components["schemas"]["PayoutOpenInstruction"] | components["schemas"]["PayoutPrepareInstruction"] | components["schemas"]["PayoutReleaseInstruction"] | components["schemas"]["PayoutStoreInstruction"] | components["schemas"]["PolicyAbandonInstruction"] | components["schemas"]["PolicyAllowInstruction"] | components["schemas"]["PolicyClawBackInstruction"] | components["schemas"]["PolicyDeclareInstruction"] | components["schemas"]["PolicyEndReservationInstruction"] | components["schemas"]["PolicyExpireInstruction"] | components["schemas"]["PolicyPauseInstruction"] | components["schemas"]["PolicyRenounceInstruction"] | components["schemas"]["PolicyTrustInstruction"] | components["schemas"]["ProposeInstruction"] | components["schemas"]["ReadyInstruction"] | components["schemas"]["RecordBatchInstruction"] | components["schemas"]["RecordPutInstruction"] | components["schemas"]["RefundInstruction"] | components["schemas"]["RequestCancelInstruction"] | components["schemas"]["RequestCreateInstruction"] | components["schemas"]["RequestPayInstruction"] | components["schemas"]["RequireInstruction"] | components["schemas"]["RestrictedKeyGrantInstruction"] | components["schemas"]["RestrictedKeyRevokeInstruction"] | components["schemas"]["RightsConsentInstruction"] | components["schemas"]["RightsGrantInstruction"] | components["schemas"]["RightsRevokeInstruction"] | components["schemas"]["SealedAttachInstruction"] | components["schemas"]["SealedRegisterInstruction"] | components["schemas"]["SettlementCloseInstruction"] | components["schemas"]["SettlementCloseOutInstruction"] | components["schemas"]["SettlementConvertInstruction"] | components["schemas"]["SettlementEndTariffInstruction"] | components["schemas"]["SettlementJoinInstruction"] | components["schemas"]["SettlementLeaveInstruction"] | components["schemas"]["SettlementLimitInstruction"] | components["schemas"]["SettlementOpenInstruction"] | components["schemas"]["SettlementOweInstruction"] | components["schemas"]["SettlementReprioritiseInstruction"] | components["schemas"]["SettlementTariffInstruction"] | components["schemas"]["SettlementVoucherInstruction"] | components["schemas"]["SettlementWaiveInstruction"] | components["schemas"]["SplitInstruction"] | components["schemas"]["SponsorInstruction"] | components["schemas"]["StandInstruction"] | components["schemas"]["StandbySetInstruction"] | components["schemas"]["StandbyTakeOverInstruction"] | components["schemas"]["StandingOrderCancelInstruction"] | components["schemas"]["StandingOrderCreateInstruction"] | components["schemas"]["StandingOrderResumeInstruction"] | components["schemas"]["StandingOrderRunInstruction"] | components["schemas"]["TransferInstruction"] | components["schemas"]["UnjailInstruction"] | components["schemas"]["VoteInstruction"] | components["schemas"]["VoucherAcceptInstruction"] | components["schemas"]["VoucherReverseInstruction"] | components["schemas"]["VoucherShowInstruction"] | components["schemas"]["VoucherTermsInstruction"] | components["schemas"]["VoucherWithdrawInstruction"];
         /**
          * @description An instruction: its `kind`, and the fields that `InstructionKind` lists for that kind. Any other field is
          *     rejected. Amounts are in minor units, and times are in milliseconds since 1970.
@@ -5981,7 +6345,7 @@ export interface components {
             /** @description The keys that will control the account. */
             keys?: components["schemas"]["WeightedKey"][];
             /** @enum {string} */
-            kind: "account-close" | "account-freeze" | "account-label" | "account-open" | "account-set-keys" | "account-unfreeze" | "accuse" | "agreement-approve" | "agreement-cancel" | "agreement-divide" | "agreement-refund" | "agreement-reveal" | "agreement-run" | "agreement-sign" | "agreement-withdraw" | "alias-add" | "alias-remove" | "approvals-approve" | "approvals-execute" | "approvals-reject" | "approvals-submit" | "asset-burn" | "asset-create" | "asset-freeze-holder" | "asset-mint" | "attestation-publish" | "auction-bid" | "auction-create" | "auction-reveal" | "auction-seal" | "auction-settle" | "authority-suspend" | "campaign-pause" | "campaign-resume" | "contract-call" | "contract-cancel" | "contract-run" | "contract-sign" | "contract-stop" | "contract-upload" | "contract-withdraw" | "delegate" | "distribution-announce" | "distribution-cancel" | "distribution-defer" | "distribution-limit" | "distribution-pay" | "entitlement-claim" | "firm-quote-expire" | "firm-quote-publish" | "fx-pay" | "fx-quote" | "fx-withdraw" | "gift-claim" | "gift-create" | "gift-return" | "hold-capture" | "hold-defer" | "hold-expire" | "hold-increase" | "hold-release" | "hold-reserve" | "idempotency-key" | "interbank-accept" | "interbank-expire" | "interbank-reject" | "interbank-send" | "key-recovery-complete" | "key-recovery-object" | "key-recovery-start" | "key-recovery-withdraw" | "kyc-attest" | "kyc-consent" | "kyc-rely" | "kyc-revoke" | "kyc-withdraw" | "mandate-amend" | "mandate-announce" | "mandate-ceiling" | "mandate-collect" | "mandate-grant" | "mandate-guarantee" | "mandate-pause" | "mandate-refund" | "mandate-refuse" | "mandate-resume" | "mandate-revoke" | "mandate-surrender" | "offer-create" | "offer-return" | "offer-take" | "payment-order-create-dated" | "payment-return-part" | "payment-return-recall" | "payment-return-send" | "payout-cancel" | "payout-chunk" | "payout-line" | "payout-open" | "payout-prepare" | "payout-release" | "payout-store" | "policy-abandon" | "policy-allow" | "policy-claw-back" | "policy-declare" | "policy-end-reservation" | "policy-expire" | "policy-pause" | "policy-renounce" | "policy-trust" | "propose" | "ready" | "record-batch" | "record-put" | "refund" | "request-cancel" | "request-create" | "request-pay" | "require" | "restricted-key-grant" | "restricted-key-revoke" | "sealed-attach" | "sealed-register" | "settlement-close" | "settlement-close-out" | "settlement-convert" | "settlement-end-tariff" | "settlement-join" | "settlement-leave" | "settlement-limit" | "settlement-open" | "settlement-owe" | "settlement-reprioritise" | "settlement-tariff" | "settlement-voucher" | "settlement-waive" | "split" | "sponsor" | "stand" | "standby-set" | "standby-take-over" | "standing-order-cancel" | "standing-order-create" | "standing-order-resume" | "standing-order-run" | "transfer" | "unjail" | "vote" | "voucher-accept" | "voucher-reverse" | "voucher-show" | "voucher-terms" | "voucher-withdraw";
+            kind: "account-close" | "account-freeze" | "account-label" | "account-open" | "account-set-keys" | "account-unfreeze" | "accuse" | "agreement-approve" | "agreement-cancel" | "agreement-divide" | "agreement-refund" | "agreement-reveal" | "agreement-run" | "agreement-sign" | "agreement-withdraw" | "alias-add" | "alias-remove" | "approvals-approve" | "approvals-execute" | "approvals-reject" | "approvals-submit" | "asset-burn" | "asset-create" | "asset-freeze-holder" | "asset-mint" | "attestation-publish" | "auction-bid" | "auction-create" | "auction-reveal" | "auction-seal" | "auction-settle" | "authority-suspend" | "campaign-pause" | "campaign-resume" | "contract-call" | "contract-cancel" | "contract-run" | "contract-sign" | "contract-stop" | "contract-upload" | "contract-withdraw" | "delegate" | "distribution-announce" | "distribution-cancel" | "distribution-defer" | "distribution-limit" | "distribution-pay" | "entitlement-claim" | "firm-quote-expire" | "firm-quote-publish" | "fx-pay" | "fx-quote" | "fx-withdraw" | "gift-claim" | "gift-create" | "gift-return" | "hold-capture" | "hold-defer" | "hold-expire" | "hold-increase" | "hold-release" | "hold-reserve" | "idempotency-key" | "interbank-accept" | "interbank-expire" | "interbank-reject" | "interbank-send" | "key-recovery-complete" | "key-recovery-object" | "key-recovery-start" | "key-recovery-withdraw" | "kyc-attest" | "kyc-consent" | "kyc-rely" | "kyc-revoke" | "kyc-withdraw" | "mandate-amend" | "mandate-announce" | "mandate-ceiling" | "mandate-collect" | "mandate-grant" | "mandate-guarantee" | "mandate-pause" | "mandate-refund" | "mandate-refuse" | "mandate-resume" | "mandate-revoke" | "mandate-surrender" | "offer-create" | "offer-return" | "offer-take" | "payment-order-create-dated" | "payment-return-part" | "payment-return-recall" | "payment-return-send" | "payout-cancel" | "payout-chunk" | "payout-line" | "payout-open" | "payout-prepare" | "payout-release" | "payout-store" | "policy-abandon" | "policy-allow" | "policy-claw-back" | "policy-declare" | "policy-end-reservation" | "policy-expire" | "policy-pause" | "policy-renounce" | "policy-trust" | "propose" | "ready" | "record-batch" | "record-put" | "refund" | "request-cancel" | "request-create" | "request-pay" | "require" | "restricted-key-grant" | "restricted-key-revoke" | "rights-consent" | "rights-grant" | "rights-revoke" | "sealed-attach" | "sealed-register" | "settlement-close" | "settlement-close-out" | "settlement-convert" | "settlement-end-tariff" | "settlement-join" | "settlement-leave" | "settlement-limit" | "settlement-open" | "settlement-owe" | "settlement-reprioritise" | "settlement-tariff" | "settlement-voucher" | "settlement-waive" | "split" | "sponsor" | "stand" | "standby-set" | "standby-take-over" | "standing-order-cancel" | "standing-order-create" | "standing-order-resume" | "standing-order-run" | "transfer" | "unjail" | "vote" | "voucher-accept" | "voucher-reverse" | "voucher-show" | "voucher-terms" | "voucher-withdraw";
             /** @description The account's display name. */
             label?: string;
             /** @description The asset's display name. */
@@ -6384,7 +6748,7 @@ export interface components {
          * @description A kind of instructions that a restricted key may sign.
          * @enum {string}
          */
-        KeyPermission: "read" | "transfer" | "refund" | "hold" | "gift" | "offer" | "auction" | "request" | "present" | "redeem" | "reverse" | "record" | "campaign" | "interbank" | "payonce" | "teller" | "officer";
+        KeyPermission: "read" | "transfer" | "refund" | "hold" | "gift" | "offer" | "auction" | "request" | "present" | "redeem" | "reverse" | "record" | "campaign" | "interbank" | "payonce" | "teller" | "officer" | "capped";
         /** @description A pending key recovery. */
         KeyRecovery: {
             /** @description From when the new keys can complete it, in milliseconds since 1970. The holder can object until they do. */
@@ -9300,6 +9664,35 @@ export interface components {
             /** @description The topic of the record. At most 70 bytes of UTF-8. */
             topic?: string;
         };
+        /** @description An account's last key recovery. */
+        RecoveryProgress: {
+            /** @description From when a pending or disputed one can be completed, in milliseconds since 1970. */
+            effective: components["schemas"]["Whole"];
+            /** @description Whether the holder's consent was in force at its start. */
+            has_consent: boolean;
+            /** @description The new keys. */
+            keys: components["schemas"]["WeightedKey"][];
+            /** @description When it was disputed or stopped, in milliseconds since 1970. */
+            objected?: components["schemas"]["Whole"];
+            /** @description Its status. */
+            status: components["schemas"]["RecoveryStatus"];
+            /** @description When it lapses, in milliseconds since 1970. */
+            until: components["schemas"]["Whole"];
+        };
+        /**
+         * @description How far a recovery has come.
+         * @enum {string}
+         */
+        RecoveryStatus: "pending" | "disputed" | "stopped" | "withdrawn" | "completed" | "lapsed";
+        /** @description An account's consent to recoveries, and its last recovery. */
+        RecoveryTerms: {
+            /** @description When a withdrawn consent ends, in milliseconds since 1970. */
+            consent_until?: components["schemas"]["Whole"];
+            /** @description Whether a recovery that starts now prevails over an objection while the account is frozen. */
+            has_consent: boolean;
+            /** @description The last recovery. Before protocol 5, one that has ended leaves no trace. */
+            recovery?: components["schemas"]["RecoveryProgress"];
+        };
         /** @description The redemption of a voucher. */
         Redemption: {
             /** @description The voucher asset. */
@@ -9408,7 +9801,7 @@ export interface components {
          * @description Why the ledger refused a transaction. Later versions add codes.
          * @enum {string}
          */
-        RefusalCode: "unauthorised" | "no_institution" | "no_account" | "account_exists" | "account_closed" | "account_frozen" | "not_frozen" | "account_not_empty" | "bad_keys" | "no_asset" | "asset_exists" | "asset_code_reserved" | "too_many_decimals" | "supply_exceeded" | "no_power" | "holding_frozen" | "holding_not_frozen" | "holding_overflow" | "short" | "amount_zero" | "self_transfer" | "amount_bounds" | "order_repeated" | "time_passed" | "time_too_far" | "parts_differ" | "parts_malformed" | "part_zero" | "no_payment" | "refund_sequence" | "refund_exceeds" | "required_balance" | "required_supply" | "required_time" | "record_exists" | "no_record" | "record_count_zero" | "approvals_malformed" | "no_candidate" | "institution_inactive" | "institution_exists" | "too_many_institutions" | "key_in_use" | "candidate_without_node" | "no_change" | "parameter_refused" | "too_few_candidates" | "no_proposal" | "proposal_over" | "no_offence" | "barred_already" | "reveal_malformed" | "gift_exists" | "no_gift" | "no_link" | "shares_malformed" | "gift_claimed" | "gift_over" | "gift_empty" | "not_sponsored" | "claim_not_last" | "offer_malformed" | "no_offer" | "offer_taken" | "offer_over" | "offer_for_another" | "offer_short" | "terms_fixed" | "terms_malformed" | "no_voucher" | "code_used" | "no_code" | "code_over" | "not_yet_valid" | "expired" | "voucher_redeemed" | "no_redeemer" | "spend_too_little" | "not_redeemed" | "one_at_a_time" | "one_per_sale" | "sale_covered" | "budget_spent" | "redeemed_enough" | "passed_enough" | "auction_malformed" | "no_auction" | "auction_over" | "auction_running" | "bid_too_low" | "other_bids" | "no_sealed_bid" | "auction_full" | "price_higher" | "settle_not_last" | "no_request" | "request_paid" | "request_over" | "request_for_another" | "request_amount" | "protocol_not_active" | "too_many_postings" | "state_full" | "invariant_violated" | "idempotency_key_repeated" | "idempotency_key_conflict" | "idempotency_key_malformed" | "hold_reference_empty" | "no_hold" | "hold_exists" | "released_before" | "hold_captured" | "hold_released" | "hold_expired" | "hold_not_expired" | "hold_payee_releases" | "capture_repeated" | "capture_out_of_order" | "capture_exceeds_hold" | "hold_not_increasable" | "hold_total_not_higher" | "account_has_incoming_holds" | "hold_asset_not_paused" | "capture_deferred" | "key_not_permitted" | "key_expired" | "key_daily_limit" | "key_terms_malformed" | "no_restricted_key" | "payment_code_used" | "payment_code_limit" | "no_key_recovery" | "key_recovery_pending" | "key_recovery_delay" | "key_recovery_too_early" | "key_recovery_unsigned" | "alias_malformed" | "alias_taken" | "too_many_aliases" | "no_alias" | "foreign_bank_code" | "payout_malformed" | "no_payout" | "payout_chunk_malformed" | "payout_lines_not_signed" | "payout_chunk_repeated" | "payout_not_yet_valid" | "payout_expired" | "payout_cancelled" | "payout_keys_changed" | "payout_totals_differ" | "payout_not_committed" | "payout_final" | "order_pending" | "account_has_incoming_payouts" | "payout_too_many_lines" | "payout_chunk_stored" | "payout_not_stored" | "payout_header_differs" | "payout_released" | "payout_chunk_not_due" | "return_too_late" | "return_original_differs" | "already_returned" | "return_sequence" | "return_repeated" | "return_exceeds_payment" | "mandate_malformed" | "mandate_exists" | "no_mandate" | "mandate_revoked" | "mandate_paused" | "mandate_not_yet_valid" | "mandate_expired" | "mandate_dormant" | "mandate_used" | "mandate_other_asset" | "mandate_other_payee" | "notice_too_short" | "collection_announced" | "collection_not_announced" | "collection_not_due" | "collection_refused" | "mandate_collection_limit" | "collection_too_soon" | "mandate_period_limit" | "mandate_count_limit" | "mandate_ceiling" | "collection_not_refundable" | "refund_unfunded" | "collection_due_too_late" | "mandate_change_with_collection" | "standing_order_malformed" | "standing_order_exists" | "no_standing_order" | "standing_order_not_due" | "attestation_topic_empty" | "attestation_exists" | "agreement_malformed" | "no_agreement" | "agreement_no_role" | "agreement_step_repeated" | "agreement_already_signed" | "agreement_not_signed" | "agreement_ended" | "agreement_clause_closed" | "agreement_wrong_secret" | "agreement_not_due" | "agreement_attested_before" | "agreement_payment_expected" | "agreement_division_uneven" | "agreement_not_only_payee" | "account_has_agreements" | "settlement_malformed" | "no_clearing" | "no_clearing_member" | "clearing_full" | "clearing_obligations_open" | "settlement_queue_full" | "no_obligation" | "settlement_not_due" | "no_tariff" | "tariff_not_met" | "credit_line_exceeded" | "nothing_to_close_out" | "fx_malformed" | "no_quote" | "quote_limit_exceeded" | "fx_amount_out_of_range" | "fx_rate_worse" | "policy_malformed" | "policy_no_power" | "holder_not_allowed" | "asset_paused" | "asset_redeemed" | "asset_restricted" | "no_expired_points" | "points_expired" | "no_reservation" | "policy_instruction_misplaced" | "attesters_malformed" | "attester_not_trusted" | "delivery_expired" | "delivery_unusable" | "distribution_malformed" | "no_security" | "distribution_exists" | "no_distribution" | "distribution_not_due" | "distribution_in_progress" | "distribution_not_last" | "security_not_redeemable" | "distribution_over_limit" | "distribution_delay_malformed" | "kyc_malformed" | "no_kyc_check" | "no_kyc_consent" | "kyc_documents_differ" | "kyc_level_too_low" | "sealed_note_misplaced" | "contract_code_invalid" | "contract_code_exists" | "no_contract_code" | "contract_malformed" | "no_contract" | "contract_no_party" | "contract_step_repeated" | "contract_already_signed" | "contract_not_signed" | "contract_ended" | "contract_not_due" | "contract_deposits_full" | "contract_failed" | "campaign_paused" | "campaign_not_paused" | "consent_suspended" | "institution_not_removed" | "no_claim" | "claim_units_not_free" | "principal_due" | "no_firm_quote" | "quote_is_firm" | "approval_malformed" | "no_approval_request" | "approval_repeated" | "approval_conflict" | "approval_executed" | "approval_rejected" | "approval_expired" | "approval_void" | "approval_already_given" | "approval_incomplete" | "approval_instructions_differ" | "standing_order_dates_malformed" | "standing_order_repeated" | "standing_order_conflict" | "no_standby" | "link_key_not_proved" | "take_over_wrong_epoch" | "take_over_repeated" | "interbank_malformed" | "interbank_wrong_sequence" | "interbank_channel_full" | "interbank_no_sealing_key" | "interbank_wrong_readers" | "interbank_no_bundle" | "interbank_bundle_closed" | "interbank_bundle_expired" | "interbank_bundle_not_expired" | "interbank_line_repeated" | "interbank_line_not_proved" | "interbank_rejected_above_total" | "reference_reused";
+        RefusalCode: "unauthorised" | "no_institution" | "no_account" | "account_exists" | "account_closed" | "account_frozen" | "not_frozen" | "account_not_empty" | "bad_keys" | "no_asset" | "asset_exists" | "asset_code_reserved" | "too_many_decimals" | "supply_exceeded" | "no_power" | "holding_frozen" | "holding_not_frozen" | "holding_overflow" | "short" | "amount_zero" | "self_transfer" | "amount_bounds" | "order_repeated" | "time_passed" | "time_too_far" | "parts_differ" | "parts_malformed" | "part_zero" | "no_payment" | "refund_sequence" | "refund_exceeds" | "required_balance" | "required_supply" | "required_time" | "record_exists" | "no_record" | "record_count_zero" | "approvals_malformed" | "no_candidate" | "institution_inactive" | "institution_exists" | "too_many_institutions" | "key_in_use" | "candidate_without_node" | "no_change" | "parameter_refused" | "too_few_candidates" | "no_proposal" | "proposal_over" | "no_offence" | "barred_already" | "reveal_malformed" | "gift_exists" | "no_gift" | "no_link" | "shares_malformed" | "gift_claimed" | "gift_over" | "gift_empty" | "not_sponsored" | "claim_not_last" | "offer_malformed" | "no_offer" | "offer_taken" | "offer_over" | "offer_for_another" | "offer_short" | "terms_fixed" | "terms_malformed" | "no_voucher" | "code_used" | "no_code" | "code_over" | "not_yet_valid" | "expired" | "voucher_redeemed" | "no_redeemer" | "spend_too_little" | "not_redeemed" | "one_at_a_time" | "one_per_sale" | "sale_covered" | "budget_spent" | "redeemed_enough" | "passed_enough" | "auction_malformed" | "no_auction" | "auction_over" | "auction_running" | "bid_too_low" | "other_bids" | "no_sealed_bid" | "auction_full" | "price_higher" | "settle_not_last" | "no_request" | "request_paid" | "request_over" | "request_for_another" | "request_amount" | "protocol_not_active" | "too_many_postings" | "state_full" | "invariant_violated" | "idempotency_key_repeated" | "idempotency_key_conflict" | "idempotency_key_malformed" | "hold_reference_empty" | "no_hold" | "hold_exists" | "released_before" | "hold_captured" | "hold_released" | "hold_expired" | "hold_not_expired" | "hold_payee_releases" | "capture_repeated" | "capture_out_of_order" | "capture_exceeds_hold" | "hold_not_increasable" | "hold_total_not_higher" | "account_has_incoming_holds" | "hold_asset_not_paused" | "capture_deferred" | "key_not_permitted" | "key_expired" | "key_daily_limit" | "key_terms_malformed" | "no_restricted_key" | "payment_code_used" | "payment_code_limit" | "no_key_recovery" | "key_recovery_pending" | "key_recovery_delay" | "key_recovery_too_early" | "key_recovery_unsigned" | "alias_malformed" | "alias_taken" | "too_many_aliases" | "no_alias" | "foreign_bank_code" | "payout_malformed" | "no_payout" | "payout_chunk_malformed" | "payout_lines_not_signed" | "payout_chunk_repeated" | "payout_not_yet_valid" | "payout_expired" | "payout_cancelled" | "payout_keys_changed" | "payout_totals_differ" | "payout_not_committed" | "payout_final" | "order_pending" | "account_has_incoming_payouts" | "payout_too_many_lines" | "payout_chunk_stored" | "payout_not_stored" | "payout_header_differs" | "payout_released" | "payout_chunk_not_due" | "return_too_late" | "return_original_differs" | "already_returned" | "return_sequence" | "return_repeated" | "return_exceeds_payment" | "mandate_malformed" | "mandate_exists" | "no_mandate" | "mandate_revoked" | "mandate_paused" | "mandate_not_yet_valid" | "mandate_expired" | "mandate_dormant" | "mandate_used" | "mandate_other_asset" | "mandate_other_payee" | "notice_too_short" | "collection_announced" | "collection_not_announced" | "collection_not_due" | "collection_refused" | "mandate_collection_limit" | "collection_too_soon" | "mandate_period_limit" | "mandate_count_limit" | "mandate_ceiling" | "collection_not_refundable" | "refund_unfunded" | "collection_due_too_late" | "mandate_change_with_collection" | "standing_order_malformed" | "standing_order_exists" | "no_standing_order" | "standing_order_not_due" | "attestation_topic_empty" | "attestation_exists" | "agreement_malformed" | "no_agreement" | "agreement_no_role" | "agreement_step_repeated" | "agreement_already_signed" | "agreement_not_signed" | "agreement_ended" | "agreement_clause_closed" | "agreement_wrong_secret" | "agreement_not_due" | "agreement_attested_before" | "agreement_payment_expected" | "agreement_division_uneven" | "agreement_not_only_payee" | "account_has_agreements" | "settlement_malformed" | "no_clearing" | "no_clearing_member" | "clearing_full" | "clearing_obligations_open" | "settlement_queue_full" | "no_obligation" | "settlement_not_due" | "no_tariff" | "tariff_not_met" | "credit_line_exceeded" | "nothing_to_close_out" | "fx_malformed" | "no_quote" | "quote_limit_exceeded" | "fx_amount_out_of_range" | "fx_rate_worse" | "policy_malformed" | "policy_no_power" | "holder_not_allowed" | "asset_paused" | "asset_redeemed" | "asset_restricted" | "no_expired_points" | "points_expired" | "no_reservation" | "policy_instruction_misplaced" | "attesters_malformed" | "attester_not_trusted" | "delivery_expired" | "delivery_unusable" | "distribution_malformed" | "no_security" | "distribution_exists" | "no_distribution" | "distribution_not_due" | "distribution_in_progress" | "distribution_not_last" | "security_not_redeemable" | "distribution_over_limit" | "distribution_delay_malformed" | "kyc_malformed" | "no_kyc_check" | "no_kyc_consent" | "kyc_documents_differ" | "kyc_level_too_low" | "sealed_note_misplaced" | "contract_code_invalid" | "contract_code_exists" | "no_contract_code" | "contract_malformed" | "no_contract" | "contract_no_party" | "contract_step_repeated" | "contract_already_signed" | "contract_not_signed" | "contract_ended" | "contract_not_due" | "contract_deposits_full" | "contract_failed" | "campaign_paused" | "campaign_not_paused" | "consent_suspended" | "institution_not_removed" | "no_claim" | "claim_units_not_free" | "principal_due" | "no_firm_quote" | "quote_is_firm" | "approval_malformed" | "no_approval_request" | "approval_repeated" | "approval_conflict" | "approval_executed" | "approval_rejected" | "approval_expired" | "approval_void" | "approval_already_given" | "approval_incomplete" | "approval_instructions_differ" | "standing_order_dates_malformed" | "standing_order_repeated" | "standing_order_conflict" | "no_standby" | "link_key_not_proved" | "take_over_wrong_epoch" | "take_over_repeated" | "interbank_malformed" | "interbank_wrong_sequence" | "interbank_channel_full" | "interbank_no_sealing_key" | "interbank_wrong_readers" | "interbank_no_bundle" | "interbank_bundle_closed" | "interbank_bundle_expired" | "interbank_bundle_not_expired" | "interbank_line_repeated" | "interbank_line_not_proved" | "interbank_rejected_above_total" | "asset_prefix_malformed" | "asset_prefix_taken" | "no_shop_grant" | "no_recovery_consent" | "key_recovery_disputed" | "staff_key_as_holder" | "cash_account_stays_open" | "reference_reused";
         /** @description A line of a bundle that the receiver rejects, with the Merkle proof of its amount. */
         RejectedBundleLine: {
             /** @description Its amount, in minor units. */
@@ -9620,8 +10013,10 @@ export interface components {
         };
         /** @description A restricted key that can sign now. */
         RestrictedKey: {
-            /** @description All permissions, if one of them needs protocol 4 or later, which clients of release 0.2.0 cannot read. */
+            /** @description All permissions but `capped`, if one of them needs protocol 4 or later, which clients of release 0.2.0 cannot read. */
             all_permissions?: components["schemas"]["KeyPermission"][];
+            /** @description True if it also has the permission `capped`, which clients of release 0.3.0 cannot read. */
+            is_capped?: boolean;
             /** @description The public key. */
             key: components["schemas"]["PublicKeyText"];
             /** @description What it has spent today (UTC), for each of its limits. */
@@ -9687,6 +10082,68 @@ export interface components {
             kind: "restricted-key-revoke";
             /** @description The account or institution, whose own keys must sign. */
             owner: components["schemas"]["ActorText"];
+        };
+        /**
+         * @description Agrees that a key recovery of the frozen account prevails 30 days after an objection. The account's keys sign.
+         *     Needs protocol 5.
+         * @example {
+         *       "account": "AB11-1001",
+         *       "is_given": true,
+         *       "kind": "rights-consent"
+         *     }
+         */
+        RightsConsentInstruction: {
+            /** @description The account. */
+            account: components["schemas"]["AccountText"];
+            /** @description False withdraws the consent, which then ends after 90 days. */
+            is_given: boolean;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "rights-consent";
+        };
+        /**
+         * @description Gives an account a public name, and lets its current keys issue vouchers and points. It replaces the account's
+         *     earlier grant. The account's institution signs. Needs protocol 5.
+         * @example {
+         *       "account": "AB11-1001",
+         *       "asset_prefix": "CAFE",
+         *       "kind": "rights-grant",
+         *       "name": "Lotus",
+         *       "until": "1830000000000"
+         *     }
+         */
+        RightsGrantInstruction: {
+            /** @description The shop's account. */
+            account: components["schemas"]["AccountText"];
+            /** @description How the codes of its assets must begin. */
+            asset_prefix: components["schemas"]["AssetPrefixText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "rights-grant";
+            /** @description Its public name; empty for none. */
+            name: components["schemas"]["ShopNameText"];
+            /** @description When the grant expires, in milliseconds since 1970. */
+            until: components["schemas"]["Whole"];
+        };
+        /**
+         * @description Ends an account's grant. The account's institution signs. Needs protocol 5.
+         * @example {
+         *       "account": "AB11-1001",
+         *       "kind": "rights-revoke"
+         *     }
+         */
+        RightsRevokeInstruction: {
+            /** @description The shop's account. */
+            account: components["schemas"]["AccountText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "rights-revoke";
         };
         /** @description A page of the paid orders of a run. It can be empty even if more pages follow. */
         RunOrderPage: {
@@ -10165,11 +10622,35 @@ export interface components {
              */
             label?: string;
         };
+        /** @description A right to issue vouchers and points. */
+        ShopGrant: {
+            /** @description The shop's account. For a grant to a key the node infers it, and leaves it out unless one account fits best. */
+            account?: components["schemas"]["AccountText"];
+            /** @description How the codes of its assets begin. */
+            asset_prefix: components["schemas"]["AssetPrefixText"];
+            /** @description False if it has expired or the bank's operator keys have changed. Such a grant to a key is not listed. */
+            is_valid: boolean;
+            /** @description Present if the grant is a restricted key of the bank, which does not follow the account's keys. */
+            key?: components["schemas"]["PublicKeyText"];
+            /** @description The public name, or the key's label. */
+            name: string;
+            /** @description When it expires, in milliseconds since 1970. */
+            until: components["schemas"]["Whole"];
+        };
+        /** @description A page of grants. An empty page can have a successor. */
+        ShopGrantPage: {
+            /** @description The grants to accounts, and then those to keys. */
+            grants: components["schemas"]["ShopGrant"][];
+            /** @description Pass it as `after` for the next page. Absent on the last page. */
+            next?: string;
+        };
         /** @description Those of some accounts that are shops. */
         ShopList: {
             /** @description The shops, in request order. */
             shops: components["schemas"]["Shop"][];
         };
+        /** @description The public name of a shop. At most 70 bytes of UTF-8. */
+        ShopNameText: string;
         /**
          * @description The status of a redemption code.
          * @enum {string}
@@ -10302,6 +10783,32 @@ export interface components {
              * @enum {string}
              */
             kind: "sponsor";
+        };
+        /** @description An action of a member of staff or of the operator. */
+        StaffAction: {
+            /** @description The account whose record it concerns. */
+            account?: components["schemas"]["AccountText"];
+            /** @description The key or credential that took it; empty where a node executed an approved request. */
+            by: string;
+            /** @description The transaction. */
+            content?: components["schemas"]["TransactionContent"];
+            /** @description That key's desk name, also after its revocation. */
+            desk?: string;
+            /** @description `transaction`, or `change`, `export` or `erasure` of a customer's record. Later releases may add values. */
+            kind: string;
+            /** @description When it was taken, in milliseconds since 1970. */
+            time: components["schemas"]["Whole"];
+            /** @description The transaction's id. */
+            transaction?: string;
+        };
+        /** @description A page of staff actions, newest first. */
+        StaffActionPage: {
+            /** @description The actions. */
+            actions: components["schemas"]["StaffAction"][];
+            /** @description Pass it as `after` for the next page. Absent on the last page. */
+            next?: string;
+            /** @description Why records may be missing, if they may. */
+            partial?: string;
         };
         /**
          * @description The stage of an agreement or a contract.
@@ -10777,6 +11284,35 @@ export interface components {
         };
         /** @description A text document. */
         Text: string;
+        /** @description A till's record of a sale, or of the close of a day. */
+        TillRecord: {
+            /** @description The shop's account. */
+            account: components["schemas"]["AccountText"];
+            /** @description The till's own text, of at most 32,768 bytes. */
+            body: string;
+            /** @description The till's name for it, of at most 100 bytes. */
+            id: string;
+            /** @description `sale` or `close`. */
+            kind: string;
+            /** @description The till's public key. */
+            till: string;
+            /** @description When the sale or the close was made, in milliseconds since 1970. */
+            time: components["schemas"]["Whole"];
+            /**
+             * Format: int32
+             * @description A sale with a higher version replaces the stored one. A close never changes.
+             */
+            version: number;
+        };
+        /** @description A page of tills' records, oldest first. */
+        TillRecordPage: {
+            /** @description Pass it as `after` for the next page. Absent on the last page. */
+            next?: string;
+            /** @description Why records may be missing, if they may. */
+            partial?: string;
+            /** @description The records. */
+            records: components["schemas"]["TillRecord"][];
+        };
         /** @description What an attestation is about. At most 70 bytes of UTF-8. */
         TopicText: string;
         /** @description A payment with its status. */
@@ -10839,10 +11375,12 @@ export interface components {
         };
         /** @description The content of a transaction. */
         TransactionContent: {
-            /** @description The instructions, if one of them needs protocol 4 or later, which clients of release 0.2.0 cannot read. */
+            /** @description The instructions, if the newest of them needs protocol 4, which clients of release 0.2.0 cannot read. */
             all_instructions?: components["schemas"]["InstructionFields"][];
-            /** @description The instructions. In JSON it is empty if `all_instructions` is present. */
+            /** @description The instructions. In JSON it is empty if `all_instructions` or `instructions_v5` is present. */
             instructions: components["schemas"]["InstructionFields"][];
+            /** @description The instructions, if one of them needs protocol 5, which clients of release 0.3.0 cannot read. */
+            instructions_v5?: components["schemas"]["InstructionFields"][];
             /** @description A human-readable description of each instruction. */
             meaning: string[];
             /** @description The client's reference, 32 hexadecimal digits. */
@@ -13270,6 +13808,176 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["PaidOrderPage"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_recovery_terms: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path: {
+                /** @description The account. */
+                account: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The consent and the recovery. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RecoveryTerms"];
                 };
             };
             /** @description `malformed`: the request is invalid. */
@@ -16659,6 +17367,180 @@ export interface operations {
             };
         };
     };
+    list_staff_actions: {
+        parameters: {
+            query?: {
+                /** @description Only those that concern this account. */
+                account?: components["schemas"]["AccountText"];
+                /** @description Only those of this key or credential. It cannot be combined with `account`. */
+                by?: string;
+                /** @description The `next` of the page before. */
+                after?: string;
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of actions. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["StaffActionPage"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     list_alerts: {
         parameters: {
             query?: never;
@@ -16678,6 +17560,1572 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Alerts"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    list_cases: {
+        parameters: {
+            query?: {
+                /** @description Only those of this account. It is required unless the caller's scope has the whole bank. */
+                account?: components["schemas"]["AccountText"];
+                /** @description If true, only the work list, oldest first. Otherwise all, newest first. */
+                open?: boolean;
+                /** @description The `next` of the page before. */
+                after?: string;
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of cases. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BankCasePage"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_case: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path: {
+                /** @description The case's id. */
+                case: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The case. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BankCase"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    add_case_note: {
+        parameters: {
+            query?: {
+                /** @description The SHA-256 hash of the body, in hexadecimal. It is required at the public listener. */
+                sha256?: string;
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path: {
+                /** @description The case's id. */
+                case: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CaseNote"];
+            };
+        };
+        responses: {
+            /** @description The case. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BankCase"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    search_customers: {
+        parameters: {
+            query?: {
+                /** @description The SHA-256 hash of the body, in hexadecimal. It is required at the public listener. */
+                sha256?: string;
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CustomerSearch"];
+            };
+        };
+        responses: {
+            /** @description A page of customers. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CustomerPage"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_customer: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path: {
+                /** @description The account. */
+                account: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The record. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CustomerDetails"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    change_customer: {
+        parameters: {
+            query?: {
+                /** @description The SHA-256 hash of the body, in hexadecimal. It is required at the public listener. */
+                sha256?: string;
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path: {
+                /** @description The account. */
+                account: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CustomerChange"];
+            };
+        };
+        responses: {
+            /** @description The record. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CustomerDetails"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    erase_customer: {
+        parameters: {
+            query?: {
+                /** @description The SHA-256 hash of the body, in hexadecimal. It is required at the public listener. */
+                sha256?: string;
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path: {
+                /** @description The account. */
+                account: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["EmptyBody"];
+            };
+        };
+        responses: {
+            /** @description The erased record. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CustomerDetails"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    export_customer: {
+        parameters: {
+            query?: {
+                /** @description The SHA-256 hash of the body, in hexadecimal. It is required at the public listener. */
+                sha256?: string;
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path: {
+                /** @description The account. */
+                account: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["EmptyBody"];
+            };
+        };
+        responses: {
+            /** @description The records. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CustomerExport"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    find_bank_request: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path: {
+                /** @description The request's reference. */
+                reference: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The request. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BankRequest"];
                 };
             };
             /** @description `malformed`: the request is invalid. */
@@ -20850,6 +23298,178 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ChannelPage"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_recovery_progress: {
+        parameters: {
+            query: {
+                /** @description The account. */
+                account: components["schemas"]["AccountText"];
+                /** @description One of the new keys. */
+                key: components["schemas"]["PublicKeyText"];
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The recovery. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RecoveryProgress"];
                 };
             };
             /** @description `malformed`: the request is invalid. */
@@ -30222,6 +32842,178 @@ export interface operations {
             };
         };
     };
+    list_shop_grants: {
+        parameters: {
+            query: {
+                /** @description A bank, or one of its accounts. */
+                owner: components["schemas"]["ActorText"];
+                /** @description The `next` of the previous page. */
+                after?: string;
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of grants. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ShopGrantPage"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     list_shops: {
         parameters: {
             query: {
@@ -31437,6 +34229,353 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Successors"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    list_till_records: {
+        parameters: {
+            query: {
+                /** @description The shop's account. */
+                account: components["schemas"]["AccountText"];
+                /** @description Only those of this till. */
+                till?: string;
+                /** @description Only those from this time on. */
+                from?: components["schemas"]["Whole"];
+                /** @description The `next` of the page before. */
+                after?: string;
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of records. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TillRecordPage"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    put_till_record: {
+        parameters: {
+            query?: {
+                /** @description The SHA-256 hash of the body, in hexadecimal. It is required at the public listener. */
+                sha256?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["TillRecord"];
+            };
+        };
+        responses: {
+            /** @description The stored record. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TillRecord"];
                 };
             };
             /** @description `malformed`: the request is invalid. */

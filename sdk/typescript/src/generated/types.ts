@@ -1872,6 +1872,11 @@ export type EventKind =
   | {
       type: 'Interbank';
       value: InterbankEvent;
+    }
+  /** Of `rights`. */
+  | {
+      type: 'Rights';
+      value: RightsEvent;
     };
 
 /**
@@ -3145,6 +3150,11 @@ export type Instruction =
   | {
       type: 'Interbank';
       value: InterbankInstruction;
+    }
+  /** An instruction of `rights`. */
+  | {
+      type: 'Rights';
+      value: RightsInstruction;
     };
 
 /** An open bundle. */
@@ -6091,6 +6101,11 @@ export type RefusalReason =
   | {
       type: 'Interbank';
       value: InterbankRefusal;
+    }
+  /** Of `rights`. */
+  | {
+      type: 'Rights';
+      value: RightsRefusal;
     };
 
 /** A request as the ledger keeps it. */
@@ -6217,7 +6232,9 @@ export type RestrictedKeyPermission =
   /** For an institution's staff: opening and freezing accounts, and signing up shops. From protocol 4. */
   | 'Teller'
   /** For staff: approving requests together with a second officer. From protocol 4. */
-  | 'Officer';
+  | 'Officer'
+  /** Beside `Officer`: the requests that the key approves count against its daily limits. From protocol 5. */
+  | 'Capped';
 
 /** Why a restricted key can't be used, granted or revoked. */
 export type RestrictedKeyRefusal =
@@ -6288,6 +6305,163 @@ export interface RevealAnchor {
   /** The epoch in which it was registered: which of its key's chains it is. */
   epoch: Epoch;
 }
+
+/** There are none. */
+export type RightsEvent = never;
+
+/** An instruction. */
+export type RightsInstruction =
+  /**
+   * An institution gives its account a public name, and lets it issue vouchers and points. It replaces an earlier
+   * grant.
+   */
+  | {
+      type: 'Grant';
+      account: AccountId;
+      assetPrefix: string;
+      name: string;
+      until: Timestamp;
+    }
+  /** The institution ends that grant. */
+  | {
+      type: 'Revoke';
+      account: AccountId;
+    }
+  /**
+   * The holder agrees that a recovery of the frozen account prevails over an objection, or gives notice of the end of
+   * that.
+   */
+  | {
+      type: 'Consent';
+      account: AccountId;
+      isGiven: boolean;
+    };
+
+/** A state key. */
+export type RightsKey =
+  /** A shop's grant. */
+  | {
+      type: 'Shop';
+      value: AccountId;
+    }
+  /** The shop to which an institution has granted the asset prefix with this hash. */
+  | {
+      type: 'Prefix';
+      institution: string;
+      digest: Digest;
+    }
+  /** A holder's consent. */
+  | {
+      type: 'Consent';
+      value: AccountId;
+    }
+  /** An account's last key recovery. */
+  | {
+      type: 'Recovery';
+      value: AccountId;
+    }
+  /** An account that is or was a settlement account. */
+  | {
+      type: 'Settles';
+      value: AccountId;
+    }
+  /** What a staff key has used of its institution's state quota. */
+  | {
+      type: 'Quota';
+      institution: string;
+      publicKey: PublicKey;
+    };
+
+/** An account's last key recovery. Internal to Syndic's crates. */
+export interface RightsRecovery {
+  /** The new keys. */
+  keys: KeySet;
+  /** From when it can be completed. */
+  effective: Timestamp;
+  /** Whether the holder's consent was in force at its start. */
+  hasConsent: boolean;
+  /** How far it has come. */
+  stage: RightsStage;
+}
+
+/** Why an instruction is refused. */
+export type RightsRefusal =
+  /** No asset code can begin with the prefix. */
+  | { type: 'Malformed' }
+  /** Another account has the prefix. */
+  | { type: 'PrefixTaken' }
+  /** The account has no grant. */
+  | { type: 'NoGrant' }
+  /** There is no consent to withdraw. */
+  | { type: 'NoConsent' }
+  /** The recovery was objected to before, and can be completed from this time. */
+  | {
+      type: 'Disputed';
+      value: Timestamp;
+    }
+  /** Staff would give an account this staff key. */
+  | {
+      type: 'StaffKey';
+      value: PublicKey;
+    }
+  /** A member's cash account would be closed. */
+  | { type: 'CashAccount' };
+
+/** A shop's grant. Internal to Syndic's crates. */
+export interface RightsShop {
+  /** The digest of the operator keys at the grant. The right to issue ends when they change. */
+  grantedBy: Digest;
+  /** How the codes of its assets begin. */
+  assetPrefix: string;
+  /** Its public name; empty for none. */
+  name: string;
+  /** When it expires (exclusive). */
+  until: Timestamp;
+}
+
+/** How far a recovery has come. A started or disputed one may have lapsed since. */
+export type RightsStage =
+  /** Nobody has objected. */
+  | { type: 'Started' }
+  /** The account's keys objected at this time, which only delayed it. */
+  | {
+      type: 'Disputed';
+      value: Timestamp;
+    }
+  /** The account's keys ended it at this time. */
+  | {
+      type: 'Stopped';
+      value: Timestamp;
+    }
+  /** The institution ended it. */
+  | { type: 'Withdrawn' }
+  /** The new keys took over. */
+  | { type: 'Completed' };
+
+/** A state entry, of the key with the same name. */
+export type RightsState =
+  /** The grant. */
+  | ({ type: 'Shop' } & RightsShop)
+  /** The shop. */
+  | {
+      type: 'Prefix';
+      value: AccountId;
+    }
+  /** When it ends (exclusive), if it was withdrawn. */
+  | {
+      type: 'Consent';
+      value?: Timestamp | undefined;
+    }
+  /** The recovery. */
+  | ({ type: 'Recovery' } & RightsRecovery)
+  /** It has no content. */
+  | { type: 'Settles' }
+  /** The entries that were added in the day that ends at `until`. */
+  | {
+      type: 'Quota';
+      entries: bigint;
+      until: Timestamp;
+    };
 
 /** Who belongs to the consortium. */
 export interface RosterState {
@@ -7303,6 +7477,11 @@ export type StateKey =
   | {
       type: 'Interbank';
       value: InterbankKey;
+    }
+  /** Of `rights`. */
+  | {
+      type: 'Rights';
+      value: RightsKey;
     };
 
 /** What the state says about one key, and the way to the state root. */
@@ -7467,6 +7646,11 @@ export type StateValue =
   | {
       type: 'Interbank';
       value: InterbankState;
+    }
+  /** Of `rights`. */
+  | {
+      type: 'Rights';
+      value: RightsState;
     };
 
 /** What a proof is about. */

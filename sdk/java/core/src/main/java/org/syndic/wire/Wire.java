@@ -5548,6 +5548,7 @@ public final class Wire {
                 case 23 -> new PaymentOrder(PaymentOrderEvent.CODEC.read(in));
                 case 24 -> new Standby(StandbyEvent.CODEC.read(in));
                 case 25 -> new Interbank(InterbankEvent.CODEC.read(in));
+                case 26 -> new Rights(RightsEvent.CODEC.read(in));
                 default -> throw Decoder.unknownTag("EventKind", tag);
             };
         }
@@ -5887,6 +5888,19 @@ public final class Wire {
             public void write(Encoder out) {
                 out.integer(25);
                 InterbankEvent.CODEC.write(out, this.value);
+            }
+        }
+
+        /** Of <code>rights</code>. */
+        record Rights(RightsEvent value) implements EventKind {
+            public Rights {
+                value = RightsEvent.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(26);
+                RightsEvent.CODEC.write(out, this.value);
             }
         }
     }
@@ -8495,6 +8509,7 @@ public final class Wire {
                 case 66 -> new PaymentOrder(PaymentOrderInstruction.CODEC.read(in));
                 case 67 -> new Standby(StandbyInstruction.CODEC.read(in));
                 case 68 -> new Interbank(InterbankInstruction.CODEC.read(in));
+                case 69 -> new Rights(RightsInstruction.CODEC.read(in));
                 default -> throw Decoder.unknownTag("Instruction", tag);
             };
         }
@@ -9739,6 +9754,19 @@ public final class Wire {
             public void write(Encoder out) {
                 out.integer(68);
                 InterbankInstruction.CODEC.write(out, this.value);
+            }
+        }
+
+        /** An instruction of <code>rights</code>. */
+        record Rights(RightsInstruction value) implements Instruction {
+            public Rights {
+                value = RightsInstruction.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(69);
+                RightsInstruction.CODEC.write(out, this.value);
             }
         }
     }
@@ -16975,6 +17003,7 @@ public final class Wire {
                 case 127 -> new PaymentOrder(PaymentOrderRefusal.CODEC.read(in));
                 case 128 -> new Standby(StandbyRefusal.CODEC.read(in));
                 case 129 -> new Interbank(InterbankRefusal.CODEC.read(in));
+                case 130 -> new Rights(RightsRefusal.CODEC.read(in));
                 default -> throw Decoder.unknownTag("RefusalReason", tag);
             };
         }
@@ -18807,6 +18836,19 @@ public final class Wire {
                 InterbankRefusal.CODEC.write(out, this.value);
             }
         }
+
+        /** Of <code>rights</code>. */
+        record Rights(RightsRefusal value) implements RefusalReason {
+            public Rights {
+                value = RightsRefusal.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(130);
+                RightsRefusal.CODEC.write(out, this.value);
+            }
+        }
     }
 
     /**
@@ -19124,7 +19166,12 @@ public final class Wire {
         /** For an institution's staff: opening and freezing accounts, and signing up shops. From protocol 4. */
         TELLER(15),
         /** For staff: approving requests together with a second officer. From protocol 4. */
-        OFFICER(16);
+        OFFICER(16),
+        /**
+         * Beside <code>Officer</code>: the requests that the key approves count against its daily limits. From protocol
+         * 5.
+         */
+        CAPPED(17);
 
         public static final Codec<RestrictedKeyPermission> CODEC = Codec.of(RestrictedKeyPermission::read);
 
@@ -19148,6 +19195,7 @@ public final class Wire {
                 case 14 -> PAY_ONCE;
                 case 15 -> TELLER;
                 case 16 -> OFFICER;
+                case 17 -> CAPPED;
                 default -> throw Decoder.unknownTag("RestrictedKeyPermission", tag);
             };
         }
@@ -19381,6 +19429,522 @@ public final class Wire {
             Digest.CODEC.write(out, this.anchor);
             Codecs.U32.write(out, this.links);
             Codecs.U64.write(out, this.epoch);
+        }
+    }
+
+    /** There are none. */
+    public enum RightsEvent implements Encodable {
+        ;
+
+        public static final Codec<RightsEvent> CODEC = Codec.of(RightsEvent::read);
+
+        private static RightsEvent read(Decoder in) {
+            int tag = in.tag();
+            throw Decoder.unknownTag("RightsEvent", tag);
+        }
+
+        private final int tag;
+
+        RightsEvent(int tag) {
+            this.tag = tag;
+        }
+
+        @Override
+        public void write(Encoder out) {
+            out.integer(tag);
+        }
+    }
+
+    /** An instruction. */
+    public sealed interface RightsInstruction extends Encodable {
+        Codec<RightsInstruction> CODEC = Codec.of(RightsInstruction::read);
+
+        private static RightsInstruction read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> new Grant(
+                        AccountId.CODEC.read(in),
+                        Codecs.text(12).read(in),
+                        Codecs.text(70).read(in),
+                        Codecs.TIME.read(in));
+                case 1 -> new Revoke(AccountId.CODEC.read(in));
+                case 2 -> new Consent(AccountId.CODEC.read(in), Codecs.BOOL.read(in));
+                default -> throw Decoder.unknownTag("RightsInstruction", tag);
+            };
+        }
+
+        /**
+         * An institution gives its account a public name, and lets it issue vouchers and points. It replaces an earlier
+         * grant.
+         */
+        record Grant(AccountId account, String assetPrefix, String name, Instant until) implements RightsInstruction {
+            public Grant {
+                account = AccountId.CODEC.check("account", account);
+                assetPrefix = Codecs.text(12).check("assetPrefix", assetPrefix);
+                name = Codecs.text(70).check("name", name);
+                until = Codecs.TIME.check("until", until);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(0);
+                AccountId.CODEC.write(out, this.account);
+                Codecs.text(12).write(out, this.assetPrefix);
+                Codecs.text(70).write(out, this.name);
+                Codecs.TIME.write(out, this.until);
+            }
+        }
+
+        /** The institution ends that grant. */
+        record Revoke(AccountId account) implements RightsInstruction {
+            public Revoke {
+                account = AccountId.CODEC.check("account", account);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(1);
+                AccountId.CODEC.write(out, this.account);
+            }
+        }
+
+        /**
+         * The holder agrees that a recovery of the frozen account prevails over an objection, or gives notice of the
+         * end of that.
+         */
+        record Consent(AccountId account, boolean isGiven) implements RightsInstruction {
+            public Consent {
+                account = AccountId.CODEC.check("account", account);
+                isGiven = Codecs.BOOL.check("isGiven", isGiven);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(2);
+                AccountId.CODEC.write(out, this.account);
+                Codecs.BOOL.write(out, this.isGiven);
+            }
+        }
+    }
+
+    /** A state key. */
+    public sealed interface RightsKey extends Encodable {
+        Codec<RightsKey> CODEC = Codec.of(RightsKey::read);
+
+        private static RightsKey read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> new Shop(AccountId.CODEC.read(in));
+                case 1 -> new Prefix(InstitutionCode.CODEC.read(in), Digest.CODEC.read(in));
+                case 2 -> new Consent(AccountId.CODEC.read(in));
+                case 3 -> new Recovery(AccountId.CODEC.read(in));
+                case 4 -> new Settles(AccountId.CODEC.read(in));
+                case 5 -> new Quota(InstitutionCode.CODEC.read(in), PublicKey.CODEC.read(in));
+                default -> throw Decoder.unknownTag("RightsKey", tag);
+            };
+        }
+
+        /** A shop's grant. */
+        record Shop(AccountId value) implements RightsKey {
+            public Shop {
+                value = AccountId.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(0);
+                AccountId.CODEC.write(out, this.value);
+            }
+        }
+
+        /** The shop to which an institution has granted the asset prefix with this hash. */
+        record Prefix(InstitutionCode institution, Digest digest) implements RightsKey {
+            public Prefix {
+                institution = InstitutionCode.CODEC.check("institution", institution);
+                digest = Digest.CODEC.check("digest", digest);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(1);
+                InstitutionCode.CODEC.write(out, this.institution);
+                Digest.CODEC.write(out, this.digest);
+            }
+        }
+
+        /** A holder's consent. */
+        record Consent(AccountId value) implements RightsKey {
+            public Consent {
+                value = AccountId.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(2);
+                AccountId.CODEC.write(out, this.value);
+            }
+        }
+
+        /** An account's last key recovery. */
+        record Recovery(AccountId value) implements RightsKey {
+            public Recovery {
+                value = AccountId.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(3);
+                AccountId.CODEC.write(out, this.value);
+            }
+        }
+
+        /** An account that is or was a settlement account. */
+        record Settles(AccountId value) implements RightsKey {
+            public Settles {
+                value = AccountId.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(4);
+                AccountId.CODEC.write(out, this.value);
+            }
+        }
+
+        /** What a staff key has used of its institution's state quota. */
+        record Quota(InstitutionCode institution, PublicKey publicKey) implements RightsKey {
+            public Quota {
+                institution = InstitutionCode.CODEC.check("institution", institution);
+                publicKey = PublicKey.CODEC.check("publicKey", publicKey);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(5);
+                InstitutionCode.CODEC.write(out, this.institution);
+                PublicKey.CODEC.write(out, this.publicKey);
+            }
+        }
+    }
+
+    /**
+     * An account's last key recovery. Internal to Syndic's crates.
+     *
+     * @param keys The new keys.
+     * @param effective From when it can be completed.
+     * @param hasConsent Whether the holder's consent was in force at its start.
+     * @param stage How far it has come.
+     */
+    public record RightsRecovery(
+            KeySet keys,
+            Instant effective,
+            boolean hasConsent,
+            RightsStage stage) implements Encodable {
+        public static final Codec<RightsRecovery> CODEC = Codec.of(RightsRecovery::read);
+
+        private static RightsRecovery read(Decoder in) {
+            return new RightsRecovery(
+                    KeySet.CODEC.read(in.version(1)),
+                    Codecs.TIME.read(in),
+                    Codecs.BOOL.read(in),
+                    RightsStage.CODEC.read(in));
+        }
+
+        public RightsRecovery {
+            keys = KeySet.CODEC.check("keys", keys);
+            effective = Codecs.TIME.check("effective", effective);
+            hasConsent = Codecs.BOOL.check("hasConsent", hasConsent);
+            stage = RightsStage.CODEC.check("stage", stage);
+        }
+
+        @Override
+        public void write(Encoder out) {
+            out.octet(1);
+            KeySet.CODEC.write(out, this.keys);
+            Codecs.TIME.write(out, this.effective);
+            Codecs.BOOL.write(out, this.hasConsent);
+            RightsStage.CODEC.write(out, this.stage);
+        }
+    }
+
+    /** Why an instruction is refused. */
+    public sealed interface RightsRefusal extends Encodable {
+        Codec<RightsRefusal> CODEC = Codec.of(RightsRefusal::read);
+
+        private static RightsRefusal read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> new Malformed();
+                case 1 -> new PrefixTaken();
+                case 2 -> new NoGrant();
+                case 3 -> new NoConsent();
+                case 4 -> new Disputed(Codecs.TIME.read(in));
+                case 5 -> new StaffKey(PublicKey.CODEC.read(in));
+                case 6 -> new CashAccount();
+                default -> throw Decoder.unknownTag("RightsRefusal", tag);
+            };
+        }
+
+        /** No asset code can begin with the prefix. */
+        record Malformed() implements RightsRefusal {
+            @Override
+            public void write(Encoder out) {
+                out.integer(0);
+            }
+        }
+
+        /** Another account has the prefix. */
+        record PrefixTaken() implements RightsRefusal {
+            @Override
+            public void write(Encoder out) {
+                out.integer(1);
+            }
+        }
+
+        /** The account has no grant. */
+        record NoGrant() implements RightsRefusal {
+            @Override
+            public void write(Encoder out) {
+                out.integer(2);
+            }
+        }
+
+        /** There is no consent to withdraw. */
+        record NoConsent() implements RightsRefusal {
+            @Override
+            public void write(Encoder out) {
+                out.integer(3);
+            }
+        }
+
+        /** The recovery was objected to before, and can be completed from this time. */
+        record Disputed(Instant value) implements RightsRefusal {
+            public Disputed {
+                value = Codecs.TIME.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(4);
+                Codecs.TIME.write(out, this.value);
+            }
+        }
+
+        /** Staff would give an account this staff key. */
+        record StaffKey(PublicKey value) implements RightsRefusal {
+            public StaffKey {
+                value = PublicKey.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(5);
+                PublicKey.CODEC.write(out, this.value);
+            }
+        }
+
+        /** A member's cash account would be closed. */
+        record CashAccount() implements RightsRefusal {
+            @Override
+            public void write(Encoder out) {
+                out.integer(6);
+            }
+        }
+    }
+
+    /**
+     * A shop's grant. Internal to Syndic's crates.
+     *
+     * @param grantedBy The digest of the operator keys at the grant. The right to issue ends when they change.
+     * @param assetPrefix How the codes of its assets begin.
+     * @param name Its public name; empty for none.
+     * @param until When it expires (exclusive).
+     */
+    public record RightsShop(Digest grantedBy, String assetPrefix, String name, Instant until) implements Encodable {
+        public static final Codec<RightsShop> CODEC = Codec.of(RightsShop::read);
+
+        private static RightsShop read(Decoder in) {
+            return new RightsShop(
+                    Digest.CODEC.read(in.version(1)),
+                    Codecs.text(12).read(in),
+                    Codecs.text(70).read(in),
+                    Codecs.TIME.read(in));
+        }
+
+        public RightsShop {
+            grantedBy = Digest.CODEC.check("grantedBy", grantedBy);
+            assetPrefix = Codecs.text(12).check("assetPrefix", assetPrefix);
+            name = Codecs.text(70).check("name", name);
+            until = Codecs.TIME.check("until", until);
+        }
+
+        @Override
+        public void write(Encoder out) {
+            out.octet(1);
+            Digest.CODEC.write(out, this.grantedBy);
+            Codecs.text(12).write(out, this.assetPrefix);
+            Codecs.text(70).write(out, this.name);
+            Codecs.TIME.write(out, this.until);
+        }
+    }
+
+    /** How far a recovery has come. A started or disputed one may have lapsed since. */
+    public sealed interface RightsStage extends Encodable {
+        Codec<RightsStage> CODEC = Codec.of(RightsStage::read);
+
+        private static RightsStage read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> new Started();
+                case 1 -> new Disputed(Codecs.TIME.read(in));
+                case 2 -> new Stopped(Codecs.TIME.read(in));
+                case 3 -> new Withdrawn();
+                case 4 -> new Completed();
+                default -> throw Decoder.unknownTag("RightsStage", tag);
+            };
+        }
+
+        /** Nobody has objected. */
+        record Started() implements RightsStage {
+            @Override
+            public void write(Encoder out) {
+                out.integer(0);
+            }
+        }
+
+        /** The account's keys objected at this time, which only delayed it. */
+        record Disputed(Instant value) implements RightsStage {
+            public Disputed {
+                value = Codecs.TIME.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(1);
+                Codecs.TIME.write(out, this.value);
+            }
+        }
+
+        /** The account's keys ended it at this time. */
+        record Stopped(Instant value) implements RightsStage {
+            public Stopped {
+                value = Codecs.TIME.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(2);
+                Codecs.TIME.write(out, this.value);
+            }
+        }
+
+        /** The institution ended it. */
+        record Withdrawn() implements RightsStage {
+            @Override
+            public void write(Encoder out) {
+                out.integer(3);
+            }
+        }
+
+        /** The new keys took over. */
+        record Completed() implements RightsStage {
+            @Override
+            public void write(Encoder out) {
+                out.integer(4);
+            }
+        }
+    }
+
+    /** A state entry, of the key with the same name. */
+    public sealed interface RightsState extends Encodable {
+        Codec<RightsState> CODEC = Codec.of(RightsState::read);
+
+        private static RightsState read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> new Shop(RightsShop.CODEC.read(in));
+                case 1 -> new Prefix(AccountId.CODEC.read(in));
+                case 2 -> new Consent(Codecs.option(Codecs.TIME).read(in));
+                case 3 -> new Recovery(RightsRecovery.CODEC.read(in));
+                case 4 -> new Settles();
+                case 5 -> new Quota(Codecs.U64.read(in), Codecs.TIME.read(in));
+                default -> throw Decoder.unknownTag("RightsState", tag);
+            };
+        }
+
+        /** The grant. */
+        record Shop(RightsShop value) implements RightsState {
+            public Shop {
+                value = RightsShop.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(0);
+                RightsShop.CODEC.write(out, this.value);
+            }
+        }
+
+        /** The shop. */
+        record Prefix(AccountId value) implements RightsState {
+            public Prefix {
+                value = AccountId.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(1);
+                AccountId.CODEC.write(out, this.value);
+            }
+        }
+
+        /** When it ends (exclusive), if it was withdrawn. */
+        record Consent(Optional<Instant> value) implements RightsState {
+            public Consent {
+                value = Codecs.option(Codecs.TIME).check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(2);
+                Codecs.option(Codecs.TIME).write(out, this.value);
+            }
+        }
+
+        /** The recovery. */
+        record Recovery(RightsRecovery value) implements RightsState {
+            public Recovery {
+                value = RightsRecovery.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(3);
+                RightsRecovery.CODEC.write(out, this.value);
+            }
+        }
+
+        /** It has no content. */
+        record Settles() implements RightsState {
+            @Override
+            public void write(Encoder out) {
+                out.integer(4);
+            }
+        }
+
+        /** The entries that were added in the day that ends at <code>until</code>. */
+        record Quota(long entries, Instant until) implements RightsState {
+            public Quota {
+                entries = Codecs.U64.check("entries", entries);
+                until = Codecs.TIME.check("until", until);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(5);
+                Codecs.U64.write(out, this.entries);
+                Codecs.TIME.write(out, this.until);
+            }
         }
     }
 
@@ -21891,6 +22455,7 @@ public final class Wire {
                 case 52 -> new PaymentOrder(PaymentOrderKey.CODEC.read(in));
                 case 53 -> new Standby(InstitutionCode.CODEC.read(in));
                 case 54 -> new Interbank(InterbankKey.CODEC.read(in));
+                case 55 -> new Rights(RightsKey.CODEC.read(in));
                 default -> throw Decoder.unknownTag("StateKey", tag);
             };
         }
@@ -22601,6 +23166,19 @@ public final class Wire {
                 InterbankKey.CODEC.write(out, this.value);
             }
         }
+
+        /** Of <code>rights</code>. */
+        record Rights(RightsKey value) implements StateKey {
+            public Rights {
+                value = RightsKey.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(55);
+                RightsKey.CODEC.write(out, this.value);
+            }
+        }
     }
 
     /**
@@ -22704,6 +23282,7 @@ public final class Wire {
                 case 52 -> new PaymentOrder(PaymentOrderState.CODEC.read(in));
                 case 53 -> new Standby(StandbyState.CODEC.read(in));
                 case 54 -> new Interbank(InterbankState.CODEC.read(in));
+                case 55 -> new Rights(RightsState.CODEC.read(in));
                 default -> throw Decoder.unknownTag("StateValue", tag);
             };
         }
@@ -23420,6 +23999,19 @@ public final class Wire {
             public void write(Encoder out) {
                 out.integer(54);
                 InterbankState.CODEC.write(out, this.value);
+            }
+        }
+
+        /** Of <code>rights</code>. */
+        record Rights(RightsState value) implements StateValue {
+            public Rights {
+                value = RightsState.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(55);
+                RightsState.CODEC.write(out, this.value);
             }
         }
     }
