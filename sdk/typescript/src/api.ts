@@ -23,6 +23,9 @@ export type GetResult<Path extends GetPath> = Result<paths[Path]['get']>;
 export type PostPath = Exclude<PathsWith<'post'>, '/v1/transactions' | '/v1/transactions/batch'>;
 export type PostResult<Path extends PostPath> = Result<paths[Path]['post']>;
 export type PostBody<Path extends PostPath> = paths[Path]['post'] extends { requestBody: Json<infer T> } ? T : never;
+export type PostOptions<Path extends PostPath> = {
+  signal?: AbortSignal | undefined;
+} & (paths[Path]['post'] extends { parameters: { path: infer T } } ? { path: T } : unknown);
 
 /** The same properties, where an optional one can also be given as `undefined`. */
 type Loose<T> = { [Key in keyof T]: undefined extends T[Key] ? T[Key] | undefined : T[Key] };

@@ -1,6 +1,6 @@
 import { parseAccount } from './account-id.js';
 import type { Api, GetArguments, GetPath, GetResult, ListItem, ListName, Values } from './api.js';
-import { type PostBody, type PostPath, type PostResult, routeOf } from './api.js';
+import { type PostBody, type PostOptions, type PostPath, type PostResult, routeOf } from './api.js';
 import { ConnectionError, ProblemError } from './errors.js';
 import { type EventOptions, EventStream } from './events.js';
 import { CURSOR_PARAMETERS } from './generated/pagination.js';
@@ -8,7 +8,7 @@ import type { Instruction } from './generated/types.js';
 import { idempotencyKey } from './instructions.js';
 import { checkOptions } from './misplaced.js';
 import { otherCount, otherSubject } from './responses.js';
-import type { Reader } from './signed-read.js';
+import { type Reader, bodyDigest } from './signed-read.js';
 import type { Signer } from './signer.js';
 import { isTimeless } from './staleness.js';
 import { type SubmitOptions, type SubmitOutcome, Submission } from './submission.js';
@@ -54,6 +54,15 @@ export class Client {
   readAs(account: string, signer: Signer): Client {
     const client = new Client({ ...this.options, readAs: { account, signer } });
     client.transport = this.transport;
+    client.requiresCurrent = this.requiresCurrent;
+    return client;
+  }
+
+  /** A client whose reads fail with `not-ready` if no node is current. It shares what `readAs` shares. */
+  currentOnly(): Client {
+    const client = new Client(this.options);
+    client.transport = this.transport;
+    client.requiresCurrent = true;
     return client;
   }
 
@@ -87,13 +96,18 @@ export class Client {
     });
   }
 
-  /** Sends a query that has a request body. */
+  /** Sends a request that has a body and is safe to repeat. Those to the bank store are signed like reads. */
   post<Path extends PostPath>(path: Path, body: PostBody<Path>, signal?: AbortSignal): Promise<PostResult<Path>> {
-    const wait = Number((body as { wait?: unknown }).wait ?? 0);
-    const call: Call = { route: path, body: JSON.stringify(body), afterWrites: true, wait, signal };
-    if (path === '/v1/payment-checks') call.reader = this.options.readAs;
-    call.mismatch = (answer) => otherCount(path, body as Values, answer);
-    return this.readFromNodes(call);
+    return this.postJson(path, { signal }, body as Values);
+  }
+
+  /** Like `post`, for a route with path parameters. */
+  postTo<Path extends PostPath>(
+    path: Path,
+    options: PostOptions<Path>,
+    body: PostBody<Path>,
+  ): Promise<PostResult<Path>> {
+    return this.postJson(path, options, body as Values);
   }
 
   /** The entries of the list `name` on all pages. A page is requested only when the iteration reaches it. */
@@ -181,6 +195,16 @@ export class Client {
       after !== undefined && String(body['next']) === String(after)
         ? 'the next page would repeat this one'
         : otherSubject(template, { ...path, ...query }, body);
+    return this.readFromNodes(call);
+  }
+
+  private async postJson<T>(template: string, { path, signal }: UntypedOptions, values: Values): Promise<T> {
+    const body = JSON.stringify(values);
+    const digest = bodyDigest(template, body);
+    const route = routeOf(template, path, digest);
+    const call: Call = { route, body, afterWrites: true, wait: Number(values['wait'] ?? 0), signal };
+    if (digest || template === '/v1/payment-checks') call.reader = this.options.readAs;
+    call.mismatch = (answer) => otherCount(template, values, answer);
     return this.readFromNodes(call);
   }
 

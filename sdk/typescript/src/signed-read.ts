@@ -1,3 +1,4 @@
+import { sha256 } from '@noble/hashes/sha2.js';
 import { randomBytes, toHex, utf8 } from './bytes.js';
 import { messageFor } from './keys/scheme.js';
 import { type Signer, fullKeyOf } from './signer.js';
@@ -18,3 +19,7 @@ export async function signedReadHeader({ account, signer }: Reader, url: string,
   const claim = `account=${account},time=${time},nonce=${nonce}`;
   return `Syndic-Signature ${claim},key=${signer.fullKey ?? signer.publicKey},signature=${signature}`;
 }
+
+/** A signature covers only the URL, so the routes of the bank store take the body's hash as their query. */
+export const bodyDigest = (route: string, body: string): { sha256: string } | undefined =>
+  route === '/v1/till-records' || route.startsWith('/v1/bank/') ? { sha256: toHex(sha256(utf8(body))) } : undefined;

@@ -27,6 +27,7 @@ test('without a current node, a read reports its stale answer and a task fails',
   const client = clientOf(() => Response.json(body, { headers: { 'Syndic-Stale': 'halted' } }), reasons);
   assert.deepEqual((await client.get('/v1/bookings')).bookings, []);
   assert.deepEqual(reasons, ['halted']);
+  await assert.rejects(client.currentOnly().get('/v1/bookings'), { code: 'not-ready' });
   await assert.rejects(client.statement({ account: ALICE, asset: 'DEM' }), { code: 'not-ready' });
 });
 
