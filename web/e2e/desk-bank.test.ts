@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
-import { type Api, generateSigner, singleKey } from '@syndic/sdk';
+import { type Api, generateSigner, readKeyFile, singleKey } from '@syndic/sdk';
 import { approveShop, decline, openRequests } from './desk-steps.ts';
-import { api, balanceOf, browserTest, eventually, newMerchant, operator, send } from './harness/index.ts';
+import { api, balanceOf, browserTest, eventually, newGift, newMerchant, operator, send } from './harness/index.ts';
 import { button, fill, press, review, shows, storedKeys } from './shop-steps.ts';
 
 const NAME = '<b>莲花</b> مقهى';
+const DELAY = 3n * 86_400_000n;
 const CONTACT = 'lotus@example.com';
 
 browserTest('signs up despite a lost answer and a decline, and keeps the only copy of the key', async ({ open }) => {
@@ -65,6 +66,30 @@ browserTest('signs up despite a lost answer and a decline, and keeps the only co
   );
   await press(page, 'Sign in');
   await shows(page, NAME, 'New campaign');
+
+  // The right to issue serves each of the account's new keys, not only the one that the node names.
+  const [heavier, lighter] = await Promise.all([generateSigner(), generateSigner()]);
+  const keys = [heavier, lighter].map(({ publicKey }, place) => ({ key: publicKey, weight: 2 - place }));
+  const owner = await readKeyFile(await readFile(keyFile, 'utf8'));
+  await send([{ type: 'AccountSetKeys', account: second.account, keys: { threshold: 1, keys } }], [owner]);
+  const { page: next } = await open('merchant#/new/card', {
+    identity: { account: second.account, seed: lighter.seed },
+  });
+  await press(next, 'Create campaign');
+  await next.waitForURL(/campaign\/LOTUS/);
+
+  // Another key takes back a link whose secret it cannot derive, and leaves a sold card to its buyer.
+  const asset = /LOTUS\w*/.exec(next.url())?.[0] ?? '';
+  const holder = { account: second.account, seed: heavier.seed, signer: heavier, label: '', keyFile };
+  const [link, sold] = await Promise.all(
+    ['', '7 · 2026-05-01 10:00 UTC'].map((note) => newGift(holder, { asset, amount: 100n, note })),
+  );
+  await next.evaluate((hash) => void (location.hash = hash), `#/campaign/${asset}`);
+  await next.reload();
+  await press(next, 'Take back all unclaimed');
+  await next.getByRole('dialog').getByRole('button', { name: 'Take back' }).click();
+  const isOpen = async (gift = '') => (await api.get('/v1/gifts/{gift}', { path: { gift } })).status === 'open';
+  await eventually(async () => assert.deepEqual([await isOpen(link?.key), await isOpen(sold?.key)], [false, true]));
 });
 
 browserTest('asks the bank to pay in, and reserves a pay-out once', async ({ open }) => {
@@ -96,14 +121,24 @@ browserTest('asks the bank to pay in, and reserves a pay-out once', async ({ ope
   assert.equal(await balanceOf(shop.account), 3000n);
 
   const { account } = shop;
-  const keys = singleKey((await generateSigner()).publicKey);
-  await send(
-    [{ type: 'KeyRecovery', account, action: { type: 'Start', keys, delay: 3n * 86_400_000n } }],
-    [await operator()],
-  );
+  const { page: other } = await open('merchant');
+  await press(other, 'Recover it through your bank');
+  await other.getByLabel('Account', { exact: true }).fill(account);
+  await fill(other, 'Full name', 'Mei Lin');
+  await fill(other, 'Phone or email', 'mei@example.com');
+  await press(other, 'Ask the bank');
+  await shows(other, 'Waiting for the bank');
+  const [request] = await openRequests((each) => each.account === account && each.kind === 'recovery');
+  const keys = singleKey(request?.key ?? assert.fail('no request'));
+  await send([{ type: 'KeyRecovery', account, action: { type: 'Start', keys, delay: DELAY } }], [await operator()]);
   await page.reload();
+  await shows(page, '发券权限属于密钥');
+  await shows(other, 'The bank has started the recovery');
+  await review(page, 'desk-recovery-warning');
   await press(page, '终止找回');
   await page.getByRole('dialog').getByRole('button', { name: '终止找回' }).click();
   await page.getByRole('dialog').waitFor({ state: 'detached' });
   assert.equal(await api.find('/v1/accounts/{account}/key-recovery', { path: { account } }), undefined);
+  await shows(other, 'Somebody with the old key has stopped the recovery', 'Start again');
+  await review(other, 'desk-recovery-stopped');
 });

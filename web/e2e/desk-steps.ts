@@ -1,6 +1,6 @@
 // The bank's side of the desk's tests. The operator key decides, so these tests do not depend on the console.
 import * as sdk from '@syndic/sdk';
-import { api, network, operator, send } from './harness/index.ts';
+import { api, operator, send } from './harness/index.ts';
 
 type Request = sdk.Api['BankRequest'];
 
@@ -19,12 +19,11 @@ export async function decline(request: Request, reason: sdk.Api['DeclineReason']
   await send([claim(request), claim(request, `:${reason}`)], [await operator()]);
 }
 
-/** Opens the account if the shop is new, and lets its key create assets with the prefix. */
+/** Opens the account if the shop is new, and lets it create assets with the prefix. */
 export async function approveShop(request: Request, assetPrefix = 'LOTUS'): Promise<void> {
   const { account, key, shop_name: label = '', is_new_account } = request;
   const until = BigInt(Date.now() + 30 * 86_400_000);
   const opening: sdk.Instruction = { type: 'AccountOpen', account, keys: sdk.singleKey(key), label };
-  const owner = network.institution;
-  const grant = sdk.grantRestrictedKey({ owner, key, permissions: ['Campaign'], assetPrefix, until, label });
+  const grant: sdk.Instruction = { type: 'Rights', value: { type: 'Grant', account, assetPrefix, name: label, until } };
   await send([claim(request), ...(is_new_account ? [opening] : []), grant], [await operator()]);
 }

@@ -1,5 +1,6 @@
 // A customer without a command line: the payment code, requests to the bank, the passkey and the offline wallet.
 import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
 import * as sdk from '@syndic/sdk';
 import { payWithCode, readPaymentCode } from '../app/shared/payment-code.ts';
 import { operatorKeyFile } from './harness/fixtures.ts';
@@ -113,10 +114,19 @@ browserTest('a wallet is opened, topped up and paid out through the bank', async
   const isOwn = (request: sdk.Api['BankRequest']) => request.account === account;
   await page.reload();
 
+  await see(page, 'If your phone is stolen');
+  await check(page, 'consent-offer');
+  await press(page, 'Let my key decide');
+  await page.getByText('If your phone is stolen').waitFor({ state: 'detached' });
+  assert.equal((await api.get('/v1/accounts/{account}/recovery-terms', { path: { account } })).has_consent, false);
+
   await follow(page, 'Top up');
   // Other tests add currencies, and an empty wallet has no preference among them.
   await page.getByLabel('Currency', { exact: true }).selectOption(asset);
   await fill(page, 'Amount', '40');
+  // The bank confirms the request and then does not have it, as after a restore.
+  const isSending = ({ pathname, search }: URL) => pathname === '/v1/bank-requests' && !search;
+  await page.route(isSending, (route) => route.fulfill({ json: { reference: 'forgotten' } }), { times: 1 });
   await button(page, 'Ask the bank').dblclick();
   await see(page, 'Waiting for the bank');
   await check(page, 'top-up');
@@ -144,6 +154,27 @@ browserTest('a wallet is opened, topped up and paid out through the bank', async
   }));
   assert.equal(paid.note, 'Cash at Station Road');
   assert.deepEqual(await api.balance(account, asset), { available: 2500n, held: 0n });
+  await see(page, 'Debited, waiting for the bank to pay');
+
+  // A second debit has no request at the bank.
+  const hold = { payer: account, payee: paid.decided_by, reference: 'without-request' };
+  const flags = { multipleCaptures: false, allowIncrease: false, payerMayRelease: true };
+  const terms = { asset, expires: inMilliseconds(3_600_000), remittance: '', ...flags };
+  await visit(page, '/backup');
+  const [backup] = await Promise.all([page.waitForEvent('download'), press(page, 'Save the file')]);
+  const own = await sdk.readKeyFile(await readFile(await backup.path(), 'utf8'));
+  await send([{ type: 'Hold', hold, action: { type: 'Reserve', amount: 700n, terms } }], [own]);
+  await send([{ type: 'Hold', hold, action: { type: 'Capture', sequence: 1, amount: 700n, isFinal: true } }], [bank]);
+  await visit(page, '/pay-out');
+  await see(page, 'cannot find your request');
+  await check(page, 'pay-out-owed');
+  const [second, first] = (await api.get('/v1/bank/cases', { query: { account } })).cases.map(({ id }) => id);
+  const step = (key = '') => sdk.idempotencyKey({ by: network.institution, key });
+  await send([first, `${first}:closed`, `${second}:closed`, `${second}:return`].map(step), [bank]);
+  const { return_key } = await api.get('/v1/bank/cases/{case}', { path: { case: second ?? '' } });
+  await send([step(return_key), sdk.transfer({ from: hold.payee, to: account, asset, amount: 700n })], [bank]);
+  await page.getByRole('listitem').filter({ hasText: 'Paid by the bank' }).getByText('€15.00').waitFor();
+  await page.getByRole('listitem').filter({ hasText: 'Given back' }).getByText('€7.00').waitFor();
 });
 
 browserTest('a passkey unlocks the wallet, also offline, and the PIN is its fallback', async ({ open }) => {

@@ -2,8 +2,9 @@
 import assert from 'node:assert/strict';
 import { derivedAccount, formatKeyFile, fromHex, generateSigner, signerFromSeed, singleKey, toHex } from '@syndic/sdk';
 import type { Page } from 'playwright-core';
-import { api, browserTest, network, newAccount, newGift, send } from './harness/index.ts';
-import { button, check, fill, follow, press, see, twoAccounts, visit } from './wallet-steps.ts';
+import { openRequests } from './desk-steps.ts';
+import { api, browserTest, eventually, network, newAccount, newGift, operator, send } from './harness/index.ts';
+import { button, check, confirm, fill, follow, press, see, twoAccounts, visit } from './wallet-steps.ts';
 
 type File = Parameters<Page['setInputFiles']>[1];
 
@@ -65,9 +66,9 @@ browserTest('the phrase alone, or the key that the earlier page saved, restores 
   await see(fresh, '€8.88');
 });
 
-browserTest('a bank account opens with its key file, locks with a PIN and is backed up', async ({ open }) => {
+browserTest('a bank account opens with its key file, locks with a PIN and gets a new key', async ({ open }) => {
   const [alice, bob] = await twoAccounts();
-  const { page } = await open('wallet');
+  const { page, loseAnswers } = await open('wallet');
   await chooseKeyFile(page, fileOf('not a key'));
   await see(page, 'This is not a Syndic key file');
   await chooseKeyFile(page, alice.keyFile);
@@ -80,9 +81,6 @@ browserTest('a bank account opens with its key file, locks with a PIN and is bac
   await see(page, '€50.00');
 
   await press(page, 'Me');
-  await follow(page, /Backup/);
-  const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Save the file')]);
-  await press(page, 'Back');
   await follow(page, /PIN/);
   await fill(page, 'New PIN', '246813');
   await fill(page, 'Repeat the PIN', '246813');
@@ -94,6 +92,32 @@ browserTest('a bank account opens with its key file, locks with a PIN and is bac
   await press(page, 'Unlock');
   await see(page, 'Wrong PIN');
   await check(page, 'locked');
+  await fill(page, 'PIN', '246813');
+  await press(page, 'Unlock');
+  await see(page, '€50.00');
+
+  await visit(page, '/replace-key');
+  await fill(page, 'PIN', '246813');
+  await press(page, 'Make a new key');
+  await press(page, 'Replace the key');
+  await page.getByRole('alert').getByText('Back up the new key first').waitFor();
+  const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Save the file')]);
+  await see(page, 'Keep the file');
+  await check(page, 'replace-key');
+  await press(page, 'Replace the key');
+  // The page is closed after the ledger has replaced the key, and before the wallet knows.
+  const restore = await loseAnswers(/\/v1\/(transactions|accounts\/.*\/balances)/);
+  await page.getByRole('dialog').getByRole('button', { name: 'Replace the key' }).click();
+  await eventually(async () => {
+    const { keys } = await api.get('/v1/accounts/{account}', { path: { account: alice.account } });
+    assert.ok(keys.every(({ key }) => key !== alice.signer.publicKey));
+  });
+  await page.goto('about:blank');
+  await restore();
+  await page.goto(`${network.publicUrl}/wallet`);
+  await fill(page, 'PIN', '246813');
+  await press(page, 'Unlock');
+  await see(page, 'Enter your PIN again');
   await fill(page, 'PIN', '246813');
   await press(page, 'Unlock');
   await see(page, '€50.00');
@@ -142,4 +166,44 @@ browserTest('removing a wallet deletes the key on the screen, and earlier wallet
   assert.equal(await page.getByText(/^Switch to/).count(), 1);
   await press(page, `Switch to ${bob.account}`);
   await see(page, '€50.00');
+});
+
+browserTest('with a consent, an objection delays the recovery of a frozen account', async ({ open }) => {
+  const [holder, bank] = await Promise.all([newAccount(), operator()]);
+  const { account } = holder;
+  const { page: old } = await open('wallet#/recovery-consent', { identity: holder });
+  await see(old, 'Your key decides');
+  await press(old, 'Let my bank decide');
+  await confirm(old, 'Confirm', 'Your consent is recorded');
+  // A thief's withdrawal comes too late.
+  await press(old, 'Let my key decide');
+  await confirm(old, 'Confirm', 'Your consent ends in 90 days');
+  await see(old, 'It still applies');
+
+  const { page } = await open('wallet');
+  await press(page, 'Recover it through your bank');
+  await see(page, 'it finds your account by your name');
+  await fill(page, 'Account', account);
+  await fill(page, 'Full name', 'Erin Walsh');
+  await fill(page, 'Phone or email', 'erin@example.org');
+  await press(page, 'Ask the bank');
+  await see(page, 'Waiting for the bank');
+  const [request] = await openRequests((each) => each.account === account);
+  assert.ok(request);
+  await see(page, request.reference);
+  await send(
+    [
+      { type: 'AccountFreeze', account, grade: 'HoldAll', reason: 'stolen' },
+      { type: 'KeyRecovery', account, action: { type: 'Start', keys: singleKey(request.key), delay: 259_200_000n } },
+    ],
+    [bank],
+  );
+  await press(old, 'Object to the recovery');
+  await see(old, 'An objection does not stop the recovery');
+  await confirm(old, 'Object to the recovery', 'Your objection is recorded');
+  await see(old, 'The recovery of this account is disputed');
+  assert.equal(await button(old, 'Object to the recovery').count(), 0);
+  await check(old, 'disputed-old');
+  await see(page, 'Your recovery then prevails');
+  await check(page, 'disputed-new');
 });

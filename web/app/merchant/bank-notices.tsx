@@ -6,6 +6,7 @@ import { useAction, useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { ledgerNow } from '../shared/ledger.ts';
 import { Button, ErrorNotice, Field, Form, Loaded, Notice, Text } from '../shared/ui/index.ts';
+import { KeyGrants, loadGrants } from '../shared/ui/key-grants.tsx';
 import type { Desk } from './desk.ts';
 import { FieldErrors, readContact } from './inputs.ts';
 import { endText, followRequest, forgetRequest, isOpen, startRequest } from './requests.ts';
@@ -14,7 +15,7 @@ import { signUpText } from './sign-up.tsx';
 
 const t = defineMessages(
   {
-    grantTitle: 'Your bank has not enabled campaigns for this key',
+    grantTitle: 'Your bank has not enabled campaigns for this shop',
     renewTitle: (day: string) => `Your permission to create campaigns ends on ${day}`,
     grant: 'You need it to create campaigns and add to their stock. Vouchers that you have issued stay valid.',
     ask: 'Ask the bank',
@@ -26,7 +27,7 @@ const t = defineMessages(
     closed: 'The shop’s account is closed.',
   },
   {
-    grantTitle: '开户银行尚未为该密钥开通发券权限',
+    grantTitle: '开户银行尚未为本店开通发券权限',
     renewTitle: (day) => `发券权限将于 ${day} 到期`,
     grant: '新建活动和追加库存需要该权限，已发出的券不受影响。',
     ask: '向银行申请',
@@ -91,6 +92,17 @@ export function GrantNeeded({ shop, refresh }: Pick<Desk, 'shop' | 'refresh'>) {
         }
       </Loaded>
     </section>
+  );
+}
+
+/** Warns of keys that can issue for the shop although they have been replaced, or are about to be. */
+export function StrayGrants({ shop: { client, account, keys, recovery } }: { shop: Shop }) {
+  const { data = [], error } = useLoad(() => loadGrants(client, account), [account, keys.join(), recovery?.effective]);
+  return (
+    <>
+      <ErrorNotice error={error} />
+      <KeyGrants grants={recovery ? data : data.filter(({ key = '' }) => !keys.includes(key))} />
+    </>
   );
 }
 

@@ -16,11 +16,10 @@ import { BudgetMeter, figures, FUNNEL, StatusBadges } from './figures.tsx';
 import { FundingNotice, fundingOf, hasPartners } from './funding.tsx';
 import { HandoutSheet, TopUpSheet } from './handout.tsx';
 import {
-  allOpenKeys,
   type Issue,
   loadIssues,
+  loadRecoverable,
   numberOf,
-  recoverableOf,
   serialText,
   type Series,
   shareOf,
@@ -125,8 +124,12 @@ function DailyChart({ shop, campaign }: CampaignProps) {
 
 function IssueList({ shop, campaign, refresh, go, issues }: CampaignProps & { issues: Issue[] }) {
   const [target, setTarget] = useState<Issue | 'all'>();
+  const loadAll = () => loadRecoverable(shop, campaign, issues);
+  // Only gift cards can have been sold, so other campaigns need no search for this figure.
+  const loadAmount = async () => (campaign.kind === 'card' ? (await loadAll()).amount : campaign.offered);
+  const { data: recoverable = 0n, error } = useLoad(loadAmount, [campaign.offered]);
   const confirm = useAction(async (chosen: Issue | 'all') => {
-    const keys = chosen === 'all' ? await allOpenKeys(shop, campaign, issues) : chosen.open.map(({ key }) => key);
+    const keys = chosen === 'all' ? (await loadAll()).keys : chosen.open.map(({ key }) => key);
     await takeBack(shop, campaign.asset, keys).finally(refresh);
     setTarget(undefined);
     toast(t.takenBack);
@@ -158,7 +161,8 @@ function IssueList({ shop, campaign, refresh, go, issues }: CampaignProps & { is
           </Row>
         ))}
       </ul>
-      {recoverableOf(campaign, issues) > 0n && (
+      <ErrorNotice error={error} />
+      {recoverable > 0n && (
         <Button kind="quiet" icon="undo" onClick={() => setTarget('all')}>
           {t.takeBackAll}
         </Button>
@@ -168,7 +172,7 @@ function IssueList({ shop, campaign, refresh, go, issues }: CampaignProps & { is
           title={t.takeBackTitle}
           facts={[
             target === 'all'
-              ? [figures.offered, quantityText(campaign, recoverableOf(campaign, issues))]
+              ? [figures.offered, quantityText(campaign, recoverable)]
               : [titleOf(target), detailOf(target)],
           ]}
           confirm={t.takeBack}

@@ -3,7 +3,7 @@ import type { Api, Instruction } from '@syndic/sdk';
 import { useState } from 'preact/hooks';
 import { loadBank } from '../shared/bank.ts';
 import { UserError } from '../shared/errors.ts';
-import { dateTime, money, type Unit } from '../shared/format.ts';
+import { money, type Unit } from '../shared/format.ts';
 import { useAction, useLoad } from '../shared/hooks.ts';
 import { common, defineMessages } from '../shared/i18n.ts';
 import {
@@ -14,13 +14,12 @@ import {
   Form,
   Loaded,
   Notice,
-  Row,
   Select,
   Text,
   toast,
 } from '../shared/ui/index.ts';
 import { loadSum } from '../wallet/assets.ts';
-import { declineReasons, requestStatuses } from '../wallet/bank-words.ts';
+import { CashList } from '../wallet/cash-list.tsx';
 import {
   type CashKind,
   type CashRequests,
@@ -60,8 +59,6 @@ const t = defineMessages(
       'It comes back if the bank declines, or has not answered in 7 days.',
     underfunded: 'The rest of your balance does not cover what partner shops can claim for your vouchers.',
     confirm: 'Reserve and ask the bank',
-    requests: 'Your requests',
-    unclaimed: 'Reserved, but the bank has no open request for it',
     release: 'Release',
   },
   {
@@ -81,8 +78,6 @@ const t = defineMessages(
     payOutRule: '该金额现在即被冻结，银行审核通过后扣除。若未通过或 7 天内未处理，将自动退回。',
     underfunded: '提现后，余额将不足以补贴合作门店核销的券。',
     confirm: '冻结并提交申请',
-    requests: '申请记录',
-    unclaimed: '已冻结，但银行没有对应的待处理申请',
     release: '解除冻结',
   },
 );
@@ -190,7 +185,6 @@ function CashForm(props: CounterProps & { onChange: () => void }) {
 }
 
 function RequestList({ shop, loaded, onChange }: { shop: Shop; loaded: CashRequests; onChange: () => void }) {
-  const { requests, unclaimed, sendError } = loaded;
   const release = useAction(async ({ payer, payee, reference }: Api['Hold']) => {
     const hold = { payer, payee, reference };
     const instructions: Instruction[] = [{ type: 'Hold', hold, action: { type: 'Release', by: 'Payer' } }];
@@ -199,29 +193,8 @@ function RequestList({ shop, loaded, onChange }: { shop: Shop; loaded: CashReque
   });
   return (
     <>
-      <ErrorNotice error={release.error ?? sendError} />
-      {requests.length + unclaimed.length > 0 && (
-        <>
-          <h2>{t.requests}</h2>
-          <ul class="list desk-list">
-            {unclaimed.map(({ hold, sum }) => (
-              <Row key={hold.reference} title={t.unclaimed} value={money(sum.amount, sum.of)}>
-                <Button kind="secondary" small busy={release.busy} onClick={() => release.run(hold)}>
-                  {t.release}
-                </Button>
-              </Row>
-            ))}
-            {requests.map(({ request: { id, status, reason, received }, sum }) => (
-              <Row
-                key={id}
-                title={requestStatuses[status]}
-                detail={[reason && declineReasons[reason], dateTime(received)].filter(Boolean).join(' · ')}
-                value={money(sum.amount, sum.of)}
-              />
-            ))}
-          </ul>
-        </>
-      )}
+      <ErrorNotice error={release.error} />
+      <CashList {...loaded} class="desk-list" release={t.release} onRelease={release.run} onChange={onChange} />
     </>
   );
 }
@@ -230,7 +203,7 @@ function Counter(props: CounterProps) {
   const { shop, portfolio, refresh, kind, cashAccount } = props;
   const loaded = useLoad(() => loadCashRequests(requesterOf(shop), kind, cashAccount), [kind], { every: 3000 });
   // The balance changes when the bank decides.
-  useLoad(refresh, [loaded.data?.requests.map(({ request }) => request.status).join()]);
+  useLoad(refresh, [loaded.data?.lines.map(({ status }) => status).join()]);
   const changed = (): void => {
     loaded.reload();
     void refresh();

@@ -3,8 +3,9 @@ import { date } from '../shared/format.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { BarChart } from '../shared/ui/charts.tsx';
 import { Button, Empty, Icon, Notice, Text } from '../shared/ui/index.ts';
+import { LostRequests } from '../wallet/cash-list.tsx';
 import { Balance } from './balance.tsx';
-import { GrantNeeded, needsGrant, SponsorNeeded } from './bank-notices.tsx';
+import { GrantNeeded, needsGrant, SponsorNeeded, StrayGrants } from './bank-notices.tsx';
 import { type Campaign, hasEnded, isScheduled, type Portfolio, quantityText } from './campaigns.ts';
 import { cashNames } from './cash.tsx';
 import type { Desk } from './desk.ts';
@@ -94,6 +95,8 @@ export function Dashboard({ shop, portfolio, refresh, go }: Desk) {
             </Button>
           ))}
       </Balance>
+      <StrayGrants shop={shop} />
+      <LostRequests account={shop.account} client={shop.client} />
       {needsGrant(shop) && <GrantNeeded shop={shop} refresh={refresh} />}
       {fundings.map((funding) => (
         <FundingNotice key={funding.currency.asset} funding={funding} />

@@ -9,6 +9,8 @@ import { writeKeyFile } from '../shared/keyfile.ts';
 import { forgetAllKeys, loadKey, unlockKey } from '../shared/keystore.ts';
 import { store } from '../shared/store.ts';
 import { Button, ErrorNotice, Field, Form, Loaded, Notice, Sheet } from '../shared/ui/index.ts';
+import { forgetApplication } from '../wallet/application.ts';
+import { forgetSentRequests } from '../wallet/cash-requests.ts';
 import { forgetAllRequests } from './requests.ts';
 
 const t = defineMessages(
@@ -52,8 +54,10 @@ async function isUnsaved(): Promise<boolean> {
 /** Deletes the desk's keys and requests from this browser, unless it has the only copy of the key. */
 export async function forgetShop(): Promise<void> {
   if (await isUnsaved()) throw new UserError(t.first);
+  const key = await loadKey('merchant');
   await forgetAllKeys('merchant');
   await forgetAllRequests();
+  if (key) await Promise.all([forgetApplication(key.publicKey), forgetSentRequests(key.accounts)]);
 }
 
 function KeyFileForm({ onSaved }: { onSaved: () => void }) {

@@ -144,17 +144,22 @@ export async function takeBack(shop: Shop, asset: string, keys: string[]): Promi
 const unclaimedOf = ({ gift, open, series }: Issue): bigint =>
   shareOf(gift) * BigInt(open.length * (series === 'link' ? gift.shares_left : 1));
 
-/** What taking everything back returns to the stock. A gift card that a till has sold belongs to its buyer. */
-export const recoverableOf = (campaign: Campaign, issues: Issue[]): bigint =>
-  campaign.kind === 'card' ? sum(issues.map(unclaimedOf)) : campaign.offered;
+/** A till ends the note of a card that it sells with the time of the sale. */
+const isSoldCard = ({ shares, note = '' }: Api['Gift']): boolean => shares === 1 && note.endsWith(' UTC');
 
-/** The gifts that `recoverableOf` counts, including those made elsewhere, whose secrets the desk cannot derive. */
-export async function allOpenKeys(shop: Shop, campaign: Campaign, issues: Issue[]): Promise<string[]> {
+/**
+ * The gifts that taking everything back ends, including those of another or an earlier key, whose secrets the desk cannot
+ * derive. A gift card that a till has sold belongs to its buyer.
+ */
+export async function loadRecoverable(shop: Shop, campaign: Campaign, issues: Issue[]) {
   const known = issues.flatMap(({ open }) => open.map(({ key }) => key));
-  if (sum(issues.map(unclaimedOf)) === recoverableOf(campaign, issues)) return known;
-  const keys = [...known];
+  const found = { keys: [...known], amount: campaign.offered };
+  if (sum(issues.map(unclaimedOf)) === campaign.offered) return found;
   for (const key of (await loadOpenGifts(shop)).keys()) {
-    if (!known.includes(key) && (await findGift(key))?.asset === campaign.asset) keys.push(key);
+    const gift = known.includes(key) ? undefined : await findGift(key);
+    if (gift?.asset !== campaign.asset) continue;
+    if (campaign.kind === 'card' && isSoldCard(gift)) found.amount -= BigInt(gift.amount);
+    else found.keys.push(key);
   }
-  return keys;
+  return found;
 }

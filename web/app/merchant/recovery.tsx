@@ -2,7 +2,7 @@
 import { useState } from 'preact/hooks';
 import { useAction } from '../shared/hooks.ts';
 import { ConfirmSheet } from '../shared/ui/index.ts';
-import { objection, RecoveryNotice, recoveryWords as t } from '../shared/ui/recovery-notice.tsx';
+import { objection, objectionWords, RecoveryNotice } from '../shared/ui/recovery-notice.tsx';
 import type { Desk } from './desk.ts';
 import { apply } from './session.ts';
 
@@ -16,19 +16,20 @@ export function Recovery({ shop, refresh }: Pick<Desk, 'shop' | 'refresh'>) {
     setSince(undefined);
   });
   if (!recovery) return null;
+  const { action, rule } = objectionWords(recovery);
   return (
     <div class="no-print">
       <RecoveryNotice recovery={recovery} onStop={shop.isOwner ? () => setSince(Date.now()) : undefined} />
       {since !== undefined && (
         <ConfirmSheet
-          title={t.stop}
-          confirm={t.stop}
+          title={action}
+          confirm={action}
           busy={stop.busy}
           error={stop.error}
           onConfirm={() => stop.run(since)}
           onClose={() => setSince(undefined)}
         >
-          <p class="muted">{t.rule}</p>
+          <p class="muted">{rule}</p>
         </ConfirmSheet>
       )}
     </div>

@@ -1,19 +1,19 @@
 // The shop's requests to its bank. Each is stored under a name before it is sent, so a double tap, a second tab or a
 // lost answer sends the same request again, and the bank sees it once.
-import { ProblemError, type Signer } from '@syndic/sdk';
+import type { Signer } from '@syndic/sdk';
 import {
   type BankRequest,
-  loadRequest,
+  loadOrResend,
   type RequestFields,
   sendRequest,
   type SignedRequest,
   signRequest,
 } from '../shared/bank.ts';
-import { isTransient } from '../shared/errors.ts';
+import { isRefused } from '../shared/errors.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { chainId } from '../shared/ledger.ts';
 import { store } from '../shared/store.ts';
-import { declineReasons, isOpenRequest } from '../wallet/bank-words.ts';
+import { declineReasons, isOpenRequest, requestStatuses } from '../wallet/bank-words.ts';
 
 const t = defineMessages(
   { declined: 'The bank declined the request.', expired: 'The request expired before the bank decided.' },
@@ -35,7 +35,6 @@ export interface Followed extends Stored {
 }
 
 const keyOf = async (name: string): Promise<string> => `${PREFIX}${await chainId()}.${name}`;
-const isRefused = (error: unknown): boolean => error instanceof ProblemError && !isTransient(error);
 
 /** Leaves the stored request alone if another tab has replaced it. */
 async function edit(name: string, { signed }: Stored, changed: Stored | undefined): Promise<void> {
@@ -64,14 +63,7 @@ export async function startRequest(name: string, fields: RequestFields, signer: 
 export async function followRequest(name: string): Promise<Followed | undefined> {
   const stored = await store.get<Stored>(await keyOf(name));
   if (!stored) return undefined;
-  let request = await loadRequest(stored.signed.id);
-  // A request that the node never confirmed may not have arrived.
-  if (!request && stored.account === undefined) {
-    request = await sendRequest(stored.signed).catch((error: unknown) => {
-      if (isRefused(error)) return undefined;
-      throw error;
-    });
-  }
+  const request = await loadOrResend(stored.signed);
   if (request && request.account !== stored.account) await edit(name, stored, { ...stored, account: request.account });
   return { ...stored, request };
 }
@@ -80,6 +72,7 @@ export const isOpen = (request: BankRequest | undefined): boolean => request !==
 
 /** Why a request ended without approval. */
 export function endText(request: BankRequest | undefined): string {
-  if (request?.status !== 'declined') return t.expired;
+  if (!request) return requestStatuses.lost ?? '';
+  if (request.status !== 'declined') return t.expired;
   return `${t.declined} ${declineReasons[request.reason ?? 'other'] ?? ''}`;
 }

@@ -6,6 +6,9 @@ import { defineMessages } from '../shared/i18n.ts';
 import { chainId, ledgerAs, ledgerNow } from '../shared/ledger.ts';
 import { submitNow } from '../shared/once.ts';
 import { deriveSecret, signerOf } from '../shared/secrets.ts';
+import { currentShopName } from '../shared/shops.ts';
+import { loadGrants } from '../shared/ui/key-grants.tsx';
+import { loadRecoveryTerms, type OpenRecovery, openRecovery } from '../shared/ui/recovery-notice.tsx';
 
 const t = defineMessages(
   {
@@ -24,15 +27,17 @@ export interface Shop extends Reader {
   institution: string;
   status: Api['AccountStatus'];
   freezeReason?: string;
-  recovery?: Api['KeyRecovery'];
+  recovery?: OpenRecovery;
   signer: Signer;
+  /** The account's own keys. */
+  keys: string[];
   /** Whether the key can sign for the account alone. With any other key, the desk is read-only. */
   isOwner: boolean;
   /** The prefix of the asset codes that the bank allows this key to create, if it does. */
   prefix?: string;
   /** When that permission ends. */
   grantUntil?: number;
-  /** The prefix granted to any of the account's keys, which identifies the shop's points. */
+  /** The prefix granted to the account or any of its keys, which identifies the shop's points. */
   pointsPrefix?: string;
   accountsSponsored: number;
   /** A secret that any device with the shop's key derives again, for this account on this chain. */
@@ -42,26 +47,34 @@ export interface Shop extends Reader {
 export async function openShop(account: string, seed: Uint8Array): Promise<Shop> {
   const signer = await signerOf(seed);
   const client = ledgerAs(account, signer);
-  const [{ label, keys, threshold, status, freeze_reason }, { grant, accounts_sponsored }, chain, recovery] =
+  const [{ label, keys, threshold, status, freeze_reason }, { grant, accounts_sponsored }, chain, terms] =
     await Promise.all([
       client.get('/v1/accounts/{account}', { path: { account } }),
       client.get('/v1/campaigns', { query: { account } }),
       chainId(),
-      client.find('/v1/accounts/{account}/key-recovery', { path: { account } }),
+      loadRecoveryTerms(client, account),
     ]).catch((error: unknown) => {
       throw isKeyRejected(error) ? new UserError(t.rejected(account)) : error;
     });
-  const isGranted = grant?.key === signer.publicKey && Number(grant.until) > ledgerNow();
+  const isOwner = keys.some(({ key, weight }) => key === signer.publicKey && weight >= threshold);
+  // A grant to the account names only one of its keys, but serves all.
+  const hasAccountGrant = async () => (await loadGrants(client, account)).some(({ key, is_valid }) => !key && is_valid);
+  const isGranted =
+    grant !== undefined &&
+    Number(grant.until) > ledgerNow() &&
+    isOwner &&
+    (grant.key === signer.publicKey || (await hasAccountGrant()));
   return {
     account,
     client,
     signer,
-    name: label || account,
+    name: label || (grant && (await currentShopName(account))) || account,
     institution: parseAccount(account).institution,
     status,
     freezeReason: freeze_reason,
-    recovery,
-    isOwner: keys.some(({ key, weight }) => key === signer.publicKey && weight >= threshold),
+    recovery: openRecovery(terms, status),
+    keys: keys.map(({ key }) => key),
+    isOwner,
     prefix: isGranted ? grant.asset_prefix : undefined,
     grantUntil: isGranted ? Number(grant.until) : undefined,
     pointsPrefix: grant?.asset_prefix,

@@ -1,4 +1,4 @@
-// The desk before a shop is signed in: the choice between signing up and in, the form, and the wait for the bank.
+// The desk before a shop is signed in: signing up, signing in or recovering the account, and the wait for the bank.
 import { useEffect, useState } from 'preact/hooks';
 import type { Pairing } from '../cashier/pairing.ts';
 import { loadBank } from '../shared/bank.ts';
@@ -6,8 +6,10 @@ import { isTransient, UserError } from '../shared/errors.ts';
 import { dateTime } from '../shared/format.ts';
 import { useAction, useLoad, useRoute } from '../shared/hooks.ts';
 import { common, defineMessages } from '../shared/i18n.ts';
-import { addAccount, ensureKey, loadKey, unlockKey } from '../shared/keystore.ts';
+import { addAccount, ensureKey, type Identity, loadKey, unlockKey } from '../shared/keystore.ts';
 import { Button, ErrorNotice, Facts, Field, Form, Loaded, Notice, Text, toast } from '../shared/ui/index.ts';
+import { type Application, storedApplication } from '../wallet/application.ts';
+import { ApplicationStatus, ApplyButton } from '../wallet/apply.tsx';
 import { FieldErrors, readContact, readName } from './inputs.ts';
 import { KeyFileReminder, markUnsaved } from './key-file.tsx';
 import { endText, type Followed, followRequest, forgetRequest, isOpen, startRequest } from './requests.ts';
@@ -32,6 +34,7 @@ export const signUpText = defineMessages(
     ended: 'Your shop was not signed up',
     again: 'Change and send again',
     approved: 'Your bank has approved the shop.',
+    lostKey: 'Lost the shop’s key?',
     signOut: 'Sign out',
   },
   {
@@ -51,6 +54,7 @@ export const signUpText = defineMessages(
     ended: '入驻未成功',
     again: '修改后重新提交',
     approved: '银行已审核通过。',
+    lostKey: '店铺密钥丢失？',
     signOut: '退出登录',
   },
 );
@@ -61,6 +65,7 @@ const requestName = (publicKey: string): string => `sign-up.${publicKey}`;
 interface Progress {
   credentials?: Pairing;
   followed?: Followed;
+  recovery?: { identity: Identity; application: Application };
 }
 
 /** The account that the bank has opened. The node forgets a request in time, so then the ledger is asked. */
@@ -77,9 +82,12 @@ async function openedAccount({ request, account }: Followed, seed: Uint8Array): 
 
 async function loadProgress(): Promise<Progress> {
   if (!(await loadKey('merchant'))) return {};
-  const { seed, publicKey, accounts } = await unlockKey('merchant');
+  const identity = await unlockKey('merchant');
+  const { seed, publicKey, accounts } = identity;
   // Another tab may have finished first.
   if (accounts[0] !== undefined) return { credentials: { account: accounts[0], seed } };
+  const application = await storedApplication(publicKey);
+  if (application) return { recovery: { identity, application } };
   const followed = await followRequest(requestName(publicKey));
   const account = followed && (await openedAccount(followed, seed));
   if (!followed || account === undefined) return { followed };
@@ -193,8 +201,13 @@ export function Welcome({ onSignedIn, onSignOut }: Props) {
     onSignedIn(credentials);
   }, [credentials]);
 
-  const screen = ({ followed }: Progress) => {
+  const awaitRecovery = async ({ publicKey }: Identity) => {
+    await markUnsaved(publicKey);
+    progress.reload();
+  };
+  const screen = ({ followed, recovery }: Progress) => {
     if (credentials) return null;
+    if (recovery) return <ApplicationStatus {...recovery} onEnded={progress.reload} />;
     if (followed) {
       const again = (): void => {
         setEarlier(followed.fields);
@@ -214,6 +227,10 @@ export function Welcome({ onSignedIn, onSignOut }: Props) {
           </Button>
         </section>
         <SignIn onSignedIn={onSignedIn} />
+        <section class="card stack">
+          <h2>{t.lostKey}</h2>
+          <ApplyButton place="merchant" kind="recovery" onApplied={awaitRecovery} />
+        </section>
       </>
     );
   };
@@ -224,7 +241,7 @@ export function Welcome({ onSignedIn, onSignOut }: Props) {
       {!progress.data && progress.error !== undefined && !isTransient(progress.error) && (
         <SignIn onSignedIn={onSignedIn} />
       )}
-      {(progress.data?.followed !== undefined || progress.error !== undefined) && (
+      {(progress.data?.followed ?? progress.data?.recovery ?? progress.error) !== undefined && (
         <Button kind="quiet" block onClick={onSignOut}>
           {t.signOut}
         </Button>

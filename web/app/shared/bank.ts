@@ -1,5 +1,6 @@
 // Requests that customers and shops send to their bank, and the instructions with which its staff decide them.
 import { type Api, type Instruction, type Signer, hash, idempotencyKey, randomBytes, toHex } from '@syndic/sdk';
+import { isRefused } from './errors.ts';
 import { chainId, ledger, ledgerNow } from './ledger.ts';
 
 export type BankRequest = Api['BankRequest'];
@@ -21,7 +22,7 @@ export interface RequestFields {
 export interface SignedRequest {
   /** Shows the request's status to anyone who knows it, so it stays off the chain. */
   id: string;
-  /** Names the request on the ledger. */
+  /** Names the request on the ledger. For a top-up or a recovery, only the reference in the bank's answer does. */
   reference: string;
   content: string;
   key: string;
@@ -53,6 +54,20 @@ export const sendRequest = ({ content, key, signature }: SignedRequest): Promise
 /** The request without its personal fields, or `undefined` if the node does not have it. */
 export const loadRequest = (id: string): Promise<BankRequest | undefined> =>
   ledger.find('/v1/bank-requests/{request}', { path: { request: id } });
+
+/**
+ * The request, which is sent again if the bank does not have it. Its decision is on the ledger, so that repeats nothing.
+ * Returns `undefined` if the bank no longer accepts it.
+ */
+export async function loadOrResend(signed: SignedRequest): Promise<BankRequest | undefined> {
+  const known = await loadRequest(signed.id);
+  try {
+    return known ?? (await sendRequest(signed));
+  } catch (error) {
+    if (isRefused(error)) return undefined;
+    throw error;
+  }
+}
 
 /** The first instruction of every decision, so that the ledger applies only one. */
 export const decisionKey = (request: BankRequest): Instruction =>

@@ -90,6 +90,9 @@ export const isOffline = (error: unknown): boolean => error instanceof Connectio
 export const isTransient = (error: unknown): boolean =>
   isOffline(error) || (error instanceof ProblemError && (error.status === 429 || error.status >= 500));
 
+/** Whether the node has refused a request, and would do so again. */
+export const isRefused = (error: unknown): boolean => error instanceof ProblemError && !isTransient(error);
+
 /** Explains any error in the current language. */
 export function errorText(error: unknown): string {
   if (error instanceof UserError) return error.message;

@@ -157,8 +157,10 @@ export async function ensureKey(place: Place): Promise<StoredKey> {
   return describe(requireCurrent(ring));
 }
 
-export async function unlockKey(place: Place, pin?: string): Promise<Identity> {
-  const entry = requireCurrent(await loadRing(place));
+/** Opens the current key, or the one that is named. */
+export async function unlockKey(place: Place, pin?: string, key?: string): Promise<Identity> {
+  const ring = await loadRing(place);
+  const entry = requireCurrent({ ...ring, current: key ?? ring.current });
   const seed = await openSeed(entry.sealed, pin);
   return { ...describe(entry), seed, signer: await signerOf(seed) };
 }
@@ -169,6 +171,26 @@ export async function importKey(place: Place, seed: Uint8Array, accounts: string
   await change(place, (ring) => ({ ...withEntry(ring, entry), current: entry.publicKey }));
   askToPersist();
   return unlockKey(place);
+}
+
+/** Stores a new key without making it the current one, and returns its public key. */
+export async function addSpareKey(place: Place, pin: string | undefined): Promise<string> {
+  const entry = await newEntry(randomSeed(), [], pin);
+  await change(place, (ring) => withEntry(ring, entry));
+  askToPersist();
+  return entry.publicKey;
+}
+
+/** Records that an account has passed from one stored key to another. Both keys stay. */
+export async function moveAccount(place: Place, account: string, from: string, to: string): Promise<void> {
+  const accountsOf = ({ publicKey, accounts }: Entry): string[] => {
+    if (publicKey === to) return unique([account, ...accounts]);
+    return publicKey === from ? accounts.filter((other) => other !== account) : accounts;
+  };
+  await change(place, (ring) => ({
+    ...ring,
+    entries: ring.entries.map((entry) => ({ ...entry, accounts: accountsOf(entry) })),
+  }));
 }
 
 /** Records an account as the first of a key. The default is the current key, which another tab can change. */

@@ -8,6 +8,7 @@ import { ledgerNow } from '../shared/ledger.ts';
 import { submitNow } from '../shared/once.ts';
 import { store } from '../shared/store.ts';
 import type { Fact } from '../shared/ui/index.ts';
+import { loadRecoveryTerms, type OpenRecovery, openRecovery } from '../shared/ui/recovery-notice.tsx';
 import { fingerprint } from './wire.ts';
 
 export const SCOPE = 'treasury';
@@ -25,7 +26,7 @@ export interface Session {
   weight: number;
   /** False for a key that is neither a signer nor a restricted key. Some nodes let such a key read. */
   isKnown: boolean;
-  recovery: Api['KeyRecovery'] | undefined;
+  recovery: OpenRecovery | undefined;
   /** Currencies first. */
   balances: Api['Balance'][];
   /** The names that this browser has for keys. They never leave it. */
@@ -79,7 +80,7 @@ export async function loadSession(client: Client, account: string, signer: Signe
   balances.sort((left, right) => Number(isCurrency(right.asset)) - Number(isCurrency(left.asset)));
   const weight = details.keys.find(({ key }) => key === signer.publicKey)?.weight ?? 0;
   const names = (await store.get<Record<string, string>>(NAMES)) ?? {};
-  const recovery = await client.find('/v1/accounts/{account}/key-recovery', { path: { account } });
+  const recovery = openRecovery(await loadRecoveryTerms(client, account), details.status);
   const restricted = () => collect(client.list('/v1/restricted-keys', 'keys', { query: { owner: account } }));
   const isKnown = weight > 0 || (await restricted()).some(({ key }) => key === signer.publicKey);
   return { account, signer, client, details, weight, isKnown, recovery, balances, names };

@@ -1,8 +1,9 @@
-// What a change of the signers makes void.
+// What a change of the signers makes void, and which rights it fails to end.
 import type { Api } from '@syndic/sdk';
 import type { JSX } from 'preact';
 import { dateTime } from '../shared/format.ts';
 import { Notice, Text } from '../shared/ui/index.ts';
+import { KeyGrants, loadGrants } from '../shared/ui/key-grants.tsx';
 import { describe, labelsFor, titleOf } from './describe.ts';
 import { totalsOf } from './file/orders.ts';
 import { openReleases } from './file/storing.ts';
@@ -46,8 +47,10 @@ export async function voidedNotice(session: Session, own?: string): Promise<JSX.
     ...[...groups.values()].map((group) => titleOfGroup(group, labels)),
     ...steps.map((some) => some.map((step) => titleOf(step, labels)).join('; ')),
   ];
+  const grants = await loadGrants(client, account);
   return (
     <>
+      <KeyGrants grants={grants} />
       {titles.length > 0 && (
         <Notice tone="danger">
           <p>{t.voided}</p>

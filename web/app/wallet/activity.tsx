@@ -5,6 +5,7 @@ import { useState } from 'preact/hooks';
 import { dateTime } from '../shared/format.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { common, defineMessages } from '../shared/i18n.ts';
+import { instructionsOf } from '../shared/instructions.ts';
 import { cached } from '../shared/ledger.ts';
 import { isAt, otherBanks } from '../shared/other-banks.ts';
 import { shopNames } from '../shared/shops.ts';
@@ -98,7 +99,7 @@ function instructionOf(client: Client, payment: string): Promise<Instruction> {
   return cached(instructions, payment, async () => {
     const [transaction = '', index] = payment.split(':');
     const status = await client.find('/v1/transactions/{transaction}', { path: { transaction } });
-    return (status?.content?.all_instructions ?? status?.content?.instructions)?.[Number(index)] as Instruction;
+    return instructionsOf(status?.content)[Number(index)] as Instruction;
   });
 }
 

@@ -5,6 +5,7 @@ import { download } from '../shared/files.ts';
 import { useAction } from '../shared/hooks.ts';
 import { defineMessages, language } from '../shared/i18n.ts';
 import { writeKeyFile } from '../shared/keyfile.ts';
+import type { Identity } from '../shared/keystore.ts';
 import { store } from '../shared/store.ts';
 import { Button, ErrorNotice, Field, Form, Notice } from '../shared/ui/index.ts';
 import { useWallet } from './context.ts';
@@ -65,23 +66,36 @@ export const isBackedUp = async (publicKey: string): Promise<boolean> => (await 
 export const markBackedUp = (publicKey: string): Promise<void> => store.set(markOf(publicKey), true);
 
 export function Backup(): JSX.Element {
+  const { account, identity } = useWallet();
   return (
     <Screen title={t.title} parent="me">
-      <Notice tone="warning">{t.warning}</Notice>
-      <section class="card stack">
-        <h2>{t.phrase}</h2>
-        <Phrase />
-      </section>
-      <section class="card stack">
-        <h2>{t.file}</h2>
-        <BackupFile />
-      </section>
+      <BackupChoices account={account} identity={identity} />
     </Screen>
   );
 }
 
-function Phrase(): JSX.Element {
-  const { account, identity } = useWallet();
+interface Props {
+  account: string;
+  identity: Identity;
+}
+
+export function BackupChoices(props: Props): JSX.Element {
+  return (
+    <>
+      <Notice tone="warning">{t.warning}</Notice>
+      <section class="card stack">
+        <h2>{t.phrase}</h2>
+        <Phrase {...props} />
+      </section>
+      <section class="card stack">
+        <h2>{t.file}</h2>
+        <BackupFile {...props} />
+      </section>
+    </>
+  );
+}
+
+function Phrase({ account, identity }: Props): JSX.Element {
   const [step, setStep] = useState<'hidden' | 'shown' | 'check' | 'checked'>('hidden');
   const [phrase, setPhrase] = useState<string[]>([]);
   // One word from each half.
@@ -145,8 +159,7 @@ function Phrase(): JSX.Element {
   }
 }
 
-function BackupFile(): JSX.Element {
-  const { account, identity } = useWallet();
+function BackupFile({ account, identity }: Props): JSX.Element {
   const [passphrase, repeated] = [useInput(), useInput()];
   const [isSaved, setSaved] = useState(false);
   const save = useAction(async () => {

@@ -2,13 +2,12 @@
 import { type Api, parseAccount } from '@syndic/sdk';
 import type { JSX } from 'preact';
 import { loadBank } from '../shared/bank.ts';
-import { dateTime } from '../shared/format.ts';
 import { useAction, useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { Button, Empty, ErrorNotice, Field, Form, Loaded, Notice, Row, Text, toast } from '../shared/ui/index.ts';
+import { Button, Empty, ErrorNotice, Field, Form, Loaded, Notice, Text, toast } from '../shared/ui/index.ts';
 import { useAssetChoice } from './asset-choice.tsx';
 import { type Sum, sumText } from './assets.ts';
-import { declineReasons, requestStatuses } from './bank-words.ts';
+import { CashList } from './cash-list.tsx';
 import { type CashKind, type CashRequests, loadCashRequests, preparePayOut, requestTopUp } from './cash-requests.ts';
 import { useWallet } from './context.ts';
 import { AmountField, bind, readAmount, readText, useHoldingChoice, useInput } from './fields.tsx';
@@ -32,8 +31,6 @@ const t = defineMessages(
     payOutRule:
       'The amount is reserved now, and leaves your wallet when the bank approves. ' +
       'It comes back if the bank declines, or has not answered in 7 days.',
-    requests: 'Your requests',
-    unclaimed: 'Reserved, but the bank has no open request for it',
   },
   {
     notOffered: '该银行暂不支持在卡包中充值和提现，请到网点办理。',
@@ -49,8 +46,6 @@ const t = defineMessages(
     confirmTitle: '确认提现',
     confirm: '冻结并提交申请',
     payOutRule: '该金额现在即被冻结，银行审核通过后扣除。若未通过或 7 天内未处理，将自动退回。',
-    requests: '申请记录',
-    unclaimed: '已冻结，但银行没有对应的待处理申请',
   },
 );
 
@@ -85,7 +80,7 @@ function Counter({ kind, bank, cashAccount }: { kind: CashKind; bank: string; ca
       ) : (
         <PayOutForm bank={bank} cashAccount={cashAccount} />
       )}
-      <Loaded of={loaded}>{(data) => <Requests {...data} />}</Loaded>
+      <Loaded of={loaded}>{(data) => <Requests {...data} onChange={loaded.reload} />}</Loaded>
     </>
   );
 }
@@ -153,7 +148,7 @@ function PayOutForm({ bank, cashAccount }: { bank: string; cashAccount: string }
   );
 }
 
-function Requests({ requests, unclaimed, sendError }: CashRequests): JSX.Element {
+function Requests(props: CashRequests & { onChange: () => void }): JSX.Element {
   const { review } = useWallet();
   const takeBack = ({ payer, payee, reference }: Api['Hold'], sum: Sum) => {
     review({
@@ -164,31 +159,5 @@ function Requests({ requests, unclaimed, sendError }: CashRequests): JSX.Element
       instructions: [{ type: 'Hold', hold: { payer, payee, reference }, action: { type: 'Release', by: 'Payer' } }],
     });
   };
-  return (
-    <>
-      <ErrorNotice error={sendError} />
-      {requests.length + unclaimed.length > 0 && <h2>{t.requests}</h2>}
-      <ul class="list">
-        {unclaimed.map(({ hold, sum }) => (
-          <Row key={hold.reference} title={t.unclaimed} value={sumText(sum)}>
-            <Button kind="quiet" small onClick={() => takeBack(hold, sum)}>
-              {words.takeBack}
-            </Button>
-          </Row>
-        ))}
-        {requests.map(({ request: { id, status, reason, received, reference }, sum }) => (
-          <Row
-            key={id}
-            title={requestStatuses[status]}
-            detail={
-              <Text>
-                {[reason && declineReasons[reason], dateTime(received), reference].filter(Boolean).join(' · ')}
-              </Text>
-            }
-            value={sumText(sum)}
-          />
-        ))}
-      </ul>
-    </>
-  );
+  return <CashList {...props} release={words.takeBack} onRelease={takeBack} />;
 }

@@ -3,6 +3,7 @@ import type { Api, Client } from '@syndic/sdk';
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 import type { Identity } from '../shared/keystore.ts';
+import type { OpenRecovery } from '../shared/ui/recovery-notice.tsx';
 import type { Holding } from './assets.ts';
 import type { Intent } from './flow.tsx';
 import type { Reservation } from './reservations.ts';
@@ -21,7 +22,7 @@ export interface Wallet extends Session {
   label: string;
   status: Api['AccountStatus'];
   /** A replacement of the account's keys that its bank has started. */
-  recovery: Api['KeyRecovery'] | undefined;
+  recovery: OpenRecovery | undefined;
   /** Whether a transaction's progress or result covers the screen. */
   isFlowShown: boolean;
   holdings: Holding[];

@@ -10,7 +10,9 @@ import { ApplicationStatus } from './apply.tsx';
 import type { Holding } from './assets.ts';
 import { isBackedUp } from './backup.tsx';
 import { HeldCard } from './card.tsx';
+import { LostRequests } from './cash-list.tsx';
 import { useWallet } from './context.ts';
+import { ConsentOffer } from './recovery-consent.tsx';
 import { hrefOf, Tab } from './screen.tsx';
 import { words } from './words.ts';
 
@@ -56,7 +58,7 @@ const t = defineMessages(
 const expiryOf = (holding: Holding) => Number(holding.voucher?.terms.until);
 
 export function Home(): JSX.Element {
-  const { account, identity, label, holdings, reservations, go, reopen } = useWallet();
+  const { account, client, identity, label, holdings, reservations, go, reopen } = useWallet();
   // A gift can open another account for the key while its recovery waits.
   const application = useLoad(() => storedApplication(identity.publicKey), []).data;
   const backedUp = useLoad(() => isBackedUp(identity.publicKey), []);
@@ -86,6 +88,7 @@ export function Home(): JSX.Element {
 
   return (
     <Tab id="" title={words.wallet}>
+      <LostRequests account={account} client={client} />
       <section class="wallet-hero" aria-label={t.overview}>
         <p class="wallet-owner">
           {label && (
@@ -145,6 +148,7 @@ export function Home(): JSX.Element {
           <div class="stack">{expired.map(cardOf)}</div>
         </details>
       )}
+      <ConsentOffer />
     </Tab>
   );
 }

@@ -4,13 +4,15 @@ import { useLoad } from '../shared/hooks.ts';
 import { addAccount, type Identity, loadKey, unlockKey } from '../shared/keystore.ts';
 import { onFragment } from '../shared/links.ts';
 import { mount } from '../shared/mount.tsx';
-import { ErrorNotice, Loading, Page } from '../shared/ui/index.ts';
+import { ErrorNotice, Loading, Page, toast } from '../shared/ui/index.ts';
 import { type Application, storedApplication } from './application.ts';
 import { ApplicationStatus } from './apply.tsx';
+import { finishReplacement } from './key-replacement.ts';
 import { routeOfFragment } from './links.ts';
 import { keepForOffline } from './offline.tsx';
 import { Unlock } from './pin.tsx';
 import { accountsOfKey, Restore, StoredKeyAccount } from './restore.tsx';
+import { results } from './results.ts';
 import { hrefOf } from './screen.tsx';
 import { useSealedBids } from './sealed-bids.ts';
 import { Shell } from './shell.tsx';
@@ -30,6 +32,10 @@ async function loadAccess(unlocked: Identity | undefined): Promise<Access> {
   const known = unlocked?.publicKey === key.publicKey ? { ...unlocked, ...key } : undefined;
   if (!known && key.hasPin) return { name: 'locked' };
   const identity = known ?? (await unlockKey('wallet'));
+  if (await finishReplacement(identity)) {
+    toast(results.keyReplaced);
+    return loadAccess(identity);
+  }
   const application = identity.accounts.length === 0 ? await storedApplication(identity.publicKey) : undefined;
   if (application) return { name: 'applied', identity, application };
   // A key has no account if the answer to its first claim was lost, or if release 0.1 retired it.

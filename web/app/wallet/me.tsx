@@ -8,12 +8,15 @@ import { SENDER_BYTES_MAX } from '../shared/links.ts';
 import { Button, ConfirmSheet, CopyButton, ErrorNotice, Field, Form, Notice, Row, Text } from '../shared/ui/index.ts';
 import { agreementWords } from './agreement-words.ts';
 import { isBackedUp } from './backup.tsx';
+import { forgetSentRequests } from './cash-requests.ts';
 import { useWallet } from './context.ts';
 import { bind, readText, useInput } from './fields.tsx';
 import { mandateWords } from './mandate-words.ts';
 import { nicknameOf, saveNickname } from './nickname.ts';
 import { forgetSnapshots } from './offline.tsx';
 import { canUsePasskey, passkeyWords } from './passkey.ts';
+import { consentWords } from './recovery-consent.tsx';
+import { replaceKeyWords } from './replace-key.tsx';
 import { RestoreForm } from './restore.tsx';
 import { hrefOf, Screen, Tab } from './screen.tsx';
 import { words } from './words.ts';
@@ -88,6 +91,7 @@ export function Me(): JSX.Element {
     const accounts = [account, ...identity.accounts];
     for (const each of accounts) saveNickname(each, '');
     await forgetSnapshots(accounts);
+    await forgetSentRequests(accounts);
   };
   const switchRow = (key: string, name: string, act: () => Promise<void>) => (
     <Row key={key} icon="users" title={words.switchTo(name)} onClick={() => change.run(act)} />
@@ -120,6 +124,8 @@ export function Me(): JSX.Element {
             href={hrefOf('passkey')}
           />
         )}
+        <Row icon="bank" title={consentWords.title} href={hrefOf('recovery-consent')} />
+        <Row icon="swap" title={replaceKeyWords.title} href={hrefOf('replace-key')} />
         {identity.hasPin && <Row icon="lock" title={t.lock} onClick={() => reopen()} />}
       </ul>
       <ul class="list">

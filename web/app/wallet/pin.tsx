@@ -48,7 +48,7 @@ const t = defineMessages(
   },
 );
 
-const PIN_FIELD = { type: 'password', inputMode: 'numeric', autocomplete: 'off' } as const;
+export const PIN_FIELD = { type: 'password', inputMode: 'numeric', autocomplete: 'off' } as const;
 const LOCK_AFTER = 5 * MINUTE;
 
 /** Locks a wallet with a PIN when the user comes back after a while. */

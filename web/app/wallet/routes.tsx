@@ -21,6 +21,8 @@ import { Pay, PayCode } from './pay.tsx';
 import { NewPaymentCode, PaymentCodeScreen } from './payment-code.tsx';
 import { PinScreen } from './pin.tsx';
 import { NewRequest, Receive } from './receive.tsx';
+import { ConsentScreen } from './recovery-consent.tsx';
+import { ReplaceKey } from './replace-key.tsx';
 import { RequestScreen } from './request.tsx';
 import { Reserved } from './reserved.tsx';
 import { DamagedLink, Scan } from './scan.tsx';
@@ -55,6 +57,8 @@ const SCREENS = new Map<string, (argument: string) => JSX.Element>([
   ['backup', () => <Backup />],
   ['pin', (next) => <PinScreen next={next === 'passkey' ? next : 'me'} />],
   ['passkey', () => <PasskeyScreen />],
+  ['recovery-consent', () => <ConsentScreen />],
+  ['replace-key', () => <ReplaceKey />],
   ['restore', () => <OtherWallet />],
   ['mandates', () => <Mandates />],
   ['mandate-link', (query) => <MandateLink query={textOfRoutePart(query)} />],
@@ -63,7 +67,7 @@ const SCREENS = new Map<string, (argument: string) => JSX.Element>([
 ]);
 
 /** The screens whose purpose needs the account's full threshold of signatures. */
-const SPENDING = 'pay pay-to pay-code payment-code pay-out give packet new-offer new-auction'.split(' ');
+const SPENDING = 'pay pay-to pay-code payment-code pay-out give packet new-offer new-auction replace-key'.split(' ');
 
 export function screenOf(route: string): JSX.Element {
   const [name = '', argument = ''] = route.split('/');

@@ -5,11 +5,13 @@ import { useEffect, useMemo, useRef } from 'preact/hooks';
 import { useLoad, useObservable, useRoute } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { chainId, isConnected, ledgerAs } from '../shared/ledger.ts';
-import { ErrorNotice, Loading, Notice, Page } from '../shared/ui/index.ts';
+import { ErrorNotice, Loading, Notice, Page, toast } from '../shared/ui/index.ts';
+import { loadRecoveryTerms, openRecovery } from '../shared/ui/recovery-notice.tsx';
 import { availableOf, loadHoldings, type Sum } from './assets.ts';
 import { sendUnsent } from './cash-requests.ts';
 import { type Session, WalletContext } from './context.ts';
 import { coversScreen, FlowView, useFlow } from './flow.tsx';
+import { switchToNewKey } from './key-replacement.ts';
 import { OfflineWallet, saveSnapshot } from './offline.tsx';
 import { useAutoLock } from './pin.tsx';
 import { loadReservations } from './reservations.ts';
@@ -19,19 +21,25 @@ import { neededToReveal, type SealedBid } from './sealed-bids.ts';
 import { words } from './words.ts';
 
 const t = defineMessages(
-  { lostAccess: (account: string) => `The key on this device no longer opens ${account}. Restore the current key.` },
-  { lostAccess: (account) => `本机的密钥已无法打开账户 ${account}，请用现在的密钥恢复。` },
+  {
+    lostAccess: (account: string) => `The key on this device no longer opens ${account}. Restore the current key.`,
+    unlockNewKey: 'Enter your PIN again to open the new key.',
+  },
+  {
+    lostAccess: (account) => `本机的密钥已无法打开账户 ${account}，请用现在的密钥恢复。`,
+    unlockNewKey: '请再次输入密码，以启用新密钥。',
+  },
 );
 
 const REFRESH_EVERY = 3000;
 const OWNER_EVERY = 5000;
 
 async function loadOwner({ client, account }: Session) {
-  const [{ label, status }, recovery] = await Promise.all([
+  const [{ label, status }, terms] = await Promise.all([
     client.get('/v1/accounts/{account}', { path: { account } }),
-    client.find('/v1/accounts/{account}/key-recovery', { path: { account } }),
+    loadRecoveryTerms(client, account),
   ]);
-  return { label, status, recovery };
+  return { label, status, recovery: openRecovery(terms, status) };
 }
 
 export function Shell(props: Omit<Session, 'client'> & { bids: SealedBid[] }): JSX.Element {
@@ -58,9 +66,15 @@ export function Shell(props: Omit<Session, 'client'> & { bids: SealedBid[] }): J
   const holdings = useLatest(balances.data);
   const { label = '', status = 'active', recovery } = useLatest(owner.data) ?? {};
   const listed = useLatest(reservations.data) ?? [];
+  const isRejected = balances.error instanceof ProblemError && balances.error.status === 401;
+  useLoad(async () => {
+    if (!isRejected || !(await switchToNewKey(session))) return;
+    if (identity.hasPin) toast(t.unlockNewKey);
+    reopen();
+  }, [isRejected]);
 
   if (!holdings) {
-    if (balances.error instanceof ProblemError && balances.error.status === 401) {
+    if (isRejected) {
       return <Restore onRestored={reopen} notice={<Notice tone="warning">{t.lostAccess(account)}</Notice>} />;
     }
     if (!isOnline) return <OfflineWallet account={account} />;

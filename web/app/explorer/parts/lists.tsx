@@ -3,6 +3,7 @@ import type { Api } from '@syndic/sdk';
 import type { ComponentChildren, VNode } from 'preact';
 import { count, dateTime, money, unitName } from '../../shared/format.ts';
 import { defineMessages } from '../../shared/i18n.ts';
+import { instructionsOf } from '../../shared/instructions.ts';
 import { REFUSAL_TEXTS } from '../../shared/refusal-texts.ts';
 import { refusalText } from '../../shared/refusals.ts';
 import { Badge, Text } from '../../shared/ui/index.ts';
@@ -70,7 +71,7 @@ export function assetKind({ kind, policy }: Api['Asset']): string {
 
 /** A transaction's instructions, without those that only guard the others. */
 export function mainInstructions(content: Api['TransactionContent'] | undefined): Api['InstructionFields'][] {
-  const all = content?.all_instructions ?? content?.instructions ?? [];
+  const all = instructionsOf(content);
   const main = all.filter(({ kind }) => kind !== 'idempotency-key' && kind !== 'require');
   return main.length > 0 ? main : all;
 }
@@ -144,7 +145,10 @@ export function referencesOf(payment: Referenced, payer?: string): ComponentChil
     [t.order, payment.order],
     [t.run, payment.run],
     [t.mandate, payment.mandate],
-    [t.reason, code !== undefined && Object.keys(REFUSAL_TEXTS).includes(code) ? refusalText({ code, message: '' }) : code],
+    [
+      t.reason,
+      code !== undefined && Object.keys(REFUSAL_TEXTS).includes(code) ? refusalText({ code, message: '' }) : code,
+    ],
   ];
   const lines = [
     payment.remittance !== undefined && (

@@ -3,6 +3,7 @@ import type { Api } from '@syndic/sdk';
 import type { ComponentChildren, VNode } from 'preact';
 import { count } from '../../shared/format.ts';
 import { defineMessages } from '../../shared/i18n.ts';
+import { instructionsOf } from '../../shared/instructions.ts';
 import { refusalText } from '../../shared/refusals.ts';
 import { instructionName } from '../../shared/sentences/kinds.ts';
 import { Text } from '../../shared/ui/index.ts';
@@ -82,7 +83,7 @@ function Request({ request }: { request: Api['ApprovalRequest'] }): VNode {
       </Panel>
       <Panel title={t.instructions}>
         <ol class="steps">
-          {request.instructions.map((instruction, index) => (
+          {instructionsOf(request).map((instruction, index) => (
             <li key={index}>
               <strong>{instructionName(instruction)}</strong>
               <div>

@@ -4,6 +4,7 @@ import { refusalText } from '../../shared/errors.ts';
 import { count, dateTime } from '../../shared/format.ts';
 import { useLoad } from '../../shared/hooks.ts';
 import { defineMessages, language } from '../../shared/i18n.ts';
+import { instructionsOf } from '../../shared/instructions.ts';
 import { Badge, Notice } from '../../shared/ui/index.ts';
 import { instructionName } from '../../shared/sentences/kinds.ts';
 import { useLive } from '../data/live.ts';
@@ -136,7 +137,7 @@ function Instructions({
   return (
     <Panel title={t.instructions}>
       <ol class="steps">
-        {(content.all_instructions ?? content.instructions).map((instruction, index) => (
+        {instructionsOf(content).map((instruction, index) => (
           <li key={index}>
             <strong>{instructionName(instruction)}</strong>{' '}
             {outcome.refusal?.instruction === index && <Badge tone="danger">{w.refused}</Badge>}

@@ -40,6 +40,20 @@ export const ADMINISTRATION: Templates = {
   'key-recovery-object': ['The holder of {@account} objects to the key recovery', '{@account} 的持有人反对密钥找回'],
   'key-recovery-withdraw': ['Withdraw the key recovery of {@account}', '撤回 {@account} 的密钥找回'],
   'key-recovery-complete': ['The new keys take over {@account}', '新密钥接管 {@account}'],
+  'rights-grant': [
+    '{@account} may issue vouchers and points whose codes begin with {asset_prefix}[, under the public name ' +
+      '{text name}], until {time until}',
+    '{@account} 可发行代码以 {asset_prefix} 开头的卡券和积分[，公开名称{text name}]，{time until} 到期',
+  ],
+  'rights-revoke': ['{@account} loses its public name and its right to issue', '撤销 {@account} 的公开名称和发券权限'],
+  'rights-consent is_given=true': [
+    '{@account} agrees that, while it is frozen, a key recovery prevails 30 days after an objection',
+    '{@account} 同意：账户冻结期间，密钥找回可在异议提出 30 天后完成',
+  ],
+  'rights-consent': [
+    '{@account} withdraws its recovery consent, which ends after 90 days',
+    '{@account} 撤回找回授权，90 天后失效',
+  ],
   'kyc-attest': [
     'Record a customer check of {@account} at level {count level}, valid until {time expires}',
     '登记 {@account} 的身份核验，等级 {count level}，{time expires} 前有效',

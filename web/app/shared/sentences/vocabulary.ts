@@ -45,6 +45,7 @@ export const PERMISSIONS: Vocabulary = {
   payonce: ['pay once', '单次付款'],
   teller: ['teller', '柜员'],
   officer: ['officer', '复核主管'],
+  capped: ['within daily limits', '受每日限额约束'],
 };
 
 /** The states of holds, mandates, agreements, contracts, payouts, approval requests and bundles. */

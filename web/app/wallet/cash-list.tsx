@@ -1,0 +1,107 @@
+// What became of an account's top-ups and pay-outs, in the wallet and at the merchant desk.
+import type { Api } from '@syndic/sdk';
+import type { JSX } from 'preact';
+import { dateTime } from '../shared/format.ts';
+import { useAction, useLoad } from '../shared/hooks.ts';
+import { defineMessages } from '../shared/i18n.ts';
+import { Button, ErrorNotice, Notice, Row, Text } from '../shared/ui/index.ts';
+import { type Sum, sumText } from './assets.ts';
+import { declineReasons, requestStatuses } from './bank-words.ts';
+import { type CashLine, type CashRequests, followSent, type Reader } from './cash-requests.ts';
+
+const t = defineMessages(
+  {
+    requests: 'Your requests',
+    unclaimed: 'Reserved, but the bank has no open request for it',
+    reserved: 'Reserved for a pay-out',
+    partial: 'This list may be incomplete. Ask your bank before you repeat a request.',
+    unavailable: 'The bank’s records are unavailable, so your requests cannot be shown. Payments still work.',
+    lacksDestination: 'The bank owes you this, but cannot find your request. Tell it where to pay. Do not ask again.',
+    lost: 'Check your balance and contact the bank before you ask again.',
+    dismiss: 'Remove',
+    'top-up': 'The bank no longer has one of your requests to add money',
+    'pay-out': 'The bank no longer has one of your pay-out requests',
+  },
+  {
+    requests: '申请记录',
+    unclaimed: '已冻结，但银行没有对应的待处理申请',
+    reserved: '已为提现冻结',
+    partial: '此列表可能不完整，重新申请前请先咨询银行。',
+    unavailable: '银行的记录暂时无法查询，申请记录无法显示。付款不受影响。',
+    lacksDestination: '银行仍须支付这笔款项，但查不到你的申请。请告知银行收款方式，不要重复申请。',
+    lost: '重新申请前，请先核对余额并联系银行。',
+    dismiss: '移除',
+    'top-up': '银行已查不到你的一笔充值申请',
+    'pay-out': '银行已查不到你的一笔提现申请',
+  },
+);
+
+function detailOf({ status, reason, lacksDestination, time, reference }: CashLine): string {
+  const advice = [
+    reason && declineReasons[reason],
+    lacksDestination && t.lacksDestination,
+    status === 'lost' && t.lost,
+  ];
+  return [...advice, dateTime(time), reference].filter(Boolean).join(' · ');
+}
+
+interface Props extends CashRequests {
+  class?: string;
+  /** The name of the button that releases a reserved amount. */
+  release: string;
+  onRelease: (hold: Api['Hold'], sum: Sum) => void;
+  onChange: () => void;
+}
+
+export function CashList(props: Props): JSX.Element {
+  const { lines, records, unclaimed, sendError } = props;
+  const dismiss = useAction((line: CashLine) => line.dismiss?.().then(props.onChange));
+  return (
+    <>
+      <ErrorNotice error={dismiss.error ?? sendError} />
+      {records !== 'complete' && <Notice tone="warning">{t[records]}</Notice>}
+      {lines.length + unclaimed.length > 0 && (
+        <>
+          <h2>{t.requests}</h2>
+          <ul class={`list ${props.class ?? ''}`}>
+            {unclaimed.map(({ hold, sum }) => (
+              <Row key={hold.reference} title={records === 'complete' ? t.unclaimed : t.reserved} value={sumText(sum)}>
+                <Button kind="secondary" small onClick={() => props.onRelease(hold, sum)}>
+                  {props.release}
+                </Button>
+              </Row>
+            ))}
+            {lines.map((line) => (
+              <Row
+                key={line.id}
+                title={requestStatuses[line.status]}
+                detail={<Text>{detailOf(line)}</Text>}
+                value={sumText(line.sum)}
+              >
+                {line.dismiss && (
+                  <Button kind="quiet" small onClick={() => dismiss.run(line)}>
+                    {t.dismiss}
+                  </Button>
+                )}
+              </Row>
+            ))}
+          </ul>
+        </>
+      )}
+    </>
+  );
+}
+
+/** For a first screen: sends lost requests again, and points to those that the bank no longer accepts. */
+export function LostRequests(reader: Reader): JSX.Element {
+  const lost = useLoad(() => followSent(reader), [reader.account], { every: 60_000 }).data ?? [];
+  return (
+    <>
+      {[...new Set(lost.map(([, { kind }]) => kind))].map((kind) => (
+        <Notice key={kind} tone="warning">
+          <a href={`#/${kind}`}>{t[kind]}</a>
+        </Notice>
+      ))}
+    </>
+  );
+}
