@@ -44,9 +44,13 @@ func (c *Client) placeOfPayment(ctx context.Context, id wire.TransactionID, paye
 
 // collectionOrder returns the order key of a command that has collected under this idempotency key, or else the task's.
 func (c *Client) collectionOrder(ctx context.Context, creditor wire.AccountID, key string) (wire.Order, error) {
+	type instructions []struct{ Kind, Run, Order string }
 	type status struct {
 		Content *struct {
-			Instructions []struct{ Kind, Run, Order string }
+			// Only one of the lists has entries.
+			Instructions instructions
+			V4           instructions `json:"all_instructions"`
+			V5           instructions `json:"instructions_v5"`
 		}
 	}
 	own := wire.Order{Run: "tasks", ID: shortKey(key)}
@@ -60,7 +64,7 @@ func (c *Client) collectionOrder(ctx context.Context, creditor wire.AccountID, k
 	if err != nil || first.Content == nil {
 		return own, cmp.Or(err, fmt.Errorf("this node lacks transaction %s, which used the key: call an archive node", id))
 	}
-	for _, each := range first.Content.Instructions {
+	for _, each := range slices.Concat(first.Content.Instructions, first.Content.V4, first.Content.V5) {
 		if each.Kind == "mandate-collect" {
 			return wire.Order{Run: each.Run, ID: each.Order}, nil
 		}

@@ -46,7 +46,7 @@ async def collection_order(session: Session, creditor: AccountId, key: str) -> w
     if first:
         if not (content := (await session._get_current(f"/v1/transactions/{first}")).get("content")):
             raise ValueError(f"this node lacks transaction {first}, which used the key: call an archive node")
-        for each in content["instructions"]:
+        for each in content.get("instructions_v5") or content.get("all_instructions") or content["instructions"]:
             if each["kind"] == "mandate-collect":
                 return wire.Order(run=each["run"], id=each["order"])
     return wire.Order(run="tasks", id=values.short_key(key))

@@ -57,7 +57,9 @@ final class EarlierPayments {
                 ifOffered(() -> transport.read(request, json -> Json.list(json, "checks", OrderChecks.Check.class)));
         Optional<Digest> first = checks.stream().findFirst().flatMap(OrderChecks.Check::transaction);
         if (first.isPresent()) {
-            JsonNode instructions = transaction(transport, first.get()).path("content").path("instructions");
+            JsonNode content = transaction(transport, first.get()).path("content");
+            String older = content.hasNonNull("all_instructions") ? "all_instructions" : "instructions";
+            JsonNode instructions = content.path(content.hasNonNull("instructions_v5") ? "instructions_v5" : older);
             if (instructions.isEmpty()) {
                 throw new IllegalArgumentException(
                         "this node lacks transaction " + first.get() + ", which used the key; call an archive node");
