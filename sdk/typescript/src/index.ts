@@ -1,6 +1,6 @@
 export { type AccountParts, accountId, normalizeAccount, parseAccount, sortAccounts } from './account-id.js';
 export { formatAmount, parseAmount } from './amount.js';
-export type { Api, GetOptions, GetPath, GetResult, PostBody, PostPath, PostResult } from './api.js';
+export type { Api, GetOptions, GetPath, GetResult, PostBody, PostOptions, PostPath, PostResult } from './api.js';
 export * from './approvals.js';
 export { fromHex, hash, randomBytes, toHex } from './bytes.js';
 export { Client, type ClientOptions, type SignOptions } from './client.js';
