@@ -27,19 +27,24 @@ const REFUND_LIMIT = 5000n;
 
 /** A shop with a gift card, a till that may refund and sell that card, and a customer with 100.00 EUR. */
 async function setUp() {
-  const [shop, customer, key] = await Promise.all([newMerchant(), newAccount({ funds: 10_000n }), generateSigner()]);
+  const [shop, customer] = await Promise.all([newMerchant(), newAccount({ funds: 10_000n })]);
   const card = await newVoucher(shop, { name: 'Birthday card', storedBalance: true });
+  return { shop, customer, card, ...(await addTill(shop, card, 'Front counter')) };
+}
+
+async function addTill(shop: Holder, card: string, label: string) {
+  const key = await generateSigner();
   const grants = tillGrants({
     owner: shop.account,
     seed: key.seed,
-    label: 'Front counter',
+    label,
     until: BigInt(Date.now() + 30 * 86_400_000),
     canReturn: true,
     refundLimits: [{ asset: network.currency, amount: REFUND_LIMIT }],
     cardLimits: [{ asset: card, amount: 10_000n }],
   });
   await send(grants, [shop.signer]);
-  return { shop, customer, card, key, link: `cashier#pair=${shop.account}.${toHex(key.seed)}` };
+  return { key, link: `cashier#pair=${shop.account}.${toHex(key.seed)}` };
 }
 
 /** Payment codes with a limit of 30.00 EUR, as a wallet makes them. */
@@ -55,6 +60,8 @@ async function paymentCodes({ seed, account, signer }: Holder) {
   return codes;
 }
 
+const recordsOf = async ({ account }: Holder) => (await api.get('/v1/till-records', { query: { account } })).records;
+
 const saleNumber = (page: Page): Promise<string> => page.locator('.sale-number').innerText();
 
 async function findSale(page: Page, number: string): Promise<void> {
@@ -64,7 +71,7 @@ async function findSale(page: Page, number: string): Promise<void> {
 }
 
 browserTest('a payment code pays once, needs a confirmation above its limit, and is refunded', async ({ open }) => {
-  const { shop, customer, link } = await setUp();
+  const { shop, customer, card, link } = await setUp();
   const [[small, large], till] = await Promise.all([paymentCodes(customer), open(link)]);
   const { page } = till;
 
@@ -103,8 +110,8 @@ browserTest('a payment code pays once, needs a confirmation above its limit, and
   await press(page, 'Close');
   await press(page, 'Next sale');
 
-  // Another device has no journal of the sale, and finds its payment by the number alone.
-  const { page: other } = await open(link);
+  // Another till has no journal of the sale, and finds its payment by the number alone.
+  const { page: other } = await open((await addTill(shop, card, 'Back counter')).link);
   await findSale(other, first);
   await press(other, 'Refund');
   await fill(other, 'Amount to refund', '13');
@@ -298,6 +305,10 @@ browserTest('sells a gift card, prints its receipt, and closes the day by till a
   await button(desk, 'Refund').first().click();
   await shows(desk, 'was claimed, so at most €0.00');
 
+  const stored = (await recordsOf(shop)).map(({ body }) => body).join();
+  assert.ok(stored.includes(giftKey.publicKey));
+  assert.doesNotMatch(stored, /"(nonce|secret)":"[^"]/);
+
   // Neither of the till's keys can give the shop's money away.
   const money: Instruction = {
     type: 'GiftCreate',
@@ -311,4 +322,82 @@ browserTest('sells a gift card, prints its receipt, and closes the day by till a
     note: '',
   };
   await assert.rejects(send([money], [key, await signerOf(cardSeedOf(key.seed))]), /daily limit/);
+});
+
+/** A cash sale and the close of its day, as release 0.3.0 stored them. */
+function earlierJournal({ account }: Holder): Record<string, unknown> {
+  const [at, unit] = [Date.now() - 86_400_000, { asset: network.currency, decimals: 2, name: 'Euro' }];
+  const bill = { id: 'old', revision: 1, number: 'A1', isNumberTyped: true, unit, currency: unit, total: '3' };
+  const payments = [{ tender: 'cash', amount: '300', at }];
+  const sale = { ...bill, cards: [], vouchers: [], payments, step: { name: 'paid' } };
+  const [from, until] = [at, at + 1].map((time) => ({ journal: time, ledger: time }));
+  return {
+    [`cashier:journal:${account}:old`]: { sale, at, refunds: [] },
+    [`cashier:closes:${account}`]: [{ from, until, names: {}, tag: '', totals: [], cash: [] }],
+  };
+}
+
+browserTest('two browsers of one till report and refund each sale once, also after an outage', async ({ open }) => {
+  const { shop, link } = await setUp();
+  const { page } = await open('cashier');
+  const sell = async (total: string): Promise<string> => {
+    await fill(page, 'Bill total', total);
+    await press(page, 'Paid in cash');
+    await shows(page, `Paid €${total}.00`);
+    const number = await saleNumber(page);
+    await press(page, 'Next sale');
+    return number;
+  };
+  const count = async (device: Page, expected: string): Promise<void> => {
+    for (const name of ['Today', 'Close the day']) await press(device, name);
+    await shows(device, `Cash expected €${expected}.00`);
+    await fill(device, 'Cash counted', expected);
+  };
+  await page.evaluate((values) => {
+    for (const [key, value] of Object.entries(values)) localStorage.setItem(`syndic.store.${key}`, JSON.stringify(value));
+  }, earlierJournal(shop));
+  await page.reload();
+  await page.goto(new URL(link, page.url()).href);
+  const number = await sell('20');
+  await eventually(async () => assert.equal((await recordsOf(shop)).length, 3));
+
+  const problem = { status: 503, code: 'not-ready', detail: 'the bank store is down' };
+  await page.route(/till-records/, (route) => route.fulfill({ status: 503, json: problem }));
+  await sell('9');
+  await shows(page, '1 record is not yet saved at the bank');
+  await review(page, 'till-unsent');
+  await findSale(page, number);
+  for (const name of ['Refund', 'Confirm the refund']) await press(page, name);
+  await shows(page, 'cannot be reached now');
+
+  const { page: fresh } = await open(link);
+  await findSale(fresh, number);
+  await press(fresh, 'Refund');
+  await fill(fresh, 'Amount to refund', '5');
+  // The bank stores the refund, but its answer is lost.
+  await fresh.route(/till-records\?sha256/, async (route) => {
+    const response = await route.fetch();
+    await route.fulfill((await response.text()).includes('\\"500\\"') ? { status: 503, json: problem } : { response });
+  });
+  await press(fresh, 'Confirm the refund');
+  await shows(fresh, 'has not confirmed this refund');
+  await fresh.unroute(/till-records\?sha256/);
+  for (const name of ['Confirm the refund', 'Done']) await press(fresh, name);
+  await count(fresh, '15');
+  await press(fresh, 'Confirm and close');
+  await shows(fresh, 'Day closed');
+  await press(fresh, 'Close');
+
+  await page.unroute(/till-records/);
+  await press(page, 'Confirm the refund');
+  await shows(page, 'just refunded or voided');
+  await press(page, 'Close');
+  await eventually(async () => assert.equal((await recordsOf(shop)).length, 5));
+
+  // The sale that missed the first report is in the second, which only one browser can make.
+  for (const device of [page, fresh]) await count(device, '9');
+  await press(page, 'Confirm and close');
+  await shows(page, 'Day closed');
+  await press(fresh, 'Confirm and close');
+  await shows(fresh, 'just closed');
 });

@@ -52,13 +52,15 @@ const CONFIRM_WITHIN = 3 * 60 * 1000;
 
 /** The node ends a request by its own clock, but a block that it has yet to execute may contain the payment. */
 async function loadRequest(request: string): Promise<Api['PaymentRequest']> {
-  const read = () => ledger.get('/v1/requests/{request}', { path: { request } });
+  const read = (client = ledger) => client.get('/v1/requests/{request}', { path: { request } });
   const state = await read();
   if (state.status !== 'over') return state;
-  const { node_time, block_time } = await ledger.status();
+  const { node_time, block_time, height } = await ledger.status();
   const isCancelled = Number(node_time) < Number(state.until);
-  if (isCancelled) return state;
-  return Number(block_time) >= Number(state.until) ? read() : { ...state, status: 'open' };
+  if (!isCancelled && Number(block_time) < Number(state.until)) return { ...state, status: 'open' };
+  // Behind a balancer, each of these answers may come from another node.
+  ledger.requireHeight(height);
+  return read(ledger.currentOnly());
 }
 
 function requestFor(till: Till, sale: Sale, holder: CodeHolder | undefined): Instruction {

@@ -4,17 +4,9 @@ import { decimalText, money, parseAmount, type Unit } from '../shared/format.ts'
 import { useAction, useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { Button, ErrorNotice, Facts, Field, Form, Loaded, Notice, Sheet } from '../shared/ui/index.ts';
+import { saveClose } from './bank-copy.ts';
 import { closeSlip, exportClose, periodSection, signedMoney, tillSections, unitsOf } from './day-report.ts';
-import {
-  type CashCount,
-  type Close,
-  expectedCash,
-  isCash,
-  loadCloses,
-  loadUnclosed,
-  saveClose,
-  totalsOf,
-} from './day.ts';
+import { type CashCount, type Close, expectedCash, isCash, loadUnclosed, totalsOf } from './day.ts';
 import { recordIfPaid } from './journal.ts';
 import { Paper, PrintablePaper } from './paper.tsx';
 import { isStarted, loadSale } from './sale.ts';
@@ -65,8 +57,7 @@ async function loadDraft(till: Till): Promise<Draft | null> {
   const sale = await loadSale(till.account);
   if (sale && sale.step.name !== 'paid' && (isStarted(sale) || !IDLE_STEPS.includes(sale.step.name))) return null;
   if (sale) await recordIfPaid(till.account, sale);
-  const [last] = await loadCloses(till.account);
-  const { entries, ...period } = await loadUnclosed(till, last);
+  const { entries, last, ...period } = await loadUnclosed(till);
   const totals = totalsOf(entries);
   const units = unitsOf([...(sale ? [{ unit: sale.currency }] : []), ...totals.filter(isCash)]);
   return { last, close: { ...period, tag: till.tag, totals }, units };
@@ -94,7 +85,7 @@ function CountForm({ till, draft: { last, close, units }, onClosed }: CountFormP
   const confirm = useAction(async () => {
     setTried(true);
     if (cash.length < units.length) return;
-    await saveClose(till.account, last, { ...close, cash });
+    await saveClose(till, { ...close, cash });
     onClosed({ ...close, cash });
   });
   const field = (name: 'float' | 'counted', unit: Unit) => (

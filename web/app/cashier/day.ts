@@ -1,11 +1,9 @@
 // The takings of a period by till and tender, and the closes that end the periods.
 // Each period begins where the previous one ended, so every payment is in exactly one.
-import { UserError } from '../shared/errors.ts';
 import type { Unit } from '../shared/format.ts';
-import { defineMessages } from '../shared/i18n.ts';
 import { ledger, ledgerNow } from '../shared/ledger.ts';
-import { store } from '../shared/store.ts';
-import { JOURNAL_DAYS, loadRecords, noteCancelledCard, type SaleRecord } from './journal.ts';
+import { downloadAll, restore } from './bank-copy.ts';
+import { loadCloses, loadRecords, noteCancelledCard, type SaleRecord } from './journal.ts';
 import { tagIn } from './sale.ts';
 import { loadKeys, type Till } from './session.ts';
 import { loadCard } from './standing.ts';
@@ -20,11 +18,6 @@ import {
   sum,
 } from './takings.ts';
 import { isTillKey, tagOf } from './till-keys.ts';
-
-const t = defineMessages(
-  { closed: 'The day was just closed in another tab.' },
-  { closed: '刚刚已在其他标签页完成日结。' },
-);
 
 export const KINDS = [
   'cash',
@@ -84,9 +77,13 @@ export interface Close extends Omit<Period, 'entries'> {
   tag: string;
   totals: Total[];
   cash: CashCount[];
+  /** Its id in the bank store. */
+  id?: string;
+  sent?: { till: string };
 }
 
-function journalEntries(tag: string, { sale, at, refunds, voidedAt, cancelledCards }: SaleRecord): Entry[] {
+function journalEntries(tag: string, record: SaleRecord): Entry[] {
+  const { sale, at, refunds, voidedAt, cancelledCards, reportedAt = 0 } = record;
   const common = { tag, unit: sale.unit, number: sale.number };
   // The cards of a sale that was voided while open were never sold.
   const cards = sale.step.name === 'paid' ? sale.cards : [];
@@ -103,7 +100,7 @@ function journalEntries(tag: string, { sale, at, refunds, voidedAt, cancelledCar
       const cancelledAt = cancelledCards?.[gift] ?? voidedAt;
       return cancelledAt === undefined ? [] : [{ ...common, kind: 'card', amount: `-${amount}`, at: cancelledAt }];
     }),
-  ];
+  ].map((entry) => ({ ...entry, at: Math.max(entry.at, reportedAt) }));
 }
 
 async function ledgerEntries(till: Till, records: SaleRecord[], from: number): Promise<Entry[]> {
@@ -148,11 +145,13 @@ async function withCancelledCards(till: Till, record: SaleRecord, booked: Entry[
 
 async function loadPeriod(till: Till, startOf: (records: SaleRecord[]) => Boundary): Promise<Period> {
   // The ends are fixed before anything is read, so that whatever happens during the reading is in the next period.
-  const { block_time } = await ledger.status();
+  const { block_time, height } = await ledger.status();
+  // Behind a balancer, another node may answer the reads.
+  till.client.requireHeight(height);
   const end = { journal: ledgerNow() + 1, ledger: Number(block_time) + 1 };
-  const [records, keys] = await Promise.all([loadRecords(till.account), loadKeys(till)]);
+  const [records, keys] = await Promise.all([loadRecords(till), loadKeys(till)]);
   const from = startOf(records);
-  const until = { journal: Math.max(end.journal, from.journal), ledger: Math.max(end.ledger, from.ledger) };
+  const until = { journal: Math.max(end.journal, from.journal + 1), ledger: Math.max(end.ledger, from.ledger) };
   const within = (clock: keyof Boundary) => (entry: Entry) => entry.at >= from[clock] && entry.at < until[clock];
   const booked = await ledgerEntries(till, records, from.ledger);
   const current = await Promise.all(records.map((record) => withCancelledCards(till, record, booked, end.journal - 1)));
@@ -166,20 +165,20 @@ async function loadPeriod(till: Till, startOf: (records: SaleRecord[]) => Bounda
 
 const both = (time: number): Boundary => ({ journal: time, ledger: time });
 
-export const loadToday = (till: Till): Promise<Period> => loadPeriod(till, () => both(startOfDay()));
+export async function loadToday(till: Till): Promise<Period> {
+  await restore(till);
+  return loadPeriod(till, () => both(startOfDay()));
+}
 
-const closesKey = (account: string): string => `cashier:closes:${account}`;
-
-/** Newest first. */
-export const loadCloses = async (account: string): Promise<Close[]> =>
-  (await store.get<Close[]>(closesKey(account))) ?? [];
-
-/** Everything since the last close. The first period begins with the day of the device's first sale. */
-export function loadUnclosed(till: Till, last: Close | undefined): Promise<Period> {
-  return loadPeriod(till, (records) => {
+/** Everything since the last close, from a current node. The first period begins with the day of the till's first sale. */
+export async function loadUnclosed(till: Till): Promise<Period & { last?: Close }> {
+  await downloadAll(till);
+  const [last] = await loadCloses(till);
+  const period = await loadPeriod({ ...till, client: till.client.currentOnly() }, (records) => {
     const first = records[records.length - 1]?.at ?? ledgerNow();
     return last?.until ?? both(new Date(first).setHours(0, 0, 0, 0));
   });
+  return { ...period, last };
 }
 
 export function totalsOf(entries: Entry[]): Total[] {
@@ -212,13 +211,3 @@ export const isCash = ({ kind }: Total): boolean => kind === 'cash' || kind === 
 
 export const expectedCash = (totals: Total[], { unit, float }: Omit<CashCount, 'counted'>): bigint =>
   BigInt(float) + netOf(totals.filter(isCash), unit.asset);
-
-/** Stores a close that follows `last`. Throws if another one has followed it meanwhile. */
-export async function saveClose(account: string, last: Close | undefined, close: Close): Promise<void> {
-  let isSaved = false;
-  await store.update<Close[]>(closesKey(account), (old = []) => {
-    isSaved = old[0]?.until.journal === last?.until.journal;
-    return isSaved ? [close, ...old].slice(0, JOURNAL_DAYS) : old;
-  });
-  if (!isSaved) throw new UserError(t.closed);
-}

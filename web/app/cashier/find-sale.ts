@@ -1,5 +1,6 @@
 // Finds everything that belongs to a sale number, on the ledger and in this till's journal.
 import { ledgerNow } from '../shared/ledger.ts';
+import { restore } from './bank-copy.ts';
 import { loadRecords, type SaleRecord } from './journal.ts';
 import { byteLength, SALE_NUMBER_BYTES_MAX, tagIn } from './sale.ts';
 import type { Till } from './session.ts';
@@ -74,11 +75,15 @@ export async function findSale(till: Till, typed: string): Promise<FoundSale> {
     const received = bookings.filter((each) => each.payment === typed && isReceived(each));
     return { ...nothing, payments: await withRefunds(till, received) };
   }
-  const journal = await loadRecords(till.account);
+  // The ledger's part of a sale is found even while the bank store is down.
+  const restored = restore(till);
+  await restored.catch(() => undefined);
+  const journal = await loadRecords(till);
   for (const number of new Set([typed, typed.normalize('NFKC').toUpperCase()])) {
     if (byteLength(number) > SALE_NUMBER_BYTES_MAX) continue;
     const found = await findNumber(till, number, journal);
     if (found.redemptions.length + found.payments.length + found.records.length > 0) return found;
   }
+  await restored;
   return nothing;
 }

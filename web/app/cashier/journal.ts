@@ -1,21 +1,26 @@
-// The sales that this device finished or voided. Cash and the card terminal are recorded nowhere else.
-import { UserError } from '../shared/errors.ts';
-import { defineMessages } from '../shared/i18n.ts';
+// The till's finished and voided sales and its closes, as this browser has them. `bank-copy.ts` keeps them at the bank.
 import { ledgerNow } from '../shared/ledger.ts';
+import { Observable } from '../shared/observable.ts';
 import { store } from '../shared/store.ts';
+import type { Close } from './day.ts';
 import type { Sale, Tender } from './sale.ts';
+import type { Till } from './session.ts';
 import { DAY, sum } from './takings.ts';
 
-const t = defineMessages(
-  { changed: 'This sale was just refunded or voided in another tab. Hand nothing back, and open the sale again.' },
-  { changed: '该订单刚刚已在其他标签页退款或作废。请勿重复退款，并重新打开订单。' },
-);
+const JOURNAL_DAYS = 90;
+const CLOSES_KEPT = 90;
 
-export const JOURNAL_DAYS = 90;
+export const journalStart = (): number => ledgerNow() - JOURNAL_DAYS * DAY;
+
+/** Counts this tab's changes that the bank has yet to get. */
+export const journalChanges = new Observable(0);
+export const journalChanged = (): void => journalChanges.set(journalChanges.value + 1);
 
 export type CounterTender = Exclude<Tender, 'wallet'>;
 
 export interface CounterRefund {
+  /** Absent in journals of release 0.3.0. */
+  id?: string;
   tender: CounterTender;
   amount: string;
   at: number;
@@ -28,6 +33,10 @@ export interface SaleRecord {
   voidedAt?: number;
   /** When this device learned that a refund had cancelled a sold card, by the card's gift. */
   cancelledCards?: Record<string, number>;
+  /** Moves the sale to a later report, because another browser closed its day without knowing it. */
+  reportedAt?: number;
+  /** The bank's copy. */
+  sent?: { till: string; version: number; changes: number };
 }
 
 const prefixOf = (account: string): string => `cashier:journal:${account}:`;
@@ -35,12 +44,18 @@ const prefixOf = (account: string): string => `cashier:journal:${account}:`;
 export const loadRecord = (account: string, sale: Sale): Promise<SaleRecord | undefined> =>
   store.get<SaleRecord>(prefixOf(account) + sale.id);
 
-/** Newest first. It also deletes the records that are too old to keep. */
-export async function loadRecords(account: string): Promise<SaleRecord[]> {
+export const changeRecord = (account: string, id: string, change: (old?: SaleRecord) => SaleRecord): Promise<SaleRecord> =>
+  store.update(prefixOf(account) + id, change);
+
+/** A device that is paired anew takes over the records of its previous till only once that till has ended. */
+const isOwn = (till: Till, { sent }: SaleRecord | Close): boolean => !sent || !till.otherTills.includes(sent.till);
+
+/** Newest first. It also deletes the old records that the bank has. */
+export async function loadRecords(till: Till): Promise<SaleRecord[]> {
   const kept: SaleRecord[] = [];
-  for (const [key, record] of await store.entries<SaleRecord>(prefixOf(account))) {
-    if (record.at < ledgerNow() - JOURNAL_DAYS * DAY) await store.remove(key);
-    else kept.push(record);
+  for (const [key, record] of await store.entries<SaleRecord>(prefixOf(till.account))) {
+    if (record.sent && record.at < journalStart()) await store.remove(key);
+    else if (isOwn(till, record)) kept.push(record);
   }
   return kept.sort((left, right) => right.at - left.at);
 }
@@ -50,11 +65,12 @@ export const newRecord = (sale: Sale): SaleRecord => ({ sale, at: ledgerNow(), r
 /** Records a sale once it is paid. Further calls change nothing. */
 export async function recordIfPaid(account: string, sale: Sale): Promise<void> {
   if (sale.step.name !== 'paid') return;
-  await store.update<SaleRecord>(prefixOf(account) + sale.id, (old) => old ?? newRecord(sale));
+  const { sent } = await changeRecord(account, sale.id, (old) => old ?? newRecord(sale));
+  if (!sent) journalChanged();
 }
 
 export const noteCancelledCard = (account: string, seen: SaleRecord, gift: string, at: number): Promise<SaleRecord> =>
-  store.update<SaleRecord>(prefixOf(account) + seen.sale.id, (old = seen) =>
+  changeRecord(account, seen.sale.id, (old = seen) =>
     old.voidedAt === undefined ? { ...old, cancelledCards: { [gift]: at, ...old.cancelledCards } } : old,
   );
 
@@ -65,20 +81,15 @@ export function counterRest({ sale, refunds }: SaleRecord, tender: CounterTender
   return total(sale.payments) - total(refunds);
 }
 
-/** Records refunds at the counter, and perhaps a void. Throws if the record is no longer as the cashier saw it. */
-export async function amend(
-  account: string,
-  seen: SaleRecord,
-  refunds: { tender: CounterTender; amount: bigint }[],
-  { isVoid = false } = {},
-): Promise<void> {
-  const at = ledgerNow();
-  const added = refunds.map(({ tender, amount }) => ({ tender, amount: String(amount), at }));
-  let isAmended = false;
-  await store.update<SaleRecord>(prefixOf(account) + seen.sale.id, (old = seen) => {
-    if (old.voidedAt !== undefined || old.refunds.length !== seen.refunds.length) return old;
-    isAmended = true;
-    return { ...old, refunds: [...old.refunds, ...added], voidedAt: isVoid ? at : undefined };
-  });
-  if (!isAmended) throw new UserError(t.changed);
-}
+const closesKey = (account: string): string => `cashier:closes:${account}`;
+
+/** Newest first. */
+export const loadCloses = async (till: Till): Promise<Close[]> =>
+  ((await store.get<Close[]>(closesKey(till.account))) ?? []).filter((close) => isOwn(till, close));
+
+export const changeCloses = (account: string, change: (old: Close[]) => Close[]): Promise<Close[]> =>
+  store.update<Close[]>(closesKey(account), (old = []) =>
+    change(old)
+      .sort((left, right) => right.until.journal - left.until.journal)
+      .filter(({ sent }, index) => index < CLOSES_KEPT || !sent),
+  );

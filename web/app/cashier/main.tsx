@@ -10,6 +10,7 @@ import { mount } from '../shared/mount.tsx';
 import { acknowledge, unfinished } from '../shared/once.ts';
 import { ConfirmSheet, IconButton, Loaded, Notice, Page, TabBar, Text } from '../shared/ui/index.ts';
 import { Checkout } from './checkout.tsx';
+import { CopyNotice } from './copy-notice.tsx';
 import { PairScreen, PairWithLink, UnsafeKey } from './pair.tsx';
 import { mentionsPairing } from './pairing.ts';
 import { Returns } from './returns.tsx';
@@ -91,6 +92,7 @@ function PairedTill({ till, recheck }: { till: Till; recheck: () => void }) {
       nav={<TabBar label={t.sections} items={tabs} current={tab} onSelect={(id) => go(id)} />}
     >
       {till.until - ledgerNow() < 3 * DAY && <Notice tone="warning">{t.expiresSoon(date(till.until))}</Notice>}
+      <CopyNotice till={till} isSelling={tab === 'sale'} />
       {tab === 'sale' && <Checkout key={till.account} till={till} onRefused={recheck} />}
       {tab === 'returns' && (
         <Returns key={`${number}:${resumed.loading}`} till={till} number={number} onFind={openSale} />

@@ -7,7 +7,8 @@ import { isAt, otherBanks } from '../shared/other-banks.ts';
 import { SimilarPaymentError } from '../shared/similar.ts';
 import { ConfirmSheet, type Fact, Field, Notice, ResultScreen, Text } from '../shared/ui/index.ts';
 import { SimilarQuestion } from '../shared/ui/similar-question.tsx';
-import { amend, counterRest, type CounterTender, loadRecords, type SaleRecord } from './journal.ts';
+import { amend } from './bank-copy.ts';
+import { counterRest, type CounterTender, loadRecords, type SaleRecord } from './journal.ts';
 import type { SoldCard } from './sale.ts';
 import type { Till } from './session.ts';
 import { type CardCover, loadCardCover, planCards } from './sold-cards.ts';
@@ -60,11 +61,11 @@ function describe(target: RefundTarget): { left: bigint; unit: Unit; number?: st
   return { left, unit: payment.unit, number: saleNumberOf(payment), payer: payment.counterparty };
 }
 
-/** The device that made the sale also knows what was paid at the counter. */
+/** The till that made the sale also knows what was paid at the counter. */
 async function loadCover(till: Till, target: RefundTarget): Promise<CardCover> {
   if (target.tender === 'wallet') {
     const { payment } = target;
-    const record = (await loadRecords(till.account)).find(
+    const record = (await loadRecords(till)).find(
       ({ sale }) => sale.number === saleNumberOf(payment) && sale.payments.some(({ at }) => at === Number(payment.time)),
     );
     return record ? coverOf(till, record) : loadCardCover(till, payment);
@@ -90,8 +91,8 @@ async function refund(
   accepted?: string,
 ): Promise<Outcome> {
   if (target.tender !== 'wallet') {
-    await undo(till, { vouchers: [], cards, refunds: [] });
-    await amend(till.account, target.record, [{ tender: target.tender, amount }]);
+    const onLedger = () => undo(till, { vouchers: [], cards, refunds: [] });
+    await amend(till, target.record, [{ tender: target.tender, amount }], { onLedger });
     return 'recorded';
   }
   const payer = target.payment.counterparty ?? till.account;

@@ -41,6 +41,8 @@ export interface Till extends Reader {
   cardSigner?: Signer;
   /** Marks this till's sale numbers. */
   tag: string;
+  /** The keys of the shop's other tills that are still valid. */
+  otherTills: string[];
   /** The secret of a sold card's link, which therefore need not be stored. */
   cardSecret: (nonce: string) => Uint8Array;
 }
@@ -79,6 +81,9 @@ async function openTill(account: string, seed: Uint8Array): Promise<Till | undef
     refundAssets: terms.permissions.includes('refund') ? (terms.daily_limits ?? []).map(({ asset }) => asset) : [],
     cardSigner: keys.some((each) => each.key === cardSigner.publicKey && isCardKey(each)) ? cardSigner : undefined,
     tag: tagOf(signer.publicKey),
+    otherTills: keys
+      .filter((each) => each !== own && isTillKey(each) && Number(each.terms.until) > ledgerNow())
+      .map(({ key }) => key),
     cardSecret: (nonce) => deriveSecret(seed, 'sold gift card', nonce),
   };
 }

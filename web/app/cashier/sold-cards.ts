@@ -53,7 +53,8 @@ async function giftsClaimedBy({ client }: Reader, { payment }: Payment): Promise
   const path = { transaction: payment.slice(0, 64) };
   const { content } = await client.get('/v1/transactions/{transaction}', { path });
   if (!content) throw new UserError(t.unchecked);
-  const instructions = (content.all_instructions ?? content.instructions) as { kind: string; gift?: string }[];
+  const all = content.instructions_v5 ?? content.all_instructions ?? content.instructions;
+  const instructions = all as { kind: string; gift?: string }[];
   return instructions.flatMap(({ kind, gift }) => (kind === 'gift-claim' && gift ? [gift] : []));
 }
 

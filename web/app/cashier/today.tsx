@@ -6,7 +6,8 @@ import { common, defineMessages } from '../shared/i18n.ts';
 import { Button, Empty, Loaded, Row, Stat, Text } from '../shared/ui/index.ts';
 import { CloseDaySheet, DayReportSheet } from './close-day.tsx';
 import { kindNames, signedMoney } from './day-report.ts';
-import { type Close, type Entry, type Kind, loadCloses, loadToday, signOf } from './day.ts';
+import { type Close, type Entry, type Kind, loadToday, signOf } from './day.ts';
+import { loadCloses } from './journal.ts';
 import { byteLength, SALE_NUMBER_BYTES_MAX } from './sale.ts';
 import { loadUnits, type Till } from './session.ts';
 import { totalsText } from './takings.ts';
@@ -115,7 +116,7 @@ export function Today({ till, onOpen }: { till: Till; onOpen: (sale: string) => 
   const [sheet, setSheet] = useState<'closing' | Close>();
   const today = useLoad(() => loadToday(till), [till.account], { every: 15_000 });
   const units = useLoad(() => loadUnits(till), [till.account]);
-  const closes = useLoad(() => loadCloses(till.account), [till.account]);
+  const closes = useLoad(() => loadCloses(till), [till.account, today.data === undefined]);
   const dismiss = (): void => {
     setSheet(undefined);
     closes.reload();

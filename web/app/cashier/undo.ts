@@ -5,7 +5,8 @@ import { defineMessages } from '../shared/i18n.ts';
 import { ledger } from '../shared/ledger.ts';
 import { acknowledge, submitNow, submitOnce } from '../shared/once.ts';
 import { checkSimilar } from '../shared/similar.ts';
-import { amend, counterRest, type CounterTender, type SaleRecord } from './journal.ts';
+import { amend } from './bank-copy.ts';
+import { counterRest, type CounterTender, type SaleRecord } from './journal.ts';
 import { refundInstruction } from './refund-instruction.ts';
 import type { AppliedVoucher, SoldCard } from './sale.ts';
 import type { Till } from './session.ts';
@@ -127,8 +128,5 @@ export async function planVoid(till: Till, record: SaleRecord): Promise<VoidPlan
   return { record, vouchers, keptVouchers, cards, refunds, counter, obstacle: obstacles.find(([, is]) => is)?.[0] };
 }
 
-/** The ledger comes first. If the page closes in between, the next plan has only the cash left. */
-export async function voidSale(till: Till, plan: VoidPlan, accepted?: string): Promise<void> {
-  await undo(till, plan, accepted);
-  await amend(till.account, plan.record, plan.counter, { isVoid: true });
-}
+export const voidSale = (till: Till, plan: VoidPlan, accepted?: string): Promise<void> =>
+  amend(till, plan.record, plan.counter, { isVoid: true, onLedger: () => undo(till, plan, accepted) });

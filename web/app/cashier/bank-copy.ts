@@ -1,0 +1,245 @@
+// Keeps the journal in the bank store. Sales go there in the background. A counter refund and a close count only once
+// the store has accepted them, because another browser with the same pairing link could make them too.
+import type { Api } from '@syndic/sdk';
+import { isTransient, UserError } from '../shared/errors.ts';
+import { defineMessages } from '../shared/i18n.ts';
+import { ledgerNow } from '../shared/ledger.ts';
+import { store, withLock } from '../shared/store.ts';
+import type { Close } from './day.ts';
+import {
+  changeCloses,
+  changeRecord,
+  type CounterTender,
+  journalChanged,
+  journalStart,
+  loadCloses,
+  loadRecords,
+  type SaleRecord,
+} from './journal.ts';
+import { newNonce, type Sale } from './sale.ts';
+import type { Till } from './session.ts';
+import { isKeyRejected } from './takings.ts';
+
+const t = defineMessages(
+  {
+    changed: 'This sale was just refunded or voided in another tab or browser. Hand nothing back, and open the sale again.',
+    closed: 'The day was just closed in another tab or browser.',
+    unreachable: 'This needs the till’s records at the bank, which cannot be reached now. Try again later.',
+    unconfirmed: 'The bank has not confirmed this refund. Hand nothing back yet. Stay on this screen, and try again.',
+  },
+  {
+    changed: '该订单刚刚已在其他标签页或浏览器退款或作废。请勿重复退款，并重新打开订单。',
+    closed: '刚刚已在其他标签页或浏览器完成日结。',
+    unreachable: '此操作需要银行保存的收银记录，目前无法连接，请稍后再试。',
+    unconfirmed: '银行尚未确认这笔退款，请暂勿退款。请留在本页面并重试。',
+  },
+);
+
+/** How long after its time a record may arrive and still be seen before the next close, in milliseconds. */
+const OVERLAP = 30 * 60_000;
+
+type Stored = Api['TillRecord'];
+
+/** This browser's latest download of the till's records. */
+interface Download {
+  at: number;
+  isPartial: boolean;
+}
+
+const downloadKey = (till: Till): string => `cashier:downloaded:${till.account}:${till.signer.publicKey}`;
+const lastDownload = (till: Till): Promise<Download | undefined> => store.get(downloadKey(till));
+const exclusively = <T>(work: () => Promise<T>): Promise<T> => withLock('cashier-journal', work);
+
+/** Explains an outage to a cashier who waits for the store. */
+const required = <T>(work: Promise<T>, text = t.unreachable): Promise<T> =>
+  work.catch((error: unknown) => {
+    throw isTransient(error) ? new UserError(text) : error;
+  });
+
+/** A record only grows, so this tells whether the bank has all of it. */
+const changesOf = ({ refunds, voidedAt, cancelledCards = {} }: SaleRecord): number =>
+  refunds.length + Number(voidedAt !== undefined) + Object.keys(cancelledCards).length;
+
+/** A step can contain a voucher's redemption secret, and a nonce gives a sold card to any holder of the pairing link. */
+const withoutSecrets = (sale: Sale): Sale => ({
+  ...sale,
+  cards: sale.cards.map((card) => ({ ...card, nonce: '' })),
+  step: { name: sale.step.name === 'paid' ? 'paid' : 'bill' },
+});
+
+function takeSale(till: Till, { id, version, body }: Stored): Promise<SaleRecord> {
+  const theirs = JSON.parse(body) as SaleRecord;
+  const known = new Set(theirs.refunds.map((refund) => JSON.stringify(refund)));
+  return changeRecord(till.account, id, (own = theirs) => ({
+    ...theirs,
+    sale: own.sale,
+    refunds: [...theirs.refunds, ...own.refunds.filter((refund) => !known.has(JSON.stringify(refund)))],
+    voidedAt: theirs.voidedAt ?? own.voidedAt,
+    cancelledCards: { ...own.cancelledCards, ...theirs.cancelledCards },
+    sent: { till: till.signer.publicKey, version, changes: changesOf(theirs) },
+  }));
+}
+
+async function takeClose(till: Till, { body }: Stored): Promise<void> {
+  const close = { ...(JSON.parse(body) as Close), sent: { till: till.signer.publicKey } };
+  const end = close.until.journal;
+  const closedUntil = (await loadCloses(till))[0]?.until.journal ?? 0;
+  // A close that is new to this browser cannot contain the sales that only this browser has.
+  for (const record of end > closedUntil ? await loadRecords(till) : []) {
+    const at = record.reportedAt ?? record.at;
+    if (record.sent || at < closedUntil || at >= end) continue;
+    await changeRecord(till.account, record.sale.id, (old = record) => ({ ...old, reportedAt: end }));
+  }
+  await changeCloses(till.account, (old) => [close, ...old.filter(({ until }) => until.journal !== end)]);
+}
+
+const put = (till: Till, record: Omit<Stored, 'account' | 'till'>): Promise<Stored> =>
+  till.client.post('/v1/till-records', { account: till.account, till: till.signer.publicKey, ...record });
+
+/** The store keeps the first of two records with one version. Returns the journal's record afterwards. */
+async function sendSale(till: Till, { sent, ...record }: SaleRecord): Promise<SaleRecord> {
+  const version = sent?.till === till.signer.publicKey ? sent.version + 1 : 1;
+  const body = JSON.stringify({ ...record, sale: withoutSecrets(record.sale) });
+  return takeSale(till, await put(till, { kind: 'sale', id: record.sale.id, version, time: String(record.at), body }));
+}
+
+/** Closes of release 0.3.0 have no id. Two browsers may have made them for one period. */
+const idOf = ({ id, until }: Close): string => id ?? `until-${until.journal}`;
+
+/** Returns whether the store has this close, and not another one with its id. */
+async function sendClose(till: Till, close: Close): Promise<boolean> {
+  const body = JSON.stringify({ ...close, sent: undefined });
+  const stored = await put(till, { kind: 'close', id: idOf(close), version: 1, time: String(close.until.journal), body });
+  await takeClose(till, stored);
+  return stored.body === body;
+}
+
+/** Takes over the bank's records from a time on. Those that it has lost, as in a restore, become unsent again. */
+async function download(till: Till, from: number): Promise<void> {
+  const { account, client, signer } = till;
+  const done: Download = { at: ledgerNow(), isPartial: false };
+  const unlisted = new Map((await loadRecords(till)).map((record) => [record.sale.id, record]));
+  const closes: Stored[] = [];
+  let after: string | undefined;
+  do {
+    const query = { account, till: signer.publicKey, from: String(from), after };
+    const page = await client.get('/v1/till-records', { query });
+    closes.push(...page.records.filter(({ kind }) => kind === 'close'));
+    for (const stored of page.records.filter(({ kind }) => kind === 'sale')) {
+      const sent = unlisted.get(stored.id)?.sent;
+      if (sent?.till !== stored.till || sent.version !== stored.version) await takeSale(till, stored);
+      unlisted.delete(stored.id);
+    }
+    done.isPartial ||= page.partial !== undefined;
+    after = page.next;
+  } while (after !== undefined);
+  for (const stored of closes) await takeClose(till, stored);
+  for (const [id, record] of unlisted) {
+    if (record.sent && record.at >= from) await changeRecord(account, id, (old = record) => ({ ...old, sent: undefined }));
+  }
+  const isLost = (close: Close): boolean =>
+    close.sent?.till === signer.publicKey && close.until.journal >= from && !closes.some(({ id }) => id === idOf(close));
+  await changeCloses(account, (old) => old.map((close) => (isLost(close) ? { ...close, sent: undefined } : close)));
+  await store.set(downloadKey(till), done);
+}
+
+/** One upload for each unsent record. Closes come first, so that no other browser reports their sales again. */
+async function uploads(till: Till): Promise<(() => Promise<unknown>)[]> {
+  const key = till.signer.publicKey;
+  const closes = (await loadCloses(till)).filter(({ sent }) => sent?.till !== key);
+  const sales = (await loadRecords(till)).filter((each) => each.sent?.till !== key || each.sent.changes < changesOf(each));
+  return [...closes.map((each) => () => sendClose(till, each)), ...sales.map((each) => () => sendSale(till, each))];
+}
+
+export interface CopyStatus {
+  unsent: number;
+  isPartial: boolean;
+  error?: unknown;
+}
+
+/** Fetches the recent records, and sends the unsent ones. */
+export async function synchronize(till: Till): Promise<CopyStatus> {
+  let error: unknown;
+  try {
+    await exclusively(async () => {
+      const since = (await lastDownload(till))?.at ?? 0;
+      await download(till, Math.max(journalStart(), since - OVERLAP));
+    });
+    for (const upload of await uploads(till)) {
+      await exclusively(upload).catch((failure: unknown) => {
+        if (isTransient(failure) || isKeyRejected(failure)) throw failure;
+        // A record that the bank refuses must not hold up the others.
+        error = failure;
+      });
+    }
+  } catch (failure) {
+    error = failure;
+  }
+  return { unsent: (await uploads(till)).length, isPartial: (await lastDownload(till))?.isPartial ?? false, error };
+}
+
+/** The store lists a sale by its own time, so only this finds another browser's refunds of old sales. */
+export const downloadAll = (till: Till): Promise<void> => required(exclusively(() => download(till, journalStart())));
+
+/** Waits for the till's earlier records, unless this browser has had them before. */
+export async function restore(till: Till): Promise<void> {
+  if (await lastDownload(till)) return;
+  const once = async (): Promise<unknown> => (await lastDownload(till)) ?? download(till, journalStart());
+  await required(exclusively(once));
+}
+
+/** Stores a close. Throws if another one begins at the same time. */
+export async function saveClose(till: Till, close: Close): Promise<void> {
+  const save = async (): Promise<boolean> => {
+    for (const upload of await uploads(till)) await upload();
+    return sendClose(till, { ...close, id: `from-${close.from.journal}` });
+  };
+  if (!(await required(exclusively(save)))) throw new UserError(t.closed);
+}
+
+/** Lets a screen recognise its own refund when it tries again after a lost answer. */
+const attempts = new WeakMap<SaleRecord, { nonce: string; undone?: string }>();
+
+/**
+ * Records refunds at the counter, and perhaps a void. Throws if the record is no longer as the cashier saw it.
+ * `onLedger` comes first: if the page closes in between, the next attempt has only the cash left.
+ */
+export async function amend(
+  till: Till,
+  seen: SaleRecord,
+  refunds: { tender: CounterTender; amount: bigint }[],
+  { isVoid = false, onLedger }: { isVoid?: boolean; onLedger: () => Promise<void> },
+): Promise<void> {
+  const attempt = attempts.get(seen) ?? { nonce: newNonce() };
+  attempts.set(seen, attempt);
+  const id = [attempt.nonce, ...refunds.map(({ amount }) => amount)].join(':');
+  const isAsSeen = (record: SaleRecord): boolean =>
+    record.voidedAt === undefined && record.refunds.length === seen.refunds.length;
+  const isRecorded = (record: SaleRecord): boolean => record.refunds.some((refund) => refund.id === id);
+  const amended = (record: SaleRecord): SaleRecord => {
+    const at = ledgerNow();
+    const added = refunds.map(({ tender, amount }) => ({ id, tender, amount: String(amount), at }));
+    return { ...record, refunds: [...record.refunds, ...added], voidedAt: isVoid ? at : undefined };
+  };
+
+  // The ledger refuses a second wallet refund, and no other browser knows an open sale.
+  if (refunds.length === 0 || seen.sale.step.name !== 'paid') {
+    await onLedger();
+    let isAmended = false;
+    await changeRecord(till.account, seen.sale.id, (old = seen) => {
+      isAmended = isAsSeen(old);
+      return isAmended ? amended(old) : old;
+    });
+    if (!isAmended) throw new UserError(t.changed);
+    return journalChanged();
+  }
+
+  const send = (record: SaleRecord) => exclusively(() => sendSale(till, record));
+  let current = await required(send(seen), attempt.undone ? t.unconfirmed : t.unreachable);
+  while (isAsSeen(current)) {
+    if (attempt.undone !== id) await onLedger();
+    attempt.undone = id;
+    current = await required(send(amended(current)), t.unconfirmed);
+  }
+  if (!isRecorded(current)) throw new UserError(t.changed);
+}
