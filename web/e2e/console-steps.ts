@@ -18,12 +18,14 @@ import { fill, press } from './wallet-steps.ts';
 
 export const PIN = '246813';
 
-export const addStaff = (bank: string, key: string, role: string, label: string): Promise<string> =>
-  cli('staff', 'add', bank, key, '--role', role, '--label', label, '--key', operatorKeyFile(bank));
+export const addStaff = (bank: string, key: string, role: string, label: string, ...more: string[]): Promise<string> =>
+  cli('staff', 'add', bank, key, '--role', role, '--label', label, ...more, '--key', operatorKeyFile(bank));
 
 interface Enrolment extends OpenOptions {
   role: 'teller' | 'officer';
   label: string;
+  /** An officer's daily limit, which is entered on the English page. */
+  limit?: string;
   /** Also checks the two screens of the enrolment. */
   isChecked?: boolean;
 }
@@ -37,10 +39,16 @@ export async function enrol(open: Open, options: Enrolment): Promise<Device & { 
   await fill(page, isChinese ? '再次输入' : 'Repeat the PIN', PIN);
   if (options.isChecked) await checkScreen(page, 'console-create-key');
   await page.keyboard.press('Enter');
+  if (options.limit) {
+    await page.getByLabel('Role').selectOption('officer');
+    await fill(page, 'Daily limit', options.limit);
+    await page.getByText('--daily-limit').waitFor();
+  }
   const command = await page.locator('.console-command').innerText();
   if (options.isChecked) await checkScreen(page, 'console-enrol');
   const [, bank = '', key = ''] = /^syndic staff add (\w+) (\S+)/.exec(command) ?? assert.fail(command);
-  await addStaff(bank, key, options.role, options.label);
+  const limit = /(--daily-limit) '(.+?)'/.exec(command)?.slice(1) ?? [];
+  await addStaff(bank, key, options.role, options.label, ...limit);
   await page.getByRole('navigation').waitFor();
   return { ...device, key };
 }

@@ -1,5 +1,6 @@
 // The bank's console, with real staff keys at the public listener.
 import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
 import * as sdk from '@syndic/sdk';
 import type { Page } from 'playwright-core';
 import { addStaff, approveSignUp, ask, enrol, PIN, sign } from './console-steps.ts';
@@ -15,6 +16,7 @@ import {
   operator,
   operatorKeyFile,
   send,
+  tick,
 } from './harness/index.ts';
 import { button, fill, follow, press, see, visit } from './wallet-steps.ts';
 
@@ -36,6 +38,28 @@ async function second(page: Page, officer: sdk.Signer): Promise<void> {
   await send([sdk.approve(wire, officer.publicKey)], [officer]);
 }
 
+const grantsOf = async (owner: string) => (await api.get('/v1/shop-grants', { query: { owner } })).grants;
+
+const casesOf = async (account: string) => (await api.get('/v1/bank/cases', { query: { account } })).cases;
+
+function reservation(payer: string, reference: string, amount: bigint): Extract<sdk.Instruction, { type: 'Hold' }> {
+  const hold = { payer, payee: cashAccountOf(network.institution), reference };
+  const flags = { multipleCaptures: false, allowIncrease: false, payerMayRelease: true };
+  const terms = { asset, expires: BigInt(Date.now() + 3_600_000), remittance: '', ...flags };
+  return { type: 'Hold', hold, action: { type: 'Reserve', amount, terms } };
+}
+
+/** A shop's right to issue, as the console grants it before protocol 5. */
+const keyGrant = (key: string, assetPrefix: string): sdk.Instruction =>
+  sdk.grantRestrictedKey({
+    owner: network.institution,
+    key,
+    permissions: ['Campaign'],
+    assetPrefix,
+    label: assetPrefix,
+    until: BigInt(Date.now() + 3_600_000),
+  });
+
 browserTest('a teller approves a shop, declines a request and freezes, but moves no money', async ({ open }) => {
   const [shopKey, personKey] = await Promise.all([sdk.generateSigner(), sdk.generateSigner()]);
   const name = '<b>Tulip</b> مقهى';
@@ -52,6 +76,10 @@ browserTest('a teller approves a shop, declines a request and freezes, but moves
   assert.equal((await accountOf(shop.account)).label, name);
   const { grant, accounts_sponsored } = await api.get('/v1/campaigns', { query: { account: shop.account } });
   assert.equal(grant?.key, shopKey.publicKey);
+  assert.deepEqual(
+    (await grantsOf(shop.account)).map((each) => [each.name, each.key]),
+    [[name, undefined]],
+  );
   assert.ok(accounts_sponsored > 0);
 
   await visit(page, `#/requests/${person.reference}`);
@@ -60,7 +88,7 @@ browserTest('a teller approves a shop, declines a request and freezes, but moves
   await eventually(async () => assert.equal(await statusOf(person), 'declined'));
 
   await press(page, 'Accounts');
-  await fill(page, 'Account number or public name', alice.account.toLowerCase());
+  await fill(page, 'Account number or name', alice.account.toLowerCase());
   await page.keyboard.press('Enter');
   await page.getByRole('link', { name: alice.account }).waitFor();
   await checkScreen(page, 'console-accounts');
@@ -82,10 +110,18 @@ browserTest('a teller approves a shop, declines a request and freezes, but moves
   await press(page, 'Continue');
   await see(page, 'This is the staff key of Teller 1');
   await fill(page, 'The holders’ public keys', personKey.publicKey);
+  await fill(page, 'Holder’s name', 'Zoë <i>Counter</i>');
   await fill(page, 'Public name (optional)', name);
   await press(page, 'Continue');
   await see(page, `${shop.account} already has this name`);
-  await page.keyboard.press('Escape');
+  await sign(page, 'Open an account');
+  await see(page, 'Changed by staff');
+  assert.equal(await button(page, 'Correct the record').count(), 0);
+  await press(page, 'Accounts');
+  await fill(page, 'Account number or name', 'zoe');
+  await page.keyboard.press('Enter');
+  await see(page, 'Zoë <i>Counter</i>');
+  await checkScreen(page, 'console-search');
 
   await visit(page, `#/accounts/${cashAccountOf(network.institution)}`);
   await see(page, 'need two officers');
@@ -109,7 +145,7 @@ browserTest('cash, recovery and votes happen once, and only with a second office
   const [other, topUp, payOut, recovery] = await Promise.all([
     enrol(open, { role: 'officer', label: '主管 2', language: 'zh', dark: true }),
     ask(alice.signer, { kind: 'top-up', account, asset, amount: '2500' }),
-    ask(alice.signer, { kind: 'pay-out', account, asset, amount: '700' }),
+    ask(alice.signer, { kind: 'pay-out', account, asset, amount: '700', note: 'Savings book 12' }),
     ask(newKey, { kind: 'recovery', account, name: 'Alice', contact: '555 0100' }),
     addStaff(network.institution, third.publicKey, 'officer', 'Officer 3'),
     cli('proposal', 'new', '--by', 'EF', '--stake', 'GH=3', '--reason', 'Console', '--key', operatorKeyFile('EF')),
@@ -147,10 +183,7 @@ browserTest('cash, recovery and votes happen once, and only with a second office
   await visit(page, `#/requests/${payOut.reference}`);
   await press(page, 'Approve');
   await see(page, 'money is not reserved');
-  const hold = { payer: account, payee: cashAccountOf(network.institution), reference: payOut.reference };
-  const flags = { multipleCaptures: false, allowIncrease: false, payerMayRelease: true };
-  const terms = { asset, expires: BigInt(Date.now() + 3_600_000), remittance: '', ...flags };
-  await send([{ type: 'Hold', hold, action: { type: 'Reserve', amount: 700n, terms } }], [alice.signer]);
+  await send([reservation(account, payOut.reference, 700n)], [alice.signer]);
   await press(page, 'Approve');
   await sign(page, 'Send for approval');
   // The ledger captures an earlier hold despite this freeze, so the console must stop the pay-out.
@@ -171,25 +204,73 @@ browserTest('cash, recovery and votes happen once, and only with a second office
   await see(page, 'Hand over €7.00 now');
   await visit(other.page, `#/requests/${payOut.reference}`);
   await follow(other.page, '前往付款');
-  await press(other.page, '认领付款');
   await see(other.page, '请勿付款。这笔提现已由其他同事认领');
-  await visit(page, `#/requests/${payOut.reference}`);
-  await follow(page, 'Go to the handover');
-  await press(page, 'Claim the handover');
+  assert.equal(await button(other.page, '认领付款').count(), 0);
+  await press(page, 'Overview');
+  await follow(page, /open cases [1-9]/);
+  await follow(page, account);
   await see(page, 'You claimed this pay-out earlier');
+  await see(page, 'Savings book 12');
+  await fill(page, 'Note (optional)', 'Slip 88');
+  await checkScreen(page, 'console-case');
+  await press(page, 'Record as paid');
+  await sign(page, 'Record as paid');
+  await see(page, 'This pay-out is settled');
+  await see(page, 'Slip 88');
   assert.deepEqual(await api.balance(account, asset), { available: 2800n, held: 0n });
+
+  await send([keyGrant(alice.signer.publicKey, 'CONSOLD')], [bankKey]);
+  await visit(page, `#/accounts/${account}`);
+  await press(page, 'Record the holder');
+  await fill(page, 'Holder’s name', 'Alicia Holder');
+  await press(page, 'Save');
+  await see(page, 'Changed by staff');
+  await press(page, 'Erase the data');
+  await see(page, 'The account is not closed');
+  await see(page, 'Belongs to the key');
+  await checkScreen(page, 'console-holder');
+  const sale = { account, till: alice.signer.publicKey, kind: 'sale', id: '1', version: 1, time: '1', body: '{}' };
+  await api.post('/v1/till-records', sale);
+  const [file] = await Promise.all([page.waitForEvent('download'), press(page, 'Export the data')]);
+  const data = JSON.parse(await readFile(await file.path(), 'utf8')) as sdk.Api['CustomerExport'] & {
+    till_records: unknown;
+  };
+  assert.deepEqual(
+    [data.customer.names, data.cases[0]?.status, data.till_records],
+    [['Alicia Holder'], 'paid', [sale]],
+  );
 
   // A rejected attempt leaves the request open for another one.
   for (const isRejected of [true, false]) {
     await visit(page, `#/requests/${recovery.reference}`);
+    await see(page, 'not the name on record');
     await press(page, 'Approve');
     await see(page, 'Signers after the recovery');
     await sign(page, 'Send for approval');
     if (isRejected) await press(page, 'Reject').then(() => sign(page, 'Reject'));
   }
-  await second(page, third);
+  await see(page, 'Awaits another officer');
+  await see(page, 'Staff changed this record');
+  await checkScreen(page, 'console-recovery');
+  await visit(other.page, new URL(page.url()).hash);
+  await press(other.page, '批准');
+  await sign(other.page, '批准');
   const pending = await eventually(() => api.get('/v1/accounts/{account}/key-recovery', { path: { account } }));
   assert.equal(pending.keys[0]?.key, newKey.publicKey);
+  assert.deepEqual(await grantsOf(account), []);
+
+  await send([{ type: 'KeyRecovery', account, action: { type: 'Object' } }], [alice.signer]);
+  await press(page, 'Cases');
+  await follow(page, `Disputed recovery · ${account}`);
+  await see(page, 'The old key stopped the last recovery');
+  await checkScreen(page, 'console-dispute');
+  await press(page, 'Close the case');
+  await sign(page, 'Close the case');
+  assert.equal((await casesOf(account))[0]?.status, 'closed');
+  await visit(page, `#/log/account/${account}`);
+  await page.locator('li', { hasText: /Recorded the pay-out as paid.*Officer 1/ }).waitFor();
+  await page.locator('li', { hasText: /Approved · Cash in.*€25.00.*主管 2/ }).waitFor();
+  await checkScreen(page, 'console-log');
 
   await press(page, 'Votes');
   const proposal = page.locator('section', { hasText: 'Set the stake of GH to 3' });
@@ -282,3 +363,111 @@ browserTest('a bank that does not issue the currency pays a deposit from its cas
   await visit(page, `#/approvals/${cash}/left`);
   await see(page, 'No officer can approve this');
 });
+
+browserTest(
+  'officers give a pay-out back within their limits, convert a grant, and revoke during an outage',
+  async ({ open }) => {
+    const bank = network.institution;
+    const [{ page }, { account, signer }, capped, free, bankKey] = await Promise.all([
+      enrol(open, { role: 'officer', label: 'Officer 4', limit: '500 eur' }),
+      newAccount({ funds: 900n }),
+      sdk.generateSigner(),
+      sdk.generateSigner(),
+      operator(),
+    ]);
+    const holds = ['a', 'b', 'c'].map((reference) => reservation(account, reference, 300n));
+    const action = { type: 'Capture', sequence: 1, amount: 300n, isFinal: true } as const;
+    await Promise.all([
+      addStaff(bank, capped.publicKey, 'officer', 'Officer 5', '--daily-limit', '1 EUR'),
+      addStaff(bank, free.publicKey, 'officer', 'Officer 6'),
+      send(
+        [...holds, ...holds.map((hold) => ({ ...hold, action })), keyGrant(signer.publicKey, 'CONSNEW')],
+        [signer, bankKey],
+      ),
+    ]);
+    const ids = (await casesOf(account)).map(({ id }) => id);
+    await send(
+      ids.map((key) => sdk.idempotencyKey({ by: bank, key })),
+      [capped],
+    );
+
+    await visit(page, `#/cases/${ids[0]}`);
+    await see(page, 'The destination is missing');
+    await press(page, 'Give the money back');
+    await see(page, 'Officer 5 has claimed this pay-out and may have paid it');
+    await tick(page.getByRole('dialog').getByRole('checkbox'));
+    await checkScreen(page, 'console-give-back');
+    await press(page, 'Stop the pay-out');
+    await button(page, 'Send for approval').waitFor();
+    await press(page, 'Cancel');
+
+    // Colleagues continue: first with too much, and then beyond one's daily limit.
+    for (const amount of [301n, 300n]) {
+      const instructions: sdk.Instruction[] = [
+        sdk.idempotencyKey({ by: bank, key: `${ids[0]}:returned` }),
+        { type: 'AssetMint', asset, to: account, amount },
+      ];
+      const terms = sdk.approvalTerms({
+        owner: bank,
+        reference: `back-${amount}`,
+        instructions,
+        expires: BigInt(Date.now() + 3_600_000),
+      });
+      await send([sdk.submitForApproval(terms, capped.publicKey), sdk.approve(terms, capped.publicKey)], [capped]);
+    }
+    await visit(page, `#/approvals/${bank}/back-301`);
+    await see(page, 'The bank does not owe this');
+    assert.equal(await button(page, 'Approve').count(), 0);
+    await visit(page, `#/approvals/${bank}/back-300`);
+    await second(page, free);
+    await see(page, 'exceeds the daily limit');
+    await checkScreen(page, 'console-over-limit');
+    await press(page, 'Approve');
+    await sign(page, 'Approve');
+    await eventually(async () => assert.equal(await balanceOf(account), 300n));
+
+    await visit(page, `#/accounts/${account}`);
+    for (const index of [0, 1]) await tick(page.getByLabel('This was paid').nth(index));
+    await checkScreen(page, 'console-cases');
+    await press(page, 'Record as paid');
+    await sign(page, 'Record as paid');
+    assert.deepEqual(
+      (await casesOf(account)).map(({ status }) => status),
+      ['returned', 'paid', 'paid'],
+    );
+
+    await press(page, 'Move to the account: CONSNEW');
+    await sign(page, 'Send for approval');
+    await second(page, free);
+    await eventually(async () =>
+      assert.deepEqual(
+        (await grantsOf(account)).map((each) => [each.asset_prefix, each.key]),
+        [['CONSNEW', undefined]],
+      ),
+    );
+
+    // Other tests share the node, so only this browser loses the store.
+    await page.route(/\/v1\/bank(-requests|\/(cases|customers|requests|actions))/, (route) =>
+      route.fulfill({
+        status: 503,
+        contentType: 'application/problem+json',
+        json: {
+          type: 'about:blank',
+          title: 'Not ready',
+          status: 503,
+          code: 'not-ready',
+          detail: 'the bank store is not available',
+        },
+      }),
+    );
+    await press(page, 'Overview');
+    await see(page, 'records cannot be read');
+    await follow(page, 'Staff');
+    await see(page, 'Daily limit: €500.00');
+    await press(page, 'Revoke the key: Officer 4');
+    await sign(page, 'Send for approval');
+    await second(page, free);
+    await see(page, "--role officer --label 'Officer 4' --daily-limit '500.00 EUR'");
+    await checkScreen(page, 'console-renewal');
+  },
+);

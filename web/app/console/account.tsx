@@ -1,40 +1,32 @@
 // One account: its state, its money, and what staff can do with it.
-import type { Api, FreezeGrade, Instruction } from '@syndic/sdk';
+import { type Api, type FreezeGrade, type Instruction, parseAccount } from '@syndic/sdk';
 import { useState } from 'preact/hooks';
 import { UserError } from '../shared/errors.ts';
 import { dateTime, money, parseAmount, unitName } from '../shared/format.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import {
-  Button,
-  Empty,
-  ErrorNotice,
-  Facts,
-  Field,
-  Form,
-  Loaded,
-  Notice,
-  Row,
-  Select,
-  Stat,
-  Text,
-} from '../shared/ui/index.ts';
+import { Button, Empty, ErrorNotice, Facts, Field, Form, Loaded, Row, Select, Stat, Text } from '../shared/ui/index.ts';
 import { AccountStatus, useKeyFields } from './accounts.tsx';
+import { Cases } from './cases.tsx';
 import { type Planner, usePlanner } from './confirm.tsx';
-import { loadCurrencies } from './liquidity.tsx';
+import { HolderCard } from './holder.tsx';
+import { loadCurrencies, loadPositions } from './liquidity.tsx';
 import { Money, REFRESH, Section } from './parts.tsx';
 import {
   bankByTwo,
   byTwo,
   cashIn,
+  endKeyGrants,
   newApproval,
   type Plan,
   repeatWarning,
   requireCash,
   startRecovery,
 } from './plans.ts';
-import { openRequests } from './queues.ts';
+import { listRequests } from './records.ts';
+import { RecoveryState } from './recovery.tsx';
 import { collect, shortKey, type Staff, useStaff } from './session.ts';
+import { Shops } from './shops.tsx';
 import { FREEZE_REASONS, freezeReasonText, w } from './words.ts';
 
 const t = defineMessages(
@@ -49,7 +41,6 @@ const t = defineMessages(
     bank: 'The bank or the ledger',
     otherEntry: 'Voucher, gift or other entry',
     actions: 'Actions',
-    recovering: (key: string, time: string) => `A recovery is under way. The key ${key} can take over from ${time}.`,
     currency: 'Currency',
     badAmount: 'Enter an amount above zero, such as 12.50, without thousands separators.',
     requested:
@@ -62,6 +53,8 @@ const t = defineMessages(
     reserved:
       'Money that is already reserved can still be collected unless incoming payments are stopped too. The console approves and hands over no pay-out of a frozen account.',
     cashAccount: 'This is the bank’s cash account. Freezing it can stop cash in and cash out for every customer.',
+    unsure:
+      'The customer’s requests may be incomplete here. Check that no top-up of this amount waits at another of the bank’s machines.',
   },
   {
     opened: '开户时间',
@@ -74,7 +67,6 @@ const t = defineMessages(
     bank: '银行或账本',
     otherEntry: '卡券、礼物或其他记录',
     actions: '办理业务',
-    recovering: (key, time) => `账户正在找回中。公钥 ${key} 可从 ${time} 起接管该账户。`,
     currency: '币种',
     badAmount: '请输入大于零的金额，如 12.50，不要带千位分隔符。',
     requested: '该客户已提交同等金额的充值申请。请到“申请”中处理，以免重复入账。',
@@ -85,6 +77,7 @@ const t = defineMessages(
     notEmpty: '账户清空后才能销户。',
     reserved: '除非选择不收不付，已预留的资金仍可被收款方扣取。账户冻结期间，工作台不会批准或支付其提现。',
     cashAccount: '这是本行的现金账户。冻结后，所有客户的充值和提现都可能无法办理。',
+    unsure: '此处的客户申请可能不完整。请核实本行其他节点上没有同等金额的充值申请。',
   },
 );
 
@@ -107,6 +100,17 @@ interface FormProps {
   planner: Planner;
 }
 
+/** The numbers of the bank's position, suspense and cash accounts. */
+const OWN_NUMBERS = /^999999999999999990[123]$/;
+
+/** One person acts on a customer's account, and two officers on one of the bank's own. */
+async function protectivePlan(staff: Staff, account: string, id: string, instruction: Instruction): Promise<Plan> {
+  const isOwn =
+    OWN_NUMBERS.test(String(parseAccount(account).number)) ||
+    (await loadPositions(staff)).some(({ member }) => member?.forecast.account === account);
+  return isOwn ? bankByTwo(staff, id, instruction) : { id, instructions: [instruction] };
+}
+
 function FreezeForm({ details: { account, freeze_grade: current }, planner }: FormProps) {
   const staff = useStaff();
   const grades: FreezeGrade[] = current ? ['HoldAll'] : ['HoldNew', 'HoldAll'];
@@ -117,7 +121,7 @@ function FreezeForm({ details: { account, freeze_grade: current }, planner }: Fo
     planner.start({ verb: w.freeze, danger: true }, () => {
       const id = `freeze:${account}:${grade}`;
       const freeze: Instruction = { type: 'AccountFreeze', account, grade, reason };
-      if (account !== staff.bank.cash_account) return { id, instructions: [freeze] };
+      if (account !== staff.bank.cash_account) return protectivePlan(staff, account, id, freeze);
       return { ...bankByTwo(staff, id, freeze), warning: t.cashAccount };
     });
   return (
@@ -146,14 +150,15 @@ async function cashInPlan(staff: Staff, account: string, currency: Api['Asset'],
   const { asset, decimals } = currency;
   const amount = parseAmount(text, decimals);
   if (!amount) throw new UserError(t.badAmount);
-  const isRequested = (await openRequests(staff)).some(
+  const requests = await listRequests(staff, { open: true, account });
+  const isRequested = requests.items.some(
     (each) =>
       each.kind === 'top-up' && each.account === account && each.asset === asset && each.amount === String(amount),
   );
   if (isRequested) throw new UserError(t.requested);
   await requireCash(staff, { account, asset, amount });
   const { owner, instruction } = await cashIn(staff, { account, asset, amount });
-  const warning = await repeatWarning(staff, { account, asset, amount });
+  const warning = (await repeatWarning(staff, { account, asset, amount })) ?? (requests.partial && t.unsure);
   return { ...byTwo(`cash-in:${account}:${asset}:${amount}`, [newApproval(staff, owner, [instruction])]), warning };
 }
 
@@ -191,13 +196,15 @@ function RecoveryForm({ details: { account }, planner }: FormProps) {
   const staff = useStaff();
   const { fields, read } = useKeyFields(t.newKey);
   const submit = (): void =>
-    planner.start({ verb: w.recover }, () => {
+    planner.start({ verb: w.recover }, async () => {
       const keys = read();
       const id = `recover:${account}:${keys.keys.map(({ key }) => key).join()}:${keys.threshold}`;
-      return bankByTwo(staff, id, startRecovery(account, keys));
+      const { revocations, warning } = await endKeyGrants(staff, account);
+      return { ...bankByTwo(staff, id, startRecovery(account, keys), ...revocations), warning };
     });
   return (
     <Form onSubmit={submit}>
+      <RecoveryState account={account} />
       {fields}
       <Button type="submit" busy={planner.busy}>
         {t.next}
@@ -230,7 +237,7 @@ function Actions({ of: { details, recovery }, onDone }: { of: AccountState; onDo
       {w[name]}
     </Button>
   );
-  const button = (verb: string, make: () => Plan, danger = false) => (
+  const button = (verb: string, make: () => Plan | Promise<Plan>, danger = false) => (
     <Button kind="secondary" onClick={() => planner.start({ verb, danger }, make)}>
       {verb}
     </Button>
@@ -250,7 +257,7 @@ function Actions({ of: { details, recovery }, onDone }: { of: AccountState; onDo
           status === 'frozen' &&
           button(w.unfreeze, () => bankByTwo(staff, `unfreeze:${account}`, { type: 'AccountUnfreeze', account }))}
         {isOfficer && isCustomer && !recovery && toggle('recover')}
-        {recovery && button(w.stopRecovery, () => ({ id: `withdraw:${account}`, instructions: [withdraw] }))}
+        {recovery && button(w.stopRecovery, () => protectivePlan(staff, account, `withdraw:${account}`, withdraw))}
         {isOfficer && isCustomer && button(w.closeAccount, close, true)}
       </div>
       {Chosen && <Chosen details={details} planner={planner} />}
@@ -266,9 +273,7 @@ function Summary({ of: { details, recovery } }: { of: AccountState }) {
   const shortKeys = (list: { key: string }[]): string => list.map(({ key }) => shortKey(key)).join(', ');
   return (
     <Section title={account} action={<AccountStatus status={status} />}>
-      {recovery && (
-        <Notice tone="warning">{t.recovering(shortKeys(recovery.keys), dateTime(recovery.effective))}</Notice>
-      )}
+      {recovery && <RecoveryState account={account} />}
       <Facts
         items={[
           label && [w.publicName, <Text>{label}</Text>],
@@ -325,8 +330,14 @@ export function AccountScreen({ account }: { account: string }) {
         loaded ? (
           <>
             <Summary of={loaded} />
+            {account !== staff.bank.cash_account && <HolderCard account={account} opened={loaded.details.opened} />}
             {loaded.details.status !== 'closed' && <Actions of={loaded} onDone={found.reload} />}
+            <Shops account={account} />
             <Holdings of={loaded} />
+            <Cases account={account} />
+            <a class="button button-secondary" href={`#/log/account/${account}`}>
+              {w.log}
+            </a>
           </>
         ) : (
           <Empty icon="search" title={w.missing} />

@@ -13,19 +13,21 @@ import { useState } from 'preact/hooks';
 import { UserError } from '../shared/errors.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { Badge, Button, Empty, ErrorNotice, Field, Form, Loaded, Row, Select, Text } from '../shared/ui/index.ts';
+import { Badge, Button, ErrorNotice, Field, Form, Loaded, Row, Segmented, Select, Text } from '../shared/ui/index.ts';
 import { usePlanner } from './confirm.tsx';
 import { sameNameWarning } from './decisions.ts';
-import { Section } from './parts.tsx';
+import { namesOf, recordHolder, useHolderFields } from './holder.tsx';
+import { PagedList, Section, usePaged } from './parts.tsx';
 import type { Plan } from './plans.ts';
+import { readPages } from './records.ts';
 import { collect, type Staff, useStaff } from './session.ts';
 import { w } from './words.ts';
 
 const t = defineMessages(
   {
-    query: 'Account number or public name',
+    query: 'Account number or name',
     search: 'Search',
-    none: 'No account of this bank matches',
+    none: 'No account has this number or public name',
     more: (shown: number) => `These are the first ${shown}. Search to find the others.`,
     active: 'Active',
     frozen: 'Frozen',
@@ -41,11 +43,15 @@ const t = defineMessages(
     nameHint: 'Every member of the ledger can read it. Leave it empty for a person.',
     exists: (account: string) => `This key already has the account ${account}.`,
     next: 'Continue',
+    holders: 'Holders on record',
+    byLabel: 'Public names',
+    noHolder: 'No holder on record has this name',
+    unrecorded: 'The account is open, but its holder was not recorded. Record the holder on this screen.',
   },
   {
-    query: '账号或公开名称',
+    query: '账号、姓名或公开名称',
     search: '搜索',
-    none: '本行没有匹配的账户',
+    none: '没有账号或公开名称匹配的账户',
     more: (shown) => `仅显示前 ${shown} 个，其余账户请通过搜索查找。`,
     active: '正常',
     frozen: '已冻结',
@@ -60,6 +66,10 @@ const t = defineMessages(
     nameHint: '账本的所有成员机构都能看到。个人账户请留空。',
     exists: (account) => `该公钥已开立账户 ${account}。`,
     next: '继续',
+    holders: '客户档案',
+    byLabel: '公开名称',
+    noHolder: '客户档案中没有该姓名',
+    unrecorded: '账户已开立，但持有人未能登记，请在本页补登。',
   },
 );
 
@@ -106,8 +116,42 @@ export function useKeyFields(label: string) {
   return { fields, read: () => readKeySet(lines, threshold) };
 }
 
+const isNumber = (query: string): boolean => /^[A-Z]{2,8}\d\d\s*\p{Pd}\s*\d+$/iu.test(query.normalize('NFKC'));
+
+function Holders({ name }: { name: string }) {
+  const { client } = useStaff();
+  const found = usePaged(
+    (limit) =>
+      readPages(
+        (after) => client.post('/v1/bank/customers/query', { name, after }),
+        (page) => page.customers,
+        limit,
+      ),
+    [name],
+  );
+  const row = (customer: Api['Customer']) => (
+    <Row
+      key={customer.account}
+      href={`#/accounts/${customer.account}`}
+      title={<Text>{namesOf(customer).join(', ')}</Text>}
+      detail={
+        <>
+          {customer.account}{' '}
+          {customer.contact && (
+            <>
+              · <Text>{customer.contact}</Text>
+            </>
+          )}
+        </>
+      }
+      value={customer.closed && <AccountStatus status="closed" />}
+    />
+  );
+  return <PagedList of={found} row={row} empty={<p class="muted">{t.noHolder}</p>} />;
+}
+
 async function search({ client, bank: { institution } }: Staff, query: string): Promise<Api['Account'][]> {
-  if (!/^[A-Z]{2,8}\d\d\s*\p{Pd}\s*\d+$/iu.test(query.normalize('NFKC'))) {
+  if (!isNumber(query)) {
     const options = { query: { institution, label: query || undefined } };
     return collect(client.list('/v1/accounts', 'accounts', options), SHOWN_MAX + 1);
   }
@@ -121,7 +165,12 @@ export function Accounts() {
   const staff = useStaff();
   const [typed, setTyped] = useState('');
   const [query, setQuery] = useState('');
-  const found = useLoad(() => search(staff, query), [query]);
+  // A search for public names puts the text in a URL, which proxies log, and reads all accounts. So it runs only on request.
+  const [among, setAmong] = useState<'holders' | 'byLabel'>('holders');
+  const isName = query !== '' && !isNumber(query);
+  const isHolder = isName && among === 'holders';
+  const found = useLoad(async () => (isHolder ? undefined : search(staff, query)), [query, isHolder]);
+  const scopes = (['holders', 'byLabel'] as const).map((id) => ({ id, label: t[id] }));
   const open = (
     <a class="button button-secondary button-small" href="#/accounts/new">
       {w.openAccount}
@@ -135,30 +184,34 @@ export function Accounts() {
           {t.search}
         </Button>
       </Form>
+      {isName && <Segmented label={t.search} items={scopes} current={among} onSelect={setAmong} />}
+      {isHolder && <Holders name={query} />}
       <Loaded of={found}>
-        {(accounts) => (
-          <>
-            {accounts.length === 0 && <Empty icon="search" title={t.none} />}
-            <ul class="list">
-              {accounts.slice(0, SHOWN_MAX).map(({ account, label, status }) => (
-                <Row
-                  key={account}
-                  href={`#/accounts/${account}`}
-                  title={account}
-                  detail={label && <Text>{label}</Text>}
-                  value={<AccountStatus status={status} />}
-                />
-              ))}
-            </ul>
-            {accounts.length > SHOWN_MAX && <p class="muted small">{t.more(SHOWN_MAX)}</p>}
-          </>
-        )}
+        {(accounts) =>
+          accounts && (
+            <>
+              {accounts.length === 0 && <p class="muted">{t.none}</p>}
+              <ul class="list">
+                {accounts.slice(0, SHOWN_MAX).map(({ account, label, status }) => (
+                  <Row
+                    key={account}
+                    href={`#/accounts/${account}`}
+                    title={account}
+                    detail={label && <Text>{label}</Text>}
+                    value={<AccountStatus status={status} />}
+                  />
+                ))}
+              </ul>
+              {accounts.length > SHOWN_MAX && <p class="muted small">{t.more(SHOWN_MAX)}</p>}
+            </>
+          )
+        }
       </Loaded>
     </Section>
   );
 }
 
-async function openingPlan(staff: Staff, keySet: KeySet, label: string): Promise<Plan> {
+async function openingPlan(staff: Staff, keySet: KeySet, label: string, holder?: Api['CustomerChange']): Promise<Plan> {
   const { client, bank } = staff;
   const keys = keySet.keys.map(({ key }) => key);
   const [first = '', ...others] = keys;
@@ -175,6 +228,8 @@ async function openingPlan(staff: Staff, keySet: KeySet, label: string): Promise
     instructions: [{ type: 'AccountOpen', account, keys: keySet, label }],
     warning: await sameNameWarning(staff, account, label),
     route: `accounts/${account}`,
+    after:
+      holder && (() => recordHolder(staff, account, holder).catch(() => Promise.reject(new UserError(t.unrecorded)))),
   };
 }
 
@@ -183,13 +238,17 @@ export function NewAccount() {
   const planner = usePlanner(() => undefined);
   const [label, setLabel] = useState('');
   const keys = useKeyFields(t.keys);
+  const holder = useHolderFields();
   const submit = (): void =>
-    planner.start({ verb: w.openAccount }, () => openingPlan(staff, keys.read(), label.trim()));
+    planner.start({ verb: w.openAccount }, () =>
+      openingPlan(staff, keys.read(), label.trim(), holder.isBlank ? undefined : holder.read()),
+    );
   return (
     <Section title={w.openAccount}>
       <p class="muted">{t.intro}</p>
       <Form onSubmit={submit}>
         {keys.fields}
+        {holder.fields}
         <Field label={t.name} hint={t.nameHint} value={label} onValue={setLabel} />
         <ErrorNotice error={planner.error} />
         <Button type="submit" busy={planner.busy}>

@@ -6,23 +6,27 @@ import { dateTime } from '../shared/format.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { defineMessages, language } from '../shared/i18n.ts';
 import { Badge, Button, Empty, Facts, Loaded, Notice, Row, Text } from '../shared/ui/index.ts';
+import { CaseScreen } from './case.tsx';
 import { EffectList, SignSheet, timing, timingNow } from './confirm.tsx';
 import { departsFrom } from './decisions.ts';
 import { effectsOf, obstacleOf, requireNoObstacle } from './effects.ts';
-import { Handover } from './handover.tsx';
+import { revokes } from './grants.ts';
+import { HolderCard } from './holder.tsx';
 import { NodeText, REFRESH, Section } from './parts.tsx';
 import { signOnce } from './plans.ts';
 import {
   type Approval,
   approvalRoute,
   awaits,
-  findRequest,
   isOpen,
   isOrphaned,
+  isOverLimit,
+  onlyRevokes,
   openApprovals,
   requestReference,
   termsOf,
 } from './queues.ts';
+import { findRequest, keepOutage, Outage, payOutCase } from './records.ts';
 import { RequestCard } from './requests.tsx';
 import { nameOfKey, type Staff, useStaff } from './session.ts';
 import { w } from './words.ts';
@@ -55,6 +59,10 @@ const t = defineMessages(
     orphaned: 'Cannot be approved',
     frozen: 'An account in this action is frozen.',
     ownKey: 'You cannot reject the revocation of your own key.',
+    overLimit:
+      'This exceeds the daily limit of an officer who approved it. It needs two officers with enough left, so another officer can approve it too. Otherwise it may be carried out after midnight UTC, when the limits start again.',
+    submitterOnly: 'Only the officer who started a revocation can reject it.',
+    noRequest: 'This node has no record of the customer’s request. Ask the officer who started this for it.',
   },
   {
     none: '暂无待复核事项',
@@ -82,6 +90,10 @@ const t = defineMessages(
     orphaned: '无法批准',
     frozen: '此操作涉及的账户已被冻结。',
     ownKey: '不能否决停用本人密钥的事项。',
+    overLimit:
+      '该操作超出了某位已批准主管的每日限额。需有两位主管的剩余额度足够，可请其他主管再批准。否则，可能在 UTC 零点额度重置后执行。',
+    submitterOnly: '停用或撤销事项只能由经办人本人否决。',
+    noRequest: '本节点没有该客户申请的记录，请向经办人核实。',
   },
 );
 
@@ -99,13 +111,19 @@ const statusText = (approval: Approval, staff: Staff): string =>
 
 const explain = (staff: Staff, approval: Approval) => effectsOf(staff, approvalInstructions(termsOf(approval)));
 
-const revokesOwnKey = ({ signer }: Staff, approval: Approval): boolean =>
-  approvalInstructions(termsOf(approval)).some(
-    (each) => each.type === 'RestrictedKey' && each.value.type === 'Revoke' && each.value.key === signer.publicKey,
-  );
+/** Why the ledger would refuse this officer's rejection. */
+function rejectionObstacle({ signer, protocol }: Staff, approval: Approval): string | undefined {
+  const instructions = approvalInstructions(termsOf(approval));
+  if (instructions.some((each) => revokes(each, signer.publicKey))) return t.ownKey;
+  return protocol >= 5 && onlyRevokes(instructions) && approval.submitted_by !== signer.publicKey
+    ? t.submitterOnly
+    : undefined;
+}
 
 /** Two officers who start the same action at the same moment both pass `requireNew`. */
-async function hasTwin(staff: Staff, { terms }: Approval): Promise<boolean> {
+async function hasTwin(staff: Staff, approval: Approval): Promise<boolean> {
+  if (onlyRevokes(approvalInstructions(termsOf(approval)))) return false;
+  const { terms } = approval;
   const isTwin = ({ terms: other }: Approval): boolean =>
     other.instructions === terms.instructions && approvalRoute(other) !== approvalRoute(terms);
   return (await openApprovals(staff)).some(isTwin);
@@ -160,28 +178,30 @@ interface Address {
   reference: string;
 }
 
-async function loadCase(staff: Staff, query: Address) {
+async function loadReview(staff: Staff, query: Address) {
   // The staff's credential also reads customers' approval requests, which are not the bank's to decide.
   const isOwn = query.owner === staff.bank.institution || query.owner === staff.bank.cash_account;
   const approval = isOwn ? await staff.client.find('/v1/approval', { query }) : undefined;
   if (!approval) return undefined;
   const reference = requestReference(approval);
-  const [explained, request] = await Promise.all([
+  const [explained, found] = await Promise.all([
     explain(staff, approval),
-    reference === undefined ? undefined : findRequest(staff, reference),
+    reference === undefined ? undefined : findRequest(staff, reference).catch(keepOutage),
   ]);
-  const departs = request !== undefined && (await departsFrom(staff, approval, request));
-  return { ...explained, approval, request, departs };
+  const request = found instanceof Outage ? undefined : found;
+  const departs = request !== undefined && isOpen(approval) && (await departsFrom(staff, approval, request));
+  const obstacle = found instanceof Outage ? found.message : departs ? t.departs : obstacleOf(explained.effects);
+  return { ...explained, approval, request, obstacle, isRequestLost: reference !== undefined && !found };
 }
 
-type Case = NonNullable<Awaited<ReturnType<typeof loadCase>>>;
+type Review = NonNullable<Awaited<ReturnType<typeof loadReview>>>;
 
-function Signing({ of, onDone }: { of: Case; onDone: () => void }) {
+function Signing({ of, onDone }: { of: Review; onDone: () => void }) {
   const staff = useStaff();
   // The confirmation keeps the state in which it opened, and signing checks that this still holds.
-  const [open, setOpen] = useState<{ approves: boolean; seen: Case }>();
+  const [open, setOpen] = useState<{ approves: boolean; seen: Review }>();
   const key = staff.signer.publicKey;
-  const sign = async (approves: boolean, { approval }: Case, since: number): Promise<void> => {
+  const sign = async (approves: boolean, { approval }: Review, since: number): Promise<void> => {
     const terms = termsOf(approval);
     const route = approvalRoute(terms);
     await signOnce(staff, { id: `${approves ? 'second' : 'reject'}:${route}`, since, note: { route } }, async () => {
@@ -195,24 +215,24 @@ function Signing({ of, onDone }: { of: Case; onDone: () => void }) {
     setOpen(undefined);
     onDone();
   };
-  const isOwnRevocation = isOpen(of.approval) && revokesOwnKey(staff, of.approval);
-  const whenOf = ({ approval, effects }: Case): string =>
+  const noRejection = isOpen(of.approval) && rejectionObstacle(staff, of.approval);
+  const whenOf = ({ approval, effects }: Review): string =>
     approval.weight_missing > 1 ? timing.later : timingNow(effects);
   return (
     <>
       <div class="row">
-        {awaits(of.approval, staff) && of.isComplete && !of.departs && !obstacleOf(of.effects) && (
+        {awaits(of.approval, staff) && of.isComplete && !of.obstacle && (
           <Button icon="check" onClick={() => setOpen({ approves: true, seen: of })}>
             {w.approve}
           </Button>
         )}
-        {isOpen(of.approval) && staff.role === 'officer' && !isOwnRevocation && (
+        {isOpen(of.approval) && staff.role === 'officer' && !noRejection && (
           <Button kind="secondary" onClick={() => setOpen({ approves: false, seen: of })}>
             {t.reject}
           </Button>
         )}
       </div>
-      {isOwnRevocation && <p class="muted small">{t.ownKey}</p>}
+      {noRejection && <p class="muted small">{noRejection}</p>}
       {open && (
         <SignSheet
           title={open.approves ? w.approve : t.reject}
@@ -228,29 +248,29 @@ function Signing({ of, onDone }: { of: Case; onDone: () => void }) {
   );
 }
 
-function Progress({ of: { approval, effects, isComplete, departs } }: { of: Case }) {
+function Progress({ of: { approval, isComplete, obstacle, isRequestLost } }: { of: Review }) {
   const staff = useStaff();
-  const { status, blocked, meaning, executed_in: debit } = approval;
-  const owed = effects.flatMap(({ isCashOut, amount }) => (isCashOut && amount ? [amount] : [])).join(' + ');
-  const payers = effects.flatMap(({ isCashOut, account }) => (isCashOut && account ? [account] : []));
-  const obstacle = obstacleOf(effects);
+  const { status, blocked, meaning } = approval;
   return (
     <>
       <Notice tone={TONES[status]}>
         <strong>{status === 'pending' && obstacle ? t.orphaned : statusText(approval, staff)}</strong>
         {isOrphaned(approval, staff) && !obstacle && <p>{w.orphaned}</p>}
-        {status === 'approved' && blocked && (
+        {(status === 'approved' || isOverLimit(approval)) && blocked && (
           <>
-            <p>{blocked.code === 'account_frozen' ? t.frozen : refusalText(blocked)}</p>
+            <p>
+              {isOverLimit(approval)
+                ? t.overLimit
+                : blocked.code === 'account_frozen'
+                  ? t.frozen
+                  : refusalText(blocked)}
+            </p>
             <p>{t.blocked}</p>
           </>
         )}
       </Notice>
       {obstacle && isOpen(approval) && <Notice tone="danger">{obstacle}</Notice>}
-      {debit !== undefined && owed !== '' && (
-        <Handover approval={approval} debit={debit} amount={owed} payers={payers} obstacle={obstacle} />
-      )}
-      {departs && isOpen(approval) && <Notice tone="danger">{t.departs}</Notice>}
+      {isRequestLost && isOpen(approval) && <Notice tone="warning">{t.noRequest}</Notice>}
       {!isComplete && (
         <Notice tone="warning">
           <p>{t.unexplained}</p>
@@ -283,14 +303,34 @@ function Signatures({ approval }: { approval: Approval }) {
   );
 }
 
+/** The records that an officer checks first, and the cases that the action has opened. */
+function Records({ of: { approval, effects, request } }: { of: Review }) {
+  const debit = approval.executed_in;
+  const opened =
+    debit === undefined ? [] : effects.filter(({ isCashOut }) => isCashOut).map((_, index) => payOutCase(debit, index));
+  return (
+    <>
+      {opened.map((id) => (
+        <CaseScreen key={id} id={id} />
+      ))}
+      {effects.map(
+        ({ isRecovery, account }, index) =>
+          isRecovery && account && <HolderCard key={index} account={account} claimant={request?.name} />,
+      )}
+      {effects.map(({ returns }) => returns && <CaseScreen key={returns} id={returns} isReadOnly />)}
+    </>
+  );
+}
+
 export function ApprovalScreen({ owner, reference }: Address) {
   const staff = useStaff();
-  const found = useLoad(() => loadCase(staff, { owner, reference }), [owner, reference, language()], { every: 1500 });
+  const found = useLoad(() => loadReview(staff, { owner, reference }), [owner, reference, language()], { every: 1500 });
   return (
     <Loaded of={found}>
       {(loaded) =>
         loaded ? (
           <>
+            <Records of={loaded} />
             <Section title={t.action}>
               <Progress of={loaded} />
               <EffectList effects={loaded.effects} />

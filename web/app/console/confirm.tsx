@@ -1,7 +1,7 @@
 // The confirmation before every signature: what will happen, and whether it happens now.
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import { UserError } from '../shared/errors.ts';
+import { errorText, UserError } from '../shared/errors.ts';
 import { useAction, useRoute } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { Checkbox, ConfirmSheet, Facts, Notice, Text, toast } from '../shared/ui/index.ts';
@@ -59,6 +59,7 @@ interface SignSheetProps {
   effects: Effect[];
   /** When it takes effect. */
   when: string;
+  check?: string;
   danger?: boolean;
   children?: ComponentChildren;
   /** Receives the time at which the confirmation opened. */
@@ -66,10 +67,10 @@ interface SignSheetProps {
   onClose: () => void;
 }
 
-export function SignSheet({ effects, when, children, onSign, ...sheet }: SignSheetProps) {
+export function SignSheet({ effects, when, check: extra, children, onSign, ...sheet }: SignSheetProps) {
   const [since] = useState(() => Date.now());
   const [checked, setChecked] = useState<number[]>([]);
-  const checks = effects.flatMap(({ check }) => check ?? []);
+  const checks = effects.flatMap(({ check }) => check ?? []).concat(extra ?? []);
   const sign = useAction(async () => {
     if (checks.some((_, index) => !checked.includes(index))) throw new UserError(t.unchecked);
     await onSign(since);
@@ -124,8 +125,9 @@ export function usePlanner(onDone: () => void): Planner {
   });
   const sign = async (plan: Plan, since: number): Promise<void> => {
     const { route } = await carryOut(staff, plan, since);
+    const failure = await plan.after?.().then(() => undefined, errorText);
     setShown(undefined);
-    if (!plan.approvals) toast(t.done);
+    if (!plan.approvals) toast(failure ?? t.done);
     onDone();
     if (route !== undefined) go(route);
   };
@@ -135,6 +137,7 @@ export function usePlanner(onDone: () => void): Planner {
       confirm={shown.plan.approvals ? t.send : shown.wording.verb}
       danger={shown.wording.danger}
       effects={shown.effects}
+      check={shown.plan.check}
       when={shown.plan.approvals ? timing.later : timingNow(shown.effects)}
       onSign={(since) => sign(shown.plan, since)}
       onClose={() => setShown(undefined)}

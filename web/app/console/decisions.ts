@@ -4,12 +4,22 @@ import { type BankRequest, decisionKey, declineInstructions, type DeclineReason 
 import { UserError } from '../shared/errors.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { ledgerNow } from '../shared/ledger.ts';
-import { grantLabel } from '../shared/shop-name.ts';
+import {
+  type Grant,
+  GRANT_LIFETIME,
+  grantedKeys,
+  grantsOf,
+  grantToAccount,
+  grantToKey,
+  revokeKey,
+  revokes,
+} from './grants.ts';
 import {
   byTwo,
   type Cash,
   cashAccount,
   cashIn,
+  endKeyGrants,
   isIssuer,
   newApproval,
   type Plan,
@@ -18,8 +28,9 @@ import {
   requireNew,
   startRecovery,
 } from './plans.ts';
-import { type Approval, attemptsOf, findRequest, isOpen } from './queues.ts';
-import { collect, DAY, deadline, keysOf, type Staff } from './session.ts';
+import { type Approval, attemptsOf, isOpen, termsOf } from './queues.ts';
+import { findRequest } from './records.ts';
+import { collect, deadline, type Staff } from './session.ts';
 
 const t = defineMessages(
   {
@@ -42,7 +53,6 @@ const t = defineMessages(
   },
 );
 
-const GRANT_LIFETIME = 365 * DAY;
 /** With fewer sponsored accounts left than the floor, a shop's approval raises the number to the target. */
 const SPONSORED = { floor: 100, target: 1000 };
 
@@ -84,9 +94,11 @@ export const isSensitive = ({ kind }: BankRequest): boolean => kind !== 'shop' &
 /** Whether an approval request does something else than the customer's request whose reference it has. */
 export async function departsFrom(staff: Staff, approval: Approval, request: BankRequest): Promise<boolean> {
   if (!isSensitive(request)) return false;
-  const instructions = await sensitiveInstructions(staff, request);
-  const expected = sdk.approvalTerms({ owner: request.decided_by, reference: '', instructions, expires: 0n });
-  return sdk.toHex(expected.instructions) !== approval.terms.instructions;
+  const keys = request.kind === 'recovery' ? await grantedKeys(staff, request.account) : [];
+  const given = sdk.approvalInstructions(termsOf(approval)).filter((each) => !keys.some((key) => revokes(each, key)));
+  const encoded = (instructions: sdk.Instruction[]): string =>
+    sdk.toHex(sdk.approvalTerms({ owner: request.decided_by, reference: '', instructions, expires: 0n }).instructions);
+  return encoded(given) !== encoded(await sensitiveInstructions(staff, request));
 }
 
 async function forApproval(staff: Staff, request: BankRequest, instructions: sdk.Instruction[], until = Infinity) {
@@ -108,9 +120,9 @@ async function opening(staff: Staff, request: BankRequest): Promise<sdk.Instruct
 }
 
 /** Six letters that overlap with no asset code and no other prefix. A teller's prefixes have digits, so never do. */
-async function unusedPrefix(staff: Staff, grants: sdk.Api['RestrictedKey'][]): Promise<string> {
+async function unusedPrefix(staff: Staff, grants: Grant[]): Promise<string> {
   const assets = await collect(staff.client.list('/v1/assets', 'assets'));
-  const prefixes = grants.flatMap(({ terms }) => terms.asset_prefix || []);
+  const prefixes = grants.map((grant) => grant.asset_prefix);
   for (;;) {
     const prefix = String.fromCharCode(...sdk.randomBytes(6).map((byte) => 65 + (byte % 26)));
     const overlaps = prefixes.some((other) => other.startsWith(prefix) || prefix.startsWith(other));
@@ -119,9 +131,11 @@ async function unusedPrefix(staff: Staff, grants: sdk.Api['RestrictedKey'][]): P
 }
 
 /** The name that the approval makes public. */
-async function publicName({ client }: Staff, request: BankRequest): Promise<string> {
+async function publicName({ client, protocol }: Staff, request: BankRequest, own: Grant | undefined): Promise<string> {
   const { account, shop_name: asked = '' } = request;
-  return request.is_new_account ? asked : (await client.get('/v1/accounts/{account}', { path: { account } })).label;
+  if (request.is_new_account) return asked;
+  const { label } = await client.get('/v1/accounts/{account}', { path: { account } });
+  return protocol >= 5 ? own?.name || label || asked : label;
 }
 
 async function nameWarning(staff: Staff, request: BankRequest, label: string): Promise<string | undefined> {
@@ -129,19 +143,19 @@ async function nameWarning(staff: Staff, request: BankRequest, label: string): P
   return label === asked ? sameNameWarning(staff, account, label) : t.keepsName;
 }
 
-export async function sameNameWarning(
-  { client, bank }: Staff,
-  account: string,
-  label: string,
-): Promise<string | undefined> {
+export async function sameNameWarning(staff: Staff, account: string, label: string): Promise<string | undefined> {
   if (label === '') return undefined;
+  const { client, bank } = staff;
   for await (const other of client.list('/v1/accounts', 'accounts', {
     query: { institution: bank.institution, label },
   })) {
     if (other.account !== account && other.label.toLowerCase() === label.toLowerCase())
       return t.sameName(other.account);
   }
-  return undefined;
+  const namesake = (await grantsOf(staff, bank.institution)).find(
+    (grant) => !grant.key && grant.account !== account && grant.name.toLowerCase() === label.toLowerCase(),
+  );
+  return namesake?.account && t.sameName(namesake.account);
 }
 
 /** A teller may grant only the prefix of a 7-digit account, when opening it. Any other grant needs two officers. */
@@ -149,29 +163,35 @@ async function approveShop(staff: Staff, request: BankRequest): Promise<Plan> {
   const { client } = staff;
   const { account, key } = request;
   const owner = staff.bank.institution;
-  const name = await publicName(staff, request);
-  const [open, grants, campaigns, warning] = await Promise.all([
+  const grants = await grantsOf(staff, owner);
+  const own = grants.find((grant) => !grant.key && grant.account === account);
+  const name = await publicName(staff, request, own);
+  const [open, campaigns, warning] = await Promise.all([
     opening(staff, request),
-    keysOf(client, owner),
     client.get('/v1/campaigns', { query: { account: cashAccount(staff) } }),
     nameWarning(staff, request, name),
   ]);
-  const held = grants.find((grant) => grant.key === key);
+  const toAccount = staff.protocol >= 5;
+  const held = grants.find((grant) => grant.key === key && (!toAccount || (grant.account ?? account) === account));
   // Only the sender's own key keeps its prefix. Any account can list another shop's key among its keys.
-  const kept = held?.terms.asset_prefix || undefined;
+  const kept = (own ?? held)?.asset_prefix;
   const number = String(sdk.parseAccount(account).number);
   const standard = number.length === 7 ? owner.slice(0, 2) + number : undefined;
   const assetPrefix = kept ?? standard ?? (await unusedPrefix(staff, grants));
-  const until = deadline(staff, GRANT_LIFETIME);
+  const terms = { assetPrefix, name, until: deadline(staff, GRANT_LIFETIME) };
+  const replaced = grants.flatMap((grant) =>
+    toAccount && grant.key && grant.asset_prefix === assetPrefix ? [revokeKey(staff, grant.key)] : [],
+  );
   const instructions = [
     decisionKey(request),
     ...open,
-    sdk.grantRestrictedKey({ owner, key, permissions: ['Campaign'], assetPrefix, until, label: grantLabel(name) }),
+    ...replaced,
+    toAccount ? grantToAccount(account, terms) : grantToKey(staff, key, terms),
   ];
   if (campaigns.accounts_sponsored < SPONSORED.floor) {
     instructions.push({ type: 'Sponsor', by: owner, accounts: SPONSORED.target });
   }
-  const isStandard = open.length > 0 && !held && assetPrefix === standard;
+  const isStandard = open.length > 0 && !held && replaced.length === 0 && assetPrefix === standard;
   if (isStandard) return { id: `approve:${request.reference}`, instructions, warning };
   return { ...(await forApproval(staff, request, instructions)), warning };
 }
@@ -196,7 +216,10 @@ export async function approvalPlan(staff: Staff, reference: string): Promise<Pla
     const warning = await repeatWarning(staff, cashOf(request));
     return { ...(await forApproval(staff, request, instructions)), warning };
   }
-  if (request.kind !== 'pay-out') return forApproval(staff, request, instructions);
+  if (request.kind === 'recovery') {
+    const { revocations, warning } = await endKeyGrants(staff, request.account);
+    return { ...(await forApproval(staff, request, [...instructions, ...revocations])), warning };
+  }
   const { asset, amount } = cashOf(request);
   const hold = await openHold(staff, request);
   if (!hold || hold.asset !== asset || BigInt(hold.remaining) < amount) throw new UserError(t.notReserved);

@@ -5,6 +5,8 @@ import { count, dateTime, money } from '../shared/format.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { unitOf } from '../shared/ledger.ts';
 import { changeText } from '../shared/sentences/changes.ts';
+import { grantedKeys, revokes } from './grants.ts';
+import { findCase, keepOutage, Outage } from './records.ts';
 import { DAY, isFrozen, isStaffKey, keysOf, nameOfKey, shortKey, type Staff } from './session.ts';
 import { freezeReasonText, w } from './words.ts';
 
@@ -25,7 +27,6 @@ const t = defineMessages(
     needed: 'Signatures needed',
     delay: 'Time to object',
     days: (days: string) => `${days} days`,
-    grant: 'Let the shop issue vouchers',
     prefix: 'Their codes begin with',
     sponsor: 'Let gifts open accounts for new customers',
     accounts: 'Number of accounts',
@@ -37,6 +38,9 @@ const t = defineMessages(
     signers: (needed: number, of: number) => `${needed} of ${of} must sign`,
     staffKey: (name: string) => `This is the staff key of ${name}. A staff key must not control a customer’s account.`,
     revoked: 'This key is already revoked or has expired, so there is nothing to approve. Reject the request.',
+    keepsGrant: 'The shop’s old key would keep its right to issue vouchers. Reject this and start again.',
+    notOwed: 'The bank does not owe this: it does not match a pay-out that is being given back. Reject it.',
+    notPaid: (amount: string) => `I have checked that nobody has paid ${amount} to the customer.`,
   },
   {
     source: '资金来源',
@@ -54,7 +58,6 @@ const t = defineMessages(
     needed: '所需签名数',
     delay: '异议期',
     days: (days) => `${days} 天`,
-    grant: '允许店铺发行卡券',
     prefix: '卡券代码前缀',
     sponsor: '开放“领券即开户”名额',
     accounts: '名额',
@@ -66,6 +69,9 @@ const t = defineMessages(
     signers: (needed, of) => `${of} 人中须 ${needed} 人签署`,
     staffKey: (name) => `这是员工 ${name} 的密钥。员工密钥不得控制客户账户。`,
     revoked: '该密钥已停用或已过期，无需批准，请予以否决。',
+    keepsGrant: '店铺的旧密钥仍将保留发券权限。请否决后重新发起。',
+    notOwed: '此操作与待退回的提现不符，请予以否决。',
+    notPaid: (amount) => `我已核实无人向客户支付过这笔 ${amount}。`,
   },
 );
 
@@ -80,6 +86,10 @@ export interface Effect {
   check?: string;
   /** The bank owes the customer the amount outside the ledger once this is executed. */
   isCashOut?: boolean;
+  /** It starts the account's recovery. */
+  isRecovery?: boolean;
+  /** The case whose amount it gives back. */
+  returns?: string;
   /** Why the console does not sign it. */
   obstacle?: string;
 }
@@ -155,7 +165,11 @@ async function outstandingFacts({ client }: Staff, account: string, fate: 'voide
   return all.length > facts.length ? [...facts, [t[fate], t.further(count(all.length - facts.length))]] : facts;
 }
 
-async function recoveryEffect(staff: Staff, { account, action }: Of<'KeyRecovery'>): Promise<Effect | undefined> {
+async function recoveryEffect(
+  staff: Staff,
+  { account, action }: Of<'KeyRecovery'>,
+  all: readonly Instruction[],
+): Promise<Effect | undefined> {
   if (action.type === 'Withdraw') return about(staff, w.stopRecovery, account);
   if (action.type !== 'Start') return undefined;
   const delay: Pair = [t.delay, t.days(count(Math.floor(Number(action.delay) / DAY)))];
@@ -165,9 +179,11 @@ async function recoveryEffect(staff: Staff, { account, action }: Of<'KeyRecovery
     [t.signersAfter, signersText(action.keys)],
     ...(await outstandingFacts(staff, account, 'voided')),
   ];
+  const endsGrants = (await grantedKeys(staff, account)).every((key) => all.some((each) => revokes(each, key)));
   return {
     ...(await about(staff, w.recover, account, ...keyFacts(t.newKey, action.keys), ...signers, delay)),
-    obstacle: staffKeyObstacle(staff, action.keys),
+    obstacle: staffKeyObstacle(staff, action.keys) ?? (endsGrants ? undefined : t.keepsGrant),
+    isRecovery: true,
     check: t.identified,
   };
 }
@@ -190,7 +206,45 @@ async function keyEffect(staff: Staff, { value }: Of<'RestrictedKey'>): Promise<
     [t.prefix, assetPrefix],
     [w.expires, dateTime(until)],
   ];
-  return { title: t.grant, facts };
+  return { title: w.grant, facts };
+}
+
+async function rightsEffect(staff: Staff, { value }: Of<'Rights'>): Promise<Effect | undefined> {
+  if (value.type === 'Revoke') return about(staff, w.revokeGrant, value.account);
+  if (value.type !== 'Grant') return undefined;
+  const { account, name, assetPrefix, until } = value;
+  return about(staff, w.grant, account, [t.name, name], [t.prefix, assetPrefix], [w.expires, dateTime(until)]);
+}
+
+/** The account, asset and amount of a mint, or of a transfer of a fixed amount. */
+export function creditOf(instruction: Instruction): { to: string; asset: string; amount: bigint } | undefined {
+  if (instruction.type === 'AssetMint') return instruction;
+  if (instruction.type !== 'Transfer' || instruction.amount.type !== 'Exact') return undefined;
+  return { ...instruction, amount: instruction.amount.value };
+}
+
+/** The key with which instructions say that they give a pay-out back. */
+export const returnKeyOf = (instructions: readonly Instruction[]): string | undefined =>
+  instructions
+    .flatMap((each) => (each.type === 'Idempotency' ? [each.value.key] : []))
+    .find((key) => /^handover-[^:]+:returned/.test(key));
+
+/** The ledger does not compare a return with its case, so both officers' consoles do. */
+async function returnEffect(
+  staff: Staff,
+  effect: Effect,
+  key: string,
+  instructions: readonly Instruction[],
+): Promise<Effect> {
+  const [id = ''] = key.split(':');
+  const owed = await findCase(staff, id).catch(keepOutage);
+  if (owed instanceof Outage) return { ...effect, obstacle: owed.message };
+  const paid = instructions.length === 2 ? instructions.map(creditOf).find(Boolean) : undefined;
+  if (!owed || paid?.to !== owed.account || paid.asset !== owed.asset || String(paid.amount) !== owed.amount) {
+    return { ...effect, obstacle: t.notOwed };
+  }
+  const obstacle = owed.return_key === key ? undefined : t.notOwed;
+  return { ...effect, title: w.giveBack, returns: id, check: t.notPaid(effect.amount ?? ''), obstacle };
 }
 
 async function voteEffect({ client }: Staff, { proposal, approves }: Of<'Vote'>): Promise<Effect | undefined> {
@@ -200,7 +254,11 @@ async function voteEffect({ client }: Staff, { proposal, approves }: Of<'Vote'>)
   return { title: `${approves ? w.voteFor : w.voteAgainst} · ${w.proposal(found.number)}`, facts: changes };
 }
 
-async function effectOf(staff: Staff, instruction: Instruction): Promise<Effect | undefined> {
+async function effectOf(
+  staff: Staff,
+  instruction: Instruction,
+  all: readonly Instruction[],
+): Promise<Effect | undefined> {
   switch (instruction.type) {
     case 'AccountOpen': {
       const { account, label, keys } = instruction;
@@ -235,7 +293,9 @@ async function effectOf(staff: Staff, instruction: Instruction): Promise<Effect 
     case 'Hold':
       return holdEffect(staff, instruction);
     case 'KeyRecovery':
-      return recoveryEffect(staff, instruction);
+      return recoveryEffect(staff, instruction, all);
+    case 'Rights':
+      return rightsEffect(staff, instruction);
     case 'RestrictedKey':
       return keyEffect(staff, instruction);
     case 'Vote':
@@ -253,8 +313,10 @@ export interface Effects {
 
 export async function effectsOf(staff: Staff, instructions: readonly Instruction[]): Promise<Effects> {
   const acting = instructions.filter(({ type }) => type !== 'Idempotency');
-  const found = await Promise.all(acting.map((instruction) => effectOf(staff, instruction)));
+  const found = await Promise.all(acting.map((instruction) => effectOf(staff, instruction, acting)));
   const effects = found.flatMap((effect) => effect ?? []);
+  const key = returnKeyOf(instructions);
+  if (key !== undefined && effects[0]) effects[0] = await returnEffect(staff, effects[0], key, instructions);
   return { effects, isComplete: effects.length === acting.length };
 }
 

@@ -9,12 +9,16 @@ import { ErrorNotice, IconButton, Loaded, Notice, Page, TabBar, Text, toast } fr
 import { AccountScreen } from './account.tsx';
 import { Accounts, NewAccount } from './accounts.tsx';
 import { Approvals, ApprovalScreen } from './approvals.tsx';
+import { CaseScreen } from './case.tsx';
+import { Cases } from './cases.tsx';
 import { Exceptions } from './exceptions.tsx';
 import { Liquidity } from './liquidity.tsx';
+import { Log } from './log.tsx';
 import { Overview } from './overview.tsx';
 import { type Note, SCOPE } from './plans.ts';
 import { Requests, RequestScreen } from './requests.tsx';
 import { nameOfKey, useStaff } from './session.ts';
+import { Shops } from './shops.tsx';
 import { StaffList } from './staff.tsx';
 import { Votes } from './votes.tsx';
 import { w } from './words.ts';
@@ -38,12 +42,13 @@ const TABS = [
   { id: 'overview', icon: 'home' },
   { id: 'requests', icon: 'list' },
   { id: 'approvals', icon: 'check' },
+  { id: 'cases', icon: 'clock' },
   { id: 'accounts', icon: 'wallet' },
   { id: 'votes', icon: 'users' },
 ] as const;
 
 /** The screens that the overview leads to. */
-const REPORTS = ['liquidity', 'exceptions', 'staff'];
+const REPORTS = ['liquidity', 'exceptions', 'staff', 'shops', 'log'];
 
 function decoded(text: string): string {
   try {
@@ -62,6 +67,12 @@ function screenOf([section, name, reference]: string[]): ComponentChildren {
     case 'accounts':
       if (name === 'new') return <NewAccount />;
       return name ? <AccountScreen account={name} /> : <Accounts />;
+    case 'cases':
+      return name ? <CaseScreen id={name} /> : <Cases />;
+    case 'shops':
+      return <Shops />;
+    case 'log':
+      return name === 'by' ? <Log by={decoded(reference ?? '')} /> : <Log account={reference} />;
     case 'votes':
       return <Votes />;
     case 'liquidity':

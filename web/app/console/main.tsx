@@ -48,7 +48,7 @@ function Unlocked({ identity: { signer }, onLock }: { identity: Identity; onLock
   }
   return (
     <Page title={w.title}>
-      <Loaded of={session}>{({ bank }) => <Enrol bank={bank.institution} publicKey={signer.publicKey} />}</Loaded>
+      <Loaded of={session}>{(loaded) => <Enrol session={loaded} publicKey={signer.publicKey} />}</Loaded>
     </Page>
   );
 }

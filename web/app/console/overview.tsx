@@ -7,8 +7,9 @@ import { defineMessages } from '../shared/i18n.ts';
 import { ledgerNow } from '../shared/ledger.ts';
 import { ErrorNotice, Loaded, Notice, Row } from '../shared/ui/index.ts';
 import { loadPositions, POSITIONS_REFRESH, Shortfall } from './liquidity.tsx';
-import { NodeText, REFRESH, Section } from './parts.tsx';
-import { awaits, openApprovals, openRequests } from './queues.ts';
+import { Current, NodeText, PAGE, PartialNotice, REFRESH, Section } from './parts.tsx';
+import { awaits, openApprovals } from './queues.ts';
+import { listCases, listRequests } from './records.ts';
 import { DAY, roleOf, type Staff, useStaff } from './session.ts';
 import { loadProposals, voteOf } from './votes.tsx';
 import { w } from './words.ts';
@@ -26,6 +27,7 @@ const t = defineMessages(
     blocked: 'Approved, but not yet carried out',
     votes: 'Proposals without this bank’s vote',
     bank: 'The bank',
+    cases: 'Pay-outs and other open cases',
   },
   {
     alerts: '告警',
@@ -39,6 +41,7 @@ const t = defineMessages(
     blocked: '已通过但尚未执行',
     votes: '本行尚未表决的提案',
     bank: '本行',
+    cases: '待办的提现及其他工单',
   },
 );
 
@@ -79,17 +82,45 @@ function Alerts() {
 }
 
 async function loadWork(staff: Staff) {
-  const [requests, approvals, proposals] = await Promise.all([
-    openRequests(staff),
-    openApprovals(staff),
-    loadProposals(staff),
-  ]);
+  const [approvals, proposals] = await Promise.all([openApprovals(staff), loadProposals(staff)]);
   return {
-    requests: requests.filter(({ status }) => status === 'pending').length,
     approvals: approvals.filter((approval) => awaits(approval, staff)).length,
     blocked: approvals.filter(({ blocked }) => blocked).length,
     votes: proposals.filter((each) => each.status === 'open' && voteOf(each, staff) === undefined).length,
   };
+}
+
+/** Loaded apart, so that an outage of the bank store hides nothing else. */
+function StoredWork() {
+  const staff = useStaff();
+  const found = useLoad(
+    () => Promise.all([listRequests(staff, { open: true }), listCases(staff, { open: true }, PAGE)]),
+    [],
+    REFRESH,
+  );
+  return (
+    <Current of={found}>
+      {([requests, cases]) => (
+        <>
+          <PartialNotice reason={cases.partial ?? requests.partial} />
+          <ul class="list">
+            <Row
+              icon="list"
+              href="#/requests"
+              title={t.requests}
+              value={count(requests.items.filter(({ status }) => status === 'pending').length)}
+            />
+            <Row
+              icon="clock"
+              href="#/cases"
+              title={t.cases}
+              value={count(cases.items.length) + (cases.hasMore ? '+' : '')}
+            />
+          </ul>
+        </>
+      )}
+    </Current>
+  );
 }
 
 export function Overview() {
@@ -100,10 +131,10 @@ export function Overview() {
       <Alerts />
       <div class="grid">
         <Section title={t.work}>
+          <StoredWork />
           <Loaded of={work}>
-            {({ requests, approvals, blocked, votes }) => (
+            {({ approvals, blocked, votes }) => (
               <ul class="list">
-                <Row icon="list" href="#/requests" title={t.requests} value={count(requests)} />
                 <Row icon="check" href="#/approvals" title={t.approvals} value={count(approvals)} />
                 {blocked > 0 && <Row icon="alert" href="#/approvals" title={t.blocked} value={count(blocked)} />}
                 <Row icon="users" href="#/votes" title={t.votes} value={count(votes)} />
@@ -116,6 +147,8 @@ export function Overview() {
             <Row icon="chart" href="#/liquidity" title={w.liquidity} />
             <Row icon="alert" href="#/exceptions" title={w.exceptions} />
             <Row icon="key" href="#/staff" title={w.staff} />
+            <Row icon="shop" href="#/shops" title={w.shops} />
+            <Row icon="history" href="#/log" title={w.log} />
           </ul>
         </Section>
       </div>

@@ -6,7 +6,8 @@ import { defineMessages } from '../shared/i18n.ts';
 import { ledgerNow, unitOf } from '../shared/ledger.ts';
 import { acknowledge, submitOnce } from '../shared/once.ts';
 import { effectsOf, requireNoObstacle } from './effects.ts';
-import { approvalRoute, openApprovals } from './queues.ts';
+import { grantedKeys, revokeKey } from './grants.ts';
+import { approvalRoute, onlyRevokes, openApprovals } from './queues.ts';
 import { DAY, deadline, type Staff } from './session.ts';
 
 const t = defineMessages(
@@ -15,12 +16,17 @@ const t = defineMessages(
     noCash: 'The bank has no cash account. Enrolling a member of staff opens it.',
     short: (available: string) => `The cash account has only ${available} available. Pay more into it first.`,
     credited: (time: string) => `The account received the same amount on ${time}. Check that this is another deposit.`,
+    losesGrant:
+      'This also ends the shop’s right to issue vouchers, because that belongs to its old key. The shop must ask for it again.',
+    convertFirst: 'To keep the right, first move it to the account under Shops.',
   },
   {
     waiting: '相同的操作已在等待复核，请到“复核”中查看。',
     noCash: '本行尚无现金账户。登记员工时会自动开立。',
     short: (available) => `现金账户可用余额仅有 ${available}，请先补足。`,
     credited: (time) => `该账户已于 ${time} 收到相同金额，请核实这是另一笔存款。`,
+    losesGrant: '店铺的发券权限属于旧密钥，将一并撤销。店铺需重新申请。',
+    convertFirst: '如需保留，请先在“商家”中将权限转到账户。',
   },
 );
 
@@ -37,6 +43,12 @@ export interface Plan {
   /** The approval requests that hold the instructions until a second officer agrees. */
   approvals?: sdk.ApprovalDraft[];
   warning?: string;
+  /** What the signer must confirm, besides the checks of the instructions. */
+  check?: string;
+  /** Runs just before signing, and prevents it by throwing. */
+  before?: () => Promise<void>;
+  /** Runs once the ledger has applied the plan, unless the page was reloaded. */
+  after?: () => Promise<void>;
   /** The screen to show afterwards, if it is neither the present one nor the approval request. */
   route?: string;
 }
@@ -53,14 +65,24 @@ export function byTwo(id: string, approvals: sdk.ApprovalDraft[]): Plan {
 }
 
 /** An action of the bank itself that needs two officers. */
-export const bankByTwo = (staff: Staff, id: string, instruction: sdk.Instruction): Plan =>
-  byTwo(id, [newApproval(staff, staff.bank.institution, [instruction])]);
+export const bankByTwo = (staff: Staff, id: string, ...instructions: sdk.Instruction[]): Plan =>
+  byTwo(id, [newApproval(staff, staff.bank.institution, instructions)]);
 
 export const startRecovery = (account: string, keys: sdk.KeySet): sdk.Instruction => ({
   type: 'KeyRecovery',
   account,
   action: { type: 'Start', keys, delay: RECOVERY_DELAY },
 });
+
+/** What must go with the start of a recovery: a grant to a key would outlast the change of keys. */
+export async function endKeyGrants(
+  staff: Staff,
+  account: string,
+): Promise<{ revocations: sdk.Instruction[]; warning?: string }> {
+  const revocations = (await grantedKeys(staff, account)).map((key) => revokeKey(staff, key));
+  if (revocations.length === 0) return { revocations };
+  return { revocations, warning: staff.protocol >= 5 ? `${t.losesGrant} ${t.convertFirst}` : t.losesGrant };
+}
 
 export function cashAccount({ bank }: Staff): string {
   if (!bank.cash_account) throw new UserError(t.noCash);
@@ -106,7 +128,7 @@ export async function repeatWarning({ client }: Staff, { account, asset, amount 
 
 /** Two officers who each start the same action would otherwise each approve the other's, and it would happen twice. */
 export async function requireNew(staff: Staff, approvals: sdk.ApprovalDraft[] = []): Promise<void> {
-  if (approvals.length === 0) return;
+  if (approvals.every(({ instructions }) => onlyRevokes(instructions))) return;
   const wanted = approvals.map((draft) => sdk.toHex(sdk.approvalTerms(draft).instructions));
   const open = await openApprovals(staff);
   if (open.some(({ terms }) => wanted.includes(terms.instructions))) throw new UserError(t.waiting);
@@ -140,6 +162,7 @@ export function carryOut(staff: Staff, plan: Plan, since: number): Promise<Note>
   const first = approvals?.[0];
   const key = staff.signer.publicKey;
   return signOnce(staff, { id, since, note: { route: first ? approvalRoute(first) : plan.route } }, async () => {
+    await plan.before?.();
     if (!approvals) return [...instructions];
     await requireNew(staff, approvals);
     requireNoObstacle((await effectsOf(staff, instructions)).effects);

@@ -1,5 +1,5 @@
 // The two queues that staff work through: customers' requests at the node, and approval requests on the ledger.
-import { type Api, type ApprovalsTerms, fromHex } from '@syndic/sdk';
+import { type Api, type ApprovalsTerms, fromHex, type Instruction } from '@syndic/sdk';
 import type { BankRequest } from '../shared/bank.ts';
 import { collect, isStaffKey, type Staff } from './session.ts';
 
@@ -7,16 +7,6 @@ export type Approval = Api['ApprovalRequest'];
 
 /** The node looks for a request's approval under this many references. */
 const ATTEMPTS_MAX = 9;
-
-export const openRequests = ({ client }: Staff): Promise<BankRequest[]> =>
-  collect(client.list('/v1/bank-requests', 'requests', { query: { open: true } }));
-
-export async function findRequest({ client }: Staff, reference: string): Promise<BankRequest | undefined> {
-  for await (const request of client.list('/v1/bank-requests', 'requests')) {
-    if (request.reference === reference) return request;
-  }
-  return undefined;
-}
 
 /** Those of the bank and of its cash account, oldest first. */
 export async function openApprovals({ client, bank }: Staff): Promise<Approval[]> {
@@ -29,8 +19,20 @@ export async function openApprovals({ client, bank }: Staff): Promise<Approval[]
 
 export const isOpen = ({ status }: Approval): boolean => status === 'pending' || status === 'approved';
 
-export const awaits = (approval: Approval, { signer }: Staff): boolean =>
-  approval.status === 'pending' && approval.awaited.some(({ key }) => key === signer.publicKey);
+export const isOverLimit = (approval: Approval): boolean =>
+  isOpen(approval) && approval.blocked?.code === 'key_daily_limit';
+
+/** Any further officer can approve a request that exceeds the daily limit of an earlier one. */
+export const awaits = (approval: Approval, { signer, role }: Staff): boolean =>
+  isOverLimit(approval)
+    ? role === 'officer' && !approval.approved_by.includes(signer.publicKey)
+    : approval.status === 'pending' && approval.awaited.some(({ key }) => key === signer.publicKey);
+
+/** Such a request may wait twice: repeating it does no harm, and a colleague's copy must not block it. */
+export const onlyRevokes = (instructions: readonly Instruction[]): boolean =>
+  instructions.every(
+    (each) => (each.type === 'RestrictedKey' || each.type === 'Rights') && each.value.type === 'Revoke',
+  );
 
 /** Without the staff key that submitted a request, only its owner's own keys can approve it. */
 export const isOrphaned = ({ status, submitted_by: by, awaited }: Approval, staff: Staff): boolean =>
@@ -60,7 +62,7 @@ export async function attemptsOf(
 
 /** The reference of the customer's request that an approval request decides, if it does. */
 export const requestReference = ({ terms }: Approval): string | undefined =>
-  /^request-[0-9a-f]{32}/.exec(terms.reference)?.[0];
+  /^(request|officer)-[0-9a-f]{32}/.exec(terms.reference)?.[0];
 
 export const approvalRoute = ({ owner, reference }: { owner: string; reference: string }): string =>
   `approvals/${owner}/${encodeURIComponent(reference)}`;

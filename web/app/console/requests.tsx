@@ -3,7 +3,7 @@ import { useState } from 'preact/hooks';
 import type { BankRequest, DeclineReason } from '../shared/bank.ts';
 import { dateTime } from '../shared/format.ts';
 import { useLoad } from '../shared/hooks.ts';
-import { common, defineMessages } from '../shared/i18n.ts';
+import { defineMessages } from '../shared/i18n.ts';
 import {
   Badge,
   Button,
@@ -19,49 +19,44 @@ import {
 } from '../shared/ui/index.ts';
 import { usePlanner } from './confirm.tsx';
 import { approvalPlan, declinePlan, isSensitive } from './decisions.ts';
-import { AccountLink, Money, REFRESH, Section } from './parts.tsx';
-import { approvalRoute, attemptsOf, findRequest, isOrphaned, openRequests } from './queues.ts';
-import { collect, isFrozen, shortKey, useStaff } from './session.ts';
+import { HolderCard } from './holder.tsx';
+import { AccountLink, Money, PagedList, REFRESH, Section, usePaged } from './parts.tsx';
+import { approvalRoute, attemptsOf, isOrphaned } from './queues.ts';
+import { findRequest, listRequests, payOutCase } from './records.ts';
+import { RecoveryState } from './recovery.tsx';
+import { isFrozen, shortKey, useStaff } from './session.ts';
 import { w } from './words.ts';
 
 const t = defineMessages(
   {
-    open: 'Open',
-    all: 'All',
     none: 'No requests',
     noneHint: 'Shops send them from the merchant desk, and customers from their wallets.',
     shopName: 'Shop’s name',
     name: 'Customer’s name',
-    contact: 'Contact',
     note: 'Note',
     received: 'Received',
     reference: 'Reference',
-    unverified: 'The sender typed these details, and nobody has checked them. They stay at this bank’s node.',
+    unverified: 'The sender typed these details, and nobody has checked them. They stay at the bank.',
     anybody:
       'Anybody can ask to recover any account. Check the holder’s identity against the bank’s own records, ' +
       'and that the holder’s wallet shows this reference.',
     notYet: 'Pay nothing out until two officers have approved.',
     handover: 'Go to the handover',
-    second: 'Open the approval',
     decline: 'Decline',
     declineReason: 'Reason for declining',
   },
   {
-    open: '待处理',
-    all: '全部',
     none: '暂无申请',
     noneHint: '商家在商家后台提交申请，客户在卡包中提交申请。',
     shopName: '店铺名称',
     name: '客户姓名',
-    contact: '联系方式',
     note: '备注',
     received: '提交时间',
     reference: '申请编号',
-    unverified: '以上信息由申请人填写，尚未核实，仅保存在本行节点。',
+    unverified: '以上信息由申请人填写，尚未核实，仅保存在本行。',
     anybody: '任何人都可以申请找回任意账户。请对照本行留存的资料核实客户身份，并确认客户卡包中的申请编号与此一致。',
     notYet: '两位主管批准之前，请勿付款。',
     handover: '前往付款',
-    second: '查看复核',
     decline: '驳回',
     declineReason: '驳回原因',
   },
@@ -113,7 +108,6 @@ const TONES = {
   declined: 'danger',
   expired: undefined,
 } as const;
-const PAGE = 50;
 
 const Status = ({ request: { status } }: { request: BankRequest }) => (
   <Badge tone={TONES[status]}>{statuses[status]}</Badge>
@@ -144,41 +138,22 @@ function RequestRow({ request }: { request: BankRequest }) {
 export function Requests() {
   const staff = useStaff();
   const [filter, setFilter] = useState<'open' | 'all'>('open');
-  const [limit, setLimit] = useState(PAGE);
-  const found = useLoad(
-    () =>
-      filter === 'open' ? openRequests(staff) : collect(staff.client.list('/v1/bank-requests', 'requests'), limit + 1),
-    [filter, limit],
-    REFRESH,
-  );
-  const filters = (['open', 'all'] as const).map((id) => ({ id, label: t[id] }));
+  const found = usePaged((limit) => listRequests(staff, { open: filter === 'open' }, limit), [filter], REFRESH);
+  const filters = (['open', 'all'] as const).map((id) => ({ id, label: w[id] }));
   return (
     <Section
       title={w.requests}
       action={<Segmented label={w.status} items={filters} current={filter} onSelect={setFilter} />}
     >
-      <Loaded of={found}>
-        {(requests) =>
-          requests.length === 0 ? (
-            <Empty icon="check" title={t.none}>
-              {t.noneHint}
-            </Empty>
-          ) : (
-            <>
-              <ul class="list">
-                {requests.slice(0, limit).map((request) => (
-                  <RequestRow key={request.reference} request={request} />
-                ))}
-              </ul>
-              {requests.length > limit && (
-                <Button kind="quiet" onClick={() => setLimit(limit + PAGE)}>
-                  {common.more}
-                </Button>
-              )}
-            </>
-          )
+      <PagedList
+        of={found}
+        empty={
+          <Empty icon="check" title={t.none}>
+            {t.noneHint}
+          </Empty>
         }
-      </Loaded>
+        row={(request) => <RequestRow key={request.reference} request={request} />}
+      />
     </Section>
   );
 }
@@ -197,7 +172,7 @@ export function RequestCard({ request }: { request: BankRequest }) {
           exists && [w.account, <AccountLink account={account} />],
           shop && [t.shopName, <Text>{shop}</Text>],
           name && [t.name, <Text>{name}</Text>],
-          contact && [t.contact, <Text>{contact}</Text>],
+          contact && [w.contact, <Text>{contact}</Text>],
           note && [t.note, <Text>{note}</Text>],
           [w.key, <span class="mono">{shortKey(request.key)}</span>],
           [
@@ -265,8 +240,7 @@ export function RequestScreen({ reference }: { reference: string }) {
   const found = useLoad(
     async () => {
       const request = await findRequest(staff, reference);
-      const isDebited = request?.kind === 'pay-out' && request.status === 'approved';
-      const hasApproval = isDebited || request?.status === 'awaiting-approval';
+      const hasApproval = request?.status === 'awaiting-approval';
       const attempts = request && hasApproval ? await attemptsOf(staff, request) : undefined;
       const isUnsettled = request?.kind === 'pay-out' && (request.status === 'pending' || hasApproval);
       const isStopped = isUnsettled && (await isFrozen(staff, request.account));
@@ -281,11 +255,22 @@ export function RequestScreen({ reference }: { reference: string }) {
         request ? (
           <>
             <RequestCard request={request} />
+            {request.kind === 'recovery' && (
+              <>
+                <HolderCard account={request.account} claimant={request.name} />
+                <RecoveryState account={request.account} />
+              </>
+            )}
+            {request.kind === 'pay-out' && request.status === 'approved' && request.transaction && (
+              <a class="button button-secondary" href={`#/cases/${payOutCase(request.transaction)}`}>
+                {t.handover}
+              </a>
+            )}
             {isStopped && <Notice tone="danger">{w.frozenPayOut}</Notice>}
             {approval && isOrphaned(approval, staff) && <Notice tone="warning">{w.orphaned}</Notice>}
             {approval && (
               <a class="button button-secondary" href={`#/${approvalRoute(approval.terms)}`}>
-                {request.status === 'approved' ? t.handover : t.second}
+                {w.openApproval}
               </a>
             )}
             <Decision key="decision" request={request} onDone={found.reload} />

@@ -3,7 +3,8 @@ import { type Api, type Client, ProblemError, type Signer } from '@syndic/sdk';
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 import { loadBank } from '../shared/bank.ts';
-import { chainId, ledgerAs, ledgerNow } from '../shared/ledger.ts';
+import { decimalText } from '../shared/format.ts';
+import { chainId, ledger, ledgerAs, ledgerNow, unitOf } from '../shared/ledger.ts';
 import { store } from '../shared/store.ts';
 import { w } from './words.ts';
 
@@ -23,6 +24,8 @@ export interface Staff {
   names: Record<string, string>;
   /** How far ahead the ledger accepts a deadline, in milliseconds. */
   retention: number;
+  /** The protocol version in force. */
+  protocol: number;
 }
 
 /** The first `limit` items. No further page is requested. */
@@ -55,19 +58,55 @@ async function rememberNames(keys: Api['RestrictedKey'][]): Promise<Record<strin
   return names;
 }
 
+/** The terms for `syndic staff add`. The ledger forgets an expired key's, and a renewal must not drop its limits. */
+export interface Enrolment {
+  role: Role;
+  label: string;
+  /** Such as `50000.00 EUR`. */
+  limits: string[];
+}
+
+const ENROLMENT = 'console.enrolment';
+
+async function rememberEnrolment(client: Client, role: Role, { terms }: Api['RestrictedKey']): Promise<void> {
+  const limits = await Promise.all(
+    (terms.daily_limits ?? []).map(
+      async ({ amount, asset }) => `${decimalText(amount, (await unitOf(asset, client)).decimals)} ${asset}`,
+    ),
+  );
+  const now: Enrolment = { role, label: terms.label ?? '', limits };
+  if (JSON.stringify(await store.get(ENROLMENT)) !== JSON.stringify(now)) await store.set(ENROLMENT, now);
+}
+
+export interface Session {
+  bank: Api['Bank'];
+  protocol: number;
+  earlier: Enrolment | undefined;
+  staff?: Staff;
+}
+
 /** `staff` is absent if the key is not enrolled, or no longer. */
-export async function openSession(signer: Signer): Promise<{ bank: Api['Bank']; staff?: Staff }> {
-  const [bank] = await Promise.all([loadBank(), chainId()]);
+export async function openSession(signer: Signer): Promise<Session> {
+  const [bank, status, earlier] = await Promise.all([
+    loadBank(),
+    ledger.status(),
+    store.get<Enrolment>(ENROLMENT),
+    chainId(),
+  ]);
+  const protocol = status.protocol.in_force;
+  const session = { bank, protocol, earlier };
   const client = ledgerAs(bank.institution, signer);
   try {
     const keys = await keysOf(client, bank.institution);
     const own = keys.find(({ key }) => key === signer.publicKey);
     const role = own && roleOf(own);
-    if (!role) return { bank };
+    if (!role) return session;
+    await rememberEnrolment(client, role, own);
     const retention = Number((await client.get('/v1/parameters')).order_retention);
-    return { bank, staff: { bank, client, signer, role, keys, names: await rememberNames(keys), retention } };
+    const names = await rememberNames(keys);
+    return { ...session, staff: { bank, client, signer, role, keys, names, retention, protocol } };
   } catch (error) {
-    if (error instanceof ProblemError && error.status === 401) return { bank };
+    if (error instanceof ProblemError && error.status === 401) return session;
     throw error;
   }
 }
@@ -84,6 +123,10 @@ export function nameOfKey({ keys, names }: Staff, key: string): string {
   const former = names[key];
   return entry?.terms.label || (!entry && former ? w.formerKey(former) : shortKey(key));
 }
+
+/** Who took a step that the bank store has recorded. */
+export const actorName = (staff: Staff, { by, desk }: { by: string; desk?: string }): string =>
+  desk || (by ? nameOfKey(staff, by) : w.theBank);
 
 export const isStaffKey = ({ keys }: Staff, key: string): boolean =>
   keys.some((each) => each.key === key && roleOf(each) && Number(each.terms.until) > ledgerNow());

@@ -16,8 +16,8 @@ import {
   Notice,
   Select,
 } from '../shared/ui/index.ts';
-import { Section } from './parts.tsx';
-import { type Role, shortKey } from './session.ts';
+import { linesOf, Section } from './parts.tsx';
+import { type Role, type Session, shortKey } from './session.ts';
 import { w } from './words.ts';
 
 const t = defineMessages(
@@ -44,6 +44,11 @@ const t = defineMessages(
     labelHint: 'It goes on the shared ledger, so use a title such as “Teller 2”, not your name.',
     copy: 'Copy the command',
     waiting: 'This page continues as soon as the key is enrolled.',
+    limit: 'Daily limit',
+    limitHint:
+      'The most that you approve in a day, such as 50000 EUR. Use one line for each currency; you can move no others.',
+    badLimit: 'Enter an amount and a currency on each line, such as 50000 EUR, without thousands separators.',
+    unlimited: 'Without a limit, you and a second such officer can issue or pay any amount.',
   },
   {
     create: '创建我的密钥',
@@ -65,6 +70,10 @@ const t = defineMessages(
     labelHint: '该名称会写入共享账本，请填写“柜员 2”之类的岗位，不要填写姓名。',
     copy: '复制命令',
     waiting: '登记完成后，本页面会自动进入工作台。',
+    limit: '每日限额',
+    limitHint: '每天最多可批准的金额，如 50000 CNY。每种货币一行，未列出的货币不能办理。',
+    badLimit: '请每行填写金额和币种，如 50000 CNY，不要带千位分隔符。',
+    unlimited: '不设限额时，两位无限额的主管可以发行或支付任意金额。',
   },
 );
 
@@ -137,11 +146,17 @@ export function Unlock({ onUnlocked, onForgotten }: Props & { onForgotten: () =>
   );
 }
 
-export function Enrol({ bank, publicKey }: { bank: string; publicKey: string }) {
-  const [role, setRole] = useState<Role>('teller');
-  const [typed, setTyped] = useState('');
+export function Enrol({ session, publicKey }: { session: Session; publicKey: string }) {
+  const { bank, protocol, earlier } = session;
+  const [role, setRole] = useState<Role>(earlier?.role ?? 'teller');
+  const [typed, setTyped] = useState(earlier?.label ?? '');
+  const [limitText, setLimitText] = useState(earlier?.limits.join('\n') ?? '');
+  const hasLimits = role === 'officer' && protocol >= 5;
+  const limits = hasLimits ? linesOf(limitText.normalize('NFKC').toUpperCase()) : [];
+  const isValid = limits.every((line) => /^\d+(\.\d+)? [A-Z][A-Z0-9]+$/.test(line));
   const label = typed.trim() || w[role];
-  const words = ['syndic', 'staff', 'add', bank, publicKey, '--role', role, '--label', label, '--key', 'operator.key'];
+  const words = ['syndic', 'staff', 'add', bank.institution, publicKey, '--role', role, '--label', label];
+  words.push(...limits.flatMap((limit) => ['--daily-limit', limit]), '--key', 'operator.key');
   const command = words.map(shellWord).join(' ');
   const roles = (['teller', 'officer'] as const).map((value) => ({ value, label: w[value] }));
   return (
@@ -149,9 +164,20 @@ export function Enrol({ bank, publicKey }: { bank: string; publicKey: string }) 
       <p>{t.enrolText}</p>
       <Select label={t.role} hint={t.roleHint} value={role} onValue={setRole} options={roles} />
       <Field label={t.label} hint={t.labelHint} maxLength={20} value={typed} onValue={setTyped} />
+      {hasLimits && (
+        <Field
+          label={t.limit}
+          hint={t.limitHint}
+          error={!isValid && t.badLimit}
+          multiline
+          value={limitText}
+          onValue={setLimitText}
+        />
+      )}
+      {hasLimits && limits.length === 0 && <Notice tone="warning">{t.unlimited}</Notice>}
       <Facts items={[[w.key, <span class="mono">{shortKey(publicKey)}</span>]]} />
-      <code class="console-command">{command}</code>
-      <CopyButton text={command} label={t.copy} />
+      {isValid && <code class="console-command">{command}</code>}
+      {isValid && <CopyButton text={command} label={t.copy} />}
       <Notice>{t.waiting}</Notice>
     </Section>
   );

@@ -26,6 +26,12 @@ export const alertTexts = defineMessages<Record<string, string>>(
     oidc: 'The identity provider has a problem.',
     'cash-account': 'The cash account is missing, or does not have the operator’s keys.',
     suspense: 'The suspense account holds money. See Exceptions.',
+    'cash-account-frozen':
+      'The cash account is frozen, which can stop cash in and cash out. Two officers can unfreeze it.',
+    'suspense-account-frozen': 'The suspense account is frozen. Two officers can unfreeze it.',
+    'bank-store': 'The bank’s records of customers, requests and cases are not available. Payments still work.',
+    damage: 'Some of the node’s stored data is damaged.',
+    history: 'The node could not fetch recent history. Entries and cases may be missing.',
   },
   {
     stalled: '节点已停止同步账本，数据可能不是最新的。',
@@ -51,5 +57,10 @@ export const alertTexts = defineMessages<Record<string, string>>(
     oidc: '身份认证服务异常。',
     'cash-account': '现金账户不存在，或其密钥与本行管理密钥不一致。',
     suspense: '挂账账户有余额，请查看“异常交易”。',
+    'cash-account-frozen': '现金账户已被冻结，充值和提现可能无法办理。两位主管可以解冻。',
+    'suspense-account-frozen': '挂账账户已被冻结。两位主管可以解冻。',
+    'bank-store': '客户档案、申请和工单暂时不可用。付款不受影响。',
+    damage: '节点存储的部分数据已损坏。',
+    history: '节点未能获取近期历史，明细和工单可能不完整。',
   },
 );
