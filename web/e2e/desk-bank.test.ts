@@ -86,7 +86,7 @@ browserTest('signs up despite a lost answer and a decline, and keeps the only co
   );
   await next.evaluate((hash) => void (location.hash = hash), `#/campaign/${asset}`);
   await next.reload();
-  await press(next, 'Take back all unclaimed');
+  await press(next, 'End links of other keys');
   await next.getByRole('dialog').getByRole('button', { name: 'Take back' }).click();
   const isOpen = async (gift = '') => (await api.get('/v1/gifts/{gift}', { path: { gift } })).status === 'open';
   await eventually(async () => assert.deepEqual([await isOpen(link?.key), await isOpen(sold?.key)], [false, true]));

@@ -144,22 +144,29 @@ export async function takeBack(shop: Shop, asset: string, keys: string[]): Promi
 const unclaimedOf = ({ gift, open, series }: Issue): bigint =>
   shareOf(gift) * BigInt(open.length * (series === 'link' ? gift.shares_left : 1));
 
-/** A till ends the note of a card that it sells with the time of the sale. */
-const isSoldCard = ({ shares, note = '' }: Api['Gift']): boolean => shares === 1 && note.endsWith(' UTC');
+/** What taking everything back returns to the stock. A gift card that a till has sold belongs to its buyer. */
+export const recoverableOf = (campaign: Campaign, issues: Issue[]): bigint =>
+  campaign.kind === 'card' ? sum(issues.map(unclaimedOf)) : campaign.offered;
 
-/**
- * The gifts that taking everything back ends, including those of another or an earlier key, whose secrets the desk cannot
- * derive. A gift card that a till has sold belongs to its buyer.
- */
-export async function loadRecoverable(shop: Shop, campaign: Campaign, issues: Issue[]) {
+/** The gifts that `recoverableOf` counts, including those made elsewhere, whose secrets the desk cannot derive. */
+export async function allOpenKeys(shop: Shop, campaign: Campaign, issues: Issue[]): Promise<string[]> {
   const known = issues.flatMap(({ open }) => open.map(({ key }) => key));
-  const found = { keys: [...known], amount: campaign.offered };
-  if (sum(issues.map(unclaimedOf)) === campaign.offered) return found;
+  if (sum(issues.map(unclaimedOf)) === recoverableOf(campaign, issues)) return known;
+  return [...known, ...(await otherGifts(shop, campaign, issues)).map(({ gift }) => gift)];
+}
+
+async function otherGifts(shop: Shop, campaign: Campaign, issues: Issue[]): Promise<Api['Gift'][]> {
+  const known = new Set(issues.flatMap(({ open }) => open.map(({ key }) => key)));
+  const gifts: Api['Gift'][] = [];
   for (const key of (await loadOpenGifts(shop)).keys()) {
-    const gift = known.includes(key) ? undefined : await findGift(key);
-    if (gift?.asset !== campaign.asset) continue;
-    if (campaign.kind === 'card' && isSoldCard(gift)) found.amount -= BigInt(gift.amount);
-    else found.keys.push(key);
+    const gift = known.has(key) ? undefined : await findGift(key);
+    if (gift?.asset === campaign.asset) gifts.push(gift);
   }
-  return found;
+  return gifts;
+}
+
+/** Gift card links of another or an earlier key. Those that a till has sold, whose note ends with a time, are left out. */
+export async function otherCardLinks(shop: Shop, campaign: Campaign, issues: Issue[]): Promise<string[]> {
+  const gifts = await otherGifts(shop, campaign, issues);
+  return gifts.filter(({ shares, note }) => shares > 1 || !note?.endsWith(' UTC')).map(({ gift }) => gift);
 }

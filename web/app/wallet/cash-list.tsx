@@ -42,7 +42,7 @@ function detailOf({ status, reason, lacksDestination, time, reference }: CashLin
     lacksDestination && t.lacksDestination,
     status === 'lost' && t.lost,
   ];
-  return [...advice, dateTime(time), reference].filter(Boolean).join(' · ');
+  return [dateTime(time), reference, ...advice].filter(Boolean).join(' · ');
 }
 
 interface Props extends CashRequests {
