@@ -1,7 +1,7 @@
 // Replacing the wallet's key. Whenever the page is closed, this browser has a key that opens the account:
 //
 // - the new key is stored before the change is signed, and another attempt uses the same one
-// - the wallet switches to it only when the node rejects the old key
+// - the wallet switches to it only when the old key no longer opens the account
 // - the old key is never deleted
 import { addSpareKey, type Identity, moveAccount, restoreKey, retiredKeys, unlockKey } from '../shared/keystore.ts';
 import { store, withLock } from '../shared/store.ts';
@@ -37,7 +37,7 @@ export function prepareNewKey(session: Session, pin: string | undefined): Promis
   });
 }
 
-/** For a session whose key the node rejects. Returns whether another key is now the current one. */
+/** For a session whose key no longer opens the account. Returns whether another key is now the current one. */
 export async function switchToNewKey(session: Session): Promise<boolean> {
   const replacement = await store.get<Replacement>(nameOf(session));
   if (replacement && !replacement.hasSwitched) {

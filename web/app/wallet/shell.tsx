@@ -35,11 +35,11 @@ const REFRESH_EVERY = 3000;
 const OWNER_EVERY = 5000;
 
 async function loadOwner({ client, account }: Session) {
-  const [{ label, status }, terms] = await Promise.all([
+  const [{ label, status, keys }, terms] = await Promise.all([
     client.get('/v1/accounts/{account}', { path: { account } }),
     loadRecoveryTerms(client, account),
   ]);
-  return { label, status, recovery: openRecovery(terms, status) };
+  return { label, status, keys, recovery: openRecovery(terms, status) };
 }
 
 export function Shell(props: Omit<Session, 'client'> & { bids: SealedBid[] }): JSX.Element {
@@ -67,11 +67,13 @@ export function Shell(props: Omit<Session, 'client'> & { bids: SealedBid[] }): J
   const { label = '', status = 'active', recovery } = useLatest(owner.data) ?? {};
   const listed = useLatest(reservations.data) ?? [];
   const isRejected = balances.error instanceof ProblemError && balances.error.status === 401;
+  // A listener without authentication rejects no key.
+  const isReplaced = isRejected || owner.data?.keys.every(({ key }) => key !== identity.publicKey);
   useLoad(async () => {
-    if (!isRejected || !(await switchToNewKey(session))) return;
+    if (!isReplaced || !(await switchToNewKey(session))) return;
     if (identity.hasPin) toast(t.unlockNewKey);
     reopen();
-  }, [isRejected]);
+  }, [isReplaced]);
 
   if (!holdings) {
     if (isRejected) {
