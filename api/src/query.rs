@@ -115,7 +115,7 @@ impl Api {
             singles: Arc::new(Semaphore::new(SINGLES_MAX)),
             backlog: singles::Backlog::default(),
             waits: eviction::Places::default(),
-            recovery_waits: Semaphore::new(current::WAITS_MAX),
+            recovery_waits: Semaphore::new(crate::server::current::WAITS_MAX),
             validities: outcome::Validities::default(),
             executed: block_cache::ExecutedBlocks::default(),
             debtors: debtors::Debtors::default(),

@@ -2,6 +2,7 @@
 
 pub(crate) mod body_budget;
 pub(crate) mod connection_limit;
+pub(crate) mod current;
 pub(crate) mod error;
 pub(crate) mod eviction;
 pub(crate) mod extract;

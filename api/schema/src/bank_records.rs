@@ -78,10 +78,13 @@ pub struct CustomerChange {
     pub contact: Option<String>,
 }
 
-/// A confirmation, which has no fields.
+/// The body of an export or an erasure.
 #[json]
 #[serde(deny_unknown_fields)]
-pub struct EmptyBody {}
+pub struct CustomerConfirmation {
+    /// The account of the path again. If it is another one, nothing is done.
+    pub account: Option<AccountText>,
+}
 
 /// A search. It is a body, so that no log has the name.
 #[json]

@@ -15,6 +15,7 @@ use syndic_types::families::key_recovery;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::{Actor, Instruction};
 use syndic_types::payment_record::Leg;
+use syndic_types::state::{StateKey, StateValue};
 
 const PAY_OUT: &str = "handover-";
 const DISPUTE: &str = "dispute-";
@@ -91,8 +92,7 @@ pub(super) fn record(session: &Session, bank: InstitutionCode, applied: &Applied
 pub(super) fn record_from_state(api: &Api, bank: InstitutionCode, case: &BankCase) -> Result<(), Failure> {
     let (view, own) = (LedgerView::of(api)?, Actor::Institution(bank));
     let steps = STEPS.map(|(suffix, kind)| (own, format!("{}{suffix}", case.id), kind));
-    let return_key = case.return_key.clone().unwrap_or_else(|| format!("{}:returned", case.id));
-    let returns = [own, Actor::Account(cash_account(bank))].map(|owner| (owner, return_key.clone(), "returned"));
+    let returns = return_key(&view, bank, case)?.map(|(owner, key)| (owner, key, "returned"));
     let (kept, mut found) = (api.heights_kept()?, Vec::new());
     for (owner, key, kind) in steps.into_iter().chain(returns) {
         let Some(claim) = status::claim_state(&view, owner, &key)? else { continue };
@@ -117,6 +117,27 @@ pub(super) fn record_from_state(api: &Api, bank: InstitutionCode, case: &BankCas
     Ok(())
 }
 
+/// Who pays a pay-out back, and under which key. The key changes only once the ledger refuses it to that payer, so that two
+/// returns can never both execute.
+fn return_key(
+    view: &LedgerView<'_>,
+    bank: InstitutionCode,
+    case: &BankCase,
+) -> Result<Option<(Actor, String)>, Failure> {
+    let Some(asset) = &case.asset else { return Ok(None) };
+    let is_issuer =
+        matches!(view.snapshot.get(&StateKey::Asset(asset.0))?, Some(StateValue::Asset(own)) if own.issuer == bank);
+    let payer = if is_issuer { Actor::Institution(bank) } else { Actor::Account(cash_account(bank)) };
+    let (mut key, mut attempt) = (format!("{}:returned", case.id), 1);
+    while let Some(claim) = status::claim_state(view, payer, &key)?
+        && case.steps.iter().any(|step| step.kind == "void" && step.transaction == Some(claim.transaction.to_string()))
+    {
+        attempt += 1;
+        key = format!("{}:returned:{attempt}", case.id);
+    }
+    Ok(Some((payer, key)))
+}
+
 /// A case for staff, with its request, or for its customer, without the steps.
 pub(crate) fn describe(
     api: &Api,
@@ -126,6 +147,9 @@ pub(crate) fn describe(
 ) -> Result<BankCase, Failure> {
     if !is_for_staff {
         return Ok(BankCase { steps: Vec::new(), ..case });
+    }
+    if case.status == "returning" {
+        case.return_key = return_key(view, api.access.bank(&api.shared)?, &case)?.map(|(_, key)| key);
     }
     if let Some(reference) = &case.reference
         && let Some(row) = api.bank_store.read(|session| session.request(reference))?

@@ -107,6 +107,10 @@ pub(crate) fn named(session: &Session, reference: &str) -> Result<Option<Request
     session.request(&reference.replacen(OFFICER_PREFIX, "request-", 1))
 }
 
+pub(crate) fn is_approved_pay_out(row: &Request) -> bool {
+    row.state == RequestState::Kept && Entry::of(row).is_ok_and(|entry| entry.content.kind == BankRequestKind::PayOut)
+}
+
 /// Stores a new request.
 pub(crate) fn add(api: &Api, row: &Request) -> Result<(), Failure> {
     let attempt = || add_within(&api.bank_store, row, BOUNDS, clock::now().get());

@@ -16,7 +16,6 @@ const REVIEW_INTERVAL: u64 = 60_000;
 /// The setting that has the digest of the `customer_names` that were imported last.
 const NAMES: &str = "names";
 const IMPORTING: &str = "importing";
-const IMPORT_PAUSE: Duration = Duration::from_millis(20);
 
 /// Does the work for as long as the API exists. Revocations have their own loop, so that no import delays them.
 pub(crate) async fn run(api: Weak<Api>) {
@@ -123,8 +122,6 @@ fn import_names(api: &Api) -> Result<(), Error> {
         while let Some(last) = after {
             unless_stopping(api)?;
             after = store.import_names(&file, &last)?;
-            // SQLite's lock is not fair, and a waiting writer asks for it only now and then.
-            std::thread::sleep(IMPORT_PAUSE);
         }
         store.write(|session| session.set(NAMES, digest))?;
     }

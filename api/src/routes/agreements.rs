@@ -30,8 +30,6 @@ use syndic_types::state::{KeyPrefix, StateKey, StateValue};
 const PAGE_LIMIT: PageLimit = PageLimit { listed: 100, read: 10_000 };
 /// The tag of the keys of agreements and of contracts within their families.
 const FIRST_TAG: u8 = 0;
-/// Enough leading bytes of an id to tell it from its neighbours.
-const CURSOR_BYTES: usize = 8;
 
 /// Reads the entry that a query names, or a page of all. `shown` gives an entry's id, and its JSON if it is wanted.
 fn page<T>(
@@ -47,16 +45,22 @@ fn page<T>(
         return Ok((snapshot.get(&key(id.0))?.and_then(shown).and_then(|(_, json)| json).into_iter().collect(), None));
     }
     let after = query.after.as_ref().map(|after| key(after.0));
-    let visit = |_, value| shown(value).map(|(id, json)| (if json.is_some() { id } else { truncated(id) }, json));
-    let (found, next) = scan_page(&snapshot, kind.then(&FIRST_TAG), after, PAGE_LIMIT, visit)?;
-    Ok((found, next.map(DigestText)))
+    let visit = |_, value| shown(value).map(|(id, json)| (id, json.map(|json| (id, json))));
+    let (found, stopped) = scan_page(&snapshot, kind.then(&FIRST_TAG), after, PAGE_LIMIT, visit)?;
+    let (start, listed) = (query.after.as_ref().map(|after| after.0), found.last().map(|(id, _)| *id));
+    let next = stopped.and_then(|stopped| Some(round_position(start, stopped)).max(listed));
+    Ok((found.into_iter().map(|(_, json)| json).collect(), next.map(DigestText)))
 }
 
-/// A position just before an id that the caller may not learn. These cursors are digests, so there is no room to encrypt one.
-fn truncated(id: Digest) -> Digest {
-    let mut bytes = *id.as_bytes();
-    bytes.iter_mut().skip(CURSOR_BYTES).for_each(|byte| *byte = 0);
-    Digest::from_bytes(bytes)
+/// The roundest position after `start` and not after `stopped`, which is an id that the caller may not learn. These cursors are
+/// digests, so there is no room to encrypt one; the next page passes over some entries again instead.
+fn round_position(start: Option<Digest>, stopped: Digest) -> Digest {
+    let cut = |length| {
+        let mut bytes = *stopped.as_bytes();
+        bytes.iter_mut().skip(length).for_each(|byte| *byte = 0);
+        Digest::from_bytes(bytes)
+    };
+    (1..32).map(cut).find(|position| Some(*position) > start).unwrap_or(stopped)
 }
 
 fn is_wanted(caller: &Caller, query: &SignedTermsQuery, account: AccountId) -> bool {
@@ -245,4 +249,17 @@ pub(crate) async fn get_attestation(
         }
     };
     api.long_read(read).await.map(Json)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_cursor_advances_and_has_no_more_of_a_hidden_id_than_that_needs() {
+        let digest = |digits: &str| format!("{digits:0<64}").parse::<Digest>().unwrap();
+        for (start, expected) in [(None, "ab"), (Some("12ff"), "ab"), (Some("ab"), "abcd")] {
+            assert_eq!(round_position(start.map(digest), digest("abcdef12")), digest(expected));
+        }
+    }
 }

@@ -20,8 +20,8 @@ use axum::http::StatusCode;
 use axum::response::Response;
 use std::sync::Arc;
 use syndic_api_schema::bank_records::{
-    BodyDigest, CUSTOMER, CUSTOMER_ERASURE, CUSTOMER_EXPORT, CUSTOMERS_QUERY, CustomerChange, CustomerDetails,
-    CustomerExport, CustomerPage, CustomerSearch, EmptyBody,
+    BodyDigest, CUSTOMER, CUSTOMER_ERASURE, CUSTOMER_EXPORT, CUSTOMERS_QUERY, CustomerChange, CustomerConfirmation,
+    CustomerDetails, CustomerExport, CustomerPage, CustomerSearch,
 };
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::problem::ProblemKind;
@@ -104,7 +104,10 @@ pub(crate) async fn change_customer(
         }
         if (&old.names, &old.contact) != (&change.names, &change.contact) {
             // Officers compare a recovery with this record, so a teller must not choose whose account it is.
-            if !old.names.is_empty() || now.since(state_of(api, account)?.opened) > syndic_types::calendar::DAY {
+            if !old.names.is_empty()
+                || !old.listed_names.is_empty()
+                || now.since(state_of(api, account)?.opened) > syndic_types::calendar::DAY
+            {
                 author.check_officer(&api.shared, account.institution)?;
             }
             store.write(|session| {
@@ -126,16 +129,15 @@ pub(crate) async fn change_customer(
     path = CUSTOMER_EXPORT,
     tag = "bank",
     params(("account" = String, Path, description = "The account."), BodyDigest),
-    request_body = EmptyBody,
+    request_body = CustomerConfirmation,
     responses((status = 200, description = "The records.", body = CustomerExport), Problems)
 ))]
 pub(crate) async fn export_customer(
     State(api): State<Arc<Api>>,
     Segment(account): Segment,
-    Authored(author, EmptyBody {}): Authored<EmptyBody>,
+    Authored(author, confirmation): Authored<CustomerConfirmation>,
 ) -> Result<Response, Failure> {
-    let account = own_account(&api, &author.caller, &account)?;
-    author.check_officer(&api.shared, account.institution)?;
+    let account = confirmed(&api, &author, &account, &confirmation)?;
     let export = move |api: &Api, store: &Store| {
         let CustomerDetails { customer, partial, .. } = details(api, account)?;
         let (partial, id, view) = (partial.or(catch_up(api)?.gap()), account.to_string(), LedgerView::of(api)?);
@@ -167,16 +169,15 @@ pub(crate) async fn export_customer(
     path = CUSTOMER_ERASURE,
     tag = "bank",
     params(("account" = String, Path, description = "The account."), BodyDigest),
-    request_body = EmptyBody,
+    request_body = CustomerConfirmation,
     responses((status = 200, description = "The erased record.", body = CustomerDetails), Problems)
 ))]
 pub(crate) async fn erase_customer(
     State(api): State<Arc<Api>>,
     Segment(account): Segment,
-    Authored(author, EmptyBody {}): Authored<EmptyBody>,
+    Authored(author, confirmation): Authored<CustomerConfirmation>,
 ) -> Result<Response, Failure> {
-    let account = own_account(&api, &author.caller, &account)?;
-    author.check_officer(&api.shared, account.institution)?;
+    let account = confirmed(&api, &author, &account, &confirmation)?;
     let erase = move |api: &Api, store: &Store| {
         if catch_up(api)? == Coverage::Reading {
             return Err(Failure::new(
@@ -199,6 +200,33 @@ pub(crate) async fn erase_customer(
         details(api, account)
     };
     api.with_bank_store(erase).await.map(marked)
+}
+
+fn confirmed(
+    api: &Api,
+    author: &Author,
+    text: &str,
+    confirmation: &CustomerConfirmation,
+) -> Result<AccountId, Failure> {
+    let account = own_account(api, &author.caller, text)?;
+    author.check_officer(&api.shared, account.institution)?;
+    if confirmation.account.as_ref().is_some_and(|named| named.0 != account) {
+        return Err(Failure::malformed("account: it differs from the account in the path").with_field("account"));
+    }
+    Ok(account)
+}
+
+/// Whether an account has an open case, or an approved pay-out whose case is in blocks that the store lacks.
+fn may_have_case(session: &Session, account: &str) -> Result<bool, Error> {
+    let cases = all_pages(|after| session.cases(Some(account), false, after))?;
+    let lacks_case = |reference: &String| cases.iter().all(|case| case.reference.as_ref() != Some(reference));
+    let rows = all_pages(|after| session.requests(Some(account), None, after))?;
+    Ok(cases.iter().any(|case| case.is_open)
+        || rows.iter().any(|row| {
+            requests::is_approved_pay_out(row)
+                && lacks_case(&row.reference)
+                && cases.iter().all(|case| !row.outcome.contains(&case.transaction))
+        }))
 }
 
 fn own_account(api: &Api, caller: &Caller, text: &str) -> Result<AccountId, Failure> {
@@ -240,7 +268,7 @@ fn details(api: &Api, account: AccountId) -> Result<CustomerDetails, Failure> {
     let obstacles = [
         ("money", state.holdings > 0),
         ("open-account", !is_closed),
-        ("case", !store.read(|session| session.cases(Some(&id), true, None))?.0.is_empty()),
+        ("case", store.read(|session| may_have_case(session, &id))?),
         ("request", !store.read(|session| session.requests(Some(&id), Some(now), None))?.0.is_empty()),
         ("retention", retained_until.is_some_and(|until| now < until.0)),
         ("names-file", !customer.listed_names.is_empty()),

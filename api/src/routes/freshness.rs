@@ -7,8 +7,8 @@
 use crate::access::caller::{Caller, Scope};
 use crate::access::policy::{Data, Right, Rule};
 use crate::query::Api;
-use crate::query::current::{admits_keys, is_outage_short, recovered};
 use crate::query::history::missing_history;
+use crate::server::current::{admits_keys, is_outage_short, recovered};
 use crate::server::error::Failure;
 use axum::body::Body;
 use axum::extract::{MatchedPath, Query, Request, State};

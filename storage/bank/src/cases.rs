@@ -8,7 +8,7 @@ use syndic_api_schema::text::{AccountText, AssetText};
 const COLUMNS: &str = "id, kind, account, transaction_id, opened, asset, amount, reference, place";
 
 /// The case with the status that follows from its steps.
-pub fn with_status(case: BankCase) -> BankCase {
+fn with_status(case: BankCase) -> BankCase {
     let step = |kind: &str| case.steps.iter().find(|step| step.kind == kind);
     let status = match (step("closed"), step("return")) {
         _ if step("returned").is_some() => "returned",
@@ -19,17 +19,7 @@ pub fn with_status(case: BankCase) -> BankCase {
         (None, _) if step("claimed").is_some() => "claimed",
         (None, _) => "open",
     };
-    let return_key =
-        (status == "returning").then(|| match case.steps.iter().filter(|step| step.kind == "void").count() {
-            0 => format!("{}:returned", case.id),
-            used => format!("{}:returned:{}", case.id, used + 1),
-        });
-    BankCase {
-        status: status.to_owned(),
-        is_open: matches!(status, "open" | "claimed" | "returning"),
-        return_key,
-        ..case
-    }
+    BankCase { status: status.to_owned(), is_open: matches!(status, "open" | "claimed" | "returning"), ..case }
 }
 
 impl Session {
@@ -60,7 +50,7 @@ impl Session {
         self.run("UPDATE cases SET is_open = $2 WHERE id = $1 AND is_open <> $2", values![id, u64::from(case.is_open)])
     }
 
-    /// A case, without its request.
+    /// A case, without its request and its `return_key`.
     pub fn case(&self, id: &str) -> Result<Option<BankCase>, Error> {
         Ok(self
             .all(&format!("SELECT {COLUMNS} FROM cases WHERE id = $1"), values![id], |row| self.read_case(row))?

@@ -93,6 +93,8 @@ impl Session {
 impl Store {
     /// One step of making the listed names equal to a file's. Returns the account after which to continue, unless it is done.
     pub fn import_names(&self, file: &BTreeMap<String, Vec<String>>, after: &str) -> Result<Option<String>, Error> {
+        // SQLite's lock is not fair: without a pause, a request that waits to write might never get it.
+        std::thread::sleep(std::time::Duration::from_millis(20));
         self.write(|session| {
             let sql = format!("SELECT account FROM customers WHERE account > $1 ORDER BY account LIMIT {IMPORT_STEP}");
             let mut accounts = session.all(&sql, values![after], Row::text)?;

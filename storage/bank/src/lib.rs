@@ -22,7 +22,6 @@ mod tills;
 mod tests;
 
 pub use actions::Action;
-pub use cases::with_status;
 pub use requests::{Request, RequestState};
 pub use session::{Error, PAGE_LENGTH, Page, Session};
 pub use store::{DIRECTORY, Postgres, Store};

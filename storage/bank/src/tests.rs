@@ -158,17 +158,17 @@ fn cases_end_once(store: &Store) {
     assert_eq!(step(store, "early", "closed", 2, 0), None);
     ["early", "paid", "back"].iter().for_each(|id| debit(store, id));
     assert_eq!(work_list(store), ["back", "paid"]);
-    for (id, kind, height, credited, status, key) in [
-        ("paid", "claimed", 2, 0, "claimed", None),
-        ("paid", "closed", 3, 0, "paid", None),
-        ("paid", "return", 4, 0, "paid", None),
-        ("back", "return", 4, 0, "open", None),
-        ("back", "closed", 4, 0, "returning", Some("back:returned")),
-        ("back", "returned", 5, 0, "returning", Some("back:returned:2")),
-        ("back", "returned", 6, u64::MAX, "returned", None),
+    for (id, kind, height, credited, status) in [
+        ("paid", "claimed", 2, 0, "claimed"),
+        ("paid", "closed", 3, 0, "paid"),
+        ("paid", "return", 4, 0, "paid"),
+        ("back", "return", 4, 0, "open"),
+        ("back", "closed", 4, 0, "returning"),
+        ("back", "returned", 5, 0, "returning"),
+        ("back", "returned", 6, u64::MAX, "returned"),
     ] {
         let case = step(store, id, kind, height, credited).unwrap();
-        assert_eq!((case.status.as_str(), case.return_key.as_deref()), (status, key), "{id} {kind}");
+        assert_eq!(case.status, status, "{id} {kind}");
     }
     assert!(work_list(store).is_empty());
     store.write(|session| [5..9, 1..2, 4..5].into_iter().try_for_each(|heights| session.cover(heights))).unwrap();

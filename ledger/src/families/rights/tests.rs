@@ -25,6 +25,7 @@ pub(super) const SCRIPT: Script = Script {
                 };
                 key_recovery::Instruction { account: account(name), action }.into()
             }
+            ["clearing" | "join", ..] => return crate::testing::families::settlement::verbs(words),
             _ => return (restricted_key::tests::SCRIPT.verbs)(words),
         })
     },

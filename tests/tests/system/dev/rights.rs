@@ -38,10 +38,10 @@ fn a_renewed_officer_keeps_the_limit_and_a_blocked_request_says_so() {
     let scene = Scene::start();
     let add = |name: &str| format!("staff add AB net/keys/{name}.key --role officer {BANK}");
     assert!(scene.run(&add("carol")).done().err.contains("any amount"));
-    scene.done(&format!("{} --daily-limit '10 EUR'", add("bob")));
+    scene.done(&format!("{} --daily-limit '10 DEM'", add("bob")));
     scene.done(&add("bob"));
-    assert!(scene.run("staff list AB").done().out.contains("of 10.00 EUR"));
-    scene.run("asset mint EUR 11 --to $A --for-approval big $BOB");
+    assert!(scene.run("staff list AB").done().out.contains("of 10.00 DEM"));
+    scene.run("asset mint DEM 11 --to $A --for-approval big $BOB");
     scene.run("approval approve AB big --yes $BOB --key net/keys/carol.key");
     assert_eq!(scene.done("approval show AB big")["blocked"]["code"], "key_daily_limit");
 }

@@ -158,7 +158,7 @@ async fn a_request_is_approved_only_if_the_decision_carries_it_out() {
         apply(&mut doors.world, &[signer], decision).await;
         assert_eq!(reread(&doors, &request).await["status"], status);
     }
-    for (applicant, holder, status) in [(50, TELLER, "declined"), (51, 51, "approved")] {
+    for (applicant, holder, status) in [(50, SHOP, "declined"), (51, 51, "approved")] {
         let request = send(&doors, &signed(&doors, applicant, &json!({"kind": "account", "name": "Mei"}))).await.1;
         let new: AccountId = request["account"].as_str().unwrap().parse().unwrap();
         let decision = vec![claim(bank(), request["reference"].as_str().unwrap()), opening(new, holder, "")];
@@ -174,7 +174,7 @@ async fn an_account_that_was_opened_earlier_counts_only_if_it_was_opened_for_the
         let request = send(&doors, &signed(&doors, applicant, &json!({"kind": "account", "name": "Mei"}))).await.1;
         let new: AccountId = request["account"].as_str().unwrap().parse().unwrap();
         let alone = KeySet::single(key(applicant).public());
-        let mut both = vec![alone.keys[0], KeySet::single(key(TELLER).public()).keys[0]];
+        let mut both = vec![alone.keys[0], KeySet::single(key(SHOP).public()).keys[0]];
         both.sort_by_key(|own| own.key);
         let shared = KeySet { threshold: 1, keys: List::try_from(both).unwrap() };
         let (first, second) = if is_shared { (shared, alone) } else { (alone, shared) };
@@ -182,7 +182,7 @@ async fn an_account_that_was_opened_earlier_counts_only_if_it_was_opened_for_the
         execute(&mut doors.world, &[TELLER], vec![open]).await;
         execute(&mut doors.world, &[TELLER], vec![claim(bank(), request["reference"].as_str().unwrap())]).await;
         assert_eq!(reread(&doors, &request).await["status"], status);
-        let signer = if is_shared { TELLER } else { applicant };
+        let signer = if is_shared { SHOP } else { applicant };
         execute(&mut doors.world, &[signer], vec![Instruction::AccountSetKeys { account: new, keys: second }]).await;
         assert_eq!(reread(&doors, &request).await["status"], status, "after a change of keys");
         let wallet = read(&doors, None, &format!("/v1/wallets/{}", key(applicant).public())).await.1;

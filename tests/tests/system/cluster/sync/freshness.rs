@@ -57,7 +57,8 @@ fn wait_current(network: &Network, place: usize) {
 fn populate(network: &Network) -> Vec<Question> {
     let (holder, archive) = (network.new_key("holder.key"), &network.nodes[0]);
     let (payer, payee) = (network.open("AB", 1, &holder), network.open("AB", 2, &holder));
-    network.wait_height(network.height());
+    let height = network.height();
+    network.wait("the archive has the accounts", || (archive.height() >= height).then_some(()));
     let run = |key: &str, line: &str| {
         let words = line.split(' ').map(|word| word.replace('_', " "));
         let mut command = Command::new(programs().join("syndic"));
@@ -146,7 +147,7 @@ fn every_answer_equals_that_of_a_current_archive_or_is_marked_or_refused() {
     network.nodes[near].serve_replicas(&[&chained]);
     network.nodes[near].start();
     wait_current(&network, near);
-    network.wait_height(2);
+    network.wait("the replica has blocks", || (network.nodes[near].height() >= 2).then_some(()));
     network.nodes[near].maintain(&["backup", &backup]).done();
     let questions = populate(&network);
     network.nodes[far].start();

@@ -76,6 +76,7 @@ async fn a_pay_out_is_in_the_work_list_until_it_is_paid_or_given_back_even_witho
         (&paid, &[""][..], None, "claimed", 3),
         (&paid, &[":closed"], None, "paid", 2),
         (&returned, &["", ":closed", ":return"], None, "returning", 2),
+        (&returned, &[":returned:7"], None, "returning", 2),
         (&returned, &[":returned"], None, "returning", 2),
         (&returned, &[":returned:2"], Some(mint), "returned", 1),
     ] {
@@ -83,6 +84,8 @@ async fn a_pay_out_is_in_the_work_list_until_it_is_paid_or_given_back_even_witho
         let keys = suffixes.iter().map(|suffix| claim(bank(), &format!("{id}{suffix}")));
         execute(&mut doors.world, &[signer], keys.chain(money).collect()).await;
         let case = staff_read(&doors, &format!("/v1/bank/cases/{id}")).await;
+        let key = format!("{id}:returned{}", if suffixes == [":returned"] { ":2" } else { "" });
+        assert_eq!(case["return_key"], json!((status == "returning").then_some(key)));
         assert_eq!(
             (&case["status"], &case["steps"][0]["desk"], work_list(&doors).await.len()),
             (&json!(status), &json!("Desk 1"), left)
