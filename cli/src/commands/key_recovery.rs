@@ -2,7 +2,7 @@
 
 use super::account::Holder;
 use super::account::consents::Suspension;
-use super::shop::{granted_keys, revocation};
+use super::shop::{granted_keys, other_grants, revocation};
 use crate::context::{AssetBook, GlobalArguments, require_protocol_5};
 use crate::signing::key_file;
 use crate::submission::acting::{Signed, SigningArguments, act, act_signed};
@@ -141,6 +141,7 @@ async fn start(global: &GlobalArguments, client: &Client, step: &Step, action: A
     {
         return act(global, client, &step.signing, &book, first).await;
     }
+    other_grants(client, account).await?;
     for (key, prefix) in granted_keys(client, account).await? {
         output::note(format_args!(
             "note:  this revokes the grant to {key}; `syndic shop grant {account} --asset-prefix {prefix}` gives it to the account"

@@ -3,8 +3,10 @@
 use crate::context::{AssetBook, GlobalArguments, require_protocol_5};
 use crate::submission::acting::{SigningArguments, act, parse, with_reference};
 use crate::submission::approving::owner;
+use crate::submission::retrying::is_unavailable;
 use crate::terminal::display_names::normalised;
 use crate::terminal::failure::Failure;
+use crate::terminal::output;
 use crate::terminal::showing::{key_text, table, text};
 use clap::{Args, Subcommand};
 use syndic_client::api::families::campaign::{CAMPAIGNS, Campaigns, CampaignsQuery};
@@ -69,6 +71,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &ShopCommand) -> Resu
     };
     let (account, signing) = (shop.account, with_reference(&client, &shop.signing).await?);
     let held = grants(&client, Actor::Account(account)).await?.grants;
+    let others = other_grants(&client, account).await?;
     let instructions: Vec<Instruction> = match command {
         ShopCommand::Grant { name, asset_prefix, lasts, .. } => {
             let earlier = held.iter().find(|grant| grant.account.is_some());
@@ -76,6 +79,15 @@ pub(crate) async fn run(global: &GlobalArguments, command: &ShopCommand) -> Resu
             let prefix = prefix.or_else(|| shop_prefix(account)).ok_or_else(|| {
                 Failure::usage(format!("{account} has no standard asset prefix")).hint("add --asset-prefix")
             })?;
+            let overlaps = |other: &&str| other.starts_with(&prefix) || prefix.starts_with(other);
+            let mut taken =
+                others.iter().filter(|grant| grant.account.is_some()).map(|grant| grant.asset_prefix.0.as_str());
+            if let Some(other) =
+                taken.find(overlaps).filter(|_| earlier.is_none_or(|own| own.asset_prefix.0.as_str() != prefix))
+            {
+                let error = format!("the prefix {prefix} overlaps {other}, which another shop has; nothing was sent");
+                return Err(Failure::usage(error).hint("choose another --asset-prefix").code("asset_prefix_taken"));
+            }
             let name = match name.as_ref().or(earlier.map(|grant| &grant.name)) {
                 Some(name) => name.clone(),
                 None => client.account(&account.to_string()).await?.label,
@@ -129,6 +141,26 @@ async fn grants(client: &Client, owner: Actor) -> Result<ShopGrantPage, ClientEr
     client.pages(SHOP_GRANTS, &ShopGrantsQuery::of(owner)).all().await
 }
 
+/// The bank's grants that are not known to be an account's, if the caller may read them. Warns of those that may be.
+pub(super) async fn other_grants(client: &Client, account: AccountId) -> Result<Vec<ShopGrant>, ClientError> {
+    let bank = account.institution;
+    let mut all = match grants(client, Actor::Institution(bank)).await {
+        Err(error) if is_unavailable(&error) => Vec::new(),
+        page => page?.grants,
+    };
+    all.retain(|grant| grant.account != Some(AccountText(account)));
+    for (grant, key) in
+        all.iter().filter(|grant| grant.account.is_none()).filter_map(|grant| Some((grant, grant.key.as_ref()?.0)))
+    {
+        output::note(format_args!(
+            "warning: a key of an unknown shop can issue assets that begin with {}; if it was a key of {account}, run \
+             `syndic restricted-key revoke {bank} {key}`",
+            grant.asset_prefix.0
+        ));
+    }
+    Ok(all)
+}
+
 /// The keys that can issue for an account whatever its own keys are, each with its asset prefix.
 pub(super) async fn granted_keys(client: &Client, account: AccountId) -> Result<Vec<(PublicKey, String)>, ClientError> {
     let is_absent = |error: &ClientError| error.problem().is_some_and(|problem| problem.status == 404);
@@ -151,6 +183,9 @@ pub(super) async fn granted_keys(client: &Client, account: AccountId) -> Result<
 
 async fn list(global: &GlobalArguments, client: &Client, owner: Actor) -> Result<(), Failure> {
     let page = grants(client, owner).await?;
+    if let Actor::Account(account) = owner {
+        other_grants(client, account).await?;
+    }
     global.answer(&page, || {
         let mut rows = table(["account", "name", "prefix", "granted to", "expires"]);
         for grant in &page.grants {

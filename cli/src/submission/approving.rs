@@ -27,6 +27,7 @@ use syndic_types::calendar::DAY;
 use syndic_types::codec::Text;
 use syndic_types::families::approvals::{self, INSTRUCTIONS_BYTES_MAX, INSTRUCTIONS_MAX, Reference, Terms};
 use syndic_types::families::{agreement, contract};
+use syndic_types::families::{key_recovery, staff};
 use syndic_types::instruction::{Actor, Instruction};
 use syndic_types::numbers::Timestamp;
 use syndic_types::parties::NamesParties;
@@ -306,7 +307,18 @@ async fn only_owner(
     let mut parties: Vec<Actor> = instructions.iter().flat_map(NamesParties::named_parties).collect();
     parties.sort_unstable();
     parties.dedup();
-    for &party in &parties {
+    // An officer's key is also a key of the cash account, which does not sign these for itself.
+    let is_banks = |instruction: &Instruction| match instruction {
+        Instruction::KeyRecovery(step) => {
+            matches!(step.action, key_recovery::Action::Start { .. } | key_recovery::Action::Withdraw)
+        }
+        other => matches!(
+            other,
+            Instruction::AccountFreeze { .. } | Instruction::AccountUnfreeze { .. } | Instruction::AssetMint { .. }
+        ),
+    };
+    let is_cash = |party: &Actor| matches!(party, Actor::Account(account) if staff::is_cash(*account));
+    for &party in parties.iter().filter(|party| !is_cash(party) || !instructions.iter().any(is_banks)) {
         found.extend(key_of(client, party, keys).await?.map(|key| (party, key)));
     }
     // Staff act on accounts without naming their bank.

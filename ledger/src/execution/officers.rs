@@ -15,7 +15,7 @@ use syndic_types::families::staff::{OFFICERS_NEEDED, is_cash, is_internal};
 use syndic_types::families::{approvals, hold, key_recovery};
 use syndic_types::instruction::{Actor, Instruction};
 use syndic_types::numbers::Amount;
-use syndic_types::receipt::RefusalReason;
+use syndic_types::receipt::{Change, Place, RefusalReason};
 
 /// The officers on whose authority a transaction runs.
 pub(super) struct Approvers {
@@ -102,10 +102,30 @@ impl Execution<'_, '_> {
         }
         if !self.is_last() {
             self.approvers = Some(approvers);
-        } else if !approvers.taken.is_empty() {
+            return Ok(());
+        }
+        // The bank pays out what its cash account captures, whether or not the request also burns it.
+        for (asset, amount) in self.cash_credits(approvers.owner) {
+            approvers.taken.entry(asset).and_modify(|sum| *sum = amount.max(*sum)).or_insert(amount);
+        }
+        if !approvers.taken.is_empty() {
             passing(&approvers.officers, OFFICERS_NEEDED, |officer| self.charge_officer(officer, &approvers.taken))?;
         }
         Ok(())
+    }
+
+    fn cash_credits(&self, owner: Actor) -> BTreeMap<AssetCode, Amount> {
+        let mut sums = BTreeMap::new();
+        for posting in &self.postings {
+            if let (Place::Account(account), Change::Credit(amount)) = (posting.place, posting.change)
+                && owner == Actor::Account(account)
+                && is_cash(account)
+            {
+                let sum = sums.entry(posting.asset).or_insert(Amount::ZERO);
+                *sum = sum.saturating_add(amount.get());
+            }
+        }
+        sums
     }
 
     /// Charges all amounts or none. A key that the request itself has revoked or replaced has no room.

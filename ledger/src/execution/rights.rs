@@ -13,6 +13,7 @@ use syndic_types::codec::Version;
 use syndic_types::families::key_recovery;
 use syndic_types::families::rights::{Key, Recovery, Shop, Stage, State};
 use syndic_types::families::staff::is_internal;
+use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::Actor;
 use syndic_types::numbers::Timestamp;
 use syndic_types::receipt::RefusalReason;
@@ -24,6 +25,20 @@ pub(crate) fn put(overlay: &mut Overlay<'_>, key: Key, state: State) -> Result<(
 
 pub(crate) fn shop(overlay: &mut Overlay<'_>, account: AccountId) -> Result<Option<Shop>, Unreadable> {
     Ok(if let Some(State::Shop(shop)) = overlay.rights(Key::Shop(account))? { Some(shop.clone()) } else { None })
+}
+
+/// The one shop to which a code belongs: that with the longest prefix of it, even if its grant has expired.
+pub(crate) fn shop_with_prefix_of(
+    overlay: &mut Overlay<'_>,
+    bank: InstitutionCode,
+    code: &str,
+) -> Result<Option<AccountId>, Unreadable> {
+    for prefix in (1..=code.len()).rev().filter_map(|end| code.get(..end)) {
+        if let Some(&State::Prefix(account)) = overlay.rights(Key::prefix(bank, prefix))? {
+            return Ok(Some(account));
+        }
+    }
+    Ok(None)
 }
 
 /// A grant that has not expired, and whose institution has kept its operator keys.
@@ -91,14 +106,11 @@ impl Signers<'_, '_> {
     /// The shop whose own keys have signed, and whose grant lets it sign the present instruction for an issuer.
     pub(super) fn shop_for(&mut self, issuer: Actor) -> Result<Option<AccountId>, Unreadable> {
         let (Actor::Institution(bank), Need::Campaign(asset)) = (issuer, self.need) else { return Ok(None) };
-        let code = asset.as_str();
-        for prefix in (1..=code.len()).rev().filter_map(|end| code.get(..end)) {
-            if let Some(&State::Prefix(account)) = self.overlay.rights(Key::prefix(bank, prefix))?
-                && valid_shop(self.overlay, account, self.now)?.is_some()
-                && self.has_keys_of(account)?
-            {
-                return Ok(is_campaign_asset(self.overlay, asset, self.instructions)?.then_some(account));
-            }
+        if let Some(account) = shop_with_prefix_of(self.overlay, bank, asset.as_str())?
+            && valid_shop(self.overlay, account, self.now)?.is_some()
+            && self.has_keys_of(account)?
+        {
+            return Ok(is_campaign_asset(self.overlay, asset, self.instructions)?.then_some(account));
         }
         Ok(None)
     }

@@ -1,6 +1,6 @@
 //! An account's rights: a shop's grant, and the holder's consent to recoveries. `execution::rights` applies them.
 //!
-//! - an institution grants each asset prefix to at most one account;
+//! - an institution grants each asset prefix to at most one account, and no grant takes over a part of another's;
 //! - a grant can be revoked whatever the state of its account is;
 //! - only the account's own keys give a consent, and it ends only after the whole notice.
 
@@ -9,7 +9,7 @@ mod history;
 use super::{Class, Family, Nothing, Profile};
 use crate::checks::{Rule, TransactionChange};
 use crate::execution::restricted::Need;
-use crate::execution::rights::{consent_until, put, shop};
+use crate::execution::rights::{consent_until, put, shop, shop_with_prefix_of};
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop};
 use crate::state::{Overlay, Unreadable};
@@ -88,12 +88,12 @@ fn grant(execution: &mut Execution<'_, '_>, account: AccountId, terms: Shop) -> 
         return Err(refused(Refusal::Malformed));
     }
     execution.check_deadline(terms.until)?;
+    let is_renewal = shop(execution.overlay, account)?.is_some_and(|old| old.asset_prefix == terms.asset_prefix);
     revoke(execution.overlay, account)?;
-    let prefix = Key::prefix(account.institution, prefix);
-    if execution.overlay.rights(prefix)?.is_some() {
+    if !is_renewal && shop_with_prefix_of(execution.overlay, account.institution, prefix)?.is_some() {
         return Err(refused(Refusal::PrefixTaken));
     }
-    put(execution.overlay, prefix, State::Prefix(account))?;
+    put(execution.overlay, Key::prefix(account.institution, prefix), State::Prefix(account))?;
     Ok(put(execution.overlay, Key::Shop(account), State::Shop(terms))?)
 }
 

@@ -246,6 +246,9 @@ impl FamilyJson for InstructionJson {
         let names: Vec<&str> = terms.permissions.iter().map(|each| KeyPermission::from(*each).name()).collect();
         let limits: Vec<String> = terms.daily_limits.iter().map(|limit| money.of(limit.amount, limit.asset)).collect();
         let limits = match (&limits[..], terms.asset_prefix.as_str()) {
+            ([], "") if names.contains(&"officer") && !terms.permissions.contains(&types::Permission::Capped) => {
+                "approvals without a limit".to_owned()
+            }
             ([], "") => "no spending".to_owned(),
             ([], prefix) => format!("asset codes that begin with {prefix}"),
             _ if terms.permissions.contains(&types::Permission::PayOnce) => {

@@ -117,6 +117,14 @@ fn the_cash_account_stays_open_and_follows_the_operator() {
 }
 
 #[test]
+fn a_pay_out_is_charged_once_whether_or_not_it_burns() {
+    bank()
+        .play(&format!("hold B {CASH} 6CZK | hold C {CASH} 6CZK"))
+        .ask(CASH, "cap,ann", &format!("charge B {CASH} 6; burn 6 CZK {CASH}"), "applied")
+        .ask(CASH, "cap,ann", &format!("charge C {CASH} 6"), "key_daily_limit");
+}
+
+#[test]
 fn a_request_is_charged_in_full_to_the_first_two_officers_with_room() {
     let limit = "key_daily_limit";
     bank()

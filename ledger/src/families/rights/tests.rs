@@ -51,6 +51,7 @@ fn a_grant_covers_one_prefix_of_one_bank_and_no_money() {
     SCRIPT.play(SHOP).play(
         "by A create TE1 YZ 0 => unauthorised | by A create TEA2 BK 0 => unauthorised | by A currency TEA3 YZ => unauthorised
          by A mint 1 TEA1 A; freeze B all => unauthorised | by A shop A T => unauthorised | shop B tea => asset_prefix_malformed
+         shop B TEA1 => asset_prefix_taken | shop B T | by B mint 1 TEA1 A => unauthorised | shop A TEA | unshop B
          shop B TEA => asset_prefix_taken | shop A CZ | by A mint 1 CZK A => unauthorised | by A mint 1 TEA1 A => unauthorised
          shop B TEA | by B mint 1 TEA1 A | unshop B | by B mint 1 TEA1 A => unauthorised | unshop B => no_shop_grant",
     );

@@ -7,11 +7,11 @@
 use super::NodeContext;
 use super::sync_status::{self, Standing};
 use crate::process::clock;
-use crate::process::status::Health;
+use crate::process::status::{Health, Progress};
 use std::collections::VecDeque;
 use std::fmt;
 use std::time::Duration;
-use syndic_types::numbers::{Height, Timestamp};
+use syndic_types::numbers::Height;
 use tokio::time::Instant;
 
 /// How long a final block may wait for its execution on a current node.
@@ -97,15 +97,6 @@ pub fn state_age(shared: &NodeContext) -> Duration {
 /// The time since the node last had all final blocks, or else since it started; `None` without a health monitor.
 pub fn outage(shared: &NodeContext) -> Option<Duration> {
     shared.board.progress().map(|progress| progress.confirmed.unwrap_or(progress.started).elapsed())
-}
-
-/// What the health monitor publishes about the node's progress.
-#[derive(Debug, Clone, Copy)]
-pub(crate) struct Progress {
-    started: Instant,
-    start_time: Timestamp,
-    /// The last moment at which the node heard where the chain stood, and whose blocks it has executed since.
-    confirmed: Option<Instant>,
 }
 
 /// Keeps [`Progress`] up to date.

@@ -2,7 +2,6 @@
 //! the publishing thread to respond.
 
 use super::machines::Machines;
-use crate::context::freshness::Progress;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::sync::Mutex;
@@ -16,6 +15,15 @@ use syndic_types::numbers::{Epoch, Height, Timestamp, View};
 use syndic_types::signature::PublicKey;
 use syndic_types::validator_set::ValidatorIndex;
 use tokio::time::Instant;
+
+/// The node's progress, as the health monitor publishes it.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Progress {
+    pub(crate) started: tokio::time::Instant,
+    pub(crate) start_time: Timestamp,
+    /// The last moment at which the node heard where the chain stood, and whose blocks it has executed since.
+    pub(crate) confirmed: Option<tokio::time::Instant>,
+}
 
 /// The findings of the health monitor.
 #[derive(Debug, Clone, Default)]

@@ -34,6 +34,20 @@ fn a_grant_to_a_key_is_found_after_a_key_change_and_ends_with_a_recovery() {
 }
 
 #[test]
+fn a_recovery_names_a_grant_whose_shop_is_unknown_and_no_prefix_overlaps_another() {
+    let scene = Scene::start();
+    let lost = scene.run("keys new --unprotected --out lost.key").done().out.trim().to_owned();
+    scene.done(&format!("restricted-key grant AB {lost} --allow campaign --asset-prefix BAKE {BANK}"));
+    let said = scene.run(&format!("key-recovery start $A --holder {lost} {BANK}")).done();
+    assert!(said.err.contains(&format!("restricted-key revoke AB {lost}")), "{said:?}");
+    scene.done(&format!("shop grant AB83-3003 --asset-prefix CAFE2 {BANK}"));
+    assert_eq!(
+        scene.run(&format!("shop grant $A --asset-prefix CAFE {BANK} --json")).json()["code"],
+        "asset_prefix_taken"
+    );
+}
+
+#[test]
 fn a_renewed_officer_keeps_the_limit_and_a_blocked_request_says_so() {
     let scene = Scene::start();
     let add = |name: &str| format!("staff add AB net/keys/{name}.key --role officer {BANK}");
@@ -44,4 +58,6 @@ fn a_renewed_officer_keeps_the_limit_and_a_blocked_request_says_so() {
     scene.run("asset mint DEM 11 --to $A --for-approval big $BOB");
     scene.run("approval approve AB big --yes $BOB --key net/keys/carol.key");
     assert_eq!(scene.done("approval show AB big")["blocked"]["code"], "key_daily_limit");
+    scene.run("account freeze AB98-9999999999999999903 --for-approval cash $BOB");
+    assert_eq!(scene.done("approval show AB cash")["status"], "pending");
 }

@@ -133,6 +133,8 @@ fn prune(network: &mut Network, place: usize) {
     store.prune(&BatchStore::open(&data, genesis.chain()).unwrap(), 2_000, || true).unwrap().unwrap();
     store.close().unwrap();
     drop(store);
+    let config = network.nodes[place].directory.join("node.toml");
+    std::fs::write(&config, std::fs::read_to_string(&config).unwrap() + "\nrecent_history_days = 0\n").unwrap();
     network.nodes[place].start();
 }
 
@@ -168,9 +170,10 @@ fn every_answer_equals_that_of_a_current_archive_or_is_marked_or_refused() {
     network.nodes[0].serve_replicas(&[&replica]);
     check_current(&network, near, "restored and caught up", &questions);
 
-    prune(&mut network, 3);
-    check_current(&network, 3, "pruned", &questions);
-    assert!(network.nodes[3].first_height() > 1);
+    wait_current(&network, far);
+    prune(&mut network, far);
+    check_current(&network, far, "pruned", &questions);
+    assert!(network.nodes[far].first_height() > 1);
 
     Node::kill_all(&mut network.nodes[2..4]);
     check_stale(&network, 0, "halted", &questions);
