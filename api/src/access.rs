@@ -189,7 +189,7 @@ impl Access {
     /// As for [`Self::open`].
     #[doc(hidden)]
     pub fn open_for(config: &Config) -> Result<Self, RunError> {
-        let revocations = revocations::Revocations::read(&config.data).map_err(said)?;
+        let revocations = revocations::Revocations::for_node(config).map_err(said)?;
         Self { revocations, ..Self::load_for(config)? }.with_log()
     }
 

@@ -4,11 +4,13 @@
 
 pub(crate) mod cases;
 pub(crate) mod follow;
+mod machines;
 mod outcome;
 pub(crate) mod requests;
 pub(crate) mod status;
 pub(crate) mod upkeep;
 
+pub use machines::{NOT_SHARED, stray_machine};
 pub use requests::{FILES, import_files};
 pub use upkeep::move_embedded;
 
@@ -22,10 +24,6 @@ use syndic_bank_store::{Error, Page, Store};
 
 /// How long a request waits for its turn at the store.
 const TURN_PATIENCE: Duration = Duration::from_secs(10);
-
-/// Why the lists of a bank with several machines and no shared database are partial.
-pub const NOT_SHARED: &str = "the bank has several machines, and each has only the records that it received: set \
-    `bank_database` to the same PostgreSQL database on all of them";
 
 fn unavailable() -> Failure {
     Failure::new(ProblemKind::NotReady, "the bank store is not available")
@@ -66,16 +64,5 @@ impl Api {
             work(&api, &api.bank_store)
         })
         .await
-    }
-
-    /// Why this node's store may lack records that the bank has received.
-    pub(crate) fn unshared_records(&self) -> Option<String> {
-        if self.bank_store.is_shared() {
-            return Store::found_in(&self.shared.data)
-                .map(|_| "this machine is still moving its records to the database".to_owned());
-        }
-        let machines = self.shared.board.machines();
-        let is_alone = machines.upstreams.is_empty() && machines.replicas.is_empty() && machines.partner.is_none();
-        (!is_alone).then(|| NOT_SHARED.to_owned())
     }
 }

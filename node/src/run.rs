@@ -93,6 +93,9 @@ async fn run_with(
     let listeners = Listeners::bind(&access).await.inspect_err(|_| stores.close_unused())?;
     let own_key = OwnKey::of(&config, &identity, stores.members.node_key_of(&config.institution))
         .inspect_err(|_| stores.close_unused())?;
+    if let Some(key) = own_key.link_key().or(config.is_replica().then(|| identity.node_key.public())) {
+        access.set_machine_key(key);
+    }
     stores.members.standbys().configure(&config);
     let named = members::named_keys(&config, identity.set.chain(), stores.chain.head().height);
     let named_keys = members::unknown_keys(&stores.chain, &named).inspect_err(|_| stores.close_unused())?;

@@ -1,7 +1,7 @@
 //! Where a configuration keeps the bank store, and whether it works. Internal to Syndic's crates.
 
 use std::path::Path;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use syndic_api_schema::time_text::duration;
 use syndic_bank_store::{Error, Postgres, Server, Settings, Store};
 use syndic_node_core::config::Config;
@@ -10,18 +10,30 @@ use syndic_node_core::process::run_error::{RunError, said};
 use syndic_types::calendar::DAY;
 use syndic_types::genesis::ChainId;
 use syndic_types::institution::InstitutionCode;
+use syndic_types::signature::PublicKey;
 
 pub(crate) struct StoreSettings {
     server: Option<Arc<Server>>,
     is_private_ledger: bool,
     /// How long a closed account's records and tills' records are kept, in milliseconds.
     pub(crate) retention: u64,
+    /// Connected machines that are not the bank's.
+    pub(crate) outsiders: Vec<PublicKey>,
+    /// The key of a replica, or the link key of a second machine.
+    pub(crate) machine_key: OnceLock<PublicKey>,
     fault: Mutex<Option<String>>,
 }
 
 impl Default for StoreSettings {
     fn default() -> Self {
-        Self { server: None, is_private_ledger: false, retention: 1825 * DAY, fault: Mutex::default() }
+        Self {
+            server: None,
+            is_private_ledger: false,
+            retention: 1825 * DAY,
+            outsiders: Vec::new(),
+            machine_key: OnceLock::new(),
+            fault: Mutex::default(),
+        }
     }
 }
 
@@ -41,6 +53,14 @@ pub fn embedded_store_of(config: &Config) -> Result<Store, RunError> {
     Ok(StoreSettings::embedded(config).store(&config.data, config.institution, read_chain(config)?))
 }
 
+impl super::Access {
+    /// Sets the key by which the bank's other machines know this one, unless that is the institution's node key.
+    #[doc(hidden)]
+    pub fn set_machine_key(&self, key: PublicKey) {
+        let _ = self.bank_store.machine_key.set(key);
+    }
+}
+
 impl StoreSettings {
     fn embedded(config: &Config) -> Self {
         Self { is_private_ledger: !config.setting("gateways").is_empty(), ..Self::default() }
@@ -58,7 +78,12 @@ impl StoreSettings {
             needs_tls: true,
         };
         let retention = duration(config.setting("bank_retention"));
+        let outsiders =
+            config.setting("bank_outsiders").split(',').map(str::trim).filter(|key| !key.is_empty()).map(str::parse);
         Ok(Self {
+            outsiders: outsiders
+                .collect::<Result<_, _>>()
+                .map_err(|_| said(config.bad_setting("bank_outsiders", "expected node keys")))?,
             server: (!settings.text.is_empty())
                 .then(|| Server::new(&settings).map(Arc::new))
                 .transpose()

@@ -181,6 +181,7 @@ impl Gate {
             }
             (Presented::Nothing | Presented::Signed(_) | Presented::Staff(_), _) => return Err(no_credential()),
         };
+        access.revocations.check_known()?;
         if real_time().get() >= credential.expires.0 {
             return Err(
                 unauthenticated("the credential has expired").with_hint("ask the node's operator for a new one")

@@ -3,13 +3,17 @@
 //! Authentication reads only this copy, and never waits for the bank store. The file is only appended to, a line for each.
 
 use super::credentials::{Credential, Proof};
+use crate::server::error::Failure;
 use std::collections::BTreeSet;
 use std::fs::File;
 use std::io::{self, ErrorKind, Write};
 use std::os::unix::fs::OpenOptionsExt;
 use std::path::{Path, PathBuf};
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Mutex, MutexGuard, PoisonError};
+use syndic_api_schema::problem::ProblemKind;
 use syndic_bank_store::{Error, Store};
+use syndic_node_core::config::Config;
 
 /// A proof, and the time up to which the credentials that were created with it are revoked.
 type Revocation = (String, u64);
@@ -19,6 +23,8 @@ type Revocation = (String, u64);
 pub struct Revocations {
     path: Option<PathBuf>,
     known: Mutex<BTreeSet<Revocation>>,
+    /// Set while a store may have revocations, and the machine has never had a copy.
+    lacks_copy: AtomicBool,
 }
 
 fn name_of(proof: &Proof) -> String {
@@ -34,8 +40,23 @@ impl Revocations {
     /// # Errors
     /// The disk fails.
     pub fn read(data: &Path) -> io::Result<Self> {
-        let own = Self { path: Some(data.join("revoked-credentials")), known: Mutex::default() };
+        let own = Self { path: Some(data.join("revoked-credentials")), ..Self::default() };
         own.reread().map(|_| own)
+    }
+
+    /// Reads those of a node that is about to serve.
+    pub(super) fn for_node(config: &Config) -> io::Result<Self> {
+        let has_store = !config.setting("bank_database").is_empty() || Store::found_in(&config.data).is_some();
+        Self::read(&config.data).map(|own| Self { lacks_copy: (has_store && !own.exist()).into(), ..own })
+    }
+
+    /// Refuses to authenticate on a new or restored machine that has not reached the store yet.
+    pub(super) fn check_known(&self) -> Result<(), Failure> {
+        if self.lacks_copy.load(Ordering::SeqCst) {
+            let detail = "this machine has not yet read from the bank store which credentials are revoked";
+            return Err(Failure::new(ProblemKind::NotReady, detail).with_hint("retry, or use another node"));
+        }
+        Ok(())
     }
 
     fn known(&self) -> MutexGuard<'_, BTreeSet<Revocation>> {
@@ -59,14 +80,14 @@ impl Revocations {
 
     fn append(&self, new: &[Revocation]) -> io::Result<()> {
         self.known().extend(new.iter().cloned());
-        let Some(path) = self.path.as_ref().filter(|_| !new.is_empty()) else { return Ok(()) };
+        let Some(path) = self.path.as_ref().filter(|path| !new.is_empty() || !path.exists()) else { return Ok(()) };
         let lines: String = new.iter().map(|each| format!("\n{}", serde_json::json!(each))).collect();
         let mut file = File::options().append(true).create(true).mode(0o600).open(path)?;
         file.write_all(lines.as_bytes()).and_then(|()| file.sync_all())?;
         path.parent().map_or(Ok(()), |data| File::open(data)?.sync_all())
     }
 
-    /// Whether the machine has recorded any.
+    /// Whether the machine has a copy.
     pub fn exist(&self) -> bool {
         self.path.as_deref().is_some_and(Path::exists)
     }
@@ -93,6 +114,8 @@ impl Revocations {
         let (stored, known) = (self.reread()?, self.known().clone());
         let mut new = store.exchange_revocations(&known)?;
         new.extend(known.difference(&stored).cloned());
-        Ok(self.append(&new)?)
+        let appended = self.append(&new);
+        self.lacks_copy.store(false, Ordering::SeqCst);
+        Ok(appended?)
     }
 }

@@ -228,14 +228,7 @@ pub fn import_files(store: &Store, data: &Path, is_move: bool) -> Result<usize, 
         paths.push(path);
     }
     for some in rows.chunks(PAGE_LENGTH) {
-        store.write(|session| {
-            for row in some {
-                if row.account.is_empty() || session.customer(&row.account)?.erased.is_none() {
-                    session.put_request(row)?;
-                }
-            }
-            Ok::<_, Error>(())
-        })?;
+        store.write(|session| some.iter().try_for_each(|row| session.put_request(row)))?;
     }
     if is_move {
         paths.iter().try_for_each(fs::remove_file)?;

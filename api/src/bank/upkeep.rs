@@ -1,6 +1,7 @@
 //! The bank store's background work: migration, following the chain, retention, and sharing revocations.
 
 use super::follow::{self, Coverage};
+use super::machines;
 use super::requests::{self, FILES};
 use crate::query::Api;
 use crate::server::error::Failure;
@@ -8,6 +9,7 @@ use std::path::Path;
 use std::sync::Weak;
 use std::time::Duration;
 use syndic_bank_store::{DIRECTORY, Error, Store};
+use syndic_node_core::context::freshness::Stale;
 use syndic_node_core::process::clock;
 
 const INTERVAL: Duration = Duration::from_secs(1);
@@ -21,20 +23,19 @@ const IMPORTING: &str = "importing";
 pub(crate) async fn run(api: Weak<Api>) {
     let mut reviewed = 0;
     // The conversion of an error logs it.
-    let upkeep = move |api: &Api, is_current| drop(keep_up(api, is_current, &mut reviewed));
-    let revocations = |api: &Api, _| {
-        let result = api.access.revocations.exchange(&api.bank_store);
+    let upkeep = move |api: &Api| drop(keep_up(api, &mut reviewed));
+    let revocations = |api: &Api| {
+        let result = api.access.revocations.exchange(&api.bank_store).and_then(|()| machines::announce(api));
         api.access.bank_store.note_fault(result.as_ref().err());
     };
     tokio::join!(repeat(&api, upkeep), repeat(&api, revocations));
 }
 
-async fn repeat(api: &Weak<Api>, mut work: impl FnMut(&Api, bool) + Send + 'static) {
+async fn repeat(api: &Weak<Api>, mut work: impl FnMut(&Api) + Send + 'static) {
     while let Some(api) = api.upgrade().filter(|api| !*api.shared.stopping.borrow()) {
         if is_in_use(&api) {
-            let is_current = api.await_current().await.is_ok();
             let step = tokio::task::spawn_blocking(move || {
-                work(&api, is_current);
+                work(&api);
                 work
             });
             let Ok(returned) = step.await else { return };
@@ -59,7 +60,7 @@ fn unless_stopping(api: &Api) -> Result<(), Error> {
     if *api.shared.stopping.borrow() { Err(Error("the node is stopping".to_owned())) } else { Ok(()) }
 }
 
-fn keep_up(api: &Api, is_current: bool, reviewed: &mut u64) -> Result<(), Failure> {
+fn keep_up(api: &Api, reviewed: &mut u64) -> Result<(), Failure> {
     let (store, data, now) = (&api.bank_store, &api.shared.data, clock::now().get());
     if api.shared.board.is_resting() {
         return Ok(());
@@ -71,7 +72,7 @@ fn keep_up(api: &Api, is_current: bool, reviewed: &mut u64) -> Result<(), Failur
     }
     import_names(api)?;
     let is_due = now.saturating_sub(*reviewed) >= REVIEW_INTERVAL;
-    if !is_current || !(is_due || follow::staffed_since(api)?.is_some()) {
+    if Stale::of(&api.shared).is_some() || !(is_due || follow::staffed_since(api)?.is_some()) {
         return Ok(());
     }
     follow::check_chain(api, now)?;
@@ -108,12 +109,17 @@ pub fn move_embedded(
     Ok(count)
 }
 
-/// Makes the names of the `customer_names` file searchable, once after each start and reload.
+/// Makes the names of the `customer_names` file searchable, after each start, reload and restore.
 fn import_names(api: &Api) -> Result<(), Error> {
     let (store, names) = (&api.bank_store, &api.access.names);
-    let Some(load) = names.unimported() else { return Ok(()) };
+    let load = names.unimported();
     let records = names.records();
     let digest = records.as_ref().map_or("", |records| records.digest());
+    // A restored database lacks the mark. Comparing the digests would make two machines with different files take turns.
+    let mark = format!("{NAMES} {digest}");
+    if load.is_none() && (records.is_none() || !store.read(|session| session.setting(&mark))?.is_empty()) {
+        return Ok(());
+    }
     // Names in a shared store may be from another machine's file.
     if (records.is_some() || !store.is_shared()) && store.read(|session| session.setting(NAMES))? != digest {
         let file = records.as_ref().map(|records| records.by_account()).unwrap_or_default();
@@ -123,9 +129,9 @@ fn import_names(api: &Api) -> Result<(), Error> {
             unless_stopping(api)?;
             after = store.import_names(&file, &last)?;
         }
-        store.write(|session| session.set(NAMES, digest))?;
+        store.write(|session| session.set(NAMES, digest).and_then(|()| session.set(&mark, "imported")))?;
     }
-    names.note_imported(load);
+    load.into_iter().for_each(|load| names.note_imported(load));
     Ok(())
 }
 

@@ -147,9 +147,12 @@ pub(super) fn marked(answer: impl serde::Serialize) -> Response {
 
 fn find(api: &Api, reference: &str, is_for_staff: bool) -> Result<BankRequest, Failure> {
     let Some(row) = api.bank_store.read(|session| requests::named(session, reference))? else {
-        let reason = api.unshared_records();
-        let kind =
-            if reason.is_some() && api.bank_store.is_shared() { ProblemKind::NotReady } else { ProblemKind::NotFound };
+        let reason = api.unshared_records()?;
+        let kind = if api.bank_store.is_shared() && Store::found_in(&api.shared.data).is_some() {
+            ProblemKind::NotReady
+        } else {
+            ProblemKind::NotFound
+        };
         let reason = reason.as_deref().unwrap_or("it does not exist, or its retention period has passed");
         return Err(Failure::new(kind, format!("request not found: {reason}")));
     };
@@ -175,7 +178,7 @@ fn page(
 ) -> Result<MarkedRequestPage, Failure> {
     let (view, account) = (LedgerView::of(api)?, query.account.as_ref().map(|account| account.0.to_string()));
     let open_at = (query.open == Some(true)).then(|| clock::now().get());
-    let mut page = MarkedRequestPage { requests: Vec::new(), next: None, partial: api.unshared_records() };
+    let mut page = MarkedRequestPage { requests: Vec::new(), next: None, partial: api.unshared_records()? };
     loop {
         let (rows, next) =
             api.bank_store.read(|session| session.requests(account.as_deref(), open_at, after.as_deref()))?;

@@ -53,7 +53,7 @@ pub(crate) async fn list_cases(
     let account = query.account.map(|own| own.0.to_string());
     let list = move |api: &Api, store: &Store| {
         let (partial, view) =
-            (catch_up(api)?.gap().or(api.unshared_records().filter(|_| is_staff)), LedgerView::of(api)?);
+            (catch_up(api)?.gap().or(api.unshared_records()?.filter(|_| is_staff)), LedgerView::of(api)?);
         let (all, next) = store
             .read(|session| session.cases(account.as_deref(), query.open == Some(true), query.after.as_deref()))?;
         let cases =
@@ -147,7 +147,7 @@ pub(crate) async fn list_staff_actions(
             Coverage::NoStaff => {
                 Some("transactions are listed once `syndic staff add` has opened the cash account".to_owned())
             }
-            coverage => coverage.gap().or(api.unshared_records()),
+            coverage => coverage.gap().or(api.unshared_records()?),
         };
         let subject = query.account.map(|account| account.0.to_string()).or(query.by);
         let (all, next) = store.read(|session| session.actions(subject.as_deref(), query.after.as_deref()))?;

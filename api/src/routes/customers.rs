@@ -143,10 +143,10 @@ pub(crate) async fn export_customer(
         let (partial, id, view) = (partial.or(catch_up(api)?.gap()), account.to_string(), LedgerView::of(api)?);
         let mut export =
             CustomerExport { customer, partial, requests: Vec::new(), cases: Vec::new(), actions: Vec::new() };
-        store.write(|session| log(session, &author, "export", account))?;
+        store.write(|session| session.adopt_sign_ups(&id).and_then(|()| log(session, &author, "export", account)))?;
         for row in store.read(|session| all_pages(|after| session.requests(Some(&id), None, after)))? {
-            // Any other request has a stranger's personal data.
-            if row.sender == id || row.state == RequestState::Kept {
+            // A recovery that was not approved may have a stranger's personal data.
+            if row.class != "recovery" || row.state == RequestState::Kept {
                 export.requests.extend(requests::describe(api, &view, &row, true)?);
             }
         }
@@ -186,16 +186,17 @@ pub(crate) async fn erase_customer(
             ));
         }
         let before = details(api, account)?;
-        if before.customer.erased.is_none() {
-            if !before.erasure_obstacles.is_empty() {
-                let detail = format!("nothing was erased, because of: {}", before.erasure_obstacles.join(", "));
-                return Err(Failure::malformed(detail).with_status(StatusCode::CONFLICT));
-            }
-            store.write(|session| {
-                log(session, &author, "erasure", account)?;
-                session.erase(&account.to_string(), clock::now().get())
-            })?;
+        let is_first = before.customer.erased.is_none();
+        if is_first && !before.erasure_obstacles.is_empty() {
+            let detail = format!("nothing was erased, because of: {}", before.erasure_obstacles.join(", "));
+            return Err(Failure::malformed(detail).with_status(StatusCode::CONFLICT));
         }
+        store.write(|session| {
+            if is_first {
+                log(session, &author, "erasure", account)?;
+            }
+            session.erase(&account.to_string(), clock::now().get())
+        })?;
         store.purge()?;
         details(api, account)
     };
@@ -250,7 +251,7 @@ fn log(session: &Session, author: &Author, kind: &str, account: AccountId) -> Re
 
 fn missing_customers(api: &Api, coverage: Coverage) -> Result<Option<String>, Failure> {
     let importing = upkeep::is_importing(api)?.then(|| "the `customer_names` file is still being imported".to_owned());
-    Ok(api.unshared_records().or(importing).or(coverage.gap().filter(|_| coverage == Coverage::Reading)))
+    Ok(api.unshared_records()?.or(importing).or(coverage.gap().filter(|_| coverage == Coverage::Reading)))
 }
 
 fn details(api: &Api, account: AccountId) -> Result<CustomerDetails, Failure> {
@@ -271,7 +272,11 @@ fn details(api: &Api, account: AccountId) -> Result<CustomerDetails, Failure> {
         ("case", store.read(|session| may_have_case(session, &id))?),
         ("request", !store.read(|session| session.requests(Some(&id), Some(now), None))?.0.is_empty()),
         ("retention", retained_until.is_some_and(|until| now < until.0)),
-        ("names-file", !customer.listed_names.is_empty()),
+        (
+            "names-file",
+            !customer.listed_names.is_empty()
+                || api.access.names.records().is_some_and(|file| file.name_of(account).is_some()),
+        ),
     ];
     let erasure_obstacles =
         obstacles.iter().filter(|(_, applies)| *applies).map(|(name, _)| (*name).to_owned()).collect();

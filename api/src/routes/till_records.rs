@@ -82,7 +82,7 @@ pub(crate) async fn list_till_records(
     check_bank(&api, query.account.0)?;
     let list = move |api: &Api, store: &Store| {
         let (records, next) = store.read(|session| session.till_records(&query))?;
-        Ok(TillRecordPage { records, next, partial: api.unshared_records() })
+        Ok(TillRecordPage { records, next, partial: api.unshared_records()? })
     };
     api.with_bank_store(list).await.map(marked)
 }

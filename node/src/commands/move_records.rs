@@ -12,7 +12,10 @@ use syndic_storage::ChainStore;
 
 /// Whether the configuration names another machine of the node's own institution.
 pub(super) fn has_other_machines(config: &Config) -> bool {
-    ["upstream", "replicas", "link_key"].iter().any(|key| !config.setting(key).is_empty())
+    let mut keys = config.replicas().into_iter().chain(config.upstreams().into_iter().map(|peer| peer.key));
+    keys.any(|key| !config.setting("bank_outsiders").contains(&key.to_string()))
+        || !config.setting("link_key").is_empty()
+        || (!config.setting("gateways").is_empty() && !config.peers.is_empty())
         || config
             .setting("standby_peers")
             .split(',')

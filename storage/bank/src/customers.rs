@@ -1,8 +1,8 @@
 //! Customers' records, and their erasure.
 
-use crate::search::terms_of;
 use crate::session::{Error, LAST, Row, Session, Value, parameters, values};
 use crate::store::Store;
+use crate::terms::terms_of;
 use std::collections::BTreeMap;
 use syndic_api_schema::bank_records::Customer;
 use syndic_api_schema::number::Whole;
@@ -79,8 +79,10 @@ impl Session {
         self.change_customers(&[account.to_owned()], &|_, own| {
             *own = Customer { closed: own.closed, ..erased.clone() }
         })?;
+        self.adopt_sign_ups(account)?;
+        let references = self.rows("DELETE FROM requests WHERE account = $1 RETURNING reference", &values![account])?;
+        self.insert("erased_requests", &references, "DO NOTHING")?;
         for rows in [
-            "requests WHERE account = $1",
             "till_records WHERE account = $1",
             "case_steps WHERE kind = 'note' AND case_id IN (SELECT id FROM cases WHERE account = $1)",
         ] {

@@ -16,6 +16,7 @@ mod revocations;
 mod search;
 mod session;
 mod store;
+mod terms;
 mod tills;
 
 #[cfg(test)]

@@ -8,10 +8,11 @@ use syndic_api_schema::bank_records::Customer;
 /// The rows that one transaction merges.
 const STEP: usize = 200;
 /// The tables in the order of merging. `scanned` is last, because it says that the others are complete.
-pub(crate) const TABLES: [&str; 10] = [
+pub(crate) const TABLES: [&str; 11] = [
     "customers",
     "cases",
     "case_steps",
+    "erased_requests",
     "requests",
     "actions",
     "action_subjects",
@@ -84,6 +85,8 @@ impl Store {
         for some in erased.chunks(STEP) {
             self.write(|session| some.iter().try_for_each(|account| session.erase(account, 0)))?;
         }
+        let erased = "DELETE FROM requests WHERE reference IN (SELECT reference FROM erased_requests)";
+        self.write(|session| session.run(erased, values![]))?;
         Ok(count)
     }
 }

@@ -65,13 +65,27 @@ fn read(row: &mut Row) -> Result<Request, Error> {
 }
 
 impl Session {
-    /// Stores a request, or its decision.
+    /// Stores a request, or its decision, unless its customer was erased.
     pub fn put_request(&self, request: &Request) -> Result<(), Error> {
         let Request { reference, place, account, class, sender, expires, kept_until, state, document, outcome } =
             request;
         let row =
             values![reference, place, account, class, sender, *expires, *kept_until, *state as u64, document, outcome];
+        let erased = "(SELECT 1 FROM erased_requests WHERE reference = $1
+            UNION SELECT 1 FROM customers WHERE account = $2 AND erased > 0 AND $3 <> 'recovery') AS erased";
+        if self.count(erased, values![reference, account, class])? > 0 {
+            return self.run("DELETE FROM requests WHERE reference = $1", values![reference]);
+        }
         self.insert("requests", &[row], IF_LATER)
+    }
+
+    /// Files under an account the other sign-ups of the key for which it was opened.
+    pub fn adopt_sign_ups(&self, account: &str) -> Result<(), Error> {
+        let keys = "SELECT sender FROM requests WHERE account = $1 AND state = 2";
+        self.run(
+            &format!("UPDATE requests SET account = $1 WHERE account = '' AND sender IN ({keys})"),
+            values![account],
+        )
     }
 
     /// The request with a reference.

@@ -18,6 +18,8 @@ CREATE TABLE requests (
 CREATE INDEX requests_by_place ON requests (place);
 CREATE INDEX requests_by_state ON requests (state, place);
 CREATE INDEX requests_by_account ON requests (account, place);
+-- An older copy of a sign-up names no account, so it needs a tombstone of its own.
+CREATE TABLE erased_requests (reference TEXT PRIMARY KEY);
 
 -- An amount is in minor units, and can exceed a BIGINT.
 CREATE TABLE cases (

@@ -237,6 +237,11 @@ fn merging_keeps_erasures(store: &Store) {
         name(own, number, "Anna");
         request(own, &number.to_string(), number, RequestState::Kept);
     }
+    // A second sign-up of customer 1, which names no account.
+    let first = request(store, "1", 1, RequestState::Kept);
+    let second =
+        Request { reference: "again".to_owned(), account: String::new(), state: RequestState::Undecided, ..first };
+    [store, &other].iter().for_each(|own| own.write(|session| session.put_request(&second)).unwrap());
     sell(&other, "sale", 1, "a");
     debit(store, "paid");
     step(&other, "paid", "closed", 2, 0);

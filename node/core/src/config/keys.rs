@@ -133,6 +133,12 @@ pub const KEYS: &[Key] = &[
         meaning: "path of the file that holds the password for `bank_database`",
     },
     Key {
+        name: "bank_outsiders",
+        default: Some(""),
+        meaning: "comma-separated keys of connected machines that take no requests for the bank, such as an auditor's replica; \
+                  they need not share its `bank_database`",
+    },
+    Key {
         name: "bank_retention",
         default: Some("1825d"),
         meaning: "how long after an account's closing its holder's data cannot be erased, and how long tills' sales are kept",

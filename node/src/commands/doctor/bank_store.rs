@@ -3,7 +3,7 @@
 use super::{Doctor, Verdict};
 use crate::commands::move_records::has_other_machines;
 use syndic_api::access::bank_store::store_of;
-use syndic_api::bank::NOT_SHARED;
+use syndic_api::bank::{NOT_SHARED, stray_machine};
 use syndic_bank_store::Store;
 
 impl Doctor<'_> {
@@ -14,7 +14,11 @@ impl Doctor<'_> {
         let checked = embedded
             .iter()
             .try_for_each(|own| own.verify().and_then(|()| own.read(|session| store.check_owner(session))));
-        let reached = if store.is_shared() { store.write(|session| session.set("doctor", "")) } else { Ok(()) };
+        let reached = if store.is_shared() {
+            store.write(|session| session.set("doctor", "").and_then(|()| stray_machine(session)))
+        } else {
+            Ok(None)
+        };
         let (verdict, detail) = match (checked, reached, store.is_shared()) {
             (Err(error), ..) => (
                 Verdict::Failed,
@@ -27,6 +31,7 @@ impl Doctor<'_> {
                 Verdict::Warning,
                 "some records are still in the embedded store: restart the node, which moves them".to_owned(),
             ),
+            (_, Ok(Some(stray)), _) => (Verdict::Warning, stray),
             (.., true) => (Verdict::Ok, "PostgreSQL; it is not in the node's backups".to_owned()),
             _ if has_other_machines(self.config) => (Verdict::Warning, NOT_SHARED.to_owned()),
             _ => (Verdict::Ok, "embedded".to_owned()),

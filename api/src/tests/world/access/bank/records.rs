@@ -195,6 +195,11 @@ async fn lists_are_partial_with_another_machine_and_fail_alone_without_their_dat
         }
         assert_eq!(read(&down, Some(("AA", TELLER)), path).await.0, 503, "{path}");
     }
+    assert_eq!(
+        ask(&down.api, &down.token(Role::Reader, "AA", |_| {}), routes::STATUS, None).await.0,
+        503,
+        "it has no copy yet"
+    );
     assert_eq!(send(&down, &signed(&down, SHOP, &sign_up())).await.0, 503);
     assert_eq!(ask(&down.public, "", routes::TRANSACTIONS, Some(&down.signed(vec![transfer(1, 2, 1)]).1)).await.0, 202);
 }
