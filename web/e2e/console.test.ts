@@ -186,15 +186,19 @@ browserTest('cash, recovery and votes happen once, and only with a second office
   await send([reservation(account, payOut.reference, 700n)], [alice.signer]);
   await press(page, 'Approve');
   await sign(page, 'Send for approval');
-  // The ledger captures an earlier hold despite this freeze, so the console must stop the pay-out.
+  // A freeze stops the pay-out both before and after the debit.
   const bankKey = await operator();
-  await send([{ type: 'AccountFreeze', account, grade: 'HoldNew', reason: 'Under review' }], [bankKey]);
+  const freeze = () => send([{ type: 'AccountFreeze', account, grade: 'HoldNew', reason: 'Under review' }], [bankKey]);
+  await freeze();
   await page.waitForURL(/#\/approvals\/.+/);
   await visit(other.page, new URL(page.url()).hash);
   await see(other.page, '账户已被冻结，请勿付款');
   assert.equal(await button(other.page, '批准').count(), 0);
+  await assert.rejects(second(page, third), /account_frozen/);
+  await send([{ type: 'AccountUnfreeze', account }], [bankKey]);
   await second(page, third);
   await page.getByText('Carried out', { exact: true }).waitFor();
+  await freeze();
   await see(page, 'The account is frozen, so pay nothing out');
   assert.equal(await button(page, 'Claim the handover').count(), 0);
   await send([{ type: 'AccountUnfreeze', account }], [bankKey]);
@@ -399,7 +403,18 @@ browserTest(
     await checkScreen(page, 'console-give-back');
     await press(page, 'Stop the pay-out');
     await button(page, 'Send for approval').waitFor();
-    await press(page, 'Cancel');
+    await page.keyboard.press('Escape');
+
+    const unasked = sdk.approvalTerms({
+      owner: bank,
+      reference: `officer-${'0'.repeat(32)}`,
+      instructions: [{ type: 'AssetMint', asset, to: account, amount: 1n }],
+      expires: BigInt(Date.now() + 3_600_000),
+    });
+    await send([sdk.submitForApproval(unasked, free.publicKey), sdk.approve(unasked, free.publicKey)], [free]);
+    await visit(page, `#/approvals/${bank}/${unasked.reference}`);
+    await see(page, 'does not have the customer’s request');
+    assert.deepEqual([await button(page, 'Approve').count(), await button(page, 'Reject').count()], [0, 1]);
 
     // Colleagues continue: first with too much, and then beyond one's daily limit.
     for (const amount of [301n, 300n]) {

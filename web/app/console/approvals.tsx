@@ -1,6 +1,7 @@
 // Actions that wait in the ledger for a second officer.
 import { approvalInstructions, approve, rejectApproval } from '@syndic/sdk';
 import { useState } from 'preact/hooks';
+import type { BankRequest } from '../shared/bank.ts';
 import { refusalText, UserError } from '../shared/errors.ts';
 import { dateTime } from '../shared/format.ts';
 import { useLoad } from '../shared/hooks.ts';
@@ -62,7 +63,7 @@ const t = defineMessages(
     overLimit:
       'This exceeds the daily limit of an officer who approved it. It needs two officers with enough left, so another officer can approve it too. Otherwise it may be carried out after midnight UTC, when the limits start again.',
     submitterOnly: 'Only the officer who started a revocation can reject it.',
-    noRequest: 'This node has no record of the customer’s request. Ask the officer who started this for it.',
+    noRequest: 'This machine does not have the customer’s request, so the action cannot be checked against it. Reject it, or approve it at the machine that has the request.',
   },
   {
     none: '暂无待复核事项',
@@ -93,7 +94,7 @@ const t = defineMessages(
     overLimit:
       '该操作超出了某位已批准主管的每日限额。需有两位主管的剩余额度足够，可请其他主管再批准。否则，可能在 UTC 零点额度重置后执行。',
     submitterOnly: '停用或撤销事项只能由经办人本人否决。',
-    noRequest: '本节点没有该客户申请的记录，请向经办人核实。',
+    noRequest: '本服务器没有该客户的申请，无法核对此操作。请予以否决，或在存有该申请的服务器上批准。',
   },
 );
 
@@ -178,6 +179,13 @@ interface Address {
   reference: string;
 }
 
+/** An action that decides a customer's request is approved only after a comparison with that request. */
+async function requestObstacle(staff: Staff, approval: Approval, request: BankRequest | Outage | undefined) {
+  if (request instanceof Outage) return request.message;
+  if (!request) return t.noRequest;
+  return isOpen(approval) && (await departsFrom(staff, approval, request)) ? t.departs : undefined;
+}
+
 async function loadReview(staff: Staff, query: Address) {
   // The staff's credential also reads customers' approval requests, which are not the bank's to decide.
   const isOwn = query.owner === staff.bank.institution || query.owner === staff.bank.cash_account;
@@ -189,9 +197,8 @@ async function loadReview(staff: Staff, query: Address) {
     reference === undefined ? undefined : findRequest(staff, reference).catch(keepOutage),
   ]);
   const request = found instanceof Outage ? undefined : found;
-  const departs = request !== undefined && isOpen(approval) && (await departsFrom(staff, approval, request));
-  const obstacle = found instanceof Outage ? found.message : departs ? t.departs : obstacleOf(explained.effects);
-  return { ...explained, approval, request, obstacle, isRequestLost: reference !== undefined && !found };
+  const obstacle = reference === undefined ? undefined : await requestObstacle(staff, approval, found);
+  return { ...explained, approval, request, obstacle: obstacle ?? obstacleOf(explained.effects) };
 }
 
 type Review = NonNullable<Awaited<ReturnType<typeof loadReview>>>;
@@ -248,7 +255,7 @@ function Signing({ of, onDone }: { of: Review; onDone: () => void }) {
   );
 }
 
-function Progress({ of: { approval, isComplete, obstacle, isRequestLost } }: { of: Review }) {
+function Progress({ of: { approval, isComplete, obstacle } }: { of: Review }) {
   const staff = useStaff();
   const { status, blocked, meaning } = approval;
   return (
@@ -270,7 +277,6 @@ function Progress({ of: { approval, isComplete, obstacle, isRequestLost } }: { o
         )}
       </Notice>
       {obstacle && isOpen(approval) && <Notice tone="danger">{obstacle}</Notice>}
-      {isRequestLost && isOpen(approval) && <Notice tone="warning">{t.noRequest}</Notice>}
       {!isComplete && (
         <Notice tone="warning">
           <p>{t.unexplained}</p>

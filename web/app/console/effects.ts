@@ -138,7 +138,7 @@ async function holdEffect(staff: Staff, { hold, action }: Of<'Hold'>): Promise<E
   }
   if (action.type !== 'Capture') return undefined;
   const amount = await amountText(action.amount, found.asset);
-  // The ledger lets an earlier hold be captured despite a freeze of outgoing payments.
+  // Before protocol 5, the ledger lets an earlier hold be captured despite a freeze of outgoing payments.
   const isOwn = parseAccount(hold.payer).institution === staff.bank.institution;
   const obstacle = isOwn && (await isFrozen(staff, hold.payer)) ? w.frozenPayOut : undefined;
   return { ...(await about(staff, w.cashOut, hold.payer, [t.payee, hold.payee])), amount, isCashOut: true, obstacle };

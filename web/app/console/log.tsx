@@ -3,6 +3,7 @@ import { type Api, approvalInstructions, fromHex, type Instruction } from '@synd
 import type { ComponentChildren } from 'preact';
 import { dateTime } from '../shared/format.ts';
 import { defineMessages } from '../shared/i18n.ts';
+import { instructionsOf } from '../shared/instructions.ts';
 import { InstructionSentence } from '../shared/sentences/view.tsx';
 import { Empty, Row, Text } from '../shared/ui/index.ts';
 import { stepNames } from './case.tsx';
@@ -135,7 +136,7 @@ function lineOf(staff: Staff, each: Signed, all: Signed[]): ComponentChildren {
 function ActionRow({ action }: { action: Api['StaffAction'] }) {
   const staff = useStaff();
   const { kind, content, account, by, time } = action;
-  const all: Signed[] = content?.instructions_v5 ?? content?.all_instructions ?? content?.instructions ?? [];
+  const all = instructionsOf<Signed>(content);
   const lines = all.map((each) => lineOf(staff, each, all)).filter(Boolean);
   if (lines.length === 0)
     lines.push(
