@@ -32,7 +32,7 @@ async function setUp() {
   return { shop, customer, card, ...(await addTill(shop, card, 'Front counter')) };
 }
 
-async function addTill(shop: Holder, card: string, label: string) {
+async function addTill(shop: Holder, card: string | undefined, label: string) {
   const key = await generateSigner();
   const grants = tillGrants({
     owner: shop.account,
@@ -41,7 +41,7 @@ async function addTill(shop: Holder, card: string, label: string) {
     until: BigInt(Date.now() + 30 * 86_400_000),
     canReturn: true,
     refundLimits: [{ asset: network.currency, amount: REFUND_LIMIT }],
-    cardLimits: [{ asset: card, amount: 10_000n }],
+    cardLimits: card ? [{ asset: card, amount: 10_000n }] : [],
   });
   await send(grants, [shop.signer]);
   return { key, link: `cashier#pair=${shop.account}.${toHex(key.seed)}` };
@@ -197,7 +197,8 @@ browserTest('a voucher that is returned or removed during its sale leaves the bi
   await enterCode(page, (await present(customer, discount)).shortCode);
   await shows(page, 'only €2.00 instead of €5.00', 'Discounts come before gift cards');
   assert.equal((await api.get('/v1/vouchers/{asset}', { path: { asset: discount } })).redeemed, '0');
-  for (const name of ['Use it up for €2.00', 'Edit the sale', 'Remove Birthday card', 'Remove']) await press(page, name);
+  for (const name of ['Use it up for €2.00', 'Edit the sale', 'Remove Birthday card', 'Remove'])
+    await press(page, name);
   await shows(page, 'Charge €52.00');
   assert.equal(await balanceOf(customer.account, discount), 1n);
 });
@@ -324,6 +325,22 @@ browserTest('sells a gift card, prints its receipt, and closes the day by till a
   await assert.rejects(send([money], [key, await signerOf(cardSeedOf(key.seed))]), /daily limit/);
 });
 
+/** Returns the number of a new cash sale. */
+async function sell(page: Page, total: string): Promise<string> {
+  await fill(page, 'Bill total', total);
+  await press(page, 'Paid in cash');
+  await shows(page, `Paid €${total}.00`);
+  const number = await saleNumber(page);
+  await press(page, 'Next sale');
+  return number;
+}
+
+async function count(page: Page, expected: string): Promise<void> {
+  for (const name of ['Today', 'Close the day']) await press(page, name);
+  await shows(page, `Cash expected €${expected}.00`);
+  await fill(page, 'Cash counted', expected);
+}
+
 /** A cash sale and the close of its day, as release 0.3.0 stored them. */
 function earlierJournal({ account }: Holder): Record<string, unknown> {
   const [at, unit] = [Date.now() - 86_400_000, { asset: network.currency, decimals: 2, name: 'Euro' }];
@@ -340,30 +357,18 @@ function earlierJournal({ account }: Holder): Record<string, unknown> {
 browserTest('two browsers of one till report and refund each sale once, also after an outage', async ({ open }) => {
   const { shop, link } = await setUp();
   const { page } = await open('cashier');
-  const sell = async (total: string): Promise<string> => {
-    await fill(page, 'Bill total', total);
-    await press(page, 'Paid in cash');
-    await shows(page, `Paid €${total}.00`);
-    const number = await saleNumber(page);
-    await press(page, 'Next sale');
-    return number;
-  };
-  const count = async (device: Page, expected: string): Promise<void> => {
-    for (const name of ['Today', 'Close the day']) await press(device, name);
-    await shows(device, `Cash expected €${expected}.00`);
-    await fill(device, 'Cash counted', expected);
-  };
   await page.evaluate((values) => {
-    for (const [key, value] of Object.entries(values)) localStorage.setItem(`syndic.store.${key}`, JSON.stringify(value));
+    for (const [key, value] of Object.entries(values))
+      localStorage.setItem(`syndic.store.${key}`, JSON.stringify(value));
   }, earlierJournal(shop));
   await page.reload();
   await page.goto(new URL(link, page.url()).href);
-  const number = await sell('20');
+  const number = await sell(page, '20');
   await eventually(async () => assert.equal((await recordsOf(shop)).length, 3));
 
   const problem = { status: 503, code: 'not-ready', detail: 'the bank store is down' };
   await page.route(/till-records/, (route) => route.fulfill({ status: 503, json: problem }));
-  await sell('9');
+  await sell(page, '9');
   await shows(page, '1 record is not yet saved at the bank');
   await review(page, 'till-unsent');
   await findSale(page, number);
@@ -400,4 +405,31 @@ browserTest('two browsers of one till report and refund each sale once, also aft
   await shows(page, 'Day closed');
   await press(fresh, 'Confirm and close');
   await shows(fresh, 'just closed');
+});
+
+browserTest('at another bank’s node, a till refunds and closes from its own journal, once', async ({ open }) => {
+  const shop = await newMerchant({ institution: network.otherInstitution });
+  const { link } = await addTill(shop, undefined, 'Stall');
+  const { page, newTab } = await open(link, { listener: 'loopback' });
+  await findSale(page, await sell(page, '8'));
+  await press(page, 'Refund');
+  await fill(page, 'Amount to refund', '3');
+  for (const name of ['Confirm the refund', 'Done']) await press(page, name);
+  await shows(page, 'only this browser has the till’s records');
+  const tab = await newTab('cashier');
+  for (const each of [page, tab]) await count(each, '5');
+  await press(page, 'Confirm and close');
+  await shows(page, 'Day closed');
+  await press(tab, 'Confirm and close');
+  await shows(tab, 'just closed');
+
+  await page.route(/\/v1\//, async (route) => {
+    const response = await route.fetch();
+    await route.fulfill({ response, headers: { ...response.headers(), 'syndic-stale': 'behind' } });
+  });
+  await page.reload();
+  await shows(page, 'This page may be out of date');
+  await review(page, 'till-stale');
+  await page.unrouteAll({ behavior: 'ignoreErrors' });
+  await page.getByText('This page may be out of date').waitFor({ state: 'detached' });
 });

@@ -1,15 +1,18 @@
 // Keeps the journal in the bank store. Sales go there in the background. A counter refund and a close count only once
 // the store has accepted them, because another browser with the same pairing link could make them too.
-import type { Api } from '@syndic/sdk';
+// Another bank's node keeps no records for the shop. There, the browser's journal is the only copy, and decides alone.
+import { type Api, parseAccount } from '@syndic/sdk';
+import { loadBank } from '../shared/bank.ts';
 import { isTransient, UserError } from '../shared/errors.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { ledgerNow } from '../shared/ledger.ts';
+import { cached, ledgerNow } from '../shared/ledger.ts';
 import { store, withLock } from '../shared/store.ts';
 import type { Close } from './day.ts';
 import {
   changeCloses,
   changeRecord,
   type CounterTender,
+  forgetOldRecords,
   journalChanged,
   journalStart,
   loadCloses,
@@ -22,7 +25,8 @@ import { isKeyRejected } from './takings.ts';
 
 const t = defineMessages(
   {
-    changed: 'This sale was just refunded or voided in another tab or browser. Hand nothing back, and open the sale again.',
+    changed:
+      'This sale was just refunded or voided in another tab or browser. Hand nothing back, and open the sale again.',
     closed: 'The day was just closed in another tab or browser.',
     unreachable: 'This needs the till’s records at the bank, which cannot be reached now. Try again later.',
     unconfirmed: 'The bank has not confirmed this refund. Hand nothing back yet. Stay on this screen, and try again.',
@@ -55,6 +59,11 @@ const required = <T>(work: Promise<T>, text = t.unreachable): Promise<T> =>
   work.catch((error: unknown) => {
     throw isTransient(error) ? new UserError(text) : error;
   });
+
+const banks = new Map<string, Promise<boolean>>();
+
+const isAtOwnBank = ({ account }: Till): Promise<boolean> =>
+  cached(banks, account, async () => (await loadBank()).institution === parseAccount(account).institution);
 
 /** A record only grows, so this tells whether the bank has all of it. */
 const changesOf = ({ refunds, voidedAt, cancelledCards = {} }: SaleRecord): number =>
@@ -109,7 +118,13 @@ const idOf = ({ id, until }: Close): string => id ?? `until-${until.journal}`;
 /** Returns whether the store has this close, and not another one with its id. */
 async function sendClose(till: Till, close: Close): Promise<boolean> {
   const body = JSON.stringify({ ...close, sent: undefined });
-  const stored = await put(till, { kind: 'close', id: idOf(close), version: 1, time: String(close.until.journal), body });
+  const stored = await put(till, {
+    kind: 'close',
+    id: idOf(close),
+    version: 1,
+    time: String(close.until.journal),
+    body,
+  });
   await takeClose(till, stored);
   return stored.body === body;
 }
@@ -135,10 +150,13 @@ async function download(till: Till, from: number): Promise<void> {
   } while (after !== undefined);
   for (const stored of closes) await takeClose(till, stored);
   for (const [id, record] of unlisted) {
-    if (record.sent && record.at >= from) await changeRecord(account, id, (old = record) => ({ ...old, sent: undefined }));
+    if (record.sent && record.at >= from)
+      await changeRecord(account, id, (old = record) => ({ ...old, sent: undefined }));
   }
   const isLost = (close: Close): boolean =>
-    close.sent?.till === signer.publicKey && close.until.journal >= from && !closes.some(({ id }) => id === idOf(close));
+    close.sent?.till === signer.publicKey &&
+    close.until.journal >= from &&
+    !closes.some(({ id }) => id === idOf(close));
   await changeCloses(account, (old) => old.map((close) => (isLost(close) ? { ...close, sent: undefined } : close)));
   await store.set(downloadKey(till), done);
 }
@@ -147,13 +165,17 @@ async function download(till: Till, from: number): Promise<void> {
 async function uploads(till: Till): Promise<(() => Promise<unknown>)[]> {
   const key = till.signer.publicKey;
   const closes = (await loadCloses(till)).filter(({ sent }) => sent?.till !== key);
-  const sales = (await loadRecords(till)).filter((each) => each.sent?.till !== key || each.sent.changes < changesOf(each));
+  const sales = (await loadRecords(till)).filter(
+    (each) => each.sent?.till !== key || each.sent.changes < changesOf(each),
+  );
   return [...closes.map((each) => () => sendClose(till, each)), ...sales.map((each) => () => sendSale(till, each))];
 }
 
 export interface CopyStatus {
   unsent: number;
   isPartial: boolean;
+  /** The node is another bank's. */
+  isLocal?: boolean;
   error?: unknown;
 }
 
@@ -161,6 +183,10 @@ export interface CopyStatus {
 export async function synchronize(till: Till): Promise<CopyStatus> {
   let error: unknown;
   try {
+    if (!(await isAtOwnBank(till))) {
+      await forgetOldRecords(till);
+      return { unsent: 0, isPartial: false, isLocal: true };
+    }
     await exclusively(async () => {
       const since = (await lastDownload(till))?.at ?? 0;
       await download(till, Math.max(journalStart(), since - OVERLAP));
@@ -179,18 +205,31 @@ export async function synchronize(till: Till): Promise<CopyStatus> {
 }
 
 /** The store lists a sale by its own time, so only this finds another browser's refunds of old sales. */
-export const downloadAll = (till: Till): Promise<void> => required(exclusively(() => download(till, journalStart())));
+export async function downloadAll(till: Till): Promise<void> {
+  if (await isAtOwnBank(till)) await required(exclusively(() => download(till, journalStart())));
+}
 
 /** Waits for the till's earlier records, unless this browser has had them before. */
 export async function restore(till: Till): Promise<void> {
-  if (await lastDownload(till)) return;
+  if ((await lastDownload(till)) || !(await isAtOwnBank(till))) return;
   const once = async (): Promise<unknown> => (await lastDownload(till)) ?? download(till, journalStart());
   await required(exclusively(once));
+}
+
+/** Returns whether the close was stored, because no other has ended its period. */
+async function keepClose({ account }: Till, close: Close): Promise<boolean> {
+  let isNext = false;
+  await changeCloses(account, (old) => {
+    isNext = old.every(({ until }) => until.journal <= close.from.journal);
+    return isNext ? [close, ...old] : old;
+  });
+  return isNext;
 }
 
 /** Stores a close. Throws if another one begins at the same time. */
 export async function saveClose(till: Till, close: Close): Promise<void> {
   const save = async (): Promise<boolean> => {
+    if (!(await isAtOwnBank(till))) return keepClose(till, close);
     for (const upload of await uploads(till)) await upload();
     return sendClose(till, { ...close, id: `from-${close.from.journal}` });
   };
@@ -222,8 +261,8 @@ export async function amend(
     return { ...record, refunds: [...record.refunds, ...added], voidedAt: isVoid ? at : undefined };
   };
 
-  // The ledger refuses a second wallet refund, and no other browser knows an open sale.
-  if (refunds.length === 0 || seen.sale.step.name !== 'paid') {
+  // The ledger refuses a second wallet refund, and no other browser knows an open sale or one that no store gets.
+  if (refunds.length === 0 || seen.sale.step.name !== 'paid' || (!seen.sent && !(await isAtOwnBank(till)))) {
     await onLedger();
     let isAmended = false;
     await changeRecord(till.account, seen.sale.id, (old = seen) => {

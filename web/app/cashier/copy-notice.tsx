@@ -13,11 +13,13 @@ const t = defineMessages(
       `${count === 1 ? '1 record is' : `${count} records are`} not yet saved at the bank. ` +
       'You can go on selling, and the till keeps trying. Do not clear this browser’s data.',
     outage: 'The till’s records at the bank cannot be reached. Sales from other browsers may be missing.',
+    local: 'This is another bank’s address, so only this browser has the till’s records. Do not clear its data.',
     partial: 'The bank’s servers do not share their records. Sales and refunds from other browsers may be missing.',
   },
   {
     unsent: (count) => `${count} 条记录尚未保存到银行。可以继续收银，收银台会自动重试。请勿清除浏览器数据。`,
     outage: '无法连接银行保存的收银记录，其他浏览器的订单可能缺失。',
+    local: '此网址不属于本店的开户银行，收银记录仅保存在本浏览器中。请勿清除浏览器数据。',
     partial: '银行的各台服务器未共享记录，其他浏览器的订单和退款可能缺失。',
   },
 );
@@ -49,7 +51,7 @@ function keepSynchronized(till: Till, report: (status: CopyStatus) => void): () 
 }
 
 export function CopyNotice({ till, isSelling }: { till: Till; isSelling: boolean }) {
-  const [{ unsent, isPartial, error }, setStatus] = useState<CopyStatus>({ unsent: 0, isPartial: false });
+  const [{ unsent, isPartial, isLocal, error }, setStatus] = useState<CopyStatus>({ unsent: 0, isPartial: false });
   useEffect(() => keepSynchronized(till, setStatus), [till.signer.publicKey, till.otherTills.join()]);
   if (error !== undefined && unsent > 0) {
     return (
@@ -58,6 +60,7 @@ export function CopyNotice({ till, isSelling }: { till: Till; isSelling: boolean
       </Notice>
     );
   }
+  if (isLocal && !isSelling) return <Notice>{t.local}</Notice>;
   if (isSelling || (error === undefined && !isPartial)) return null;
   return <Notice tone="warning">{error === undefined ? t.partial : t.outage}</Notice>;
 }

@@ -44,8 +44,11 @@ const prefixOf = (account: string): string => `cashier:journal:${account}:`;
 export const loadRecord = (account: string, sale: Sale): Promise<SaleRecord | undefined> =>
   store.get<SaleRecord>(prefixOf(account) + sale.id);
 
-export const changeRecord = (account: string, id: string, change: (old?: SaleRecord) => SaleRecord): Promise<SaleRecord> =>
-  store.update(prefixOf(account) + id, change);
+export const changeRecord = (
+  account: string,
+  id: string,
+  change: (old?: SaleRecord) => SaleRecord,
+): Promise<SaleRecord> => store.update(prefixOf(account) + id, change);
 
 /** A device that is paired anew takes over the records of its previous till only once that till has ended. */
 const isOwn = (till: Till, { sent }: SaleRecord | Close): boolean => !sent || !till.otherTills.includes(sent.till);
@@ -93,3 +96,11 @@ export const changeCloses = (account: string, change: (old: Close[]) => Close[])
       .sort((left, right) => right.until.journal - left.until.journal)
       .filter(({ sent }, index) => index < CLOSES_KEPT || !sent),
   );
+
+/** For a journal that no bank will get, which would otherwise grow without end. */
+export async function forgetOldRecords(till: Till): Promise<void> {
+  for (const { at, sale } of await loadRecords(till)) {
+    if (at < journalStart()) await store.remove(prefixOf(till.account) + sale.id);
+  }
+  await changeCloses(till.account, (old) => old.slice(0, CLOSES_KEPT));
+}

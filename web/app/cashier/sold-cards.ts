@@ -3,6 +3,7 @@ import type { Api } from '@syndic/sdk';
 import { UserError } from '../shared/errors.ts';
 import { money, type Unit } from '../shared/format.ts';
 import { defineMessages } from '../shared/i18n.ts';
+import { instructionsOf } from '../shared/instructions.ts';
 import { ledger } from '../shared/ledger.ts';
 import { loadVouchers } from './currencies.ts';
 import type { SoldCard } from './sale.ts';
@@ -53,8 +54,7 @@ async function giftsClaimedBy({ client }: Reader, { payment }: Payment): Promise
   const path = { transaction: payment.slice(0, 64) };
   const { content } = await client.get('/v1/transactions/{transaction}', { path });
   if (!content) throw new UserError(t.unchecked);
-  const all = content.instructions_v5 ?? content.all_instructions ?? content.instructions;
-  const instructions = all as { kind: string; gift?: string }[];
+  const instructions = instructionsOf<{ kind: string; gift?: string }>(content);
   return instructions.flatMap(({ kind, gift }) => (kind === 'gift-claim' && gift ? [gift] : []));
 }
 
