@@ -86,10 +86,21 @@ browserTest('signs up despite a lost answer and a decline, and keeps the only co
   );
   await next.evaluate((hash) => void (location.hash = hash), `#/campaign/${asset}`);
   await next.reload();
+  await press(next, 'Show sold cards and other keys’ links');
+  await shows(next, 'Marked as sold · €1.00', '7 · 2026-05-01');
+  await review(next, 'desk-other-cards');
   await press(next, 'End links of other keys');
   await next.getByRole('dialog').getByRole('button', { name: 'Take back' }).click();
   const isOpen = async (gift = '') => (await api.get('/v1/gifts/{gift}', { path: { gift } })).status === 'open';
   await eventually(async () => assert.deepEqual([await isOpen(link?.key), await isOpen(sold?.key)], [false, true]));
+
+  // No till sold that card: the other key only gave it such a note.
+  await next.getByRole('dialog').waitFor({ state: 'detached' });
+  await next.reload();
+  await press(next, 'Show sold cards and other keys’ links');
+  await next.locator('li', { hasText: 'Marked as sold' }).getByRole('button').click();
+  await next.getByRole('dialog').getByRole('button', { name: 'Take back' }).click();
+  await eventually(async () => assert.equal(await isOpen(sold?.key), false));
 });
 
 browserTest('asks the bank to pay in, and reserves a pay-out once', async ({ open }) => {
@@ -132,6 +143,7 @@ browserTest('asks the bank to pay in, and reserves a pay-out once', async ({ ope
   const keys = singleKey(request?.key ?? assert.fail('no request'));
   await send([{ type: 'KeyRecovery', account, action: { type: 'Start', keys, delay: DELAY } }], [await operator()]);
   await page.reload();
+  await press(page, '营销活动');
   await shows(page, '发券权限属于密钥');
   await shows(other, 'The bank has started the recovery');
   await review(page, 'desk-recovery-warning');

@@ -20,13 +20,13 @@ import {
   type Issue,
   loadIssues,
   numberOf,
-  otherCardLinks,
   recoverableOf,
   serialText,
   type Series,
   shareOf,
   takeBack,
 } from './links.ts';
+import { OtherCards } from './other-cards.tsx';
 import { apply } from './session.ts';
 
 const t = defineMessages(
@@ -51,12 +51,6 @@ const t = defineMessages(
     reprint: 'Reprint',
     takeBack: 'Take back',
     takeBackAll: 'Take back all unclaimed',
-    endOthers: 'End links of other keys',
-    otherLinks: 'Links and codes',
-    noOthers: 'There are none, apart from cards that your tills have sold.',
-    othersText:
-      'Do this if an earlier key was lost: it can still claim the links that it made. Cards sold at your tills stay ' +
-      'valid. Unclaimed cards that you sold in any other way end too.',
     takeBackTitle: 'Take back what is unclaimed?',
     takeBackText:
       'The links and printed codes stop working, and what was not claimed returns to your stock. ' +
@@ -85,11 +79,6 @@ const t = defineMessages(
     reprint: '补打',
     takeBack: '收回',
     takeBackAll: '收回全部未领取的',
-    endOthers: '作废其他密钥生成的链接',
-    otherLinks: '链接和纸质券',
-    noOthers: '除收银台售出的礼品卡外，没有其他链接。',
-    othersText:
-      '原密钥丢失后，仍可领取它生成的链接，建议作废。收银台售出的礼品卡不受影响；以其他方式售出且未领取的将一并作废。',
     takeBackTitle: '收回未领取的部分？',
     takeBackText: '相应的链接和纸质券将失效，未领取的部分退回库存。顾客已领到的不受影响。',
     takenBack: '已收回',
@@ -132,43 +121,6 @@ function DailyChart({ shop, campaign }: CampaignProps) {
         }}
       </Loaded>
     </section>
-  );
-}
-
-function OtherCardLinks({ shop, campaign, refresh, issues }: CampaignProps & { issues: Issue[] }) {
-  const [keys, setKeys] = useState<string[]>([]);
-  const find = useAction(async () => {
-    const found = await otherCardLinks(shop, campaign, issues);
-    if (found.length === 0) toast(t.noOthers);
-    setKeys(found);
-  });
-  const confirm = useAction(async () => {
-    await takeBack(shop, campaign.asset, keys).finally(refresh);
-    setKeys([]);
-    toast(t.takenBack);
-  });
-  if (recoverableOf(campaign, issues) >= campaign.offered) return null;
-  return (
-    <>
-      <Button kind="quiet" icon="key" busy={find.busy} onClick={() => find.run()}>
-        {t.endOthers}
-      </Button>
-      <ErrorNotice error={find.error} />
-      {keys.length > 0 && (
-        <ConfirmSheet
-          title={t.endOthers}
-          facts={[[t.otherLinks, String(keys.length)]]}
-          confirm={t.takeBack}
-          danger
-          busy={confirm.busy}
-          error={confirm.error}
-          onConfirm={() => confirm.run()}
-          onClose={() => setKeys([])}
-        >
-          <p>{t.othersText}</p>
-        </ConfirmSheet>
-      )}
-    </>
   );
 }
 
@@ -327,7 +279,7 @@ export function CampaignScreen(props: CampaignProps) {
         <section class="card stack">
           <h2>{t.issues}</h2>
           <Loaded of={issues}>{(all) => <IssueList {...props} issues={all} />}</Loaded>
-          {issues.data && <OtherCardLinks {...props} issues={issues.data} />}
+          {issues.data && <OtherCards {...props} issues={issues.data} />}
         </section>
       )}
       <DailyChart {...props} />

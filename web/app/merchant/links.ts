@@ -155,7 +155,8 @@ export async function allOpenKeys(shop: Shop, campaign: Campaign, issues: Issue[
   return [...known, ...(await otherGifts(shop, campaign, issues)).map(({ gift }) => gift)];
 }
 
-async function otherGifts(shop: Shop, campaign: Campaign, issues: Issue[]): Promise<Api['Gift'][]> {
+/** The campaign's open gifts that tills and other or earlier keys have made. */
+export async function otherGifts(shop: Shop, campaign: Campaign, issues: Issue[]): Promise<Api['Gift'][]> {
   const known = new Set(issues.flatMap(({ open }) => open.map(({ key }) => key)));
   const gifts: Api['Gift'][] = [];
   for (const key of (await loadOpenGifts(shop)).keys()) {
@@ -163,10 +164,4 @@ async function otherGifts(shop: Shop, campaign: Campaign, issues: Issue[]): Prom
     if (gift?.asset === campaign.asset) gifts.push(gift);
   }
   return gifts;
-}
-
-/** Gift card links of another or an earlier key. Those that a till has sold, whose note ends with a time, are left out. */
-export async function otherCardLinks(shop: Shop, campaign: Campaign, issues: Issue[]): Promise<string[]> {
-  const gifts = await otherGifts(shop, campaign, issues);
-  return gifts.filter(({ shares, note }) => shares > 1 || !note?.endsWith(' UTC')).map(({ gift }) => gift);
 }
