@@ -405,6 +405,22 @@ browserTest(
     await button(page, 'Send for approval').waitFor();
     await page.keyboard.press('Escape');
 
+    // Money could never go back into a closed account.
+    await visit(page, `#/accounts/${account}`);
+    await press(page, 'Close the account');
+    await see(page, 'A pay-out is being given back to this account');
+    const leaver = await newAccount({ funds: 300n });
+    const last = reservation(leaver.account, 'last', 300n);
+    await send(
+      [last, { ...last, action }, { type: 'AccountClose', account: leaver.account }],
+      [leaver.signer, bankKey],
+    );
+    await visit(page, `#/cases/${(await casesOf(leaver.account))[0]?.id}`);
+    await press(page, 'Give the money back');
+    await see(page, 'The account is closed, so the money cannot go back');
+    await press(page, 'Claim the handover');
+    await see(page, 'Hand over €3.00 now');
+
     const unasked = sdk.approvalTerms({
       owner: bank,
       reference: `officer-${'0'.repeat(32)}`,

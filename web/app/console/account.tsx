@@ -289,6 +289,9 @@ function Summary({ of: { details, recovery } }: { of: AccountState }) {
 }
 
 function Holdings({ of: { balances, bookings } }: { of: AccountState }) {
+  const { bank } = useStaff();
+  const nameOf = (other: string, direction: string): string =>
+    other === bank.cash_account ? (direction === 'debit' ? w.cashOut : w.cashIn) : other;
   return (
     <>
       <Section title={t.balances}>
@@ -310,7 +313,7 @@ function Holdings({ of: { balances, bookings } }: { of: AccountState }) {
           {bookings.map(({ counterparty, direction, amount, asset, time, kind }, index) => (
             <Row
               key={index}
-              title={counterparty ?? (kind === 'issuance' ? t.bank : t.otherEntry)}
+              title={counterparty ? nameOf(counterparty, direction) : kind === 'issuance' ? t.bank : t.otherEntry}
               detail={dateTime(time)}
               value={<Money units={direction === 'debit' ? -BigInt(amount) : amount} asset={asset} />}
             />

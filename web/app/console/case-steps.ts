@@ -18,6 +18,7 @@ const t = defineMessages(
     unpaid: 'I have checked that nobody has paid this, and that nobody will.',
     claimed: (name: string) =>
       `${name} has claimed this pay-out and may have paid it already. If so, the customer gets the money twice. Ask them first.`,
+    closed: 'The account is closed, so the money cannot go back into it. Pay it to the holder instead.',
     longNote: 'The note is too long.',
   },
   {
@@ -25,6 +26,7 @@ const t = defineMessages(
     paid: '我已核实款项确已支付。此操作无法撤销。',
     unpaid: '我已核实这笔款项无人支付，也不会再有人支付。',
     claimed: (name) => `${name} 已认领这笔提现，可能已经付款。若已付款，客户将重复收款。请先向其核实。`,
+    closed: '账户已销户，款项无法退回。请直接支付给客户。',
     longNote: '备注过长。',
   },
 );
@@ -96,7 +98,9 @@ function owed({ account, asset, amount }: Case): Cash {
 
 /** The first half of giving back: afterwards nobody can claim the pay-out or record it as paid. */
 export async function stoppingPlan(staff: Staff, own: Case, note: string): Promise<Plan> {
-  const { id, status } = own;
+  const { id, status, account } = own;
+  const holder = await staff.client.get('/v1/accounts/{account}', { path: { account } });
+  if (holder.status === 'closed') throw new UserError(t.closed);
   const claimed = claimOf(own);
   await requireKnownSteps(staff, own);
   return {

@@ -13,11 +13,13 @@ import { w } from './words.ts';
 const t = defineMessages(
   {
     none: 'No cases',
+    noneOpen: 'No open cases',
     select: 'This was paid',
     several: 'Tick the claimed pay-outs that the bank’s books show as paid, to record them together.',
   },
   {
     none: '暂无工单',
+    noneOpen: '暂无待办工单',
     select: '这笔已付款',
     several: '勾选本行账目显示已付款的已认领提现，即可一并登记。',
   },
@@ -65,6 +67,7 @@ export const CaseSummary = ({ cases }: { cases: Case[] }) => (
 export function Cases({ account }: { account?: string }) {
   const staff = useStaff();
   const [filter, setFilter] = useState<'open' | 'all'>('open');
+  const none = filter === 'open' ? t.noneOpen : t.none;
   const [ticked, setTicked] = useState<string[]>([]);
   const found = usePaged(
     (limit) => listCases(staff, { account, open: filter === 'open' }, limit),
@@ -117,7 +120,7 @@ export function Cases({ account }: { account?: string }) {
       <PagedList
         of={found}
         row={row}
-        empty={account ? <p class="muted">{t.none}</p> : <Empty icon="check" title={t.none} />}
+        empty={account ? <p class="muted">{none}</p> : <Empty icon="check" title={none} />}
       />
       <ErrorNotice error={planner.error} />
       {hasSeveral && (

@@ -6,7 +6,7 @@ import { defineMessages } from '../shared/i18n.ts';
 import { unitOf } from '../shared/ledger.ts';
 import { changeText } from '../shared/sentences/changes.ts';
 import { grantedKeys, revokes } from './grants.ts';
-import { findCase, keepOutage, Outage } from './records.ts';
+import { findCase, keepOutage, listCases, Outage } from './records.ts';
 import { DAY, isFrozen, isStaffKey, keysOf, nameOfKey, shortKey, type Staff } from './session.ts';
 import { freezeReasonText, w } from './words.ts';
 
@@ -39,6 +39,7 @@ const t = defineMessages(
     staffKey: (name: string) => `This is the staff key of ${name}. A staff key must not control a customer’s account.`,
     revoked: 'This key is already revoked or has expired, so there is nothing to approve. Reject the request.',
     keepsGrant: 'The shop’s old key would keep its right to issue vouchers. Reject this and start again.',
+    returning: 'A pay-out is being given back to this account. Finish that under Cases before closing it.',
     notOwed: 'The bank does not owe this: it does not match a pay-out that is being given back. Reject it.',
     notPaid: (amount: string) => `I have checked that nobody has paid ${amount} to the customer.`,
   },
@@ -71,6 +72,7 @@ const t = defineMessages(
     revoked: '该密钥已停用或已过期，无需批准，请予以否决。',
     keepsGrant: '店铺的旧密钥仍将保留发券权限。请否决后重新发起。',
     notOwed: '此操作与待退回的提现不符，请予以否决。',
+    returning: '有一笔提现正在退回该账户，请先在“工单”中办结，再销户。',
     notPaid: (amount) => `我已核实无人向客户支付过这笔 ${amount}。`,
   },
 );
@@ -195,8 +197,9 @@ async function keyEffect(staff: Staff, { value }: Of<'RestrictedKey'>): Promise<
       [w.key, shortKey(value.key)],
       [t.of, value.owner],
     ];
-    const exists = (await keysOf(staff.client, value.owner)).some(({ key }) => key === value.key);
-    return { title: w.revoke, facts, obstacle: exists ? undefined : t.revoked };
+    const found = (await keysOf(staff.client, value.owner)).find(({ key }) => key === value.key);
+    const title = found?.terms.asset_prefix && !isStaffKey(staff, value.key) ? w.revokeGrant : w.revoke;
+    return { title, facts, obstacle: found ? undefined : t.revoked };
   }
   const { permissions, assetPrefix, until, label } = value.terms;
   if (permissions.join() !== 'Campaign') return undefined;
@@ -247,6 +250,13 @@ async function returnEffect(
   return { ...effect, title: w.giveBack, returns: id, check: t.notPaid(effect.amount ?? ''), obstacle };
 }
 
+/** A stopped pay-out can only end in a credit, which a closed account cannot receive. */
+async function closingObstacle(staff: Staff, account: string): Promise<string | undefined> {
+  const cases = await listCases(staff, { account, open: true }).catch(keepOutage);
+  if (cases instanceof Outage) return cases.message;
+  return cases.items.some(({ status }) => status === 'returning') ? t.returning : undefined;
+}
+
 async function voteEffect({ client }: Staff, { proposal, approves }: Of<'Vote'>): Promise<Effect | undefined> {
   const found = await client.find('/v1/proposals/{proposal}', { path: { proposal: String(proposal) } });
   if (!found) return undefined;
@@ -275,7 +285,8 @@ async function effectOf(
       return about(staff, w.unfreeze, instruction.account);
     case 'AccountClose': {
       const unpaid = await outstandingFacts(staff, instruction.account, 'unpaid');
-      const effect = await about(staff, w.closeAccount, instruction.account, ...unpaid);
+      const obstacle = await closingObstacle(staff, instruction.account);
+      const effect = { ...(await about(staff, w.closeAccount, instruction.account, ...unpaid)), obstacle };
       return unpaid.length > 0 ? { ...effect, check: t.leftUnpaid } : effect;
     }
     case 'AssetMint':

@@ -50,10 +50,11 @@ const kinds = defineMessages<Record<string, string>>(
   },
 );
 
-type Signed = NonNullable<Api['TransactionContent']['instructions_v5']>[number];
+type Signed = Api['InstructionFields'];
+type OfKind<Kind> = Signed & Extract<Api['Instruction'], { kind: Kind }>;
 
-/** The SDK types the kind of the oldest instructions as any string, so a comparison alone does not narrow. */
-const is = <Kind extends string>(each: Signed, ...names: Kind[]): each is Extract<Signed, { kind: Kind }> =>
+/** A listed instruction has the fields of all kinds as optional ones, so a comparison alone does not narrow. */
+const is = <Kind extends Signed['kind']>(each: Signed, ...names: Kind[]): each is OfKind<Kind> =>
   names.some((name) => name === each.kind);
 
 /** Unlike a confirmation, this reads no state, which has changed since. */
