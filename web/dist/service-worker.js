@@ -1,5 +1,5 @@
 const FILES = ["wallet","pages/icon.svg","pages/wallet-3PWVZCGG.js","pages/wallet-7OZVW5T5.js","pages/wallet-AGSLISNJ.js","pages/wallet-EJ3GXGP6.js","pages/wallet-JCXG6FZM.js","pages/wallet-TMW6KCUW.js","pages/wallet-WEQX4WUM.js","pages/wallet.css","pages/wallet.js"];
-const VERSION = 'e29f5f4d621d8e3241eca73ba1b5b7dcbb998a93e214b18571691c4bfe504777';
+const VERSION = '7807fdfb811dec976294f5889b5e64e2ea9be2360d715cd8f0beeb30f8eb722f';
 // Lets the wallet open without a connection. The build puts `FILES` and `VERSION` in front of this text.
 // The network always comes first, and answers of the API are never cached.
 /* global FILES, VERSION, self, caches, fetch, setTimeout */

@@ -13,7 +13,7 @@ use std::ops::Range;
 use std::time::Duration;
 use syndic_api_schema::bank::{DeclineReason, cash_account};
 use syndic_api_schema::number::Whole;
-use syndic_bank_store::{Action, Error, Session};
+use syndic_bank_store::{Action, Session};
 use syndic_types::codec::encode;
 use syndic_types::families::{approvals, hold, idempotency, restricted_key, rights};
 use syndic_types::institution::InstitutionCode;
@@ -213,7 +213,7 @@ fn read_block(api: &Api, bank: InstitutionCode, height: Height) -> Result<Option
 fn copy(api: &Api, bank: InstitutionCode, found: &[Applied], heights: Range<u64>) -> Result<(), Failure> {
     let (store, view) = (&api.bank_store, LedgerView::of(api)?);
     for some in found.chunks(STEP) {
-        store.write(|session| some.iter().try_for_each(|applied| record(session, bank, applied)))?;
+        store.write(|session| some.iter().try_for_each(|applied| record(session, &view, bank, applied)))?;
     }
     for applied in found {
         for (owner, key) in applied.claims(bank) {
@@ -239,7 +239,7 @@ fn copy(api: &Api, bank: InstitutionCode, found: &[Applied], heights: Range<u64>
     })
 }
 
-fn record(session: &Session, bank: InstitutionCode, applied: &Applied) -> Result<(), Error> {
+fn record(session: &Session, view: &LedgerView<'_>, bank: InstitutionCode, applied: &Applied) -> Result<(), Failure> {
     let Applied { height, time, content, receipt } = applied;
     let mut parties = BTreeSet::new();
     for instruction in &content.instructions {
@@ -250,6 +250,10 @@ fn record(session: &Session, bank: InstitutionCode, applied: &Applied) -> Result
                     &**step
                 {
                     parties.extend(terms.decoded().iter().flatten().flat_map(NamesParties::named_parties));
+                } else if let Some(StateValue::Approvals(request)) =
+                    view.snapshot.get(&StateKey::Approvals(step.key()))?
+                {
+                    parties.extend(request.terms.decoded().iter().flatten().flat_map(NamesParties::named_parties));
                 }
             }
             Instruction::RestrictedKey(change) => {
@@ -279,8 +283,8 @@ fn record(session: &Session, bank: InstitutionCode, applied: &Applied) -> Result
         subjects.extend(requests::named(session, name)?.map(|request| request.account));
     }
     let (object, content) = (receipt.transaction.to_string(), hex::encode(encode(content)));
-    session.log(
+    Ok(session.log(
         &Action { height: *height, time: *time, kind: "transaction".to_owned(), by: applied.signer(), object, content },
         &subjects,
-    )
+    )?)
 }

@@ -69,6 +69,14 @@ impl Session {
         self.page(&sql, values, |row| self.read_case(row))
     }
 
+    /// Whether some credits give a pay-out back: to its account or, once that is closed, to the one that the bank has chosen.
+    fn repays(&self, case: &BankCase, credits: &str, time: u64) -> Result<bool, Error> {
+        let Some((asset, amount)) = case.asset.as_ref().zip(case.amount) else { return Ok(false) };
+        let (account, owed) = (case.account.0.to_string(), format!(" {} {}", asset.0, amount.0));
+        let is_closed = self.customer(&account)?.closed.is_some_and(|closed| closed.0 <= time);
+        Ok(credits.lines().filter_map(|line| line.strip_suffix(&owed)).any(|payee| is_closed || payee == account))
+    }
+
     fn read_case(&self, row: &mut Row) -> Result<BankCase, Error> {
         let mut case = BankCase {
             id: row.text()?,
@@ -85,15 +93,10 @@ impl Session {
             return_key: None,
             steps: Vec::new(),
         };
-        let owed = case
-            .asset
-            .as_ref()
-            .zip(case.amount)
-            .map(|(asset, amount)| format!("{} {} {}", case.account.0, asset.0, amount.0));
         let sql = "SELECT kind, credits, time, actor, transaction_id, note FROM case_steps WHERE case_id = $1 ORDER BY time, kind";
         case.steps = self.all(sql, values![&case.id], |row| {
             let (kind, credits, time, by) = (row.text()?, row.text()?, row.number()?, row.text()?);
-            let is_void = kind == "returned" && !credits.lines().any(|line| Some(line) == owed.as_deref());
+            let is_void = kind == "returned" && !self.repays(&case, &credits, time)?;
             let kind = if is_void { "void".to_owned() } else { kind };
             Ok(CaseStep {
                 kind,

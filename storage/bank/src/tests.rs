@@ -175,6 +175,14 @@ fn cases_end_once(store: &Store) {
     store.write(|session| session.rewind(6, 0)).unwrap();
     assert_eq!(work_list(store), ["back"]);
     assert_eq!(store.read(|session| session.gaps(1..12)).unwrap(), [2..4, 6..12]);
+
+    let closed = Some(syndic_api_schema::number::Whole(8));
+    store.write(|session| session.change_customers(&[account(1)], &|_, own| own.closed = closed)).unwrap();
+    for (time, open) in [("7", 1), ("8", 0)] {
+        let step = serde_json::from_value(json!({"kind": "returned", "time": time, "by": ""})).unwrap();
+        store.write(|session| session.add_step("back", &step, 7, &format!("{} EUR {}", account(2), u64::MAX))).unwrap();
+        assert_eq!(work_list(store).len(), open, "another account counts only after the closing");
+    }
 }
 
 fn request(store: &Store, reference: &str, number: u64, state: RequestState) -> Request {

@@ -6,7 +6,7 @@ import { defineMessages } from '../shared/i18n.ts';
 import { ledgerNow, unitOf } from '../shared/ledger.ts';
 import { acknowledge, submitOnce } from '../shared/once.ts';
 import { effectsOf, requireNoObstacle } from './effects.ts';
-import { grantedKeys, revokeKey } from './grants.ts';
+import { grantedKeys, grantsOf, revokeKey } from './grants.ts';
 import { approvalRoute, onlyRevokes, openApprovals } from './queues.ts';
 import { DAY, deadline, type Staff } from './session.ts';
 
@@ -18,6 +18,8 @@ const t = defineMessages(
     credited: (time: string) => `The account received the same amount on ${time}. Check that this is another deposit.`,
     losesGrant:
       'This also ends the shop’s right to issue vouchers, because that belongs to its old key. The shop must ask for it again.',
+    unknownGrants: (prefixes: string) =>
+      `Keys of unknown shops can issue ${prefixes}. If one belonged to this account, revoke it under Shops.`,
     convertFirst: 'To keep the right, first move it to the account under Shops.',
   },
   {
@@ -26,6 +28,7 @@ const t = defineMessages(
     short: (available) => `现金账户可用余额仅有 ${available}，请先补足。`,
     credited: (time) => `该账户已于 ${time} 收到相同金额，请核实这是另一笔存款。`,
     losesGrant: '店铺的发券权限属于旧密钥，将一并撤销。店铺需重新申请。',
+    unknownGrants: (prefixes) => `有归属不明的密钥可以发行 ${prefixes}。如果它曾属于该账户，请在“商家”中撤销。`,
     convertFirst: '如需保留，请先在“商家”中将权限转到账户。',
   },
 );
@@ -80,8 +83,13 @@ export async function endKeyGrants(
   account: string,
 ): Promise<{ revocations: sdk.Instruction[]; warning?: string }> {
   const revocations = (await grantedKeys(staff, account)).map((key) => revokeKey(staff, key));
-  if (revocations.length === 0) return { revocations };
-  return { revocations, warning: staff.protocol >= 5 ? `${t.losesGrant} ${t.convertFirst}` : t.losesGrant };
+  const unknown = (await grantsOf(staff, staff.bank.institution)).filter((grant) => grant.account === undefined);
+  const warnings = [
+    revocations.length > 0 && t.losesGrant,
+    revocations.length > 0 && staff.protocol >= 5 && t.convertFirst,
+    unknown.length > 0 && t.unknownGrants(unknown.map((grant) => `${grant.asset_prefix}…`).join(', ')),
+  ].filter((text) => text !== false);
+  return warnings.length > 0 ? { revocations, warning: warnings.join(' ') } : { revocations };
 }
 
 export function cashAccount({ bank }: Staff): string {

@@ -108,7 +108,8 @@ impl Machine {
         let text = serde_json::to_string_pretty(&StandbyFile::new(code, &registration)).map_err(said)?;
         write_new(&file, &format!("{text}\n"))?;
         Ok(format!(
-            "register this machine as the standby, with the operator key of {code}:\n  syndic institution standby set \
+            "{SHARE_RECORDS}\nregister this machine as the standby, with the operator key of {code}:\n  \
+             syndic institution standby set \
              {code} --file {} --key FILE\n  link key  {}\n  vote key  {}\n{links}",
             file.display(),
             registration.link_key,
@@ -117,11 +118,14 @@ impl Machine {
     }
 }
 
+const SHARE_RECORDS: &str = "if the bank takes customers' requests, give all its machines the same `bank_database`";
+
 /// Creates a replica's key, and returns the next steps.
 pub(super) fn make_replica(config: &Config) -> Result<String, RunError> {
     let key = make_key(config, &config.node_key)?.public();
     Ok(format!(
-        "add this replica's key to `replicas` in the node.toml of each upstream node, and send that node SIGHUP:\n  \
+        "{SHARE_RECORDS}\n\
+         add this replica's key to `replicas` in the node.toml of each upstream node, and send that node SIGHUP:\n  \
          replicas = \"{key}\""
     ))
 }

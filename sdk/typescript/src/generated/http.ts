@@ -4847,6 +4847,11 @@ export interface components {
             /** @description 1 to 16 names of at most 200 bytes. */
             names: string[];
         };
+        /** @description The body of an export or an erasure. */
+        CustomerConfirmation: {
+            /** @description The account of the path again. If it is another one, nothing is done. */
+            account?: components["schemas"]["AccountText"];
+        };
         /** @description A customer's record. It has no names if the bank has recorded none. */
         CustomerDetails: {
             /** @description The record. */
@@ -5123,8 +5128,6 @@ export interface components {
          * @enum {string}
          */
         ElectionEntry: "top" | "proportional";
-        /** @description A confirmation, which has no fields. */
-        EmptyBody: Record<string, never>;
         /**
          * Format: binary
          * @description The encoded signed transaction.
@@ -18768,7 +18771,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["EmptyBody"];
+                "application/json": components["schemas"]["CustomerConfirmation"];
             };
         };
         responses: {
@@ -18945,7 +18948,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["EmptyBody"];
+                "application/json": components["schemas"]["CustomerConfirmation"];
             };
         };
         responses: {
