@@ -141,7 +141,7 @@ pub struct BankCase {
     pub opened: Whole,
     /// The currency of a pay-out.
     pub asset: Option<AssetText>,
-    /// The amount that was debited, in minor units.
+    /// The amount that was debited, in minor units. While the case is open, partial returns are deducted.
     pub amount: Option<Whole>,
     /// The reference of the pay-out's hold, which is also that of its request.
     pub reference: Option<String>,
@@ -156,7 +156,8 @@ pub struct BankCase {
 /// A step of a case.
 #[json]
 pub struct CaseStep {
-    /// `claimed`, `closed`, `return`, `returned`, `note`, or `void` for a use of `return_key` that did not pay the amount.
+    /// `claimed`, `closed`, `return`, `returned` or `note`. A return that paid less is `partial`, one that paid nothing `void`,
+    /// one to another account `misdirected`, and one whose block the node lacks `unverified`.
     pub kind: String,
     /// When it was taken, in milliseconds since 1970.
     pub time: Whole,

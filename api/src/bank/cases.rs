@@ -11,11 +11,13 @@ use syndic_api_schema::bank_records::{BankCase, CaseStep};
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::text::{AccountText, AssetText};
 use syndic_bank_store::{Error, Session};
-use syndic_types::families::key_recovery;
+use syndic_types::account::AccountId;
+use syndic_types::families::{key_recovery, rights};
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::{Actor, Instruction};
+use syndic_types::numbers::Timestamp;
 use syndic_types::payment_record::Leg;
-use syndic_types::state::{StateKey, StateValue};
+use syndic_types::state::{AccountStatus, StateKey, StateValue};
 
 const PAY_OUT: &str = "handover-";
 const DISPUTE: &str = "dispute-";
@@ -26,13 +28,36 @@ pub(crate) fn step(kind: &str, time: u64, by: String, transaction: Option<String
     CaseStep { kind: kind.to_owned(), time: Whole(time), by, desk: None, transaction, text: None }
 }
 
+/// Whether an account's keys ended its recovery at a time, as a change of keys does too. Protocol 5 records that.
+pub(super) fn stopped_recovery(api: &Api, bank: InstitutionCode, account: AccountId, time: u64) -> bool {
+    let Ok(Some(StateValue::Rights(state))) = api.shared.store.state(&StateKey::Rights(rights::Key::Recovery(account)))
+    else {
+        return false;
+    };
+    account.institution == bank
+        && matches!(*state, rights::State::Recovery(own) if own.stage == rights::Stage::Stopped(Timestamp::new(time)))
+}
+
+/// The amounts that some legs mint, or pay from the cash account.
+fn credits<'a>(cash: AccountId, legs: impl Iterator<Item = &'a Leg>) -> String {
+    let from_bank = legs.filter(|leg| leg.from.is_none_or(|from| from == cash));
+    from_bank.filter_map(|leg| Some(format!("{} {} {}\n", leg.to?, leg.asset, leg.amount.get()))).collect()
+}
+
 /// Stores the cases that a transaction opens, and the steps that it takes.
-pub(super) fn record(session: &Session, bank: InstitutionCode, applied: &Applied) -> Result<(), Error> {
+pub(super) fn record(api: &Api, session: &Session, bank: InstitutionCode, applied: &Applied) -> Result<(), Error> {
     let (postings, transaction) = (postings_of(&applied.receipt), applied.receipt.transaction.to_string());
     let (legs, cash, mut count) = (Leg::all_of(postings), cash_account(bank), 0);
     for (place, instruction) in (0..=u8::MAX).zip(&applied.content.instructions) {
         let is_own = |leg: &&Leg| postings.get(leg.postings.1).is_some_and(|credit| credit.instruction == place);
         let debit = legs.iter().filter(is_own).find(|leg| leg.to == Some(cash));
+        if let Some((original, _)) = instruction.purpose().and_then(|purpose| purpose.original)
+            && legs.iter().filter(is_own).any(|leg| leg.from == Some(cash))
+        {
+            let returned = step("returned", applied.time, applied.signer(), Some(transaction.clone()));
+            let payment = format!("{}:{}", original.transaction, original.instruction);
+            session.add_step(&payment, &returned, applied.height, &credits(cash, legs.iter().filter(is_own)))?;
+        }
         let (prefix, kind, account, reference) = match instruction {
             Instruction::Hold(own) if debit.is_some() && own.hold.payer != cash => {
                 (PAY_OUT, "pay-out", own.hold.payer, Some(own.hold.reference.to_string()))
@@ -41,6 +66,9 @@ pub(super) fn record(session: &Session, bank: InstitutionCode, applied: &Applied
                 if own.account.institution == bank && own.action == key_recovery::Action::Object =>
             {
                 (DISPUTE, "disputed-recovery", own.account, None)
+            }
+            Instruction::AccountSetKeys { account, .. } if stopped_recovery(api, bank, *account, applied.time) => {
+                (DISPUTE, "disputed-recovery", *account, None)
             }
             _ => continue,
         };
@@ -65,11 +93,9 @@ pub(super) fn record(session: &Session, bank: InstitutionCode, applied: &Applied
             return_key: None,
             steps: Vec::new(),
         };
-        session.open_case(&case, applied.height)?;
+        session.open_case(&case, applied.height, &format!("{transaction}:{place}"))?;
     }
-    let from_bank = legs.iter().filter(|leg| leg.from.is_none_or(|from| from == cash));
-    let credits: String =
-        from_bank.filter_map(|leg| Some(format!("{} {} {}\n", leg.to?, leg.asset, leg.amount.get()))).collect();
+    let credits = credits(cash, legs.iter());
     for (owner, key) in applied.claims(bank).filter(|(_, key)| key.starts_with(PAY_OUT) || key.starts_with(DISPUTE)) {
         let (id, suffix) = key.split_at(key.find(':').unwrap_or(key.len()));
         let kind = match STEPS.iter().find(|(own, _)| *own == suffix) {
@@ -92,7 +118,7 @@ pub(super) fn record(session: &Session, bank: InstitutionCode, applied: &Applied
 pub(super) fn record_from_state(api: &Api, bank: InstitutionCode, case: &BankCase) -> Result<(), Failure> {
     let (view, own) = (LedgerView::of(api)?, Actor::Institution(bank));
     let steps = STEPS.map(|(suffix, kind)| (own, format!("{}{suffix}", case.id), kind));
-    let returns = return_key(&view, bank, case)?.map(|(owner, key)| (owner, key, "returned"));
+    let returns = return_key(&view, bank, case)?.map(|(owner, key)| (owner, key, "unverified"));
     let (kept, mut found) = (api.heights_kept()?, Vec::new());
     for (owner, key, kind) in steps.into_iter().chain(returns) {
         let Some(claim) = status::claim_state(&view, owner, &key)? else { continue };
@@ -104,15 +130,8 @@ pub(super) fn record_from_state(api: &Api, bank: InstitutionCode, case: &BankCas
             found.push(step(kind, time.get(), String::new(), transaction));
         }
     }
-    let owed = case
-        .asset
-        .as_ref()
-        .zip(case.amount)
-        .map(|(asset, amount)| format!("{} {} {}", case.account.0, asset.0, amount.0));
     if !found.is_empty() {
-        let credits = owed.unwrap_or_default();
-        api.bank_store
-            .write(|session| found.iter().try_for_each(|step| session.add_step(&case.id, step, 0, &credits)))?;
+        api.bank_store.write(|session| found.iter().try_for_each(|step| session.add_step(&case.id, step, 0, "")))?;
     }
     Ok(())
 }
@@ -128,9 +147,15 @@ fn return_key(
     let is_issuer =
         matches!(view.snapshot.get(&StateKey::Asset(asset.0))?, Some(StateValue::Asset(own)) if own.issuer == bank);
     let payer = if is_issuer { Actor::Institution(bank) } else { Actor::Account(cash_account(bank)) };
+    if case.steps.iter().any(|step| step.kind == "unverified") {
+        return Ok(None);
+    }
+    // If the account is closed, a payment to another one may have been the return.
+    let is_closed = matches!(view.snapshot.get(&StateKey::Account(case.account.0))?, Some(StateValue::Account(own)) if own.status == AccountStatus::Closed);
+    let is_spent = |kind: &str| matches!(kind, "void" | "partial") || (kind == "misdirected" && !is_closed);
     let (mut key, mut attempt) = (format!("{}:returned", case.id), 1);
     while let Some(claim) = status::claim_state(view, payer, &key)?
-        && case.steps.iter().any(|step| step.kind == "void" && step.transaction == Some(claim.transaction.to_string()))
+        && case.steps.iter().any(|step| is_spent(&step.kind) && step.transaction == Some(claim.transaction.to_string()))
     {
         attempt += 1;
         key = format!("{}:returned:{attempt}", case.id);

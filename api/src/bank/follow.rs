@@ -159,7 +159,7 @@ fn replaced(api: &Api, tip: &str) -> Result<Option<u64>, Failure> {
 }
 
 /// Whether the bank's staff or operator can have signed an instruction, or it opens a case.
-fn concerns(api: &Api, bank: InstitutionCode, instruction: &Instruction) -> bool {
+fn concerns(api: &Api, bank: InstitutionCode, time: Timestamp, instruction: &Instruction) -> bool {
     let is_issuer = |asset| {
         matches!(api.shared.store.state(&StateKey::Asset(asset)), Ok(Some(StateValue::Asset(own)))
         if own.issuer == bank && own.kind == syndic_types::asset::AssetKind::Currency)
@@ -171,7 +171,7 @@ fn concerns(api: &Api, bank: InstitutionCode, instruction: &Instruction) -> bool
         | Instruction::AccountUnfreeze { account }
         | Instruction::AccountClose { account } => account.institution == bank,
         Instruction::AssetMint { asset, .. } | Instruction::AssetFreezeHolder { asset, .. } => is_issuer(*asset),
-        Instruction::AssetBurn { from, .. } => *from == cash_account(bank),
+        Instruction::AccountSetKeys { account, .. } if cases::stopped_recovery(api, bank, *account, time.get()) => true,
         Instruction::Sponsor { by, .. } | Instruction::Vote { by, .. } => *by == bank,
         Instruction::KeyRecovery(own) => own.account.institution == bank,
         Instruction::Hold(own) => {
@@ -185,7 +185,11 @@ fn concerns(api: &Api, bank: InstitutionCode, instruction: &Instruction) -> bool
         Instruction::Idempotency(_) | Instruction::RestrictedKey(_) => {
             instruction.named_parties().into_iter().any(|actor| is_bank(bank, actor))
         }
-        _ => false,
+        _ => {
+            let mut names_cash = false;
+            instruction.each_party(&mut |party| names_cash |= party == Actor::Account(cash_account(bank)));
+            names_cash
+        }
     }
 }
 
@@ -196,7 +200,7 @@ fn read_block(api: &Api, bank: InstitutionCode, height: Height) -> Result<Option
     for digest in &block.batches {
         let Some(batch) = api.shared.batches.get(digest)? else { return Ok(None) };
         for (id, signed) in batch.ids.iter().zip(&batch.batch.content.transactions) {
-            if signed.content.instructions.iter().any(|instruction| concerns(api, bank, instruction)) {
+            if signed.content.instructions.iter().any(|instruction| concerns(api, bank, block.timestamp, instruction)) {
                 own.insert(*id, signed.content.clone());
             }
         }
@@ -213,7 +217,7 @@ fn read_block(api: &Api, bank: InstitutionCode, height: Height) -> Result<Option
 fn copy(api: &Api, bank: InstitutionCode, found: &[Applied], heights: Range<u64>) -> Result<(), Failure> {
     let (store, view) = (&api.bank_store, LedgerView::of(api)?);
     for some in found.chunks(STEP) {
-        store.write(|session| some.iter().try_for_each(|applied| record(session, &view, bank, applied)))?;
+        store.write(|session| some.iter().try_for_each(|applied| record(api, session, bank, applied)))?;
     }
     for applied in found {
         for (owner, key) in applied.claims(bank) {
@@ -239,7 +243,7 @@ fn copy(api: &Api, bank: InstitutionCode, found: &[Applied], heights: Range<u64>
     })
 }
 
-fn record(session: &Session, view: &LedgerView<'_>, bank: InstitutionCode, applied: &Applied) -> Result<(), Failure> {
+fn record(api: &Api, session: &Session, bank: InstitutionCode, applied: &Applied) -> Result<(), Failure> {
     let Applied { height, time, content, receipt } = applied;
     let mut parties = BTreeSet::new();
     for instruction in &content.instructions {
@@ -251,7 +255,7 @@ fn record(session: &Session, view: &LedgerView<'_>, bank: InstitutionCode, appli
                 {
                     parties.extend(terms.decoded().iter().flatten().flat_map(NamesParties::named_parties));
                 } else if let Some(StateValue::Approvals(request)) =
-                    view.snapshot.get(&StateKey::Approvals(step.key()))?
+                    api.shared.store.state(&StateKey::Approvals(step.key()))?
                 {
                     parties.extend(request.terms.decoded().iter().flatten().flat_map(NamesParties::named_parties));
                 }
@@ -266,11 +270,13 @@ fn record(session: &Session, view: &LedgerView<'_>, bank: InstitutionCode, appli
             Instruction::AccountClose { account } if account.institution == bank => {
                 session
                     .change_customers(&[account.to_string()], &|_, customer| customer.closed = Some(Whole(*time)))?;
+                let open = all_pages(|after| session.cases(Some(&account.to_string()), true, after))?;
+                open.iter().try_for_each(|case| session.review_case(&case.id))?;
             }
             _ => {}
         }
     }
-    cases::record(session, bank, applied)?;
+    cases::record(api, session, bank, applied)?;
     let mut subjects = Vec::from_iter(content.signers.iter().map(ToString::to_string));
     subjects.extend(
         parties
@@ -279,6 +285,8 @@ fn record(session: &Session, view: &LedgerView<'_>, bank: InstitutionCode, appli
     );
     for (_, key) in applied.claims(bank) {
         let name = key.split(':').next().unwrap_or(key);
+        // If the case is in an older block, opening it files this action under its account.
+        subjects.push(name.to_owned());
         subjects.extend(session.case(name)?.map(|case| case.account.0.to_string()));
         subjects.extend(requests::named(session, name)?.map(|request| request.account));
     }

@@ -41,6 +41,15 @@ pub(super) fn judge(
     let Some(at) = store.transaction_location(&decision)? else { return Ok(Verdict::Unknown) };
     let Some(signed) = batches.transaction(&decision, &at) else { return Ok(Verdict::Unknown) };
     let (kind, instructions) = (entry.content.kind, &signed.content.instructions);
+    // The nodes make a deferred capture when the asset's pause ends.
+    let defers = |instruction: &Instruction| {
+        matches!(instruction, Instruction::Hold(step)
+        if (step.hold.payer, step.hold.payee) == (account, cash_account(account.institution))
+            && matches!(step.action, hold::Action::Defer { amount, .. } if entry.content.amount.is_some_and(|own| own.0 == amount.get())))
+    };
+    if kind == BankRequestKind::PayOut && instructions.iter().any(defers) {
+        return Ok(Verdict::CarriedOut(account));
+    }
     if kind != BankRequestKind::Account && !instructions.iter().any(|each| is_step(entry, account, each)) {
         return Ok(Verdict::NotCarriedOut);
     }

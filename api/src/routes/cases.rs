@@ -35,6 +35,8 @@ const STEPS_MAX: usize = 100;
 
 /// Lists the bank's cases: debited pay-outs, and recoveries to which the holder's key has objected.
 ///
+/// It covers the time from the enrolment of the bank's first member of staff on.
+///
 /// A caller whose scope has the whole bank sees all. Any other sees those of one account, without requests and steps.
 #[cfg_attr(feature = "openapi", utoipa::path(
     get,

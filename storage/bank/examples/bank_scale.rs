@@ -34,7 +34,7 @@ fn fill(session: &Session, first: u64) -> Outcome<()> {
         let case = json!({"id": account, "kind": "pay-out", "status": "", "is_open": true, "account": account, "transaction": "t",
             "opened": number.to_string(), "asset": "EUR", "amount": "1", "steps": []});
         let step = json!({"kind": if number % 100 < 50 { "closed" } else { "claimed" }, "time": "1", "by": "key"});
-        session.open_case(&serde_json::from_value(case)?, 1)?;
+        session.open_case(&serde_json::from_value(case)?, 1, &number.to_string())?;
         session.add_step(account, &serde_json::from_value(step)?, 1, "")?;
     }
     Ok(())

@@ -25,13 +25,14 @@ CREATE TABLE erased_requests (reference TEXT PRIMARY KEY);
 CREATE TABLE cases (
     id TEXT PRIMARY KEY, place TEXT NOT NULL, height BIGINT NOT NULL, kind TEXT NOT NULL, account TEXT NOT NULL,
     transaction_id TEXT NOT NULL, opened BIGINT NOT NULL, asset TEXT NOT NULL, amount TEXT NOT NULL, reference TEXT NOT NULL,
-    is_open BIGINT NOT NULL
+    is_open BIGINT NOT NULL, payment TEXT NOT NULL
 );
 CREATE INDEX cases_by_place ON cases (place);
 CREATE INDEX cases_by_state ON cases (is_open, place);
 CREATE INDEX cases_by_account ON cases (account, place);
 CREATE INDEX cases_by_reference ON cases (reference);
--- `credits` has the account, asset and amount of each credit in a return.
+CREATE INDEX cases_by_payment ON cases (payment);
+-- `case_id` is a case's id or its payment. `credits` has the account, asset and amount of each credit in a return.
 CREATE TABLE case_steps (
     case_id TEXT NOT NULL, kind TEXT NOT NULL, time BIGINT NOT NULL, actor TEXT NOT NULL, transaction_id TEXT NOT NULL,
     height BIGINT NOT NULL, note TEXT NOT NULL, credits TEXT NOT NULL, PRIMARY KEY (case_id, kind, time, actor, transaction_id)

@@ -33,9 +33,9 @@ fn the_suite_passes_on_sqlite() {
 fn the_suite_passes_on_postgresql_with_tls_and_survives_its_crash() {
     let database = Database::start();
     for (index, check) in SUITE.iter().enumerate() {
-        check(&database.store(index, "server.crt", OWNER));
+        check(&database.store(index, "require-tls.crt", OWNER));
     }
-    let store = database.store(0, "server.crt", OWNER);
+    let store = database.store(0, "require-tls.crt", OWNER);
     let probe = |store: &Store| store.read(|session| session.setting("probe"));
     store.write(|session| session.set("probe", "kept")).unwrap();
     assert_eq!(
@@ -43,9 +43,9 @@ fn the_suite_passes_on_postgresql_with_tls_and_survives_its_crash() {
         1
     );
     assert!(probe(&database.store(0, "other.crt", OWNER)).unwrap_err().0.contains("certificate"));
-    assert!(probe(&database.store(0, "server.crt", "CD")).unwrap_err().0.contains("belongs to AB"));
+    assert!(probe(&database.store(0, "require-tls.crt", "CD")).unwrap_err().0.contains("belongs to AB"));
     database.service("postgres-kill");
-    assert!(probe(&database.store(0, "server.crt", OWNER)).is_err());
+    assert!(probe(&database.store(0, "require-tls.crt", OWNER)).is_err());
     database.service("postgres-start");
     assert_eq!(probe(&store).unwrap(), "kept");
 }
@@ -140,7 +140,7 @@ fn a_file_replaces_only_its_own_names(store: &Store) {
 fn debit(store: &Store, id: &str) {
     let case = json!({"id": id, "kind": "pay-out", "status": "", "is_open": true, "account": account(1), "transaction": "t",
         "opened": "1", "asset": "EUR", "amount": u64::MAX.to_string(), "reference": id, "steps": []});
-    store.write(|session| session.open_case(&serde_json::from_value(case).unwrap(), 1)).unwrap();
+    store.write(|session| session.open_case(&serde_json::from_value(case).unwrap(), 1, &format!("{id}:0"))).unwrap();
 }
 
 fn step(store: &Store, id: &str, kind: &str, height: u64, credited: u64) -> Option<BankCase> {
@@ -171,6 +171,13 @@ fn cases_end_once(store: &Store) {
         assert_eq!(case.status, status, "{id} {kind}");
     }
     assert!(work_list(store).is_empty());
+    debit(store, "parts");
+    let guess = json!({"kind": "unverified", "time": "2", "by": "", "transaction": "2"});
+    store.write(|session| session.add_step("parts", &serde_json::from_value(guess).unwrap(), 0, "")).unwrap();
+    assert_eq!(store.read(|session| session.case("parts")).unwrap().unwrap().status, "returning");
+    let rest = step(store, "parts", "returned", 2, u64::MAX - 5).unwrap();
+    assert_eq!((rest.status.as_str(), rest.amount.unwrap().0, rest.steps.len()), ("open", 5, 1));
+    assert_eq!(step(store, "parts:0", "returned", 3, 5).unwrap().status, "returned");
     store.write(|session| [5..9, 1..2, 4..5].into_iter().try_for_each(|heights| session.cover(heights))).unwrap();
     store.write(|session| session.rewind(6, 0)).unwrap();
     assert_eq!(work_list(store), ["back"]);

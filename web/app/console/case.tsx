@@ -72,6 +72,9 @@ export const stepNames = defineMessages<Record<string, string>>(
     return: 'Stopped the pay-out, to give it back',
     returned: 'Credited the account again',
     void: 'An attempt to give it back did not pay the amount',
+    partial: 'Gave a part back. The amount above is the rest while the case is open',
+    misdirected: 'An attempt to give it back paid another account',
+    unverified: 'It may have been given back. Pay nothing until the operator has restored this node’s history',
   },
   {
     claimed: '认领提现',
@@ -80,6 +83,9 @@ export const stepNames = defineMessages<Record<string, string>>(
     return: '终止提现并准备退回',
     returned: '款项退回账户',
     void: '一次退回操作未支付应退金额',
+    partial: '已退回部分款项。事项未结时，上方金额为剩余部分',
+    misdirected: '一次退回操作付给了其他账户',
+    unverified: '款项可能已退回。在运维人员补全本节点的历史记录之前，请勿付款',
   },
 );
 

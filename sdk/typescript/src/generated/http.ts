@@ -585,7 +585,9 @@ export interface paths {
         };
         /**
          * Lists the bank's cases: debited pay-outs, and recoveries to which the holder's key has objected.
-         * @description A caller whose scope has the whole bank sees all. Any other sees those of one account, without requests and steps.
+         * @description It covers the time from the enrolment of the bank's first member of staff on.
+         *
+         *     A caller whose scope has the whole bank sees all. Any other sees those of one account, without requests and steps.
          */
         get: operations["list_cases"];
         put?: never;
@@ -3962,7 +3964,7 @@ export interface components {
         BankCase: {
             /** @description The customer's account. */
             account: components["schemas"]["AccountText"];
-            /** @description The amount that was debited, in minor units. */
+            /** @description The amount that was debited, in minor units. While the case is open, partial returns are deducted. */
             amount?: components["schemas"]["Whole"];
             /** @description The currency of a pay-out. */
             asset?: components["schemas"]["AssetText"];
@@ -4317,7 +4319,10 @@ export interface components {
             by: string;
             /** @description That key's desk name. */
             desk?: string;
-            /** @description `claimed`, `closed`, `return`, `returned`, `note`, or `void` for a use of `return_key` that did not pay the amount. */
+            /**
+             * @description `claimed`, `closed`, `return`, `returned` or `note`. A return that paid less is `partial`, one that paid nothing `void`,
+             *     one to another account `misdirected`, and one whose block the node lacks `unverified`.
+             */
             kind: string;
             /** @description The text of a note. */
             text?: string;

@@ -2,7 +2,7 @@
 
 use crate::{Postgres, Server, Settings, Store};
 use std::fs;
-use std::os::unix::fs::{MetadataExt, PermissionsExt};
+use std::os::unix::fs::PermissionsExt;
 use std::process::Command;
 use std::sync::Arc;
 
@@ -23,19 +23,13 @@ impl Database {
         let database = Self { directory: tempfile::tempdir().unwrap(), port };
         // Under root, PostgreSQL runs as another user.
         fs::set_permissions(database.directory.path(), PermissionsExt::from_mode(0o755)).unwrap();
-        database.service("postgres-start");
-        database.service("postgres-stop");
-        let data = database.directory.path().join("data");
         let [own, other] = [(); 2].map(|()| rcgen::generate_simple_self_signed(["127.0.0.1".to_owned()]).unwrap());
         for (name, text) in [
-            ("server.crt", own.cert.pem()),
-            ("server.key", own.signing_key.serialize_pem()),
+            ("require-tls.crt", own.cert.pem()),
+            ("require-tls.key", own.signing_key.serialize_pem()),
             ("other.crt", other.cert.pem()),
-            ("postgresql.auto.conf", "ssl = on".to_owned()),
         ] {
-            fs::write(data.join(name), text).unwrap();
-            fs::set_permissions(data.join(name), PermissionsExt::from_mode(0o600)).unwrap();
-            std::os::unix::fs::chown(data.join(name), Some(data.metadata().unwrap().uid()), None).unwrap();
+            fs::write(database.directory.path().join(name), text).unwrap();
         }
         database.service("postgres-start");
         database
@@ -50,7 +44,7 @@ impl Database {
 
     pub(super) fn store(&self, schema: usize, trusted: &str, owner: &str) -> Store {
         let directory = self.directory.path();
-        let text = &format!("postgresql://syndic@127.0.0.1:{}/postgres?sslrootcert=data/{trusted}", self.port);
+        let text = &format!("postgresql://syndic@127.0.0.1:{}/postgres?sslrootcert={trusted}", self.port);
         let password_file = directory.join("password");
         let settings = Settings {
             key: "url",

@@ -11,7 +11,7 @@ const NAMES: &str = "A=AB11-1001 B=CD23-2002 S=AB83-3003 ALICE='--key net/keys/a
                      BOB='--key net/keys/bob.key'";
 
 pub(super) struct Scene {
-    network: TestNetwork,
+    pub(super) network: TestNetwork,
     shell: Shell,
 }
 

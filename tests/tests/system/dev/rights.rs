@@ -3,6 +3,8 @@
 
 use super::command_retries::Scene;
 use serde_json::json;
+use syndic_tests::network::http::CLIENT;
+use syndic_tests::network::time::block_on;
 
 const BANK: &str = "--key net/keys/AB.key";
 
@@ -60,4 +62,22 @@ fn a_renewed_officer_keeps_the_limit_and_a_blocked_request_says_so() {
     assert_eq!(scene.done("approval show AB big")["blocked"]["code"], "key_daily_limit");
     scene.run("account freeze AB98-9999999999999999903 --for-approval cash $BOB");
     assert_eq!(scene.done("approval show AB cash")["status"], "pending");
+}
+
+#[test]
+fn a_return_of_its_debit_ends_a_pay_out_and_a_change_of_keys_disputes_a_recovery() {
+    let (scene, parties) = (Scene::start(), "--from $A --to AB98-9999999999999999903");
+    let newest = || {
+        let url = format!("{}/v1/bank/cases", scene.network.client().node());
+        block_on(async { CLIENT.get(url).send().await?.json::<serde_json::Value>().await }).unwrap()["cases"][0].clone()
+    };
+    scene.done(&format!("staff add AB net/keys/carol.key {BANK}"));
+    scene.done(&format!("hold reserve cash 5 DEM {parties} --key net/keys/alice.key"));
+    scene.done(&format!("hold capture cash {parties} {BANK}"));
+    scene.done(&format!("return {} {BANK}", newest()["transaction"]));
+    assert_eq!(newest()["status"], "returned");
+    let key = scene.run("keys new --unprotected --out new.key").done().out.trim().to_owned();
+    scene.done(&format!("key-recovery start $A --holder {key} {BANK}"));
+    scene.done(&format!("account set-keys $A --holder {key} --key net/keys/alice.key"));
+    assert_eq!(newest()["kind"], "disputed-recovery");
 }
