@@ -10,7 +10,7 @@
 # `start` installs what is missing, keeps the data of an earlier run, and returns when the server is ready. `kill` sends
 # SIGKILL. `install` prints where the programs are. Each command is also a function, such as syndic_postgres_start, for
 # scripts that source this file after scripts/environment.sh. Settings in DIR/extra.properties override Kafka's.
-# With DIR/tls.crt and DIR/tls.key, PostgreSQL accepts only TLS connections.
+# With DIR/require-tls.crt and DIR/require-tls.key, PostgreSQL accepts only TLS connections.
 
 syndic_services_cache=${XDG_CACHE_HOME:-$HOME/.cache}/syndic/tools
 syndic_kafka_version=4.4.0
@@ -129,10 +129,10 @@ syndic_postgres_start() {
     ) >> "$dir/server.log" 2>&1 || { tail -n 20 "$dir/server.log" >&2; return 1; }
     echo 'host all all 127.0.0.1/32 scram-sha-256' > "$data/pg_hba.conf"
   fi
-  if [ -f "$dir/tls.crt" ]; then
-    install -m 600 -o "$(stat -c %u "$data")" "$dir"/tls.{crt,key} "$data" || return 1
+  if [ -f "$dir/require-tls.crt" ]; then
+    install -m 600 -o "$(stat -c %u "$data")" "$dir"/require-tls.{crt,key} "$data" || return 1
     echo 'hostssl all all 127.0.0.1/32 scram-sha-256' > "$data/pg_hba.conf"
-    tls=(-c ssl=on -c ssl_cert_file=tls.crt -c ssl_key_file=tls.key)
+    tls=(-c ssl=on -c ssl_cert_file=require-tls.crt -c ssl_key_file=require-tls.key)
   fi
   rm -f "$data/postmaster.pid"
   syndic_service_launch "$dir" "${as[@]}" "$bin/postgres" -D "$data" -h 127.0.0.1 -p "$port" -k '' "${tls[@]}"
