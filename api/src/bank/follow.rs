@@ -220,6 +220,13 @@ fn copy(api: &Api, bank: InstitutionCode, found: &[Applied], heights: Range<u64>
         store.write(|session| some.iter().try_for_each(|applied| record(api, session, bank, applied)))?;
     }
     for applied in found {
+        if let Some(Instruction::Approvals(step)) = applied.content.instructions.first()
+            && let approvals::Instruction::Execute { reference, .. } = &**step
+            && let Some(name) = reference.as_str().split(':').next()
+            && let Some(row) = store.read(|session| requests::named(session, name))?
+        {
+            requests::conclude(api, &view, row, None)?;
+        }
         for (owner, key) in applied.claims(bank) {
             let Some(row) = store.read(|session| requests::named(session, key))?.filter(|row| row.outcome.is_empty())
             else {

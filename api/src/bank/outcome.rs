@@ -14,12 +14,15 @@ use syndic_types::families::{hold, key_recovery, rights};
 use syndic_types::instruction::{Actor, Instruction};
 use syndic_types::payment_record::Leg;
 use syndic_types::receipt::Receipt;
+use syndic_types::state::{StateKey, StateValue};
 use syndic_types::transaction::TransactionId;
 
 pub(super) enum Verdict {
     /// With the account that the sender has got, or that the request named.
     CarriedOut(AccountId),
     NotCarriedOut,
+    /// The nodes will capture a pay-out when the asset's pause ends, unless its hold is released first.
+    Deferred,
     /// This node lacks a transaction on which the answer depends.
     Unknown,
 }
@@ -41,14 +44,8 @@ pub(super) fn judge(
     let Some(at) = store.transaction_location(&decision)? else { return Ok(Verdict::Unknown) };
     let Some(signed) = batches.transaction(&decision, &at) else { return Ok(Verdict::Unknown) };
     let (kind, instructions) = (entry.content.kind, &signed.content.instructions);
-    // The nodes make a deferred capture when the asset's pause ends.
-    let defers = |instruction: &Instruction| {
-        matches!(instruction, Instruction::Hold(step)
-        if (step.hold.payer, step.hold.payee) == (account, cash_account(account.institution))
-            && matches!(step.action, hold::Action::Defer { amount, .. } if entry.content.amount.is_some_and(|own| own.0 == amount.get())))
-    };
-    if kind == BankRequestKind::PayOut && instructions.iter().any(defers) {
-        return Ok(Verdict::CarriedOut(account));
+    if let Some(verdict) = deferral(view, entry, account, instructions)? {
+        return Ok(verdict);
     }
     if kind != BankRequestKind::Account && !instructions.iter().any(|each| is_step(entry, account, each)) {
         return Ok(Verdict::NotCarriedOut);
@@ -71,6 +68,35 @@ pub(super) fn judge(
     }
     // A gift claim may have opened the account earlier.
     Ok(was_opened_for(api, view, account, &own_keys)?.map_or(Verdict::Unknown, |is_own| Verdict::of(is_own, account)))
+}
+
+/// The verdict on a pay-out whose capture the decision has deferred.
+fn deferral(
+    view: &LedgerView<'_>,
+    entry: &Entry,
+    account: AccountId,
+    instructions: &[Instruction],
+) -> Result<Option<Verdict>, Failure> {
+    for instruction in instructions.iter().filter(|_| entry.content.kind == BankRequestKind::PayOut) {
+        if let Instruction::Hold(step) = instruction
+            && let hold::Action::Defer { amount, sequence } = step.action
+            && (step.hold.payer, step.hold.payee) == (account, cash_account(account.institution))
+            && entry.content.amount.is_some_and(|own| own.0 == amount.get())
+        {
+            let Some(StateValue::Hold(state)) = view.snapshot.get(&StateKey::Hold(step.hold.key()))? else {
+                return Ok(Some(Verdict::Unknown));
+            };
+            return Ok(Some(match *state {
+                hold::State::Hold(own) if own.status == hold::Status::Open => Verdict::Deferred,
+                hold::State::Hold(own) => {
+                    let is_asset = entry.content.asset.as_ref().is_some_and(|asset| asset.0 == own.terms.asset);
+                    Verdict::of(is_asset && own.captures >= sequence, account)
+                }
+                _ => Verdict::Unknown,
+            }));
+        }
+    }
+    Ok(None)
 }
 
 /// Whether exactly the requested amount reached the account or, for a pay-out, went from it to the cash account.

@@ -29,6 +29,7 @@ use syndic_types::instruction::Actor;
 /// The directory in which release 0.3.0 kept a file for each request.
 pub const FILES: &str = "bank-requests";
 const FORMAT: u32 = 1;
+const DEFERRED_KEPT: u64 = 30 * syndic_types::calendar::DAY;
 
 #[derive(Clone, Copy)]
 struct Bounds {
@@ -148,6 +149,12 @@ pub(crate) fn describe(
 ) -> Result<Option<BankRequest>, Failure> {
     let entry = Entry::of(row)?;
     let request = match status::progress(api, view, &entry)? {
+        // An approval request that claims no key can still execute after a decline.
+        Progress::Approved(other)
+            if row.state == RequestState::Declined && !row.outcome.contains(&other.to_string()) =>
+        {
+            status::describe(api, view, &entry, Progress::Approved(other))?
+        }
         _ if !row.outcome.is_empty() => serde_json::from_str(&row.outcome).map_err(Error::from)?,
         Progress::Undecided if row.state != RequestState::Undecided => None,
         progress => status::describe(api, view, &entry, progress)?,
@@ -172,6 +179,12 @@ pub(super) fn conclude(
         return Ok(());
     };
     let outcome = status::describe(api, view, &entry, progress)?;
+    if outcome.as_ref().is_some_and(|request| request.status == BankRequestStatus::AwaitingApproval) {
+        // Its capture is deferred, perhaps for longer than the request would be kept.
+        return Ok(api
+            .bank_store
+            .write(|session| session.keep_request(&row.reference, clock::now().get() + DEFERRED_KEPT))?);
+    }
     let is_declined = outcome.as_ref().is_some_and(|request| request.status == BankRequestStatus::Declined);
     let opened = match &outcome {
         Some(request) => Some(request.account.0).filter(|_| !is_declined),

@@ -58,6 +58,7 @@ pub(super) fn describe(
                 (BankRequestStatus::Approved, Some(transaction), None)
             }
             Verdict::NotCarriedOut => (BankRequestStatus::Declined, Some(transaction), Some(DeclineReason::Other)),
+            Verdict::Deferred => (BankRequestStatus::AwaitingApproval, None, None),
             Verdict::Unknown => return Ok(None),
         },
         Progress::Declined(transaction, reason) => (BankRequestStatus::Declined, Some(transaction), Some(reason)),

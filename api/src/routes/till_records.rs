@@ -20,6 +20,7 @@ use syndic_api_schema::bank_records::{BodyDigest, TILL_RECORDS, TillRecord, Till
 use syndic_bank_store::Store;
 use syndic_node_core::process::clock;
 use syndic_types::account::AccountId;
+use syndic_types::calendar::DAY;
 use syndic_types::families::restricted_key::Permission;
 use syndic_types::instruction::Actor;
 use syndic_types::signature::PublicKey;
@@ -46,6 +47,7 @@ pub(crate) async fn put_till_record(
 ) -> Result<Json<TillRecord>, Failure> {
     let (account, till) = (record.account.0, parsed::<PublicKey>("till", &record.till)?);
     check_till(&api, &author, account, till)?;
+    let opened = api.account_state(account)?.opened.get();
     check_text("id", &record.id, ID_BYTES_MAX)?;
     for (field, is_valid, expected) in [
         ("kind", matches!(record.kind.as_str(), "sale" | "close"), "`sale` or `close`"),
@@ -54,7 +56,11 @@ pub(crate) async fn put_till_record(
             record.body.len() <= BODY_BYTES_MAX && !record.body.contains('\0'),
             "at most 32,768 bytes, without NUL",
         ),
-        ("time", record.time.0 <= clock::now().get() + syndic_types::calendar::DAY, "a time that is not in the future"),
+        (
+            "time",
+            (opened.saturating_sub(DAY)..=clock::now().get() + DAY).contains(&record.time.0),
+            "milliseconds since 1970, between the account's opening and now",
+        ),
     ] {
         if !is_valid {
             return Err(Failure::malformed(format!("{field}: expected {expected}")).with_field(field));
@@ -77,9 +83,10 @@ pub(crate) async fn put_till_record(
 ))]
 pub(crate) async fn list_till_records(
     State(api): State<Arc<Api>>,
-    Arguments(query): Arguments<TillRecordsQuery>,
+    Arguments(mut query): Arguments<TillRecordsQuery>,
 ) -> Result<Response, Failure> {
     check_bank(&api, query.account.0)?;
+    query.till = query.till.map(|till| parsed::<PublicKey>("till", &till)).transpose()?.map(|key| key.to_string());
     let list = move |api: &Api, store: &Store| {
         let (records, next) = store.read(|session| session.till_records(&query))?;
         Ok(TillRecordPage { records, next, partial: api.unshared_records()? })

@@ -7,9 +7,11 @@ use crate::signing::signing_key::SigningKey;
 use crate::statuses::is_unknown_route;
 use crate::submission::acting::{SigningArguments, act, parse};
 use crate::submission::retrying::first_request;
+use crate::submission::retrying::instructions_of;
 use crate::terminal::failure::Failure;
 use crate::terminal::output;
 use clap::Args;
+use syndic_client::api::bank_records::{BankCase, CASES};
 use syndic_client::api::booking::{Booking, BookingKind, BookingsQuery};
 use syndic_client::api::number::Whole;
 use syndic_client::api::payment_record::{PAYMENTS, PaymentPage};
@@ -17,6 +19,7 @@ use syndic_client::api::text::{AccountText, DigestText};
 use syndic_client::client::Client;
 use syndic_types::account::AccountId;
 use syndic_types::families::payment_return::{Action, Instruction, Original};
+use syndic_types::families::staff::is_cash;
 use syndic_types::instruction::PaymentId;
 use syndic_types::numbers::Amount;
 use syndic_types::payment_record::PaymentRecordId;
@@ -295,6 +298,28 @@ impl Reasoned {
     }
 }
 
+/// Refuses to return the debit of a pay-out that staff have begun to pay, or to give back under the case's own key.
+async fn check_pay_out(client: &Client, original: &Original) -> Result<(), Failure> {
+    let PaymentId { transaction, instruction } = original.id;
+    if !is_cash(original.payee)
+        || !matches!(
+            instructions_of(client, transaction).await?.get(usize::from(instruction)),
+            Some(syndic_types::instruction::Instruction::Hold(_))
+        )
+    {
+        return Ok(());
+    }
+    let case: BankCase = match client.fetch(&format!("{CASES}/{transaction}:{instruction}"), &()).await {
+        Err(error) if is_unknown_route(&error) => return Ok(()),
+        case => case?,
+    };
+    if case.steps.iter().any(|step| matches!(step.kind.as_str(), "claimed" | "closed" | "unverified")) {
+        let error = format!("this is the debit of the pay-out {}, which is {}; nothing was sent", case.id, case.status);
+        return Err(Failure::usage(error).hint("if it is still owed, give it back under Cases in the console"));
+    }
+    Ok(())
+}
+
 /// The hint for a return whose number was used. `so_far` is the amount that is left and the number of returns, if known.
 fn repeat_hint(whole: u64, so_far: Option<(u64, u32)>, text: impl Fn(u64) -> String) -> String {
     const RETRY: &str = "if this was a retry, nothing is left to do";
@@ -344,6 +369,7 @@ impl Return {
         all: &[Candidate],
     ) -> Result<Action, Failure> {
         let original = &chosen.original;
+        check_pay_out(client, original).await?;
         let asked = self.amount.as_ref().map(|amount| book.amount(amount, original.asset.as_str())).transpose()?;
         let (amount, sequence) = self.amount_and_sequence(client, chosen, asked).await?;
         let Some(part) = chosen.part.filter(|_| chosen.is_repeat) else {

@@ -94,6 +94,16 @@ impl RequestArguments {
             None => begun.saturating_add(LIFETIME_DEFAULT.min(horizon(client.parameters().await?.order_retention.0))),
         };
         let mut instructions = instructions.to_vec();
+        // The decision of a customer's request claims its reference, so that the ledger applies no second one.
+        let decided = name.as_str().split(':').next().unwrap_or_default();
+        let digits = decided.strip_prefix("request-").or(decided.strip_prefix(staff::OFFICER_PREFIX));
+        if digits.and_then(syndic_types::hash::parse_hex::<16>).is_some()
+            && !matches!(owner, Actor::Account(account) if !staff::is_cash(account))
+            && let Ok(key) = decided.parse()
+        {
+            let claim = Instruction::from(syndic_types::families::idempotency::Instruction::Claim { by: owner, key });
+            instructions.extend(Some(claim).filter(|claim| !instructions.contains(claim)));
+        }
         let sign_by = act_for(client, owner, &mut instructions).await?;
         Request::new((owner, name), &instructions, expires.min(sign_by), key)
     }

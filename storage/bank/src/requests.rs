@@ -79,6 +79,14 @@ impl Session {
         self.insert("requests", &[row], IF_LATER)
     }
 
+    /// Postpones the deletion of a request.
+    pub fn keep_request(&self, reference: &str, until: u64) -> Result<(), Error> {
+        self.run(
+            "UPDATE requests SET kept_until = $2 WHERE reference = $1 AND kept_until < $2",
+            values![reference, until],
+        )
+    }
+
     /// Files under an account the other sign-ups of the key for which it was opened.
     pub fn adopt_sign_ups(&self, account: &str) -> Result<(), Error> {
         let keys = "SELECT sender FROM requests WHERE account = $1 AND state = 2";

@@ -17,9 +17,13 @@ fn is_word(character: char) -> bool {
 }
 
 pub(crate) fn spellings(name: &str) -> impl Iterator<Item = Vec<String>> {
-    // A title is ignored only before a name: alone, `her` and `herr` both begin `Herrmann`.
-    let all = Some(name_matching::spellings(name)).filter(|all| all.iter().any(|words| !words.is_empty()));
-    all.unwrap_or_else(|| vec![vec![name.to_lowercase()]]).into_iter().map(|words| {
+    // A payee check drops titles, and joins initials and `O'Brien`. A search also takes each part as a word.
+    let fold = |part: &str| {
+        let words = name_matching::spellings(part).into_iter().next().filter(|words| !words.is_empty());
+        words.map_or_else(|| part.to_lowercase(), |words| words.join(" "))
+    };
+    let parts = name.split(|each: char| each.is_whitespace() || each.is_ascii_punctuation() || each == '’');
+    name_matching::spellings(name).into_iter().chain([parts.map(fold).collect()]).map(|words| {
         let mut spaced = String::new();
         // A search may ignore more than a payee check: any accent, and the Greek final sigma.
         for character in

@@ -102,7 +102,7 @@ fn names_are_found(store: &Store) {
         "김민수",
     ];
     (1..).zip(names).for_each(|(number, text)| name(store, number, text));
-    let expected: [(&str, &[u64]); 14] = [
+    let expected: [(&str, &[u64]); 16] = [
         ("anna", &[1, 2]),
         ("MÜLLER, An", &[1, 2]),
         ("mü", &[1, 2]),
@@ -116,7 +116,9 @@ fn names_are_found(store: &Store) {
         ("민수", &[6]),
         ("%", &[]),
         ("a\0", &[]),
-        ("dr", &[4]),
+        ("dr", &[1, 4]),
+        ("Müller Dr. Anna", &[1]),
+        ("brien", &[4]),
     ];
     for (text, accounts) in expected {
         assert_eq!(search(store, text), accounts, "{text}");

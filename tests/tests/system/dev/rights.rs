@@ -76,6 +76,11 @@ fn a_return_of_its_debit_ends_a_pay_out_and_a_change_of_keys_disputes_a_recovery
     scene.done(&format!("hold capture cash {parties} {BANK}"));
     scene.done(&format!("return {} {BANK}", newest()["transaction"]));
     assert_eq!(newest()["status"], "returned");
+    scene.done(&format!("hold reserve claimed 6 DEM {parties} --key net/keys/alice.key"));
+    scene.done(&format!("hold capture claimed {parties} {BANK}"));
+    scene.done(&format!("asset mint DEM 1 --to AB83-3003 --idempotency-key AB/{} {BANK}", newest()["id"]));
+    let refused = scene.run(&format!("return {} {BANK}", newest()["transaction"]));
+    assert!(refused.status == 2 && refused.err.contains("which is claimed"), "{refused:?}");
     let key = scene.run("keys new --unprotected --out new.key").done().out.trim().to_owned();
     scene.done(&format!("key-recovery start $A --holder {key} {BANK}"));
     scene.done(&format!("account set-keys $A --holder {key} --key net/keys/alice.key"));

@@ -169,7 +169,7 @@ async fn only_a_till_stores_its_own_sales() {
         [(61, 61, 1, 403), (61, 60, 1, 403), (60, 60, 40_000, 400), (60, 60, 2, 200), (60, 60, 3, 200)]
     {
         let sale = json!({"account": shop, "till": key(till).public().to_string(), "kind": "sale", "id": "1", "version": 1,
-            "time": "5", "body": "x".repeat(bytes)});
+            "time": clock::now().get().to_string(), "body": "x".repeat(bytes)});
         assert_eq!(post_signing(&doors, (&shop, signer), "/v1/till-records", &sale, &sale).await.0, status);
     }
     let listed = read(&doors, Some((&shop, 9)), &format!("/v1/till-records?account={shop}")).await.1;
