@@ -50,7 +50,7 @@ export const changeRecord = (
   change: (old?: SaleRecord) => SaleRecord,
 ): Promise<SaleRecord> => store.update(prefixOf(account) + id, change);
 
-/** A device that is paired anew takes over the records of its previous till only once that till has ended. */
+/** A re-paired device takes over the records of its previous till only once that till has ended. */
 const isOwn = (till: Till, { sent }: SaleRecord | Close): boolean => !sent || !till.otherTills.includes(sent.till);
 
 /** Newest first. It also deletes the old records that the bank has. */
