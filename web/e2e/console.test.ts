@@ -233,7 +233,8 @@ browserTest('cash, recovery and votes happen once, and only with a second office
   await see(page, 'The account is not closed');
   await see(page, 'Belongs to the key');
   await checkScreen(page, 'console-holder');
-  const sale = { account, till: alice.signer.publicKey, kind: 'sale', id: '1', version: 1, time: '1', body: '{}' };
+  const time = String(Date.now());
+  const sale = { account, till: alice.signer.publicKey, kind: 'sale', id: '1', version: 1, time, body: '{}' };
   await api.post('/v1/till-records', sale);
   const [file] = await Promise.all([page.waitForEvent('download'), press(page, 'Export the data')]);
   const data = JSON.parse(await readFile(await file.path(), 'utf8')) as sdk.Api['CustomerExport'] & {
