@@ -1,7 +1,7 @@
 //! Assets: what accounts hold. An asset belongs to the institution that created it.
 
 use crate::codec::{self, Decode, Encode, RawDecodeError, RawEncodeError, Text};
-use crate::institution::{decode_short, encode_short};
+use crate::institution::{decode_short, encode_short, unpadded};
 use crate::schema::{Schema, Shape};
 use bincode::de::Decoder;
 use bincode::enc::Encoder;
@@ -15,8 +15,25 @@ pub const DECIMALS_MAX: u8 = 12;
 pub const ASSET_NAME_BYTES_MAX: usize = 64;
 
 /// The code of an asset, unique on the chain: 2 to 12 capital letters or digits, a letter first, such as `CZK`.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
 pub struct AssetCode([u8; ASSET_CODE_LENGTH_MAX]);
+
+impl Ord for AssetCode {
+    /// The order of the characters, compared as two numbers.
+    #[inline]
+    fn cmp(&self, other: &Self) -> std::cmp::Ordering {
+        let numbers =
+            |&Self([first @ .., a, b, c, d]): &Self| (u64::from_be_bytes(first), u32::from_be_bytes([a, b, c, d]));
+        numbers(self).cmp(&numbers(other))
+    }
+}
+
+impl PartialOrd for AssetCode {
+    #[inline]
+    fn partial_cmp(&self, other: &Self) -> Option<std::cmp::Ordering> {
+        Some(self.cmp(other))
+    }
+}
 
 /// A text is no asset code.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
@@ -32,8 +49,9 @@ impl AssetCode {
         std::str::from_utf8(self.characters()).unwrap_or_default()
     }
 
+    #[inline]
     fn characters(&self) -> &[u8] {
-        self.0.split(|byte| *byte == 0).next().unwrap_or_default()
+        unpadded(&self.0)
     }
 
     fn from_characters(characters: &[u8]) -> Result<Self, NotAnAssetCode> {

@@ -13,7 +13,7 @@ use crate::instruction::Instruction;
 use crate::numbers::{Epoch, Timestamp};
 use crate::protocol::PROTOCOL_NEWEST;
 use crate::schema::Schema;
-use crate::signature::{self, Claim, PublicKey, SecretKey, Signature};
+use crate::signature::{self, PublicKey, SecretKey, Signature};
 use crate::transaction::{self, IdentifiedTransaction, SignedTransaction, TRANSACTION_BYTES_MAX, TransactionError};
 use crate::verified::Verified;
 
@@ -159,7 +159,14 @@ impl InvalidBatch {
 impl BatchContent {
     /// The digest by which blocks list the batch.
     pub fn digest(&self) -> Digest {
-        hash::hash_of(Context::Batch, self)
+        hash::hash(Context::Batch, &self.encoded())
+    }
+
+    fn encoded(&self) -> Vec<u8> {
+        // Enough for plain transfers.
+        let mut bytes = Vec::with_capacity(self.transactions.len().saturating_mul(256));
+        codec::append(self, &mut bytes);
+        bytes
     }
 
     /// What its P-256 and SM2 signatures add to its size in limits and quotas: [`WEIGHT_BYTES`] for each unit of weight.
@@ -263,7 +270,8 @@ impl Batch {
         }
         let author = content.author;
         let key = node_key_of(&author).ok_or(BatchError::UnknownAuthor { author })?;
-        let digest = content.digest();
+        let encoded = content.encoded();
+        let digest = hash::hash(Context::Batch, &encoded);
         signature::verify_digest(key, &digest, self.signature)
             .map_err(|_| BatchError::BadAuthorSignature { author })?;
         if content.transactions.is_empty() {
@@ -272,8 +280,8 @@ impl Batch {
         for (place, signed) in content.transactions.iter().enumerate() {
             signed.content.check_protocol(protocol).map_err(|error| BatchError::Transaction { place, error })?;
         }
-        let ids = verify_transactions(&content.transactions, chain)?;
-        let bytes = codec::encoded_length(self);
+        let ids = verify_transactions(&content.transactions, &encoded, chain)?;
+        let bytes = encoded.len().saturating_add(codec::encoded_length(&self.signature));
         if bytes > BATCH_BYTES_MAX {
             return Err(BatchError::Decode(DecodeError::TooLong { bytes, limit: BATCH_BYTES_MAX }));
         }
@@ -281,9 +289,47 @@ impl Batch {
     }
 }
 
-fn verify_transactions(transactions: &[SignedTransaction], chain: ChainId) -> Result<Vec<TransactionId>, BatchError> {
-    for (place, transaction) in transactions.iter().enumerate() {
-        let size = codec::encoded_length(transaction);
+/// The encoded content and the whole size of each transaction, from an encoding that ends with them.
+fn split<'a>(transactions: &[SignedTransaction], mut encoded: &'a [u8]) -> Vec<(&'a [u8], usize)> {
+    let mut parts = Vec::with_capacity(transactions.len());
+    for signed in transactions.iter().rev() {
+        let content = codec::encoded_length(&signed.content);
+        let size = content.saturating_add(codec::encoded_length(&signed.signatures));
+        let (before, own) = encoded.split_at(encoded.len().saturating_sub(size));
+        parts.push((own.get(..content).unwrap_or_default(), size));
+        encoded = before;
+    }
+    parts.reverse();
+    parts
+}
+
+fn ids_of(parts: &[(&[u8], usize)]) -> Vec<TransactionId> {
+    let contents: Vec<_> = parts.iter().map(|(content, _)| *content).collect();
+    hash::hash_each(Context::Transaction, &contents).into_iter().map(TransactionId).collect()
+}
+
+impl CheckedBatch {
+    /// Internal: decodes a batch that was verified before it was stored. The caller must compare its digest, which is that of
+    /// these very bytes.
+    ///
+    /// # Errors
+    /// The bytes are malformed.
+    #[doc(hidden)]
+    pub fn decode_stored(bytes: &[u8]) -> Result<Self, DecodeError> {
+        let batch: Batch = codec::decode_trusted(bytes)?;
+        let (content, _) = bytes.split_at(bytes.len().saturating_sub(codec::encoded_length(&batch.signature)));
+        let ids = ids_of(&split(&batch.content.transactions, content));
+        Ok(Self { digest: hash::hash(Context::Batch, content), ids, batch, bytes: bytes.len() })
+    }
+}
+
+fn verify_transactions(
+    transactions: &[SignedTransaction],
+    encoded: &[u8],
+    chain: ChainId,
+) -> Result<Vec<TransactionId>, BatchError> {
+    let parts = split(transactions, encoded);
+    for (place, (transaction, &(_, size))) in transactions.iter().zip(&parts).enumerate() {
         if size > TRANSACTION_BYTES_MAX {
             let error = TransactionError::Decode(DecodeError::TooLong { bytes: size, limit: TRANSACTION_BYTES_MAX });
             return Err(BatchError::Transaction { place, error });
@@ -295,18 +341,8 @@ fn verify_transactions(transactions: &[SignedTransaction], chain: ChainId) -> Re
     if weight > BATCH_WEIGHT_MAX {
         return Err(BatchError::TooHeavy { weight });
     }
-    let ids: Vec<TransactionId> = transactions.iter().map(|transaction| transaction.content.id()).collect();
-    let claims: Vec<(usize, Claim<'_>)> = transactions
-        .iter()
-        .zip(&ids)
-        .enumerate()
-        .flat_map(|(place, (signed, id))| transaction::claims(signed, id).into_iter().map(move |claim| (place, claim)))
-        .collect();
-    let bare: Vec<Claim<'_>> = claims.iter().map(|(_, claim)| *claim).collect();
-    if let Err(bad) = signature::verify_each(&bare) {
-        let first = bad.first().and_then(|index| claims.get(*index));
-        let (place, signer) = first.map_or((0, None), |(place, claim)| (*place, Some(claim.key)));
-        let signer = signer.unwrap_or(PublicKey::Ed25519([0; 32]));
+    let ids = ids_of(&parts);
+    if let Some((place, signer)) = transaction::invalid_signers(transactions.iter().zip(&ids).enumerate()).pop_first() {
         return Err(BatchError::Transaction { place, error: TransactionError::BadSignature { signer } });
     }
     for (place, (signed, id)) in transactions.iter().zip(&ids).enumerate() {

@@ -117,7 +117,7 @@ impl Signatures {
                 Some(Claim { key: set.get(index)?.vote_key, message: digest.as_bytes(), signature })
             })
             .collect();
-        signature::verify_bulk(&claims).map_err(|_| CertificateError::BadSignature)
+        signature::verify_bulk_with_dalek(&claims).map_err(|_| CertificateError::BadSignature)
     }
 }
 

@@ -7,6 +7,11 @@
 //!   hostile lengths allocate no more than a small multiple of what was received;
 //! - only this module names bincode; the format is written down in `docs/reference/wire-format.md`.
 
+mod encodings;
+
+#[doc(hidden)]
+pub use encodings::Encodings;
+
 pub(crate) use bincode::de::Decoder;
 use bincode::de::read::Reader;
 pub(crate) use bincode::enc::Encoder;
@@ -27,6 +32,9 @@ pub const ANSWER_BYTES_MAX: usize = ENCODED_BYTES_MAX / 2;
 /// The library counts an integer at its full width, 16 bytes at most, even where it is encoded as one: its limit is
 /// not to refuse what the limit on encoded bytes allows.
 const COUNTED_BYTES_MAX: usize = 16 * ENCODED_BYTES_MAX;
+
+/// A list reserves room for at most so many elements before it has decoded them.
+const RESERVED_ELEMENTS_MAX: usize = 64;
 
 const CONFIGURATION: bincode::config::Configuration<
     bincode::config::LittleEndian,
@@ -71,6 +79,15 @@ pub fn encode<T: Encode + ?Sized>(value: &T) -> Vec<u8> {
     bincode::encode_to_vec(value, bincode::config::standard()).expect("encoding into memory cannot fail")
 }
 
+/// Appends the encoding of a value.
+pub fn append<T: Encode + ?Sized>(value: &T, bytes: &mut Vec<u8>) {
+    encode_into(
+        value,
+        #[inline(always)]
+        |piece| bytes.extend_from_slice(piece),
+    );
+}
+
 /// Encodes a value into `room`; `None` if that is too little.
 pub(crate) fn encode_short<'a, T: Encode + ?Sized>(value: &T, room: &'a mut [u8]) -> Option<&'a [u8]> {
     let length = bincode::encode_into_slice(value, room, bincode::config::standard()).ok()?;
@@ -88,7 +105,11 @@ pub fn decode<T: Decode<()> + Encode>(bytes: &[u8], bytes_max: usize) -> Result<
     }
     let value: T = decode_trusted(bytes)?;
     let mut rest = Some(bytes);
-    encode_into(&value, |written| rest = rest.and_then(|rest| rest.strip_prefix(written)));
+    encode_into(
+        &value,
+        #[inline(always)]
+        |written| rest = rest.and_then(|rest| rest.strip_prefix(written)),
+    );
     if rest != Some(&[]) {
         return Err(DecodeError::NotCanonical);
     }
@@ -130,6 +151,7 @@ fn in_words(error: BincodeDecodeError) -> DecodeError {
 pub(crate) fn encode_into<T: Encode + ?Sized>(value: &T, write: impl FnMut(&[u8])) {
     struct Pieces<F>(F);
     impl<F: FnMut(&[u8])> Writer for Pieces<F> {
+        #[inline(always)]
         fn write(&mut self, bytes: &[u8]) -> Result<(), EncodeError> {
             (self.0)(bytes);
             Ok(())
@@ -247,7 +269,7 @@ impl<T: Encode, const MAX: usize> Encode for List<T, MAX> {
 impl<C, T: Decode<C>, const MAX: usize> Decode<C> for List<T, MAX> {
     fn decode<D: Decoder<Context = C>>(decoder: &mut D) -> Result<Self, BincodeDecodeError> {
         let length = decode_length(decoder, MAX)?;
-        let mut elements = Vec::new();
+        let mut elements = Vec::with_capacity(length.min(RESERVED_ELEMENTS_MAX));
         for _ in 0..length {
             elements.push(T::decode(decoder)?);
         }

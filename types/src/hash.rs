@@ -4,27 +4,24 @@
 //!
 //! Source: BLAKE3 specification, section 2.3 (`derive_key`).
 
-mod short;
-
-pub(crate) use short::plain_each;
-
-use crate::codec::{self, Decode, Encode};
+use crate::codec::{self, Decode, Encode, Encodings};
 use crate::schema::Schema;
-use blake3::hazmat::HasherExt;
 use std::cmp::Ordering;
 use std::fmt;
 use std::sync::OnceLock;
+use syndic_blake3::Mode;
 
 /// A BLAKE3 hash of 32 bytes.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub struct Digest([u8; 32]);
 
 impl Ord for Digest {
-    /// The order of the bytes. The first eight nearly always decide, and compare as one number.
+    /// The order of the bytes. Each half compares as one number.
     #[inline]
     fn cmp(&self, other: &Self) -> Ordering {
-        let first = |digest: &Self| digest.0.first_chunk().copied().map(u64::from_be_bytes);
-        first(self).cmp(&first(other)).then_with(|| self.0.cmp(&other.0))
+        let half = |bytes: Option<&[u8; 16]>| bytes.copied().map(u128::from_be_bytes);
+        let halves = |Self(bytes): &Self| (half(bytes.first_chunk()), half(bytes.last_chunk()));
+        halves(self).cmp(&halves(other))
     }
 }
 
@@ -203,28 +200,35 @@ contexts! {
     UsedKey = "syndic 2026 used key v1",
 }
 
-fn keys() -> &'static [blake3::hazmat::ContextKey] {
-    static KEYS: OnceLock<Vec<blake3::hazmat::ContextKey>> = OnceLock::new();
-    KEYS.get_or_init(|| {
-        Context::ALL.iter().map(|context| blake3::hazmat::hash_derive_key_context(context.text())).collect()
-    })
+pub(crate) fn mode(context: Context) -> Mode {
+    static MODES: OnceLock<Vec<Mode>> = OnceLock::new();
+    let derive = |context: &Context| Mode::derive_key(context.text());
+    let modes = MODES.get_or_init(|| Context::ALL.iter().map(derive).collect());
+    modes.get(context as usize).copied().unwrap_or_else(|| derive(&context))
 }
 
 pub(crate) fn hasher(context: Context) -> blake3::Hasher {
-    match keys().get(context as usize) {
-        Some(key) => blake3::Hasher::new_from_context_key(key),
-        None => blake3::Hasher::new_derive_key(context.text()),
-    }
+    mode(context).hasher()
 }
 
 /// Hashes bytes for one purpose.
 pub fn hash(context: Context, bytes: &[u8]) -> Digest {
-    if let Some(digest) = keys().get(context as usize).and_then(|key| short::derived(key, bytes)) {
-        return digest;
-    }
-    let mut hasher = hasher(context);
-    hasher.update(bytes);
-    Digest(*hasher.finalize().as_bytes())
+    Digest(mode(context).hash(bytes))
+}
+
+/// [`hash`] of each message, several times faster than one by one.
+pub fn hash_each(context: Context, messages: &[&[u8]]) -> Vec<Digest> {
+    mode(context).hash_each(messages).into_iter().map(Digest).collect()
+}
+
+/// [`hash_of`] each value, several times faster than one by one.
+pub fn hash_of_each<T: Encode>(context: Context, values: impl IntoIterator<Item = T>) -> Vec<Digest> {
+    hash_each(context, &Encodings::of(values).slices())
+}
+
+/// The plain BLAKE3 hash of each message.
+pub(crate) fn plain_each(messages: &[&[u8]]) -> Vec<Digest> {
+    Mode::PLAIN.hash_each(messages).into_iter().map(Digest).collect()
 }
 
 /// Hashes the encoding of a value for one purpose.
@@ -236,8 +240,8 @@ pub fn hash_of<T: Encode>(context: Context, value: &T) -> Digest {
     }
 }
 
-/// Keys of the state, pairs of digests and most receipts have no more bytes, and are hashed without an allocation.
-const SHORT_BYTES: usize = 128;
+/// Keys of the state, payments and most receipts have no more bytes, and are hashed without an allocation.
+const SHORT_BYTES: usize = 256;
 
 /// The same for a value whose encoding is too large to be made as a whole.
 pub(crate) fn hash_of_large<T: Encode>(context: Context, value: &T) -> Digest {

@@ -45,8 +45,9 @@ impl InstitutionCode {
         std::str::from_utf8(self.letters()).unwrap_or_default()
     }
 
+    #[inline]
     fn letters(&self) -> &[u8] {
-        self.0.split(|byte| *byte == 0).next().unwrap_or_default()
+        unpadded(&self.0)
     }
 
     fn from_letters(letters: &[u8]) -> Result<Self, NotACode> {
@@ -98,6 +99,15 @@ bincode::impl_borrow_decode!(InstitutionCode);
 
 impl Schema for InstitutionCode {
     const SHAPE: Shape = Shape::Institution;
+}
+
+/// A code of at most 16 bytes without the zeros that follow it.
+#[inline]
+pub(crate) fn unpadded<const MAX: usize>(code: &[u8; MAX]) -> &[u8] {
+    let mut wide = [0; 16];
+    wide.split_at_mut(MAX).0.copy_from_slice(code);
+    let zeros = u128::from_le_bytes(wide).leading_zeros() as usize / 8;
+    code.get(..wide.len().saturating_sub(zeros)).unwrap_or_default()
 }
 
 /// Encodes a short text as one byte of length and its bytes.

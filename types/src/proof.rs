@@ -72,20 +72,20 @@ pub fn prefix_of(key: &Digest, depth: u32) -> u64 {
 
 /// The hash of a bucket, whose entries must be in ascending order of their keys.
 pub fn bucket_hash(entries: &[(Digest, Digest)]) -> Digest {
-    Digest::from_bytes(*blake3::hash(&bucket_bytes(entries)).as_bytes())
+    let mut bytes = Vec::with_capacity(size_of_val(entries).saturating_add(BUCKET_PREFIX.len()));
+    append_bucket(entries, &mut bytes);
+    Digest::from_bytes(*blake3::hash(&bytes).as_bytes())
 }
 
 /// [`bucket_hash`] of each of some buckets, sooner than one by one.
 pub fn bucket_hashes<'a>(buckets: impl Iterator<Item = &'a [(Digest, Digest)]>) -> Vec<Digest> {
-    let messages: Vec<_> = buckets.map(bucket_bytes).collect();
-    hash::plain_each(&messages.iter().map(Vec::as_slice).collect::<Vec<_>>())
+    hash::plain_each(&crate::codec::Encodings::written(buckets, append_bucket).slices())
 }
 
-fn bucket_bytes(entries: &[(Digest, Digest)]) -> Vec<u8> {
-    let mut bytes = Vec::with_capacity(size_of_val(entries).saturating_add(BUCKET_PREFIX.len()));
+#[inline]
+fn append_bucket(entries: &[(Digest, Digest)], bytes: &mut Vec<u8>) {
     bytes.extend_from_slice(BUCKET_PREFIX);
     entries.iter().for_each(|pair| bytes.extend_from_slice(pair_bytes(pair).as_flattened()));
-    bytes
 }
 
 /// The hash of an inner node.

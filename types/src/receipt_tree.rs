@@ -19,15 +19,12 @@ fn split_point(count: usize) -> usize {
     count.next_power_of_two().checked_div(2).unwrap_or(1)
 }
 
+/// Pairing neighbours level by level, while an odd last node moves up unchanged, gives the tree of [`split_point`].
 fn tree_root(leaves: &[Digest]) -> Digest {
-    match leaves {
-        [] => Digest::ZERO,
-        [leaf] => *leaf,
-        _ => {
-            let (left, right) = leaves.split_at(split_point(leaves.len()));
-            node(&tree_root(left), &tree_root(right))
-        }
-    }
+    let (pairs @ [_, ..], odd) = leaves.as_chunks() else { return leaves.first().copied().unwrap_or(Digest::ZERO) };
+    let mut parents = hash::hash_of_each(Context::ReceiptNode, pairs.iter().map(|[left, right]| (left, right)));
+    parents.extend(odd);
+    tree_root(&parents)
 }
 
 /// The way from one receipt to the root of its block's receipts.

@@ -10,6 +10,13 @@
 
 pub mod scheme;
 
+/// The choice of the implementation that verifies large batches. It never changes a verdict.
+pub mod backend {
+    pub use syndic_zip215::{
+        Backend, BackendError, backend as current, disabled_backend as disabled, on_disabled, select,
+    };
+}
+
 use crate::codec::{Decode, Encode};
 use crate::hash::{self, Context, Digest};
 use crate::schema::Schema;
@@ -158,29 +165,35 @@ pub fn verify_digest(key: PublicKey, digest: &Digest, signature: Signature) -> R
     verify(&Claim { key, message: digest.as_bytes(), signature })
 }
 
-/// Verifies many signatures at once, at about half the cost of one by one. Empty is valid.
+/// Verifies many signatures at once, at a fraction of the cost of one by one. Empty is valid.
 ///
 /// # Errors
 /// At least one does not hold; [`verify_each`] tells which.
 pub fn verify_bulk(claims: &[Claim<'_>]) -> Result<(), BadSignature> {
-    let batch: Vec<_> = claims.iter().map(Claim::bytes).collect();
-    syndic_zip215::verify_batch(&batch, hash::hasher(Context::BulkVerification)).then_some(()).ok_or(BadSignature)
+    verify_bulk_by(syndic_zip215::verify_batch, claims)
 }
 
-/// Verifies many signatures and tells the place of each that does not hold: in bulk first, one by one only if
-/// the bulk fails.
+/// The same without a vector backend. Proofs rest on certificates, so these are checked independently of it.
+pub(crate) fn verify_bulk_with_dalek(claims: &[Claim<'_>]) -> Result<(), BadSignature> {
+    verify_bulk_by(syndic_zip215::verify_batch_with_dalek, claims)
+}
+
+fn verify_bulk_by(
+    are_valid: fn(&[syndic_zip215::Signed<'_>], blake3::Hasher) -> bool,
+    claims: &[Claim<'_>],
+) -> Result<(), BadSignature> {
+    let batch: Vec<_> = claims.iter().map(Claim::bytes).collect();
+    are_valid(&batch, hash::hasher(Context::BulkVerification)).then_some(()).ok_or(BadSignature)
+}
+
+/// Verifies many signatures in bulk, and finds the invalid ones by bisection.
 ///
 /// # Errors
-/// The places of the signatures that do not hold, in ascending order; never empty.
+/// The indexes of the invalid signatures, in ascending order; never empty.
 pub fn verify_each(claims: &[Claim<'_>]) -> Result<(), Vec<usize>> {
-    if verify_bulk(claims).is_ok() {
-        return Ok(());
-    }
-    let bad: Vec<usize> =
-        claims.iter().enumerate().filter(|(_, claim)| verify(claim).is_err()).map(|(place, _)| place).collect();
-    // By ZIP 215 a bulk holds exactly if each of its signatures does.
-    assert!(!bad.is_empty(), "bulk and single verification disagree");
-    Err(bad)
+    let all: Vec<_> = claims.iter().map(Claim::bytes).collect();
+    let invalid = syndic_zip215::find_invalid(&all, &hash::hasher(Context::BulkVerification));
+    if invalid.is_empty() { Ok(()) } else { Err(invalid) }
 }
 
 impl fmt::Display for PublicKey {

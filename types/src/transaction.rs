@@ -16,7 +16,7 @@ use crate::schema::Schema;
 use crate::signature::scheme::{FullKey, FullSignature, Scheme};
 use crate::signature::{self, Claim, PublicKey, SecretKey, Signature};
 use crate::verified::Verified;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The most instructions of a transaction.
 pub const INSTRUCTIONS_MAX: usize = 64;
@@ -311,10 +311,9 @@ impl SignedTransaction {
     pub fn verify(self, chain: ChainId) -> Result<Verified<IdentifiedTransaction>, TransactionError> {
         self.check_form(chain)?;
         let id = self.content.id();
-        let claimed = claims(&self, &id);
-        signature::verify_each(&claimed).map_err(|bad| TransactionError::BadSignature {
-            signer: bad.first().and_then(|place| claimed.get(*place)).map_or_else(unreachable_key, |claim| claim.key),
-        })?;
+        if let Some(invalid) = claims(&self, &id).find(|claim| signature::verify(claim).is_err()) {
+            return Err(TransactionError::BadSignature { signer: invalid.key });
+        }
         self.verify_fingerprints(&id)?;
         Ok(Verified::new(IdentifiedTransaction { id, signed: self }))
     }
@@ -326,31 +325,35 @@ pub fn verify_all(
     transactions: Vec<SignedTransaction>,
     chain: ChainId,
 ) -> Vec<Result<Verified<IdentifiedTransaction>, TransactionError>> {
-    let ids: Vec<TransactionId> = transactions.iter().map(|signed| signed.content.id()).collect();
-    let bulk: Vec<Claim<'_>> = transactions
-        .iter()
-        .zip(&ids)
-        .filter(|(signed, _)| signed.check_form(chain).is_ok())
-        .flat_map(|(signed, id)| claims(signed, id))
-        .collect();
-    let all_hold = signature::verify_bulk(&bulk).is_ok();
-    transactions
-        .into_iter()
-        .zip(ids)
-        .map(|(signed, id)| {
-            if all_hold {
-                signed.check_form(chain)?;
-                signed.verify_fingerprints(&id)?;
-                return Ok(Verified::new(IdentifiedTransaction { id, signed }));
-            }
-            signed.verify(chain)
-        })
-        .collect()
+    let ids = hash::hash_of_each(Context::Transaction, transactions.iter().map(|signed| &signed.content));
+    let ids: Vec<_> = ids.into_iter().map(TransactionId).collect();
+    let invalid = invalid_signers(
+        transactions.iter().zip(&ids).enumerate().filter(|(_, (signed, _))| signed.check_form(chain).is_ok()),
+    );
+    let verify = |(index, (signed, id)): (usize, (SignedTransaction, TransactionId))| {
+        signed.check_form(chain)?;
+        if let Some(&signer) = invalid.get(&index) {
+            return Err(TransactionError::BadSignature { signer });
+        }
+        signed.verify_fingerprints(&id)?;
+        Ok(Verified::new(IdentifiedTransaction { id, signed }))
+    };
+    transactions.into_iter().zip(ids).enumerate().map(verify).collect()
 }
 
-/// `verify_each` names at least one place, and each place is a signer's.
-fn unreachable_key() -> PublicKey {
-    PublicKey::Ed25519([0; 32])
+/// Verifies the Ed25519 signatures of numbered, well-formed transactions. Gives the first invalid signer of each that has one.
+pub(crate) fn invalid_signers<'a>(
+    transactions: impl Iterator<Item = (usize, (&'a SignedTransaction, &'a TransactionId))>,
+) -> BTreeMap<usize, PublicKey> {
+    let (numbers, claims): (Vec<_>, Vec<_>) =
+        transactions.flat_map(|(number, (signed, id))| claims(signed, id).map(move |claim| (number, claim))).unzip();
+    let mut signers = BTreeMap::new();
+    for index in signature::verify_each(&claims).err().into_iter().flatten() {
+        if let Some((number, claim)) = numbers.get(index).zip(claims.get(index)) {
+            signers.entry(*number).or_insert(claim.key);
+        }
+    }
+    signers
 }
 
 /// A signed transaction together with its id, so that the id is computed once.
@@ -363,10 +366,10 @@ pub struct IdentifiedTransaction {
 }
 
 /// What a transaction's Ed25519 signatures claim; form must have been checked.
-pub(crate) fn claims<'a>(transaction: &SignedTransaction, id: &'a TransactionId) -> Vec<Claim<'a>> {
+fn claims<'a>(transaction: &'a SignedTransaction, id: &'a TransactionId) -> impl Iterator<Item = Claim<'a>> {
     let keys = transaction.content.signers.iter();
     let pairs = keys.zip(transaction.signatures.iter()).filter(|(key, _)| !key.is_fingerprint());
-    pairs.map(|(key, signature)| Claim { key: *key, message: id.0.as_bytes(), signature: *signature }).collect()
+    pairs.map(|(key, signature)| Claim { key: *key, message: id.0.as_bytes(), signature: *signature })
 }
 
 #[cfg(test)]

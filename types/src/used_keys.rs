@@ -121,7 +121,7 @@ impl KeySum {
     fn add_entry(&mut self, key: &[u8], value: &[u8], times: i16) {
         let mut element = [0; DAY_DIGEST_BYTES];
         let length = (key.len() as u64).to_le_bytes();
-        hash::hasher(Context::UsedKey).update(&length).update(key).update(value).finalize_xof().fill(&mut element);
+        hash::mode(Context::UsedKey).extend(&[&length, key, value].concat(), &mut element);
         self.add_times(1, key.len().saturating_add(value.len()) as u64, &element, times);
     }
 

@@ -22,6 +22,10 @@ pub const TEXTS: &[(&str, &str)] = &[
         "    if claims.len() < usize::MAX {\n        return claims.iter().try_for_each(verify);\n    }\n    let batch: Vec<_> = claims",
     ),
     (
+        "syndic_zip215::find_invalid(&all, &hash::hasher(Context::BulkVerification))",
+        "Vec::from_iter((0..all.len()).filter(|index| verify(&claims[*index]).is_err()))",
+    ),
+    (
         "impl PublicKey {\n",
         "fn hashed(key: PublicKey, message: &[u8]) -> [u8; 64] {\n    let mut hasher = \
          hash::hasher(Context::BulkVerification);\n    hasher.update(key.as_bytes()).update(message);\n    let mut \

@@ -78,7 +78,18 @@ pub struct Key(pub Digest);
 impl Key {
     /// That of an owner's key.
     pub fn of(by: Actor, key: &Text<IDEMPOTENCY_KEY_BYTES_MAX>) -> Self {
-        Self(hash::hash_of(Context::Name, &("idempotency", by, key)))
+        Self(hash::hash_of(Context::Name, &Self::input(by, key)))
+    }
+
+    /// Internal: those of some claims, faster than one by one.
+    #[doc(hidden)]
+    pub fn of_each(claims: &[&Instruction]) -> impl Iterator<Item = Self> {
+        let inputs = claims.iter().map(|Instruction::Claim { by, key }| Self::input(*by, key));
+        hash::hash_of_each(Context::Name, inputs).into_iter().map(Self)
+    }
+
+    fn input(by: Actor, key: &Text<IDEMPOTENCY_KEY_BYTES_MAX>) -> impl Encode {
+        ("idempotency", by, key)
     }
 }
 

@@ -203,22 +203,42 @@ impl OrderKind {
 
 /// The bytes that follow the run's prefix in the [`slot`] of every order whose id has the same [`fingerprint`].
 pub fn id_prefix(id: &str) -> [u8; 8] {
-    prefix("order id", id)
+    prefix(ID_LABEL, id)
 }
 
+const ID_LABEL: &str = "order id";
+
 fn prefix(label: &str, text: &str) -> [u8; 8] {
-    let digest = hash::hash_of(Context::Name, &(label, fingerprint(text).as_str()));
+    first_bytes(hash::hash_of(Context::Name, &(label, fingerprint(text))))
+}
+
+fn first_bytes(digest: Digest) -> [u8; 8] {
     digest.as_bytes().first_chunk().copied().unwrap_or_default()
 }
 
 /// The digest under which a paid order is stored: the run's prefix, the id's prefix, and the first half of the exact digest.
 /// A prefix scan thus lists a run, or the spellings of one key.
 pub fn slot(kind: OrderKind, order: &Order) -> Digest {
-    let (run, id, exact) = (kind.run_prefix(order.run.as_str()), id_prefix(order.id.as_str()), kind.digest(order));
+    join_slot(kind.run_prefix(order.run.as_str()), id_prefix(order.id.as_str()), kind.digest(order))
+}
+
+/// Internal: the exact digest and the [`slot`] of each of some payments' orders, faster than one by one.
+#[doc(hidden)]
+pub fn digests_and_slots(orders: &[&Order]) -> Vec<(Digest, Digest)> {
+    let digests = hash::hash_of_each(Context::Order, orders);
+    let ids = hash::hash_of_each(Context::Name, orders.iter().map(|order| (ID_LABEL, fingerprint(order.id.as_str()))));
+    let runs = orders.chunk_by(|one, next| one.run == next.run).flat_map(|of_run| {
+        let run = of_run.first().map_or("", |order| order.run.as_str());
+        std::iter::repeat_n(OrderKind::Payment.run_prefix(run), of_run.len())
+    });
+    runs.zip(ids).zip(digests).map(|((run, id), exact)| (exact, join_slot(run, first_bytes(id), exact))).collect()
+}
+
+fn join_slot(run: [u8; 8], id: [u8; 8], exact: Digest) -> Digest {
     let mut bytes = [0; 32];
-    for (place, byte) in bytes.iter_mut().zip(run.iter().chain(&id).chain(exact.as_bytes())) {
-        *place = *byte;
-    }
+    let (prefixes, rest) = bytes.split_at_mut(16);
+    prefixes.copy_from_slice([run, id].as_flattened());
+    rest.copy_from_slice(exact.as_bytes().split_at(16).0);
     Digest::from_bytes(bytes)
 }
 

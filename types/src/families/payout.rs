@@ -110,18 +110,28 @@ pub struct Line {
 impl Line {
     /// The line as a leaf of its chunk's Merkle tree.
     pub fn leaf(&self, salt: &Digest) -> Digest {
-        hash::hash_of(Context::Name, &("payout line", salt, self))
+        hash::hash_of(Context::Name, &self.leaf_input(*salt))
+    }
+
+    fn leaf_input(&self, salt: Digest) -> impl Encode {
+        ("payout line", salt, self)
     }
 }
 
 /// The salt of a line, which keeps the holder of a neighbour's proof from guessing it.
 pub fn line_salt(salt: &[u8; 16], chunk: u32, place: u8) -> Digest {
-    hash::hash_of(Context::Name, &("payout salt", salt, chunk, place))
+    hash::hash_of(Context::Name, &salt_input(salt, chunk, place))
+}
+
+fn salt_input(salt: &[u8; 16], chunk: u32, place: u8) -> impl Encode {
+    ("payout salt", salt, chunk, place)
 }
 
 /// The leaves of a chunk's lines.
 pub fn leaves<'a>(salt: &[u8; 16], chunk: u32, lines: impl Iterator<Item = &'a Line>) -> Vec<Digest> {
-    (0..u8::MAX).zip(lines).map(|(place, line)| line.leaf(&line_salt(salt, chunk, place))).collect()
+    let lines: Vec<_> = (0..u8::MAX).zip(lines).collect();
+    let salts = hash::hash_of_each(Context::Name, lines.iter().map(|(place, _)| salt_input(salt, chunk, *place)));
+    hash::hash_of_each(Context::Name, lines.iter().zip(salts).map(|((_, line), salt)| line.leaf_input(salt)))
 }
 
 /// What to do with the lines of a chunk.

@@ -9,7 +9,8 @@ use std::path::{Path, PathBuf};
 const IMPORTS: &[(&str, &[&str])] = &[
     ("types/derive", &[]),
     ("types/zip215", &[]),
-    ("types", &["types-derive", "zip215"]),
+    ("types/blake3", &[]),
+    ("types", &["types-derive", "blake3", "zip215"]),
     ("consensus", &["types"]),
     ("ledger/engine", &["types"]),
     ("ledger", &["types", "contract"]),
@@ -49,6 +50,7 @@ const IMPORTS: &[(&str, &[&str])] = &[
     ("client/payment-files/wasm", &["payment-files"]),
     ("cli", &["types", "client", "iso20022", "payment-files", "ledger", "contract"]),
     ("tests/sim", &["types", "consensus", "ledger"]),
+    ("tests/stages", &["types", "ledger", "storage"]),
     ("tests/testkit", &[]),
     ("api/grpc/generate", &[]),
     ("tests/bench", &["types", "consensus", "ledger", "storage", "client", "grpc", "tests"]),

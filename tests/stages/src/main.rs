@@ -1,0 +1,143 @@
+//! The cost of each stage of a payment on one node, without a network: see `scripts/bench-stages`.
+//!
+//! It uses only the public items of release 0.3.0, so that the same source measures that release too.
+#![allow(clippy::unwrap_used, reason = "a measurement that fails should panic")]
+
+mod meter;
+mod workload;
+
+use clap::Parser;
+use meter::{Sample, measure};
+use rustix::thread::{CpuSet, sched_getcpu, sched_setaffinity};
+use serde_json::json;
+use std::process::ExitCode;
+use syndic_storage::{ChainStore, Commit};
+use syndic_types::batch::{Batch, CheckedBatch};
+use syndic_types::block::Block;
+use syndic_types::genesis::PROTOCOL_NEWEST;
+use syndic_types::receipt::Outcome;
+use syndic_types::signature::{Claim, verify_bulk};
+use workload::{BLOCK_PAYMENTS, Payment, Workload, list, node_key};
+
+/// Under Callgrind, the last of so many blocks counts.
+const CALLGRIND_BLOCKS: usize = 3;
+
+/// Measures decoding, verifying, executing and committing, per payment. "signatures" is a part of "verify".
+#[derive(Parser)]
+struct Arguments {
+    /// The numbers of accounts, separated by commas
+    #[arg(long, value_delimiter = ',', default_value = "1000,1000000", value_parser = clap::value_parser!(u64).range(2..=4_000_000))]
+    accounts: Vec<u64>,
+    /// The kinds of payment, separated by commas
+    #[arg(long, value_delimiter = ',', default_value = "transfer,keyed,line")]
+    only: Vec<Payment>,
+    /// Blocks of 1,000 payments for each kind
+    #[arg(long, default_value_t = 64, value_parser = clap::value_parser!(u16).range(1..=500))]
+    blocks: u16,
+    /// Also count instructions, with Valgrind's Callgrind
+    #[arg(long)]
+    instructions: bool,
+    /// Print one JSON object per row
+    #[arg(long)]
+    json: bool,
+    #[arg(long, hide = true)]
+    under_callgrind: bool,
+}
+
+fn claims(batch: &CheckedBatch) -> Vec<Claim<'_>> {
+    let claims = batch.batch.content.transactions.iter().zip(&batch.ids).map(|(signed, id)| Claim {
+        key: *signed.content.signers.first().unwrap(),
+        message: id.0.as_bytes(),
+        signature: *signed.signatures.first().unwrap(),
+    });
+    claims.collect()
+}
+
+/// Takes one block through all stages.
+fn run_block(store: &ChainStore, workload: &mut Workload, payment: Payment) -> Vec<Sample> {
+    let (encoded, chain, author) = (workload.next_block(payment), workload.chain, node_key().public());
+    let mut samples = Vec::with_capacity(8);
+    let decode = |bytes: &Vec<u8>| Batch::decode(bytes).unwrap();
+    let decoded: Vec<_> = measure(&mut samples, "decode", || encoded.iter().map(decode).collect());
+    let verify = |batch: Batch| batch.verify(chain, |_| Some(author)).unwrap().into_inner();
+    let batches: Vec<_> = measure(&mut samples, "verify", || decoded.into_iter().map(verify).collect());
+    let claims: Vec<_> = batches.iter().map(claims).collect();
+    measure(&mut samples, "signatures", || claims.iter().for_each(|claims| verify_bulk(claims).unwrap()));
+
+    let head = store.head();
+    let block = Block {
+        height: head.height.next().unwrap(),
+        parent: head.block,
+        batches: list(batches.iter().map(|batch| batch.digest)),
+        ..Block::genesis(chain, head.timestamp.saturating_add(20))
+    };
+    let batches: Vec<_> = batches.iter().collect();
+    let execute = || store.with_state(|state| syndic_ledger::execute(state, &block, PROTOCOL_NEWEST, &batches));
+    let effects = measure(&mut samples, "execute", execute).unwrap();
+    let postings = effects.receipts.iter().map(|receipt| match &receipt.outcome {
+        Outcome::Applied { postings } => postings.len() as u64,
+        Outcome::Refused(refusal) => panic!("a payment was refused: {refusal:?}"),
+    });
+    assert_eq!(postings.sum::<u64>(), 2 * BLOCK_PAYMENTS, "not every payment was made");
+    let commit = move || store.commit(&Commit { block: &block, finalization: None, effects: &effects });
+    measure(&mut samples, "commit", commit).unwrap();
+    samples
+}
+
+fn run(arguments: &Arguments, accounts: u64) -> Result<(), String> {
+    let mut counts = Vec::new();
+    if arguments.instructions {
+        eprintln!("counting instructions with {accounts} accounts");
+        let sizes = [format!("--accounts={accounts}"), format!("--blocks={CALLGRIND_BLOCKS}")];
+        let kinds = arguments.only.iter().map(|payment| format!("--only={}", payment.name()));
+        counts = meter::instructions(&Vec::from_iter(kinds.chain(sizes).chain(["--under-callgrind".to_owned()])))?;
+    }
+    let (directory, (mut workload, genesis)) = (tempfile::tempdir().unwrap(), Workload::new(accounts));
+    let (store, _) = ChainStore::open(directory.path(), &genesis).map_err(|error| error.to_string())?;
+    if arguments.under_callgrind {
+        meter::start_callgrind();
+    }
+    let payments = f64::from(arguments.blocks) * BLOCK_PAYMENTS as f64;
+    for (turn, payment) in (1..).zip(&arguments.only) {
+        let print = |stage: &str, microseconds: f64, allocations: Option<f64>, instructions: Option<f64>| {
+            let payment = payment.name();
+            if arguments.json {
+                let row = json!({
+                    "accounts": accounts, "payment": payment, "stage": stage, "cpu_us": microseconds,
+                    "allocations": allocations, "instructions": instructions, "state_root": store.head().state_root.to_string(),
+                });
+                return println!("{row}");
+            }
+            let allocations = allocations.map_or("-".to_owned(), |count| format!("{count:.1}"));
+            let instructions = instructions.map_or("-".to_owned(), |count| format!("{count:.0}"));
+            println!(
+                "{accounts:>8}  {payment:<8}  {stage:<10} {microseconds:>7.2} {allocations:>12} {instructions:>13}"
+            );
+        };
+        let background = meter::background_microseconds();
+        let blocks: Vec<_> = (0..arguments.blocks).map(|_| run_block(&store, &mut workload, *payment)).collect();
+        let stages = blocks.first().unwrap();
+        for (index, Sample { stage, .. }) in stages.iter().enumerate() {
+            let samples = || blocks.iter().filter_map(|block| block.get(index));
+            let mean = |of: fn(&Sample) -> f64| samples().map(of).sum::<f64>() / payments;
+            let counted = counts.get((turn * CALLGRIND_BLOCKS - 1) * stages.len() + index);
+            let instructions = counted.map(|count| count / BLOCK_PAYMENTS as f64);
+            print(stage, mean(|sample| sample.microseconds), Some(mean(|sample| sample.allocations)), instructions);
+        }
+        print("background", (meter::background_microseconds() - background).max(0.0) / payments, None, None);
+    }
+    Ok(())
+}
+
+fn main() -> ExitCode {
+    let arguments = Arguments::parse();
+    // On one core the store does all of a block's work on the calling thread, whose time is measured.
+    let mut core = CpuSet::new();
+    core.set(sched_getcpu());
+    sched_setaffinity(None, &core).unwrap();
+    if !arguments.json {
+        println!("accounts  payment   stage       CPU µs  allocations  instructions");
+    }
+    let result = arguments.accounts.iter().try_for_each(|accounts| run(&arguments, *accounts));
+    result.inspect_err(|error| eprintln!("error: {error}")).map_or(ExitCode::FAILURE, |()| ExitCode::SUCCESS)
+}

@@ -1,0 +1,181 @@
+//! BLAKE3 for short messages, several at a time. Internal to Syndic's crates.
+//!
+//! A payment needs dozens of hashes of under 200 bytes. The library uses SIMD lanes only within a message of several
+//! kilobytes. The results here are those of the library, with which the tests compare every length.
+//!
+//! Only this crate names `blake3::platform`, which any version may change. It is a crate of its own so that test builds can
+//! optimise it fully.
+#![allow(clippy::indexing_slicing, clippy::needless_range_loop, reason = "indexes are lanes and words")]
+
+mod compress;
+
+use blake3::hazmat::{HasherExt, hash_derive_key_context};
+use blake3::platform::{Platform, le_bytes_from_words_32, words_from_le_bytes_32, words_from_le_bytes_64};
+use blake3::{BLOCK_LEN, CHUNK_LEN, Hasher};
+use compress::{IV, Inputs, LANES, compress};
+
+const CHUNK_START: u8 = 1;
+const CHUNK_END: u8 = 2;
+const ROOT: u8 = 8;
+const DERIVE_KEY_MATERIAL: u8 = 64;
+
+/// Fewer messages are hashed faster one by one.
+const MESSAGES_MIN: usize = 3;
+
+/// The plain hash, or key derivation under one context.
+#[derive(Debug, Clone, Copy)]
+#[non_exhaustive]
+pub struct Mode {
+    key: [u32; 8],
+    flags: u8,
+}
+
+/// The last block of a message, before it is compressed.
+struct LastBlock {
+    chaining: [u32; 8],
+    block: [u8; BLOCK_LEN],
+    length: u8,
+    flags: u8,
+}
+
+#[inline(always)]
+fn padded(bytes: &[u8]) -> [u8; BLOCK_LEN] {
+    let mut block = [0; BLOCK_LEN];
+    block[..bytes.len()].copy_from_slice(bytes);
+    block
+}
+
+impl Mode {
+    /// As [`blake3::hash`].
+    pub const PLAIN: Self = Self { key: IV, flags: 0 };
+
+    /// As [`blake3::derive_key`].
+    pub fn derive_key(context: &str) -> Self {
+        Self { key: words_from_le_bytes_32(&hash_derive_key_context(context)), flags: DERIVE_KEY_MATERIAL }
+    }
+
+    /// The library's hasher in this mode.
+    pub fn hasher(&self) -> Hasher {
+        if self.flags == 0 { Hasher::new() } else { Hasher::new_from_context_key(&le_bytes_from_words_32(&self.key)) }
+    }
+
+    /// For a message of one chunk.
+    #[inline(always)]
+    fn last_block(&self, mut message: &[u8]) -> LastBlock {
+        let (mut chaining, mut flags) = (self.key, self.flags | CHUNK_START);
+        while let Some((block, rest @ [_, ..])) = message.split_first_chunk() {
+            Platform::detect().compress_in_place(&mut chaining, block, BLOCK_LEN as u8, 0, flags);
+            (message, flags) = (rest, self.flags);
+        }
+        LastBlock { chaining, block: padded(message), length: message.len() as u8, flags: flags | CHUNK_END | ROOT }
+    }
+
+    /// The hash of one message.
+    pub fn hash(&self, message: &[u8]) -> [u8; 32] {
+        if message.len() > CHUNK_LEN {
+            return self.hasher().update(message).finalize().into();
+        }
+        let LastBlock { mut chaining, block, length, flags } = self.last_block(message);
+        Platform::detect().compress_in_place(&mut chaining, &block, length, 0, flags);
+        le_bytes_from_words_32(&chaining)
+    }
+
+    /// The hash of each message.
+    pub fn hash_each(&self, messages: &[&[u8]]) -> Vec<[u8; 32]> {
+        let is_alone = |message: &[u8]| messages.len() < MESSAGES_MIN || message.len() > CHUNK_LEN;
+        let mut hashes: Vec<_> =
+            messages.iter().map(|message| if is_alone(message) { self.hash(message) } else { [0; 32] }).collect();
+        let mut waiting = messages.iter().copied().enumerate().filter(|(_, message)| !is_alone(message));
+        // The index of each lane's message, and what is left of it. A lane that is done takes the next message.
+        let mut lanes: [Option<(usize, &[u8])>; LANES] = [None; LANES];
+        let (mut inputs, mut output, mut blocks) = (Inputs::default(), [[0; LANES]; 16], [[0; BLOCK_LEN]; LANES]);
+        loop {
+            for lane in 0..LANES {
+                let start = if lanes[lane].is_none() { CHUNK_START } else { 0 };
+                lanes[lane] = lanes[lane].or_else(|| waiting.next());
+                let Some((_, rest)) = &mut lanes[lane] else { continue };
+                let length = rest.len().min(BLOCK_LEN);
+                if let Some(whole) = rest.first_chunk() {
+                    blocks[lane] = *whole;
+                } else {
+                    blocks[lane] = [0; BLOCK_LEN];
+                    blocks[lane][..length].copy_from_slice(rest);
+                }
+                *rest = &rest[length..];
+                let end = if rest.is_empty() { CHUNK_END | ROOT } else { 0 };
+                (inputs.length[lane], inputs.flags[lane]) = (length as u32, u32::from(self.flags | start | end));
+            }
+            if lanes.iter().all(Option::is_none) {
+                return hashes;
+            }
+            for word in 0..16 {
+                inputs.block[word] = std::array::from_fn(|lane| u32::from_le_bytes(blocks[lane].as_chunks().0[word]));
+            }
+            let starts = inputs.flags.map(|flags| (flags & u32::from(CHUNK_START)).wrapping_neg());
+            for word in 0..8 {
+                inputs.chaining[word] =
+                    std::array::from_fn(|lane| self.key[word] & starts[lane] | output[word][lane] & !starts[lane]);
+            }
+            compress(&inputs, &mut output);
+            for lane in 0..LANES {
+                if let Some((index, _)) = lanes[lane].take_if(|(_, rest)| rest.is_empty()) {
+                    hashes[index] = le_bytes_from_words_32(&std::array::from_fn(|word| output[word][lane]));
+                }
+            }
+        }
+    }
+
+    /// Fills `bytes` with the extended output for a message.
+    pub fn extend(&self, message: &[u8], bytes: &mut [u8; 32 * BLOCK_LEN]) {
+        if message.len() > CHUNK_LEN {
+            return self.hasher().update(message).finalize_xof().fill(bytes);
+        }
+        let LastBlock { chaining, block, length, flags } = self.last_block(message);
+        let mut inputs = Inputs {
+            chaining: chaining.map(|word| [word; LANES]),
+            block: words_from_le_bytes_64(&block).map(|word| [word; LANES]),
+            counter: std::array::from_fn(|lane| lane as u32),
+            length: [length.into(); LANES],
+            flags: [flags.into(); LANES],
+        };
+        let mut output = [[0; LANES]; 16];
+        for words in bytes.as_chunks_mut().0.as_chunks_mut::<{ 16 * LANES }>().0 {
+            compress(&inputs, &mut output);
+            for lane in 0..LANES {
+                for word in 0..16 {
+                    words[16 * lane + word] = output[word][lane].to_le_bytes();
+                }
+            }
+            inputs.counter = inputs.counter.map(|counter| counter.wrapping_add(LANES as u32));
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn messages_of_every_length_in_any_group_have_the_hashes_of_the_library() {
+        let mut bytes = [0; 4096];
+        Hasher::new().finalize_xof().fill(&mut bytes);
+        let ascending: Vec<&[u8]> = (0..2100).map(|length| &bytes[length % 997..][..length]).collect();
+        let mixed: Vec<&[u8]> = (0..2100).map(|index| ascending[index * 601 % 2100]).collect();
+        for (mode, library) in
+            [(Mode::PLAIN, Hasher::new()), (Mode::derive_key("test"), Hasher::new_derive_key("test"))]
+        {
+            for count in (1..=33).chain([2100]) {
+                for group in ascending.chunks(count).chain(mixed.chunks(count)) {
+                    let expected = group.iter().map(|message| library.clone().update(message).finalize());
+                    assert!(expected.eq(mode.hash_each(group)), "groups of {count}");
+                }
+            }
+            for message in &ascending {
+                let [mut found, mut expected] = [[0; 2048]; 2];
+                mode.extend(message, &mut found);
+                library.clone().update(message).finalize_xof().fill(&mut expected);
+                assert!(found == expected, "{} bytes", message.len());
+            }
+        }
+    }
+}
