@@ -6,6 +6,7 @@
 
 mod garbage_collection;
 mod key_digests;
+mod prefetch;
 mod read_budget;
 mod replay_protection;
 mod work_budget;
@@ -13,6 +14,7 @@ mod work_budget;
 use crate::context::BlockContext;
 use crate::families::{self, Class};
 use crate::growth::Growth;
+use crate::index_map::IndexMap;
 use crate::state::{Overlay, StateRead, Unreadable};
 use crate::transaction::run_transaction;
 use key_digests::KeyDigests;
@@ -23,12 +25,9 @@ use syndic_types::account::AccountId;
 use syndic_types::batch::CheckedBatch;
 use syndic_types::block::Block;
 use syndic_types::codec::Version;
-use syndic_types::families::payment_order::{OrderKind, slot};
-use syndic_types::families::payout;
 use syndic_types::genesis::ChainId;
-use syndic_types::hash::Digest;
+use syndic_types::hash::{self, Context, Digest};
 use syndic_types::institution::InstitutionCode;
-use syndic_types::instruction::Instruction;
 use syndic_types::numbers::Timestamp;
 use syndic_types::protocol::ProtocolConfig;
 use syndic_types::receipt::{Outcome, Receipt};
@@ -36,15 +35,10 @@ use syndic_types::receipt_tree;
 use syndic_types::reveal;
 use syndic_types::state::{ChainState, DeepTreeState, StateKey, StateValue};
 use syndic_types::transaction::{IdentifiedTransaction, Transaction, TransactionId};
-use syndic_types::used_keys;
 use work_budget::Work;
 
 /// State is prefetched for this many transactions at a time.
 const READ_AHEAD: usize = 64;
-/// A payment reads two accounts and two holdings.
-const PAYMENT_KEYS: usize = 4;
-/// Overlay capacity reserved for the keys that a block reads besides those of its payments.
-const OTHER_KEYS: usize = 128;
 
 /// The complete result of executing a block.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -159,7 +153,6 @@ fn execute_in(
     let listed = block.batches.iter().eq(batches.iter().map(|batch| &batch.digest));
     assert!(listed, "the batches are not those that the block of height {} lists", block.height);
     let transactions: usize = batches.iter().map(|batch| batch.ids.len()).sum();
-    overlay.reserve(transactions.saturating_mul(PAYMENT_KEYS).saturating_add(OTHER_KEYS));
     overlay.begin();
     let chain = overlay.chain()?.ok_or(Unreadable)?.clone();
     assert!(
@@ -184,15 +177,15 @@ fn execute_in(
         config,
         block,
         moment: BlockContext::of(block, protocol, randomness),
-        receipts: Vec::new(),
-        entries: Vec::new(),
+        receipts: Vec::with_capacity(transactions),
+        entries: Vec::with_capacity(transactions),
         skipped: Vec::new(),
-        histories: BTreeMap::new(),
+        histories: IndexMap::default(),
     };
     for (place, batch) in (0u16..).zip(batches) {
         run.batch(place, batch)?;
     }
-    let BlockRun { mut overlay, replay, key_digests, growth, receipts, entries, skipped, histories, .. } = run;
+    let BlockRun { mut overlay, replay, key_digests, growth, receipts, entries, skipped, mut histories, .. } = run;
     overlay.begin();
     replay.close(&mut overlay)?;
     key_digests.close(&mut overlay)?;
@@ -212,8 +205,9 @@ fn execute_in(
         let deep = DeepTreeState { version: Version, since: block.height };
         overlay.set(StateKey::DeepTree, Some(StateValue::DeepTree(deep)))?;
     }
-    let leaves: Vec<Digest> = receipts.iter().map(Receipt::leaf).collect();
-    let receipts_root = receipt_tree::receipts_root(&leaves);
+    let receipts_root = receipt_tree::receipts_root(&hash::hash_of_each(Context::Receipt, &receipts));
+    let histories =
+        histories.sorted(|_| true).map(|(account, positions)| (*account, std::mem::take(positions))).collect();
     let (count, changes) = (overlay.count(), overlay.into_changes());
     Ok((Effects { receipts, receipts_root, entries, skipped, changes, histories, expired_id_minutes }, count))
 }
@@ -230,7 +224,6 @@ pub fn dry_run(
 ) -> Result<Outcome, Unreadable> {
     let mut overlay = Overlay::new(state);
     let content = &transaction.signed.content;
-    overlay.read_ahead(keys_of_payment(content, ProtocolConfig::for_version(moment.protocol)).into_iter().flatten())?;
     Ok(run_transaction(&mut overlay, &mut None, moment, transaction.id, content)?.outcome)
 }
 
@@ -304,7 +297,7 @@ struct BlockRun<'a> {
     receipts: Vec<Receipt>,
     entries: Vec<Executed>,
     skipped: Vec<Skipped>,
-    histories: BTreeMap<AccountId, Vec<u32>>,
+    histories: IndexMap<AccountId, Vec<u32>>,
 }
 
 impl BlockRun<'_> {
@@ -315,9 +308,7 @@ impl BlockRun<'_> {
         for (place, (signed, id)) in (0u16..).zip(content.transactions.iter().zip(&checked.ids)) {
             if usize::from(place).is_multiple_of(READ_AHEAD) {
                 let next = content.transactions.iter().skip(usize::from(place)).take(READ_AHEAD);
-                let config = self.config;
-                self.overlay
-                    .read_ahead(next.filter_map(|signed| keys_of_payment(&signed.content, config)).flatten())?;
+                prefetch::payments(&mut self.overlay, next.map(|signed| &signed.content), self.config)?;
             }
             let (chain, now) = (self.block.chain, self.block.timestamp);
             let reason = self.replay.skip_reason(self.overlay.host(), chain, now, id, &signed.content)?;
@@ -364,23 +355,10 @@ impl BlockRun<'_> {
         // Cannot overflow: a block has at most 256 batches of at most 2,048 transactions.
         let position = u32::try_from(self.receipts.len()).unwrap_or(u32::MAX);
         for account in ran.concerned {
-            self.histories.entry(account).or_default().push(position);
+            self.histories.or_default(&account).push(position);
         }
         self.receipts.push(Receipt { version: Version, transaction: id, outcome: ran.outcome, events: ran.events });
         self.entries.push(Executed { position, batch, place, id, valid_until });
         Ok(())
     }
-}
-
-/// The keys to prefetch for a transaction that starts with a transfer, as most do. They never affect the outcome.
-fn keys_of_payment(content: &Transaction, config: &ProtocolConfig) -> Option<impl Iterator<Item = StateKey> + use<>> {
-    let Instruction::Transfer(transfer) = content.instructions.first()? else { return None };
-    let (from, to, asset) = (transfer.from, transfer.to, transfer.asset);
-    let keys: [_; PAYMENT_KEYS] =
-        [StateKey::Account(from), StateKey::Account(to), StateKey::Holding(from, asset), StateKey::Holding(to, asset)];
-    let order = transfer.order.as_ref().map(|order| order.digest());
-    let of_order = order.map(|order| [StateKey::Order(from, order), StateKey::Payout(payout::Key::Claim(from, order))]);
-    let detailed = transfer.order.as_ref().filter(|_| config.order_keys_have_details);
-    let of_slot = detailed.map(|order| used_keys::paid(from, slot(OrderKind::Payment, order)));
-    Some(keys.into_iter().chain(of_order.into_iter().flatten()).chain(of_slot))
 }

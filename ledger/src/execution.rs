@@ -148,7 +148,8 @@ impl<'o, 'a> Execution<'o, 'a> {
             transaction,
             instructions,
             instruction: 0,
-            postings: Vec::new(),
+            // Most instructions make one payment.
+            postings: Vec::with_capacity(instructions.len().saturating_mul(2)),
             events: Vec::new(),
             concerned: Vec::new(),
             in_transit: Vec::new(),

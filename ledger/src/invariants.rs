@@ -1,5 +1,5 @@
 //! The separate check: rules over what one transaction touched, each restated in its own arithmetic in a file of
-//! its own, which calls nothing that execution uses. A rule that does not hold turns the transaction into a
+//! its own, which calls no rule that execution uses. A rule that does not hold turns the transaction into a
 //! refusal; it is a defect of the ledger that costs nobody money.
 
 #![allow(clippy::wildcard_enum_match_arm, reason = "a rule looks at the kinds it is about; a new kind brings its own")]

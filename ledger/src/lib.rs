@@ -35,6 +35,8 @@ pub mod netting;
 mod partition;
 mod state;
 
+mod index_map;
+
 #[cfg(test)]
 mod combinations;
 #[cfg(test)]
@@ -74,6 +76,8 @@ pub use queries::{
 };
 pub use quota::quota_used;
 pub use sandbox::Sandbox;
+#[doc(hidden)]
+pub use state::KeyGroup;
 pub use state::{StateRead, Unreadable};
 #[doc(hidden)]
 pub use syndic_types::split::divide as split_amounts;

@@ -63,7 +63,7 @@ pub(crate) fn charge(
     delegate: Option<restricted_key::Key>,
     instructions: &[Instruction],
 ) -> Result<bool, Unreadable> {
-    let (holdings, others) = added(&overlay.touched());
+    let (holdings, others) = added(overlay.each_touched());
     let entries = holdings.saturating_add(others);
     let class = |instruction| families::profile(instruction).class;
     if entries == 0 || instructions.iter().all(|instruction| class(instruction) == Class::Releases) {
@@ -135,7 +135,7 @@ fn only_ends_reservations(mut touched: Vec<Touched<'_>>) -> bool {
     });
     let reserves =
         |key, value: Option<&StateValue>| value.is_some_and(|value| families::reservation(key, value).is_some());
-    added(&touched).1 == 0
+    added(touched.iter().copied()).1 == 0
         && touched.iter().any(|entry| reserves(entry.key, entry.before) && !reserves(entry.key, entry.after))
 }
 
@@ -144,7 +144,7 @@ const fn is_plain_payment(instruction: &Instruction) -> bool {
 }
 
 /// The net number of new holdings, and the growth of all other entries.
-fn added(touched: &[Touched<'_>]) -> (u64, u64) {
+fn added<'a>(touched: impl Iterator<Item = Touched<'a>>) -> (u64, u64) {
     let size = |value: &StateValue| (codec::encoded_length(value) / BYTES_PER_ENTRY).saturating_add(1) as u64;
     let (mut made, mut emptied, mut others) = (0u64, 0u64, 0u64);
     for Touched { key, before, after } in touched {

@@ -4,9 +4,12 @@
 //! - a transaction that is refused leaves the overlay as it found it;
 //! - a key of one kind holds a value of that kind, or the state is damaged.
 
-mod slots;
+mod group;
+mod tables;
 
-use slots::Slots;
+pub use group::KeyGroup;
+
+use crate::index_map::IndexMap;
 use std::collections::BTreeMap;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
@@ -32,6 +35,7 @@ use syndic_types::state::{
 };
 use syndic_types::transaction::TransactionId;
 use syndic_types::voucher::{SaleState, ShownCode, ShownState, VoucherHolderState, VoucherTermsState};
+use tables::{Slot, Tables};
 
 /// The state after the last executed block, as the host keeps it.
 pub trait StateRead {
@@ -52,6 +56,12 @@ pub trait StateRead {
         mut take: impl FnMut(StateKey, Option<StateValue>),
     ) -> Result<(), Unreadable> {
         keys.iter().try_for_each(|key| self.get(key).map(|value| take(*key, value)))
+    }
+
+    /// Internal: false only if no key of the group has a value.
+    #[doc(hidden)]
+    fn may_have(&self, _: KeyGroup) -> bool {
+        true
     }
 
     /// How many keys of the state tree have a value.
@@ -75,6 +85,7 @@ pub struct Unreadable;
 pub(crate) trait Host {
     fn value(&self, key: &StateKey) -> Result<Option<StateValue>, Unreadable>;
     fn values(&self, keys: &[StateKey], take: &mut dyn FnMut(StateKey, Option<StateValue>)) -> Result<(), Unreadable>;
+    fn may_have_group(&self, group: KeyGroup) -> bool;
     fn count(&self) -> u64;
     fn has_executed(&self, id: &TransactionId, valid_until: Timestamp) -> Result<bool, Unreadable>;
 }
@@ -86,6 +97,10 @@ impl<S: StateRead> Host for S {
 
     fn values(&self, keys: &[StateKey], take: &mut dyn FnMut(StateKey, Option<StateValue>)) -> Result<(), Unreadable> {
         self.get_each(keys, take)
+    }
+
+    fn may_have_group(&self, group: KeyGroup) -> bool {
+        self.may_have(group)
     }
 
     fn count(&self) -> u64 {
@@ -100,46 +115,38 @@ impl<S: StateRead> Host for S {
 /// The state as the transactions of a block see and change it.
 pub(crate) struct Overlay<'a> {
     state: &'a dyn Host,
-    /// All that was read or written in this block; it only grows, so a slot (a place in it) stays valid.
-    entries: Vec<Entry>,
-    /// The slot of each key.
-    slots: Slots,
-    /// Set once the host has failed: the slots may then be ahead of the entries.
+    /// All that was read or written in this block.
+    tables: Tables,
+    /// Whether the host may have a key of each group that was asked for, or this block has written one.
+    groups: IndexMap<KeyGroup, bool>,
+    /// Set once the host has failed or a value had the wrong kind: rows may then lack their values.
     has_failed: bool,
-    /// What the keys that the current step wrote had before it, each once.
-    journal: Vec<Before>,
-    /// The number of the current step, so that the journal takes each key once.
-    step: u64,
+    /// The keys that the current step wrote, each once.
+    journal: Vec<Change>,
     /// How many keys of the state have a value, with all that was written.
     count: u64,
     savepoint: Option<Savepoint>,
-}
-
-struct Entry {
-    key: StateKey,
-    value: Option<StateValue>,
-    is_written: bool,
-    written_by: u64,
-}
-
-impl Entry {
-    const fn read(key: StateKey, value: Option<StateValue>) -> Self {
-        Self { key, value, is_written: false, written_by: 0 }
-    }
+    /// The slots of the last asset and of the last policy, so that a series of payments looks them up once.
+    last_asset: Option<(AssetCode, Slot)>,
+    last_policy: Option<(AssetCode, Slot)>,
+    /// The value of a typed table that [`Self::get`] last returned.
+    widened: Option<StateValue>,
 }
 
 /// A point within a step to which the overlay can go back.
 struct Savepoint {
     /// The length of the journal then.
     journal: usize,
-    /// The values that were overwritten since, where the journal has an earlier one.
-    overwritten: Vec<(usize, Option<StateValue>)>,
+    count: u64,
+    /// The values of the journal that were overwritten since, with their indexes.
+    overwritten: Vec<(u32, Option<StateValue>)>,
 }
 
-struct Before {
-    slot: usize,
-    value: Option<StateValue>,
-    was_written: bool,
+struct Change {
+    slot: Slot,
+    key: StateKey,
+    before: Option<StateValue>,
+    after: Option<StateValue>,
 }
 
 /// One key that a transaction wrote, with its values before and after.
@@ -150,22 +157,47 @@ pub(crate) struct Touched<'a> {
     pub(crate) after: Option<&'a StateValue>,
 }
 
+/// The content of a value that must be of one kind.
+macro_rules! of_kind {
+    ($variant:ident, $value:expr) => {
+        match $value {
+            None => Ok(None),
+            Some(StateValue::$variant(value)) => Ok(Some(value)),
+            Some(_) => Err(Unreadable),
+        }
+    };
+}
+
 macro_rules! typed {
     ($($name:ident($($field:ident: $type:ty),*) = $key:expr => $variant:ident($value:ty);)*) => {
         $(pub(crate) fn $name(&mut self $(, $field: $type)*) -> Result<Option<&$value>, Unreadable> {
-            match self.get($key)? {
-                None => Ok(None),
-                Some(StateValue::$variant(value)) => Ok(Some(value)),
-                Some(_) => Err(Unreadable),
-            }
+            of_kind!($variant, self.get($key)?)
         })*
     };
 }
 
+/// Counts the change of a key's value. Neither end is ever reached: memory ends before.
+fn recount(count: &mut u64, key: &StateKey, had_value: bool, has_value: bool) {
+    if key.is_in_tree() {
+        *count = count.saturating_add(u64::from(has_value)).saturating_sub(u64::from(had_value));
+    }
+}
+
+#[expect(clippy::indexing_slicing, reason = "a row names an index of the journal only while the journal has it")]
 impl<'a> Overlay<'a> {
     pub(crate) fn new(state: &'a dyn Host) -> Self {
-        let (entries, slots, journal) = (Vec::new(), Slots::default(), Vec::new());
-        Self { state, entries, slots, has_failed: false, journal, step: 0, count: state.count(), savepoint: None }
+        Self {
+            state,
+            tables: Tables::default(),
+            groups: IndexMap::default(),
+            has_failed: false,
+            journal: Vec::new(),
+            count: state.count(),
+            savepoint: None,
+            last_asset: None,
+            last_policy: None,
+            widened: None,
+        }
     }
 
     /// Deletes an entry if it is stored, and otherwise writes nothing.
@@ -173,34 +205,49 @@ impl<'a> Overlay<'a> {
         if self.get(key)?.is_some() { self.set(key, None) } else { Ok(()) }
     }
 
-    /// Makes room for so many more keys at once.
-    pub(crate) fn reserve(&mut self, keys: usize) {
-        self.entries.reserve(keys);
-        self.slots.reserve(keys);
+    /// False only if no key of the group has a value.
+    pub(crate) fn may_have(&mut self, group: KeyGroup) -> bool {
+        let (index, is_new) = self.groups.entry(&group);
+        if is_new {
+            *self.groups.at_mut(index) = self.state.may_have_group(group);
+        }
+        *self.groups.at(index)
+    }
+
+    #[inline]
+    fn is_in_empty_group(&mut self, key: &StateKey) -> bool {
+        KeyGroup::of(key).is_some_and(|group| !self.may_have(group))
     }
 
     /// Reads together what is about to be asked for one by one. After an error the overlay is of no use.
     pub(crate) fn read_ahead(&mut self, keys: impl Iterator<Item = StateKey>) -> Result<(), Unreadable> {
-        self.check_host()?;
-        let mut new = Vec::new();
-        for key in keys {
-            if self.slots.of(&key) == self.entries.len().saturating_add(new.len()) {
+        let (mut new, mut slots) = (Vec::new(), Vec::new());
+        keys.for_each(|key| {
+            if !self.is_in_empty_group(&key)
+                && let (slot, true) = self.tables.slot(&key)
+            {
                 new.push(key);
+                slots.push(slot);
             }
-        }
-        let read = self.state.values(&new, &mut |key, value| self.entries.push(Entry::read(key, value)));
-        read.inspect_err(|_| self.has_failed = true)
+        });
+        let mut slots = slots.into_iter();
+        let read = self.state.values(&new, &mut |_, mut value| {
+            self.has_failed |= !slots.next().is_some_and(|slot| self.tables.fill(slot, &mut value, false));
+        });
+        self.has_failed |= read.is_err() || slots.next().is_some();
+        self.check_host()
     }
 
     const fn check_host(&self) -> Result<(), Unreadable> {
         if self.has_failed { Err(Unreadable) } else { Ok(()) }
     }
 
-    /// Starts a step (a transaction, or the bookkeeping around them) that can be undone.
+    /// Keeps what the last step wrote, and starts a step (a transaction, or the bookkeeping around them) that can be undone.
     pub(crate) fn begin(&mut self) {
+        for change in &mut self.journal {
+            self.has_failed |= !self.tables.fill(change.slot, &mut change.after, true);
+        }
         self.journal.clear();
-        // A block has far fewer than 2^64 transactions.
-        self.step = self.step.saturating_add(1);
     }
 
     /// Undoes all that the current step wrote.
@@ -209,26 +256,25 @@ impl<'a> Overlay<'a> {
     }
 
     fn undo_from(&mut self, first: usize) {
-        for before in self.journal.split_off(first) {
-            self.recount(before.slot, before.value.is_some());
-            let entry = self.entry_mut(before.slot);
-            (entry.value, entry.is_written, entry.written_by) = (before.value, before.was_written, 0);
+        for mut change in self.journal.drain(first..) {
+            recount(&mut self.count, &change.key, change.after.is_some(), change.before.is_some());
+            self.tables.fill(change.slot, &mut change.before, false);
         }
     }
 
     /// Sets the savepoint. There is only one.
     pub(crate) fn save(&mut self) {
-        self.savepoint = Some(Savepoint { journal: self.journal.len(), overwritten: Vec::new() });
+        self.savepoint = Some(Savepoint { journal: self.journal.len(), count: self.count, overwritten: Vec::new() });
     }
 
     /// Ends the savepoint, and keeps or undoes what was written since.
     pub(crate) fn end_savepoint(&mut self, keeps: bool) {
         let Some(savepoint) = self.savepoint.take().filter(|_| !keeps) else { return };
-        for (slot, value) in savepoint.overwritten.into_iter().rev() {
-            self.recount(slot, value.is_some());
-            self.entry_mut(slot).value = value;
+        for (index, value) in savepoint.overwritten.into_iter().rev() {
+            self.journal[index as usize].after = value;
         }
         self.undo_from(savepoint.journal);
+        self.count = savepoint.count;
     }
 
     /// How many keys of the state have a value, with all that was written so far.
@@ -240,10 +286,9 @@ impl<'a> Overlay<'a> {
     /// else is made may later end in holdings for which there is always room, and those would pay for the next one.
     pub(crate) fn added(&self) -> u64 {
         let (mut holdings, mut emptied, mut others) = (0u64, 0u64, 0u64);
-        for before in &self.journal {
-            let entry = self.entry(before.slot);
-            let is_holding = matches!(entry.key, StateKey::Holding(..));
-            let count = match (&before.value, &entry.value) {
+        for change in &self.journal {
+            let is_holding = matches!(change.key, StateKey::Holding(..));
+            let count = match (&change.before, &change.after) {
                 (None, Some(_)) if is_holding => &mut holdings,
                 (None, Some(_)) => &mut others,
                 (Some(_), None) if is_holding => &mut emptied,
@@ -254,34 +299,23 @@ impl<'a> Overlay<'a> {
         others.saturating_add(holdings.saturating_sub(emptied))
     }
 
-    /// A slot is about to get a value, or none.
-    fn recount(&mut self, slot: usize, has_value: bool) {
-        if !self.entry(slot).key.is_in_tree() {
-            return;
-        }
-        let had_value = self.entry(slot).value.is_some();
-        // Neither end is ever reached: memory ends before.
-        self.count = self.count.saturating_add(u64::from(has_value)).saturating_sub(u64::from(had_value));
-    }
-
     /// What the current step wrote so far.
     pub(crate) fn touched(&self) -> Vec<Touched<'_>> {
         self.each_touched().collect()
     }
 
     pub(crate) fn each_touched(&self) -> impl Iterator<Item = Touched<'_>> {
-        self.journal.iter().map(|before| {
-            let entry = self.entry(before.slot);
-            Touched { key: &entry.key, before: before.value.as_ref(), after: entry.value.as_ref() }
+        self.journal.iter().map(|Change { key, before, after, .. }| Touched {
+            key,
+            before: before.as_ref(),
+            after: after.as_ref(),
         })
     }
 
     /// The value after the block of every key that was written.
     pub(crate) fn into_changes(mut self) -> BTreeMap<StateKey, Option<StateValue>> {
-        // Sorting the references moves less memory than sorting the entries would.
-        let mut written: Vec<_> = self.entries.iter_mut().filter(|entry| entry.is_written).collect();
-        written.sort_unstable_by_key(|entry| entry.key);
-        written.into_iter().map(|entry| (entry.key, entry.value.take())).collect()
+        self.begin();
+        self.tables.into_changes()
     }
 
     /// The host's state, for what is not a key of it.
@@ -291,69 +325,117 @@ impl<'a> Overlay<'a> {
 
     /// The value of a key, of whatever kind.
     pub(crate) fn get(&mut self, key: StateKey) -> Result<Option<&StateValue>, Unreadable> {
-        let slot = self.slot(key)?;
-        Ok(self.entry(slot).value.as_ref())
+        if self.is_in_empty_group(&key) {
+            return Ok(None);
+        }
+        let slot = self.slot(&key)?;
+        Ok(self.value(slot))
     }
 
-    #[expect(clippy::indexing_slicing, reason = "a slot is a place in the entries, which only grow")]
-    fn entry(&self, slot: usize) -> &Entry {
-        &self.entries[slot]
-    }
-
-    #[expect(clippy::indexing_slicing, reason = "a slot is a place in the entries, which only grow")]
-    fn entry_mut(&mut self, slot: usize) -> &mut Entry {
-        &mut self.entries[slot]
+    #[inline]
+    fn value(&mut self, slot: Slot) -> Option<&StateValue> {
+        match (self.tables.change(slot), slot) {
+            (Some(change), _) => self.journal[change as usize].after.as_ref(),
+            (None, Slot::Other(index)) => self.tables.others.at(index).value.as_ref(),
+            (None, _) => {
+                self.widened = self.tables.cloned(slot);
+                self.widened.as_ref()
+            }
+        }
     }
 
     /// The slot of a key, with the host's value if the key was not asked for before.
-    fn slot(&mut self, key: StateKey) -> Result<usize, Unreadable> {
-        self.check_host()?;
-        let slot = self.slots.of(&key);
-        if slot == self.entries.len() {
-            let value = self.state.value(&key).inspect_err(|_| self.has_failed = true)?;
-            self.entries.push(Entry::read(key, value));
+    fn slot(&mut self, key: &StateKey) -> Result<Slot, Unreadable> {
+        let (slot, is_new) = self.tables.slot(key);
+        if is_new {
+            self.load(slot, key);
         }
-        Ok(slot)
+        self.check_host().map(|()| slot)
+    }
+
+    #[inline(never)]
+    fn load(&mut self, slot: Slot, key: &StateKey) {
+        self.has_failed |= !self.state.value(key).as_mut().is_ok_and(|value| self.tables.fill(slot, value, false));
     }
 
     /// Sets or deletes a value.
     pub(crate) fn set(&mut self, key: StateKey, value: Option<StateValue>) -> Result<(), Unreadable> {
-        let slot = self.slot(key)?;
-        self.write(slot, value);
+        let slot = self.slot(&key)?;
+        self.write(slot, &key, value);
         Ok(())
     }
 
     /// Sets a value whose key is known to be new to the state, without asking the host.
     pub(crate) fn set_new(&mut self, key: StateKey, value: StateValue) {
-        // It has a slot already if the step that wrote it before was undone.
-        let slot = self.slots.of(&key);
-        if slot == self.entries.len() {
-            self.entries.push(Entry::read(key, None));
-        }
-        self.write(slot, Some(value));
+        let (slot, _) = self.tables.slot(&key);
+        self.write(slot, &key, Some(value));
     }
 
-    fn write(&mut self, slot: usize, value: Option<StateValue>) {
-        self.recount(slot, value.is_some());
-        let step = self.step;
-        let entry = self.entry_mut(slot);
-        let before = std::mem::replace(&mut entry.value, value);
-        if entry.written_by != step {
-            entry.written_by = step;
-            let was_written = std::mem::replace(&mut entry.is_written, true);
-            self.journal.push(Before { slot, value: before, was_written });
-        } else if let Some(savepoint) = &mut self.savepoint {
-            savepoint.overwritten.push((slot, before));
+    #[inline(always)]
+    fn write(&mut self, slot: Slot, key: &StateKey, value: Option<StateValue>) {
+        if let Some(group) = KeyGroup::of(key) {
+            *self.groups.or_default(&group) = true;
         }
+        let Some(index) = self.tables.change(slot) else {
+            // Memory ends long before 2^32 changes.
+            let before = self.tables.take(slot, self.journal.len() as u32);
+            recount(&mut self.count, key, before.is_some(), value.is_some());
+            return self.journal.push(Change { slot, key: *key, before, after: value });
+        };
+        let after = &mut self.journal[index as usize].after;
+        recount(&mut self.count, key, after.is_some(), value.is_some());
+        if let Some(savepoint) = &mut self.savepoint {
+            savepoint.overwritten.push((index, after.take()));
+        }
+        *after = value;
+    }
+
+    pub(crate) fn account(&mut self, account: AccountId) -> Result<Option<&AccountState>, Unreadable> {
+        let (index, is_new) = self.tables.accounts.entry(&account);
+        if is_new {
+            self.load(Slot::Account(index), &StateKey::Account(account));
+        }
+        self.check_host()?;
+        let row = self.tables.accounts.at(index);
+        row.change.map_or(Ok(row.value.as_ref()), |change| of_kind!(Account, &self.journal[change as usize].after))
+    }
+
+    pub(crate) fn holding(
+        &mut self,
+        account: AccountId,
+        asset: AssetCode,
+    ) -> Result<Option<&HoldingState>, Unreadable> {
+        let (index, is_new) = self.tables.holdings.entry(&(account, asset));
+        if is_new {
+            self.load(Slot::Holding(index), &StateKey::Holding(account, asset));
+        }
+        self.check_host()?;
+        let row = self.tables.holdings.at(index);
+        row.change.map_or(Ok(row.value.as_ref()), |change| of_kind!(Holding, &self.journal[change as usize].after))
+    }
+
+    pub(crate) fn asset(&mut self, asset: AssetCode) -> Result<Option<&AssetState>, Unreadable> {
+        let slot = match self.last_asset {
+            Some((last, slot)) if last == asset => slot,
+            _ => self.slot(&StateKey::Asset(asset)).inspect(|slot| self.last_asset = Some((asset, *slot)))?,
+        };
+        of_kind!(Asset, self.value(slot))
+    }
+
+    pub(crate) fn asset_policy(&mut self, asset: AssetCode) -> Result<Option<&policy::State>, Unreadable> {
+        let slot = match self.last_policy {
+            Some((last, slot)) if last == asset => slot,
+            _ => self
+                .slot(&StateKey::Policy(policy::Key::Policy(asset)))
+                .inspect(|slot| self.last_policy = Some((asset, *slot)))?,
+        };
+        of_kind!(Policy, self.value(slot))
     }
 
     typed! {
         parameters() = StateKey::Parameters => Parameters(ParametersState);
         chain() = StateKey::Chain => Chain(ChainState);
         institution(code: InstitutionCode) = StateKey::Institution(code) => Institution(InstitutionState);
-        account(account: AccountId) = StateKey::Account(account) => Account(AccountState);
-        asset(asset: AssetCode) = StateKey::Asset(asset) => Asset(AssetState);
-        holding(account: AccountId, asset: AssetCode) = StateKey::Holding(account, asset) => Holding(HoldingState);
         payment(payment: PaymentId) = StateKey::Payment(payment) => Payment(PaymentState);
         record(by: Actor, document: DocumentHash) = StateKey::Record(by, document) => Record(RecordState);
         transaction_ids(minute: u64) = StateKey::TransactionIds(minute) => TransactionIds(SlotState);

@@ -8,6 +8,7 @@
 //! - an institution's share counts the ids in the slots that remain, so up to a minute longer than they live.
 
 use crate::block::SkipReason;
+use crate::index_map::IndexMap;
 use crate::state::{Host, Overlay, StateRead, Unreadable};
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_types::batch::{BATCH_WINDOW_MILLISECONDS, CheckedBatch};
@@ -66,7 +67,7 @@ pub(crate) struct Replay {
     /// The minutes of `ids` to which this block added.
     ids_added: BTreeSet<u64>,
     /// The ids that this block executed.
-    executed: BTreeSet<TransactionId>,
+    executed: IndexMap<TransactionId, ()>,
     in_use: BTreeMap<InstitutionCode, u64>,
     share: u64,
 }
@@ -134,7 +135,7 @@ impl Replay {
         if let Some(reason) = out_of_place(chain, now, content) {
             return Ok(Some(reason));
         }
-        let is_executed = self.executed.contains(id) || host.has_executed(id, content.valid_until)?;
+        let is_executed = self.executed.find(id).is_some() || host.has_executed(id, content.valid_until)?;
         Ok(is_executed.then_some(SkipReason::Duplicate))
     }
 
@@ -148,7 +149,7 @@ impl Replay {
         let minute = minute_of(valid_until);
         self.ids.entry(minute).or_default().add(Context::TransactionIds, author, &id.0);
         self.ids_added.insert(minute);
-        self.executed.insert(*id);
+        self.executed.entry(id);
         let count = self.in_use.entry(author).or_default();
         *count = count.saturating_add(1);
     }

@@ -13,6 +13,7 @@ use syndic_types::families::payment_order::{self, Details, OrderKind, Paid, remi
 use syndic_types::families::payout::{Key, Line, PayoutId, Refusal, State, Status};
 use syndic_types::hash::Digest;
 use syndic_types::numbers::Timestamp;
+use syndic_types::protocol::ProtocolConfig;
 use syndic_types::receipt::RefusalReason;
 use syndic_types::state::{EndingKey, OrderState, StateKey, StateValue};
 use syndic_types::used_keys;
@@ -27,11 +28,27 @@ pub(crate) struct OrderKey<'a> {
     slot: Option<Digest>,
 }
 
-impl OrderKey<'_> {
-    /// The entries that its check reads.
-    pub(crate) fn entries(self) -> impl Iterator<Item = StateKey> + use<> {
-        let in_tree = [StateKey::Order(self.owner, self.digest), StateKey::Payout(Key::Claim(self.owner, self.digest))];
-        in_tree.into_iter().chain(self.slot.map(|slot| used_keys::paid(self.owner, slot)))
+impl<'a> OrderKey<'a> {
+    /// [`Execution::order_key`] for several payments, each with its payer.
+    pub(crate) fn of_payments(
+        orders: impl Iterator<Item = (AccountId, &'a Order)>,
+        config: &ProtocolConfig,
+    ) -> Vec<Self> {
+        let (owners, orders): (Vec<_>, Vec<_>) = orders.unzip();
+        let key = |(((digest, slot), owner), order)| Self {
+            owner,
+            order,
+            digest,
+            slot: config.order_keys_have_details.then_some(slot),
+        };
+        payment_order::digests_and_slots(&orders).into_iter().zip(owners).zip(orders).map(key).collect()
+    }
+
+    /// The entries that their checks read.
+    pub(crate) fn entries(keys: &[Self]) -> impl Iterator<Item = StateKey> {
+        let in_tree = keys.iter().map(|key| StateKey::Order(key.owner, key.digest));
+        let claims = keys.iter().map(|key| StateKey::Payout(Key::Claim(key.owner, key.digest)));
+        in_tree.chain(claims).chain(keys.iter().filter_map(|key| Some(used_keys::paid(key.owner, key.slot?))))
     }
 }
 

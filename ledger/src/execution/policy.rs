@@ -35,11 +35,7 @@ pub(crate) fn expired(holder: &Holder, now: Timestamp) -> Amount {
 impl Execution<'_, '_> {
     #[inline]
     pub(crate) fn policy(&mut self, asset: AssetCode) -> Result<Option<Policy>, Unreadable> {
-        Ok(if let Some(State::Policy(policy)) = self.overlay.policy(Key::Policy(asset))? {
-            Some(*policy)
-        } else {
-            None
-        })
+        Ok(if let Some(State::Policy(policy)) = self.overlay.asset_policy(asset)? { Some(*policy) } else { None })
     }
 
     #[inline]

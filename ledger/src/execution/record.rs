@@ -1,10 +1,11 @@
 //! The ledger's own use of the payment record: counting payments towards the `paid` conditions of agreements.
 
 use super::{Execution, Stop};
+use crate::state::KeyGroup;
 use syndic_types::families::agreement::Key;
 use syndic_types::instruction::Instruction;
 use syndic_types::payment_record::{Payment, PaymentKind, References};
-use syndic_types::receipt::Posting;
+use syndic_types::receipt::{Change, Place, Posting};
 
 impl Execution<'_, '_> {
     /// Counts the payments of the postings from an index on.
@@ -18,6 +19,10 @@ impl Execution<'_, '_> {
         };
         let mut firsts = postings.chunk_by(|one, next| one.instruction == next.instruction).filter_map(<[_]>::first);
         if !self.config.every_payment_counts_as_paid || !firsts.any(may_have_id) {
+            return Ok(());
+        }
+        let may_be_expected = |posting: &Posting| matches!((posting.place, posting.change), (Place::Account(payer), Change::Debit(_)) if self.overlay.may_have(KeyGroup::Expected(payer)));
+        if !postings.iter().any(may_be_expected) {
             return Ok(());
         }
         let (overlay, mut is_unreadable) = (&mut *self.overlay, false);

@@ -2,22 +2,22 @@
 //! that the state has afterwards. A place without a posting did not change.
 
 use crate::checks::TransactionChange;
-use std::collections::BTreeMap;
+use crate::index_map::IndexMap;
 use syndic_types::asset::AssetCode;
 use syndic_types::receipt::{Change, Place};
 use syndic_types::state::{StateKey, StateValue};
 
 pub(super) fn holds(change: &TransactionChange<'_>) -> bool {
-    let mut balances: BTreeMap<AssetCode, i128> = BTreeMap::new();
+    let mut balances: IndexMap<AssetCode, i128> = IndexMap::default();
     // Per place: the sum of its postings, and what the last one says it has.
-    let mut places: BTreeMap<(Place, AssetCode), (i128, i128)> = BTreeMap::new();
+    let mut places: IndexMap<(Place, AssetCode), Option<(i128, i128)>> = IndexMap::default();
     for posting in change.postings {
         let amount = match posting.change {
             Change::Credit(amount) => i128::from(amount.get()),
             Change::Debit(amount) => -i128::from(amount.get()),
         };
-        *balances.entry(posting.asset).or_default() += amount;
-        let place = places.entry((posting.place, posting.asset)).or_default();
+        *balances.or_default(&posting.asset) += amount;
+        let place = places.or_default(&(posting.place, posting.asset)).get_or_insert_default();
         *place = (place.0 + amount, i128::from(posting.after.get()));
     }
     if balances.values().any(|sum| *sum != 0) {
@@ -31,12 +31,12 @@ pub(super) fn holds(change: &TransactionChange<'_>) -> bool {
             _ => continue,
         };
         let (before, after) = (units(touched.before), units(touched.after));
-        let (posted, last) = places.remove(&place).unwrap_or((0, after));
+        let (posted, last) = places.or_default(&place).take().unwrap_or((0, after));
         if posted * sign != after - before || last != after {
             return false;
         }
     }
-    places.is_empty()
+    places.values().all(Option::is_none)
 }
 
 fn units(value: Option<&StateValue>) -> i128 {

@@ -1,19 +1,19 @@
 //! Per asset, the supply changes by exactly what the holdings change by in all.
 
 use crate::checks::TransactionChange;
-use std::collections::BTreeMap;
+use crate::index_map::IndexMap;
 use syndic_types::asset::AssetCode;
 use syndic_types::state::{StateKey, StateValue};
 
 pub(super) fn holds(change: &TransactionChange<'_>) -> bool {
-    let mut surplus: BTreeMap<AssetCode, i128> = BTreeMap::new();
+    let mut surplus: IndexMap<AssetCode, i128> = IndexMap::default();
     for touched in change.touched {
         let (asset, sign) = match touched.key {
             StateKey::Holding(_, asset) => (*asset, 1),
             StateKey::Asset(asset) => (*asset, -1),
             _ => continue,
         };
-        *surplus.entry(asset).or_default() += sign * (units(touched.after) - units(touched.before));
+        *surplus.or_default(&asset) += sign * (units(touched.after) - units(touched.before));
     }
     surplus.values().all(|surplus| *surplus == 0)
 }

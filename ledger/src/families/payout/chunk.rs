@@ -8,7 +8,6 @@ use crate::execution::{Execution, Stop, attempted};
 use syndic_types::account::AccountId;
 use syndic_types::codec::List;
 use syndic_types::families::payment::Failure;
-use syndic_types::families::payment_order::OrderKind;
 use syndic_types::families::payout::{
     CHUNK_LINES, Change, Chunk, Done, Header, Instruction, Key, Line, Mode, Payout, Refusal, Staged, State, Status,
     Step, Totals, leaves,
@@ -121,11 +120,10 @@ impl Execution<'_, '_> {
         lines: &[&Line],
         mut run: impl FnMut(&mut Self, &Line, OrderKey<'_>) -> Result<(), Stop>,
     ) -> Result<(), Stop> {
-        let orders: Vec<_> =
-            lines.iter().map(|line| self.order_key(OrderKind::Payment, line.payer, &line.order)).collect();
-        let payees =
-            lines.iter().flat_map(|line| [StateKey::Account(line.payee), StateKey::Holding(line.payee, line.asset)]);
-        self.overlay.read_ahead(payees.chain(orders.iter().flat_map(|order| order.entries())))?;
+        let orders = OrderKey::of_payments(lines.iter().map(|line| (line.payer, &line.order)), self.config);
+        let payees = lines.iter().map(|line| StateKey::Account(line.payee));
+        let holdings = lines.iter().map(|line| StateKey::Holding(line.payee, line.asset));
+        self.overlay.read_ahead(payees.chain(holdings).chain(OrderKey::entries(&orders)))?;
         for ((place, line), order) in (1..u8::MAX).zip(lines).zip(orders) {
             self.instruction = place;
             run(self, line, order)?;

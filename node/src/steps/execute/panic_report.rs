@@ -50,6 +50,10 @@ impl<S: StateRead> StateRead for Followed<'_, S> {
         self.state.get_each(keys, take)
     }
 
+    fn may_have(&self, group: syndic_ledger::KeyGroup) -> bool {
+        self.state.may_have(group)
+    }
+
     fn entries(&self) -> u64 {
         self.state.entries()
     }
