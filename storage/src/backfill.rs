@@ -56,7 +56,7 @@ impl ChainStore {
     #[doc(hidden)]
     pub fn stage(&self, height: Height, effects: &Effects) -> Result<(), StorageError> {
         let mut writes = Writes::default();
-        writes.put::<StagedIndexes>(&self.database, &height, &run_of(effects, height, &[], true))?;
+        writes.put::<StagedIndexes>(&self.database, &height, &run_of(effects, height, &Default::default(), true))?;
         self.database.write(writes, Durability::Process)
     }
 

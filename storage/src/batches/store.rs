@@ -17,7 +17,7 @@ use crate::tables::batch_times::BatchTimes;
 use rocksdb::Direction;
 use std::ops::Deref;
 use std::path::Path;
-use syndic_types::batch::{Batch, CheckedBatch};
+use syndic_types::batch::CheckedBatch;
 use syndic_types::codec;
 use syndic_types::genesis::ChainId;
 use syndic_types::hash::Digest;
@@ -94,7 +94,8 @@ impl BatchStore {
         for checked in batches {
             let content = &checked.batch.content;
             let (created, author, epoch) = (content.created, content.author, content.epoch);
-            let body = codec::encode(&checked.batch);
+            let mut body = Vec::with_capacity(checked.bytes);
+            codec::append(&checked.batch, &mut body);
             let bytes = checked.counted_bytes();
             let key = (created, checked.digest);
             writes.put::<BatchBodies>(&self.database, &key, &body)?;
@@ -112,13 +113,12 @@ impl BatchStore {
         let Some(BatchInfo { created, .. }) = self.info(digest)? else { return Ok(None) };
         let body = self.database.get::<BatchBodies>(&(created, *digest))?;
         let body = body.ok_or_else(|| self.database.damaged(format!("batch {digest} has no body")))?;
-        let batch = Batch::decode(&body);
+        let batch = CheckedBatch::decode_stored(&body);
         let batch = batch.map_err(|error| self.database.damaged(format!("batch {digest}: {error}")))?;
-        if batch.content.digest() != *digest {
+        if batch.digest != *digest {
             return Err(self.database.damaged(format!("the content of batch {digest} does not match its digest")));
         }
-        let ids = batch.content.transactions.iter().map(|transaction| transaction.content.id()).collect();
-        Ok(Some(StoredBatch(CheckedBatch { digest: *digest, ids, batch, bytes: body.len() })))
+        Ok(Some(StoredBatch(batch)))
     }
 
     /// The first damage that a read has met since the store was opened. Internal to Syndic's crates.

@@ -14,7 +14,7 @@ use crate::engine::error::StorageError;
 use crate::engine::metadata::{HEAD, Metadata};
 use crate::engine::sorted_run::Run;
 use crate::engine::table::Table;
-use crate::state::tree::Change;
+use crate::state::tree::{Change, Kept};
 use crate::tables::block_heights::BlockHeights;
 use crate::tables::blocks::Blocks;
 use crate::tables::executed_ids::{ExecutedIds, first_key_of, minute_of};
@@ -26,14 +26,14 @@ use crate::tables::runs::Runs;
 use crate::tables::state::State;
 use crate::tables::transactions::Transactions;
 use std::collections::BTreeMap;
-use syndic_ledger::Effects;
+use std::sync::Arc;
+use syndic_ledger::{Effects, KeyGroup};
 use syndic_types::block::Block;
 use syndic_types::certificate::Certificate;
-use syndic_types::codec;
-use syndic_types::hash::Digest;
+use syndic_types::hash::{self, Context, Digest};
 use syndic_types::numbers::Height;
+use syndic_types::state::{StateKey, StateValue};
 use syndic_types::transaction::TransactionId;
-use syndic_types::used_keys::is_used_key;
 
 /// A final block that was executed.
 #[derive(Debug, Clone, Copy)]
@@ -53,13 +53,6 @@ pub struct Committed {
     pub state_root: Digest,
 }
 
-/// An encoded key of the state, and its value unless it was deleted.
-pub(crate) type EncodedChange = (Vec<u8>, Option<Vec<u8>>);
-
-fn encode_changes(effects: &Effects) -> Vec<EncodedChange> {
-    effects.changes.iter().map(|(key, value)| (codec::encode(key), value.as_ref().map(codec::encode))).collect()
-}
-
 impl ChainStore {
     /// Stores a block and all its effects at once.
     ///
@@ -74,18 +67,23 @@ impl ChainStore {
             return Err(StorageError::defect("a block was committed after the store was closed"));
         }
         let (block, effects) = (commit.block, commit.effects);
-        let changes = encode_changes(effects);
-        let update = {
+        let run = Arc::new(run_of(effects, block.height, &effects.changes, self.has_indexes()));
+        // The run begins with the encoded changes, in the same order.
+        let (in_tree, used_keys): (Vec<_>, Vec<_>) =
+            effects.changes.iter().zip(run.as_put()).partition(|((key, _), _)| key.is_in_tree());
+        let (update, positions) = {
             let published = self.read_published();
             assert_eq!(Some(block.height), published.head.height.next(), "blocks are committed in order of height");
             assert_eq!(block.parent, published.head.block, "a block is committed on its parent");
-            let in_tree = changes.iter().filter(|(key, _)| !is_used_key(key));
-            let changes = in_tree.map(|(key, value)| Change::of(key, value.as_deref())).collect();
-            published.state.tree.update_in(&published.state.pages, changes)?
+            let changes = Vec::from_iter(in_tree.iter().map(|((key, _), (encoded, value))| Change {
+                key: published.decoded.position(key).unwrap_or_else(|| hash::hash(Context::StateKey, encoded)),
+                value: value.map(Kept::of),
+            }));
+            let positions: Vec<_> = changes.iter().map(|change| change.key).collect();
+            (published.state.tree.update_in(&published.state.pages, changes)?, positions)
         };
         let head = Head::after(block, update.root(), effects.receipts_root);
         let ids = ids_by_minute(effects);
-        let run = run_of(effects, block.height, &changes, self.has_indexes());
         let mut writes = self.write_batch(commit, &head, &ids)?;
         writes.put_raw::<Runs>(&self.database, &Runs::encode_key(&block.height), run.bytes())?;
         let is_full = {
@@ -101,13 +99,17 @@ impl ChainStore {
         if in_tables.is_some() {
             runs.forget();
         }
-        runs.push(run);
+        runs.push(Arc::clone(&run));
         let mut published = self.write_published();
         if in_tables.is_some() {
             published.state.forget();
             published.recent_keys.forget();
         }
-        changes.iter().filter(|(key, _)| is_used_key(key)).for_each(|(key, _)| published.recent_keys.insert(key));
+        used_keys.iter().for_each(|(_, (key, _))| published.recent_keys.insert(key));
+        for (((key, value), _), position) in in_tree.into_iter().zip(positions) {
+            published.decoded.set(key, position, value.as_ref());
+            KeyGroup::of(key).into_iter().for_each(|group| published.groups.insert(group));
+        }
         published.state.tree.install(update);
         let is_due = writer.tables.is_none() && (runs.are_enough(self.runs_bytes) || published.state.is_full());
         let leaving = is_due.then(|| {
@@ -159,21 +161,25 @@ impl ChainStore {
 }
 
 /// What a block changes in the tables whose keys lie scattered.
-pub(crate) fn run_of(effects: &Effects, height: Height, changes: &[EncodedChange], with_histories: bool) -> Run {
-    let mut run = Run::default();
+pub(crate) fn run_of(
+    effects: &Effects,
+    height: Height,
+    changes: &BTreeMap<StateKey, Option<StateValue>>,
+    with_histories: bool,
+) -> Run {
+    let mut run = Run::with_capacity(changes.len() + effects.histories.len() + effects.entries.len());
     for (key, value) in changes {
-        if is_used_key(key) {
-            run.put::<UsedKeys>(key, value.as_deref());
+        if key.is_in_tree() {
+            run.encode::<State>(key, value.as_ref());
         } else {
-            run.put::<State>(key, value.as_deref());
+            run.encode::<UsedKeys>(key, value.as_ref());
         }
     }
     for (account, positions) in effects.histories.iter().filter(|_| with_histories) {
-        run.put::<Histories>(&Histories::encode_key(&(*account, height)), Some(&Histories::encode_value(positions)));
+        run.encode::<Histories>(&Histories::ordered(&(*account, height)), Some(positions));
     }
     for entry in &effects.entries {
-        let place = (height, entry.position, entry.batch, entry.place);
-        run.put::<Transactions>(entry.id.0.as_bytes(), Some(&Transactions::encode_value(&place)));
+        run.encode::<Transactions>(&entry.id, Some(&(height, entry.position, entry.batch, entry.place)));
     }
     run.sorted()
 }

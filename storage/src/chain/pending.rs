@@ -6,7 +6,7 @@
 use crate::chain::store::ChainStore;
 use foldhash::fast::RandomState;
 use std::collections::{HashMap, HashSet};
-use syndic_ledger::{Effects, StateRead, Unreadable};
+use syndic_ledger::{Effects, KeyGroup, StateRead, Unreadable};
 use syndic_types::numbers::Timestamp;
 use syndic_types::state::{StateKey, StateValue};
 use syndic_types::transaction::TransactionId;
@@ -17,6 +17,7 @@ pub struct PendingState<'a> {
     store: &'a ChainStore,
     changes: HashMap<&'a StateKey, &'a Option<StateValue>, RandomState>,
     executed: HashSet<&'a TransactionId, RandomState>,
+    groups: HashSet<KeyGroup, RandomState>,
     entries: u64,
 }
 
@@ -24,7 +25,8 @@ impl<'a> PendingState<'a> {
     /// Takes the result of [`syndic_ledger::execute_counting`].
     pub fn new(store: &'a ChainStore, (effects, entries): &'a (Effects, u64)) -> Self {
         let executed = effects.entries.iter().map(|entry| &entry.id).collect();
-        Self { store, changes: effects.changes.iter().collect(), executed, entries: *entries }
+        let groups = effects.changes.keys().filter_map(KeyGroup::of).collect();
+        Self { store, groups, changes: effects.changes.iter().collect(), executed, entries: *entries }
     }
 }
 
@@ -41,15 +43,14 @@ impl StateRead for PendingState<'_> {
         keys: &[StateKey],
         mut take: impl FnMut(StateKey, Option<StateValue>),
     ) -> Result<(), Unreadable> {
-        let changed: Vec<_> = keys.iter().map(|key| (*key, self.changes.get(key).copied())).collect();
-        let others: Vec<_> = changed.iter().filter(|(_, value)| value.is_none()).map(|(key, _)| *key).collect();
-        let mut stored = Vec::with_capacity(others.len());
-        self.store.with_state(|state| state.get_each(&others, |_, value| stored.push(value)))?;
-        let mut stored = stored.into_iter();
-        for (key, value) in changed {
-            take(key, value.cloned().or_else(|| stored.next()).ok_or(Unreadable)?);
-        }
+        let mut values: Vec<_> = keys.iter().map(|key| self.changes.get(key).copied().cloned()).collect();
+        self.store.with_state(|state| state.read_unknown(keys, &mut values))?;
+        keys.iter().zip(values).for_each(|(key, value)| take(*key, value.flatten()));
         Ok(())
+    }
+
+    fn may_have(&self, group: KeyGroup) -> bool {
+        self.groups.contains(&group) || self.store.with_state(|state| state.may_have(group))
     }
 
     fn entries(&self) -> u64 {

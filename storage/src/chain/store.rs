@@ -6,6 +6,7 @@
 //!   over what it wrote.
 
 use crate::chain::executed_ids::ExecutedIdSet;
+use crate::chain::key_groups::KeyGroups;
 use crate::chain::used_keys::{RecentKeys, UsedKeys};
 use crate::chain::view::{StateSnapshot, StateView};
 use crate::chain::write_buffer::{RUNS_BYTES, Runs, TablesThread};
@@ -15,6 +16,7 @@ use crate::engine::metadata::{self, Metadata};
 use crate::engine::options::Instance;
 use crate::engine::table::{DiskUsage, TableUsage};
 use crate::state::cache::Cache;
+use crate::state::decoded::Decoded;
 use crate::state::page_store::{self, Location};
 use crate::state::stored::{STATE_CACHE_BYTES, StoredTree};
 use crate::state::tree::Change;
@@ -119,6 +121,8 @@ pub(crate) struct Published {
     pub(crate) runs: Runs,
     pub(crate) executed: ExecutedIdSet,
     pub(crate) recent_keys: RecentKeys,
+    pub(crate) decoded: Decoded,
+    pub(crate) groups: KeyGroups,
 }
 
 #[derive(Default)]
@@ -412,6 +416,8 @@ fn create(
         runs: Runs::default(),
         executed: ExecutedIdSet::default(),
         recent_keys: RecentKeys::default(),
+        decoded: Decoded::default(),
+        groups: KeyGroups::read(database, &Runs::default())?,
     })
 }
 
@@ -455,7 +461,8 @@ fn resume(database: &Database, location: &Location, cache_bytes: usize) -> Resul
     }
     let mut recent_keys = RecentKeys::default();
     runs.range::<UsedKeys>(&all).iter().for_each(|(key, _)| recent_keys.insert(key));
-    Ok(Published { head, state, runs, executed, recent_keys })
+    let groups = KeyGroups::read(database, &runs)?;
+    Ok(Published { head, state, runs, executed, recent_keys, decoded: Decoded::default(), groups })
 }
 
 /// Builds the state tree from the state table.

@@ -20,7 +20,7 @@ use syndic_types::used_keys::{self, KeySum};
 
 pub(crate) const KEYS_DIFFER: &str = "its order keys and idempotency keys do not match their digests in the state";
 
-/// About 2 % are set when the runs are at their fullest.
+/// A key sets three bits of one word. About one new key in a thousand passes when the runs are at their fullest.
 const RECENT_BITS: usize = 1 << 22;
 
 /// Bounds the memory for digests that a peer made up: 90 years of them.
@@ -89,7 +89,7 @@ pub(crate) fn write(database: &Database, keys: &[Change<'_>], now: Timestamp) ->
 /// Sets each value that is `None` to the newest one that the generations have for its key.
 pub(crate) fn find_each(
     database: &Database,
-    keys: &[Vec<u8>],
+    keys: &[impl AsRef<[u8]>],
     values: &mut [Option<Vec<u8>>],
 ) -> Result<(), StorageError> {
     for Generation { family, .. } in database.generations()? {
@@ -141,19 +141,19 @@ impl Default for RecentKeys {
 
 impl RecentKeys {
     /// A key ends with a digest.
-    fn word_and_bit(key: &[u8]) -> (usize, u64) {
-        let bit = key.last_chunk().map_or(0, |last| u32::from_le_bytes(*last)) as usize % RECENT_BITS;
-        (bit / 64, 1 << (bit % 64))
+    fn word_and_bits(key: &[u8]) -> (usize, u64) {
+        let [a, b, c, word @ ..] = key.last_chunk::<7>().copied().unwrap_or_default();
+        (u32::from_le_bytes(word) as usize % (RECENT_BITS / 64), 1 << (a % 64) | 1 << (b % 64) | 1 << (c % 64))
     }
 
     pub(crate) fn insert(&mut self, key: &[u8]) {
-        let (word, bit) = Self::word_and_bit(key);
-        self.all.get_mut(word).into_iter().chain(self.staying.get_mut(word)).for_each(|word| *word |= bit);
+        let (word, bits) = Self::word_and_bits(key);
+        self.all.get_mut(word).into_iter().chain(self.staying.get_mut(word)).for_each(|word| *word |= bits);
     }
 
     pub(crate) fn may_contain(&self, key: &[u8]) -> bool {
-        let (word, bit) = Self::word_and_bit(key);
-        self.all.get(word).is_none_or(|word| word & bit != 0)
+        let (word, bits) = Self::word_and_bits(key);
+        self.all.get(word).is_none_or(|word| word & bits == bits)
     }
 
     /// All runs so far are being written to the tables.

@@ -19,12 +19,12 @@ use crate::tables;
 use crate::tables::state::State;
 use crate::tables::transactions::Transactions;
 use rocksdb::{IteratorMode, SnapshotWithThreadMode};
-use syndic_ledger::{StateRead, Unreadable};
+use syndic_ledger::{KeyGroup, StateRead, Unreadable};
 use syndic_types::account::AccountId;
-use syndic_types::codec;
-use syndic_types::hash::Digest;
+use syndic_types::codec::{self, Encodings};
+use syndic_types::hash::{self, Context, Digest};
 use syndic_types::numbers::Timestamp;
-use syndic_types::proof::{key_digest, value_digest};
+use syndic_types::proof::{bucket_of, key_digest, value_digest};
 use syndic_types::state::KeyPrefix;
 use syndic_types::state::{StateKey, StateValue};
 use syndic_types::transaction::TransactionId;
@@ -55,25 +55,60 @@ impl<'a> StateView<'a> {
     /// The disk fails.
     pub fn value(&self, key: &StateKey) -> Result<Option<StateValue>, StorageError> {
         if !key.is_in_tree() {
-            return Ok(self.used_keys(&[codec::encode(key)])?.pop().flatten());
+            return Ok(self.used_keys(&[&codec::encode(key)])?.pop().flatten());
         }
+        self.published.decoded.get(key).map_or_else(|| self.read_tree(key, key_digest(key)), Ok)
+    }
+
+    fn read_tree(&self, key: &StateKey, position: Digest) -> Result<Option<StateValue>, StorageError> {
         let damaged = |cause| self.store.database.damaged(format!("state value: {cause}"));
         let StoredTree { tree, pages } = &self.published.state;
-        tree.read(pages, &key_digest(key), |kept| match kept {
+        let value = tree.read(pages, &position, |kept| match kept {
             None => Ok(None),
             Some(Kept::Value(bytes)) => codec::decode_trusted(bytes).map(Some).map_err(damaged),
             Some(Kept::Digest(digest)) => self.long_value(key, digest).map(Some),
-        })?
+        })??;
+        self.published.decoded.set(key, position, value.as_ref());
+        Ok(value)
+    }
+
+    /// Sets each value that is not known yet to that of its key.
+    pub(crate) fn read_unknown(
+        &self,
+        keys: &[StateKey],
+        values: &mut [Option<Option<StateValue>>],
+    ) -> Result<(), Unreadable> {
+        let (mut in_tree, mut used) = (Vec::new(), Vec::new());
+        for (key, value) in keys.iter().zip(values).filter(|(_, value)| value.is_none()) {
+            *value = self.published.decoded.get(key);
+            if value.is_none() {
+                if key.is_in_tree() { in_tree.push((key, value)) } else { used.push((key, value)) }
+            }
+        }
+        let found = self.used_keys(&Encodings::of(used.iter().map(|(key, _)| key)).slices());
+        used.into_iter()
+            .zip(found.map_err(|error| self.note(error))?)
+            .for_each(|((_, value), found)| *value = Some(found));
+
+        let (keys, values): (Vec<_>, Vec<_>) = in_tree.into_iter().unzip();
+        let (positions, state) = (hash::hash_of_each(Context::StateKey, &keys), &self.published.state);
+        state.tree.prefetch(positions.iter().map(bucket_of));
+        let tasks: Vec<_> = keys.into_iter().zip(positions).collect();
+        let read =
+            |(key, position): &(&StateKey, Digest)| self.read_tree(key, *position).map_err(|error| self.note(error));
+        let found =
+            if state.is_on_disk() { state.pages.run_each(&tasks, read) } else { tasks.iter().map(read).collect() };
+        values.into_iter().zip(found).try_for_each(|(value, found)| found.map(|found| *value = Some(found)))
     }
 
     /// The values of encoded used keys.
-    fn used_keys(&self, keys: &[Vec<u8>]) -> Result<Vec<Option<StateValue>>, StorageError> {
+    fn used_keys(&self, keys: &[&[u8]]) -> Result<Vec<Option<StateValue>>, StorageError> {
         if keys.is_empty() {
             return Ok(Vec::new());
         }
         let (Published { head, runs, recent_keys, .. }, database) = (self.published, &self.store.database);
         let in_runs =
-            |key: &Vec<u8>| recent_keys.may_contain(key).then(|| runs.get::<UsedKeys>(key))??.map(<[u8]>::to_vec);
+            |key: &&[u8]| recent_keys.may_contain(key).then(|| runs.get::<UsedKeys>(key))??.map(<[u8]>::to_vec);
         let mut values: Vec<_> = keys.iter().map(in_runs).collect();
         used_keys::find_each(database, keys, &mut values)?;
         let retained = |value: Vec<u8>| used_keys::retained(database, &value, head.timestamp);
@@ -121,16 +156,14 @@ impl StateRead for StateView<'_> {
         keys: &[StateKey],
         mut take: impl FnMut(StateKey, Option<StateValue>),
     ) -> Result<(), Unreadable> {
-        let used: Vec<_> = keys.iter().filter(|key| !key.is_in_tree()).map(codec::encode).collect();
-        let mut used = self.used_keys(&used).map_err(|error| self.note(error))?.into_iter();
-        let in_tree = |key: &StateKey| if key.is_in_tree() { self.get(key) } else { Ok(None) };
-        let mut give = |key: &StateKey, value| take(*key, if key.is_in_tree() { value } else { used.next().flatten() });
-        let state = &self.published.state;
-        if !state.is_on_disk() {
-            return keys.iter().try_for_each(|key| in_tree(key).map(|value| give(key, value)));
-        }
-        let values = state.pages.run_each(keys, in_tree);
-        keys.iter().zip(values).try_for_each(|(key, value)| value.map(|value| give(key, value)))
+        let mut values: Vec<_> = keys.iter().map(|_| None).collect();
+        self.read_unknown(keys, &mut values)?;
+        keys.iter().zip(values).for_each(|(key, value)| take(*key, value.flatten()));
+        Ok(())
+    }
+
+    fn may_have(&self, group: KeyGroup) -> bool {
+        self.published.groups.may_have(group)
     }
 
     fn entries(&self) -> u64 {

@@ -59,9 +59,10 @@ pub(crate) struct Runs {
 impl Runs {
     /// Adds the newest run. Those of about one size become one as soon as there are enough of them, so that there are few to
     /// look into.
-    pub(crate) fn push(&mut self, run: Run) {
+    pub(crate) fn push(&mut self, run: impl Into<Arc<Run>>) {
+        let run = run.into();
         self.written = self.written.saturating_add(run.bytes.len());
-        self.runs.push(Arc::new(run));
+        self.runs.push(run);
         loop {
             let newest = self.runs.last().map_or(0, |run| run.bytes.len());
             let alike = self.runs.iter().skip(self.leaving).rev();

@@ -1,6 +1,7 @@
 //! A sorted run: the changes of one table by one or more blocks, in the order of their keys.
 
 use crate::engine::table::Table;
+use syndic_types::codec::{self, Encode};
 
 /// A key and its value; none if the key was deleted.
 pub(crate) type Change<'a> = (&'a [u8], Option<&'a [u8]>);
@@ -39,32 +40,63 @@ pub(crate) fn at(bytes: &[u8], start: u32) -> Change<'_> {
 /// Sorts as the key does. Its first sixteen bytes nearly always decide, and compare as one number.
 #[inline]
 pub(crate) fn sort_key(key: &[u8]) -> (u128, &[u8]) {
-    let mut first = [0; 16];
-    first.iter_mut().zip(key).for_each(|(place, byte)| *place = *byte);
+    let first = key.first_chunk().copied().unwrap_or_else(|| {
+        let mut first = [0; 16];
+        first.split_at_mut(key.len()).0.copy_from_slice(key);
+        first
+    });
     (u128::from_be_bytes(first), key)
 }
 
 impl Run {
-    /// Adds a change; each key once.
+    pub(crate) fn with_capacity(changes: usize) -> Self {
+        Self { bytes: Vec::with_capacity(64 * changes), starts: Vec::with_capacity(changes) }
+    }
+
+    /// Adds a change of a table that stores the codec's encodings; each key once.
+    pub(crate) fn encode<T: Scattered<Value: Encode>>(&mut self, key: &impl Encode, value: Option<&T::Value>) {
+        let write_key = |bytes: &mut Vec<u8>| codec::append(&(T::TAG, key), bytes);
+        self.write(write_key, value.map(|value| move |bytes: &mut Vec<u8>| codec::append(value, bytes)));
+    }
+
+    /// The changes in the order in which they were added, without their tags.
+    pub(crate) fn as_put(&self) -> impl Iterator<Item = Change<'_>> {
+        let entries = std::iter::successors(first_of(&self.bytes), |(_, rest)| first_of(rest));
+        entries.map(|((key, value), _)| (key.get(1..).unwrap_or_default(), value))
+    }
+
+    #[cfg(test)]
     pub(crate) fn put<T: Scattered>(&mut self, key: &[u8], value: Option<&[u8]>) {
         self.append(&[&[T::TAG], key], value);
     }
 
     pub(crate) fn append(&mut self, key: &[&[u8]], value: Option<&[u8]>) {
-        let length = |bytes: usize| u32::try_from(bytes).unwrap_or(DELETED).to_le_bytes();
+        let write_key = |bytes: &mut Vec<u8>| key.iter().for_each(|part| bytes.extend_from_slice(part));
+        self.write(write_key, value.map(|value| move |bytes: &mut Vec<u8>| bytes.extend_from_slice(value)));
+    }
+
+    fn write(&mut self, key: impl FnOnce(&mut Vec<u8>), value: Option<impl FnOnce(&mut Vec<u8>)>) {
         // A block's changes, and those of runs that are merged, are far below 4 GiB.
-        self.starts.push(u32::try_from(self.bytes.len()).unwrap_or(DELETED));
-        self.bytes.extend_from_slice(&length(key.iter().map(|part| part.len()).sum()));
-        self.bytes.extend_from_slice(&value.map_or(DELETED.to_le_bytes(), |value| length(value.len())));
-        key.iter().for_each(|part| self.bytes.extend_from_slice(part));
-        self.bytes.extend_from_slice(value.unwrap_or_default());
+        let (start, narrow) = (self.bytes.len(), |number: usize| u32::try_from(number).unwrap_or(DELETED));
+        self.starts.push(narrow(start));
+        self.bytes.extend_from_slice(&[0; 8]);
+        key(&mut self.bytes);
+        let key_end = self.bytes.len();
+        let value_length = value.map_or(DELETED, |value| {
+            value(&mut self.bytes);
+            narrow(self.bytes.len() - key_end)
+        });
+        if let Some(lengths) = self.bytes.get_mut(start..start + 8) {
+            lengths.copy_from_slice([narrow(key_end - start - 8), value_length].map(u32::to_le_bytes).as_flattened());
+        }
     }
 
     /// Puts the changes in order, after the last one was added.
     pub(crate) fn sorted(mut self) -> Self {
         let bytes = &self.bytes;
         let mut keys: Vec<_> = self.starts.iter().map(|start| (sort_key(at(bytes, *start).0), *start)).collect();
-        keys.sort_unstable();
+        // The stable sort only merges the parts that are in order already.
+        keys.sort();
         self.starts = keys.iter().map(|(_, start)| *start).collect();
         self.bytes.shrink_to_fit();
         self

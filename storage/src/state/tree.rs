@@ -155,6 +155,14 @@ impl StateTree {
         Ok(take(leaf::find(&self.leaf_of(source, key, |_, _| {})?, key)))
     }
 
+    /// Draws the pages of some buckets into the processor's cache. It waits for independent loads like these all at once.
+    pub(crate) fn prefetch(&self, buckets: impl Iterator<Item = u32>) {
+        let used: Vec<_> = buckets.filter(|index| self.count(*index) > 0).collect();
+        let pages: Vec<&[u8]> =
+            used.iter().filter_map(|index| self.pages.get(&PageId::of_bucket(*index))).map(AsRef::as_ref).collect();
+        std::hint::black_box(pages.iter().flat_map(|page| page.iter().step_by(64)).fold(0, |all, byte| all | byte));
+    }
+
     /// The leaf in which a key is or would be. `pass` sees each branch on the way down, and the place of the next page in it.
     fn leaf_of<S: Source>(
         &self,

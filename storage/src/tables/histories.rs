@@ -10,6 +10,13 @@ use syndic_types::numbers::Height;
 
 pub(crate) struct Histories;
 
+impl Histories {
+    /// A key in the form that is encoded, which sorts by height.
+    pub(crate) const fn ordered((account, height): &(AccountId, Height)) -> (AccountId, [u8; 8]) {
+        (*account, height.get().to_be_bytes())
+    }
+}
+
 impl Table for Histories {
     const NAME: &'static str = "histories";
     const READS: Reads = Reads::Ranges;
@@ -17,10 +24,8 @@ impl Table for Histories {
     type Key = (AccountId, Height);
     type Value = Vec<u32>;
 
-    fn encode_key((account, height): &(AccountId, Height)) -> Vec<u8> {
-        let mut key = codec::encode(account);
-        key.extend_from_slice(&height.get().to_be_bytes());
-        key
+    fn encode_key(key: &(AccountId, Height)) -> Vec<u8> {
+        codec::encode(&Self::ordered(key))
     }
 
     fn decode_key(bytes: &[u8]) -> Option<(AccountId, Height)> {

@@ -23,7 +23,7 @@ impl BlockReceipts {
     pub(crate) fn new(receipts: &[Receipt]) -> Option<Self> {
         let mut block = Self { ends: Vec::with_capacity(receipts.len()), encodings: Vec::new() };
         for receipt in receipts {
-            block.encodings.extend_from_slice(&codec::encode(receipt));
+            codec::append(receipt, &mut block.encodings);
             block.ends.push(u32::try_from(block.encodings.len()).ok()?);
         }
         Some(block)
@@ -50,7 +50,7 @@ impl BlockReceipts {
 
     /// The leaves of the receipts' tree.
     pub(crate) fn leaves(&self) -> Vec<Digest> {
-        (0usize..).map_while(|place| self.encoding(place)).map(|bytes| hash::hash(Context::Receipt, bytes)).collect()
+        hash::hash_each(Context::Receipt, &Vec::from_iter((0usize..).map_while(|place| self.encoding(place))))
     }
 }
 
@@ -72,7 +72,7 @@ impl Table for Receipts {
         // As many as there are ends, each of which fits 32 bits.
         let count = u32::try_from(value.ends.len()).unwrap_or(u32::MAX);
         let numbers = std::iter::once(&count).chain(&value.ends).flat_map(|number| number.to_be_bytes());
-        numbers.chain(value.encodings.iter().copied()).collect()
+        [numbers.collect::<Vec<u8>>().as_slice(), &value.encodings].concat()
     }
 
     fn decode_value(bytes: &[u8]) -> Result<BlockReceipts, String> {

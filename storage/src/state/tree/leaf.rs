@@ -3,6 +3,7 @@
 //! A short value is kept whole, so that reading it needs no second lookup. Of a longer one the digest is kept.
 
 use syndic_types::hash::{self, Context, Digest};
+use syndic_types::proof::bucket_hashes;
 
 /// Values up to this many bytes are kept: accounts with one key, holdings, orders, payments.
 const VALUE_BYTES_KEPT: usize = 96;
@@ -44,7 +45,7 @@ pub(crate) enum Kept<'a> {
 
 impl<'a> Kept<'a> {
     /// What is kept of an encoded value.
-    pub(super) fn of(value: &'a [u8]) -> Self {
+    pub(crate) fn of(value: &'a [u8]) -> Self {
         if is_kept(value) { Self::Value(value) } else { Self::Digest(hash::hash(Context::StateValue, value)) }
     }
 
@@ -69,6 +70,23 @@ pub(super) const fn entries(packed: &[u8]) -> Entries<'_> {
 /// The entries as a leaf's hash covers them.
 pub(super) fn digests(packed: &[u8]) -> Vec<Entry> {
     entries(packed).map(|(key, kept, _)| (key, kept.digest())).collect()
+}
+
+/// The hashes of some leaves, faster than one by one.
+pub(super) fn hashes<'a>(leaves: impl ExactSizeIterator<Item = &'a [u8]>) -> Vec<Digest> {
+    let (mut all, mut ranges) = (Vec::with_capacity(leaves.len()), Vec::with_capacity(leaves.len()));
+    for leaf in leaves {
+        let first = all.len();
+        all.extend(entries(leaf).map(|(key, kept, _)| (key, kept)));
+        ranges.push(first..all.len());
+    }
+    let values = all.iter().filter_map(|(_, kept)| if let Kept::Value(bytes) = kept { Some(*bytes) } else { None });
+    let mut of_values = hash::hash_each(Context::StateValue, &Vec::from_iter(values)).into_iter();
+    let all = Vec::from_iter(all.iter().map(|&(key, kept)| match kept {
+        Kept::Value(_) => (key, of_values.next().unwrap_or_default()),
+        Kept::Digest(digest) => (key, digest),
+    }));
+    bucket_hashes(ranges.into_iter().map(|range| all.get(range).unwrap_or_default()))
 }
 
 pub(super) fn find<'a>(packed: &'a [u8], key: &Digest) -> Option<Kept<'a>> {

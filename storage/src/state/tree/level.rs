@@ -1,12 +1,11 @@
 //! The levels of the state tree from the buckets up to the root. They are always in memory, and take at most 16 MiB.
 
+use std::hint::select_unpredictable;
 use syndic_types::hash::Digest;
 use syndic_types::proof::node_hashes;
 
 /// Nodes are allocated in chunks of this many, the first time one of them differs from empty.
 const CHUNK: usize = 64;
-/// So many nodes are fetched and hashed together: they fit into the processor's own cache.
-const TOGETHER: usize = 128;
 
 /// The nodes of one level of the tree, of which most may be those of an empty tree.
 #[derive(Debug, Clone)]
@@ -48,23 +47,16 @@ fn chunk_and_place(index: u32) -> (usize, usize) {
 /// The nodes above changed ones (ascending by index), each computed once; a sibling that did not change is read
 /// from the level as it is.
 pub(super) fn parents(level: &Level, changed: &[(u32, Digest)]) -> Vec<(u32, Digest)> {
-    let mut pairs = Vec::with_capacity(changed.len());
-    pairs.extend(
-        changed
-            .chunk_by(|left, right| left.0 >> 1 == right.0 >> 1)
-            .filter_map(|pair| Some((pair.first()?, pair.get(1)))),
-    );
-    let mut above = Vec::with_capacity(pairs.len());
-    for some in pairs.chunks(TOGETHER) {
-        // All siblings before anything else: they lie far apart in memory, and so the processor fetches several at once.
-        let siblings: Vec<&Digest> = some.iter().map(|((index, _), _)| level.get(index ^ 1)).collect();
-        let siblings: Vec<Digest> = siblings.iter().map(|sibling| **sibling).collect();
-        let children = some.iter().zip(siblings).map(|(((index, digest), right), sibling)| match right {
-            Some((_, right)) => (*digest, *right),
-            None if index & 1 == 0 => (*digest, sibling),
-            None => (sibling, *digest),
-        });
-        above.extend(some.iter().map(|((index, _), _)| index >> 1).zip(node_hashes(&children.collect::<Vec<_>>())));
+    let (mut above, mut children) = (Vec::with_capacity(changed.len()), Vec::with_capacity(changed.len()));
+    for pair in changed.chunk_by(|left, right| left.0 >> 1 == right.0 >> 1) {
+        let Some(((first, one), (last, other))) = pair.first().zip(pair.last()) else { continue };
+        // Without branches on the indexes, which are random, the processor fetches several siblings at once.
+        let sibling = level.get(first ^ 1);
+        children.push((
+            *select_unpredictable(first & 1 == 0, one, sibling),
+            *select_unpredictable(last & 1 == 1, other, sibling),
+        ));
+        above.push(first >> 1);
     }
-    above
+    above.into_iter().zip(node_hashes(&children)).collect()
 }

@@ -65,8 +65,7 @@ impl StateTree {
         let results = source.run_each(&tasks, |task| {
             let pages = PageMap::with_capacity_and_hasher(task.len(), Default::default());
             let mut work = Work { tree: self, source, pages };
-            let buckets = task.iter().map(|(index, group)| Ok((*index, work.bucket(*index, group, is_deep)?)));
-            let buckets = buckets.collect::<Result<Vec<_>, _>>()?;
+            let buckets = work.buckets(task, is_deep)?;
             let mut levels = vec![buckets.iter().map(|(index, node)| (*index, node.hash)).collect()];
             self.hash_up_to(height, &mut levels);
             Ok((buckets, work.pages, levels))
@@ -117,6 +116,26 @@ impl<S: Source> Work<'_, S> {
             Some(page) => Ok(page.clone()),
             None => self.tree.page(self.source, id, entries).map(Cow::into_owned),
         }
+    }
+
+    /// Applies sorted changes to some buckets. Those that remain leaves are hashed together.
+    fn buckets(&mut self, groups: &[(u32, &[Change<'_>])], is_deep: bool) -> Result<Vec<(u32, Node)>, S::Error> {
+        self.tree.prefetch(groups.iter().map(|(index, _)| *index));
+        let (mut nodes, mut leaves) = (Vec::with_capacity(groups.len()), Vec::with_capacity(groups.len()));
+        for &(index, changes) in groups {
+            let (id, entries) = (PageId::of_bucket(index), self.tree.count(index));
+            if id.is_branch(entries.saturating_add(changes.len().try_into().unwrap_or(u32::MAX))) {
+                nodes.push((index, self.bucket(index, changes, is_deep)?));
+            } else {
+                leaves.push((index, Page::from(leaf::merge(&self.tree.page(self.source, id, entries)?, changes))));
+            }
+        }
+        for (hash, (index, page)) in leaf::hashes(leaves.iter().map(|(_, page)| &**page)).into_iter().zip(leaves) {
+            nodes.push((index, Node { hash, entries: leaf::entries(&page).count() as u32 }));
+            self.pages.insert(PageId::of_bucket(index), page);
+        }
+        nodes.sort_by_key(|(index, _)| *index);
+        Ok(nodes)
     }
 
     /// Applies sorted changes to a bucket.
