@@ -3,6 +3,7 @@
 pub(crate) mod commit;
 pub(crate) mod executed_ids;
 pub(crate) mod key_groups;
+pub(crate) mod key_trial;
 pub(crate) mod lean;
 pub(crate) mod pending;
 pub(crate) mod reads;

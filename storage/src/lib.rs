@@ -33,12 +33,16 @@ pub use backup::record::{last_backup, record_backup, set_unrecorded_backup, unre
 pub use backup::verification::{BackupContent, verify_backup};
 pub use batches::store::{BatchInfo, BatchStore, StoredBatch};
 pub use chain::commit::{Commit, Committed};
+#[doc(hidden)]
+pub use chain::key_trial::{KeyLookups, measure_key_lookups};
 pub use chain::pending::PendingState;
 pub use chain::reads::TransactionLocation;
 pub use chain::recount::{Recount, Recounted};
 pub use chain::store::{ChainStart, ChainStore, DurableHead, Head};
 pub use chain::view::{StatePrefix, StateSnapshot, StateView};
 pub use engine::error::StorageError;
+#[doc(hidden)]
+pub use engine::options::OPEN_FILES_WANTED;
 pub use engine::options::{LOGS_BYTES_MAX, OPEN_FILES_MAX};
 pub use engine::table::{DiskUsage, TableUsage};
 pub use inspection::InspectedBlock;

@@ -4,6 +4,7 @@
 //! - A generation takes keys for half of their retention, so a lookup meets three or four of them at any age of the chain.
 //! - Chain time alone decides whether a key is retained. A generation is dropped only after a later day is durable.
 
+use crate::chain::store::ChainStore;
 use crate::engine::database::{Database, Db, Generation, KeyRange, RawEntry};
 use crate::engine::error::StorageError;
 use crate::engine::options::Reads;
@@ -56,6 +57,13 @@ impl Scattered for UsedKeys {
     const TAG: u8 = 3;
 }
 
+impl ChainStore {
+    /// Sets the memory for finding used order keys and idempotency keys, in bytes.
+    pub fn set_key_cache(&self, bytes: usize) {
+        self.database.set_key_memory(bytes);
+    }
+}
+
 /// The range of all used keys.
 pub(crate) fn all() -> KeyRange {
     KeyRange { is_read_once: true, ..KeyRange::prefix(KeyPrefix::PaymentOrder.as_bytes()) }
@@ -77,6 +85,7 @@ pub(crate) fn write(database: &Database, keys: &[Change<'_>], now: Timestamp) ->
     for (_, value) in keys {
         last = last.max(Some(last_day(database, &database.decode::<UsedKeys>(value.unwrap_or_default())?)?));
     }
+    let _frozen = database.freeze_generations();
     if let Some(last) = last {
         // Under universal compaction, RocksDB 7 can place an ingested file that does not overlap a level behind older values
         // of its keys (facebook/rocksdb#12257). A lowest and a highest key make all files overlap.
@@ -196,6 +205,11 @@ impl KeyCheck {
     pub(crate) fn take(&mut self, key: &[u8], value: &[u8]) -> bool {
         let day = UsedKeys::decode_value(value).ok().as_ref().and_then(used_keys::last_day);
         day.and_then(|day| self.unseen.get_mut(&day)).map(|unseen| unseen.remove(key, value)).is_some()
+    }
+
+    /// How many keys the digests count, less those that were taken.
+    pub(crate) fn unseen_keys(&self) -> u64 {
+        self.unseen.values().filter_map(|sum| used_keys::key_day(&sum.to_value()).map(|day| day.keys)).sum()
     }
 
     /// The last day on which a key expires.

@@ -12,7 +12,7 @@ mod opening;
 pub(crate) use crate::engine::directory::{check_unlocked, create_directory, files, is_new, is_write_ahead_log};
 use crate::engine::error::{CURE_RESYNC, StorageError, one_line};
 use crate::engine::metadata::{self, Metadata};
-use crate::engine::options::{Instance, Reads};
+use crate::engine::options::{Caches, Instance, Reads};
 use crate::engine::sorted_run::Change;
 use crate::engine::table::{DiskUsage, IsBelow, Table, TableUsage};
 use crate::engine::table_file;
@@ -20,10 +20,11 @@ use crate::engine::wal_check::LogsEnd;
 pub(crate) use generations::Generation;
 use rocksdb::checkpoint::Checkpoint;
 use rocksdb::{
-    BottommostLevelCompaction, BoundColumnFamily, Cache, CompactOptions, DBPinnableSlice, DBWithThreadMode, Direction,
+    BottommostLevelCompaction, BoundColumnFamily, CompactOptions, DBPinnableSlice, DBWithThreadMode, Direction,
     ErrorKind, IngestExternalFileOptions, IteratorMode, MultiThreaded, ReadOptions, WriteBatch, WriteOptions,
 };
 use std::path::{Path, PathBuf};
+use std::sync::atomic::AtomicUsize;
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError, RwLock};
 use syndic_types::genesis::ChainId;
 use syndic_types::hash::Digest;
@@ -58,7 +59,11 @@ pub(crate) struct Database {
     db: Db,
     path: PathBuf,
     instance: Instance,
-    cache: Cache,
+    caches: Caches,
+    /// The memory for the filters and indexes of the generations, in bytes.
+    key_memory: AtomicUsize,
+    /// See [`Database::freeze_generations`].
+    frozen: Mutex<()>,
     families: Vec<Family>,
     /// The last day and the name of each [`Generation`], oldest first.
     generations: RwLock<Vec<(u64, String)>>,
@@ -287,7 +292,7 @@ impl Database {
         {
             return Err(disk_error(&path, &error));
         }
-        let options = self.instance.family_options(kind, &self.cache);
+        let options = self.instance.family_options(kind, &self.caches);
         table_file::write(&path, &options, changes).map_err(|error| self.error(&error))?;
         // If the disk fails just as the library enters the file in its list, it deletes the file, though the list may name it by
         // then; the one at this path stays, for the next start (`with_lost_table`).
@@ -370,11 +375,10 @@ impl Database {
                 .filter_map(|family| each(family, property))
                 .fold(self.of_generations(property), u64::saturating_add)
         };
-        // The families share one cache.
-        let cache = self.families.first().and_then(|family| each(family, rocksdb::properties::BLOCK_CACHE_USAGE));
+        let cache = self.caches.tables.get_usage() + self.caches.keys.get_usage();
         [
             ("memtables", sum(rocksdb::properties::CUR_SIZE_ALL_MEM_TABLES)),
-            ("cache", cache.unwrap_or_default()),
+            ("cache", cache as u64),
             ("tables", sum(rocksdb::properties::ESTIMATE_TABLE_READERS_MEM)),
         ]
     }

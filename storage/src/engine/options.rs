@@ -10,6 +10,7 @@ use rocksdb::{
     BlockBasedIndexType, BlockBasedOptions, Cache, DBCompactionStyle, DBCompressionType, DBRecoveryMode, Env, LogLevel,
     Options,
 };
+use rustix::process::{Resource, getrlimit};
 use std::hash::{BuildHasher, RandomState};
 use std::path::Path;
 use std::sync::Once;
@@ -27,6 +28,13 @@ pub(crate) enum Instance {
     Search,
 }
 
+/// The read caches of an instance.
+pub(crate) struct Caches {
+    /// For all column families but those with [`Reads::ManyMisses`].
+    pub(crate) tables: Cache,
+    pub(crate) keys: Cache,
+}
+
 /// What a column family is read like.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Reads {
@@ -36,6 +44,8 @@ pub(crate) enum Reads {
     Seldom,
     /// By a key that is not there, for every payment: the filters stay in memory.
     Misses,
+    /// The same with too many keys for that: the filters are partitioned, and read through a cache.
+    ManyMisses,
     /// By ranges: a filter would only cost memory.
     Ranges,
 }
@@ -48,6 +58,8 @@ const RECOVERY_MODE: DBRecoveryMode = DBRecoveryMode::PointInTime;
 /// Read cache of the chain instance, in bytes, for indexes, filters and blocks together: what the API reads
 /// repeatedly. The state tree has a cache of its own, and the system's cache is behind it.
 const CHAIN_CACHE_BYTES: usize = 16 * 1024 * 1024;
+/// The default memory for the filters and indexes of used keys, in bytes.
+pub(crate) const KEY_CACHE_BYTES: usize = 256 * 1024 * 1024;
 /// Read cache of the batches: bodies are read once, so this holds little but indexes.
 const BATCHES_CACHE_BYTES: usize = 4 * 1024 * 1024;
 /// The journal is read once, at the start.
@@ -73,7 +85,12 @@ pub const LOGS_BYTES_MAX: u64 = CHAIN_LOGS_BYTES + BATCHES_LOGS_BYTES + JOURNAL_
 
 /// Open table files of the chain: with 64 MiB a file, 16 GiB are open at once; the others are opened when read.
 const CHAIN_FILES_MAX: i32 = 256;
-/// The same for batches, which are read by time and seldom when old.
+/// The same if the process may open [`OPEN_FILES_WANTED`]. Every file of used keys must stay open, because lookups hit all
+/// of them evenly, and RocksDB reads a file's whole filter when it opens the file, even a partitioned one.
+const CHAIN_FILES_WANTED: i32 = 4096;
+/// With this open file limit, the chain keeps more files open than [`OPEN_FILES_MAX`] counts. Internal to Syndic's crates.
+pub const OPEN_FILES_WANTED: u64 = 4 * CHAIN_FILES_WANTED as u64;
+/// The same as [`CHAIN_FILES_MAX`] for batches, which are read by time and seldom when old.
 const BATCHES_FILES_MAX: i32 = 96;
 /// The same for the journal.
 const JOURNAL_FILES_MAX: i32 = 32;
@@ -106,6 +123,8 @@ const TABLE_FORMAT: i32 = 5;
 const BLOCK_BYTES: usize = 8 * 1024;
 /// Size of a table file of used keys.
 const MISSES_FILE_BYTES: u64 = 256 * 1024 * 1024;
+/// The same with partitioned filters: 3,000 open files hold 25 TB. Writing one keeps its filter of 80 MB in memory.
+const MANY_MISSES_FILE_BYTES: u64 = 8 * 1024 * 1024 * 1024;
 /// So many new files of a table are merged into its base level at once. Their keys lie scattered, so each time that whole level
 /// is written again; a scan looks into each.
 const CHAIN_NEW_FILES_MAX: i32 = 12;
@@ -151,7 +170,7 @@ impl Instance {
         }
     }
 
-    const fn cache_bytes(self) -> usize {
+    pub(crate) const fn cache_bytes(self) -> usize {
         match self {
             Self::Chain => CHAIN_CACHE_BYTES,
             Self::Batches => BATCHES_CACHE_BYTES,
@@ -175,8 +194,10 @@ impl Instance {
         }
     }
 
-    const fn files_max(self) -> i32 {
+    fn files_max(self) -> i32 {
+        let limit = getrlimit(Resource::Nofile).current;
         match self {
+            Self::Chain if limit.is_none_or(|limit| limit >= OPEN_FILES_WANTED) => CHAIN_FILES_WANTED,
             Self::Chain => CHAIN_FILES_MAX,
             Self::Batches => BATCHES_FILES_MAX,
             Self::Journal | Self::Search => JOURNAL_FILES_MAX,
@@ -218,31 +239,31 @@ impl Instance {
         options
     }
 
-    /// The read cache that all column families of the instance share.
-    pub(crate) fn cache(self, path: &Path) -> Result<Cache, StorageError> {
-        Cache::new_lru_cache(self.cache_bytes())
-            .map_err(|error| StorageError::Disk { path: path.to_owned(), cause: error.to_string() })
+    /// The read caches of the instance.
+    pub(crate) fn caches(self, path: &Path) -> Result<Caches, StorageError> {
+        let cache = |bytes| {
+            Cache::new_lru_cache(bytes)
+                .map_err(|error| StorageError::Disk { path: path.to_owned(), cause: error.to_string() })
+        };
+        Ok(Caches { tables: cache(self.cache_bytes())?, keys: cache(KEY_CACHE_BYTES)? })
     }
 
     /// Options of one column family.
-    pub(crate) fn family_options(self, Family { reads, is_index, .. }: Family, cache: &Cache) -> Options {
+    pub(crate) fn family_options(self, Family { reads, is_index, .. }: Family, caches: &Caches) -> Options {
+        let has_keys = matches!(reads, Reads::Misses | Reads::ManyMisses);
         let mut tables = BlockBasedOptions::default();
-        tables.set_block_cache(cache);
+        tables.set_block_cache(if reads == Reads::ManyMisses { &caches.keys } else { &caches.tables });
         tables.set_block_size(BLOCK_BYTES);
         tables.set_format_version(TABLE_FORMAT);
-        // In the cache, indexes and filters are bounded. A used key is looked for in a dozen files, so their filters
-        // stay whole and with the open file instead: 2 bytes for each key.
-        let is_cached = reads != Reads::Misses;
-        tables.set_cache_index_and_filter_blocks(is_cached);
+        // Partitions are always in the cache. A whole filter of used keys stays with its open file instead, because one that
+        // was evicted would be read again for a single lookup.
+        tables.set_cache_index_and_filter_blocks(!has_keys);
         // In pieces: the filter of a large file is more than a shard of the cache holds, and would be read whole for each key.
         tables.set_index_type(BlockBasedIndexType::TwoLevelIndexSearch);
         tables.set_pin_top_level_index_and_filter(true);
         if reads != Reads::Ranges {
-            tables.set_bloom_filter(
-                if reads == Reads::Misses { MISSES_BITS_PER_KEY } else { FILTER_BITS_PER_KEY },
-                false,
-            );
-            tables.set_partition_filters(is_cached);
+            tables.set_bloom_filter(if has_keys { MISSES_BITS_PER_KEY } else { FILTER_BITS_PER_KEY }, false);
+            tables.set_partition_filters(reads != Reads::Misses);
         }
         let mut options = Options::default();
         if self == Self::Chain || is_index {
@@ -262,13 +283,16 @@ impl Instance {
             options.set_max_bytes_for_level_multiplier(INDEX_LEVEL_FACTOR);
             options.set_target_file_size_base(INDEX_FILE_BYTES);
         }
-        if reads == Reads::Misses {
+        if has_keys {
             // Used keys are mostly digests, which do not compress. Each write touches the whole key range, so leveled compaction
             // would rewrite a key about ten times where this does so about four times.
             options.set_compression_type(DBCompressionType::None);
             // With this style, ingestion relies on overlapping key ranges: see `used_keys::write`.
             options.set_compaction_style(DBCompactionStyle::Universal);
             options.set_target_file_size_base(MISSES_FILE_BYTES);
+        }
+        if reads == Reads::ManyMisses {
+            options.set_target_file_size_base(MANY_MISSES_FILE_BYTES);
         }
         options
     }

@@ -5,10 +5,11 @@
 //! - whoever may choose keys can choose them all in one subtree: where it is too large for a part, it has as many as it takes;
 //! - nothing of it is synced: its manifest has a checksum over all, by which a later process knows that it is whole.
 
+use super::linked_keys::{self, LinkedKeys};
 use crate::chain::store::{ChainStore, Head, encode_head};
-use crate::chain::used_keys;
+use crate::chain::used_keys::{self, KeyCheck};
 use crate::chain::view::StateSnapshot;
-use crate::engine::database::{KeyRange, disk_error};
+use crate::engine::database::{KeyRange, RawEntry, disk_error};
 use crate::engine::error::StorageError;
 use crate::engine::metadata::{self, Metadata};
 use crate::state::tree::{StateTree, subtree_of};
@@ -27,6 +28,7 @@ use syndic_types::snapshot::{
     PART_BLOCKS_MAX, PART_BYTES_MAX, PART_ENTRIES_MAX, PART_IDS_MAX, PART_USED_KEYS, SUBTREES, SnapshotPart, StateEntry,
 };
 use syndic_types::transaction::TransactionId;
+use syndic_types::used_keys::days_prefix;
 
 /// What of a subtree is kept in memory before it goes to its file, in bytes.
 const BUFFER_BYTES: usize = 8 * 1024;
@@ -57,6 +59,7 @@ pub struct SnapshotFiles {
     /// How many parts have blocks.
     pub block_parts: u32,
     directory: PathBuf,
+    keys: Option<LinkedKeys>,
 }
 
 impl SnapshotFiles {
@@ -65,6 +68,9 @@ impl SnapshotFiles {
     /// # Errors
     /// The disk fails.
     pub fn part(&self, number: u32) -> Result<Option<Vec<u8>>, StorageError> {
+        if let Some(keys) = self.keys.as_ref().filter(|keys| keys.numbers.contains(&number)) {
+            return keys.part(self.head, number);
+        }
         let path = part_path(&self.directory, number);
         match std::fs::read(&path) {
             Ok(bytes) => Ok(Some(bytes)),
@@ -87,7 +93,9 @@ impl SnapshotFiles {
     /// Over the head too: the chain may have been replaced, or executed anew with another result.
     fn checksum(&self, manifest: &[u8]) -> Result<Digest, StorageError> {
         let mut checksum = hash::hash(Context::Document, &[&encode_head(&self.head), manifest].concat());
-        for part in (0..).map_while(|number| self.part(number).transpose()) {
+        let linked = self.keys.as_ref().map_or(0..0, |keys| keys.numbers.clone());
+        let parts = (0..linked.start).chain(linked.end..u32::MAX).map_while(|number| self.part(number).transpose());
+        for part in parts.chain(self.keys.as_ref().map(LinkedKeys::summary)) {
             checksum = hash::hash_of(Context::Document, &(checksum, hash::hash(Context::Document, &part?)));
         }
         Ok(checksum)
@@ -220,11 +228,20 @@ impl ChainStore {
             std::fs::remove_dir_all(directory).map_err(failed)?;
         }
         std::fs::create_dir_all(directory).map_err(failed)?;
-        let (snapshot, subtrees) = {
+        let (frozen, snapshot, subtrees, runs) = {
             let _no_commit = self.lock_writer();
-            (self.snapshot()?, self.read_published().state.tree.subtrees())
+            let (frozen, snapshot) = (self.database.freeze_generations(), self.snapshot()?);
+            let published = self.read_published();
+            (frozen, snapshot, published.state.tree.subtrees(), published.runs.clone())
         };
         is_taken();
+        let key_parts = count_key_parts(&snapshot)?;
+        // One part is cheaper to write than a checkpoint.
+        let is_linked = key_parts > 1 && has_room() && self.database.can_link_into(directory);
+        if is_linked {
+            self.database.copy_to(&directory.join(linked_keys::DIRECTORY))?;
+        }
+        drop(frozen);
         let head = *snapshot.head();
         let mut writers: Vec<SubtreeWriter> =
             (0u32..).take(SUBTREES).map(|number| SubtreeWriter::new(directory, number)).collect();
@@ -256,13 +273,20 @@ impl ChainStore {
                 next += 1;
             }
         }
+        let keys = is_linked.then(|| LinkedKeys::write(directory, &runs, next..next + key_parts)).transpose()?;
+        if is_linked {
+            next += key_parts;
+            self.database.merge_small_tables();
+        }
         let mut write = |part: SnapshotPart| {
             check_room()?;
             let path = part_path(directory, next);
             next += 1;
             std::fs::write(&path, codec::encode(&part)).map_err(|error| disk_error(&path, &error))
         };
-        write_used_keys(&snapshot, &mut write)?;
+        if !is_linked {
+            write_used_keys(&snapshot, &mut write)?;
+        }
         write_ids(&snapshot, &mut write)?;
         let heights = self.recent_heights(&head)?;
         for part in heights.chunks(PART_BLOCKS) {
@@ -274,11 +298,12 @@ impl ChainStore {
         }
         let block_parts = heights.chunks(PART_BLOCKS).len() as u32;
         let id_parts = next - SUBTREES as u32 - block_parts;
-        let files = SnapshotFiles { head, subtrees, id_parts, block_parts, directory: directory.to_owned() };
+        let files = SnapshotFiles { head, subtrees, id_parts, block_parts, directory: directory.to_owned(), keys };
         files.write_manifest().map(|()| files)
     }
 
-    /// What [`Self::export`] wrote into a directory after a height, if it is whole and of this chain as it is now. Reads all of it.
+    /// What [`Self::export`] wrote into a directory after a height, if it is whole and of this chain as it is now.
+    /// Reads all of it but the linked table files.
     ///
     /// # Errors
     /// The disk fails.
@@ -290,8 +315,14 @@ impl ChainStore {
             return Ok(None);
         };
         let head = Head::after(&block, state_root, receipts_root);
-        let files =
-            SnapshotFiles { head, subtrees: Vec::new(), id_parts: 0, block_parts: 0, directory: directory.to_owned() };
+        let files = SnapshotFiles {
+            head,
+            subtrees: Vec::new(),
+            id_parts: 0,
+            block_parts: 0,
+            directory: directory.to_owned(),
+            keys: LinkedKeys::find(directory),
+        };
         if files.checksum(manifest)?.as_bytes() != checksum {
             return Ok(None);
         }
@@ -339,6 +370,23 @@ fn state_entry(key: Vec<u8>, value: Vec<u8>) -> Result<StateEntry, StorageError>
     Ok((Bytes::try_from(key).map_err(too_long)?, Bytes::try_from(value).map_err(too_long)?))
 }
 
+/// How many parts the retained used keys take, by their digests in the state.
+fn count_key_parts(snapshot: &StateSnapshot<'_>) -> Result<u32, StorageError> {
+    let mut check = KeyCheck::at(snapshot.head().timestamp);
+    for entry in snapshot.entries(&KeyRange::prefix(days_prefix().as_bytes()))? {
+        let (key, value) = entry?;
+        check.expect(&key, &value);
+    }
+    u32::try_from(check.unseen_keys().div_ceil(PART_USED_KEYS as u64))
+        .map_err(|_| StorageError::defect("there are too many used keys for a snapshot"))
+}
+
+/// The part with at most [`PART_USED_KEYS`] used keys.
+pub(super) fn key_part(keys: Vec<RawEntry>) -> Result<SnapshotPart, StorageError> {
+    let entries = keys.into_iter().map(|(key, value)| state_entry(key.into(), value.into()));
+    Ok(SnapshotPart::Entries(List::try_from(entries.collect::<Result<Vec<_>, _>>()?).unwrap_or_default()))
+}
+
 /// Writes the used keys that are retained, ascending.
 fn write_used_keys(
     snapshot: &StateSnapshot<'_>,
@@ -346,11 +394,7 @@ fn write_used_keys(
 ) -> Result<(), StorageError> {
     let mut entries = snapshot.used_keys(&used_keys::all()).peekable();
     while entries.peek().is_some() {
-        let part = entries
-            .by_ref()
-            .take(PART_USED_KEYS)
-            .map(|entry| entry.and_then(|(key, value)| state_entry(key.into(), value.into())));
-        write(SnapshotPart::Entries(List::try_from(part.collect::<Result<Vec<_>, _>>()?).unwrap_or_default()))?;
+        write(key_part(entries.by_ref().take(PART_USED_KEYS).collect::<Result<_, _>>()?)?)?;
     }
     Ok(())
 }

@@ -305,7 +305,7 @@ impl<'a> Adopted<'a> {
         if !is_over && first.height != Height::new(1) {
             return damaged(database, "some of its blocks of the last hour are missing");
         }
-        Ok(())
+        database.merge_generations()
     }
 
     fn take_entries(&mut self, entries: Vec<StateEntry>) -> Result<(), StorageError> {

@@ -4,9 +4,10 @@ use crate::fixture::{Executed, account, block_at, genesis, open, text, unsigned_
 use crate::snapshots::{adopt, described, part};
 use std::collections::BTreeMap;
 use std::ops::Range;
+use std::os::unix::fs::MetadataExt;
 use std::path::Path;
 use syndic_ledger::{StateAudit, audit, execute_counting};
-use syndic_storage::{BatchStore, ChainStore, PendingState, Recount, StatePrefix, verify_backup};
+use syndic_storage::{BatchStore, ChainStore, PendingState, Recount, StatePrefix, part_path, verify_backup};
 use syndic_types::batch::CheckedBatch;
 use syndic_types::codec::List;
 use syndic_types::families::idempotency;
@@ -189,4 +190,40 @@ fn a_block_has_the_same_effects_before_and_after_its_parent_is_committed() {
     assert_eq!(execute_counting(&pending, &block, 4, &batches), expected);
     pipelined.commit(&parent.commit()).unwrap();
     assert_eq!(execute_counting(&pending, &block, 4, &batches), expected);
+}
+
+#[test]
+fn a_snapshot_links_many_keys_and_serves_them_after_the_chain_has_dropped_them() {
+    let (directory, genesis) = (tempfile::tempdir().unwrap(), founded());
+    let [own, joined, path] = ["own", "joined", "files"].map(|name| directory.path().join(name));
+    let store = open(&own, &genesis).0.with_runs_of(2_000_000);
+    store.set_key_cache(0);
+    for block in 0..83 {
+        assert_eq!(pay(&store, &genesis, block * 200..(block + 1) * 200, 1).len(), 200);
+    }
+    // Closing waits for the table files. The keys of the next block stay in the runs.
+    store.close().unwrap();
+    drop(store);
+    let store = open(&own, &genesis).0;
+    pay(&store, &genesis, 16_600..16_610, 1);
+    let written = store.export(&path, || drop(pay(&store, &genesis, 16_610..16_612, 1)), || true).unwrap();
+    let (height, first) = (written.head.height, SUBTREES as u32);
+    assert!(!part_path(&path, first).exists() && !part_path(&path, first + 1).exists());
+    let all = std::fs::read_dir(path.join("keys")).unwrap().map(|file| file.unwrap().path());
+    let tables = all.filter(|file| file.extension().is_some_and(|end| end == "sst"));
+    let largest = tables.max_by_key(|file| file.metadata().unwrap().len()).unwrap();
+    assert_eq!(largest.metadata().unwrap().nlink(), 2);
+
+    let store = store.with_runs_of(1);
+    (0..4).for_each(|_| drop(pay(&store, &genesis, 0..0, 3 * RETENTION)));
+    store.close().unwrap();
+    assert_eq!(generations(&own), [""; 0]);
+    let files = store.exported(&path, height).unwrap().unwrap();
+    let out_of_order = part(&written, first + 1);
+    adopt(&joined, &genesis, &described(&store, &genesis, &files), |number| part(&files, number)).unwrap();
+    assert_eq!(part(&files, first + 1), out_of_order);
+    assert_eq!(pay(&open(&joined, &genesis).0, &genesis, 16_590..16_612, 1), [16_610, 16_611]);
+    assert_eq!(store.exported(&path, height).unwrap(), Some(written));
+    std::fs::remove_file(largest).unwrap();
+    assert_eq!(store.exported(&path, height).unwrap(), None);
 }

@@ -41,7 +41,7 @@ impl Database {
         let mut writes = Writes::default();
         writes.put::<Metadata>(&self, &metadata::CHAIN, &metadata::encode_chain(chain))?;
         self.write(writes, Durability::Disk)?;
-        self.unless_failed(|db| db.create_cf(MARKER.name, &self.instance.family_options(MARKER, &self.cache)))
+        self.unless_failed(|db| db.create_cf(MARKER.name, &self.instance.family_options(MARKER, &self.caches)))
     }
 
     /// Lets a lean instance discard the index entries below a height.

@@ -11,10 +11,10 @@ use crate::engine::directory::{check_room, create_directory, is_new};
 use crate::engine::error::{CURE_RESYNC, StorageError, one_line};
 use crate::engine::lost_table::with_lost_table;
 use crate::engine::metadata::{self, Metadata};
-use crate::engine::options::{Instance, Reads, enlarge_thread_pools};
+use crate::engine::options::{Caches, Instance, KEY_CACHE_BYTES, Reads, enlarge_thread_pools};
 use crate::engine::table::Table;
 use crate::engine::wal_check::{LogsEnd, check_logs};
-use rocksdb::{Cache, ColumnFamilyDescriptor};
+use rocksdb::ColumnFamilyDescriptor;
 use std::path::Path;
 use std::sync::{Mutex, OnceLock, RwLock};
 use syndic_types::genesis::ChainId;
@@ -44,12 +44,12 @@ impl Database {
         };
         check_room(path)?;
         enlarge_thread_pools();
-        let (cache, families) = (instance.cache(path)?, with_metadata(tables));
+        let (caches, families) = (instance.caches(path)?, with_metadata(tables));
         let open = || {
             Db::open_cf_descriptors(
                 &instance.database_options(is_new),
                 path,
-                descriptors(instance, &families, &optional, &cache),
+                descriptors(instance, &families, &optional, &caches),
             )
         };
         let db = open()
@@ -58,7 +58,7 @@ impl Database {
         if let LogsEnd::Damaged { file, cause } = &logs {
             tracing::warn!("{}: {cause}: {}", file.display(), lost_with_log(instance));
         }
-        let database = Self::with(db, path, instance, cache, families, optional, logs);
+        let database = Self::with(db, path, instance, caches, families, optional, logs);
         match database.stored_chain()? {
             None => Ok((database, true)),
             Some(found) if found == chain => Ok((database, false)),
@@ -89,16 +89,16 @@ impl Database {
         if let LogsEnd::Damaged { file, cause } = logs {
             return Err(StorageError::Damaged { path: file, cause, cure: CURE_RESYNC });
         }
-        let (cache, families) = (instance.cache(path)?, with_metadata(tables));
+        let (caches, families) = (instance.caches(path)?, with_metadata(tables));
         let options = instance.database_options(false);
         let db = Db::open_cf_descriptors_read_only(
             &options,
             path,
-            descriptors(instance, &families, &optional, &cache),
+            descriptors(instance, &families, &optional, &caches),
             false,
         )
         .map_err(|error| open_error(path, &error))?;
-        let database = Self::with(db, path, instance, cache, families, optional, logs);
+        let database = Self::with(db, path, instance, caches, families, optional, logs);
         match database.stored_chain()? {
             None => Ok(None),
             Some(found) if found == chain => Ok(Some(database)),
@@ -106,11 +106,25 @@ impl Database {
         }
     }
 
+    /// Opens only the generations of a copy of the chain, read-only and for scans: without filters, and with the small cache
+    /// and the few open files of the search index.
+    pub(crate) fn open_generations(path: &Path) -> Result<Self, StorageError> {
+        let instance = Instance::Search;
+        let (options, caches) = (instance.database_options(false), instance.caches(path)?);
+        let generations = generations::among(&Db::list_cf(&options, path).map_err(|error| open_error(path, &error))?);
+        let kind = Family::plain(DEFAULT_FAMILY, Reads::Ranges);
+        let names = generations.iter().map(|(_, name)| name.as_str()).chain([DEFAULT_FAMILY]);
+        let families = names.map(|name| ColumnFamilyDescriptor::new(name, instance.family_options(kind, &caches)));
+        let db = Db::open_cf_descriptors_read_only(&options, path, families, false)
+            .map_err(|error| open_error(path, &error))?;
+        Ok(Self::with(db, path, instance, caches, Vec::new(), Optional { generations, floor: None }, LogsEnd::Whole))
+    }
+
     fn with(
         db: Db,
         path: &Path,
         instance: Instance,
-        cache: Cache,
+        caches: Caches,
         families: Vec<Family>,
         Optional { generations, floor }: Optional,
         logs: LogsEnd,
@@ -120,7 +134,9 @@ impl Database {
             db,
             path: path.to_owned(),
             instance,
-            cache,
+            caches,
+            key_memory: KEY_CACHE_BYTES.into(),
+            frozen: Mutex::new(()),
             families,
             generations,
             floor,
@@ -163,15 +179,18 @@ fn descriptors(
     instance: Instance,
     families: &[Family],
     Optional { generations, floor }: &Optional,
-    cache: &Cache,
+    caches: &Caches,
 ) -> Vec<ColumnFamilyDescriptor> {
     let default = Family::plain(DEFAULT_FAMILY, Reads::Ranges);
     let missing = families.iter().all(|family| family.name != DEFAULT_FAMILY).then_some(&default);
     let all = families.iter().chain(missing).map(|family| (family.name, *family));
-    let all = all.chain(generations.iter().map(|(_, name)| (name.as_str(), generations::KIND)));
+    let all = all.chain(generations.iter().map(|(_, name)| (name.as_str(), generations::kind_of(generations))));
     let all = all.chain(floor.iter().map(|_| (lean::MARKER.name, lean::MARKER)));
     let descriptor = |(name, kind): (&str, Family)| {
-        let mut options = instance.family_options(kind, cache);
+        let mut options = instance.family_options(kind, caches);
+        if generations.iter().rev().skip(1).any(|(_, closed)| closed == name) {
+            options.set_level_zero_file_num_compaction_trigger(generations::CLOSED_RUNS_MAX);
+        }
         if let Some(floor) = floor {
             floor.apply(kind, &mut options);
         }

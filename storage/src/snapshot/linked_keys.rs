@@ -1,0 +1,128 @@
+//! The used keys of a snapshot, as hard links to the chain's table files. Their parts are encoded when a peer asks for them.
+//!
+//! - A part has the same bytes as if it had been written with the snapshot.
+//! - Only the keys that were still in the runs are copied.
+
+use super::export::key_part;
+use crate::chain::store::Head;
+use crate::chain::used_keys::{self, UsedKeys};
+use crate::chain::view::StateSnapshot;
+use crate::chain::write_buffer::Runs;
+use crate::engine::database::{Database, KeyRange, disk_error, files};
+use crate::engine::error::StorageError;
+use crate::engine::sorted_run::Run;
+use std::fmt;
+use std::ops::Range;
+use std::path::{Path, PathBuf};
+use std::sync::{Arc, Mutex, PoisonError};
+use syndic_types::codec;
+use syndic_types::snapshot::PART_USED_KEYS;
+
+/// The checkpoint of the chain in a snapshot's directory.
+pub(super) const DIRECTORY: &str = "keys";
+/// Files in the checkpoint: the keys of the runs, and the range of part numbers.
+const RECENT: &str = "recent";
+const NUMBERS: &str = "numbers";
+/// A part's first key is found by scanning the parts before it, once. This bounds the work of one request; a peer's
+/// concurrent requests are closer together.
+const SCANNED_PARTS_MAX: usize = 256;
+
+#[derive(Clone)]
+pub(super) struct LinkedKeys {
+    pub(super) numbers: Range<u32>,
+    directory: PathBuf,
+    /// Opened by the first request.
+    reader: Arc<Mutex<Option<Reader>>>,
+}
+
+struct Reader {
+    database: Database,
+    runs: Runs,
+    /// The lower bound of each part's keys, as far as they are known.
+    starts: Vec<Option<Vec<u8>>>,
+}
+
+impl LinkedKeys {
+    /// Completes the checkpoint in a snapshot's directory.
+    pub(super) fn write(snapshot: &Path, runs: &Runs, numbers: Range<u32>) -> Result<Self, StorageError> {
+        let directory = snapshot.join(DIRECTORY);
+        Database::keep_only_generations(&directory)?;
+        let mut recent = Run::default();
+        for (key, value) in runs.range::<UsedKeys>(&used_keys::all()) {
+            recent.put::<UsedKeys>(key, value);
+        }
+        std::fs::write(directory.join(RECENT), recent.bytes())
+            .and_then(|()| std::fs::write(directory.join(NUMBERS), codec::encode(&(numbers.start, numbers.end))))
+            .map_err(|error| disk_error(&directory, &error))?;
+        Ok(Self { numbers, directory, reader: Arc::default() })
+    }
+
+    /// Those of a snapshot's directory, if it has any. The snapshot's checksum tells whether that is right.
+    pub(super) fn find(snapshot: &Path) -> Option<Self> {
+        let directory = snapshot.join(DIRECTORY);
+        let (start, end) = crate::tables::decode::<(u32, u32)>(&std::fs::read(directory.join(NUMBERS)).ok()?).ok()?;
+        Some(Self { numbers: start..end, directory, reader: Arc::default() })
+    }
+
+    /// What the snapshot's checksum covers. Table files have their own checksums, so their names and sizes suffice.
+    pub(super) fn summary(&self) -> Result<Vec<u8>, StorageError> {
+        let mut all = files(&self.directory)?;
+        all.sort_unstable();
+        let mut summary = Vec::new();
+        for (name, bytes) in all {
+            summary.extend_from_slice(format!("{name} {bytes}\n").as_bytes());
+            if !name.ends_with(".sst") {
+                summary.extend(self.read(&name)?);
+            }
+        }
+        Ok(summary)
+    }
+
+    /// An encoded part. `None` if it is far beyond all that were asked for; each such request gets nearer to it.
+    pub(super) fn part(&self, head: Head, number: u32) -> Result<Option<Vec<u8>>, StorageError> {
+        let mut reader = self.reader.lock().unwrap_or_else(PoisonError::into_inner);
+        let opened = reader.take().map_or_else(|| self.open(), Ok)?;
+        let Reader { database, runs, starts } = reader.insert(opened);
+        let snapshot = StateSnapshot::new(database, head, runs.clone())?;
+        let wanted = number.saturating_sub(self.numbers.start) as usize;
+        let known = wanted.min(starts.len().saturating_sub(1));
+        let range = KeyRange { from: starts.get(known).cloned().flatten(), ..used_keys::all() };
+        let mut keys = snapshot.used_keys(&range);
+        for place in (known..=wanted).take(SCANNED_PARTS_MAX) {
+            let part = keys.by_ref().take(PART_USED_KEYS).collect::<Result<Vec<_>, _>>()?;
+            let (last, _) = part.last().ok_or_else(|| snapshot.database().damaged(used_keys::KEYS_DIFFER))?;
+            if starts.len() == place + 1 {
+                starts.push(Some(last.iter().copied().chain([0]).collect()));
+            }
+            if place == wanted {
+                return Ok(Some(codec::encode(&key_part(part)?)));
+            }
+        }
+        Ok(None)
+    }
+
+    fn open(&self) -> Result<Reader, StorageError> {
+        let (database, mut runs) = (Database::open_generations(&self.directory)?, Runs::default());
+        runs.push(Run::parse(self.read(RECENT)?).ok_or_else(|| database.damaged("its recent keys are unreadable"))?);
+        Ok(Reader { database, runs, starts: vec![used_keys::all().from] })
+    }
+
+    fn read(&self, name: &str) -> Result<Vec<u8>, StorageError> {
+        let path = self.directory.join(name);
+        std::fs::read(&path).map_err(|error| disk_error(&path, &error))
+    }
+}
+
+impl PartialEq for LinkedKeys {
+    fn eq(&self, other: &Self) -> bool {
+        self.numbers == other.numbers && self.directory == other.directory
+    }
+}
+
+impl Eq for LinkedKeys {}
+
+impl fmt::Debug for LinkedKeys {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.debug_struct("LinkedKeys").field("numbers", &self.numbers).finish_non_exhaustive()
+    }
+}
