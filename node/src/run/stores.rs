@@ -72,6 +72,10 @@ impl Stores {
         let (chain, start) = ChainStore::open_with_cache(&config.data, chain_id, config.state_cache, || {
             founding.map_or_else(|| read_genesis(config), Ok)
         })?;
+        // A program may have built a configuration without this setting.
+        if let Ok(bytes) = config.key_cache() {
+            chain.set_key_cache(bytes);
+        }
         // Up to a quarter less, so that the nodes do not all write their tables after the same block.
         let [jitter] = entropy::bytes().unwrap_or([0_u8]);
         let chain = chain.with_runs_of(config.table_every - config.table_every / 1024 * usize::from(jitter));

@@ -84,9 +84,12 @@ impl Snapshots {
         }
     }
 
-    /// The last block of an epoch was executed: begins a snapshot if it is time for one. Returns when later blocks do not show
-    /// in it any more.
+    /// The last block of an epoch was executed: begins a snapshot if it is time for one and the last is finished. Returns
+    /// when later blocks do not show in it any more.
     pub fn epoch_ended(self: &Arc<Self>, store: &Arc<ChainStore>) {
+        if lock(&self.writing).as_ref().is_some_and(|thread| !thread.is_finished()) {
+            return;
+        }
         {
             let mut begun = lock(&self.begun);
             if self.every.is_zero() || begun.is_some_and(|begun| begun.elapsed() < self.every) {
@@ -235,6 +238,21 @@ fn proven(store: &ChainStore, files: &SnapshotFiles) -> Result<Proof, StorageErr
 mod tests {
     use super::*;
     use crate::testing::{config, found};
+
+    #[test]
+    fn no_snapshot_begins_while_the_last_is_unfinished() {
+        let directory = tempfile::tempdir().unwrap();
+        found(directory.path());
+        let genesis = crate::keys::identity::read_genesis(&config(directory.path())).unwrap();
+        let store = Arc::new(ChainStore::open(directory.path(), &genesis).unwrap().0);
+        let snapshots = Arc::new(Snapshots::open(directory.path(), Duration::from_secs(1), &store));
+        let (finish, wait) = std::sync::mpsc::channel::<()>();
+        *lock(&snapshots.writing) = Some(std::thread::spawn(move || wait.recv().unwrap()));
+        snapshots.epoch_ended(&store);
+        assert!(lock(&snapshots.begun).is_none() && listed(directory.path()).is_empty());
+        finish.send(()).unwrap();
+        snapshots.end();
+    }
 
     #[test]
     fn nobody_reads_the_state_for_a_snapshot_once_the_node_has_ended() {

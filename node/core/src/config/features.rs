@@ -2,6 +2,7 @@
 
 mod backfill;
 mod indexes;
+mod key_cache;
 mod member_urls;
 pub(crate) mod secrets;
 mod standby;
@@ -20,6 +21,7 @@ const CHECKS: &[Check] = &[
     replicas::check,
     backfill::check,
     indexes::check,
+    key_cache::check,
     secrets::check,
     standby::check,
     gateways::check,

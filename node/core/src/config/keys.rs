@@ -323,6 +323,11 @@ pub const KEYS: &[Key] = &[
         meaning: "memory for the state in MiB; a larger state is read from the disk",
     },
     Key {
+        name: "key_cache",
+        default: Some("256"),
+        meaning: "memory for finding used order keys and idempotency keys in MiB; beyond it, lookups read the disk",
+    },
+    Key {
         name: "clock_jumps",
         default: Some("ignore"),
         meaning: "handling of system clock jumps of more than 5 seconds: `ignore` accepts a jump only if it matches \

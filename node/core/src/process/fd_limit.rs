@@ -1,7 +1,7 @@
 //! Files and connections that this process may have open: the limit is checked at the start, so that one that is too low
 //! shows then, and not under load.
 
-use syndic_storage::OPEN_FILES_MAX;
+use syndic_storage::{OPEN_FILES_MAX, OPEN_FILES_WANTED};
 
 /// Connections of other nodes in their handshake, and the most with each peer: the bounds of the network.
 const HANDSHAKES_MAX: u64 = 256;
@@ -33,11 +33,14 @@ pub fn prepare(api_handles: u64, peers: usize) -> Result<(), LimitTooLow> {
     use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
     let needed = needed(api_handles, peers as u64);
     let limits = getrlimit(Resource::Nofile);
-    if limits.current.is_none_or(|current| current >= needed) {
+    // A chain with many used keys is faster with more, but the node starts without them.
+    let wanted = needed.saturating_add(OPEN_FILES_WANTED).min(limits.maximum.unwrap_or(u64::MAX)).max(needed);
+    let raise = |limit| setrlimit(Resource::Nofile, Rlimit { current: Some(limit), maximum: limits.maximum });
+    let allows = |limit: u64| limits.current.is_none_or(|current| current >= limit) || raise(limit).is_ok();
+    if allows(wanted) || allows(needed) {
         return Ok(());
     }
-    let raised = Rlimit { current: Some(needed), maximum: limits.maximum };
-    setrlimit(Resource::Nofile, raised).map_err(|_| LimitTooLow { limit: limits.current.unwrap_or(needed), needed })
+    Err(LimitTooLow { limit: limits.current.unwrap_or(needed), needed })
 }
 
 /// How many are open, and how many may be; none where the system does not tell.
