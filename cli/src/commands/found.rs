@@ -6,6 +6,7 @@
 
 mod channel;
 
+use super::genesis::volume::Volume;
 use super::genesis::{check_founding, describe, make};
 use crate::context::GlobalArguments;
 use crate::signing::key_file;
@@ -43,6 +44,8 @@ pub(crate) enum Found {
         /// TOML description of the network: its name, and optionally parameters, stakes, assets and accounts
         #[arg(long, value_name = "FILE")]
         description: Option<PathBuf>,
+        #[command(flatten)]
+        volume: Volume,
         #[command(flatten)]
         own: Own,
     },
@@ -141,7 +144,9 @@ fn save(path: &Path, text: &str, mode: u32) -> Result<(), Failure> {
 
 pub(crate) async fn run(global: &GlobalArguments, command: &Found) -> Result<(), Failure> {
     let (own, genesis) = match command {
-        Found::Host { members, description, own } => (own, host(own, members, description.as_deref()).await?),
+        Found::Host { members, description, volume, own } => {
+            (own, host(global, own, members, description.as_deref(), volume).await?)
+        }
         Found::Join { invitation, own } => (own, join(own, &invitation.parse().map_err(Failure::usage)?).await?),
     };
     let report = serde_json::json!({"chain": genesis.chain().to_string(), "name": genesis.name.as_str(), "directory": own.dir.display().to_string()});
@@ -294,7 +299,13 @@ struct Coordinator<'a> {
     genesis: Option<Genesis>,
 }
 
-async fn host(own: &Own, members: &[InstitutionCode], description: Option<&Path>) -> Result<Genesis, Failure> {
+async fn host(
+    global: &GlobalArguments,
+    own: &Own,
+    members: &[InstitutionCode],
+    description: Option<&Path>,
+    volume: &Volume,
+) -> Result<Genesis, Failure> {
     let expected: BTreeSet<String> = members.iter().chain([&own.institution]).map(ToString::to_string).collect();
     if expected.len() < 4 {
         return Err(Failure::usage(
@@ -307,6 +318,9 @@ async fn host(own: &Own, members: &[InstitutionCode], description: Option<&Path>
     };
     // Before anybody is invited.
     super::genesis::check_description(&description)?;
+    // A founding that is resumed with its genesis can no longer be sized.
+    let is_founded = own.dir.join("genesis.json").exists();
+    let description = if is_founded { description } else { volume.apply(global, description)? };
     let (member, path, genesis) = (own.set_up()?, own.dir.join("founding.json"), own.stored_genesis()?);
     let mut progress = match (std::fs::read(&path), &genesis) {
         (Ok(bytes), _) => serde_json::from_slice(&bytes).map_err(at(&path))?,

@@ -1,5 +1,7 @@
 //! `syndic genesis`: make a genesis file of a description, look at one, check one.
 
+pub(super) mod volume;
+
 use super::verify::read_genesis;
 use crate::context::GlobalArguments;
 use crate::terminal::display_names::{normalised, note_look_alikes};
@@ -41,6 +43,17 @@ pub(crate) enum Genesis {
         /// Genesis file to write; an existing file is never overwritten
         #[arg(long, value_name = "FILE")]
         out: PathBuf,
+        #[command(flatten)]
+        volume: volume::Volume,
+    },
+    /// Show the quotas, disk and memory that a payment volume needs; see docs/operate/capacity.md
+    Size {
+        /// Expected payments a second in the whole network, as a daily average
+        #[arg(long, value_name = "RATE", value_parser = volume::rate)]
+        payments_per_second: u64,
+        /// The network's order_retention in days, if it is not the default
+        #[arg(long, value_name = "DAYS", value_parser = clap::value_parser!(u16).range(1..))]
+        retention_days: Option<u16>,
     },
     /// Show the contents of a genesis file
     Show {
@@ -129,11 +142,12 @@ struct Report<'a> {
 
 pub(crate) fn run(global: &GlobalArguments, command: &Genesis) -> Result<(), Failure> {
     match command {
-        Genesis::New { description, founders, out } => {
+        Genesis::New { description, founders, out, volume } => {
             let text = reading::text(description, reading::DOCUMENT_BYTES_MAX)
                 .map_err(|error| file_fault(description, &error))?;
             let founders = founders.iter().map(|path| read_founder(path)).collect::<Result<Vec<_>, _>>()?;
-            let genesis = make(&text, founders).map_err(|failure| Failure {
+            let made = volume.apply(global, text).and_then(|text| make(&text, founders));
+            let genesis = made.map_err(|failure| Failure {
                 error: format!("{}: {}", description.display(), failure.error),
                 ..failure
             })?;
@@ -142,6 +156,13 @@ pub(crate) fn run(global: &GlobalArguments, command: &Genesis) -> Result<(), Fai
             let written = open.and_then(|mut file| file.write_all(genesis_file::to_text(&genesis).as_bytes()));
             written.map_err(|error| file_fault(out, &error))?;
             report(global, &genesis, validators, out);
+            Ok(())
+        }
+        Genesis::Size { payments_per_second, retention_days } => {
+            let retention = retention_days
+                .map_or(Parameters::DEFAULT.order_retention, |days| u64::from(days) * 24 * 60 * 60 * 1000);
+            let sizes = volume::Sizes::of(*payments_per_second, retention);
+            global.answer(&sizes, || sizes.to_string());
             Ok(())
         }
         Genesis::Check { file } => {
@@ -432,6 +453,16 @@ mod tests {
             key(50)
         ));
         text
+    }
+
+    #[test]
+    fn a_volume_raises_the_quotas_and_changes_nothing_else() {
+        let made = |rate| make(&volume::sized(&description(), rate).unwrap().0, Vec::new()).unwrap();
+        let mut expected = make(&description(), Vec::new()).unwrap();
+        assert_eq!(made(100), expected);
+        expected.parameters.state_entries_max = 172_800_000;
+        expected.parameters.ids_per_institution_max = 14_400_000;
+        assert_eq!(made(1000), expected);
     }
 
     #[test]
