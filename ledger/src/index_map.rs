@@ -16,12 +16,13 @@ pub(crate) struct IndexMap<K, V> {
     entries: Vec<(K, V)>,
     /// A power of two of them, at most half in use. Each has a tag from a key's hash, which is never zero, and its index.
     cells: Vec<(u32, u32)>,
-    collided: BTreeMap<K, usize>,
+    /// `None` while it is empty, which makes a small map cheaper to drop.
+    collided: Option<BTreeMap<K, usize>>,
 }
 
 impl<K, V> Default for IndexMap<K, V> {
     fn default() -> Self {
-        Self { entries: Vec::new(), cells: Vec::new(), collided: BTreeMap::new() }
+        Self { entries: Vec::new(), cells: Vec::new(), collided: None }
     }
 }
 
@@ -75,7 +76,7 @@ impl<K: Hash + Ord + Copy, V: Default> IndexMap<K, V> {
                 return None;
             }
         }
-        self.collided.get(key).copied()
+        self.collided.as_ref()?.get(key).copied()
     }
 
     /// The index of a key, and whether it is new. A new key gets the default value.
@@ -93,10 +94,11 @@ impl<K: Hash + Ord + Copy, V: Default> IndexMap<K, V> {
     fn push(&mut self, key: &K) -> usize {
         let index = self.entries.len();
         self.entries.push((*key, V::default()));
-        if index < self.cells.len() / 2 {
+        if self.entries.len() < self.cells.len() / 2 {
             self.place(index);
         } else if index >= LINEAR_MAX {
-            (self.cells, self.collided) = (vec![(0, 0); index.saturating_mul(8).next_power_of_two()], BTreeMap::new());
+            (self.cells, self.collided) = (vec![(0, 0); index.saturating_mul(8).next_power_of_two()], None);
+            self.entries.reserve((self.cells.len() / 2).saturating_sub(self.entries.len()));
             (0..=index).for_each(|index| self.place(index));
         }
         index
@@ -108,7 +110,7 @@ impl<K: Hash + Ord + Copy, V: Default> IndexMap<K, V> {
         match cells.find(|cell| self.cells[*cell].0 == 0) {
             // Memory ends long before 2^32 entries.
             Some(cell) => self.cells[cell] = (tag, index as u32),
-            None => drop(self.collided.insert(*key, index)),
+            None => drop(self.collided.get_or_insert_default().insert(*key, index)),
         }
     }
 }
@@ -161,6 +163,6 @@ mod tests {
         for is_new in [true, false] {
             assert!(keys.iter().map(|key| map.entry(key)).eq((0..keys.len()).map(|index| (index, is_new))));
         }
-        assert!(map.collided.len() >= 50 - PROBES);
+        assert!(map.collided.unwrap().len() >= 50 - PROBES);
     }
 }

@@ -37,6 +37,9 @@ use syndic_types::transaction::TransactionId;
 use syndic_types::voucher::{SaleState, ShownCode, ShownState, VoucherHolderState, VoucherTermsState};
 use tables::{Slot, Tables};
 
+/// About the most keys that are read together.
+const READ_AHEAD_KEYS: usize = 256;
+
 /// The state after the last executed block, as the host keeps it.
 pub trait StateRead {
     /// The value of a key, `None` if there is none.
@@ -221,7 +224,7 @@ impl<'a> Overlay<'a> {
 
     /// Reads together what is about to be asked for one by one. After an error the overlay is of no use.
     pub(crate) fn read_ahead(&mut self, keys: impl Iterator<Item = StateKey>) -> Result<(), Unreadable> {
-        let (mut new, mut slots) = (Vec::new(), Vec::new());
+        let (mut new, mut slots) = (Vec::with_capacity(READ_AHEAD_KEYS), Vec::with_capacity(READ_AHEAD_KEYS));
         keys.for_each(|key| {
             if !self.is_in_empty_group(&key)
                 && let (slot, true) = self.tables.slot(&key)

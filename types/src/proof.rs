@@ -95,8 +95,8 @@ pub fn node_hash(left: &Digest, right: &Digest) -> Digest {
 
 /// [`node_hash`] of each of some pairs of children, sooner than one by one.
 pub fn node_hashes(children: &[(Digest, Digest)]) -> Vec<Digest> {
-    let messages: Vec<_> = children.iter().map(node_bytes).collect();
-    hash::plain_each(&messages.iter().map(|message| message.as_slice()).collect::<Vec<_>>())
+    let pairs: Vec<_> = children.iter().map(pair_bytes).collect();
+    syndic_blake3::Mode::PLAIN.hash_pairs(NODE_PREFIX, &pairs).into_iter().map(Digest::from_bytes).collect()
 }
 
 #[inline]

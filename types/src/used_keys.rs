@@ -118,6 +118,7 @@ impl KeySum {
         self.add_times(day.keys, day.length, &day.digest, 1);
     }
 
+    #[inline(always)]
     fn add_entry(&mut self, key: &[u8], value: &[u8], times: i16) {
         let mut element = [0; DAY_DIGEST_BYTES];
         let length = (key.len() as u64).to_le_bytes();
@@ -125,6 +126,7 @@ impl KeySum {
         self.add_times(1, key.len().saturating_add(value.len()) as u64, &element, times);
     }
 
+    #[inline(always)]
     fn add_times(&mut self, keys: u64, bytes: u64, digest: &[u8], times: i16) {
         let wide = i64::from(times).cast_unsigned();
         self.keys = self.keys.wrapping_add(keys.wrapping_mul(wide));

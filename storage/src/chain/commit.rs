@@ -75,10 +75,12 @@ impl ChainStore {
             let published = self.read_published();
             assert_eq!(Some(block.height), published.head.height.next(), "blocks are committed in order of height");
             assert_eq!(block.parent, published.head.block, "a block is committed on its parent");
+            let decoded = published.decoded();
             let changes = Vec::from_iter(in_tree.iter().map(|((key, _), (encoded, value))| Change {
-                key: published.decoded.position(key).unwrap_or_else(|| hash::hash(Context::StateKey, encoded)),
+                key: decoded.position(key).unwrap_or_else(|| hash::hash(Context::StateKey, encoded)),
                 value: value.map(Kept::of),
             }));
+            drop(decoded);
             let positions: Vec<_> = changes.iter().map(|change| change.key).collect();
             (published.state.tree.update_in(&published.state.pages, changes)?, positions)
         };
@@ -106,10 +108,12 @@ impl ChainStore {
             published.recent_keys.forget();
         }
         used_keys.iter().for_each(|(_, (key, _))| published.recent_keys.insert(key));
+        in_tree.iter().filter_map(|((key, _), _)| KeyGroup::of(key)).for_each(|group| published.groups.insert(group));
+        let mut decoded = published.decoded();
         for (((key, value), _), position) in in_tree.into_iter().zip(positions) {
-            published.decoded.set(key, position, value.as_ref());
-            KeyGroup::of(key).into_iter().for_each(|group| published.groups.insert(group));
+            decoded.set(key, position, value.as_ref());
         }
+        drop(decoded);
         published.state.tree.install(update);
         let is_due = writer.tables.is_none() && (runs.are_enough(self.runs_bytes) || published.state.is_full());
         let leaving = is_due.then(|| {

@@ -121,8 +121,15 @@ pub(crate) struct Published {
     pub(crate) runs: Runs,
     pub(crate) executed: ExecutedIdSet,
     pub(crate) recent_keys: RecentKeys,
-    pub(crate) decoded: Decoded,
+    decoded: Mutex<Decoded>,
     pub(crate) groups: KeyGroups,
+}
+
+impl Published {
+    /// Never held while the disk is read.
+    pub(crate) fn decoded(&self) -> MutexGuard<'_, Decoded> {
+        self.decoded.lock().unwrap_or_else(PoisonError::into_inner)
+    }
 }
 
 #[derive(Default)]
@@ -416,7 +423,7 @@ fn create(
         runs: Runs::default(),
         executed: ExecutedIdSet::default(),
         recent_keys: RecentKeys::default(),
-        decoded: Decoded::default(),
+        decoded: Mutex::default(),
         groups: KeyGroups::read(database, &Runs::default())?,
     })
 }
@@ -462,7 +469,7 @@ fn resume(database: &Database, location: &Location, cache_bytes: usize) -> Resul
     let mut recent_keys = RecentKeys::default();
     runs.range::<UsedKeys>(&all).iter().for_each(|(key, _)| recent_keys.insert(key));
     let groups = KeyGroups::read(database, &runs)?;
-    Ok(Published { head, state, runs, executed, recent_keys, decoded: Decoded::default(), groups })
+    Ok(Published { head, state, runs, executed, recent_keys, decoded: Mutex::default(), groups })
 }
 
 /// Builds the state tree from the state table.

@@ -57,19 +57,21 @@ impl<'a> StateView<'a> {
         if !key.is_in_tree() {
             return Ok(self.used_keys(&[&codec::encode(key)])?.pop().flatten());
         }
-        self.published.decoded.get(key).map_or_else(|| self.read_tree(key, key_digest(key)), Ok)
+        if let Some(value) = self.published.decoded().get(key) {
+            return Ok(value);
+        }
+        let position = key_digest(key);
+        self.read_tree(key, position).inspect(|value| self.published.decoded().set(key, position, value.as_ref()))
     }
 
     fn read_tree(&self, key: &StateKey, position: Digest) -> Result<Option<StateValue>, StorageError> {
         let damaged = |cause| self.store.database.damaged(format!("state value: {cause}"));
         let StoredTree { tree, pages } = &self.published.state;
-        let value = tree.read(pages, &position, |kept| match kept {
+        tree.read(pages, &position, |kept| match kept {
             None => Ok(None),
             Some(Kept::Value(bytes)) => codec::decode_trusted(bytes).map(Some).map_err(damaged),
             Some(Kept::Digest(digest)) => self.long_value(key, digest).map(Some),
-        })??;
-        self.published.decoded.set(key, position, value.as_ref());
-        Ok(value)
+        })?
     }
 
     /// Sets each value that is not known yet to that of its key.
@@ -78,13 +80,14 @@ impl<'a> StateView<'a> {
         keys: &[StateKey],
         values: &mut [Option<Option<StateValue>>],
     ) -> Result<(), Unreadable> {
-        let (mut in_tree, mut used) = (Vec::new(), Vec::new());
+        let (mut in_tree, mut used, decoded) = (Vec::new(), Vec::new(), self.published.decoded());
         for (key, value) in keys.iter().zip(values).filter(|(_, value)| value.is_none()) {
-            *value = self.published.decoded.get(key);
+            *value = decoded.get(key);
             if value.is_none() {
                 if key.is_in_tree() { in_tree.push((key, value)) } else { used.push((key, value)) }
             }
         }
+        drop(decoded);
         let found = self.used_keys(&Encodings::of(used.iter().map(|(key, _)| key)).slices());
         used.into_iter()
             .zip(found.map_err(|error| self.note(error))?)
@@ -98,7 +101,11 @@ impl<'a> StateView<'a> {
             |(key, position): &(&StateKey, Digest)| self.read_tree(key, *position).map_err(|error| self.note(error));
         let found =
             if state.is_on_disk() { state.pages.run_each(&tasks, read) } else { tasks.iter().map(read).collect() };
-        values.into_iter().zip(found).try_for_each(|(value, found)| found.map(|found| *value = Some(found)))
+        let mut decoded = self.published.decoded();
+        for (((key, position), value), found) in tasks.into_iter().zip(values).zip(found) {
+            decoded.set(key, position, value.insert(found?).as_ref());
+        }
+        Ok(())
     }
 
     /// The values of encoded used keys.
@@ -111,8 +118,14 @@ impl<'a> StateView<'a> {
             |key: &&[u8]| recent_keys.may_contain(key).then(|| runs.get::<UsedKeys>(key))??.map(<[u8]>::to_vec);
         let mut values: Vec<_> = keys.iter().map(in_runs).collect();
         used_keys::find_each(database, keys, &mut values)?;
-        let retained = |value: Vec<u8>| used_keys::retained(database, &value, head.timestamp);
-        values.into_iter().map(|value| value.map_or(Ok(None), retained)).collect()
+        let mut retained = Vec::with_capacity(keys.len());
+        for value in values {
+            match value {
+                Some(value) => retained.push(used_keys::retained(database, &value, head.timestamp)?),
+                None => retained.push(None),
+            }
+        }
+        Ok(retained)
     }
 
     /// A value of which the tree keeps only the digest.

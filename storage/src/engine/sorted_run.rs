@@ -50,7 +50,7 @@ pub(crate) fn sort_key(key: &[u8]) -> (u128, &[u8]) {
 
 impl Run {
     pub(crate) fn with_capacity(changes: usize) -> Self {
-        Self { bytes: Vec::with_capacity(64 * changes), starts: Vec::with_capacity(changes) }
+        Self { bytes: Vec::with_capacity(96 * changes), starts: Vec::with_capacity(changes) }
     }
 
     /// Adds a change of a table that stores the codec's encodings; each key once.
@@ -65,7 +65,7 @@ impl Run {
         entries.map(|((key, value), _)| (key.get(1..).unwrap_or_default(), value))
     }
 
-    #[cfg(test)]
+    /// Adds a change that is encoded already.
     pub(crate) fn put<T: Scattered>(&mut self, key: &[u8], value: Option<&[u8]>) {
         self.append(&[&[T::TAG], key], value);
     }
@@ -94,9 +94,10 @@ impl Run {
     /// Puts the changes in order, after the last one was added.
     pub(crate) fn sorted(mut self) -> Self {
         let bytes = &self.bytes;
-        let mut keys: Vec<_> = self.starts.iter().map(|start| (sort_key(at(bytes, *start).0), *start)).collect();
+        let key = |start: u32| at(bytes, start).0;
+        let mut keys: Vec<_> = self.starts.iter().map(|start| (sort_key(key(*start)).0, *start)).collect();
         // The stable sort only merges the parts that are in order already.
-        keys.sort();
+        keys.sort_by(|one, other| one.0.cmp(&other.0).then_with(|| key(one.1).cmp(key(other.1))));
         self.starts = keys.iter().map(|(_, start)| *start).collect();
         self.bytes.shrink_to_fit();
         self

@@ -1,11 +1,11 @@
 //! The entries that payments read, kept decoded from block to block, each with its position in the state tree.
 //!
-//! The tables are direct-mapped, and take about 8 MB. They belong to the published state: readers fill them under its read
+//! The tables take about 10 MB when full. They belong to the published state: readers fill them under its read
 //! lock, and a commit updates them under its write lock, so an entry is never out of date.
 
 use foldhash::fast::RandomState;
-use std::hash::{BuildHasher, Hash};
-use std::sync::{Mutex, MutexGuard, PoisonError};
+use indexmap::IndexMap;
+use std::hash::Hash;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::families::policy;
@@ -14,10 +14,10 @@ use syndic_types::state::{AccountState, HoldingState, StateKey, StateValue};
 
 #[derive(Default)]
 pub(crate) struct Decoded {
-    accounts: Table<AccountId, AccountState, { 1 << 14 }>,
-    holdings: Table<(AccountId, AssetCode), HoldingState, { 1 << 14 }>,
+    accounts: Table<AccountId, AccountState>,
+    holdings: Table<(AccountId, AssetCode), HoldingState>,
     /// The few entries that every block or dry run reads.
-    shared: Table<StateKey, StateValue, { 1 << 10 }>,
+    shared: Table<StateKey, StateValue>,
 }
 
 const fn is_shared(key: &StateKey) -> bool {
@@ -31,39 +31,42 @@ const fn is_shared(key: &StateKey) -> bool {
     )
 }
 
-struct Entry<K, V> {
-    key: K,
+/// A table that is full starts again. Its rows are consecutive, so a small working set stays in the processor's cache.
+const ROWS_MAX: usize = 14_000;
+
+struct Entry<V> {
     /// The digest of the key.
     position: Digest,
     /// `None` if the state has no value for the key.
     value: Option<V>,
 }
 
-struct Table<K, V, const SLOTS: usize> {
-    slots: Vec<Mutex<Option<Entry<K, V>>>>,
-    hasher: RandomState,
-}
+struct Table<K, V>(IndexMap<K, Entry<V>, RandomState>);
 
-impl<K, V, const SLOTS: usize> Default for Table<K, V, SLOTS> {
+impl<K, V> Default for Table<K, V> {
     fn default() -> Self {
-        Self { slots: (0..SLOTS).map(|_| Mutex::new(None)).collect(), hasher: RandomState::default() }
+        Self(IndexMap::default())
     }
 }
 
-impl<K: Hash + Eq, V: Clone, const SLOTS: usize> Table<K, V, SLOTS> {
-    #[expect(clippy::indexing_slicing, reason = "there are SLOTS slots")]
-    fn slot(&self, key: &K) -> MutexGuard<'_, Option<Entry<K, V>>> {
-        self.slots[self.hasher.hash_one(key) as usize % SLOTS].lock().unwrap_or_else(PoisonError::into_inner)
+impl<K: Hash + Eq, V: Clone> Table<K, V> {
+    fn read<R>(&self, key: &K, read: impl FnOnce(&Entry<V>) -> R) -> Option<R> {
+        self.0.get(key).map(read)
     }
 
-    fn read<R>(&self, key: &K, read: impl FnOnce(&Entry<K, V>) -> R) -> Option<R> {
-        self.slot(key).as_ref().filter(|entry| entry.key == *key).map(read)
-    }
-
-    /// A value of the wrong kind only clears the slot, so that readers find it in the tree.
-    fn set(&self, key: K, position: Digest, value: Option<&StateValue>, narrow: impl Fn(&StateValue) -> Option<&V>) {
-        let (mut slot, narrowed) = (self.slot(&key), value.and_then(narrow).cloned());
-        *slot = (narrowed.is_some() == value.is_some()).then_some(Entry { key, position, value: narrowed });
+    /// A value of the wrong kind is not kept, so that readers find it in the tree.
+    fn set(
+        &mut self,
+        key: K,
+        position: Digest,
+        value: Option<&StateValue>,
+        narrow: impl Fn(&StateValue) -> Option<&V>,
+    ) {
+        let narrowed = value.and_then(narrow).cloned();
+        if narrowed.is_some() != value.is_some() || self.0.len() >= ROWS_MAX {
+            return self.0.clear();
+        }
+        self.0.insert(key, Entry { position, value: narrowed });
     }
 }
 
@@ -91,7 +94,7 @@ impl Decoded {
         }
     }
 
-    pub(crate) fn set(&self, key: &StateKey, position: Digest, value: Option<&StateValue>) {
+    pub(crate) fn set(&mut self, key: &StateKey, position: Digest, value: Option<&StateValue>) {
         match key {
             StateKey::Account(account) => self.accounts.set(*account, position, value, |value| {
                 if let StateValue::Account(state) = value { Some(state) } else { None }

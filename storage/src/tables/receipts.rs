@@ -21,7 +21,8 @@ pub(crate) struct BlockReceipts {
 impl BlockReceipts {
     /// Puts receipts together; `None` if they are more than 4 GiB, which no block's bounds allow.
     pub(crate) fn new(receipts: &[Receipt]) -> Option<Self> {
-        let mut block = Self { ends: Vec::with_capacity(receipts.len()), encodings: Vec::new() };
+        let mut block =
+            Self { ends: Vec::with_capacity(receipts.len()), encodings: Vec::with_capacity(96 * receipts.len()) };
         for receipt in receipts {
             codec::append(receipt, &mut block.encodings);
             block.ends.push(u32::try_from(block.encodings.len()).ok()?);

@@ -8,7 +8,7 @@ mod workload;
 
 use clap::Parser;
 use meter::{Sample, measure};
-use rustix::thread::{CpuSet, sched_getcpu, sched_setaffinity};
+use rustix::thread::{CpuSet, sched_getaffinity, sched_setaffinity};
 use serde_json::json;
 use std::process::ExitCode;
 use syndic_storage::{ChainStore, Commit};
@@ -34,6 +34,9 @@ struct Arguments {
     /// Blocks of 1,000 payments for each kind
     #[arg(long, default_value_t = 64, value_parser = clap::value_parser!(u16).range(1..=500))]
     blocks: u16,
+    /// The protocol version. Under the same one, all releases must reach the same state root
+    #[arg(long, default_value_t = PROTOCOL_NEWEST, value_parser = clap::value_parser!(u32).range(3..=PROTOCOL_NEWEST.into()))]
+    protocol: u32,
     /// Also count instructions, with Valgrind's Callgrind
     #[arg(long)]
     instructions: bool,
@@ -72,7 +75,7 @@ fn run_block(store: &ChainStore, workload: &mut Workload, payment: Payment) -> V
         ..Block::genesis(chain, head.timestamp.saturating_add(20))
     };
     let batches: Vec<_> = batches.iter().collect();
-    let execute = || store.with_state(|state| syndic_ledger::execute(state, &block, PROTOCOL_NEWEST, &batches));
+    let execute = || store.with_state(|state| syndic_ledger::execute(state, &block, workload.protocol, &batches));
     let effects = measure(&mut samples, "execute", execute).unwrap();
     let postings = effects.receipts.iter().map(|receipt| match &receipt.outcome {
         Outcome::Applied { postings } => postings.len() as u64,
@@ -88,11 +91,16 @@ fn run(arguments: &Arguments, accounts: u64) -> Result<(), String> {
     let mut counts = Vec::new();
     if arguments.instructions {
         eprintln!("counting instructions with {accounts} accounts");
-        let sizes = [format!("--accounts={accounts}"), format!("--blocks={CALLGRIND_BLOCKS}")];
+        let sizes = [
+            format!("--accounts={accounts}"),
+            format!("--blocks={CALLGRIND_BLOCKS}"),
+            format!("--protocol={}", arguments.protocol),
+        ];
         let kinds = arguments.only.iter().map(|payment| format!("--only={}", payment.name()));
         counts = meter::instructions(&Vec::from_iter(kinds.chain(sizes).chain(["--under-callgrind".to_owned()])))?;
     }
-    let (directory, (mut workload, genesis)) = (tempfile::tempdir().unwrap(), Workload::new(accounts));
+    let (directory, (mut workload, genesis)) =
+        (tempfile::tempdir().unwrap(), Workload::new(accounts, arguments.protocol));
     let (store, _) = ChainStore::open(directory.path(), &genesis).map_err(|error| error.to_string())?;
     if arguments.under_callgrind {
         meter::start_callgrind();
@@ -133,7 +141,8 @@ fn main() -> ExitCode {
     let arguments = Arguments::parse();
     // On one core the store does all of a block's work on the calling thread, whose time is measured.
     let mut core = CpuSet::new();
-    core.set(sched_getcpu());
+    let allowed = sched_getaffinity(None).unwrap();
+    core.set((0..CpuSet::MAX_CPU).rfind(|core| allowed.is_set(*core)).unwrap());
     sched_setaffinity(None, &core).unwrap();
     if !arguments.json {
         println!("accounts  payment   stage       CPU µs  allocations  instructions");

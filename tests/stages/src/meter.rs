@@ -4,12 +4,15 @@ use rustix::time::{ClockId, clock_gettime};
 use stats_alloc::StatsAlloc;
 use std::alloc::System;
 use std::process::{Command, Stdio};
+use std::sync::atomic::{AtomicBool, Ordering};
 // Linking it replaces the system's `malloc`.
 #[cfg(feature = "jemalloc")]
 use tikv_jemallocator as _;
 
 #[global_allocator]
 static ALLOCATOR: &StatsAlloc<System> = &stats_alloc::INSTRUMENTED_SYSTEM;
+
+static UNDER_CALLGRIND: AtomicBool = AtomicBool::new(false);
 
 /// The cost of one stage of one block.
 pub(crate) struct Sample {
@@ -19,6 +22,10 @@ pub(crate) struct Sample {
 }
 
 fn microseconds(clock: ClockId) -> f64 {
+    // There, rustix would look for the clock in a page that Valgrind has unmapped.
+    if UNDER_CALLGRIND.load(Ordering::Relaxed) {
+        return 0.0;
+    }
     let time = clock_gettime(clock);
     time.tv_sec as f64 * 1e6 + time.tv_nsec as f64 / 1e3
 }
@@ -71,6 +78,7 @@ pub(crate) fn instructions(arguments: &[String]) -> Result<Vec<f64>, String> {
 
 /// Makes the Callgrind that runs this process begin. Until then, the program runs several times faster.
 pub(crate) fn start_callgrind() {
+    UNDER_CALLGRIND.store(true, Ordering::Relaxed);
     let arguments = [&format!("--pid={}", std::process::id()), "instrumentation", "on"];
     let mut child =
         Command::new("vgdb").arg("--max-invoke-ms=0").args(arguments).stdout(Stdio::null()).spawn().unwrap();

@@ -44,6 +44,7 @@ pub(crate) struct Workload {
     accounts: u64,
     keys: Vec<SecretKey>,
     pub(crate) chain: ChainId,
+    pub(crate) protocol: u32,
     payments: u64,
 }
 
@@ -72,13 +73,13 @@ pub(crate) fn list<T, const MAX: usize>(items: impl IntoIterator<Item = T>) -> L
 }
 
 impl Workload {
-    pub(crate) fn new(accounts: u64) -> (Self, Genesis) {
+    pub(crate) fn new(accounts: u64, protocol: u32) -> (Self, Genesis) {
         let keys: Vec<_> = (0..accounts.min(KEYS)).map(key).collect();
         let genesis = Genesis {
             version: Version,
             name: "stages".parse().unwrap(),
             created: START,
-            parameters: Parameters::DEFAULT,
+            parameters: Parameters { protocol, ..Parameters::DEFAULT },
             institutions: list([GenesisInstitution {
                 code: bank(),
                 name: "bank".parse().unwrap(),
@@ -104,7 +105,7 @@ impl Workload {
                 holdings: list([(asset(), Amount::new(1_000_000_000))]),
             })),
         };
-        (Self { accounts, keys, chain: genesis.chain(), payments: 0 }, genesis)
+        (Self { accounts, keys, chain: genesis.chain(), protocol, payments: 0 }, genesis)
     }
 
     /// The encoded batches of the next block.

@@ -21,6 +21,16 @@ pub(crate) struct Inputs {
     pub(crate) flags: Words,
 }
 
+impl Inputs {
+    /// Sets the block of each lane.
+    #[inline(always)]
+    pub(crate) fn load<'a>(&mut self, block: impl Fn(usize) -> &'a [u8; 64]) {
+        for word in 0..16 {
+            self.block[word] = std::array::from_fn(|lane| u32::from_le_bytes(block(lane).as_chunks().0[word]));
+        }
+    }
+}
+
 #[inline(always)]
 fn mix(v: &mut [u32; 16], [a, b, c, d]: [usize; 4], x: u32, y: u32) {
     v[a] = v[a].wrapping_add(x).wrapping_add(v[b]);

@@ -12,7 +12,7 @@ mod compress;
 use blake3::hazmat::{HasherExt, hash_derive_key_context};
 use blake3::platform::{Platform, le_bytes_from_words_32, words_from_le_bytes_32, words_from_le_bytes_64};
 use blake3::{BLOCK_LEN, CHUNK_LEN, Hasher};
-use compress::{IV, Inputs, LANES, compress};
+use compress::{IV, Inputs, LANES, Words, compress};
 
 const CHUNK_START: u8 = 1;
 const CHUNK_END: u8 = 2;
@@ -43,6 +43,11 @@ fn padded(bytes: &[u8]) -> [u8; BLOCK_LEN] {
     let mut block = [0; BLOCK_LEN];
     block[..bytes.len()].copy_from_slice(bytes);
     block
+}
+
+#[inline(always)]
+fn hash_in(output: &[Words; 16], lane: usize) -> [u8; 32] {
+    le_bytes_from_words_32(&std::array::from_fn(|word| output[word][lane]))
 }
 
 impl Mode {
@@ -108,9 +113,7 @@ impl Mode {
             if lanes.iter().all(Option::is_none) {
                 return hashes;
             }
-            for word in 0..16 {
-                inputs.block[word] = std::array::from_fn(|lane| u32::from_le_bytes(blocks[lane].as_chunks().0[word]));
-            }
+            inputs.load(|lane| &blocks[lane]);
             let starts = inputs.flags.map(|flags| (flags & u32::from(CHUNK_START)).wrapping_neg());
             for word in 0..8 {
                 inputs.chaining[word] =
@@ -119,10 +122,35 @@ impl Mode {
             compress(&inputs, &mut output);
             for lane in 0..LANES {
                 if let Some((index, _)) = lanes[lane].take_if(|(_, rest)| rest.is_empty()) {
-                    hashes[index] = le_bytes_from_words_32(&std::array::from_fn(|word| output[word][lane]));
+                    hashes[index] = hash_in(&output, lane);
                 }
             }
         }
+    }
+
+    /// The hash of a prefix of at most 64 bytes followed by each pair, as for the nodes of a tree.
+    pub fn hash_pairs(&self, prefix: &[u8], pairs: &[[[u8; 32]; 2]]) -> Vec<[u8; 32]> {
+        let (length, mut hashes) = (prefix.len() + BLOCK_LEN, Vec::with_capacity(pairs.len()));
+        let mut messages = [[padded(prefix), [0; BLOCK_LEN]]; LANES];
+        let (mut inputs, mut output) = (Inputs::default(), [[0; LANES]; 16]);
+        for group in pairs.chunks(LANES) {
+            for (message, pair) in messages.iter_mut().zip(group) {
+                message.as_flattened_mut()[prefix.len()..][..BLOCK_LEN].copy_from_slice(pair.as_flattened());
+            }
+            inputs.chaining = self.key.map(|word| [word; LANES]);
+            for block in 0..length.div_ceil(BLOCK_LEN) {
+                let rest = length - block * BLOCK_LEN;
+                let flags =
+                    if block == 0 { CHUNK_START } else { 0 } | if rest <= BLOCK_LEN { CHUNK_END | ROOT } else { 0 };
+                (inputs.length, inputs.flags) =
+                    ([rest.min(BLOCK_LEN) as u32; LANES], [u32::from(self.flags | flags); LANES]);
+                inputs.load(|lane| &messages[lane][block]);
+                compress(&inputs, &mut output);
+                inputs.chaining.copy_from_slice(&output[..8]);
+            }
+            hashes.extend((0..group.len()).map(|lane| hash_in(&output, lane)));
+        }
+        hashes
     }
 
     /// Fills `bytes` with the extended output for a message.
@@ -169,6 +197,11 @@ mod tests {
                     let expected = group.iter().map(|message| library.clone().update(message).finalize());
                     assert!(expected.eq(mode.hash_each(group)), "groups of {count}");
                 }
+            }
+            for length in 0..=BLOCK_LEN {
+                let (prefix, pairs) = (ascending[length], &bytes.as_chunks().0.as_chunks().0[..(length + 9) % 20]);
+                let hash = |pair: &[[u8; 32]; 2]| library.clone().update(prefix).update(pair.as_flattened()).finalize();
+                assert!(pairs.iter().map(hash).eq(mode.hash_pairs(prefix, pairs)), "a prefix of {length} bytes");
             }
             for message in &ascending {
                 let [mut found, mut expected] = [[0; 2048]; 2];

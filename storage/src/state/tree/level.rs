@@ -4,35 +4,52 @@ use std::hint::select_unpredictable;
 use syndic_types::hash::Digest;
 use syndic_types::proof::node_hashes;
 
-/// Nodes are allocated in chunks of this many, the first time one of them differs from empty.
-const CHUNK: usize = 64;
+const CHUNK: usize = u64::BITS as usize;
 
 /// The nodes of one level of the tree, of which most may be those of an empty tree.
 #[derive(Debug, Clone)]
 pub(super) struct Level {
     empty: Digest,
-    chunks: Vec<Option<Box<[Digest; CHUNK]>>>,
+    chunks: Vec<Chunk>,
+}
+
+/// Consecutive nodes. Only those that were set take memory, so a small tree fits in the processor's cache.
+#[derive(Debug, Clone, Default)]
+struct Chunk {
+    /// A bit for each node that is in `nodes`.
+    present: u64,
+    nodes: Vec<Digest>,
+}
+
+impl Chunk {
+    /// Where a node is in `nodes`, or would be inserted.
+    #[inline]
+    const fn find(&self, place: usize) -> Result<usize, usize> {
+        let rank = (self.present & !(u64::MAX << place)).count_ones() as usize;
+        if self.present >> place & 1 == 1 { Ok(rank) } else { Err(rank) }
+    }
 }
 
 impl Level {
     pub(super) fn new(empty: Digest, nodes: usize) -> Self {
-        Self { empty, chunks: vec![None; nodes.div_ceil(CHUNK)] }
+        Self { empty, chunks: vec![Chunk::default(); nodes.div_ceil(CHUNK)] }
     }
 
     #[inline]
     pub(super) fn get(&self, index: u32) -> &Digest {
         let (chunk, place) = chunk_and_place(index);
-        let chunk = self.chunks.get(chunk).and_then(Option::as_ref);
-        chunk.and_then(|chunk| chunk.get(place)).unwrap_or(&self.empty)
+        self.chunks.get(chunk).and_then(|chunk| chunk.nodes.get(chunk.find(place).ok()?)).unwrap_or(&self.empty)
     }
 
+    #[inline]
     pub(super) fn set(&mut self, index: u32, digest: Digest) {
         let (chunk, place) = chunk_and_place(index);
-        let empty = self.empty;
-        if let Some(chunk) = self.chunks.get_mut(chunk) {
-            let chunk = chunk.get_or_insert_with(|| Box::new([empty; CHUNK]));
-            if let Some(node) = chunk.get_mut(place) {
-                *node = digest;
+        let Some(chunk) = self.chunks.get_mut(chunk) else { return };
+        match chunk.find(place) {
+            Ok(rank) => chunk.nodes.get_mut(rank).into_iter().for_each(|node| *node = digest),
+            Err(rank) => {
+                chunk.present |= 1 << place;
+                chunk.nodes.insert(rank, digest);
             }
         }
     }
@@ -50,13 +67,16 @@ pub(super) fn parents(level: &Level, changed: &[(u32, Digest)]) -> Vec<(u32, Dig
     let (mut above, mut children) = (Vec::with_capacity(changed.len()), Vec::with_capacity(changed.len()));
     for pair in changed.chunk_by(|left, right| left.0 >> 1 == right.0 >> 1) {
         let Some(((first, one), (last, other))) = pair.first().zip(pair.last()) else { continue };
-        // Without branches on the indexes, which are random, the processor fetches several siblings at once.
-        let sibling = level.get(first ^ 1);
-        children.push((
-            *select_unpredictable(first & 1 == 0, one, sibling),
-            *select_unpredictable(last & 1 == 1, other, sibling),
-        ));
+        children.push(match (first != last, first & 1 == 0) {
+            (true, _) => (one, other),
+            (false, is_left) => {
+                let sibling = level.get(first ^ 1);
+                select_unpredictable(is_left, (one, sibling), (sibling, one))
+            }
+        });
         above.push(first >> 1);
     }
+    // Siblings lie far apart. In a loop of its own, the processor fetches several at once.
+    let children: Vec<_> = children.into_iter().map(|(left, right)| (*left, *right)).collect();
     above.into_iter().zip(node_hashes(&children)).collect()
 }

@@ -18,7 +18,8 @@ pub struct TreeUpdate {
     root: Digest,
     pages: Vec<PageMap>,
     buckets: Vec<(u32, Node)>,
-    levels: Vec<Vec<(u32, Digest)>>,
+    /// The changed nodes of each subtree and of the top, by height.
+    levels: Vec<Vec<Vec<(u32, Digest)>>>,
     is_deep: bool,
 }
 
@@ -71,15 +72,19 @@ impl StateTree {
             Ok((buckets, work.pages, levels))
         });
         let (mut buckets, mut pages) = (Vec::with_capacity(groups.len()), Vec::with_capacity(tasks.len()));
-        let mut levels = vec![Vec::new(); height as usize + 1];
+        let (mut levels, mut roots) = (Vec::new(), Vec::new());
         for result in results {
-            let (changed_buckets, changed_pages, changed_levels) = result?;
+            let (changed_buckets, changed_pages, mut changed_levels) = result?;
             buckets.extend(changed_buckets);
             pages.push(changed_pages);
-            levels.iter_mut().zip(changed_levels).for_each(|(all, changed)| all.extend(changed));
+            roots.extend(changed_levels.pop().unwrap_or_default());
+            levels.push(changed_levels);
         }
-        self.hash_up_to(BUCKET_BITS, &mut levels);
-        let root = levels.last().and_then(|top| top.first()).map_or_else(|| self.root(), |(_, root)| *root);
+        let mut top = vec![Vec::new(); height as usize];
+        top.push(roots);
+        self.hash_up_to(BUCKET_BITS, &mut top);
+        let root = top.last().and_then(|top| top.first()).map_or_else(|| self.root(), |(_, root)| *root);
+        levels.push(top);
         Ok(TreeUpdate { root, pages, buckets, levels, is_deep })
     }
 
@@ -95,8 +100,10 @@ impl StateTree {
     pub fn install(&mut self, update: TreeUpdate) {
         update.pages.into_iter().flatten().for_each(|(id, page)| self.put(id, page));
         update.buckets.iter().for_each(|(index, node)| self.set_count(*index, node.entries));
-        for (level, changed) in self.levels.iter_mut().zip(update.levels) {
-            changed.into_iter().for_each(|(index, digest)| level.set(index, digest));
+        for part in update.levels {
+            for (level, changed) in self.levels.iter_mut().zip(part) {
+                changed.into_iter().for_each(|(index, digest)| level.set(index, digest));
+            }
         }
         self.is_deep = update.is_deep;
     }

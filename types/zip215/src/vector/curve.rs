@@ -4,7 +4,7 @@
 //! sections 3.1 and 3.3. They are complete, so they also hold for equal points and for those of small order.
 
 use super::LANES;
-use super::field::{Element, Wide, carried, constant, difference, is_zero, mul, negative, product, square, sum, wide};
+use super::field::{Element, Wide, carried, constant, difference, is_zero, mul, mul_into, negative, product, square, sum, wide};
 use super::lanes::{and, store, zero_mask};
 
 const ZERO: [u64; 5] = [0; 5];
@@ -42,10 +42,10 @@ vectorized!(
     /// The last step of every addition and doubling.
     #[inline]
     fn finish([x, y, z, t]: &mut Point, e: &Element, f: &Element, g: &Element, h: &Element) {
-        *x = mul(e, f);
-        *y = mul(g, h);
-        *z = mul(f, g);
-        *t = mul(e, h);
+        mul_into(x, e, f);
+        mul_into(y, g, h);
+        mul_into(z, f, g);
+        mul_into(t, e, h);
     }
 
     #[inline]

@@ -40,12 +40,21 @@ vectorized!(
 
     #[inline]
     pub(super) fn carried(a: &Wide) -> Element {
-        Element(limbs::carry(a.0))
+        // A sum moves single limbs, where a copy of all would be a call of `memcpy`.
+        sum(a, &Wide([splat(0); LIMBS]))
     }
 
     #[inline]
     pub(super) fn mul(a: &Element, b: &Element) -> Wide {
-        Wide(limbs::mul(&a.0, &b.0))
+        let mut out = Wide([splat(0); LIMBS]);
+        mul_into(&mut out, a, b);
+        out
+    }
+
+    /// Saves the copy that assigning the result of [`mul`] would make.
+    #[inline]
+    pub(super) fn mul_into(out: &mut Wide, a: &Element, b: &Element) {
+        limbs::mul(&mut out.0, &a.0, &b.0);
     }
 
     #[inline]

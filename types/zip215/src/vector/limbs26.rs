@@ -1,5 +1,6 @@
 //! Arithmetic modulo p = 2^255 - 19 in ten limbs of 26 and 25 bits in turn, for 32-bit multiplication.
 
+use std::hint::black_box;
 use super::lanes::{Vector, add, and, mul_32, or, shift_left, shift_right, splat};
 
 pub(super) const LIMBS: usize = 10;
@@ -62,37 +63,45 @@ vectorized!(
         a
     }
 
-    /// Hidden from the compiler, which would otherwise multiply by it in 64 bits.
+    /// The highest limbs, from the last down, as they count in a column that wraps around. The factor and the results pass
+    /// through `black_box`, because the compiler would otherwise multiply them in 64 bits.
     #[inline]
-    fn nineteen() -> Vector {
-        std::hint::black_box(splat(19))
+    fn times_19<const COUNT: usize>(a: &Limbs) -> [Vector; COUNT] {
+        let mut out = [black_box(splat(19)); COUNT];
+        for i in 0..COUNT {
+            out[i] = mul_32(a[LIMBS - 1 - i], out[i]);
+        }
+        out
     }
 
     /// Schoolbook multiplication. Two odd limbs start one bit above their column, so their product counts twice.
     #[inline(never)]
-    pub(super) fn mul(a: &Limbs, b: &Limbs) -> Limbs {
-        let (mut columns, nineteen) = ([splat(0); LIMBS], nineteen());
-        unrolled!(j, [0, 1, 2, 3, 4, 5, 6, 7, 8, 9], {
-            let wrapped = mul_32(b[j], nineteen);
-            unrolled!(i, [0, 1, 2, 3, 4, 5, 6, 7, 8, 9], {
+    pub(super) fn mul(out: &mut Limbs, a: &Limbs, b: &Limbs) {
+        let mut columns = [splat(0); LIMBS];
+        let wrapped = times_19::<9>(b);
+        unrolled!(i, [0, 1, 2, 3, 4, 5, 6, 7, 8, 9], {
+            // Reading these from memory in each row leaves the registers to the columns.
+            let (b, wrapped) = (black_box(b), black_box(&wrapped).as_slice());
+            unrolled!(j, [0, 1, 2, 3, 4, 5, 6, 7, 8, 9], {
                 let left = if i & j & 1 == 1 { add(a[i], a[i]) } else { a[i] };
-                let term = mul_32(left, if i + j >= LIMBS { wrapped } else { b[j] });
+                let term = mul_32(left, if i + j >= LIMBS { wrapped[LIMBS - 1 - j] } else { b[j] });
                 columns[(i + j) % LIMBS] = add(columns[(i + j) % LIMBS], term);
             });
         });
-        columns
+        *out = columns;
     }
 
     /// As [`mul`], with each product of two different limbs computed once and doubled.
-    #[inline(never)]
+    #[inline]
     pub(super) fn square(a: &Limbs) -> Limbs {
-        let (mut columns, nineteen) = ([splat(0); LIMBS], nineteen());
-        unrolled!(j, [0, 1, 2, 3, 4, 5, 6, 7, 8, 9], {
-            let wrapped = mul_32(a[j], nineteen);
-            unrolled!(i, [0, 1, 2, 3, 4, 5, 6, 7, 8, 9], {
+        let mut columns = [splat(0); LIMBS];
+        let wrapped = times_19::<5>(a);
+        let wrapped = black_box(&wrapped).as_slice();
+        unrolled!(i, [0, 1, 2, 3, 4, 5, 6, 7, 8, 9], {
+            unrolled!(j, [0, 1, 2, 3, 4, 5, 6, 7, 8, 9], {
                 if i <= j {
                     let left = shift_left(a[i], (i & j & 1) as u64 + u64::from(i < j));
-                    let term = mul_32(left, if i + j >= LIMBS { wrapped } else { a[j] });
+                    let term = mul_32(left, if i + j >= LIMBS { wrapped[LIMBS - 1 - j] } else { a[j] });
                     columns[(i + j) % LIMBS] = add(columns[(i + j) % LIMBS], term);
                 }
             });

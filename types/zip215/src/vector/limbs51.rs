@@ -50,7 +50,7 @@ vectorized!(
 
     /// Schoolbook multiplication. A product's high half starts at bit 52, so it counts twice in the next column.
     #[inline]
-    pub(super) fn mul(a: &Limbs, b: &Limbs) -> Limbs {
+    pub(super) fn mul(out: &mut Limbs, a: &Limbs, b: &Limbs) {
         let mut columns = [splat(0); 2 * LIMBS];
         unrolled!(i, [0, 1, 2, 3, 4], {
             unrolled!(j, [0, 1, 2, 3, 4], {
@@ -63,7 +63,7 @@ vectorized!(
                 columns[i + j] = add_low_52(columns[i + j], a[i], b[j]);
             });
         });
-        fold(columns)
+        *out = fold(columns);
     }
 
     /// Adds up the terms that count four times, then those that count twice, then the rest.
