@@ -27,6 +27,7 @@ use syndic_node_core::process::run_error::said;
 use syndic_node_core::process::status::StatusBoard;
 use syndic_node_core::process::supervisor::Supervisor;
 use syndic_node_core::process::{clock, fd_limit, host};
+use syndic_types::signature::backend;
 use tokio::sync::watch;
 use wiring::wire;
 
@@ -47,6 +48,14 @@ pub enum Ended {
 /// # Errors
 /// It can't start, or it met a fault after which it must not go on.
 pub async fn run(config: Config, api_workers: &tokio::runtime::Handle) -> Result<Ended, RunError> {
+    backend::on_disabled(
+        |backend| tracing::error!(%backend, "the signature backend disagreed with dalek and was disabled"),
+    );
+    // A program may have built a configuration without this setting.
+    if let Ok(selected) = config.signature_backend() {
+        backend::select(selected).map_err(said)?;
+    }
+    tracing::info!(backend = %backend::current(), "signature backend selected");
     let reloads = signals::reloads().map_err(said)?;
     run_with(config, api_workers.clone(), signals::stops().map_err(said)?, reloads).await
 }

@@ -252,6 +252,12 @@ impl Api {
 
     /// The events of a block from a position on, in order.
     fn events_of(&self, height: Height, first: u32, wants: &Wants) -> Result<VecDeque<Event>, Failure> {
+        // A stream of blocks needs no receipts if the executor has counted them.
+        if let Some((executed, applied)) = self.shared.board.counts(height).filter(|_| !wants.transactions)
+            && let Some(block) = self.shared.store.block(height)?
+        {
+            return Ok(self.block_event(&block, first, count(executed), count(applied)).into_iter().collect());
+        }
         let executed = self.executed_block(height)?;
         let (block, receipts) = (&executed.block, &executed.receipts);
         let mut events = VecDeque::new();
@@ -292,17 +298,19 @@ impl Api {
                 });
             }
         }
-        let end = count(receipts.len());
-        if end >= first {
-            events.push_back(Event {
-                block: Some(executed.digest.to_string()),
-                leader: self.leader_of(block),
-                transactions: Some(end),
-                applied: Some(applied(receipts)),
-                ..event(EventKind::Block, block, end)
-            });
-        }
+        events.extend(self.block_event(block, first, count(receipts.len()), applied(receipts)));
         Ok(events)
+    }
+
+    /// The last event of a block, unless it is before the position `first`.
+    fn block_event(&self, block: &Block, first: u32, executed: u32, applied: u32) -> Option<Event> {
+        (executed >= first).then(|| Event {
+            block: Some(block.digest().to_string()),
+            leader: self.leader_of(block),
+            transactions: Some(executed),
+            applied: Some(applied),
+            ..event(EventKind::Block, block, executed)
+        })
     }
 
     fn with_details(

@@ -134,6 +134,12 @@ pub fn render(facts: &Facts<'_>) -> String {
     let version = env!("CARGO_PKG_VERSION");
     let labels = [("version", version), ("institution", &facts.institution), ("chain", &facts.chain)];
     page.sample(&labels, 1.0);
+    page.family(
+        "signature_backend_info",
+        MetricType::GAUGE,
+        "Always 1; the label names the code that verifies batches of signatures.",
+    );
+    page.sample(&[("backend", syndic_types::signature::backend::current().name())], 1.0);
     chain(&mut page, facts);
     agreement(&mut page, facts);
     page.gauge(

@@ -15,6 +15,7 @@ use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::Instruction;
 use syndic_types::protocol::PROTOCOL_NEWEST;
 use syndic_types::signature::PublicKey;
+use syndic_types::signature::backend::{self, Backend};
 
 /// Inspect evidence of misbehaviour by validators and nodes
 #[derive(Debug, Subcommand)]
@@ -75,6 +76,8 @@ async fn check(global: &GlobalArguments, file: &Path, node_key: Option<String>) 
     let key: Option<PublicKey> = key.map(|key| parse("node key", &key)).transpose()?;
     let nothing =
         |why: String| Failure::new(Exit::Refused, format!("the file is not evidence against {author}: {why}"));
+    // Evidence is checked independently of the code that the validators run. Every processor supports dalek.
+    let _ = backend::select(Backend::Dalek);
     let fault = match batch.verify_in(chain, protocol, |_| key) {
         Ok(_) => return Err(nothing("the batch is valid".to_owned())),
         Err(invalid) if !invalid.accuses_author() => {

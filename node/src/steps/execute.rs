@@ -295,6 +295,7 @@ impl Executor {
         let tallies = &self.board.tallies;
         let applied =
             effects.receipts.iter().filter(|receipt| matches!(receipt.outcome, Outcome::Applied { .. })).count();
+        self.board.post_counts(block.height, effects.receipts.len(), applied);
         add(&tallies.blocks_executed, 1);
         add(&tallies.transactions_applied, applied as u64);
         add(&tallies.transactions_refused, (effects.receipts.len() - applied) as u64);

@@ -5,6 +5,7 @@ mod indexes;
 mod key_cache;
 mod member_urls;
 pub(crate) mod secrets;
+mod signature_backend;
 mod standby;
 
 pub mod gateways;
@@ -23,6 +24,7 @@ const CHECKS: &[Check] = &[
     indexes::check,
     key_cache::check,
     secrets::check,
+    signature_backend::check,
     standby::check,
     gateways::check,
     member_urls::check,

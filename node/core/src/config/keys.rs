@@ -328,6 +328,11 @@ pub const KEYS: &[Key] = &[
         meaning: "memory for finding used order keys and idempotency keys in MiB; beyond it, lookups read the disk",
     },
     Key {
+        name: "signature_backend",
+        default: Some("auto"),
+        meaning: "code that verifies batches of signatures: `auto` takes the fastest of `ifma`, `avx512` and `avx2` that the processor supports; `dalek` switches them off",
+    },
+    Key {
         name: "clock_jumps",
         default: Some("ignore"),
         meaning: "handling of system clock jumps of more than 5 seconds: `ignore` accepts a jump only if it matches \

@@ -123,6 +123,7 @@ impl Monitor {
         found.extend(shared.board.access_warnings());
         found.extend(shared.damage().map(|text| ("damage".to_owned(), text)));
         found.extend(shared.board.backfill.recent_failure().map(|text| ("history".to_owned(), text)));
+        warnings::of_signatures(&mut found);
         warnings::of_clock(&shared, now, &mut found);
         let upstreams = shared.board.machines().upstreams;
         if upstreams.is_empty() {

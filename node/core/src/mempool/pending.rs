@@ -1,6 +1,7 @@
 //! The transactions that this node has accepted but not executed yet. Resubmitting one succeeds without queueing it
 //! again.
 
+use foldhash::fast::RandomState;
 use std::collections::HashMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use syndic_types::numbers::{Epoch, Timestamp};
@@ -12,10 +13,10 @@ const PENDING_MAX: usize = 200_000;
 
 /// The pending transaction ids, each with its `valid_until` and the epoch in which it was accepted.
 #[derive(Default)]
-pub struct Pending(Mutex<HashMap<TransactionId, (Timestamp, Epoch)>>, Notify);
+pub struct Pending(Mutex<HashMap<TransactionId, (Timestamp, Epoch), RandomState>>, Notify);
 
 impl Pending {
-    fn lock(&self) -> MutexGuard<'_, HashMap<TransactionId, (Timestamp, Epoch)>> {
+    fn lock(&self) -> MutexGuard<'_, HashMap<TransactionId, (Timestamp, Epoch), RandomState>> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 

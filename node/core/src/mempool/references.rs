@@ -5,6 +5,7 @@
 //!   batches, or executed in the hour before it started, and remembers at least the last [`REMEMBERED_MIN`].
 //! - A reference is free again once its transaction was refused or has expired.
 
+use foldhash::fast::RandomState;
 use std::collections::HashMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use syndic_storage::{BatchStore, ChainStore, StorageError};
@@ -29,18 +30,18 @@ pub struct Holder {
 
 /// Recent references, in a newer and an older generation.
 #[derive(Default)]
-pub struct References(Mutex<[HashMap<Key, Holder>; 2]>);
+pub struct References(Mutex<[HashMap<Key, Holder, RandomState>; 2]>);
 
 /// The lookup key: a hash of reference and signers. `None` for the all-zero reference, which means "no reference".
 fn key_of(content: &Transaction) -> Option<Key> {
     if content.reference == [0; 16] {
         return None;
     }
-    let digest = hash::hash_of(Context::Document, &(content.reference, content.signers.clone()));
+    let digest = hash::hash_of(Context::Document, &(content.reference, &content.signers));
     digest.as_bytes().first_chunk().copied()
 }
 
-fn insert([newer, older]: &mut [HashMap<Key, Holder>; 2], key: Key, holder: Holder) {
+fn insert([newer, older]: &mut [HashMap<Key, Holder, RandomState>; 2], key: Key, holder: Holder) {
     if newer.len() >= REMEMBERED_MIN {
         std::mem::swap(newer, older);
         newer.clear();
@@ -67,7 +68,7 @@ impl Holder {
 }
 
 impl References {
-    fn lock(&self) -> MutexGuard<'_, [HashMap<Key, Holder>; 2]> {
+    fn lock(&self) -> MutexGuard<'_, [HashMap<Key, Holder, RandomState>; 2]> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 

@@ -356,11 +356,9 @@ impl Submitter {
             None => {
                 // `verify_all` returns one result for each transaction that decoded.
                 let transaction = verified.next().ok_or(SubmitError::Unreadable)??;
-                self.take(&transaction, &mut taken).inspect_err(|error| {
-                    if error.is_transient() {
-                        refused.push((place, transaction.clone()));
-                    }
-                })
+                let (verdict, again) = self.take(transaction, &mut taken);
+                refused.extend(again.map(|transaction| (place, transaction)));
+                verdict
             }
         };
         let verdicts = malformed.into_iter().enumerate().map(judge).collect();
@@ -394,16 +392,14 @@ impl Submitter {
             let this = self.clone();
             let work = tokio::task::spawn_blocking(move || {
                 let mut taken = Vec::new();
-                let judge = |(place, transaction)| (place, this.take(&transaction, &mut taken), transaction);
+                let judge = |(place, transaction)| (place, this.take(transaction, &mut taken));
                 let judged = refused.into_iter().map(judge).collect::<Vec<_>>();
                 queue(taken);
                 judged
             });
             refused = Vec::new();
-            for (place, verdict, transaction) in work.await.unwrap_or_default() {
-                if verdict.as_ref().is_err_and(SubmitError::is_transient) {
-                    refused.push((place, transaction));
-                }
+            for (place, (verdict, again)) in work.await.unwrap_or_default() {
+                refused.extend(again.map(|transaction| (place, transaction)));
                 if let Some(known) = verdicts.get_mut(place) {
                     *known = verdict;
                 }
@@ -423,8 +419,28 @@ impl Submitter {
         }
     }
 
-    /// Runs the admission checks on one transaction. If it passes, reserves a queue slot and adds it to `taken`.
-    fn take<'q>(&'q self, transaction: &Verified<IdentifiedTransaction>, taken: &mut Vec<Taken<'q>>) -> Verdict {
+    /// Checks a transaction, and adds it to `taken` if it has to be queued. Gives it back after a transient refusal.
+    fn take<'q>(
+        &'q self,
+        transaction: Verified<IdentifiedTransaction>,
+        taken: &mut Vec<Taken<'q>>,
+    ) -> (Verdict, Option<Verified<IdentifiedTransaction>>) {
+        match self.admit(&transaction) {
+            Ok(slot) => {
+                let (id, bytes) = (transaction.id, encoded_length(&transaction.signed));
+                taken.extend(slot.map(|slot| (slot, Waiting { transaction, bytes })));
+                (Ok(id), None)
+            }
+            Err(error) if error.is_transient() => (Err(error), Some(transaction)),
+            Err(error) => (Err(error), None),
+        }
+    }
+
+    /// Runs the admission checks. Reserves a queue slot, unless the transaction is pending or this node is a replica.
+    fn admit(
+        &self,
+        transaction: &Verified<IdentifiedTransaction>,
+    ) -> Result<Option<mpsc::Permit<'_, Waiting>>, SubmitError> {
         let (id, content) = (transaction.id, &transaction.signed.content);
         // Suspension applies from the block that decides it, not from the next epoch. This precedes the pending check:
         // a pending transaction may never be ordered now, so a client that resubmits it must also try another node.
@@ -435,7 +451,7 @@ impl Submitter {
         // Nodes of earlier releases would penalise a peer that relays a batch with an instruction of a later protocol.
         content.check_protocol(epoch.terms.parameters.protocol)?;
         if self.pending.contains(&id, epoch.terms.epoch()) {
-            return Ok(id);
+            return Ok(None);
         }
         // A replica leaves the checks of its batches and its queue to the upstream.
         let seals = self.forwarding.is_none();
@@ -482,10 +498,8 @@ impl Submitter {
         }
         judged.map_err(|error| open_items::with_open_items(error, content, store))?;
         if !seals {
-            return Ok(id);
+            return Ok(None);
         }
-        let bytes = encoded_length(&transaction.signed);
-        let waiting = Waiting { transaction: transaction.clone(), bytes };
         let Ok(place) = self.queue.try_reserve() else { return Err(SubmitError::QueueFull) };
         if let Some(first) = self.references.claim(id, content, store).map_err(|_| SubmitError::Unreadable)? {
             return Err(SubmitError::ReferenceReused(first));
@@ -494,8 +508,7 @@ impl Submitter {
         // the transaction and remove it from `pending`.
         add(&self.view.board.waiting_to_seal, 1);
         self.pending.add(id, content.valid_until, epoch.terms.epoch(), now);
-        taken.push((place, waiting));
-        Ok(id)
+        Ok(Some(place))
     }
 
     /// Whether the institution has used up its quota of transaction ids or, before protocol 3, of hourly state growth.

@@ -67,7 +67,9 @@ impl Waiters {
 
     /// Wakes the waiters of these transactions.
     pub fn wake<'a>(&self, transactions: impl Iterator<Item = &'a TransactionId>) {
-        if let Ok(mut table) = self.0.lock() {
+        if let Ok(mut table) = self.0.lock()
+            && table.count > 0
+        {
             for transaction in transactions {
                 let woken = table.by_transaction.remove(transaction).unwrap_or_default();
                 table.count -= woken.len();

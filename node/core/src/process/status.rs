@@ -148,6 +148,7 @@ pub struct StatusBoard {
     health: Mutex<Option<(Instant, Health)>>,
     progress: Mutex<Option<Progress>>,
     turns: Mutex<Option<(Epoch, Turns)>>,
+    counts: Mutex<BTreeMap<Height, (usize, usize)>>,
     peers: Mutex<BTreeMap<PublicKey, PeerReport>>,
     evidence: Mutex<Vec<Evidence>>,
     fault: Mutex<Option<Fault>>,
@@ -232,6 +233,24 @@ impl StatusBoard {
     /// An epoch's leader slot statistics; `None` until this process has executed a block of that epoch.
     pub fn turns(&self, epoch: Epoch) -> Option<Turns> {
         read(&self.turns).flatten().filter(|(of, _)| *of == epoch).map(|(_, turns)| turns)
+    }
+
+    /// Internal: records how many transactions a block executed, and how many of them it applied.
+    #[doc(hidden)]
+    pub fn post_counts(&self, height: Height, executed: usize, applied: usize) {
+        const BLOCKS_MAX: usize = 64;
+        write(&self.counts, |counts| {
+            counts.insert(height, (executed, applied));
+            if counts.len() > BLOCKS_MAX {
+                counts.pop_first();
+            }
+        });
+    }
+
+    /// Internal: those two numbers, for one of the newest blocks.
+    #[doc(hidden)]
+    pub fn counts(&self, height: Height) -> Option<(usize, usize)> {
+        self.counts.lock().ok()?.get(&height).copied()
     }
 
     /// Records a peer's status. Only members' nodes are peers, which bounds the map.

@@ -36,6 +36,16 @@ pub(super) fn of_clock(shared: &NodeContext, now: Timestamp, warnings: &mut Warn
     }
 }
 
+pub(super) fn of_signatures(warnings: &mut Warnings) {
+    if let Some(backend) = syndic_types::signature::backend::disabled() {
+        let text = format!(
+            "the signature backend {backend} gave a wrong result, so this node now uses dalek: set `signature_backend` to \
+             dalek, test the machine's processor and memory, and report it as SECURITY.md describes"
+        );
+        warnings.insert("signature backend".to_owned(), text);
+    }
+}
+
 /// Beyond the tolerated milliseconds a validator loses its leader slots.
 fn of_offset(ahead: i64, tolerated: u64) -> Option<String> {
     (ahead.unsigned_abs() > tolerated).then(|| {
