@@ -18,6 +18,10 @@ use tokio::sync::{Semaphore, mpsc};
 
 /// The most requests served at once, so that their reads do not starve the vote journal's writes.
 const ANSWERS_MAX: usize = 4;
+/// The same for snapshot parts. They have their own queue, because one may take seconds, and consensus needs the others.
+const PART_ANSWERS_MAX: usize = 2;
+/// The most requests for snapshot parts that wait: those of ten joining nodes.
+const PART_REQUESTS_QUEUED_MAX: usize = 64;
 /// The most bytes of batches in one response. The peer requests the remainder again.
 const BATCHES_BYTES_MAX: usize = ANSWER_BYTES_MAX - 1024 * 1024;
 /// The most bytes in a response with several snapshot parts, which bounds the loss if the connection drops.
@@ -28,19 +32,67 @@ pub type OpenBlocks = Arc<std::sync::Mutex<std::collections::BTreeMap<Digest, Bl
 
 /// Serves requests until the network shuts down.
 pub async fn requests(shared: Arc<NodeContext>, open: OpenBlocks, mut incoming: mpsc::Receiver<InboundRequest>) {
-    let permits = Arc::new(Semaphore::new(ANSWERS_MAX));
-    while let Some(InboundRequest { token, request, .. }) = incoming.recv().await {
-        let Ok(permit) = permits.clone().acquire_owned().await else { return };
-        let (shared, open) = (shared.clone(), open.clone());
-        tokio::task::spawn_blocking(move || {
-            let _permit = permit;
-            match answer(&shared, &open, request) {
-                // If the response is lost, the requester tries another peer.
-                Ok(response) => drop(shared.network.respond(token, &response)),
-                Err(error) => tracing::warn!("failed to answer a peer's request: {error}"),
+    let (queue, mut queued) = mpsc::channel(PART_REQUESTS_QUEUED_MAX);
+    let (shared, open) = (&shared, &open);
+    let others = async move {
+        let permits = Arc::new(Semaphore::new(ANSWERS_MAX));
+        while let Some(inbound) = incoming.recv().await {
+            if matches!(inbound.request, Request::SnapshotParts { .. }) && inbound.request != PROBE {
+                // If the queue is full, the requester learns that there is no answer, and asks again.
+                drop(queue.try_send(inbound));
+            } else {
+                spawn_answer(shared, open, &permits, inbound).await;
             }
-        });
+        }
+    };
+    let parts = async move {
+        let permits = Arc::new(Semaphore::new(PART_ANSWERS_MAX));
+        while let Some(inbound) = queued.recv().await {
+            spawn_answer(shared, open, &permits, inbound).await;
+        }
+    };
+    tokio::select! {
+        biased;
+        () = others => {}
+        () = parts => {}
     }
+}
+
+/// Waits for a permit, and answers in the background.
+async fn spawn_answer(shared: &Arc<NodeContext>, open: &OpenBlocks, permits: &Arc<Semaphore>, inbound: InboundRequest) {
+    let InboundRequest { token, request, .. } = inbound;
+    let Ok(permit) = Arc::clone(permits).acquire_owned().await else { return };
+    let (shared, open) = (Arc::clone(shared), Arc::clone(open));
+    tokio::task::spawn_blocking(move || {
+        let _permit = permit;
+        match answer(&shared, &open, request) {
+            // If the response is lost, the requester tries another peer.
+            Ok(response) => drop(shared.network.respond(token, &response)),
+            Err(error) => tracing::warn!("failed to answer a peer's request: {error}"),
+        }
+    });
+}
+
+/// The first parts that fit into one response.
+fn fitting_parts(
+    available: impl Iterator<Item = Result<Vec<u8>, StorageError>>,
+) -> Result<Vec<Bytes<PART_BYTES_MAX>>, StorageError> {
+    let (mut parts, mut bytes) = (Vec::new(), 0);
+    for part in available.take(ASKED_PARTS_MAX) {
+        let part = part?;
+        let length = part.len();
+        bytes += length;
+        if bytes > PARTS_BYTES_MAX && !parts.is_empty() {
+            break;
+        }
+        let Ok(part) = Bytes::<PART_BYTES_MAX>::try_from(part) else { break };
+        parts.push(part);
+        // Consecutive parts have similar sizes, so the next would be encoded only to be discarded.
+        if bytes + length > PARTS_BYTES_MAX {
+            break;
+        }
+    }
+    Ok(parts)
 }
 
 fn answer(shared: &NodeContext, open: &OpenBlocks, request: Request) -> Result<Response, StorageError> {
@@ -77,17 +129,8 @@ fn answer(shared: &NodeContext, open: &OpenBlocks, request: Request) -> Result<R
         }
         Request::Snapshot => Ok(Response::Snapshot(shared.snapshots.newest(&shared.store)?.map(Box::new))),
         Request::SnapshotParts { height, first, count } => {
-            let mut parts: Vec<Bytes<PART_BYTES_MAX>> = Vec::new();
-            let mut bytes = 0;
-            for number in (first..first.saturating_add(count)).take(ASKED_PARTS_MAX) {
-                let Some(part) = shared.snapshots.part(height, number)? else { break };
-                bytes += part.len();
-                if bytes > PARTS_BYTES_MAX && !parts.is_empty() {
-                    break;
-                }
-                let Ok(part) = Bytes::try_from(part) else { break };
-                parts.push(part);
-            }
+            let numbers = first..first.saturating_add(count);
+            let parts = fitting_parts(numbers.map_while(|number| shared.snapshots.part(height, number).transpose()))?;
             Ok(Response::SnapshotParts(List::try_from(parts).unwrap_or_default()))
         }
         Request::Attested { from } => Ok(Response::Attested(shared.store.attested_from(from)?)),
@@ -101,6 +144,24 @@ fn answer(shared: &NodeContext, open: &OpenBlocks, request: Request) -> Result<R
         Request::State { height, key } => {
             let (head, proof) = shared.store.prove(&key)?;
             Ok(Response::Statement((head.height == height).then(|| Box::new(Statement::State(proof)))))
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn parts_of_equal_size_are_encoded_only_if_they_are_sent() {
+        for (length, expected) in [(PARTS_BYTES_MAX + 1, 1), (PARTS_BYTES_MAX / 3, 3), (1, ASKED_PARTS_MAX)] {
+            let mut encoded = 0;
+            let available = std::iter::repeat_with(|| {
+                encoded += 1;
+                Ok(vec![0; length])
+            });
+            let sent = fitting_parts(available).unwrap().len();
+            assert_eq!((sent, encoded), (expected, expected));
         }
     }
 }
