@@ -44,6 +44,7 @@ pub(crate) async fn watch(shared: Arc<NodeContext>, journal: PathBuf, stopper: S
         let (looking, journal) = (shared.clone(), journal.clone());
         if !shared.board.is_resting() {
             let looked = tokio::task::spawn_blocking(move || {
+                looking.snapshots.make_room();
                 check_room(&looking.data).and_then(|()| journal.as_deref().map_or(Ok(()), check_room))
             })
             .await;
@@ -77,6 +78,7 @@ pub(crate) fn check_room(data: &Path) -> Result<(), StorageError> {
 }
 
 fn serves_again(shared: &NodeContext, journal: Option<&Path>) -> bool {
+    shared.snapshots.make_room();
     let logs = |usage: Result<syndic_storage::DiskUsage, StorageError>| usage.map_or(0, |usage| usage.log_bytes);
     let needed =
         ROOM_BYTES.saturating_add(logs(shared.store.disk_usage())).saturating_add(logs(shared.batches.disk_usage()));

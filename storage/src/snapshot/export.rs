@@ -79,6 +79,11 @@ impl SnapshotFiles {
         }
     }
 
+    /// Whether it has hard links to the chain's files. Its disk usage then grows as compaction replaces them.
+    pub const fn is_linked(&self) -> bool {
+        self.keys.is_some()
+    }
+
     fn write_manifest(&self) -> Result<(), StorageError> {
         let both = (0u16..).zip(&self.subtrees).zip(StateTree::new().subtrees());
         let subtrees = both.filter(|((_, root), empty)| *root != empty).map(|((number, root), _)| (number, *root));

@@ -219,6 +219,7 @@ fn a_snapshot_links_many_keys_and_serves_them_after_the_chain_has_dropped_them()
     store.close().unwrap();
     assert_eq!(generations(&own), [""; 0]);
     let files = store.exported(&path, height).unwrap().unwrap();
+    assert!(files.is_linked());
     let out_of_order = part(&written, first + 1);
     adopt(&joined, &genesis, &described(&store, &genesis, &files), |number| part(&files, number)).unwrap();
     assert_eq!(part(&files, first + 1), out_of_order);

@@ -23,7 +23,7 @@ use tokio::time::Instant;
 
 /// Where they lie in a data directory.
 const SNAPSHOTS: &str = "snapshots";
-const KEPT: usize = 2;
+pub(crate) const KEPT: usize = 2;
 /// What stays free on the disk beside a snapshot, in bytes.
 const FREE_MIN: u64 = 1024 * 1024 * 1024;
 /// What the way from the genesis may have, in encoded bytes: a snapshot without its parts is one answer, of which most of the
@@ -126,6 +126,26 @@ impl Snapshots {
         let _ = writing.map(JoinHandle::join);
     }
 
+    fn has_room(&self) -> std::io::Result<bool> {
+        free_bytes(self.directory.parent().unwrap_or(&self.directory)).map(|free| free > FREE_MIN)
+    }
+
+    /// Deletes the oldest linked snapshot if disk space is low. Call it regularly: such a snapshot grows after it is written.
+    pub fn make_room(&self) {
+        if self.has_room().unwrap_or(true) {
+            return;
+        }
+        let oldest = {
+            let mut taken = lock(&self.taken);
+            let Some(place) = taken.iter().position(|files| files.is_linked()) else { return };
+            taken.remove(place)
+        };
+        match oldest.delete() {
+            Ok(()) => tracing::warn!(height = oldest.head.height.get(), "deleted a snapshot: disk space is low"),
+            Err(error) => tracing::warn!("failed to delete a snapshot: {error}"),
+        }
+    }
+
     fn write(&self, store: &ChainStore, is_held: impl FnOnce()) -> Result<Arc<SnapshotFiles>, StorageError> {
         let oldest = {
             let mut taken = lock(&self.taken);
@@ -133,10 +153,7 @@ impl Snapshots {
         };
         oldest.map_or(Ok(()), |files| files.delete())?;
         let directory = self.directory.join(store.head().height.to_string());
-        let goes_on = || {
-            !self.is_ending()
-                && free_bytes(self.directory.parent().unwrap_or(&self.directory)).is_ok_and(|free| free > FREE_MIN)
-        };
+        let goes_on = || !self.is_ending() && self.has_room().unwrap_or(false);
         match store.export(&directory, is_held, goes_on) {
             Ok(files) => {
                 let files = Arc::new(files);
