@@ -6,7 +6,8 @@ use crate::access::caller::Caller;
 use crate::query::Api;
 use axum::Json;
 use axum::extract::State;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+use std::os::unix::fs::MetadataExt;
 use std::path::Path;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
@@ -262,8 +263,11 @@ impl Api {
             if let Ok(journal) = DiskUsage::of_journal(&directory) {
                 parts.extend(disk_parts("journal", &journal));
             }
+            // Snapshots have hard links to the chain's files, which are counted above.
+            let mut counted = BTreeSet::new();
+            directory_bytes(&api.shared.data.join("chain"), &mut counted);
             for name in ["search", "snapshots", "backfill"] {
-                let bytes = Whole(directory_bytes(&api.shared.data.join(name)));
+                let bytes = Whole(directory_bytes(&api.shared.data.join(name), &mut counted));
                 parts.push(DiskPart { part: name.to_owned(), bytes });
             }
             if let Ok(mut cached) = api.disk.0.lock() {
@@ -275,10 +279,12 @@ impl Api {
     }
 }
 
-/// The size of all files below a directory. Files that vanish meanwhile do not count, and links are not followed.
-fn directory_bytes(directory: &Path) -> u64 {
+/// The size of all files below a directory. Files that vanish meanwhile do not count, and symbolic links are not followed.
+/// `counted` has the device and inode of each file with several hard links, so that it counts once.
+fn directory_bytes(directory: &Path, counted: &mut BTreeSet<(u64, u64)>) -> u64 {
     let size = |entry: std::fs::DirEntry| match entry.metadata() {
-        Ok(found) if found.is_dir() => directory_bytes(&entry.path()),
+        Ok(found) if found.is_dir() => directory_bytes(&entry.path(), counted),
+        Ok(found) if found.nlink() > 1 && !counted.insert((found.dev(), found.ino())) => 0,
         Ok(found) => found.len(),
         Err(_) => 0,
     };
@@ -297,4 +303,26 @@ fn disk_parts(store: &str, usage: &DiskUsage) -> Vec<DiskPart> {
 /// Bytes that a process without privileges may still write beside the data; none if the system does not say.
 fn disk_free(shared: &NodeContext) -> Option<Whole> {
     free_space::free_bytes(&shared.data).ok().map(Whole)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_file_with_several_hard_links_counts_once() {
+        let (chain, snapshots) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
+        let table = chain.path().join("table");
+        std::fs::write(&table, "12345").unwrap();
+        for name in ["older", "newer"] {
+            std::fs::hard_link(&table, snapshots.path().join(name)).unwrap();
+        }
+        let sizes = || {
+            let mut counted = BTreeSet::new();
+            [chain.path(), snapshots.path()].map(|path| directory_bytes(path, &mut counted))
+        };
+        assert_eq!(sizes(), [5, 0]);
+        std::fs::remove_file(table).unwrap();
+        assert_eq!(sizes(), [0, 5]);
+    }
 }
