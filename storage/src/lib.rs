@@ -43,6 +43,8 @@ pub use chain::view::{StatePrefix, StateSnapshot, StateView};
 pub use engine::error::StorageError;
 #[doc(hidden)]
 pub use engine::options::OPEN_FILES_WANTED;
+#[doc(hidden)]
+pub use engine::options::SNAPSHOT_FILES_MAX;
 pub use engine::options::{LOGS_BYTES_MAX, OPEN_FILES_MAX};
 pub use engine::table::{DiskUsage, TableUsage};
 pub use inspection::InspectedBlock;

@@ -94,6 +94,8 @@ pub const OPEN_FILES_WANTED: u64 = 4 * CHAIN_FILES_WANTED as u64;
 const BATCHES_FILES_MAX: i32 = 96;
 /// The same for the journal.
 const JOURNAL_FILES_MAX: i32 = 32;
+/// The open files of a snapshot that serves linked keys. Internal to Syndic's crates.
+pub const SNAPSHOT_FILES_MAX: u64 = JOURNAL_FILES_MAX as u64;
 /// The segments of the state tree's pages.
 const TREE_FILES_MAX: i32 = 96;
 

@@ -1,7 +1,8 @@
 //! Files and connections that this process may have open: the limit is checked at the start, so that one that is too low
 //! shows then, and not under load.
 
-use syndic_storage::{OPEN_FILES_MAX, OPEN_FILES_WANTED};
+use crate::chain::snapshots;
+use syndic_storage::{OPEN_FILES_MAX, OPEN_FILES_WANTED, SNAPSHOT_FILES_MAX};
 
 /// Connections of other nodes in their handshake, and the most with each peer: the bounds of the network.
 const HANDSHAKES_MAX: u64 = 256;
@@ -22,7 +23,8 @@ pub struct LimitTooLow {
 
 /// How many may be open at a time.
 const fn needed(api_handles: u64, peers: u64) -> u64 {
-    OPEN_FILES_MAX + api_handles + HANDSHAKES_MAX + CONNECTIONS_PER_PEER_MAX * peers + OTHERS_MAX
+    let storage = OPEN_FILES_MAX + snapshots::KEPT as u64 * SNAPSHOT_FILES_MAX;
+    storage + api_handles + HANDSHAKES_MAX + CONNECTIONS_PER_PEER_MAX * peers + OTHERS_MAX
 }
 
 /// Raises this process's own limit as far as is needed and permitted.
