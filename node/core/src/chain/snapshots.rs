@@ -6,6 +6,7 @@
 //! - none is written, and nothing is left of one that was begun, where the disk has little room: votes come first.
 
 use crate::chain::epoch_proofs;
+use crate::process::fd_limit::SNAPSHOTS_MAX;
 use crate::process::free_space::free_bytes;
 use std::fs::DirEntry;
 use std::path::{Path, PathBuf};
@@ -23,7 +24,6 @@ use tokio::time::Instant;
 
 /// Where they lie in a data directory.
 const SNAPSHOTS: &str = "snapshots";
-pub(crate) const KEPT: usize = 2;
 /// What stays free on the disk beside a snapshot, in bytes.
 const FREE_MIN: u64 = 1024 * 1024 * 1024;
 /// What the way from the genesis may have, in encoded bytes: a snapshot without its parts is one answer, of which most of the
@@ -64,7 +64,7 @@ impl Snapshots {
         let mut taken = Vec::new();
         let mut has_attested = false;
         for (height, path) in listed(data).into_iter().rev() {
-            let wanted = height.filter(|_| !has_attested && taken.len() < KEPT && !every.is_zero());
+            let wanted = height.filter(|_| !has_attested && taken.len() < SNAPSHOTS_MAX && !every.is_zero());
             // One that can't be read serves nobody either.
             if let Some(files) = wanted.and_then(|height| store.exported(&path, height).ok()?) {
                 has_attested = matches!(store.attested(files.head.height), Ok(Some(_)));
@@ -149,7 +149,7 @@ impl Snapshots {
     fn write(&self, store: &ChainStore, is_held: impl FnOnce()) -> Result<Arc<SnapshotFiles>, StorageError> {
         let oldest = {
             let mut taken = lock(&self.taken);
-            (taken.len() >= KEPT).then(|| taken.remove(0))
+            (taken.len() >= SNAPSHOTS_MAX).then(|| taken.remove(0))
         };
         oldest.map_or(Ok(()), |files| files.delete())?;
         let directory = self.directory.join(store.head().height.to_string());

@@ -1,7 +1,6 @@
 //! Files and connections that this process may have open: the limit is checked at the start, so that one that is too low
 //! shows then, and not under load.
 
-use crate::chain::snapshots;
 use syndic_storage::{OPEN_FILES_MAX, OPEN_FILES_WANTED, SNAPSHOT_FILES_MAX};
 
 /// Connections of other nodes in their handshake, and the most with each peer: the bounds of the network.
@@ -9,6 +8,8 @@ const HANDSHAKES_MAX: u64 = 256;
 const CONNECTIONS_PER_PEER_MAX: u64 = 4;
 /// The standard streams, the runtime's own, the listeners, the mark of the vote journal, directories that are listed.
 const OTHERS_MAX: u64 = 64;
+/// The snapshots that a node keeps, and so may have open.
+pub(crate) const SNAPSHOTS_MAX: usize = 2;
 
 /// Why the node does not start.
 #[derive(Debug, thiserror::Error)]
@@ -23,7 +24,7 @@ pub struct LimitTooLow {
 
 /// How many may be open at a time.
 const fn needed(api_handles: u64, peers: u64) -> u64 {
-    let storage = OPEN_FILES_MAX + snapshots::KEPT as u64 * SNAPSHOT_FILES_MAX;
+    let storage = OPEN_FILES_MAX + SNAPSHOTS_MAX as u64 * SNAPSHOT_FILES_MAX;
     storage + api_handles + HANDSHAKES_MAX + CONNECTIONS_PER_PEER_MAX * peers + OTHERS_MAX
 }
 
