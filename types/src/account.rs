@@ -9,7 +9,7 @@ use crate::signature::{PublicKey, UnusableKey};
 use bincode::de::Decoder;
 use bincode::enc::Encoder;
 use std::collections::BTreeSet;
-use std::fmt;
+use std::fmt::{self, Write};
 
 /// The most digits of an account number.
 pub const NUMBER_DIGITS_MAX: usize = 20;
@@ -121,8 +121,13 @@ impl Schema for AccountNumber {
 impl AccountId {
     /// The two check digits, 02 to 98.
     pub fn check_digits(&self) -> String {
-        let remainder = mod_97(&format!("{}{}00", self.number, self.institution)).unwrap_or_default();
-        format!("{:02}", 98u32.saturating_sub(remainder))
+        format!("{:02}", self.check_number())
+    }
+
+    fn check_number(&self) -> u32 {
+        let remainder =
+            [self.institution.as_str(), "00"].into_iter().try_fold((self.number.0 % 97) as u32, continue_mod_97);
+        98u32.saturating_sub(remainder.unwrap_or_default())
     }
 }
 
@@ -130,7 +135,11 @@ impl AccountId {
 /// to 35. An IBAN, with its first four characters moved to the end, gives 1. `None` if another character
 /// occurs.
 pub fn mod_97(text: &str) -> Option<u32> {
-    text.chars().try_fold(0u32, |remainder, character| {
+    continue_mod_97(0, text)
+}
+
+fn continue_mod_97(remainder: u32, text: &str) -> Option<u32> {
+    text.chars().try_fold(remainder, |remainder, character| {
         let value = character.to_digit(36).filter(|_| !character.is_ascii_lowercase())?;
         let shift = if value < 10 { 10 } else { 100 };
         remainder.checked_mul(shift)?.checked_add(value)?.checked_rem(97)
@@ -139,7 +148,9 @@ pub fn mod_97(text: &str) -> Option<u32> {
 
 impl fmt::Display for AccountId {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        formatter.pad(&format!("{}{}-{}", self.institution, self.check_digits(), self.number))
+        let mut text = String::with_capacity(32);
+        write!(text, "{}{:02}-{}", self.institution, self.check_number(), self.number)?;
+        formatter.pad(&text)
     }
 }
 

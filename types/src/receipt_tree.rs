@@ -22,7 +22,9 @@ fn split_point(count: usize) -> usize {
 /// Pairing neighbours level by level, while an odd last node moves up unchanged, gives the tree of [`split_point`].
 fn tree_root(leaves: &[Digest]) -> Digest {
     let (pairs @ [_, ..], odd) = leaves.as_chunks() else { return leaves.first().copied().unwrap_or(Digest::ZERO) };
-    let mut parents = hash::hash_of_each(Context::ReceiptNode, pairs.iter().map(|[left, right]| (left, right)));
+    let pairs: Vec<_> = pairs.iter().map(|[left, right]| [*left.as_bytes(), *right.as_bytes()]).collect();
+    let mut parents =
+        Vec::from_iter(hash::mode(Context::ReceiptNode).hash_pairs(&[], &pairs).into_iter().map(Digest::from_bytes));
     parents.extend(odd);
     tree_root(&parents)
 }

@@ -319,6 +319,14 @@ impl SignedTransaction {
     }
 }
 
+/// Internal: whether the Ed25519 signatures of some transactions with these ids are valid according to dalek. An audit thus does
+/// not depend on the backend that accepted them.
+#[doc(hidden)]
+pub fn audit_signatures(transactions: &[SignedTransaction], ids: &[TransactionId]) -> bool {
+    let all: Vec<_> = transactions.iter().zip(ids).flat_map(|(signed, id)| claims(signed, id)).collect();
+    signature::verify_bulk_with_dalek(&all).is_ok()
+}
+
 /// Checks form and every signature of many transactions, those of Ed25519 in one bulk. The results are in the order
 /// of the transactions, each as [`SignedTransaction::verify`] would give it.
 pub fn verify_all(

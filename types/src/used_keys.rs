@@ -13,6 +13,7 @@ use crate::families::payment_order::{DAY_DIGEST_BYTES, Key, State, UsedKeys};
 use crate::hash::{self, Context, Digest};
 use crate::numbers::Timestamp;
 use crate::state::{KeyPrefix, StateKey, StateValue};
+use syndic_blake3::{EXTENDED_WORDS, interleaved};
 
 const DAY_MILLISECONDS: u64 = 24 * 60 * 60 * 1000;
 const LANES: usize = DAY_DIGEST_BYTES / 2;
@@ -93,6 +94,7 @@ pub fn key_day(value: &StateValue) -> Option<&UsedKeys> {
 pub struct KeySum {
     keys: u64,
     bytes: u64,
+    /// In pairs, which are in the order of [`interleaved`].
     lanes: Box<[u16; LANES]>,
 }
 
@@ -115,15 +117,19 @@ impl KeySum {
 
     /// Adds all entries of a stored commitment.
     pub fn add_day(&mut self, day: &UsedKeys) {
-        self.add_times(day.keys, day.length, &day.digest, 1);
+        let mut words = [[0; 4]; EXTENDED_WORDS];
+        for (index, stored) in day.digest.as_chunks().0.iter().enumerate() {
+            words.get_mut(interleaved(index)).into_iter().for_each(|word| *word = *stored);
+        }
+        self.add_times(day.keys, day.length, words.as_flattened(), 1);
     }
 
     #[inline(always)]
     fn add_entry(&mut self, key: &[u8], value: &[u8], times: i16) {
-        let mut element = [0; DAY_DIGEST_BYTES];
+        let mut element = [[0; 4]; DAY_DIGEST_BYTES / 4];
         let length = (key.len() as u64).to_le_bytes();
         hash::mode(Context::UsedKey).extend(&[&length, key, value].concat(), &mut element);
-        self.add_times(1, key.len().saturating_add(value.len()) as u64, &element, times);
+        self.add_times(1, key.len().saturating_add(value.len()) as u64, element.as_flattened(), times);
     }
 
     #[inline(always)]
@@ -138,7 +144,8 @@ impl KeySum {
 
     /// The state value that commits to these entries.
     pub fn to_value(&self) -> StateValue {
-        let digest: Vec<u8> = self.lanes.iter().flat_map(|lane| lane.to_le_bytes()).collect();
+        let pairs = (0..EXTENDED_WORDS).filter_map(|index| self.lanes.as_chunks::<2>().0.get(interleaved(index)));
+        let digest: Vec<u8> = pairs.flatten().flat_map(|lane| lane.to_le_bytes()).collect();
         let digest = Bytes::try_from(digest).unwrap_or_default();
         let day = UsedKeys { version: Version, keys: self.keys, length: self.bytes, digest };
         StateValue::PaymentOrder(Box::new(State::Day(day)))

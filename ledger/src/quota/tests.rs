@@ -120,7 +120,7 @@ fn a_long_value_counts_as_several_entries() {
     let keys: Vec<_> = (0..16).map(|number| WeightedKey { key: key(&number.to_string()), weight: 1 }).collect();
     account.keys = KeySet { keys: keys.try_into().unwrap(), ..account.keys };
     let long = StateValue::Account(account);
-    let added = |before, after| super::added(&[super::Touched { key: &key_of_account, before, after }]).1;
+    let added = |before, after| super::added([super::Touched { key: &key_of_account, before, after }].into_iter()).1;
     assert_eq!([added(None, Some(&short)), added(None, Some(&long)), added(Some(&short), Some(&long))], [1, 3, 2]);
     assert_eq!([added(Some(&long), Some(&short)), added(Some(&long), None)], [0, 0]);
 }

@@ -1,7 +1,7 @@
 //! `syndic-node verify`: whether what a node has is what was written, agreed on and executed.
 //!
 //! - every table of chain and batches is read whole: a changed bit anywhere is found, and its file named;
-//! - a chain that begins with the genesis is executed again, in a temporary store, and every root compared;
+//! - a chain that begins with the genesis is executed again, in a temporary store, and every root and Ed25519 signature checked;
 //! - of one that begins later all parts are compared with each other and with the validators to whom the genesis leads;
 //!   it is executed again from the oldest snapshot that the node has, and what could not be looked at is said.
 

@@ -1,6 +1,7 @@
 //! A filter of the [`KeyGroup`]s that have entries. It may report an empty group as present, but never the reverse.
 //!
-//! It is built from the state table at the start, and only grows until the next.
+//! It is built from the state table at the start, and only grows until the next. Like the absence of a used key, it
+//! trusts RocksDB's checksums. A node that has lost rows regardless computes another root than its peers, and stops.
 
 use crate::chain::write_buffer::Runs;
 use crate::engine::database::{Database, KeyRange};

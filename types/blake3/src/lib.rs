@@ -22,6 +22,16 @@ const DERIVE_KEY_MATERIAL: u8 = 64;
 /// Fewer messages are hashed faster one by one.
 const MESSAGES_MIN: usize = 3;
 
+/// The length of an extended output.
+pub const EXTENDED_WORDS: usize = 512;
+
+/// Where [`Mode::extend`] puts a word of the output. A sum of outputs needs to be put in order only once.
+#[inline]
+pub const fn interleaved(index: usize) -> usize {
+    let (block, word) = (index / 16, index % 16);
+    (block / LANES * 16 + word) * LANES + block % LANES
+}
+
 /// The plain hash, or key derivation under one context.
 #[derive(Debug, Clone, Copy)]
 #[non_exhaustive]
@@ -153,10 +163,12 @@ impl Mode {
         hashes
     }
 
-    /// Fills `bytes` with the extended output for a message.
-    pub fn extend(&self, message: &[u8], bytes: &mut [u8; 32 * BLOCK_LEN]) {
+    /// The first words of the extended output for a message, in the order in which the lanes produce them: see [`interleaved`].
+    pub fn extend(&self, message: &[u8], words: &mut [[u8; 4]; EXTENDED_WORDS]) {
         if message.len() > CHUNK_LEN {
-            return self.hasher().update(message).finalize_xof().fill(bytes);
+            let mut plain = [[0; 4]; EXTENDED_WORDS];
+            self.hasher().update(message).finalize_xof().fill(plain.as_flattened_mut());
+            return (0..EXTENDED_WORDS).for_each(|index| words[interleaved(index)] = plain[index]);
         }
         let LastBlock { chaining, block, length, flags } = self.last_block(message);
         let mut inputs = Inputs {
@@ -167,13 +179,9 @@ impl Mode {
             flags: [flags.into(); LANES],
         };
         let mut output = [[0; LANES]; 16];
-        for words in bytes.as_chunks_mut().0.as_chunks_mut::<{ 16 * LANES }>().0 {
+        for words in words.as_chunks_mut::<{ 16 * LANES }>().0 {
             compress(&inputs, &mut output);
-            for lane in 0..LANES {
-                for word in 0..16 {
-                    words[16 * lane + word] = output[word][lane].to_le_bytes();
-                }
-            }
+            words.iter_mut().zip(output.as_flattened()).for_each(|(bytes, word)| *bytes = word.to_le_bytes());
             inputs.counter = inputs.counter.map(|counter| counter.wrapping_add(LANES as u32));
         }
     }
@@ -204,10 +212,14 @@ mod tests {
                 assert!(pairs.iter().map(hash).eq(mode.hash_pairs(prefix, pairs)), "a prefix of {length} bytes");
             }
             for message in &ascending {
-                let [mut found, mut expected] = [[0; 2048]; 2];
+                let [mut found, mut expected] = [[[0; 4]; EXTENDED_WORDS]; 2];
                 mode.extend(message, &mut found);
-                library.clone().update(message).finalize_xof().fill(&mut expected);
-                assert!(found == expected, "{} bytes", message.len());
+                library.clone().update(message).finalize_xof().fill(expected.as_flattened_mut());
+                assert!(
+                    (0..EXTENDED_WORDS).map(|index| found[interleaved(index)]).eq(expected),
+                    "{} bytes",
+                    message.len()
+                );
             }
         }
     }

@@ -81,3 +81,24 @@ fn a_decoding_error_is_plain_text() {
     assert_eq!(error(&[0]), "not a valid encoding: format version 0, this software knows version 1");
     assert_eq!(error(&[1]), "not a valid encoding: the bytes end inside a value");
 }
+
+#[test]
+fn an_audit_refuses_a_signature_of_other_content() {
+    let keys = [SecretKey::from_seed(&[1; 32])];
+    let mut signed = [1, 2].map(|number| {
+        let (chain, instructions) = (ChainId(Digest::ZERO), List::new());
+        Transaction {
+            version: Version,
+            chain,
+            valid_until: Timestamp::MAX,
+            reference: [number; 16],
+            signers: signers_of(&keys),
+            instructions,
+        }
+        .sign(&keys)
+    });
+    let ids = signed.each_ref().map(|signed| signed.content.id());
+    assert!(audit_signatures(&signed, &ids));
+    signed[1].signatures = signed[0].signatures.clone();
+    assert!(!audit_signatures(&signed, &ids));
+}

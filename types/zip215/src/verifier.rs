@@ -43,7 +43,7 @@ pub fn on_disabled(report: fn(Backend)) {
     VERIFIER.report.get_or_init(|| report);
 }
 
-type Accepts = fn(Backend, &[Signed<'_>], Hasher) -> bool;
+pub(crate) type Accepts = fn(Backend, &[Signed<'_>], Hasher) -> bool;
 
 pub(crate) struct Verifier {
     /// [`Backend::accepts`], unless a test injects a fault.

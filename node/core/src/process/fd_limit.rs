@@ -24,8 +24,7 @@ pub struct LimitTooLow {
 
 /// How many may be open at a time.
 const fn needed(api_handles: u64, peers: u64) -> u64 {
-    let storage = OPEN_FILES_MAX + SNAPSHOTS_MAX as u64 * SNAPSHOT_FILES_MAX;
-    storage + api_handles + HANDSHAKES_MAX + CONNECTIONS_PER_PEER_MAX * peers + OTHERS_MAX
+    OPEN_FILES_MAX + api_handles + HANDSHAKES_MAX + CONNECTIONS_PER_PEER_MAX * peers + OTHERS_MAX
 }
 
 /// Raises this process's own limit as far as is needed and permitted.
@@ -37,7 +36,10 @@ pub fn prepare(api_handles: u64, peers: usize) -> Result<(), LimitTooLow> {
     let needed = needed(api_handles, peers as u64);
     let limits = getrlimit(Resource::Nofile);
     // A chain with many used keys is faster with more, but the node starts without them.
-    let wanted = needed.saturating_add(OPEN_FILES_WANTED).min(limits.maximum.unwrap_or(u64::MAX)).max(needed);
+    let wanted = needed
+        .saturating_add(OPEN_FILES_WANTED + SNAPSHOTS_MAX as u64 * SNAPSHOT_FILES_MAX)
+        .min(limits.maximum.unwrap_or(u64::MAX))
+        .max(needed);
     let raise = |limit| setrlimit(Resource::Nofile, Rlimit { current: Some(limit), maximum: limits.maximum });
     let allows = |limit: u64| limits.current.is_none_or(|current| current >= limit) || raise(limit).is_ok();
     if allows(wanted) || allows(needed) {

@@ -15,6 +15,7 @@ use syndic_types::hash::Digest;
 use syndic_types::numbers::Height;
 use syndic_types::recovery::SignedRecovery;
 use syndic_types::state::{StateKey, StateValue};
+use syndic_types::transaction::audit_signatures;
 
 /// The directory of the temporary store, which is deleted with this value. The lock on the chain keeps other processes out.
 pub(super) struct Scratch(pub(super) PathBuf);
@@ -86,6 +87,13 @@ impl Replay {
             return Err(stored.unreached(height, block.epoch));
         }
         let held = load(stored, block)?;
+        if let Some(batch) = held.iter().find(|held| !audit_signatures(&held.batch.content.transactions, &held.ids)) {
+            return Err(said(format!(
+                "block {height}: batch {} has a transaction with an invalid signature, which validators accepted; set \
+                 `signature_backend` to dalek, and tell the other members",
+                batch.digest
+            )));
+        }
         let borrowed: Vec<&CheckedBatch> = held.iter().collect();
         protocol::check(terms, stored.config.protocol).map_err(said)?;
         let effects =

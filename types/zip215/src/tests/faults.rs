@@ -2,14 +2,14 @@
 
 use super::honest;
 use crate::self_test::Example;
-use crate::verifier::Verifier;
+use crate::verifier::{Accepts, Verifier};
 use crate::{Backend, Signed};
 use blake3::Hasher;
 use std::cell::Cell;
 
 thread_local!(static COUNT: Cell<usize> = const { Cell::new(0) });
 
-fn verifier(accepts: fn(Backend, &[Signed<'_>], Hasher) -> bool) -> Verifier {
+fn verifier(accepts: Accepts) -> Verifier {
     let verifier = Verifier::new(accepts);
     verifier.select(Backend::Avx2);
     verifier
@@ -30,7 +30,7 @@ fn the_self_test_disables_a_backend_that_is_wrong_in_either_direction() {
 
 #[test]
 fn a_false_refusal_or_a_panic_changes_no_verdict_and_is_reported_once() {
-    let faults: [fn(Backend, &[Signed<'_>], Hasher) -> bool; 2] = [
+    let faults: [Accepts; 2] = [
         |backend, batch, hasher| batch.len() != 50 && backend.accepts(batch, hasher),
         |backend, batch, hasher| if batch.len() == 50 { panic!("injected") } else { backend.accepts(batch, hasher) },
     ];

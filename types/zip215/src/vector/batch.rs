@@ -13,9 +13,8 @@ static KEYS: KeyCache<[AddendRow; 2]> = KeyCache::new();
 
 vectorized!(
     pub(crate) fn accepts(batch: &[Signed<'_>], transcript: blake3::Hasher) -> bool {
-        Terms::of(batch, &factors(batch, transcript))
-            .and_then(|terms| weighted_sum(terms))
-            .is_some_and(|sum| has_small_order(sum))
+        let Some(terms) = Terms::of(batch, &factors(batch, transcript)) else { return false };
+        matches!(weighted_sum(terms), Some(sum) if has_small_order(sum))
     }
 
     /// `None` if a point is not on the curve.

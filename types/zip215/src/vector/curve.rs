@@ -4,7 +4,9 @@
 //! sections 3.1 and 3.3. They are complete, so they also hold for equal points and for those of small order.
 
 use super::LANES;
-use super::field::{Element, Wide, carried, constant, difference, is_zero, mul, mul_into, negative, product, square, sum, wide};
+use super::field::{
+    Element, Wide, carried, constant, difference, is_zero, mul, mul_into, negative, product, square, sum, wide,
+};
 use super::lanes::{and, store, zero_mask};
 
 const ZERO: [u64; 5] = [0; 5];

@@ -1,7 +1,7 @@
 //! Arithmetic modulo p = 2^255 - 19 in ten limbs of 26 and 25 bits in turn, for 32-bit multiplication.
 
-use std::hint::black_box;
 use super::lanes::{Vector, add, and, mul_32, or, shift_left, shift_right, splat};
+use std::hint::black_box;
 
 pub(super) const LIMBS: usize = 10;
 pub(super) type Limbs = [Vector; LIMBS];

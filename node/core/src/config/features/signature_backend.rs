@@ -16,7 +16,7 @@ impl Config {
             let names = Vec::from_iter(supported().map(Backend::name)).join(", ");
             self.bad_setting(
                 "signature_backend",
-                &format!("expected auto, or a backend that this processor supports: {names}"),
+                format!("expected auto, or a backend that this processor supports: {names}"),
             )
         })
     }
