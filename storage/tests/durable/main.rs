@@ -11,5 +11,6 @@ mod journal;
 mod large_state;
 mod lean;
 mod pruning;
+mod shortcuts;
 mod snapshots;
 mod used_keys;

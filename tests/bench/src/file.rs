@@ -48,14 +48,11 @@ pub fn pay(extent: &Extent, report: &mut Report) {
     let mut running = Running::start(4, ACCOUNTS, Payees::Everybody);
     let transfers_per_second = running.rate(extent.transfers, Payees::Everybody).per_second;
     let (network, accounts) = (&running.founded.network, &running.founded.accounts);
-    std::fs::write(network.path("layout.toml"), LAYOUT).unwrap();
-    write_keys(accounts, &network.path("keys"));
-    let payroll = |payer: u32| move |number: u32| (payer, 2 + number % (ACCOUNTS - 2));
 
     let used = meters::Used::by_all(&network.nodes).cpu_seconds;
-    let signed = pay_file(network, accounts, "signed", extent.orders, payroll(0));
+    let per_second = rate_of_one_payer(&running, extent.orders);
     let cpu = meters::Used::by_all(&network.nodes).cpu_seconds - used;
-    let per_second = f64::from(extent.orders) / signed.seconds;
+    let seconds = f64::from(extent.orders) / per_second;
 
     let first_many = pay_file(network, accounts, "ring", extent.orders, |number| {
         (2 + number % (ACCOUNTS - 2), 2 + (number + 2) % (ACCOUNTS - 2))
@@ -74,7 +71,7 @@ pub fn pay(extent: &Extent, report: &mut Report) {
         "file",
         json!({
             "orders": extent.orders,
-            "seconds": rounded(signed.seconds, 1),
+            "seconds": rounded(seconds, 1),
             "orders_per_second": per_second.round(),
             "transfers_per_second": transfers_per_second.round(),
             "ratio": rounded(per_second / transfers_per_second, 2),
@@ -86,12 +83,24 @@ pub fn pay(extent: &Extent, report: &mut Report) {
             "large": {
                 "orders": count,
                 "pay_seconds": rounded(large.seconds, 1),
-                "time_per_order_ratio": rounded(large.seconds / signed.seconds / f64::from(LARGE_FACTOR), 2),
+                "time_per_order_ratio": rounded(large.seconds / seconds / f64::from(LARGE_FACTOR), 2),
                 "reconcile_seconds": rounded(reconciled.seconds, 1),
                 "client_peak_rss_mb": large.peak_megabytes.max(reconciled.peak_megabytes),
             },
         }),
     );
+}
+
+fn payroll(payer: u32) -> impl Fn(u32) -> (u32, u32) {
+    move |number| (payer, 2 + number % (ACCOUNTS - 2))
+}
+
+/// Writes the layout and the keys, pays the network's first file, and gives its orders a second.
+pub(super) fn rate_of_one_payer(running: &Running, orders: u32) -> f64 {
+    let (network, accounts) = (&running.founded.network, &running.founded.accounts);
+    std::fs::write(network.path("layout.toml"), LAYOUT).unwrap();
+    write_keys(accounts, &network.path("keys"));
+    f64::from(orders) / pay_file(network, accounts, "signed", orders, payroll(0)).seconds
 }
 
 /// Writes and pays a file. `parties` gives the places of an order's payer and payee.

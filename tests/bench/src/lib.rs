@@ -13,6 +13,7 @@ pub mod file;
 pub mod goals;
 pub mod grpc;
 mod grpc_load;
+pub mod headline;
 pub mod interbank;
 pub mod join;
 pub mod lean;

@@ -13,7 +13,8 @@ use syndic_client::signer::{Signer, sign};
 use syndic_client::submission::{build, fresh_reference, valid_for};
 use syndic_types::account::AccountId;
 use syndic_types::codec;
-use syndic_types::instruction::{Instruction, Transfer, TransferAmount};
+use syndic_types::families::idempotency;
+use syndic_types::instruction::{Actor, Instruction, Transfer, TransferAmount};
 use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::signature::SecretKey;
 use syndic_types::transaction::{SignedTransaction, Transaction};
@@ -73,14 +74,21 @@ pub fn prepare(founded: &Founded, count: u32, payees: Payees, series: u32) -> Ve
     (0..count).into_par_iter().map(one).collect()
 }
 
-fn prepare_one(
-    founded: &Founded,
-    key: &SecretKey,
-    (from, to): (AccountId, AccountId),
-    reference: [u8; 16],
-    valid_until: Timestamp,
-) -> Prepared {
-    let transfer = Instruction::Transfer(Transfer {
+/// Signs transfers as the SDKs' task `pay` does: after the claim of an idempotency key, which here is as long as a UUID.
+pub(super) fn prepare_keyed(founded: &Founded, count: u32, series: u32) -> Vec<Prepared> {
+    let one = |number: u32| {
+        let (from, to) = (founded.accounts.id(number), founded.accounts.id(number + 1));
+        let claim = idempotency::Instruction::Claim {
+            by: Actor::Account(from),
+            key: format!("{series:018}{number:018}").parse().unwrap(),
+        };
+        prepared(founded, vec![claim.into(), transfer(from, to)], &[founded.accounts.key(number)])
+    };
+    (0..count).into_par_iter().map(one).collect()
+}
+
+fn transfer(from: AccountId, to: AccountId) -> Instruction {
+    Instruction::Transfer(Transfer {
         from,
         to,
         asset: ASSET.parse().unwrap(),
@@ -89,8 +97,17 @@ fn prepare_one(
         end_to_end_id: None,
         remittance: None,
         refundable_until: None,
-    });
-    let content = build(founded.chain, vec![transfer], &[key.public()], reference, valid_until).unwrap();
+    })
+}
+
+fn prepare_one(
+    founded: &Founded,
+    key: &SecretKey,
+    (from, to): (AccountId, AccountId),
+    reference: [u8; 16],
+    valid_until: Timestamp,
+) -> Prepared {
+    let content = build(founded.chain, vec![transfer(from, to)], &[key.public()], reference, valid_until).unwrap();
     signed(content, &[key])
 }
 

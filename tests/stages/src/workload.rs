@@ -147,7 +147,7 @@ impl Workload {
             let (by, key) = (Actor::Account(account(payer)), format!("{number:036}").parse().unwrap());
             Instruction::Idempotency(Box::new(idempotency::Instruction::Claim { by, key }))
         });
-        self.signed(payer, number, [transfer].into_iter().chain(claim))
+        self.signed(payer, number, claim.into_iter().chain([transfer]))
     }
 
     /// A payout and its chunks.

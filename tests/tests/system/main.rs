@@ -142,6 +142,7 @@ mod process {
         mod lost_answers;
         mod races;
         mod references;
+        mod signature_backends;
         mod transfers;
     }
 

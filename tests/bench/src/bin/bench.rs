@@ -20,6 +20,8 @@ static ALLOCATOR: tikv_jemallocator::Jemalloc = tikv_jemallocator::Jemalloc;
 /// What can be measured.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 enum Case {
+    /// Transfers with and without idempotency keys, a file and single payments, briefly
+    Headline,
     /// Rate, latency at half of it, lone payments
     Plain,
     /// Without indexes, beside the default configuration
@@ -163,6 +165,7 @@ fn main() -> ExitCode {
         // A disk that still writes what a build or the case before left holds up the votes' own writes.
         rustix::fs::sync();
         match case {
+            Case::Headline => syndic_bench::headline::headline(&extent, &mut report),
             Case::Plain => cases::plain(&extent, &mut report),
             Case::Lean => lean::lean(&extent, &mut report),
             Case::Tls => syndic_bench::tls::tls(&extent, &mut report),
