@@ -12,7 +12,7 @@ use syndic_types::numbers::Timestamp;
 
 /// A batch of this size has two payments or more, so its author probably has more. A larger one is bulk traffic, which is sealed
 /// without waiting for execution.
-const BUSY_BYTES: std::ops::Range<u64> = 400..24 * 1024;
+const BUSY_BYTES: std::ops::Range<u64> = 448..24 * 1024;
 /// Finalizing and executing a block, and spreading the next batches, takes about four times as long as notarizing it.
 const WAIT_FACTOR: u64 = 6;
 

@@ -51,7 +51,8 @@ fn proposed(stage: &Stage) -> Option<usize> {
 
 #[test]
 fn busy_authors_share_the_next_block_and_one_announcement() {
-    let mut stage = after_block(3, 1_000, 10);
+    // The size of a batch of two plain transfers.
+    let mut stage = after_block(3, 479, 10);
     stage.wait(15);
     assert!(stage.core.expects_proposal(stage.now));
     assert_eq!((arrives(&mut stage, 0), arrives(&mut stage, 2), proposed(&stage)), (0, 0, None));
