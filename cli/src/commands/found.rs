@@ -6,7 +6,7 @@
 
 mod channel;
 
-use super::genesis::volume::Volume;
+use super::genesis::volume::{Sizes, Volume};
 use super::genesis::{check_founding, describe, make};
 use crate::context::GlobalArguments;
 use crate::signing::key_file;
@@ -149,6 +149,9 @@ pub(crate) async fn run(global: &GlobalArguments, command: &Found) -> Result<(),
         }
         Found::Join { invitation, own } => (own, join(own, &invitation.parse().map_err(Failure::usage)?).await?),
     };
+    if let (Found::Join { .. }, Some(sizes)) = (command, Sizes::implied_by(&genesis.parameters)) {
+        output::note(format_args!("{sizes}"));
+    }
     let report = serde_json::json!({"chain": genesis.chain().to_string(), "name": genesis.name.as_str(), "directory": own.dir.display().to_string()});
     global.answer_done(&report, || {
         format!(

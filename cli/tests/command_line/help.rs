@@ -98,6 +98,7 @@ const COMMANDS: &[&str] = &[
     "submit",
     "genesis",
     "genesis new",
+    "genesis size",
     "genesis show",
     "genesis check",
     "status",

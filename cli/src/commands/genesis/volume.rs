@@ -15,6 +15,7 @@ use syndic_client::genesis_file::ParametersEntry;
 use syndic_types::genesis::Parameters;
 
 const RATE_MAX: u64 = 100_000;
+const MEASURED_RATE_MAX: u64 = 10_000;
 const HOUR_SECONDS: u64 = 60 * 60;
 const DAY_SECONDS: u64 = 24 * HOUR_SECONDS;
 /// The busiest day and the busiest hour, as multiples of the average.
@@ -105,6 +106,14 @@ pub(super) fn sized(description: &str, rate: u64) -> Result<(String, Sizes), Fai
 }
 
 impl Sizes {
+    /// Those of the volume for which a genesis has raised the state quota, if it has.
+    pub(crate) fn implied_by(parameters: &Parameters) -> Option<Self> {
+        let rate = parameters.state_entries_max / (DAY_SECONDS * PEAK_DAY);
+        let is_raised = parameters.state_entries_max > Parameters::DEFAULT.state_entries_max;
+        (is_raised && rate <= RATE_MAX && parameters.protocol >= PROTOCOL_MIN)
+            .then(|| Self::of(rate, parameters.order_retention))
+    }
+
     /// Each payment has one key, and any institution may send all of them. The retention is in milliseconds.
     pub(super) fn of(rate: u64, retention: u64) -> Self {
         // A generation is dropped whole, so keys are stored for up to 1.5 times their retention.
@@ -123,13 +132,18 @@ impl Sizes {
 
 impl fmt::Display for Sizes {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        writeln!(formatter, "For {} payments a second, the quotas must be at least:", self.payments_per_second)?;
+        let plural = if self.payments_per_second == 1 { "" } else { "s" };
+        writeln!(formatter, "For {} payment{plural} a second, the quotas must be at least:", self.payments_per_second)?;
         writeln!(formatter, "  state_entries_max        {}", self.state_entries_max)?;
         writeln!(formatter, "  ids_per_institution_max  {}", self.ids_per_institution_max)?;
         writeln!(formatter, "Each node grows to need about:")?;
         writeln!(formatter, "  disk for used keys       {} GB", self.key_disk_gb)?;
         writeln!(formatter, "  memory for `key_cache`   {} MiB", self.key_cache_mib)?;
-        write!(formatter, "  disk for history         {} GB a day", self.history_gb_per_day)
+        writeln!(formatter, "  disk for history         {} GB a day", self.history_gb_per_day)?;
+        if self.payments_per_second > MEASURED_RATE_MAX {
+            writeln!(formatter, "One ledger may not sustain this rate: see docs/operate/capacity.md.")?;
+        }
+        write!(formatter, "Each operator sets `key_cache` in node.toml, within the machine's memory.")
     }
 }
 
@@ -141,6 +155,14 @@ mod tests {
     fn the_manual_has_the_same_figures() {
         let sizes = Sizes::of(1000, Parameters::DEFAULT.order_retention).to_string();
         assert!(include_str!("../../../../docs/operate/capacity.md").contains(&sizes), "{sizes}");
+    }
+
+    #[test]
+    fn a_joining_member_gets_the_figures_from_the_genesis() {
+        let sizes = Sizes::of(1000, Parameters::DEFAULT.order_retention);
+        let raised = Parameters { state_entries_max: sizes.state_entries_max, ..Parameters::DEFAULT };
+        assert_eq!(Sizes::implied_by(&raised).unwrap().to_string(), sizes.to_string());
+        assert!(Sizes::implied_by(&Parameters::DEFAULT).is_none());
     }
 
     #[test]
