@@ -36,7 +36,11 @@ fn read(stored: &Stored<'_>, directory: &Path, height: Height) -> Result<Option<
     let Some(terms) = store.epoch(next.epoch).map_err(said)?.filter(|terms| terms.after == height) else {
         return Ok(None);
     };
-    let Some(files) = store.exported(directory, height)? else { return Ok(None) };
+    let skip = |cause: &str| {
+        eprintln!("warning: skipped the snapshot {}, which is {cause}; delete that directory", directory.display());
+        Ok(None)
+    };
+    let Some(files) = store.exported(directory, height)? else { return skip("incomplete or damaged") };
     // The import checks the parts against the attested root. It does not need the proof of the validators.
     let snapshot = Snapshot {
         version: Version,
@@ -56,7 +60,7 @@ fn read(stored: &Stored<'_>, directory: &Path, height: Height) -> Result<Option<
     let scratch = Scratch::new(stored)?;
     match ChainStore::adopt(&scratch.0, snapshot.block.chain, &snapshot, part, |_| {}) {
         Ok(()) => Replay::new(scratch, &stored.genesis, EpochInForce::of(terms).map_err(said)?).map(Some),
-        Err(StorageError::Damaged { .. }) => Ok(None),
+        Err(StorageError::Damaged { cause, .. }) => skip(&format!("damaged ({cause})")),
         Err(error) => Err(error.into()),
     }
 }
