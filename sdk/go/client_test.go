@@ -1,14 +1,19 @@
 package syndic
 
 import (
+	"bytes"
+	"crypto/ed25519"
 	"crypto/tls"
 	"crypto/x509"
 	"encoding/pem"
+	"fmt"
 	"io"
 	"log"
+	"log/slog"
 	"net/http/httptest"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 )
@@ -51,5 +56,26 @@ func TestCredentialsStaySecret(t *testing.T) {
 	_, err := clientOf(strings.Replace(url, "//", "//user:secret@", 1)).Status(t.Context())
 	if err == nil || strings.Contains(err.Error(), "secret") {
 		t.Errorf("got error %v", err)
+	}
+}
+
+func TestLoggingPrintsNoSecret(t *testing.T) {
+	const secret = "hunter2"
+	key := must(NewSigner(ed25519.NewKeyFromSeed(bytes.Repeat([]byte("z"), ed25519.SeedSize))))
+	command := must(newCommandSigner(must(fullKeyOf(key)), `{"command":["sign","hunter2"],"timeout_seconds":1}`, "."))
+	client := must(NewClient([]string{"https://user:" + secret + "@ledger.example"}, WithToken(secret)))
+	_, badURL := NewClient([]string{"https://user:" + secret + "@ledger.example:port"})
+	badToken := must(NewClient([]string{scripted(t)}, WithToken(secret+"\nmore")))
+	leak := regexp.MustCompile(secret + "|zzzz|7a7a7a7a|122 122 122|0x7a, 0x7a, 0x7a|enp6enp6")
+	for _, value := range []any{
+		client, WithToken(secret), key, command, badURL, badToken.checkCurrent(t.Context(), badToken.node()),
+		PresentVoucherRequest{Code: secret}, &RedeemVoucherRequest{Code: secret, Signers: []Signer{key, command}},
+	} {
+		var out strings.Builder
+		fmt.Fprintf(&out, "%[1]v %+[1]v %#[1]v %[1]s", value)
+		slog.New(slog.NewJSONHandler(&out, nil)).Info("", "value", value)
+		if leak.MatchString(out.String()) {
+			t.Errorf("a %T prints %s", value, &out)
+		}
 	}
 }

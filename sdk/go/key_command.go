@@ -25,8 +25,9 @@ const (
 
 // commandSigner runs a program that reads the message from its standard input, and prints the signature.
 type commandSigner struct {
-	key       wire.FullKey
-	command   []string
+	key wire.FullKey
+	// command is a closure, so that printing the signer cannot reveal a credential among the arguments.
+	command   func() []string
 	timeout   time.Duration
 	directory string
 }
@@ -42,7 +43,8 @@ func newCommandSigner(key wire.FullKey, line, directory string) (Signer, error) 
 		const form = `{"command":["PROGRAM","ARGUMENT"],"timeout_seconds":30}`
 		return nil, fmt.Errorf("the signing command is not of the form %s, with 1 to %d seconds", form, maxCommandSeconds)
 	}
-	return commandSigner{key, settings.Command, time.Duration(settings.Seconds) * time.Second, directory}, nil
+	command := func() []string { return settings.Command }
+	return commandSigner{key, command, time.Duration(settings.Seconds) * time.Second, directory}, nil
 }
 
 func (s commandSigner) PublicKey() wire.PublicKey { return s.key.PublicKey() }
@@ -53,11 +55,12 @@ func (s commandSigner) Sign(ctx context.Context, message wire.TransactionID) (wi
 	ctx, cancel := context.WithTimeoutCause(ctx, s.timeout, fmt.Errorf("it did not finish within %s", s.timeout))
 	defer cancel()
 	var output boundedOutput
-	command := exec.CommandContext(ctx, s.command[0], s.command[1:]...)
+	words := s.command()
+	command := exec.CommandContext(ctx, words[0], words[1:]...)
 	command.Dir, command.WaitDelay = s.directory, commandWaitDelay
 	command.Stdin, command.Stdout, command.Stderr = bytes.NewReader(message[:]), &output, os.Stderr
 	if err := command.Run(); err != nil {
-		return wire.Signature{}, fmt.Errorf("the signing command %s failed: %w", s.command[0], cmp.Or(output.err, context.Cause(ctx), err))
+		return wire.Signature{}, fmt.Errorf("the signing command %s failed: %w", words[0], cmp.Or(output.err, context.Cause(ctx), err))
 	}
 	for _, data := range decodings(output.data) {
 		if signature, err := ParseDERSignature(data); err == nil && s.key.Verify(wire.Digest(message), signature) {
@@ -68,7 +71,7 @@ func (s commandSigner) Sign(ctx context.Context, message wire.TransactionID) (wi
 		}
 	}
 	return wire.Signature{}, fmt.Errorf(
-		"the signing command %s printed no valid signature: check its key, its hash and, for SM2, its user id", s.command[0])
+		"the signing command %s printed no valid signature: check its key, its hash and, for SM2, its user id", words[0])
 }
 
 // decodings returns the bytes that an output may stand for: as binary, as hexadecimal and as Base64.

@@ -8,11 +8,14 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
+	"log/slog"
 	"slices"
 	"time"
 
 	"syndic.local/sdk/wire"
 )
+
+const redacted = "[redacted]"
 
 // IssueVoucherRequest is the argument of [Client.IssueVoucher].
 type IssueVoucherRequest struct {
@@ -102,6 +105,16 @@ type PresentVoucherRequest struct {
 	Signers        []Signer
 }
 
+// Format prints the request without its secret Code.
+func (r PresentVoucherRequest) Format(f fmt.State, verb rune) {
+	type fields PresentVoucherRequest
+	r.Code = redacted
+	fmt.Fprintf(f, fmt.FormatString(f, verb), fields(r))
+}
+
+// LogValue keeps the Code out of structured logs.
+func (r PresentVoucherRequest) LogValue() slog.Value { return slog.StringValue(fmt.Sprintf("%+v", r)) }
+
 // PresentVoucher lets a merchant that knows the code redeem one of the holder's vouchers. The holder signs.
 func (c *Client) PresentVoucher(ctx context.Context, r PresentVoucherRequest) (TaskResult, error) {
 	ctx = requireCurrent(ctx)
@@ -129,6 +142,16 @@ type RedeemVoucherRequest struct {
 	IdempotencyKey string
 	Signers        []Signer
 }
+
+// Format prints the request without its secret Code.
+func (r RedeemVoucherRequest) Format(f fmt.State, verb rune) {
+	type fields RedeemVoucherRequest
+	r.Code = redacted
+	fmt.Fprintf(f, fmt.FormatString(f, verb), fields(r))
+}
+
+// LogValue keeps the Code out of structured logs.
+func (r RedeemVoucherRequest) LogValue() slog.Value { return slog.StringValue(fmt.Sprintf("%+v", r)) }
 
 // RedeemVoucher pays the value of a presented voucher to a merchant. The merchant signs.
 func (c *Client) RedeemVoucher(ctx context.Context, r RedeemVoucherRequest) (TaskResult, error) {

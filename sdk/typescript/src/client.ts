@@ -39,15 +39,20 @@ interface UntypedOptions {
 const isClaim = ({ type }: Instruction): boolean => type === 'Idempotency';
 
 export class Client {
-  protected readonly options: ClientOptions;
   protected transport: Transport;
   /** Whether reads fail if no node is current, as those of tasks do. */
   protected requiresCurrent = false;
+  /** A closure keeps the token out of logs. Unlike a private field, it also works behind a `Proxy`. */
+  private readonly readOptions: () => ClientOptions;
 
   constructor(options: ClientOptions) {
     if (options.readAs && !/^[A-Z]{2,8}$/.test(options.readAs.account)) parseAccount(options.readAs.account);
-    this.options = options;
     this.transport = new Transport(options);
+    this.readOptions = () => options;
+  }
+
+  protected get options(): ClientOptions {
+    return this.readOptions();
   }
 
   /** A client that signs its reads. It shares this client's nodes, clock and latest written height. */

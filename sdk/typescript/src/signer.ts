@@ -17,8 +17,8 @@ export interface Signer {
 /** A key in this program's memory. */
 export interface LocalSigner extends Signer {
   /**
-   * The private key of RFC 8032, or the 64 bytes that `signerFromSecret` takes for P-256 and SM2. It is not enumerable,
-   * so that logging the signer does not reveal it.
+   * The private key of RFC 8032, or the 64 bytes that `signerFromSecret` takes for P-256 and SM2. It is a hidden
+   * getter, so that logging the signer does not reveal it.
    */
   readonly seed: Uint8Array;
 }
@@ -55,7 +55,7 @@ export async function signerFromSeed(seed: Uint8Array): Promise<LocalSigner> {
   if (seed.length !== SEED_BYTES) throw new InputError('encoding', `a private key has ${SEED_BYTES} bytes`);
   const copy = new Uint8Array(seed);
   const signer = await webCryptoSigner(copy).catch(() => nobleSigner(copy));
-  return Object.defineProperty(signer, 'seed', { value: copy }) as LocalSigner;
+  return Object.defineProperty(signer, 'seed', { get: () => copy }) as LocalSigner;
 }
 
 export const generateSigner = (): Promise<LocalSigner> => signerFromSeed(randomBytes(SEED_BYTES));

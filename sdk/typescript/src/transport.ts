@@ -62,11 +62,23 @@ export const isTransient = (error: unknown): error is ConnectionError | ProblemE
   error instanceof ConnectionError || (error instanceof ProblemError && (error.status === 429 || error.status >= 500));
 
 function baseUrl(node: string): string {
-  const url = new URL(node);
-  if (!/^https?:$/.test(url.protocol) || url.username || url.password) {
+  let url;
+  try {
+    url = new URL(node);
+  } catch {
+    // That error repeats the URL, which may contain a password.
+  }
+  if (!url || !/^https?:$/.test(url.protocol) || url.username || url.password) {
     throw new TypeError('a node URL must begin with http:// or https://, and cannot contain a user name or password');
   }
   return url.origin + url.pathname.replace(/\/+$/, '');
+}
+
+function bearer(node: string, token: string): string {
+  const header = `Bearer ${token}`.trimEnd();
+  // `fetch` would put the token into its error.
+  if (/[\0\r\n]/.test(header)) throw new ConnectionError(node, 'its token has a line break or a NUL', false);
+  return header;
 }
 
 function connectionError(node: string, error: unknown, signal: AbortSignal): ConnectionError {
@@ -94,7 +106,8 @@ export class Transport {
   readonly decimals = new Map<string, number>();
   /** The node that gets the next request. */
   node: string;
-  private readonly options: TransportOptions;
+  /** A closure, so that logging does not reveal the token. */
+  private readonly options: () => TransportOptions;
   private readonly infos = new Map<string, NodeInfo>();
   private minHeight = 0n;
 
@@ -103,7 +116,7 @@ export class Transport {
     if (this.nodes[0] === undefined) throw new TypeError('a client needs at least one node');
     this.node = this.nodes[0];
     this.timeout = options.timeout ?? 15_000;
-    this.options = options;
+    this.options = () => options;
   }
 
   /** Moves on from a node that failed, unless a concurrent request has already done so. */
@@ -165,7 +178,7 @@ export class Transport {
         const reason = staleReason(response.headers);
         if (reason !== undefined) {
           if (reportsExpiry(call.route, body)) throw new ConnectionError(node, `it is not current: ${reason}`);
-          if (call.stale) this.options.onStale?.(call.route, reason);
+          if (call.stale) this.options().onStale?.(call.route, reason);
         }
         return body as T;
       });
@@ -223,8 +236,8 @@ export class Transport {
   }
 
   private async authorization(node: string, { reader, route }: Call, signal: AbortSignal): Promise<string | undefined> {
-    const { token } = this.options;
-    if (token) return `Bearer ${typeof token === 'string' ? token : await token(node)}`;
+    const { token } = this.options();
+    if (token) return bearer(node, typeof token === 'string' ? token : await token(node));
     if (!reader) return undefined;
     const { publicUrl, clockOffset } = await this.info(node, signal);
     return publicUrl && signedReadHeader(reader, publicUrl + route, Date.now() + clockOffset);
@@ -238,7 +251,7 @@ export class Transport {
     if (body) headers['Content-Type'] = typeof body === 'string' ? 'application/json' : 'application/octet-stream';
     if (call.afterWrites && this.minHeight > 0n) headers['Syndic-Min-Height'] = String(this.minHeight);
     if (call.requireCurrent) headers['Syndic-Require-Current'] = 'true';
-    const response = await (this.options.fetch ?? fetch)(node + call.route, {
+    const response = await (this.options().fetch ?? fetch)(node + call.route, {
       method: body ? 'POST' : 'GET',
       headers,
       body: body ?? null,

@@ -29,7 +29,7 @@ export async function signerFromSecret(scheme: KeyScheme, secret: Uint8Array): P
     fullKey,
     sign: (message) => Promise.resolve(curve.sign(message, scalar)),
   };
-  return Object.defineProperty(signer, 'seed', { value: seed }) as LocalSigner;
+  return Object.defineProperty(signer, 'seed', { get: () => seed }) as LocalSigner;
 }
 
 /** A new random key. P-256 and SM2 keys need protocol 4. */
