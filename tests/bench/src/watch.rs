@@ -13,6 +13,7 @@ use tokio::task::JoinHandle;
 
 /// How long nothing may become final.
 const PATIENCE: Duration = Duration::from_secs(60);
+const RECONNECT_DELAY: Duration = Duration::from_millis(10);
 
 /// A node executed a block.
 struct Executed {
@@ -62,7 +63,12 @@ impl Watch {
                 let mut events = client.events_of(&node, &EventsQuery::default());
                 events.connect().await.unwrap();
                 let _ = connected.send(());
-                while let Ok(event) = events.next().await {
+                loop {
+                    // A node without a quorum ends its streams. The next call resumes after the last event.
+                    let Ok(event) = events.next().await else {
+                        tokio::time::sleep(RECONNECT_DELAY).await;
+                        continue;
+                    };
                     let transactions = u64::from(event.transactions.unwrap_or_default());
                     let executed = Executed { height: event.height.0, transactions, time: Instant::now() };
                     if event.kind == EventKind::Block && sender.send(executed).is_err() {
