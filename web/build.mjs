@@ -13,6 +13,7 @@ const TITLES = {
   explorer: 'Explorer',
   gift: 'A gift for you',
   merchant: 'Merchant desk',
+  start: 'Try Syndic',
   treasury: 'Treasury',
   wallet: 'Wallet',
 };
@@ -24,6 +25,7 @@ const PREVIEWS = {
   explorer: ['Explorer · 账本浏览器', 'Look up transactions and verify proofs. 查询交易，验证凭证。'],
   gift: ['A gift for you · 送你一份礼物', 'Open it to claim it; no sign-up needed. 打开即可领取，无需注册。'],
   merchant: ['Merchant desk · 商家后台', 'Run campaigns and see your sales. 管理活动，查看销售。'],
+  start: ['Try Syndic · 体验 Syndic', 'The start page of a test network. 测试网络的起始页。'],
   treasury: ['Treasury · 企业财务', 'Review and approve payments. 查看并审批付款。'],
   wallet: ['Wallet · 卡包', 'Open this link in your wallet. 在卡包中打开此链接。'],
 };
@@ -98,13 +100,18 @@ async function buildPage(page, out) {
     .flatMap((input) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(input) ?? []);
 }
 
-/** The worker's text changes with the wallet's files, which makes browsers install it again. */
+/** The worker's text changes with its pages' files, which makes browsers install it again. */
 async function writeServiceWorker(out) {
-  const names = (await readdir(join(out, 'pages'))).filter((name) => /^(wallet[.-]|icon\.svg$)/.test(name));
-  const files = names.sort().map((name) => `pages/${name}`);
-  const version = createHash('sha256').update(html('wallet'));
-  for (const file of files) version.update(await readFile(join(out, file)));
-  const head = `const FILES = ${JSON.stringify(['wallet', ...files])};\nconst VERSION = '${version.digest('hex')}';\n`;
+  const names = (await readdir(join(out, 'pages'))).sort();
+  const version = createHash('sha256');
+  const pages = {};
+  for (const page of ['cashier', 'wallet']) {
+    const own = names.filter((name) => name === 'icon.svg' || name.split(/[.-]/)[0] === page);
+    pages[page] = [page, ...own.map((name) => `pages/${name}`)];
+    version.update(html(page));
+    for (const name of own) version.update(await readFile(join(out, 'pages', name)));
+  }
+  const head = `const PAGES = ${JSON.stringify(pages)};\nconst VERSION = '${version.digest('hex')}';\n`;
   await writeFile(join(out, 'service-worker.js'), head + (await readFile(join(root, 'service-worker.mjs'), 'utf8')));
 }
 

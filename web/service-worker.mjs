@@ -1,9 +1,11 @@
-// Lets the wallet open without a connection. The build puts `FILES` and `VERSION` in front of this text.
+// Lets the wallet and the till open without a connection. The build puts `PAGES` and `VERSION` in front of this text.
 // The network always comes first, and answers of the API are never cached.
-/* global FILES, VERSION, self, caches, fetch, setTimeout */
+/* global PAGES, VERSION, self, caches, fetch, setTimeout */
 
+const PAGE = self.registration.scope.split('/').pop();
+const FILES = PAGES[PAGE];
 /** Listeners under different path prefixes share an origin, and with it the caches. */
-const FAMILY = `syndic ${self.location.pathname} `;
+const FAMILY = `${PAGE === 'wallet' ? 'syndic' : `syndic-${PAGE}`} ${self.location.pathname} `;
 const CACHE = FAMILY + VERSION;
 /** A connection can be too weak to fail. */
 const PATIENCE_MILLISECONDS = 4000;

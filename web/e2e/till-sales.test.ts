@@ -1,10 +1,9 @@
 // Payment codes, corrections, gift cards and the day's close at the till.
 import assert from 'node:assert/strict';
-import { generateSigner, type Instruction, toHex } from '@syndic/sdk';
-import type { Page } from 'playwright-core';
-import { cardSeedOf, tillGrants } from '../app/cashier/till-keys.ts';
+import { generateSigner, type Instruction, revokeRestrictedKey } from '@syndic/sdk';
+import { cardSeedOf } from '../app/cashier/till-keys.ts';
 import { readGiftLink } from '../app/shared/links.ts';
-import { derivePaymentCode, grantPaymentCode, revokePaymentCode } from '../app/shared/payment-code.ts';
+import { revokePaymentCode } from '../app/shared/payment-code.ts';
 import { signerOf } from '../app/shared/secrets.ts';
 import {
   api,
@@ -13,7 +12,6 @@ import {
   eventually,
   type Holder,
   network,
-  newAccount,
   newMerchant,
   newVoucher,
   present,
@@ -22,53 +20,7 @@ import {
   transfer,
 } from './harness/index.ts';
 import { button, enterCode, fill, press, review, shows, SUBMISSIONS } from './shop-steps.ts';
-
-const REFUND_LIMIT = 5000n;
-
-/** A shop with a gift card, a till that may refund and sell that card, and a customer with 100.00 EUR. */
-async function setUp() {
-  const [shop, customer] = await Promise.all([newMerchant(), newAccount({ funds: 10_000n })]);
-  const card = await newVoucher(shop, { name: 'Birthday card', storedBalance: true });
-  return { shop, customer, card, ...(await addTill(shop, card, 'Front counter')) };
-}
-
-async function addTill(shop: Holder, card: string | undefined, label: string) {
-  const key = await generateSigner();
-  const grants = tillGrants({
-    owner: shop.account,
-    seed: key.seed,
-    label,
-    until: BigInt(Date.now() + 30 * 86_400_000),
-    canReturn: true,
-    refundLimits: [{ asset: network.currency, amount: REFUND_LIMIT }],
-    cardLimits: card ? [{ asset: card, amount: 10_000n }] : [],
-  });
-  await send(grants, [shop.signer]);
-  return { key, link: `cashier#pair=${shop.account}.${toHex(key.seed)}` };
-}
-
-/** Payment codes with a limit of 30.00 EUR, as a wallet makes them. */
-async function paymentCodes({ seed, account, signer }: Holder) {
-  const until = Date.now() + 600_000;
-  const code = (index: number) => derivePaymentCode(seed, account, until + index, network.chain);
-  const codes = [code(0), code(1)] as const;
-  const terms = { asset: network.currency, limit: 3000n, until };
-  await send(
-    codes.map((each) => grantPaymentCode(each, terms)),
-    [signer],
-  );
-  return codes;
-}
-
-const recordsOf = async ({ account }: Holder) => (await api.get('/v1/till-records', { query: { account } })).records;
-
-const saleNumber = (page: Page): Promise<string> => page.locator('.sale-number').innerText();
-
-async function findSale(page: Page, number: string): Promise<void> {
-  await press(page, 'Returns');
-  await fill(page, 'Sale number', number);
-  await press(page, 'Find the sale');
-}
+import { addTill, count, findSale, paymentCodes, recordsOf, saleNumber, sell, setUp } from './till-steps.ts';
 
 browserTest('a payment code pays once, needs a confirmation above its limit, and is refunded', async ({ open }) => {
   const { shop, customer, card, link } = await setUp();
@@ -134,6 +86,14 @@ browserTest('a payment code pays once, needs a confirmation above its limit, and
   await shows(page, 'Sale voided');
   await review(page, 'till-voided');
   assert.deepEqual([await balanceOf(shop.account), await balanceOf(customer.account)], [6000n, 4000n]);
+
+  // Each refund is reported under the till that made it.
+  for (const name of ['Done', 'Today', 'Close the day']) await press(page, name);
+  await shows(
+    page,
+    'Front counter (this till) Wallet payments (2) €72.50 Wallet refunds (1) −€6.25',
+    'Back counter (without cash and card terminal) Wallet refunds (1) −€6.25',
+  );
 });
 
 browserTest('a voucher that is returned or removed during its sale leaves the bill', async ({ open }) => {
@@ -325,22 +285,6 @@ browserTest('sells a gift card, prints its receipt, and closes the day by till a
   await assert.rejects(send([money], [key, await signerOf(cardSeedOf(key.seed))]), /daily limit/);
 });
 
-/** Returns the number of a new cash sale. */
-async function sell(page: Page, total: string): Promise<string> {
-  await fill(page, 'Bill total', total);
-  await press(page, 'Paid in cash');
-  await shows(page, `Paid €${total}.00`);
-  const number = await saleNumber(page);
-  await press(page, 'Next sale');
-  return number;
-}
-
-async function count(page: Page, expected: string): Promise<void> {
-  for (const name of ['Today', 'Close the day']) await press(page, name);
-  await shows(page, `Cash expected €${expected}.00`);
-  await fill(page, 'Cash counted', expected);
-}
-
 /** A cash sale and the close of its day, as release 0.3.0 stored them. */
 function earlierJournal({ account }: Holder): Record<string, unknown> {
   const [at, unit] = [Date.now() - 86_400_000, { asset: network.currency, decimals: 2, name: 'Euro' }];
@@ -405,6 +349,35 @@ browserTest('two browsers of one till report and refund each sale once, also aft
   await shows(page, 'Day closed');
   await press(fresh, 'Confirm and close');
   await shows(fresh, 'just closed');
+});
+
+browserTest('a sale that reaches the bank during a close is reported once, and outlives its till', async ({ open }) => {
+  const { shop, key, link } = await setUp();
+  const [{ page: selling }, { page: closing }] = await Promise.all([open(link), open(link)]);
+  const stored = (length: number) => eventually(async () => assert.equal((await recordsOf(shop)).length, length));
+  await selling.route(/till-records\?sha256/, (route) => route.abort());
+  await sell(selling, '7');
+  await count(closing, '0');
+  await selling.unroute(/till-records\?sha256/);
+  await sell(selling, '2');
+  await stored(2);
+  for (const next of ['9', '0']) {
+    await press(closing, 'Confirm and close');
+    await shows(closing, 'Day closed');
+    await press(closing, 'Close');
+    await count(closing, next);
+  }
+
+  const number = await sell(selling, '4');
+  await stored(5);
+  await send([revokeRestrictedKey({ owner: shop.account, key: key.publicKey })], [shop.signer]);
+  const { page } = await open((await addTill(shop, undefined, 'New tablet')).link);
+  await count(page, '0');
+  for (const name of ['Close', 'Former tills']) await press(page, name);
+  await shows(page, 'Cash (1) €4.00', number);
+  await review(page, 'till-former');
+  await button(page, /Day report of till/).first().click();
+  await shows(page, 'Cash (2) €9.00');
 });
 
 browserTest('at another bank’s node, a till refunds and closes from its own journal, once', async ({ open }) => {

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { generateSigner, revokeRestrictedKey, toHex } from '@syndic/sdk';
 import { decode } from 'emvqr';
+import crc from 'emvqr/emvqr/crc.js';
 import type { Page } from 'playwright-core';
 import { readPaymentCode } from '../app/shared/emv.ts';
 import { newShortCode } from '../app/shared/redemption-code.ts';
@@ -30,6 +31,10 @@ import {
   storedKeys,
   SUBMISSIONS,
 } from './shop-steps.ts';
+
+// EMVCo writes the CRC with four digits. `emvqr` compares it with two if it is below 0x0100, as one in 256 is.
+const { computeCRC } = crc;
+crc.computeCRC = (text) => computeCRC(text).padStart(4, '0');
 
 /** A shop with one campaign, and a customer who holds some of its vouchers. */
 async function shopWithCustomer(voucher: Parameters<typeof newVoucher>[1] = {}, label?: string) {
@@ -87,7 +92,7 @@ browserTest(
     await page.reload();
     const payload = await readQr(page.getByRole('img', { name: 'Payment QR code' }));
     assert.equal(decode(payload)['54']?.data, '12.00');
-    const request = readPaymentCode(payload)?.request ?? assert.fail('no request');
+    const request = readPaymentCode(payload, { chain: network.chain })?.request ?? assert.fail('no request');
     await send([{ type: 'RequestPay', request, by: customer.account, amount: 1200n }], [customer.signer]);
     await shows(page, 'Paid €12.00', customer.account);
     await review(page, 'till-paid');
@@ -139,7 +144,8 @@ browserTest(
     assert.equal(await balanceOf(customer.account, asset), 5n);
 
     await press(page, 'Today');
-    await shows(page, 'Voucher discounts €3.00 1 voucher', 'Wallet payments €12.00 1 payment', 'returned €5.00');
+    await shows(page, 'Paid by gift card €3.00 1 payment', 'Wallet payments €12.00 1 payment');
+    await shows(page, 'Voucher discounts €0.00', 'returned €5.00');
     await review(page, 'till-today');
   },
 );

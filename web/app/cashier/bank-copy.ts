@@ -22,6 +22,7 @@ import {
 import { newNonce, type Sale } from './sale.ts';
 import type { Till } from './session.ts';
 import { isKeyRejected } from './takings.ts';
+import { loadTillRecords } from './till-records.ts';
 
 const t = defineMessages(
   {
@@ -94,7 +95,7 @@ async function takeClose(till: Till, { body }: Stored): Promise<void> {
   const end = close.until.journal;
   const closedUntil = (await loadCloses(till))[0]?.until.journal ?? 0;
   // A close that is new to this browser cannot contain the sales that only this browser has.
-  for (const record of end > closedUntil ? await loadRecords(till) : []) {
+  for (const record of close.events === undefined && end > closedUntil ? await loadRecords(till) : []) {
     const at = record.reportedAt ?? record.at;
     if (record.sent || at < closedUntil || at >= end) continue;
     await changeRecord(till.account, record.sale.id, (old = record) => ({ ...old, reportedAt: end }));
@@ -131,23 +132,16 @@ async function sendClose(till: Till, close: Close): Promise<boolean> {
 
 /** Takes over the bank's records from a time on. Those that it has lost, as in a restore, become unsent again. */
 async function download(till: Till, from: number): Promise<void> {
-  const { account, client, signer } = till;
-  const done: Download = { at: ledgerNow(), isPartial: false };
+  const { account, signer } = till;
+  const at = ledgerNow();
   const unlisted = new Map((await loadRecords(till)).map((record) => [record.sale.id, record]));
-  const closes: Stored[] = [];
-  let after: string | undefined;
-  do {
-    const query = { account, till: signer.publicKey, from: String(from), after };
-    const page = await client.get('/v1/till-records', { query });
-    closes.push(...page.records.filter(({ kind }) => kind === 'close'));
-    for (const stored of page.records.filter(({ kind }) => kind === 'sale')) {
-      const sent = unlisted.get(stored.id)?.sent;
-      if (sent?.till !== stored.till || sent.version !== stored.version) await takeSale(till, stored);
-      unlisted.delete(stored.id);
-    }
-    done.isPartial ||= page.partial !== undefined;
-    after = page.next;
-  } while (after !== undefined);
+  const { records, isPartial } = await loadTillRecords(till, from, signer.publicKey);
+  for (const stored of records.filter(({ kind }) => kind === 'sale')) {
+    const sent = unlisted.get(stored.id)?.sent;
+    if (sent?.till !== stored.till || sent.version !== stored.version) await takeSale(till, stored);
+    unlisted.delete(stored.id);
+  }
+  const closes = records.filter(({ kind }) => kind === 'close');
   for (const stored of closes) await takeClose(till, stored);
   for (const [id, record] of unlisted) {
     if (record.sent && record.at >= from)
@@ -158,7 +152,7 @@ async function download(till: Till, from: number): Promise<void> {
     close.until.journal >= from &&
     !closes.some(({ id }) => id === idOf(close));
   await changeCloses(account, (old) => old.map((close) => (isLost(close) ? { ...close, sent: undefined } : close)));
-  await store.set(downloadKey(till), done);
+  await store.set(downloadKey(till), { at, isPartial } satisfies Download);
 }
 
 /** One upload for each unsent record. Closes come first, so that no other browser reports their sales again. */
@@ -231,6 +225,11 @@ export async function saveClose(till: Till, close: Close): Promise<void> {
   const save = async (): Promise<boolean> => {
     if (!(await isAtOwnBank(till))) return keepClose(till, close);
     for (const upload of await uploads(till)) await upload();
+    // Two first closes can begin on different days, which gives them different ids.
+    await download(till, close.from.journal);
+    const isRival = ({ until }: Close): boolean =>
+      until.journal > close.from.journal && until.journal !== close.until.journal;
+    if ((await loadCloses(till)).some(isRival)) return false;
     return sendClose(till, { ...close, id: `from-${close.from.journal}` });
   };
   if (!(await required(exclusively(save)))) throw new UserError(t.closed);

@@ -1,49 +1,33 @@
 // The till's home screen: the bill total, its lines so far, and the ways to finish the sale.
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { UserError } from '../shared/errors.ts';
-import { decimalText, money } from '../shared/format.ts';
-import { useAction, useLoad } from '../shared/hooks.ts';
+import { money } from '../shared/format.ts';
+import { useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { chainId, ledgerNow } from '../shared/ledger.ts';
-import { isPaymentCode, readPaymentCode } from '../shared/payment-code.ts';
-import { readRedemptionCode } from '../shared/redemption-code.ts';
-import { toHex } from '../shared/secrets.ts';
-import { Button, ErrorNotice, Field, Form, Notice, Select, Sheet, Text } from '../shared/ui/index.ts';
+import { isPaymentCode } from '../shared/payment-code.ts';
+import { Button, ConfirmSheet, ErrorNotice, Field, Form, Notice, Select, Sheet, Text } from '../shared/ui/index.ts';
 import { Scanner } from '../shared/ui/scanner.tsx';
+import { AmountField } from './amount-field.tsx';
+import type { AmountName } from './amounts.ts';
+import { useSteps } from './bill-steps.ts';
 import { splitScan, useKeyboardScanner } from './keyboard-scanner.ts';
 import { Lines, type Removal, RemoveSheet } from './lines.tsx';
-import {
-  atStep,
-  byteLength,
-  dueOf,
-  isStarted,
-  isTotalFixed,
-  isTotalMalformed,
-  newSale,
-  type Sale,
-  SALE_NUMBER_BYTES_MAX,
-  type SoldCard,
-  type Step,
-  totalOf,
-} from './sale.ts';
+import { chargeOf, dueOf, isStarted, isTotalFixed, newSale, type Sale, type SoldCard, type Step } from './sale.ts';
 import { SellCardSheet } from './sell-card.tsx';
 import type { SaleUnit, Till } from './session.ts';
-import { currentSale, ifUnchanged } from './standing.ts';
-import { DAY, loadRedemptions } from './takings.ts';
+import { currentSale } from './standing.ts';
 import { type SaleProps, Tenders } from './tenders.tsx';
 import { VoidSale } from './void.tsx';
 import { words } from './words.ts';
 
 const t = defineMessages(
   {
-    totalMissing: (example: string) => `Enter the bill total before discounts, such as ${example}.`,
+    question: 'Is this amount right?',
+    unusual: 'It is unusually large for this till. Check the decimal point.',
+    confirm: 'Yes, continue',
     code: 'Voucher code or payment code',
     codeHint: 'Use a scanner, or type the code under the customer’s QR code. A payment code is charged at once.',
-    codeMissing: 'Scan or type the customer’s code.',
     redeem: 'Redeem',
     take: (amount: string) => `Take ${amount} with this code`,
-    nothingDue: 'Nothing is due, so the code was not used.',
-    partlyPaid: 'Part of this sale is paid, so it cannot take another voucher.',
     camera: 'Scan with camera',
     scanTitle: 'Scan a voucher or payment code',
     sell: 'Sell a gift card',
@@ -53,19 +37,16 @@ const t = defineMessages(
     change: 'Change',
     number: 'Sale number',
     numberHint: 'Returns are found by this number. You can use the number on your own receipt.',
-    numberInvalid: 'Enter a sale number of at most 35 letters and digits.',
-    numberUsed: 'Another sale had this number in the last 24 hours. Use a different one.',
     unit: 'Currency or points',
   },
   {
-    totalMissing: (example) => `请输入优惠前的消费金额，例如 ${example}。`,
+    question: '金额是否正确？',
+    unusual: '该金额远高于本收银台的日常金额，请核对小数点。',
+    confirm: '金额无误，继续',
     code: '券码或付款码',
     codeHint: '用扫码枪扫描，或输入顾客二维码下方的编码。扫描付款码将立即扣款。',
-    codeMissing: '请扫描或输入顾客的券码或付款码。',
     redeem: '核销',
     take: (amount) => `付款码收款 ${amount}`,
-    nothingDue: '本单无需再付款，该码未使用。',
-    partlyPaid: '本单已部分付款，不能再核销卡券。',
     camera: '扫一扫',
     scanTitle: '扫描券码或付款码',
     sell: '出售礼品卡',
@@ -74,35 +55,14 @@ const t = defineMessages(
     change: '修改',
     number: '销售单号',
     numberHint: '退货时凭此单号查找，也可以填写小票上的单号。',
-    numberInvalid: '请输入销售单号，最多 35 个字母或数字。',
-    numberUsed: '24 小时内已有订单使用该单号，请换一个。',
     unit: '币种或积分',
   },
 );
 
 /** A void takes all of a sale's cards back in one transaction. */
 const CARDS_MAX = 10;
-
-/** The ledger would add this sale's vouchers to an earlier sale with the same number. */
-async function checkNumber(till: Till, sale: Sale): Promise<void> {
-  const bytes = byteLength(sale.number);
-  if (bytes === 0 || bytes > SALE_NUMBER_BYTES_MAX) throw new UserError(t.numberInvalid);
-  if (!sale.isNumberTyped || sale.vouchers.length > 0) return;
-  const earlier = await loadRedemptions(till, { sale: sale.number, from: ledgerNow() - DAY });
-  if (earlier.some(({ merchant, status }) => merchant === till.account && status === 'redeemed')) {
-    throw new UserError(t.numberUsed);
-  }
-}
-
-/** The step that a scanned or typed code begins. */
-async function stepOfCode(sale: Sale, text: string): Promise<Step> {
-  if (text.trim() === '') throw new UserError(t.codeMissing);
-  if (dueOf(sale) <= 0n) throw new UserError(t.nothingDue);
-  const chain = await chainId();
-  if (isPaymentCode(text)) return { name: 'collecting', code: readPaymentCode(text, chain).text, attempt: Date.now() };
-  if (sale.payments.length > 0) throw new UserError(t.partlyPaid);
-  return { name: 'redeeming', secret: toHex(readRedemptionCode(text, chain)) };
-}
+/** Keeps a sale's record within the size that the bank stores. */
+const PAYMENTS_MAX = 20;
 
 interface BillProps extends SaleProps {
   units: SaleUnit[];
@@ -110,45 +70,6 @@ interface BillProps extends SaleProps {
   edit: (sale: Sale) => void;
   code: string;
   setCode: (code: string) => void;
-}
-
-/** Takes the cashier's next step, after checking the total, the sale number and the lines on the ledger. */
-function useSteps({ till, sale, advance, setCode }: BillProps, focusTotal: () => void) {
-  const [isTotalMissing, setTotalMissing] = useState(false);
-  const lacksTotal = (each: Sale, isNeeded: boolean): boolean => {
-    const isMissing = isTotalMalformed(each) || (isNeeded && totalOf(each) === 0n);
-    setTotalMissing(isMissing);
-    if (isMissing) focusTotal();
-    return isMissing;
-  };
-  const action = useAction((work: () => Promise<void>) => work());
-  const take = async (typed: Sale, step: (sale: Sale) => Sale): Promise<void> => {
-    const next = { ...typed, number: typed.number.trim() };
-    await checkNumber(till, next);
-    await advance(await ifUnchanged(till, next, step));
-  };
-  return {
-    busy: action.busy,
-    error: action.error,
-    isTotalMissing,
-    clear: (): void => {
-      action.clear();
-      setTotalMissing(false);
-    },
-    begin: (step: Step, onEnd: () => void): void =>
-      action.run(() => take(sale, (each) => atStep(each, step)).finally(onEnd)),
-    settle: (step: (sale: Sale) => Sale): void => {
-      if (!lacksTotal(sale, sale.cards.length === 0)) action.run(() => take(sale, step));
-    },
-    submitCode: (typed: Sale, text: string): void => {
-      if (lacksTotal(typed, !isPaymentCode(text) || typed.cards.length === 0)) return;
-      action.run(async () => {
-        const step = await stepOfCode(typed, text);
-        await take(typed, (each) => atStep(each, step));
-        setCode('');
-      });
-    },
-  };
 }
 
 type OpenSheet = 'camera' | 'card' | 'void' | Removal;
@@ -160,32 +81,47 @@ export function Bill(props: BillProps) {
   const isFixed = isTotalFixed(sale);
   const isGone = (earlier: string): boolean => !sale.vouchers.some((each) => each.code === earlier);
   const reduced = sale.vouchers.find(({ reducedBy }) => reducedBy?.some(isGone));
-  const focus = (name: string): void => root.current?.querySelector<HTMLElement>(`[name=${name}]`)?.focus();
+  const focus = (name: string): void => {
+    const input = root.current?.querySelector<HTMLInputElement>(`[name=${name}]`);
+    input?.focus();
+    input?.select();
+  };
   // Before the first paint: a later change of focus would split what a scanner is typing.
-  useLayoutEffect(() => focus(isFixed ? 'code' : 'total'), [isFixed]);
-  const steps = useSteps(props, () => focus('total'));
-  useLedgerChanges(props, sheet !== undefined);
+  useLayoutEffect(() => focus(isFixed ? 'code' : 'total'), [isFixed, sale.payments.length]);
+  const steps = useSteps(props, focus);
+  const { question } = steps;
+  useLedgerChanges(props, sheet !== undefined || question !== undefined);
 
   const scanned = (text: string, next = sale): void => {
     setSheet(undefined);
     setCode(text);
-    steps.submitCode(next, text);
+    steps.submitCode(next, text, () => setCode(''));
   };
   useKeyboardScanner((text) => {
-    if (sheet === undefined || sheet === 'camera') scanned(text);
+    if (!question && (sheet === undefined || sheet === 'camera')) scanned(text);
   });
-  const enterTotal = (total: string): void => {
-    const scan = splitScan(total);
-    const next = { ...sale, total: scan?.before ?? total };
+  const enterAmount = (name: AmountName, text: string): void => {
+    const scan = splitScan(text);
+    const next = { ...sale, [name]: scan?.before ?? text };
     edit(next);
     // A payment code that was scanned earlier could be another customer's, so it needs its own Enter.
     if (scan || (code && !isPaymentCode(code))) scanned(scan?.code ?? code, next);
-    else focus('code');
+    else if (!steps.isFaulty(next)) focus('code');
   };
   const type = (change: () => void): void => {
     steps.clear();
     change();
   };
+  const amountField = (name: AmountName) => (
+    <AmountField
+      name={name}
+      sale={sale}
+      fault={steps.fault}
+      onValue={(text) => type(() => edit({ ...sale, [name]: text }))}
+      onEnter={(text) => enterAmount(name, text)}
+    />
+  );
+  const isDue = !isFixed || dueOf(sale) > 0n;
 
   return (
     <div class="till-bill" ref={root}>
@@ -196,19 +132,13 @@ export function Bill(props: BillProps) {
             <Text>{t.reduced(reduced.name)}</Text>
           </Notice>
         )}
-        {!isFixed && (
-          <TotalField
-            sale={sale}
-            isMissing={steps.isTotalMissing}
-            onValue={(total) => type(() => edit({ ...sale, total }))}
-            onEnter={enterTotal}
-          />
-        )}
+        {!isFixed && amountField('total')}
         {isStarted(sale) && <Lines sale={sale} isTotalEditable={!isFixed} onRemove={setSheet} />}
+        {isDue && sale.payments.length + 1 < PAYMENTS_MAX && amountField('tendered')}
         <SaleDetails sale={sale} units={units} edit={edit} />
       </section>
       <div class="stack">
-        {(!isFixed || dueOf(sale) > 0n) && (
+        {isDue && (
           <CodeEntry
             sale={sale}
             code={code}
@@ -222,6 +152,18 @@ export function Bill(props: BillProps) {
         <Tenders till={till} sale={sale} busy={steps.busy} onChoose={steps.settle} />
         <SaleActions till={till} sale={sale} onOpen={setSheet} />
       </div>
+      {question && (
+        <ConfirmSheet
+          title={t.question}
+          amount={money(question.amount, sale.unit)}
+          confirm={t.confirm}
+          busy={steps.busy}
+          onConfirm={question.confirm}
+          onClose={steps.dismiss}
+        >
+          <p>{t.unusual}</p>
+        </ConfirmSheet>
+      )}
       {sheet && (
         <BillSheet {...{ till, sale, advance, sheet, setSheet }} onScan={(text) => scanned(text)} begin={steps.begin} />
       )}
@@ -238,37 +180,6 @@ function useLedgerChanges({ till, sale, advance }: SaleProps, isPaused: boolean)
     if (current !== sale && latest.current.sale === sale && !latest.current.isPaused) await advance(current);
   };
   useLoad(check, [sale.revision], { every: 3000 });
-}
-
-interface TotalProps {
-  sale: Sale;
-  isMissing: boolean;
-  onValue: (total: string) => void;
-  onEnter: (total: string) => void;
-}
-
-function TotalField({ sale: { unit, total }, isMissing, onValue, onEnter }: TotalProps) {
-  const enter = (event: KeyboardEvent): void => {
-    if (event.key !== 'Enter') return;
-    event.preventDefault();
-    onEnter((event.currentTarget as HTMLInputElement).value);
-  };
-  const example = decimalText(125n * 10n ** BigInt(unit.decimals), unit.decimals);
-  return (
-    <div class="till-total">
-      <Field
-        label={words.total}
-        name="total"
-        inputMode="decimal"
-        placeholder={decimalText(0n, unit.decimals)}
-        suffix={unit.asset}
-        value={total}
-        error={isMissing && t.totalMissing(example)}
-        onKeyDown={enter}
-        onValue={onValue}
-      />
-    </div>
-  );
 }
 
 interface CodeProps {
@@ -298,7 +209,7 @@ function CodeEntry({ sale, code, busy, onValue, onCamera, onSubmit }: CodeProps)
           onValue={onValue}
         />
         <Button type="submit" kind="secondary" block busy={busy}>
-          {isPaymentCode(code) ? t.take(money(dueOf(sale), sale.unit)) : t.redeem}
+          {isPaymentCode(code) ? t.take(money(chargeOf(sale), sale.unit)) : t.redeem}
         </Button>
       </Form>
     </section>

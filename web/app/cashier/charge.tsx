@@ -1,16 +1,17 @@
 // Payment at the counter: a payment request, shown as an EMVCo merchant-presented QR code until it is paid.
 // Above the limit of a customer's payment code, the request goes to that customer's wallet instead.
 import { type Api, type Instruction, paymentId } from '@syndic/sdk';
-import { writePaymentCode } from '../shared/emv.ts';
+import { type CodeNetwork, writePaymentCode } from '../shared/emv.ts';
 import { isOffline } from '../shared/errors.ts';
 import { decimalText, money, time } from '../shared/format.ts';
 import { useAction, useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { ledger, ledgerNow } from '../shared/ledger.ts';
+import { ownNetwork } from '../shared/network.ts';
 import { acknowledge, submitOnce } from '../shared/once.ts';
 import { Button, ErrorNotice, Icon, Notice, ResultScreen } from '../shared/ui/index.ts';
 import { QrCode } from '../shared/ui/qr.tsx';
-import { atBill, type CodeHolder, dueOf, type Sale } from './sale.ts';
+import { atBill, chargeOf, type CodeHolder, type Sale } from './sale.ts';
 import type { Till } from './session.ts';
 import { ifUnchanged, withWalletPayment } from './standing.ts';
 import { requestingStep, type SaleProps } from './tenders.tsx';
@@ -65,7 +66,7 @@ async function loadRequest(request: string): Promise<Api['PaymentRequest']> {
 
 function requestFor(till: Till, sale: Sale, holder: CodeHolder | undefined): Instruction {
   const { asset } = sale.unit;
-  const terms = { type: 'RequestCreate', to: till.account, asset, amount: dueOf(sale), times: 1 } as const;
+  const terms = { type: 'RequestCreate', to: till.account, asset, amount: chargeOf(sale), times: 1 } as const;
   if (!holder) return { ...terms, reference: sale.number, note: '', until: BigInt(ledgerNow() + VALID_FOR) };
   const until = BigInt(ledgerNow() + CONFIRM_WITHIN);
   return { ...terms, from: holder.account, reference: holder.reference, note: sale.number, until };
@@ -105,6 +106,7 @@ export function Requesting({ till, sale, advance, attempt, holder }: ChargeProps
 }
 
 export function Waiting({ till, sale, advance, request, holder }: ChargeProps & { request: string }) {
+  const network = useLoad(ownNetwork, []);
   const watched = useLoad(
     async () => {
       const state = await loadRequest(request);
@@ -137,12 +139,13 @@ export function Waiting({ till, sale, advance, request, holder }: ChargeProps & 
   return (
     <section class="card stack center till-narrow till-waiting">
       <h2>{holder ? t.confirm : t.scan}</h2>
-      <p class="amount">{money(dueOf(sale), sale.unit)}</p>
-      {holder ? <Icon name="clock" /> : <QrCode text={codeOf(till, sale, request)} label={t.code} />}
+      <p class="amount">{money(chargeOf(sale), sale.unit)}</p>
+      {holder && <Icon name="clock" />}
+      {!holder && network.data && <QrCode text={codeOf(till, sale, request, network.data)} label={t.code} />}
       <p class="muted" role="status">
         {until && (holder ? t.aboveLimit : t.waiting)(until)}
       </p>
-      <ErrorNotice error={cancel.error ?? watched.error} />
+      <ErrorNotice error={cancel.error ?? watched.error ?? network.error} />
       <Button kind="secondary" block busy={cancel.busy} onClick={() => cancel.run()}>
         {holder ? t.stop : t.cancel}
       </Button>
@@ -150,15 +153,11 @@ export function Waiting({ till, sale, advance, request, holder }: ChargeProps & 
   );
 }
 
-const codeOf = (till: Till, sale: Sale, request: string): string =>
-  writePaymentCode({
-    account: till.account,
-    asset: sale.unit.asset,
-    request,
-    amount: decimalText(dueOf(sale), sale.unit.decimals),
-    name: till.shop,
-    reference: sale.number,
-  });
+function codeOf({ account, shop }: Till, sale: Sale, request: string, network: CodeNetwork): string {
+  const { asset, decimals } = sale.unit;
+  const amount = decimalText(chargeOf(sale), decimals);
+  return writePaymentCode({ account, asset, request, amount, name: shop, reference: sale.number }, network);
+}
 
 function Expired({ till, sale, advance, holder, isStopped }: ChargeProps & { isStopped: boolean }) {
   const timedOut = holder ? t.unconfirmed : t.expired;

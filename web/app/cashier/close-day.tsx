@@ -6,11 +6,11 @@ import { defineMessages } from '../shared/i18n.ts';
 import { Button, ErrorNotice, Facts, Field, Form, Loaded, Notice, Sheet } from '../shared/ui/index.ts';
 import { saveClose } from './bank-copy.ts';
 import { closeSlip, exportClose, periodSection, signedMoney, tillSections, unitsOf } from './day-report.ts';
-import { type CashCount, type Close, expectedCash, isCash, loadUnclosed, totalsOf } from './day.ts';
+import { type CashCount, type Close, eventsOf, expectedCash, isCash, loadUnclosed, totalsOf } from './day.ts';
 import { recordIfPaid } from './journal.ts';
 import { Paper, PrintablePaper } from './paper.tsx';
 import { isStarted, loadSale } from './sale.ts';
-import type { Till } from './session.ts';
+import { loadUnits, type Till } from './session.ts';
 
 const t = defineMessages(
   {
@@ -59,8 +59,9 @@ async function loadDraft(till: Till): Promise<Draft | null> {
   if (sale) await recordIfPaid(till.account, sale);
   const { entries, last, ...period } = await loadUnclosed(till);
   const totals = totalsOf(entries);
-  const units = unitsOf([...(sale ? [{ unit: sale.currency }] : []), ...totals.filter(isCash)]);
-  return { last, close: { ...period, tag: till.tag, totals }, units };
+  const unit = sale?.currency ?? last?.cash[0]?.unit ?? (await loadUnits(till))[0];
+  const units = unitsOf([...(unit ? [{ unit }] : []), ...totals.filter(isCash)]);
+  return { last, close: { ...period, tag: till.tag, totals, events: eventsOf(entries) }, units };
 }
 
 interface CountFormProps {

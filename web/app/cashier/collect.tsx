@@ -9,7 +9,7 @@ import { type PaymentCode, payWithCode, readPaymentCode } from '../shared/paymen
 import { signerOf } from '../shared/secrets.ts';
 import { Button, ErrorNotice, Facts, ResultScreen, Text } from '../shared/ui/index.ts';
 import { Lines } from './lines.tsx';
-import { atBill, atStep, type CollectingStep, type Decline, dueOf, loadSale, type Sale } from './sale.ts';
+import { atBill, atStep, chargeOf, type CollectingStep, type Decline, loadSale, type Sale } from './sale.ts';
 import type { Till } from './session.ts';
 import { withWalletPayment } from './standing.ts';
 import { isReceived, loadBookings, saleNumberOf } from './takings.ts';
@@ -74,7 +74,7 @@ async function declineOf(till: Till, code: PaymentCode, error: unknown): Promise
 
 async function afterOutcome(till: Till, sale: Sale, code: PaymentCode, outcome: Outcome): Promise<Sale> {
   const { account, reference } = code;
-  const amount = String(dueOf(sale));
+  const amount = String(chargeOf(sale));
   const paidAt = (at: string | undefined) =>
     withWalletPayment(till, sale, { amount, at: Number(at), payer: account, reference });
   if (outcome.state === 'applied') return paidAt(outcome.status?.time);
@@ -94,14 +94,14 @@ export function Collecting({ till, sale, advance, step }: SaleProps & { step: Co
     if ((await loadSale(till.account))?.revision !== sale.revision) return advance(sale);
     const code = readPaymentCode(step.code, await chainId());
     const id = `charge:${code.reference}:${step.attempt}`;
-    const payment = { to: till.account, asset: sale.unit.asset, amount: dueOf(sale), remittance: sale.number };
+    const payment = { to: till.account, asset: sale.unit.asset, amount: chargeOf(sale), remittance: sale.number };
     const build = async () => ({ instructions: [payWithCode(code, payment)], signers: [await signerOf(code.seed)] });
     const outcome = await submitOnce({ scope: 'cashier', id, since: step.attempt, build });
     await advance(await afterOutcome(till, sale, code, outcome));
     await acknowledge('cashier', id);
   }, [step.attempt]);
   return (
-    <ResultScreen tone="pending" title={t.collecting} amount={money(dueOf(sale), sale.unit)}>
+    <ResultScreen tone="pending" title={t.collecting} amount={money(chargeOf(sale), sale.unit)}>
       <p>{t.wait}</p>
       <ErrorNotice error={work.error} onRetry={work.reload} />
     </ResultScreen>

@@ -13,6 +13,7 @@ export const kindNames = defineMessages<Record<Kind, string>>(
     terminalRefund: 'Card terminal refunds',
     wallet: 'Wallet payments',
     walletRefund: 'Wallet refunds',
+    cardSpent: 'Paid by gift card',
     voucher: 'Voucher discounts',
     voucherReturned: 'Vouchers redeemed and returned',
     card: 'Gift cards sold',
@@ -25,6 +26,7 @@ export const kindNames = defineMessages<Record<Kind, string>>(
     terminalRefund: '刷卡退款',
     wallet: '卡包收款',
     walletRefund: '卡包退款',
+    cardSpent: '礼品卡支付',
     voucher: '卡券优惠',
     voucherReturned: '核销后退券',
     card: '售出礼品卡',
@@ -78,7 +80,7 @@ const signed = ({ kind, amount }: Total): bigint => (signOf(kind) < 0n ? -BigInt
 export const signedMoney = (amount: bigint, unit: Unit): string =>
   amount < 0n ? `−${money(-amount, unit)}` : money(amount, unit);
 
-function tillRows(totals: Total[]): Section['rows'] {
+export function tillRows(totals: Total[]): Section['rows'] {
   const row = (total: Total) =>
     total.kind === 'void'
       ? ([kindNames.void, String(total.count)] as const)

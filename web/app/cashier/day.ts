@@ -1,9 +1,11 @@
 // The takings of a period by till and tender, and the closes that end the periods.
-// Each period begins where the previous one ended, so every payment is in exactly one.
+// On the ledger, each period begins where the previous one ended. A sale at the counter can reach the bank after its
+// period has ended, so each close lists those that it counted, and the next one takes all the others.
 import type { Unit } from '../shared/format.ts';
-import { ledger, ledgerNow } from '../shared/ledger.ts';
+import { cached, ledger, ledgerNow } from '../shared/ledger.ts';
 import { downloadAll, restore } from './bank-copy.ts';
-import { loadCloses, loadRecords, noteCancelledCard, type SaleRecord } from './journal.ts';
+import { loadVouchers } from './currencies.ts';
+import { journalStart, loadCloses, loadRecords, noteCancelledCard, type SaleRecord } from './journal.ts';
 import { tagIn } from './sale.ts';
 import { loadKeys, type Till } from './session.ts';
 import { loadCard } from './standing.ts';
@@ -26,6 +28,7 @@ export const KINDS = [
   'terminalRefund',
   'wallet',
   'walletRefund',
+  'cardSpent',
   'voucher',
   'voucherReturned',
   'card',
@@ -45,6 +48,8 @@ export interface Entry {
   name?: string;
   /** Finds the entry under Returns if its sale number does not. */
   id?: string;
+  /** Names an event of the journal in the close that counts it. */
+  event?: string;
 }
 
 /** The journal has the device's times. The ledger has those of its blocks, which become readable a moment later. */
@@ -77,14 +82,21 @@ export interface Close extends Omit<Period, 'entries'> {
   tag: string;
   totals: Total[];
   cash: CashCount[];
+  /** The journal's events in the totals, separated by spaces. Without it, all before `until` count as reported. */
+  events?: string;
   /** Its id in the bank store. */
   id?: string;
   sent?: { till: string };
 }
 
-function journalEntries(tag: string, record: SaleRecord): Entry[] {
+/** The bank stores at most 32 KiB for a close. This is about 2,000 sales. */
+const EVENTS_LENGTH_MAX = 24_000;
+
+export function journalEntries(tag: string, record: SaleRecord): Entry[] {
   const { sale, at, refunds, voidedAt, cancelledCards, reportedAt = 0 } = record;
-  const common = { tag, unit: sale.unit, number: sale.number };
+  const event = Math.round(at).toString(36) + sale.id.replace(/\s/g, '').slice(-3);
+  const common = { tag, unit: sale.unit, number: sale.number, event };
+  const later = (name: string, time: number) => ({ ...common, event: event + name, at: time });
   // The cards of a sale that was voided while open were never sold.
   const cards = sale.step.name === 'paid' ? sale.cards : [];
   return [
@@ -92,19 +104,48 @@ function journalEntries(tag: string, record: SaleRecord): Entry[] {
       tender === 'wallet' ? [] : [{ ...common, kind: tender, amount, at }],
     ),
     ...refunds.map(
-      (each): Entry => ({ ...common, kind: `${each.tender}Refund` as const, amount: each.amount, at: each.at }),
+      (each, index): Entry => ({ ...later(`r${index}`, each.at), kind: `${each.tender}Refund`, amount: each.amount }),
     ),
     ...cards.map(({ amount }): Entry => ({ ...common, kind: 'card', amount, at })),
-    ...(voidedAt === undefined ? [] : [{ ...common, kind: 'void', amount: '0', at: voidedAt } satisfies Entry]),
-    ...cards.flatMap(({ gift, amount }): Entry[] => {
+    ...(voidedAt === undefined ? [] : [{ ...later('v', voidedAt), kind: 'void', amount: '0' } satisfies Entry]),
+    ...cards.flatMap(({ gift, amount }, index): Entry[] => {
       const cancelledAt = cancelledCards?.[gift] ?? voidedAt;
-      return cancelledAt === undefined ? [] : [{ ...common, kind: 'card', amount: `-${amount}`, at: cancelledAt }];
+      return cancelledAt === undefined ? [] : [{ ...later(`c${index}`, cancelledAt), kind: 'card', amount: `-${amount}` }];
     }),
   ].map((entry) => ({ ...entry, at: Math.max(entry.at, reportedAt) }));
 }
 
+/** The journal's entries that none of these closes has counted. Closes from before the journal's start are gone. */
+export function unreported(entries: Entry[], closes: Close[]): Entry[] {
+  const counted = new Set(closes.flatMap(({ events }) => events?.split(' ') ?? []));
+  const ends = closes.map(({ events, until }) => Math.min(until.journal, events === undefined ? Infinity : journalStart()));
+  const from = Math.max(0, ...ends);
+  return entries.filter(({ at, event = '' }) => at >= from && !counted.has(event));
+}
+
+export function eventsOf(entries: Entry[]): string | undefined {
+  const events = [...new Set(entries.flatMap(({ event }) => event ?? []))].join(' ');
+  return events.length <= EVENTS_LENGTH_MAX ? events : undefined;
+}
+
+const signingTills = new Map<string, Promise<string>>();
+
+/** The tag of the till that signed a transaction, or none for the shop's other keys. An unknown key was revoked. */
+const signingTill = (till: Till, transaction: string): Promise<string> =>
+  cached(signingTills, transaction, async () => {
+    const { account, client } = till;
+    const signers = (await client.find('/v1/transactions/{transaction}', { path: { transaction } }))?.content?.signers;
+    const known = signers?.find((key) => key === till.signer.publicKey || till.otherTills.includes(key));
+    if (known) return tagOf(known);
+    const [shop, keys] = await Promise.all([client.get('/v1/accounts/{account}', { path: { account } }), loadKeys(till)]);
+    const others = [...shop.keys, ...keys.filter((key) => !isTillKey(key))];
+    return tagOf(signers?.find((signer) => !others.some(({ key }) => key === signer)) ?? '');
+  });
+
 async function ledgerEntries(till: Till, records: SaleRecord[], from: number): Promise<Entry[]> {
   const [redemptions, bookings] = await Promise.all([loadRedemptions(till, { from }), loadBookings(till, { from })]);
+  const vouchers = redemptions.length > 0 ? await loadVouchers() : [];
+  const isCard = (asset: string): boolean => vouchers.some((each) => each.asset === asset && !each.terms.worth);
   const numbers = new Map<string, string>();
   for (const { sale } of records) {
     numbers.set(sale.number, sale.number);
@@ -116,15 +157,19 @@ async function ledgerEntries(till: Till, records: SaleRecord[], from: number): P
     const number = numbers.get(end_to_end_id) ?? saleNumberOf(booking);
     return { tag: tagFor(number), kind, unit, amount, at: Number(time), number, id: returns ?? payment };
   };
+  const refunds: Entry[] = [];
+  for (const refund of bookings.filter(isRefund)) {
+    refunds.push({ ...ofBooking('walletRefund', refund), tag: await signingTill(till, refund.payment.slice(0, 64)) });
+  }
   return [
     ...redemptions
       .filter(({ merchant }) => merchant === till.account)
-      .map(({ sale: number, status, unit, paid: amount, at, name, code: id }): Entry => {
-        const kind = status === 'redeemed' ? 'voucher' : 'voucherReturned';
+      .map(({ sale: number, status, asset, unit, paid: amount, at, name, code: id }): Entry => {
+        const kind = status !== 'redeemed' ? 'voucherReturned' : isCard(asset) ? 'cardSpent' : 'voucher';
         return { tag: tagFor(number), kind, unit, amount, at: Number(at), number, name, id };
       }),
     ...bookings.filter(isReceived).map((each) => ofBooking('wallet', each)),
-    ...bookings.filter(isRefund).map((each) => ofBooking('walletRefund', each)),
+    ...refunds,
   ];
 }
 
@@ -143,7 +188,8 @@ async function withCancelledCards(till: Till, record: SaleRecord, booked: Entry[
   return current;
 }
 
-async function loadPeriod(till: Till, startOf: (records: SaleRecord[]) => Boundary): Promise<Period> {
+/** With `closes`, the period has all of the journal's entries that they lack, however early. */
+async function loadPeriod(till: Till, startOf: (records: SaleRecord[]) => Boundary, closes?: Close[]): Promise<Period> {
   // The ends are fixed before anything is read, so that whatever happens during the reading is in the next period.
   const { block_time, height } = await ledger.status();
   // Behind a balancer, another node may answer the reads.
@@ -152,12 +198,12 @@ async function loadPeriod(till: Till, startOf: (records: SaleRecord[]) => Bounda
   const [records, keys] = await Promise.all([loadRecords(till), loadKeys(till)]);
   const from = startOf(records);
   const until = { journal: Math.max(end.journal, from.journal + 1), ledger: Math.max(end.ledger, from.ledger) };
-  const within = (clock: keyof Boundary) => (entry: Entry) => entry.at >= from[clock] && entry.at < until[clock];
   const booked = await ledgerEntries(till, records, from.ledger);
   const current = await Promise.all(records.map((record) => withCancelledCards(till, record, booked, end.journal - 1)));
+  const journal = current.flatMap((record) => journalEntries(till.tag, record)).filter(({ at }) => at < until.journal);
   const entries = [
-    ...current.flatMap((record) => journalEntries(till.tag, record)).filter(within('journal')),
-    ...booked.filter(within('ledger')),
+    ...(closes ? unreported(journal, closes) : journal.filter(({ at }) => at >= from.journal)),
+    ...booked.filter(({ at }) => at >= from.ledger && at < until.ledger),
   ];
   const names = Object.fromEntries(keys.filter(isTillKey).map(({ key, terms }) => [tagOf(key), terms.label ?? '']));
   return { from, until, entries: entries.sort((left, right) => right.at - left.at), names };
@@ -173,12 +219,13 @@ export async function loadToday(till: Till): Promise<Period> {
 /** Everything since the last close, from a current node. The first period begins with the day of the till's first sale. */
 export async function loadUnclosed(till: Till): Promise<Period & { last?: Close }> {
   await downloadAll(till);
-  const [last] = await loadCloses(till);
-  const period = await loadPeriod({ ...till, client: till.client.currentOnly() }, (records) => {
+  const closes = await loadCloses(till);
+  const [last] = closes;
+  const startOf = (records: SaleRecord[]): Boundary => {
     const first = records[records.length - 1]?.at ?? ledgerNow();
     return last?.until ?? both(new Date(first).setHours(0, 0, 0, 0));
-  });
-  return { ...period, last };
+  };
+  return { ...(await loadPeriod({ ...till, client: till.client.currentOnly() }, startOf, closes)), last };
 }
 
 export function totalsOf(entries: Entry[]): Total[] {

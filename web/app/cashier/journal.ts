@@ -16,7 +16,8 @@ export const journalStart = (): number => ledgerNow() - JOURNAL_DAYS * DAY;
 export const journalChanges = new Observable(0);
 export const journalChanged = (): void => journalChanges.set(journalChanges.value + 1);
 
-export type CounterTender = Exclude<Tender, 'wallet'>;
+export const COUNTER_TENDERS = ['cash', 'terminal'] as const;
+export type CounterTender = (typeof COUNTER_TENDERS)[number];
 
 export interface CounterRefund {
   /** Absent in journals of release 0.3.0. */
@@ -33,7 +34,7 @@ export interface SaleRecord {
   voidedAt?: number;
   /** When this device learned that a refund had cancelled a sold card, by the card's gift. */
   cancelledCards?: Record<string, number>;
-  /** Moves the sale to a later report, because another browser closed its day without knowing it. */
+  /** Moves the sale to a later report, past another browser's close that does not list what it counted. */
   reportedAt?: number;
   /** The bank's copy. */
   sent?: { till: string; version: number; changes: number };
@@ -77,12 +78,14 @@ export const noteCancelledCard = (account: string, seen: SaleRecord, gift: strin
     old.voidedAt === undefined ? { ...old, cancelledCards: { [gift]: at, ...old.cancelledCards } } : old,
   );
 
+const totalWith = (entries: { tender: Tender; amount: string }[], tender: CounterTender): bigint =>
+  sum(entries.filter((each) => each.tender === tender).map(({ amount }) => amount));
+
+export const counterPaid = ({ sale }: SaleRecord, tender: CounterTender): bigint => totalWith(sale.payments, tender);
+
 /** What was paid with a tender and has not been handed back. */
-export function counterRest({ sale, refunds }: SaleRecord, tender: CounterTender): bigint {
-  const total = (entries: { tender: Tender; amount: string }[]): bigint =>
-    sum(entries.filter((each) => each.tender === tender).map(({ amount }) => amount));
-  return total(sale.payments) - total(refunds);
-}
+export const counterRest = (record: SaleRecord, tender: CounterTender): bigint =>
+  counterPaid(record, tender) - totalWith(record.refunds, tender);
 
 const closesKey = (account: string): string => `cashier:closes:${account}`;
 
@@ -90,11 +93,14 @@ const closesKey = (account: string): string => `cashier:closes:${account}`;
 export const loadCloses = async (till: Till): Promise<Close[]> =>
   ((await store.get<Close[]>(closesKey(till.account))) ?? []).filter((close) => isOwn(till, close));
 
+/** A close is kept for as long as the sales that it counted, which would otherwise be reported again. */
+const isKept = ({ until }: Close, index: number): boolean => index < CLOSES_KEPT || until.journal >= journalStart();
+
 export const changeCloses = (account: string, change: (old: Close[]) => Close[]): Promise<Close[]> =>
   store.update<Close[]>(closesKey(account), (old = []) =>
     change(old)
       .sort((left, right) => right.until.journal - left.until.journal)
-      .filter(({ sent }, index) => index < CLOSES_KEPT || !sent),
+      .filter((close, index) => isKept(close, index) || !close.sent),
   );
 
 /** For a journal that no bank will get, which would otherwise grow without end. */
@@ -102,5 +108,5 @@ export async function forgetOldRecords(till: Till): Promise<void> {
   for (const { at, sale } of await loadRecords(till)) {
     if (at < journalStart()) await store.remove(prefixOf(till.account) + sale.id);
   }
-  await changeCloses(till.account, (old) => old.slice(0, CLOSES_KEPT));
+  await changeCloses(till.account, (old) => old.filter(isKept));
 }

@@ -21,10 +21,10 @@ export function useKeyboardScanner(onScan: (code: string) => void): void {
       if (event.key.length === 1) typed = (typed + event.key).slice(-TYPED_MAX);
       if (event.key !== 'Enter') return;
       const scan = splitScan(typed);
+      const isBarcode = /\d{8}$/.test(typed);
       typed = '';
-      if (!scan) return;
-      event.preventDefault();
-      handler.current(scan.code);
+      if (scan || isBarcode) event.preventDefault();
+      if (scan) handler.current(scan.code);
     };
     document.addEventListener('keydown', listen, true);
     return () => document.removeEventListener('keydown', listen, true);

@@ -3,7 +3,7 @@ import { money } from '../shared/format.ts';
 import { useAction } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { ConfirmSheet, IconButton, Notice, Sheet, Text } from '../shared/ui/index.ts';
-import { type AppliedVoucher, dueOf, keptOf, type Sale, type SoldCard, totalOf } from './sale.ts';
+import { type AppliedVoucher, dueOf, keptOf, type Sale, type SalePayment, type SoldCard, totalOf } from './sale.ts';
 import { currentSale } from './standing.ts';
 import type { SaleProps } from './tenders.tsx';
 import { reverse, undo } from './undo.ts';
@@ -19,6 +19,7 @@ const t = defineMessages(
     voucher: 'The voucher goes back to the customer’s wallet now, and its discount leaves the bill.',
     stored: 'The amount goes back to the customer’s gift card now, and is due again.',
     dependent: 'This line reduced a later discount. These all go back to the customer now, who can show them again.',
+    payment: 'The amount is due again. If you took it, hand it back or refund it on the card terminal.',
     card: 'The gift card goes back to the shop’s stock.',
     edit: 'Discounts depend on the total. These vouchers go back to the customer now, who can show them again.',
     confirm: 'Remove',
@@ -35,6 +36,7 @@ const t = defineMessages(
     voucher: '该券将立即退回顾客卡包，本单不再享受这项优惠。',
     stored: '该金额将立即退回顾客的礼品卡，本单需补付这部分金额。',
     dependent: '这一项减少了后面卡券的优惠。以下卡券将一并退回顾客卡包，请顾客重新出示。',
+    payment: '本单需补付这部分金额。如已收款，请退还现金或在刷卡机上退款。',
     card: '礼品卡将退回本店库存。',
     edit: '优惠按消费金额计算。以下卡券将立即退回顾客卡包，修改后请顾客重新出示。',
     confirm: '确认移除',
@@ -44,9 +46,10 @@ const t = defineMessages(
 );
 
 export interface Removal {
-  reason: 'voucher' | 'stored' | 'dependent' | 'card' | 'edit';
+  reason: 'voucher' | 'stored' | 'dependent' | 'card' | 'edit' | 'payment';
   vouchers: AppliedVoucher[];
   cards: SoldCard[];
+  payment?: SalePayment;
 }
 
 /** A discount that the voucher reduced goes back with it, so that it can be redeemed at its full value. */
@@ -117,7 +120,16 @@ export function Lines({ sale, isTotalEditable, onRemove }: LinesProps) {
         />
       ))}
       {payments.map((payment, index) => (
-        <Line key={index} name={tenderNames[payment.tender]} value={`−${money(keptOf(payment), unit)}`} />
+        <Line
+          key={index}
+          name={tenderNames[payment.tender]}
+          value={`−${money(keptOf(payment), unit)}`}
+          onAction={
+            onRemove && payment.tender !== 'wallet'
+              ? () => onRemove({ reason: 'payment', vouchers: [], cards: [], payment })
+              : undefined
+          }
+        />
       ))}
       <div class="receipt-due">
         <dt>{t.due}</dt>
@@ -133,7 +145,7 @@ interface RemoveProps extends SaleProps {
 }
 
 export function RemoveSheet({ till, sale, advance, removal, onClose }: RemoveProps) {
-  const { reason, vouchers, cards } = removal;
+  const { reason, vouchers, cards, payment } = removal;
   const confirm = useAction(async () => {
     const codes = vouchers.map(({ code }) => code);
     await reverse(till, codes);
@@ -142,6 +154,7 @@ export function RemoveSheet({ till, sale, advance, removal, onClose }: RemovePro
       ...sale,
       vouchers: sale.vouchers.filter(({ code }) => !codes.includes(code)),
       cards: sale.cards.filter(({ gift }) => !cards.some((card) => card.gift === gift)),
+      payments: sale.payments.filter(({ tender, at }) => tender !== payment?.tender || at !== payment.at),
       isChanged: false,
     };
     await advance(await currentSale(till, rest));
@@ -161,6 +174,7 @@ export function RemoveSheet({ till, sale, advance, removal, onClose }: RemovePro
       facts={[
         ...vouchers.map(({ code, name, paid }) => [<Text key={code}>{name}</Text>, `−${money(paid, sale.unit)}`]),
         ...cards.map(({ gift, name, amount }) => [<Text key={gift}>{name}</Text>, money(amount, sale.unit)]),
+        payment && [tenderNames[payment.tender], money(payment.amount, sale.unit)],
       ]}
       confirm={reason === 'edit' ? t.confirmEdit : t.confirm}
       busy={confirm.busy}

@@ -7,6 +7,7 @@ import { forgetAllKeys } from '../shared/keystore.ts';
 import { ledgerNow } from '../shared/ledger.ts';
 import { onFragment } from '../shared/links.ts';
 import { mount } from '../shared/mount.tsx';
+import { keepForOffline } from '../shared/offline.ts';
 import { acknowledge, unfinished } from '../shared/once.ts';
 import { ConfirmSheet, IconButton, Loaded, Notice, Page, TabBar, Text } from '../shared/ui/index.ts';
 import { Checkout } from './checkout.tsx';
@@ -165,3 +166,4 @@ function App() {
 }
 
 mount(App, () => t.title);
+keepForOffline('cashier');

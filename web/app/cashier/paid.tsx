@@ -5,14 +5,14 @@ import { useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { Button, ErrorNotice, Facts, ResultScreen, Text } from '../shared/ui/index.ts';
 import { CardCodes, cardLinks, laterRows, loadFinished, ReceiptSheet } from './receipt.tsx';
-import { discountOf, keptOf, newSale, paidOf } from './sale.ts';
+import { keptOf, newSale, paidOf } from './sale.ts';
 import type { SaleProps } from './tenders.tsx';
 import { VoidSale } from './void.tsx';
 import { tenderNames, words } from './words.ts';
 
 const t = defineMessages(
-  { paid: 'Paid', undone: 'Paid, and since changed', discount: 'Vouchers', payer: 'Paid by', when: 'When' },
-  { paid: '收款成功', undone: '收款后有退货或退款', discount: '卡券优惠', payer: '付款账户', when: '付款时间' },
+  { paid: 'Paid', undone: 'Paid, and since changed', payer: 'Paid by', when: 'When' },
+  { paid: '收款成功', undone: '收款后有退货或退款', payer: '付款账户', when: '付款时间' },
 );
 
 export function Paid({ till, sale, advance }: SaleProps) {
@@ -24,6 +24,7 @@ export function Paid({ till, sale, advance }: SaleProps) {
   if (sheet === 'void') return <VoidSale till={till} sale={sale} onClose={close} onVoided={next} />;
 
   const later = finished.data ? laterRows(finished.data) : [];
+  const change = sale.payments.find((payment) => payment.change)?.change;
   const isUndone = later.length > 0;
   return (
     <ResultScreen
@@ -32,9 +33,14 @@ export function Paid({ till, sale, advance }: SaleProps) {
       title={isUndone ? t.undone : t.paid}
       amount={money(paidOf(sale), sale.unit)}
     >
+      {change && (
+        <p class="amount center">
+          {words.change} {money(change, sale.unit)}
+        </p>
+      )}
       <Facts
         items={[
-          sale.vouchers.length > 0 && [t.discount, `−${money(discountOf(sale), sale.unit)}`],
+          ...sale.vouchers.map(({ code, name, paid }) => [<Text key={code}>{name}</Text>, `−${money(paid, sale.unit)}`]),
           ...sale.payments.flatMap((payment) => [
             [tenderNames[payment.tender], money(keptOf(payment), sale.unit)],
             payment.payer && [t.payer, payment.payer],

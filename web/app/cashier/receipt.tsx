@@ -120,7 +120,10 @@ function slipOf(till: Till, finished: FinishedSale, links: CardLink[]): Slip {
     },
     {
       heading: t.payments,
-      rows: sale.payments.map(({ tender, amount }) => [tenderNames[tender], money(amount, unit)] as const),
+      rows: sale.payments.flatMap(({ tender, amount, change }) => [
+        [tenderNames[tender], money(BigInt(amount) + BigInt(change ?? 0), unit)] as const,
+        ...(change ? [[words.change, `−${money(change, unit)}`] as const] : []),
+      ]),
     },
     { heading: t.later, rows: laterRows(finished) },
   ];

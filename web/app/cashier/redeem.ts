@@ -4,7 +4,7 @@ import { RefusalError } from '../shared/errors.ts';
 import { ledger, ledgerNow } from '../shared/ledger.ts';
 import { acknowledge, submitOnce } from '../shared/once.ts';
 import { fromHex, signerOf } from '../shared/secrets.ts';
-import { discountOf, type RedeemingStep, type Refusal, type Sale, totalOf } from './sale.ts';
+import { cardChargeOf, discountOf, type RedeemingStep, type Refusal, type Sale, totalOf } from './sale.ts';
 import type { Till } from './session.ts';
 
 type Shown = Api['ShownVoucher'];
@@ -43,7 +43,8 @@ function refusalOf(till: Till, sale: Sale, shown: Shown): Refusal | undefined {
   }
   if (terms.currency !== sale.unit.asset) return { reason: 'currency', currency: terms.currency };
   if (totalOf(sale) < BigInt(terms.spend_min)) return { reason: 'minimum', minimum: terms.spend_min };
-  return undefined;
+  if (terms.worth !== undefined) return sale.payments.length > 0 ? { reason: 'partly-paid' } : undefined;
+  return cardChargeOf(sale) > 0n ? undefined : { reason: 'only-cards-due' };
 }
 
 function refuse(till: Till, sale: Sale, shown: Shown | undefined): Sale | undefined {
@@ -63,7 +64,7 @@ function accept(till: Till, sale: Sale, shown: Shown | undefined): Sale | undefi
     isStoredValue: shown.terms.worth === undefined,
     reducedBy: reductionOf(sale, shown) && sale.vouchers.map(({ code }) => code),
   };
-  return { ...sale, vouchers: [...sale.vouchers, voucher], step: { name: 'accepted', voucher } };
+  return { ...sale, tendered: undefined, vouchers: [...sale.vouchers, voucher], step: { name: 'accepted', voucher } };
 }
 
 /**
@@ -85,12 +86,14 @@ export async function redeem(till: Till, sale: Sale, { secret, wasOpen, agreed }
     return { ...sale, step: { name: 'refused', refusal, voucher: before.name } };
   }
 
+  // The ledger deducts the sale's earlier vouchers from the spend, but knows nothing of its other tenders.
+  const spend = before?.terms.worth === undefined ? discountOf(sale) + cardChargeOf(sale) : totalOf(sale);
   const id = `redeem:${code}:${sale.number}`;
   const { error } = await submitOnce({
     scope: 'cashier',
     id,
     build: () => ({
-      instructions: [{ type: 'VoucherAccept', code, by: till.account, spend: totalOf(sale), sale: sale.number }],
+      instructions: [{ type: 'VoucherAccept', code, by: till.account, spend, sale: sale.number }],
       signers: [till.signer, codeSigner],
     }),
   });

@@ -8,7 +8,7 @@ import { SimilarPaymentError } from '../shared/similar.ts';
 import { ConfirmSheet, type Fact, Field, Notice, ResultScreen, Text } from '../shared/ui/index.ts';
 import { SimilarQuestion } from '../shared/ui/similar-question.tsx';
 import { amend } from './bank-copy.ts';
-import { counterRest, type CounterTender, loadRecords, type SaleRecord } from './journal.ts';
+import { counterRest, type CounterTender, type SaleRecord } from './journal.ts';
 import type { SoldCard } from './sale.ts';
 import type { Till } from './session.ts';
 import { type CardCover, loadCardCover, planCards } from './sold-cards.ts';
@@ -61,17 +61,9 @@ function describe(target: RefundTarget): { left: bigint; unit: Unit; number?: st
   return { left, unit: payment.unit, number: saleNumberOf(payment), payer: payment.counterparty };
 }
 
-/** The till that made the sale also knows what was paid at the counter. */
-async function loadCover(till: Till, target: RefundTarget): Promise<CardCover> {
-  if (target.tender === 'wallet') {
-    const { payment } = target;
-    const record = (await loadRecords(till)).find(
-      ({ sale }) => sale.number === saleNumberOf(payment) && sale.payments.some(({ at }) => at === Number(payment.time)),
-    );
-    return record ? coverOf(till, record) : loadCardCover(till, payment);
-  }
-  return coverOf(till, target.record);
-}
+/** A wallet refund does not count on the sale's cash, which another browser could be handing back. */
+const loadCover = (till: Till, target: RefundTarget): Promise<CardCover> =>
+  target.tender === 'wallet' ? loadCardCover(till, target.payment) : coverOf(till, target.record);
 
 async function coverOf(till: Till, record: SaleRecord): Promise<CardCover> {
   if (record.sale.cards.length === 0) return { cards: [], paid: 0n, left: 0n };

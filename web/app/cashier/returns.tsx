@@ -18,7 +18,7 @@ import {
   Text,
 } from '../shared/ui/index.ts';
 import { type FoundSale, findSale, isSaleNumber } from './find-sale.ts';
-import { counterRest, type SaleRecord } from './journal.ts';
+import { COUNTER_TENDERS, counterPaid, counterRest, type SaleRecord } from './journal.ts';
 import { ReceiptSheet } from './receipt.tsx';
 import { RefundSheet, type RefundTarget } from './refund.tsx';
 import type { Sale } from './sale.ts';
@@ -233,17 +233,17 @@ function WalletRow({ till, refundable, onTask }: PartProps & { refundable: Refun
 }
 
 function CounterRows({ till, record, onTask }: PartProps & { record: SaleRecord }) {
-  const { unit, cards, payments } = record.sale;
+  const { unit, cards } = record.sale;
   return (
     <>
-      {payments.map(
-        ({ tender, amount, at }) =>
-          tender !== 'wallet' && (
+      {COUNTER_TENDERS.map(
+        (tender) =>
+          counterPaid(record, tender) > 0n && (
             <PaymentRow
               key={tender}
               title={tenderNames[tender]}
-              detail={dateTime(at)}
-              amount={BigInt(amount)}
+              detail={dateTime(record.at)}
+              amount={counterPaid(record, tender)}
               left={counterRest(record, tender)}
               unit={unit}
               onRefund={till.canReverse ? () => onTask({ kind: 'refund', target: { tender, record } }) : undefined}

@@ -3,7 +3,7 @@ import { randomBytes, toHex } from '@syndic/sdk';
 import { parseAmount, type Unit } from '../shared/format.ts';
 import { ledgerNow } from '../shared/ledger.ts';
 import { store } from '../shared/store.ts';
-import { sum } from './takings.ts';
+import { smaller, sum } from './takings.ts';
 
 export const SALE_NUMBER_BYTES_MAX = 35;
 const ALPHABET = '0123456789ABCDEFGHJKMNPQRSTVWXYZ';
@@ -43,11 +43,13 @@ export interface SalePayment {
   reference?: string;
   /** How much of a wallet payment was refunded while the sale was open. */
   refunded?: string;
+  /** The cash that was given above `amount`, and handed back. */
+  change?: string;
 }
 
 /** Why a voucher was refused. It holds values, not text, so that it can be shown in either language. */
 export type Refusal =
-  | { reason: 'unknown-code' | 'code-expired' | 'in-this-sale' | 'not-sent' }
+  | { reason: 'unknown-code' | 'code-expired' | 'in-this-sale' | 'not-sent' | 'partly-paid' | 'only-cards-due' }
   | { reason: 'reused'; shop: string; at: string; sale?: string }
   | { reason: 'other-shop'; shops: string[] }
   | { reason: 'reduced'; gives: string; full: string; secret: string }
@@ -107,6 +109,10 @@ export interface Sale {
   currency: Unit;
   /** The bill total as typed, without gift cards. Vouchers apply only to this. */
   total: string;
+  /** What the customer gives with the next tender, as typed. Without it, that tender pays all that is due. */
+  tendered?: string;
+  /** The unusually large amount that the cashier has confirmed. */
+  confirmed?: string;
   cards: SoldCard[];
   vouchers: AppliedVoucher[];
   payments: SalePayment[];
@@ -178,9 +184,6 @@ export const isStarted = ({ cards, vouchers, payments }: Sale): boolean =>
 /** The ledger has computed discounts from the total, or the customer has paid towards it. */
 export const isTotalFixed = ({ vouchers, payments }: Sale): boolean => vouchers.length + payments.length > 0;
 
-export const isTotalMalformed = ({ total, unit }: Sale): boolean =>
-  total.trim() !== '' && parseAmount(total, unit.decimals) === undefined;
-
 /** Zero while the typed total is not an amount. */
 export const totalOf = (sale: Sale): bigint => parseAmount(sale.total, sale.unit.decimals) ?? 0n;
 export const discountOf = (sale: Sale): bigint => sum(sale.vouchers.map(({ paid }) => paid));
@@ -189,8 +192,17 @@ export const paidOf = (sale: Sale): bigint => sum(sale.payments.map(keptOf));
 export const dueOf = (sale: Sale): bigint =>
   totalOf(sale) + sum(sale.cards.map(({ amount }) => amount)) - discountOf(sale) - paidOf(sale);
 
+export const tenderedOf = ({ tendered = '', unit }: Sale): bigint | undefined => parseAmount(tendered, unit.decimals);
+
+/** What the next tender pays. */
+export const chargeOf = (sale: Sale): bigint => smaller(tenderedOf(sale) ?? dueOf(sale), dueOf(sale));
+export const changeOf = (sale: Sale): bigint => (tenderedOf(sale) ?? dueOf(sale)) - chargeOf(sale);
+
+/** The most that a gift card pays next. It cannot pay for the cards that the sale sells. */
+export const cardChargeOf = (sale: Sale): bigint => smaller(chargeOf(sale), totalOf(sale) - discountOf(sale));
+
 /** The sale is finished only if the payment leaves nothing due. */
 export function withPayment(sale: Sale, payment: SalePayment): Sale {
-  const next = { ...sale, payments: [...sale.payments, payment] };
+  const next = { ...sale, tendered: undefined, payments: [...sale.payments, payment] };
   return dueOf(next) === 0n ? atStep(next, { name: 'paid' }) : atBill(next);
 }

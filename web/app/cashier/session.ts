@@ -1,6 +1,6 @@
 // Which shop this till belongs to, and what its key may do.
 import { type Api, parseAccount, type Signer } from '@syndic/sdk';
-import { UserError } from '../shared/errors.ts';
+import { isTransient, UserError } from '../shared/errors.ts';
 import type { Unit } from '../shared/format.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { forgetAllKeys, importKey, loadKey, unlockKey } from '../shared/keystore.ts';
@@ -56,19 +56,41 @@ export type Session =
 export const loadKeys = ({ account, client }: Reader): Promise<Api['RestrictedKey'][]> =>
   collect(client.list('/v1/restricted-keys', 'keys', { query: { owner: account } }));
 
-/** Returns undefined for a key that can read the account but is not a till key, such as the shop's own. */
-async function openTill(account: string, seed: Uint8Array): Promise<Till | undefined> {
+/** Falls back on the last answer while the node cannot be reached, so that the till opens and takes cash. */
+async function remembered<T>(name: string, load: () => Promise<T>): Promise<T> {
+  const key = `cashier:offline:${name}`;
+  try {
+    const answer = await load();
+    await store.set(key, answer);
+    return answer;
+  } catch (error) {
+    if (isKeyRejected(error)) await store.remove(key);
+    const last = isTransient(error) ? await store.get<T>(key) : undefined;
+    if (last === undefined) throw error;
+    return last;
+  }
+}
+
+/** `unsafe` is a valid key that is not a till key, such as the shop's own. */
+async function openTill(account: string, seed: Uint8Array): Promise<Till | 'unsafe' | 'ended'> {
   const [signer, cardSigner] = await Promise.all([signerOf(seed), signerOf(cardSeedOf(seed))]);
   const client = ledgerAs(account, signer);
-  const [{ label }, keys] = await Promise.all([
-    client.get('/v1/accounts/{account}', { path: { account } }),
-    loadKeys({ account, client }),
-  ]);
+  const found = await remembered(`keys:${account}:${signer.publicKey}`, () =>
+    Promise.all([client.get('/v1/accounts/{account}', { path: { account } }), loadKeys({ account, client })]),
+  ).catch((error: unknown) => {
+    if (!isKeyRejected(error)) throw error;
+  });
+  if (!found) return 'ended';
+  const [{ label, keys: owners }, keys] = found;
+  if (owners.some(({ key }) => key === signer.publicKey)) return 'unsafe';
+  // A listener without authentication also answers a key that has ended.
   const own = keys.find(({ key }) => key === signer.publicKey);
-  if (!own || !isTillKey(own)) return undefined;
+  if (!own) return 'ended';
+  if (!isTillKey(own)) return 'unsafe';
   const { terms } = own;
   // The node rejects a revoked and an expired key alike, so the till remembers the expiry to tell them apart.
   await store.set(expiryKey(signer.publicKey), Number(terms.until));
+  if (Number(terms.until) <= ledgerNow()) return 'ended';
   return {
     account,
     client,
@@ -92,24 +114,17 @@ export async function loadSession(): Promise<Session> {
   const account = (await loadKey('cashier'))?.accounts[0];
   if (!account) return { state: 'unpaired' };
   const { seed, signer } = await unlockKey('cashier');
-  try {
-    const till = await openTill(account, seed);
-    return till ? { state: 'ready', till } : { state: 'unsafe', account };
-  } catch (error) {
-    if (!isKeyRejected(error)) throw error;
-    const until = await store.get<number>(expiryKey(signer.publicKey));
-    return until !== undefined && until <= ledgerNow()
-      ? { state: 'expired', account, until }
-      : { state: 'revoked', account };
-  }
+  const till = await openTill(account, seed);
+  if (till === 'unsafe') return { state: 'unsafe', account };
+  if (till !== 'ended') return { state: 'ready', till };
+  const until = (await store.get<number>(expiryKey(signer.publicKey))) ?? Infinity;
+  return until <= ledgerNow() ? { state: 'expired', account, until } : { state: 'revoked', account };
 }
 
 /** The till that a pairing link stands for. Nothing is stored yet. */
 export async function inspectPairing({ account, seed }: Pairing): Promise<Till> {
-  const till = await openTill(account, seed).catch((error: unknown) => {
-    throw isKeyRejected(error) ? new UserError(t.ended) : error;
-  });
-  if (!till) throw new UserError(t.canSpend);
+  const till = await openTill(account, seed);
+  if (typeof till === 'string') throw new UserError(till === 'ended' ? t.ended : t.canSpend);
   return till;
 }
 
@@ -141,7 +156,9 @@ export async function replaceShopKey(): Promise<void> {
 export type SaleUnit = Unit & { isPoints: boolean };
 
 /** What a sale can be priced in: the currencies, the most likely one first, and then the shop's own points. */
-export async function loadUnits(till: Reader): Promise<SaleUnit[]> {
+export const loadUnits = (till: Reader): Promise<SaleUnit[]> => remembered(`units:${till.account}`, () => readUnits(till));
+
+async function readUnits(till: Reader): Promise<SaleUnit[]> {
   const { account, client } = till;
   const [assets, vouchers, balances, { grant }] = await Promise.all([
     loadAssets(),

@@ -77,7 +77,9 @@ export async function loadStanding(till: Reader, sale: Sale): Promise<Standing> 
 
 /** Returns the open sale itself if the ledger still agrees with it, and otherwise the corrected bill. */
 export async function currentSale(till: Reader, sale: Sale): Promise<Sale> {
-  if (sale.vouchers.length + sale.cards.length + sale.payments.length === 0) return sale;
+  if (sale.vouchers.length + sale.cards.length === 0 && sale.payments.every(({ tender }) => tender !== 'wallet')) {
+    return sale;
+  }
   // A return that a reload or another tab left on its way could otherwise arrive after the check.
   for (const { outcome } of await unfinished('cashier')) await outcome;
   const standing = await loadStanding(till, sale);

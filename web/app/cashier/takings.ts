@@ -23,6 +23,8 @@ export async function collect<T>(entries: AsyncIterable<T>): Promise<T[]> {
 export const sum = (amounts: (bigint | string)[]): bigint =>
   amounts.reduce<bigint>((total, amount) => total + BigInt(amount), 0n);
 
+export const smaller = (left: bigint, right: bigint): bigint => (left < right ? left : right);
+
 /** Whether the node rejected a signed read because the key has no access to the account. */
 export const isKeyRejected = (error: unknown): boolean => error instanceof ProblemError && error.status === 401;
 

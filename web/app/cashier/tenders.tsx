@@ -1,10 +1,12 @@
 // The ways to settle what is still due. Each reads the sale from the ledger first.
+import { UserError } from '../shared/errors.ts';
 import { money } from '../shared/format.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { ledgerNow } from '../shared/ledger.ts';
 import { Button } from '../shared/ui/index.ts';
-import type { CounterTender } from './journal.ts';
-import { atStep, dueOf, isStarted, type Sale, withPayment } from './sale.ts';
+import { amountFault } from './amounts.ts';
+import { COUNTER_TENDERS, type CounterTender } from './journal.ts';
+import { atStep, changeOf, chargeOf, dueOf, isStarted, type Sale, withPayment } from './sale.ts';
 import type { Till } from './session.ts';
 
 const t = defineMessages(
@@ -13,6 +15,7 @@ const t = defineMessages(
     chargePlain: 'Charge by QR code',
     cash: 'Paid in cash',
     terminal: 'Paid by card terminal',
+    noChange: 'Only cash gives change. Enter at most what is due, or leave “Amount given” empty.',
     finish: 'Finish the sale',
   },
   {
@@ -20,6 +23,7 @@ const t = defineMessages(
     chargePlain: '二维码收款',
     cash: '现金收款',
     terminal: '刷卡收款',
+    noChange: '只有现金可以找零。“本次支付”请勿超过应付金额，或留空。',
     finish: '结单',
   },
 );
@@ -33,8 +37,11 @@ export interface SaleProps {
 
 export const requestingStep = (sale: Sale): Sale => atStep(sale, { name: 'requesting', attempt: Date.now() });
 
-const paidWith = (sale: Sale, tender: CounterTender): Sale =>
-  withPayment(sale, { tender, amount: String(dueOf(sale)), at: ledgerNow() });
+function paidWith(sale: Sale, tender: CounterTender): Sale {
+  const change = changeOf(sale) > 0n ? String(changeOf(sale)) : undefined;
+  if (change && tender !== 'cash') throw new UserError(t.noChange);
+  return withPayment(sale, { tender, amount: String(chargeOf(sale)), change, at: ledgerNow() });
+}
 
 interface TendersProps {
   till: Till;
@@ -68,12 +75,12 @@ export function Tenders({ till, sale, busy, onChoose }: TendersProps) {
           busy={busy}
           onClick={() => onChoose(requestingStep)}
         >
-          {due > 0n ? t.charge(money(due, sale.unit)) : t.chargePlain}
+          {due > 0n && !amountFault(sale) ? t.charge(money(chargeOf(sale), sale.unit)) : t.chargePlain}
         </Button>
       )}
       {sale.unit.asset === sale.currency.asset && (
         <div class="till-pair">
-          {(['cash', 'terminal'] as const).map((tender) => (
+          {COUNTER_TENDERS.map((tender) => (
             <Button key={tender} kind="secondary" busy={busy} onClick={(event) => record(tender, event)}>
               {t[tender]}
             </Button>

@@ -7,6 +7,7 @@ import { Button, Empty, Loaded, Row, Stat, Text } from '../shared/ui/index.ts';
 import { CloseDaySheet, DayReportSheet } from './close-day.tsx';
 import { kindNames, signedMoney } from './day-report.ts';
 import { type Close, type Entry, type Kind, loadToday, signOf } from './day.ts';
+import { formerText, FormerTillsSheet } from './former-tills.tsx';
 import { loadCloses } from './journal.ts';
 import { byteLength, SALE_NUMBER_BYTES_MAX } from './sale.ts';
 import { loadUnits, type Till } from './session.ts';
@@ -49,6 +50,7 @@ function Totals({ entries, unit }: { entries: Entry[]; unit: Unit | undefined })
       {stat(kindNames.wallet, ['wallet'], t.payments)}
       {stat(kindNames.cash, ['cash'], t.payments)}
       {stat(kindNames.terminal, ['terminal'], t.payments)}
+      {stat(kindNames.cardSpent, ['cardSpent'], t.payments)}
       {stat(t.refunded, ['walletRefund', 'cashRefund', 'terminalRefund'], t.payments)}
       {stat(kindNames.voucher, ['voucher'], t.vouchers)}
       {stat(kindNames.voucherReturned, ['voucherReturned'], t.vouchers)}
@@ -59,7 +61,7 @@ function Totals({ entries, unit }: { entries: Entry[]; unit: Unit | undefined })
 function EntryRow({ entry, onOpen }: { entry: Entry; onOpen: (sale: string) => void }) {
   const { kind, name, at, number, id = '', amount, unit } = entry;
   const isReturned = kind === 'voucherReturned';
-  const value = signOf(kind) > 0n ? money(amount, unit) : signedMoney(-BigInt(amount), unit);
+  const value = signOf(kind) > 0n || kind === 'cardSpent' ? money(amount, unit) : signedMoney(-BigInt(amount), unit);
   // A payer's own remittance text can be longer than any sale number.
   const target = number && byteLength(number) <= SALE_NUMBER_BYTES_MAX ? number : id;
   return (
@@ -79,8 +81,8 @@ function Entries({ entries, onOpen }: { entries: Entry[]; onOpen: (sale: string)
   return (
     <>
       <ul class="list">
-        {listed.slice(0, limit).map((entry) => (
-          <EntryRow key={[entry.kind, entry.id, entry.number, entry.at].join()} entry={entry} onOpen={onOpen} />
+        {listed.slice(0, limit).map((entry, index) => (
+          <EntryRow key={listed.length - index} entry={entry} onOpen={onOpen} />
         ))}
       </ul>
       {listed.length > limit && (
@@ -113,7 +115,7 @@ function Reports({ closes, onOpen }: { closes: Close[]; onOpen: (close: Close) =
 }
 
 export function Today({ till, onOpen }: { till: Till; onOpen: (sale: string) => void }) {
-  const [sheet, setSheet] = useState<'closing' | Close>();
+  const [sheet, setSheet] = useState<'closing' | 'former' | Close>();
   const today = useLoad(() => loadToday(till), [till.account], { every: 15_000 });
   const units = useLoad(() => loadUnits(till), [till.account]);
   const closes = useLoad(() => loadCloses(till), [till.account, today.data === undefined]);
@@ -138,6 +140,10 @@ export function Today({ till, onOpen }: { till: Till; onOpen: (sale: string) => 
         )}
       </Loaded>
       <Reports closes={closes.data ?? []} onOpen={setSheet} />
+      <Button kind="quiet" icon="history" onClick={() => setSheet('former')}>
+        {formerText.title}
+      </Button>
+      {sheet === 'former' && <FormerTillsSheet till={till} onOpen={setSheet} onClose={dismiss} />}
       {sheet === 'closing' && <CloseDaySheet till={till} onClosed={setSheet} onClose={dismiss} />}
       {typeof sheet === 'object' && <DayReportSheet till={till} close={sheet} onClose={dismiss} />}
     </div>

@@ -6,7 +6,7 @@ import { ledger } from '../shared/ledger.ts';
 import { acknowledge, submitNow, submitOnce } from '../shared/once.ts';
 import { checkSimilar } from '../shared/similar.ts';
 import { amend } from './bank-copy.ts';
-import { counterRest, type CounterTender, type SaleRecord } from './journal.ts';
+import { COUNTER_TENDERS, counterRest, type CounterTender, type SaleRecord } from './journal.ts';
 import { refundInstruction } from './refund-instruction.ts';
 import type { AppliedVoucher, SoldCard } from './sale.ts';
 import type { Till } from './session.ts';
@@ -114,9 +114,10 @@ export async function planVoid(till: Till, record: SaleRecord): Promise<VoidPlan
   const vouchers = redeemed.filter(({ status }) => till.canReverse && status === 'returnable');
   const cards = standing.cards.filter(({ status }) => status === 'open');
   const refunds = standing.payments.flatMap((each) => (each && each.left > 0n ? [{ ...each, amount: each.left }] : []));
-  const counter = (['cash', 'terminal'] as const)
-    .map((tender) => ({ tender, amount: counterRest(record, tender) }))
-    .filter(({ amount }) => amount > 0n);
+  const counter = COUNTER_TENDERS.flatMap((tender) => {
+    const amount = counterRest(record, tender);
+    return amount > 0n ? [{ tender, amount }] : [];
+  });
   const obstacles: [Obstacle, boolean][] = [
     ['voided', record.voidedAt !== undefined],
     ['no-returns', record.sale.step.name === 'paid' && !till.canReverse],

@@ -31,6 +31,7 @@ const t = defineMessages(
     sale: 'Sale',
     another: 'Add another voucher',
     takeCode: 'Take a payment code',
+    split: 'Split or give change',
     edit: 'Edit the sale',
     refused: 'Refused',
     noDiscount: 'Do not give this discount.',
@@ -46,6 +47,9 @@ const t = defineMessages(
     'unknown-code': 'No voucher has this code. Check it, or ask the customer to show the voucher again.',
     'code-expired': 'This code has expired. Ask the customer to show the voucher again.',
     'not-sent': 'The voucher was not redeemed, because the request did not reach the ledger. Scan it again.',
+    'partly-paid': 'Part of this sale is paid. Discounts come before payments.',
+    'only-cards-due': 'A gift card cannot pay for another gift card.',
+    combined: 'This voucher cannot be combined with one that is already on this bill. The customer keeps it.',
     'other-shop': 'Not valid in this shop',
     minimum: (minimum: string, more: string) => `The minimum spend is ${minimum}: ${more} more is needed.`,
     currency: (voucher: string, sale: string) =>
@@ -67,6 +71,7 @@ const t = defineMessages(
     sale: '单号',
     another: '再核销一张',
     takeCode: '扫付款码收款',
+    split: '组合支付或找零',
     edit: '修改本单',
     refused: '核销失败',
     noDiscount: '请勿给予本次优惠。',
@@ -82,6 +87,9 @@ const t = defineMessages(
     'unknown-code': '券码不存在。请核对，或请顾客重新出示。',
     'code-expired': '券码已失效，请顾客重新出示。',
     'not-sent': '请求未能送达，该券未核销，请重新扫描。',
+    'partly-paid': '本单已部分付款，优惠券须在付款前使用。',
+    'only-cards-due': '不能用礼品卡购买礼品卡。',
+    combined: '该券不可与本单已用的券叠加，顾客可以留到下次使用。',
     'other-shop': '本店不适用该券',
     minimum: (minimum, more) => `未达到使用门槛：满 ${minimum} 可用，还差 ${more}。`,
     currency: (voucher, sale) => `该券仅限 ${voucher} 订单使用，本单币种为 ${sale}。`,
@@ -128,9 +136,14 @@ export function Accepted({ till, sale, advance, voucher }: SaleProps & { voucher
       )}
       <ErrorNotice error={settle.error} />
       {dueOf(sale) > 0n && (
-        <Button kind="secondary" icon="scan" block onClick={back}>
-          {t.takeCode}
-        </Button>
+        <div class="till-pair">
+          <Button kind="secondary" onClick={back}>
+            {t.takeCode}
+          </Button>
+          <Button kind="secondary" onClick={back}>
+            {t.split}
+          </Button>
+        </div>
       )}
       <Tenders till={till} sale={sale} busy={settle.busy} onChoose={settle.run} />
       <Button kind="quiet" icon={dueOf(sale) > 0n ? 'plus' : 'edit'} block onClick={back}>
@@ -149,6 +162,7 @@ function reasonText(refusal: Refusal, sale: Sale): string {
     case 'reduced':
       return t.reduced(money(refusal.gives, sale.unit), money(refusal.full, sale.unit));
     case 'ledger':
+      if (refusal.code === 'one_per_sale') return t.combined;
       if (refusal.code === 'budget_spent') return t.budget;
       return refusal.code === 'short' ? t.short : refusalText(refusal);
     default:

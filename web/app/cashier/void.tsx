@@ -8,7 +8,7 @@ import { SimilarPaymentError } from '../shared/similar.ts';
 import { Button, ErrorNotice, Facts, Loaded, Notice, ResultScreen, Sheet, Text } from '../shared/ui/index.ts';
 import { SimilarQuestion } from '../shared/ui/similar-question.tsx';
 import { loadRecord, newRecord } from './journal.ts';
-import { newNonce, type Sale } from './sale.ts';
+import { newNonce, type Sale, saveSale } from './sale.ts';
 import type { Till } from './session.ts';
 import { planVoid, type VoidPlan, voidSale } from './undo.ts';
 import { words } from './words.ts';
@@ -100,6 +100,11 @@ export function VoidSale({ till, sale, onClose, onVoided }: VoidProps) {
   const [accepted, setAccepted] = useState<string>();
   const confirm = useAction(async (plan: VoidPlan) => {
     await voidSale(till, plan, accepted);
+    if (sale.step.name !== 'paid') {
+      // After a reload, what was handed back must be due again.
+      const payments = sale.payments.filter(({ tender }) => tender === 'wallet');
+      await saveSale(till.account, sale.revision, { ...sale, payments });
+    }
     setDone(true);
   });
   const stop = confirm.error instanceof SimilarPaymentError ? confirm.error : undefined;

@@ -10,6 +10,7 @@ export const words = defineMessages(
   {
     sale: 'Sale',
     total: 'Bill total',
+    change: 'Change',
     receipt: 'Receipt',
     voidSale: 'Void sale',
     voided: 'Voided',
@@ -21,6 +22,7 @@ export const words = defineMessages(
   {
     sale: '单号',
     total: '消费金额',
+    change: '找零',
     receipt: '小票',
     voidSale: '作废本单',
     voided: '已作废',

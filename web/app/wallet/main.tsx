@@ -4,12 +4,12 @@ import { useLoad } from '../shared/hooks.ts';
 import { addAccount, type Identity, loadKey, unlockKey } from '../shared/keystore.ts';
 import { onFragment } from '../shared/links.ts';
 import { mount } from '../shared/mount.tsx';
+import { keepForOffline } from '../shared/offline.ts';
 import { ErrorNotice, Loading, Page, toast } from '../shared/ui/index.ts';
 import { type Application, storedApplication } from './application.ts';
 import { ApplicationStatus } from './apply.tsx';
 import { finishReplacement } from './key-replacement.ts';
 import { routeOfFragment } from './links.ts';
-import { keepForOffline } from './offline.tsx';
 import { Unlock } from './pin.tsx';
 import { accountsOfKey, Restore, StoredKeyAccount } from './restore.tsx';
 import { results } from './results.ts';
@@ -85,4 +85,4 @@ function App(): JSX.Element {
 }
 
 mount(App, () => words.wallet);
-keepForOffline();
+keepForOffline('wallet');

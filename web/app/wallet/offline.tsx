@@ -49,12 +49,6 @@ export async function forgetSnapshots(accounts: string[]): Promise<void> {
   for (const account of accounts) await store.remove(nameOf(account));
 }
 
-/** Installs the service worker that serves the page without a connection. Some browsers in chat apps have none. */
-export function keepForOffline(): void {
-  const workers = navigator.serviceWorker as ServiceWorkerContainer | undefined;
-  workers?.register('service-worker.js', { scope: 'wallet' }).catch(() => undefined);
-}
-
 export function OfflineWallet({ account }: { account: string }): JSX.Element {
   const snapshot = useLoad(() => store.get<Snapshot>(nameOf(account)), [account]).data;
   const sums = snapshot?.balances.map(({ of, available }) => ({ of, amount: BigInt(available) })) ?? [];

@@ -1,0 +1,70 @@
+// Steps that the till's tests share.
+import { generateSigner, toHex } from '@syndic/sdk';
+import type { Page } from 'playwright-core';
+import { tillGrants } from '../app/cashier/till-keys.ts';
+import { derivePaymentCode, grantPaymentCode } from '../app/shared/payment-code.ts';
+import { api, type Holder, network, newAccount, newMerchant, newVoucher, send } from './harness/index.ts';
+import { fill, press, shows } from './shop-steps.ts';
+
+const REFUND_LIMIT = 5000n;
+
+/** A shop with a gift card, a till that may refund and sell that card, and a customer with 100.00 EUR. */
+export async function setUp() {
+  const [shop, customer] = await Promise.all([newMerchant(), newAccount({ funds: 10_000n })]);
+  const card = await newVoucher(shop, { name: 'Birthday card', storedBalance: true });
+  return { shop, customer, card, ...(await addTill(shop, card, 'Front counter')) };
+}
+
+export async function addTill(shop: Holder, card: string | undefined, label: string) {
+  const key = await generateSigner();
+  const grants = tillGrants({
+    owner: shop.account,
+    seed: key.seed,
+    label,
+    until: BigInt(Date.now() + 30 * 86_400_000),
+    canReturn: true,
+    refundLimits: [{ asset: network.currency, amount: REFUND_LIMIT }],
+    cardLimits: card ? [{ asset: card, amount: 10_000n }] : [],
+  });
+  await send(grants, [shop.signer]);
+  return { key, link: `cashier#pair=${shop.account}.${toHex(key.seed)}` };
+}
+
+/** Payment codes with a limit of 30.00 EUR, as a wallet makes them. */
+export async function paymentCodes({ seed, account, signer }: Holder) {
+  const until = Date.now() + 600_000;
+  const code = (index: number) => derivePaymentCode(seed, account, until + index, network.chain);
+  const codes = [code(0), code(1)] as const;
+  const terms = { asset: network.currency, limit: 3000n, until };
+  await send(
+    codes.map((each) => grantPaymentCode(each, terms)),
+    [signer],
+  );
+  return codes;
+}
+
+export const recordsOf = async ({ account }: Holder) => (await api.get('/v1/till-records', { query: { account } })).records;
+
+export const saleNumber = (page: Page): Promise<string> => page.locator('.sale-number').innerText();
+
+export async function findSale(page: Page, number: string): Promise<void> {
+  await press(page, 'Returns');
+  await fill(page, 'Sale number', number);
+  await press(page, 'Find the sale');
+}
+
+/** Returns the number of a new cash sale. */
+export async function sell(page: Page, total: string): Promise<string> {
+  await fill(page, 'Bill total', total);
+  await press(page, 'Paid in cash');
+  await shows(page, `Paid €${total}.00`);
+  const number = await saleNumber(page);
+  await press(page, 'Next sale');
+  return number;
+}
+
+export async function count(page: Page, expected: string): Promise<void> {
+  for (const name of ['Today', 'Close the day']) await press(page, name);
+  await shows(page, `Cash expected €${expected}.00`);
+  await fill(page, 'Cash counted', expected);
+}

@@ -1,0 +1,99 @@
+// Change, split tenders, wrong amounts and selling without a connection.
+import assert from 'node:assert/strict';
+import { revokeRestrictedKey } from '@syndic/sdk';
+import { balanceOf, browserTest, eventually, newVoucher, present, send, transfer } from './harness/index.ts';
+import { button, enterCode, fill, press, review, shows } from './shop-steps.ts';
+import { count, findSale, paymentCodes, recordsOf, saleNumber, sell, setUp } from './till-steps.ts';
+
+browserTest('splits a bill among four tenders after one discount, and gives change', async ({ open }) => {
+  const { shop, customer, card, link } = await setUp();
+  const discount = await newVoucher(shop, { terms: { group: 'coffee' } });
+  await Promise.all([transfer(shop, customer.account, discount, 2n), transfer(shop, customer.account, card, 9000n)]);
+  const [{ page }, [wallet], first, second, balance] = await Promise.all([
+    open(link),
+    paymentCodes(customer),
+    present(customer, discount),
+    present(customer, discount),
+    present(customer, card, 9000n),
+  ]);
+  await enterCode(page, first.shortCode, '65');
+  await press(page, 'Add another voucher');
+  await enterCode(page, second.shortCode);
+  await shows(page, 'cannot be combined with one that is already on this bill');
+  await press(page, 'Back to the sale');
+
+  const give = (amount: string) => fill(page, 'Amount given', amount);
+  await give('61');
+  await press(page, 'Paid by card terminal');
+  await shows(page, 'Only cash gives change');
+  await give('1');
+  for (const name of ['Paid by card terminal', 'Remove Card terminal', 'Remove']) await press(page, name);
+  await shows(page, 'Still due €60.00');
+  await give('10');
+  await press(page, 'Paid by card terminal');
+  await shows(page, 'Still due €50.00');
+  await give('5');
+  await button(page, 'Paid in cash').dblclick();
+  await shows(page, 'Still due €45.00');
+  await enterCode(page, second.shortCode);
+  await shows(page, 'Discounts come before payments');
+  await press(page, 'Back to the sale');
+  await give('20');
+  await enterCode(page, wallet.text);
+  await shows(page, 'Still due €25.00');
+  await give('12.50');
+  await enterCode(page, balance.shortCode);
+  await shows(page, 'Accepted −€12.50', 'Still due €12.50');
+  await press(page, 'Split or give change');
+  await give('20');
+  await shows(page, 'Change for cash: €7.50');
+  await review(page, 'till-split');
+  await press(page, 'Paid in cash');
+  await shows(page, 'Paid €47.50', 'Change €7.50');
+  await review(page, 'till-change');
+  assert.deepEqual([await balanceOf(shop.account), await balanceOf(customer.account, card)], [2000n, 7750n]);
+
+  const number = await saleNumber(page);
+  await press(page, 'Receipt');
+  await shows(page, 'Cash €20.00 Change −€7.50');
+  for (const name of ['Close', 'Next sale', 'Today', 'Close the day']) await press(page, name);
+  await shows(page, 'Paid by gift card (1) €12.50 Voucher discounts (1) €5.00', 'Cash expected €17.50');
+  await press(page, 'Close');
+  await findSale(page, number);
+  for (const name of ['Void sale', 'Void the sale']) await press(page, name);
+  await shows(page, 'Sale voided', 'Hand back in cash €17.50', 'Refund on the card terminal €10.00');
+  assert.deepEqual([await balanceOf(shop.account), await balanceOf(customer.account, card)], [0n, 9000n]);
+});
+
+browserTest('refuses a barcode, questions a large amount, and sells for cash after an offline reload', async ({ open }) => {
+  const { shop, key, link } = await setUp();
+  const { page, setOffline } = await open(link, { listener: 'loopback', serviceWorker: true });
+  for (const scanned of ['4006381333931', '00000017', '2.5096385074']) {
+    await fill(page, 'Bill total', scanned);
+    await press(page, 'Paid in cash');
+    await shows(page, 'looks like a product’s barcode');
+  }
+  await fill(page, 'Bill total', '1250');
+  await press(page, 'Paid in cash');
+  await shows(page, 'Is this amount right? €1,250.00');
+  await review(page, 'till-large-amount');
+  await press(page, 'Close');
+  for (const name of ['Paid by card terminal', 'Yes, continue', 'Next sale']) await press(page, name);
+  await fill(page, 'Bill total', '2000');
+  for (const name of ['Paid by card terminal', 'Next sale']) await press(page, name);
+
+  await page.evaluate(async () => void (await navigator.serviceWorker.ready));
+  assert.ok(await page.evaluate(async () => (await caches.match('cashier', { ignoreVary: true }))?.ok));
+  await setOffline(true);
+  assert.ok((await page.reload())?.fromServiceWorker());
+  await sell(page, '6');
+  await shows(page, 'not yet saved at the bank');
+  await setOffline(false);
+  await eventually(async () => assert.equal((await recordsOf(shop)).length, 3));
+  await count(page, '6');
+
+  // Like `syndic-node dev`, this listener answers any key.
+  await send([revokeRestrictedKey({ owner: shop.account, key: key.publicKey })], [shop.signer]);
+  await page.reload();
+  await shows(page, 'This till was revoked');
+});
