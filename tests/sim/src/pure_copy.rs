@@ -8,7 +8,7 @@ use std::path::Path;
 use std::process::Command;
 
 /// The line of the release profile that the copy replaces.
-const ONE_UNIT: &str = "codegen-units = 1";
+const ONE_UNIT: &str = "\ncodegen-units = 1\n";
 
 /// What the copy is for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -76,9 +76,9 @@ pub fn prepare_rewritten(root: &Path, dir: &Path, speed: Speed, rewrite: Rewrite
     let members = members.ok_or_else(|| io::Error::other("the workspace's manifest has no list of members"))?;
     let manifest = manifest.replace(members, &format!("members = {PARTS:?}"));
     let manifest = match speed {
-        Speed::OfBuilds => manifest.replace(ONE_UNIT, "incremental = true") + PROFILES,
+        Speed::OfBuilds => manifest.replace(ONE_UNIT, "\nincremental = true\n") + PROFILES,
         // A tenth less time for each schedule.
-        Speed::OfRuns => manifest.replace(ONE_UNIT, &format!("{ONE_UNIT}\nlto = \"fat\"")),
+        Speed::OfRuns => manifest.replace(ONE_UNIT, &format!("{ONE_UNIT}lto = \"fat\"\n")),
     };
     fs::write(dir.join("Cargo.toml"), manifest)
 }
@@ -89,4 +89,21 @@ pub fn cargo(dir: &Path, arguments: &[&str]) -> Command {
     command.current_dir(dir).env("CARGO_TARGET_DIR", dir.join("target")).args(arguments);
     command.args(["--release", "--offline", "--quiet", "-p", "syndic-sim"]);
     command
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn cargo_reads_the_manifests_of_each_copy() {
+        let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+        let dir = std::env::temp_dir().join(format!("syndic-pure-copy-{}", std::process::id()));
+        for speed in [Speed::OfBuilds, Speed::OfRuns] {
+            prepare(&root, &dir, speed).unwrap();
+            let read = Command::new(env!("CARGO")).current_dir(&dir).args(["metadata", "--no-deps"]).output().unwrap();
+            fs::remove_dir_all(&dir).unwrap();
+            assert!(read.status.success(), "{}", String::from_utf8_lossy(&read.stderr));
+        }
+    }
 }
