@@ -9,7 +9,7 @@ pub use syncing::Progress;
 
 use crate::access::{Access, Listener};
 use crate::query::Api;
-use crate::routes::router_for;
+use crate::routes::{router_for, start};
 use crate::server::connection_limit::{Bounds, ConnectionLimit, HANDLES_MAX};
 use crate::server::guard::Hosts;
 use axum::Router;
@@ -18,8 +18,10 @@ use axum_server::tls_rustls::{RustlsAcceptor, RustlsConfig};
 use std::convert::Infallible;
 use std::io;
 use std::net::SocketAddr;
+use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
+use syndic_api_schema::test_network::START_KEY_VARIABLE;
 use syndic_node_core::config::{AccessConfig, Endpoint};
 use syndic_node_core::context::NodeContext;
 use syndic_node_core::process::run_error::{RunError, said};
@@ -110,6 +112,7 @@ impl Listeners {
             });
             tasks.push(async { task.await? });
         };
+        let start_key = std::env::var_os(START_KEY_VARIABLE).map(PathBuf::from);
         for (listener, socket) in sockets {
             let (api, workers, prefix) = match access.config.public.as_ref().filter(|_| listener == Listener::Public) {
                 Some(public) => {
@@ -118,6 +121,7 @@ impl Listeners {
                 None => (own_api.clone(), workers, ""),
             };
             let router = router_for(api, listener, hosts_of(listener, socket.local_addr()?));
+            let router = router.merge(start::routes(listener, shared.genesis.name.as_str(), start_key.as_deref()));
             let tls = access.server_tls(listener);
             spawn(workers, Service { router, prefix: prefix.to_owned(), tls, is_grpc: false }, socket);
         }

@@ -61,6 +61,7 @@ pub(crate) mod settlement;
 mod shop_grants;
 pub(crate) mod shops;
 pub(crate) mod standbys;
+pub(crate) mod start;
 pub(crate) mod status;
 pub(crate) mod stored_files;
 mod till_records;

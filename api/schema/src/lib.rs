@@ -74,6 +74,8 @@ mod keys;
 
 pub mod genesis_file;
 pub mod recovery_file;
+#[doc(hidden)]
+pub mod test_network;
 pub mod time_text;
 
 #[cfg(test)]

@@ -26,10 +26,24 @@ static SERVED: LazyLock<Vec<Served>> = LazyLock::new(|| {
 
 /// The pages, what they load, and redirects from the spellings that chat applications make of a page's path.
 pub(crate) fn routes<S: Clone + Send + Sync + 'static>() -> Router<S> {
-    let assets = SERVED.iter().fold(Router::new(), |router, served| {
-        router.route(served.0.path, get(async |headers: HeaderMap| served.answer(&headers)))
-    });
+    let assets = files::<S>("", is_for_all);
     redirects().fold(assets, |router, (from, to)| router.route(&from, get(async move || Redirect::permanent(&to))))
+}
+
+/// The start page, and every page again under each of its profiles, for which the pages keep separate browser stores.
+pub(super) fn start_routes<S: Clone + Send + Sync + 'static>() -> Router<S> {
+    files::<S>("", |asset| !is_for_all(asset)).merge(files::<S>("/start/{profile}", |_| true))
+}
+
+fn files<S: Clone + Send + Sync + 'static>(prefix: &str, is_wanted: fn(&Asset) -> bool) -> Router<S> {
+    SERVED.iter().filter(|served| is_wanted(&served.0)).fold(Router::new(), |router, served| {
+        router.route(&format!("{prefix}{}", served.0.path), get(async |headers: HeaderMap| served.answer(&headers)))
+    })
+}
+
+/// Whether every node serves it. The start page's files are for test networks.
+fn is_for_all(asset: &Asset) -> bool {
+    asset.path != "/start" && !asset.path.starts_with("/pages/start")
 }
 
 pub(crate) fn is_page(route: &str) -> bool {
@@ -81,7 +95,7 @@ pub(super) fn page_headers(asset: &Asset) -> [(HeaderName, &'static str); 5] {
 
 /// The targets are relative, because the pages may be under a path prefix. Browsers keep the fragment.
 fn redirects() -> impl Iterator<Item = (String, String)> {
-    let pages = ASSETS.iter().filter(|asset| asset.content_type.starts_with("text/html"));
+    let pages = ASSETS.iter().filter(|asset| is_for_all(asset) && asset.content_type.starts_with("text/html"));
     pages.filter_map(|asset| asset.path.get(1..)?.split_at_checked(1)).flat_map(|(first, rest)| {
         let name = format!("{first}{rest}");
         let (capitalised, upper) = (first.to_uppercase() + rest, name.to_uppercase());

@@ -20,6 +20,7 @@ use std::collections::BTreeSet;
 use std::io::IsTerminal;
 use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
+use syndic_client::api::test_network::start_line;
 use syndic_types::institution::InstitutionCode;
 
 /// Fewer nodes tolerate no fault.
@@ -317,7 +318,7 @@ fn next_steps(testnet: &Testnet, programs: &Programs, first: &Node, payment: Opt
         ]);
     }
     lines.extend(["kill 2", "start 2", "add", "down"].map(|command| testnet.command(command)));
-    format!("What to type next:\n  {}\n\nBlocks, accounts and assets in a browser: {url}/", lines.join("\n  "))
+    format!("What to type next:\n  {}\n\n{}", lines.join("\n  "), start_line(&url))
 }
 
 fn private_steps(

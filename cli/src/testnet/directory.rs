@@ -13,6 +13,7 @@ use std::fs::{File, TryLockError};
 use std::net::SocketAddr;
 use std::os::unix::fs::MetadataExt;
 use std::path::{Path, PathBuf};
+use syndic_client::api::test_network::NAME;
 
 const MARKER: &str = ".syndic-testnet";
 /// The directory of a network unless `--dir` names another.
@@ -250,7 +251,7 @@ impl Testnet {
         let (count, shown) = (members.nodes.len(), self.shown.display());
         output::note(format_args!("creating a network of {count} nodes{others} in {shown}"));
         let epoch_length = u64::from(epoch_seconds) * 1000;
-        let settings = format!("name = \"Test network\"\n[parameters]\nepoch_length = {epoch_length}");
+        let settings = format!("name = \"{NAME}\"\n[parameters]\nepoch_length = {epoch_length}");
         let plans: Vec<NodePlan> = members.nodes.iter().map(|node| self.plan(node)).collect();
         self.bootstrap(programs).network(&settings, &plans, &members.accounts_only)?;
         self.save(members)

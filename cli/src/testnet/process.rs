@@ -15,6 +15,7 @@ use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::Duration;
+use syndic_client::api::test_network::START_KEY_VARIABLE;
 
 /// How long a node may take to exit after a signal.
 const EXIT_TIMEOUT: Duration = Duration::from_secs(40);
@@ -102,7 +103,11 @@ pub(crate) fn start(testnet: &Testnet, programs: &Programs, node: &Node) -> Resu
     }
     check_ports(node)?;
     bank_database::configure(testnet, node)?;
-    process.spawn(programs.node(), &testnet.path(""))
+    let mut command = programs.node();
+    if testnet.members()?.first() == node {
+        command.env(START_KEY_VARIABLE, testnet.key(&node.code));
+    }
+    process.spawn(command, &testnet.path(""))
 }
 
 /// Sends a signal to those of the nodes that are running, and waits until they have exited.

@@ -5,7 +5,7 @@ use serde_json::{Map, Value, json};
 use std::fmt::Display;
 use std::net::SocketAddr;
 use std::str::FromStr;
-use syndic_api_schema::genesis_file;
+use syndic_api_schema::{genesis_file, test_network};
 use syndic_client::test_network::first_payment::{ASSET, ASSET_NAME, PAYEE, PAYER};
 use syndic_node_core::process::clock;
 use syndic_node_core::process::run_error::{RunError, said};
@@ -143,7 +143,7 @@ fn create(keys: &Keys, protocol: u32, preset: Preset) -> Result<Genesis, RunErro
     }
     let genesis = Genesis {
         version: Version,
-        name: parse("Test network")?,
+        name: parse(test_network::NAME)?,
         created: clock::now(),
         parameters: Parameters { epoch_length: 0, idle_interval: IDLE_INTERVAL, protocol, ..Parameters::DEFAULT },
         institutions: List::try_from(institutions).map_err(said)?,

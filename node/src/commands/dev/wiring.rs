@@ -13,6 +13,7 @@ use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 use syndic_api::dev::{Command, Sockets};
+use syndic_api_schema::test_network::start_line;
 use syndic_consensus::election::genesis_terms;
 use syndic_consensus::leader_schedule::LeaderSchedule;
 use syndic_network::{Network, NetworkConfig, NetworkHandle};
@@ -50,7 +51,8 @@ pub(super) async fn run(
     stopper: &Supervisor,
     stopping: watch::Receiver<bool>,
 ) -> Result<(), RunError> {
-    let description = describe(directory, &genesis, sockets.addresses().map_err(said)?)?;
+    let addresses = sockets.addresses().map_err(said)?;
+    let description = describe(directory, &genesis, addresses)?;
     let node_key = directory.keys().read(&format!("{HOST}.node"))?;
     // The API reads its peers from the network, which here has no listener and no peer.
     let config = NetworkConfig::new(node_key.clone(), genesis.chain(), Vec::new(), Vec::new());
@@ -82,6 +84,8 @@ pub(super) async fn run(
             return Ok(());
         }
         announce(directory, &description.to_string())?;
+        // Standard output is for programs, and standard error may be closed.
+        let _ = writeln!(std::io::stderr(), "{}", start_line(&format!("http://{}", addresses.0)));
         let served = sockets.serve(shared.clone(), description, commands).await;
         served.map_err(|error| said(format!("the API server stopped: {error}")))
     };

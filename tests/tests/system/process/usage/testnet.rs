@@ -1,8 +1,10 @@
 //! `syndic testnet` and its wrapper `scripts/testnet`. The README's tour has `kill`, `add` and `remove`.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't run a command has failed")]
 
+use syndic_tests::network::http::CLIENT;
 use syndic_tests::network::processes::Said;
 use syndic_tests::network::shell::Shell;
+use syndic_tests::network::time::block_on;
 
 #[test]
 fn a_test_network_names_a_taken_port_asks_before_a_reset_and_starts_twice_without_harm() {
@@ -28,6 +30,10 @@ fn a_test_network_names_a_taken_port_asks_before_a_reset_and_starts_twice_withou
     let suggested = second.out.lines().filter(|line| line.starts_with("  syndic ")).collect::<Vec<_>>().join(" &&");
     assert!(shell.run(&suggested).done().out.contains("true: CD23-2002 has 1750 minor units of DEM"), "{suggested}");
     assert!(second.out.contains("  scripts/testnet down --dir 'my net'\n"), "{second:?}");
+    let start = format!("http://127.0.0.1:{}/start", shell.base_port + 100);
+    assert!(second.out.trim_end().ends_with(&start), "{second:?}");
+    let status = |url: String| block_on(async { CLIENT.get(url).send().await.unwrap().status().as_u16() });
+    assert_eq!([start, format!("http://127.0.0.1:{port}/start")].map(status), [200, 404]);
     assert!(run("up --nodes 5").err.contains("has 4 nodes"));
     assert!(run("stop 9").err.contains("no node 9"));
     let stopped = run("stop 3").done();
