@@ -83,7 +83,8 @@ const IMPURE_MODULES: &[&str] = &["env", "fs", "io", "net", "os", "process", "th
 const IMPURE_TYPES: &[&str] = &["Instant", "SystemTime", "HashMap", "HashSet", "RandomState", "f32", "f64"];
 
 /// The reasons for which a test may be ignored. `scripts/test` knows each of them, and runs the test where it can.
-const IGNORE_REASONS: &[&str] = &["needs data", "needs nginx", "needs python", "needs root", "needs softhsm", "soak"];
+const IGNORE_REASONS: &[&str] =
+    &["needs chromium", "needs data", "needs nginx", "needs python", "needs root", "needs softhsm", "soak"];
 
 pub(super) fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap().to_owned()

@@ -50,7 +50,7 @@ fn every_demonstration_takes_the_common_options_and_rejects_wrong_ones() {
     let shell = Shell::in_checkout();
     let help = shell.run("scripts/demo --help").done().out;
     let names = help.lines().filter_map(|line| line.strip_prefix("  scripts/demo ")?.split(' ').next());
-    assert_eq!(names.clone().count(), 13, "{help}");
+    assert_eq!(names.clone().count(), 14, "{help}");
     for name in names {
         assert_eq!(shell.run(&format!("scripts/demo {name} --help")).done().out, help);
         for (arguments, error) in [
@@ -255,6 +255,24 @@ fn a_standby_takes_the_seat_under_load_and_a_backfilled_replica_gives_the_archiv
         assert!(count.as_u64().unwrap() > 0, "{report}");
     }
     assert_eq!(report["old_machine"], serde_json::json!({"state": "observer", "last_vote_view": null}), "{report}");
+}
+
+#[test]
+#[ignore = "needs chromium"]
+fn a_web_shop_fulfils_each_paid_order_once_through_kills_and_repeated_webhooks() {
+    let shell = Shell::installed();
+    // Not through a link to `scripts`: the demonstration reads `sdk` and `web` from the checkout.
+    let demo = checkout().join("scripts/demo");
+    let report =
+        shell.run(&format!("'{}' checkout --json --base-port {}", demo.display(), shell.base_port)).done().json();
+    for count in ["paid", "unpaid", "subscriptions", "refunds", "shop_kills", "webhooks_repeated"] {
+        assert!(report[count].as_u64().unwrap() > 0, "{count}: {report}");
+    }
+    assert_eq!(report["fulfilled"], report["paid"], "{report}");
+    assert_eq!([&report["fulfilled_twice"], &report["fulfilled_unpaid"]], [0, 0], "{report}");
+    let fees = &report["fees"];
+    assert!(fees["collected"].is_string() && fees["collected"] == fees["calculated"], "{report}");
+    assert_eq!(report["is_sound"], true, "{report}");
 }
 
 /// The demonstration compares every order and balance itself. This checks that it met every case.
