@@ -12,7 +12,7 @@ use axum::extract::{Request, State};
 use axum::http::{HeaderMap, HeaderName, Version, header};
 use axum::middleware::{Next, from_fn};
 use axum::response::{IntoResponse, Response};
-use axum::routing::post;
+use axum::routing::{get, post};
 use axum::{Json, Router};
 use serde_json::{Value, json};
 use std::path::Path;
@@ -29,7 +29,11 @@ pub(crate) fn routes(listener: Listener, network: &str, key_file: Option<&Path>)
         tracing::warn!("there is no start page: {} is not a readable, unprotected key file", key_file.display());
         return Router::new();
     }
-    let routes = pages::start_routes::<String>().route("/start/operator", post(operator));
+    // For the commands that other pages print.
+    let network = json!({ "operator_key_path": key_file.to_string_lossy() });
+    let routes = pages::start_routes::<String>()
+        .route("/start/network", get(move || std::future::ready(Json(network.clone()))))
+        .route("/start/operator", post(operator));
     let routes = routes.method_not_allowed_fallback(no_such_method).route_layer(from_fn(refuse_proxies));
     guarded(routes.with_state(text), Hosts::loopback())
 }
@@ -97,7 +101,7 @@ mod tests {
             (crate::router(node.shared.clone()), 404),
         ] {
             assert_eq!(status(&router, request_of_the_page()).await, expected);
-            for path in ["/start", "/pages/start.js", "/start/profile/wallet", "/start/profile/"] {
+            for path in ["/start", "/start/network", "/pages/start.js", "/start/profile/wallet", "/start/profile/"] {
                 let request = axum::http::Request::get(path).header("host", "localhost").body(Body::empty()).unwrap();
                 assert_eq!(status(&router, request).await, expected, "{path}");
             }
