@@ -34,6 +34,15 @@ pub const GATEWAY_WAIT_MILLISECONDS_MAX: u32 = 30_000;
 /// the bank that owns the ledger. Only that institution's operator can write it. Internal to Syndic's crates.
 #[doc(hidden)]
 pub const PROXY_RECORD: DocumentHash = DocumentHash::Blake3(*b"syndic gateway: proxy of a bank.");
+/// The [`fact`] whose topic is the shared ledger's chain id. Internal to Syndic's crates.
+#[doc(hidden)]
+pub const SHARED_CHAIN: &str = "shared chain";
+
+/// The hash under which the position account records one of the gateway's facts. Internal to Syndic's crates.
+#[doc(hidden)]
+pub fn fact(name: &str) -> DocumentHash {
+    DocumentHash::Blake3(blake3::derive_key("syndic 2026 gateway fact v1", name.as_bytes()))
+}
 
 /// The id of a payment on the private ledger. It is read with or without its part, which defaults to 0.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -78,12 +87,18 @@ pub struct GatewayInfo {
     /// The institutions whose accounts on this ledger are proxy accounts, sorted by code. A payment to one of them is
     /// pending until it is settled or returned.
     pub other_banks: Vec<InstitutionText>,
+    /// The shared ledger's chain id, by which payment codes name the network. A node gives it once a gateway has started.
+    pub shared_chain: Option<String>,
 }
 
 impl GatewayInfo {
     /// The answer for a bank's ledger.
     pub fn new(bank: InstitutionCode, other_banks: impl IntoIterator<Item = InstitutionCode>) -> Self {
-        Self { bank: InstitutionText(bank), other_banks: other_banks.into_iter().map(InstitutionText).collect() }
+        Self {
+            bank: InstitutionText(bank),
+            other_banks: other_banks.into_iter().map(InstitutionText).collect(),
+            shared_chain: None,
+        }
     }
 
     /// Whether an account stands for a customer of another bank. It need not be open yet.

@@ -7,7 +7,7 @@ use super::Api;
 use super::bookings::Posted;
 use crate::server::error::Failure;
 use syndic_api_schema::bank::suspense_account;
-use syndic_api_schema::gateway::{GatewayInfo, PROXY_RECORD};
+use syndic_api_schema::gateway::{GatewayInfo, PROXY_RECORD, SHARED_CHAIN, fact};
 use syndic_api_schema::payment_record::{PaymentRecord, PaymentRecordKind};
 use syndic_api_schema::text::AccountText;
 use syndic_api_schema::uetr::Uetr;
@@ -39,7 +39,13 @@ pub(crate) fn other_banks(api: &Api) -> Result<Option<GatewayInfo>, Failure> {
         }
     }
     others.sort_unstable();
-    Ok(bank.map(|bank| GatewayInfo::new(bank, others)))
+    let Some(bank) = bank else { return Ok(None) };
+    let mut gateway = GatewayInfo::new(bank, others);
+    let key = StateKey::Record(Actor::Account(position_account(&gateway)), fact(SHARED_CHAIN));
+    if let Some(StateValue::Record(record)) = api.shared.store.state(&key)? {
+        gateway.shared_chain = Some(record.topic.as_str().to_owned());
+    }
+    Ok(Some(gateway))
 }
 
 fn position_account(gateway: &GatewayInfo) -> AccountId {

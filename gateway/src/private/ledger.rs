@@ -5,6 +5,7 @@ use async_trait::async_trait;
 use std::collections::BTreeMap;
 use syndic_client::api::account::AccountStatus;
 use syndic_client::api::booking::BookingsQuery;
+pub(super) use syndic_client::api::gateway::fact;
 use syndic_client::api::payment_record::PaymentPage;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
@@ -112,9 +113,4 @@ impl Verdict {
             None => Self::Refused { code: refusal.code, message: refusal.message },
         }
     }
-}
-
-/// The hash under which the position account records one of the gateway's facts.
-pub(super) fn fact(name: &str) -> DocumentHash {
-    DocumentHash::Blake3(blake3::derive_key("syndic 2026 gateway fact v1", name.as_bytes()))
 }

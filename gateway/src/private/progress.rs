@@ -7,9 +7,9 @@ use super::booking::fitted;
 use super::ledger::{Verdict, fact};
 use crate::books::Progress;
 use crate::fault::Fault;
+use syndic_client::api::gateway::SHARED_CHAIN;
 use syndic_types::instruction::{Actor, Instruction};
 
-const SHARED_CHAIN: &str = "shared chain";
 const LABEL: &str = "Interbank position, booked to ";
 pub(super) const SUSPENSE_LABEL: &str = "Interbank suspense";
 

@@ -4,7 +4,7 @@ use super::*;
 use axum::extract::State;
 use axum::response::IntoResponse;
 use std::sync::Mutex;
-use syndic_api_schema::gateway::{GATEWAY, OUTBOUND_QUERY, PAYEES, PROXY_RECORD};
+use syndic_api_schema::gateway::{GATEWAY, OUTBOUND_QUERY, PAYEES, PROXY_RECORD, SHARED_CHAIN, fact};
 use syndic_types::genesis::GenesisInstitution;
 use syndic_types::instruction::Actor;
 
@@ -135,6 +135,21 @@ async fn without_a_usable_gateway_the_other_banks_are_listed_and_no_payment_is_d
         let (status, text) = ask(&doors.api, &token, &format!("/v1/outbound/{}", id(1)), None).await;
         assert!(status == 503 && text.contains("pending") && !text.contains("127.0.0.1"), "{text}");
     }
+}
+
+#[tokio::test]
+async fn a_private_ledger_names_the_shared_chain_that_its_gateway_recorded() {
+    use super::pages::{OPERATOR, apply};
+    let mut doors = node_with("").await;
+    let (position, chain) = (account(crate::query::other_banks::POSITION_NUMBER), "5c".repeat(32));
+    let keys = KeySet::single(key(9).public());
+    let open = Instruction::AccountOpen { account: position, keys, label: "position".parse().unwrap() };
+    apply(&mut doors.world, &[OPERATOR], vec![open]).await;
+    let (by, topic) = (Actor::Account(position), chain.parse().unwrap());
+    let record = Instruction::RecordPut { by, document: fact(SHARED_CHAIN), topic, supersedes: None };
+    apply(&mut doors.world, &[9], vec![record]).await;
+    let (_, text) = ask(&doors.public, "", GATEWAY, None).await;
+    assert_eq!(serde_json::from_str::<Value>(&text).unwrap()["shared_chain"], json!(chain));
 }
 
 #[tokio::test]
