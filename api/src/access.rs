@@ -81,6 +81,7 @@ pub struct Access {
     pub(crate) allowances: allowances::Allowances,
     /// The other members' public URLs.
     pub(crate) member_urls: Vec<(InstitutionCode, String)>,
+    pub(crate) top_up_instructions: String,
     signed_reads: signed_read::SignedReads,
     log: Option<log::AccessLog>,
     pub(crate) requests: observe::RequestMetrics,
@@ -104,6 +105,7 @@ impl Default for Access {
             public_transactions: rate_limit::Accepted::default(),
             allowances: allowances::Allowances::default(),
             member_urls: Vec::new(),
+            top_up_instructions: String::new(),
             signed_reads: signed_read::SignedReads::since(real_time()),
             log: None,
             requests: observe::RequestMetrics::default(),
@@ -132,6 +134,7 @@ impl Access {
         Ok(Self {
             gateways: gateways::Gateways::of(config).map_err(said)?,
             member_urls,
+            top_up_instructions: config.setting("top_up_instructions").trim().to_owned(),
             bank_store: bank_store::StoreSettings::of(config)?,
             ..access
         })

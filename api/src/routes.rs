@@ -85,7 +85,7 @@ use axum::Router;
 use axum::http::Method;
 use axum::middleware::{from_fn, from_fn_with_state};
 use std::sync::Arc;
-use syndic_api_schema::bank::{ALERTS, BANK, BANK_REQUEST, BANK_REQUESTS, SHOPS};
+use syndic_api_schema::bank::{ALERTS, BANK, BANK_REQUEST, BANK_REQUESTS, SHOPS, TOP_UP_INSTRUCTIONS};
 use syndic_api_schema::bank_records;
 use syndic_api_schema::families::authority::{CONSENTS, SUCCESSORS};
 use syndic_api_schema::families::interbank::views::{BUNDLES, CHANNELS};
@@ -187,6 +187,7 @@ routed! {
     get wallet::WALLET => wallets::get_wallet (Read, Open, Public) State;
     get wallet::RESERVATIONS => wallets::list_reservations (Read, OfQuery(&["account"]), Signed) State;
     get BANK => bank::get_bank (Read, Open, Public) State;
+    get TOP_UP_INSTRUCTIONS => bank::get_top_up_instructions (Read, Open, Public) State;
     get ALERTS => bank::list_alerts (Read, Open, Private) Nothing;
     post BANK_REQUESTS => bank_requests::send_bank_request (Submit, Open, Public) Keys;
     get BANK_REQUESTS => bank_requests::list_bank_requests (Read, Scoped, Signed) State;

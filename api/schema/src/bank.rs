@@ -17,6 +17,8 @@ use syndic_types::scheme::FullKey;
 
 /// The node's own bank ([`Bank`]).
 pub const BANK: &str = "/v1/bank";
+/// Where customers pay for a top-up ([`TopUpInstructions`]).
+pub const TOP_UP_INSTRUCTIONS: &str = "/v1/bank/top-up-instructions";
 /// The faults that the bank's staff should know ([`Alerts`]).
 pub const ALERTS: &str = "/v1/bank/alerts";
 /// `POST`: sends a request ([`SignedBankRequest`]). `GET`: lists them ([`BankRequestsQuery`], [`BankRequestPage`]).
@@ -69,6 +71,21 @@ pub struct Bank {
     pub cash_account: Option<AccountText>,
     /// On a private ledger, the account that holds money which the gateway could not deliver.
     pub suspense_account: Option<AccountText>,
+}
+
+/// Where customers pay for a top-up.
+#[json]
+#[non_exhaustive]
+pub struct TopUpInstructions {
+    /// The node's setting `top_up_instructions`, as plain text. Absent if it is not set.
+    pub text: Option<String>,
+}
+
+impl TopUpInstructions {
+    /// The answer for a setting, which may be empty.
+    pub fn new(setting: &str) -> Self {
+        Self { text: (!setting.is_empty()).then(|| setting.to_owned()) }
+    }
 }
 
 /// Where another member's customers have their wallets.

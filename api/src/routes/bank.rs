@@ -7,7 +7,10 @@ use crate::server::error::Failure;
 use axum::Json;
 use axum::extract::State;
 use std::sync::Arc;
-use syndic_api_schema::bank::{ALERTS, Alert, Alerts, BANK, Bank, MemberWallet, cash_account, suspense_account};
+use syndic_api_schema::bank::{
+    ALERTS, Alert, Alerts, BANK, Bank, MemberWallet, TOP_UP_INSTRUCTIONS, TopUpInstructions, cash_account,
+    suspense_account,
+};
 use syndic_api_schema::text::{AccountText, InstitutionText};
 use syndic_node_core::context::NodeContext;
 use syndic_node_core::process::clock;
@@ -47,6 +50,17 @@ pub(crate) async fn get_bank(State(api): State<Arc<Api>>) -> Result<Json<Bank>, 
         cash_account: open_cash_account(shared, bank)?.map(AccountText),
         suspense_account: api.access.gateways.is_some().then(|| AccountText(suspense_account(bank))),
     }))
+}
+
+/// Returns where customers pay for a top-up.
+#[cfg_attr(feature = "openapi", utoipa::path(
+    get,
+    path = TOP_UP_INSTRUCTIONS,
+    tag = "bank",
+    responses((status = 200, description = "The bank's instructions.", body = TopUpInstructions), Problems)
+))]
+pub(crate) async fn get_top_up_instructions(State(api): State<Arc<Api>>) -> Json<TopUpInstructions> {
+    Json(TopUpInstructions::new(&api.access.top_up_instructions))
 }
 
 fn institution(shared: &NodeContext, code: InstitutionCode) -> Result<Option<InstitutionState>, Failure> {

@@ -63,6 +63,11 @@ pub const KEYS: &[Key] = &[
                   continue in the wallet there",
     },
     Key {
+        name: "top_up_instructions",
+        default: Some(""),
+        meaning: "where customers pay for a top-up, such as an IBAN and its holder; without it, the pages name a branch",
+    },
+    Key {
         name: "public_proxies",
         default: Some("127.0.0.1,::1"),
         meaning: "comma-separated IP addresses of the reverse proxies whose X-Forwarded-For header names the visitor",

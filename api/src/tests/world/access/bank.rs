@@ -264,6 +264,14 @@ async fn a_pay_out_needs_a_cash_account_with_the_operators_keys() {
 }
 
 #[tokio::test]
+async fn anyone_reads_where_to_pay_for_a_top_up() {
+    for (setting, expected) in [("", json!({})), ("top_up_instructions = 'Desk 4'", json!({"text": "Desk 4"}))] {
+        let doors = Doors::new(setting).await;
+        assert_eq!(read(&doors, None, "/v1/bank/top-up-instructions").await, (200, expected));
+    }
+}
+
+#[tokio::test]
 async fn a_bad_request_is_refused_with_its_field_and_is_not_stored() {
     let doors = Doors::new("public_rate_limit = 0").await;
     let time = |offset: i64| json!(clock::now().get().saturating_add_signed(offset).to_string());
