@@ -19,6 +19,7 @@ pub(crate) mod blocks;
 pub(crate) mod bookings;
 pub(crate) mod campaigns;
 mod cases;
+mod checkouts;
 mod customers;
 #[cfg(feature = "openapi")]
 pub(crate) mod description;
@@ -88,6 +89,7 @@ use std::sync::Arc;
 use syndic_api_schema::bank::{ALERTS, BANK, BANK_REQUEST, BANK_REQUESTS, SHOPS, TOP_UP_INSTRUCTIONS};
 use syndic_api_schema::bank_records;
 use syndic_api_schema::families::authority::{CONSENTS, SUCCESSORS};
+use syndic_api_schema::families::checkout::{CHECKOUT, CHECKOUTS};
 use syndic_api_schema::families::interbank::views::{BUNDLES, CHANNELS};
 use syndic_api_schema::families::kyc::KYC;
 use syndic_api_schema::families::settlement::views;
@@ -181,6 +183,8 @@ routed! {
     get routes::VOUCHER => vouchers::get_voucher (Read, Scoped, Public) State;
     get routes::REQUESTS => payment_requests::list_requests (Read, OfQuery(&["account"]), Signed) State;
     get routes::REQUEST => payment_requests::get_request (Read, Open, Public) State;
+    get CHECKOUTS => checkouts::list_checkouts (Read, OfQuery(&["account"]), Signed) Current;
+    get CHECKOUT => checkouts::get_checkout (Read, Open, Public) Current;
     get routes::SHOWN => vouchers::get_shown (Read, Scoped, Public) State;
     get redemption::REDEMPTIONS => campaigns::list_redemptions (Read, OfQuery(&["account"]), Signed) History;
     get campaign::CAMPAIGNS => campaigns::get_campaigns (Read, OfQuery(&["account"]), Signed) History;

@@ -13,6 +13,7 @@ mod attestation;
 mod auction;
 mod authority;
 mod campaign;
+mod checkout;
 mod contract;
 mod distribution;
 mod entitlement;

@@ -11,6 +11,7 @@ pub mod attestation;
 pub mod auction;
 pub mod authority;
 pub mod campaign;
+pub mod checkout;
 pub mod contract;
 pub mod distribution;
 pub mod entitlement;
@@ -83,7 +84,8 @@ macro_rules! with_families {
                 PaymentOrder payment_order,
                 Standby standby,
                 Interbank interbank,
-                Rights rights
+                Rights rights,
+                Checkout checkout
             ]
             $($arguments)*
         }

@@ -91,6 +91,7 @@ fn credits_nothing(instruction: &Instruction) -> bool {
             | Instruction::Authority(_)
             | Instruction::Rights(_)
             | Instruction::Kyc(_)
+            | Instruction::Checkout(_)
             | Instruction::Hold(_)
             | Instruction::Agreement(_)
     )

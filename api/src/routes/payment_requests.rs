@@ -1,6 +1,7 @@
 //! Payment requests: who asks whom for what.
 
 use super::openapi::Problems;
+use crate::access::caller::Caller;
 use crate::query::Api;
 use crate::query::top_k::TopK;
 use crate::server::error::{Failure, parsed};
@@ -9,19 +10,20 @@ use axum::Json;
 use axum::extract::{Path, State};
 use std::cmp::Reverse;
 use std::sync::Arc;
+use syndic_api_schema::families::checkout::CheckoutStatus;
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::offer::{id_text, parse_id};
 use syndic_api_schema::request::{PaymentRequest, RequestList, RequestStatus, RequestsQuery};
 use syndic_api_schema::routes;
-use syndic_node_core::process::clock;
-use syndic_storage::StatePrefix;
+use syndic_storage::{StatePrefix, StateSnapshot};
 use syndic_types::account::AccountId;
+use syndic_types::families::checkout::{self, Kind};
 use syndic_types::instruction::PaymentId;
 use syndic_types::request::RequestState;
 use syndic_types::state::{StateKey, StateValue};
 
 /// The most requests of an answer.
-const LISTED_MAX: usize = 1_000;
+pub(super) const LISTED_MAX: usize = 1_000;
 
 /// Lists the open payment requests from or to an account.
 #[cfg_attr(feature = "openapi", utoipa::path(
@@ -43,13 +45,14 @@ pub(crate) async fn list_requests(
         for entry in snapshot.scan(StatePrefix::Requests, None)? {
             if let (StateKey::Request(id), StateValue::Request(state)) = entry?
                 && (state.request.to == account || state.request.from == Some(account))
-                && status_of(&state) == RequestStatus::Open
+                && status_of(&snapshot, &state) == RequestStatus::Open
+                && checkout_of(&snapshot, id)?.is_none_or(|own| own.kind == Kind::Payment)
             {
                 found.add((id, *state));
             }
         }
         let listed = found.into_vec();
-        let requests = listed.iter().map(|(id, state)| describe(api, id, state));
+        let requests = listed.iter().map(|(id, state)| describe(api, &snapshot, id, state));
         Ok(RequestList { requests: requests.collect::<Result<_, Failure>>()? })
     };
     api.scan(read).await.map(Json)
@@ -65,38 +68,65 @@ pub(crate) async fn list_requests(
 ))]
 pub(crate) async fn get_request(
     State(api): State<Arc<Api>>,
+    caller: Caller,
     Path(id): Path<String>,
 ) -> Result<Json<PaymentRequest>, Failure> {
     let id = parse_id(&id).map_err(Failure::malformed)?;
-    let read = move |api: &Api| match api.shared.store.state(&StateKey::Request(id))? {
-        Some(StateValue::Request(state)) => describe(api, &id, &state),
-        _ => Err(Failure::not_found(
-            "payment request not found: it does not exist, or it ended and its retention period has passed",
-        )),
+    let read = move |api: &Api| -> Result<PaymentRequest, Failure> {
+        let snapshot = api.shared.store.snapshot()?;
+        let Some(StateValue::Request(state)) = snapshot.get(&StateKey::Request(id))? else { return Err(no_request()) };
+        let mut request = describe(api, &snapshot, &id, &state)?;
+        let Some(offered) = checkout_of(&snapshot, id)? else { return Ok(request) };
+        if offered.kind != Kind::Payment {
+            return Err(Failure::not_found("this request asks for a hold or a mandate, not for a payment").with_hint(
+                "read it with `syndic request outcome` or at /v1/checkouts, and accept it with `syndic request accept`",
+            ));
+        }
+        if !caller.scope.has(state.request.to) && !caller.scope.has_named(request.paid_by.as_deref()) {
+            request.paid_by = None;
+        }
+        Ok(request)
     };
     api.long_read(read).await.map(Json)
 }
 
-fn status_of(state: &RequestState) -> RequestStatus {
-    match state.request.times {
-        Some(times) if state.paid >= times => RequestStatus::Paid,
-        _ if state.is_cancelled || clock::now() >= state.request.until => RequestStatus::Over,
-        _ => RequestStatus::Open,
+pub(super) fn no_request() -> Failure {
+    Failure::not_found("payment request not found: it does not exist, or it ended and its retention period has passed")
+}
+
+pub(super) fn checkout_of(snapshot: &StateSnapshot<'_>, id: PaymentId) -> Result<Option<checkout::State>, Failure> {
+    let Some(StateValue::Checkout(state)) = snapshot.get(&StateKey::Checkout(checkout::Key(id)))? else {
+        return Ok(None);
+    };
+    Ok(Some(*state))
+}
+
+pub(super) fn label_of(snapshot: &StateSnapshot<'_>, account: AccountId) -> Result<Option<String>, Failure> {
+    let Some(StateValue::Account(state)) = snapshot.get(&StateKey::Account(account))? else { return Ok(None) };
+    Ok(Some(state.label.to_string()).filter(|label| !label.is_empty()))
+}
+
+fn status_of(snapshot: &StateSnapshot<'_>, state: &RequestState) -> RequestStatus {
+    match CheckoutStatus::at(snapshot.head().timestamp, state, None) {
+        CheckoutStatus::Open => RequestStatus::Open,
+        CheckoutStatus::Done => RequestStatus::Paid,
+        _ => RequestStatus::Over,
     }
 }
 
-fn describe(api: &Api, id: &PaymentId, state: &RequestState) -> Result<PaymentRequest, Failure> {
+fn describe(
+    api: &Api,
+    snapshot: &StateSnapshot<'_>,
+    id: &PaymentId,
+    state: &RequestState,
+) -> Result<PaymentRequest, Failure> {
     let request = &state.request;
-    let label = match api.shared.store.state(&StateKey::Account(request.to))? {
-        Some(StateValue::Account(account)) => account.label.to_string(),
-        _ => String::new(),
-    };
     let not_empty = |text: String| Some(text).filter(|text| !text.is_empty());
     Ok(PaymentRequest {
         request: id_text(id),
-        status: status_of(state),
+        status: status_of(snapshot, state),
         to: request.to.to_string(),
-        to_label: not_empty(label),
+        to_label: label_of(snapshot, request.to)?,
         asset: request.asset.to_string(),
         decimals: api.decimals_of(request.asset).unwrap_or_default(),
         amount: request.amount.map(|amount| Whole(amount.get())),

@@ -1,5 +1,7 @@
 //! `syndic request`: ask for a payment, and pay what is asked for.
 
+mod checkout;
+
 use crate::context::{AssetBook, GlobalArguments, amount_text, pages_url};
 use crate::submission::acting::{SigningArguments, act, act_for_id, parse, with_reference};
 use crate::submission::retrying::place_in;
@@ -35,8 +37,23 @@ pub(crate) enum RequestCommand {
         /// Request link or id
         request: String,
     },
+    /// Show the terms and the outcome of a request or checkout: open, done, expired or cancelled
+    Outcome {
+        /// Request link or id
+        request: String,
+    },
     /// Pay a payment request
     Pay(Pay),
+    /// Make the hold or grant the mandate that a checkout asks for
+    Accept {
+        /// Request link or id
+        request: String,
+        /// Payer's account
+        #[arg(long, value_name = "ACCOUNT")]
+        by: String,
+        #[command(flatten)]
+        signing: SigningArguments,
+    },
     /// Cancel a payment request
     Cancel {
         /// Request link or id
@@ -75,6 +92,8 @@ pub(crate) struct Create {
     /// Base URL of the web pages used in the link; defaults to the node's public URL, or else to the node's URL
     #[arg(long, env = "SYNDIC_PAGES", value_name = "URL")]
     pages: Option<String>,
+    #[command(flatten)]
+    checkout: checkout::CheckoutArguments,
     #[command(flatten)]
     signing: SigningArguments,
 }
@@ -139,6 +158,17 @@ pub(crate) async fn run(global: &GlobalArguments, command: &RequestCommand) -> R
             )
             .await
         }
+        RequestCommand::Outcome { request } => {
+            let found = client.checkout(&id_of(request)?.to_string()).await?;
+            global.answer(&found, || checkout::describe(&found, &book));
+            Ok(())
+        }
+        RequestCommand::Accept { request, by, signing } => {
+            let id = id_of(request)?;
+            let offered = client.checkout(&id.to_string()).await?;
+            let instructions = checkout::acceptance(id, &offered, parse("--by", by)?)?;
+            act(global, &client, signing, &book, instructions).await
+        }
         RequestCommand::Cancel { request, signing } => {
             let instruction = Instruction::RequestCancel { request: id_of(request)? };
             act(global, &client, signing, &book, vec![instruction]).await
@@ -174,11 +204,13 @@ async fn make(global: &GlobalArguments, client: &Client, book: &AssetBook, creat
         reference: parse("--invoice", &create.invoice)?,
         note: parse("--note", &create.note)?,
     };
-    let instruction = Instruction::RequestCreate(Box::new(request));
-    let id = act_for_id(global, client, &signing, book, vec![instruction]).await?;
+    let offer = create.checkout.offer(request.to)?;
+    let page = if offer.is_some() { "checkout" } else { "wallet" };
+    let instructions: Vec<_> = [Instruction::RequestCreate(Box::new(request))].into_iter().chain(offer).collect();
+    let id = act_for_id(global, client, &signing, book, instructions).await?;
     if !global.json {
         let pages = pages_url(client, create.pages.as_deref()).await;
-        let link = format!("{pages}/wallet#pay={id}:{}", place_in(client, &signing, &id).await?);
+        let link = format!("{pages}/{page}#pay={id}:{}", place_in(client, &signing, &id).await?);
         if let Ok(code) = QrCode::new(link.as_bytes()) {
             output::note(format_args!("{}", code.render::<Dense1x2>().build()));
         }

@@ -2,6 +2,7 @@
 
 use super::{Client, ClientError, with_query};
 use syndic_api_schema::auction::{Auction, AuctionList};
+use syndic_api_schema::families::checkout::{CHECKOUT, Checkout};
 use syndic_api_schema::gift::Gift;
 use syndic_api_schema::offer::{Offer, OfferList, id_text};
 use syndic_api_schema::request::{PaymentRequest, RequestList};
@@ -67,6 +68,14 @@ impl Client {
     /// No answer, or no such request.
     pub async fn request(&self, request: &PaymentId) -> Result<PaymentRequest, ClientError> {
         self.get(&path(routes::REQUEST, &id_text(request))).await
+    }
+
+    /// The terms and the outcome of a payment request, by its id or by that of the transaction that created it.
+    ///
+    /// # Errors
+    /// No answer from a current node, no such request, or a node of release 0.3.0 or older.
+    pub async fn checkout(&self, id: &str) -> Result<Checkout, ClientError> {
+        self.get(&path(CHECKOUT, id)).await
     }
 
     /// One kind of voucher.

@@ -15,6 +15,7 @@ use crate::families::{Class, Expiry, Family, HoldingKey, Profile};
 use crate::state::{Overlay, Unreadable};
 use syndic_types::account::AccountId;
 use syndic_types::codec::Version;
+use syndic_types::families::checkout;
 use syndic_types::families::restricted_key::Permission;
 use syndic_types::instruction::PaymentId;
 use syndic_types::instruction::RequestInstruction;
@@ -81,7 +82,11 @@ impl Expiry for Rules {
     fn can_forget(overlay: &mut Overlay<'_>, key: StateKey, now: Timestamp) -> Result<bool, Unreadable> {
         let StateKey::Request(key) = key else { return Ok(false) };
         let stored = overlay.request(key)?.cloned();
-        expiry::is_forgotten(overlay, stored, now)
+        let is_forgotten = expiry::is_forgotten(overlay, stored, now)?;
+        if is_forgotten {
+            overlay.remove(StateKey::Checkout(checkout::Key(key)))?;
+        }
+        Ok(is_forgotten)
     }
 
     fn check_closing(_: &mut Overlay<'_>, _: AccountId) -> Result<(), Stop> {
@@ -165,13 +170,14 @@ impl Execution<'_, '_> {
         if let Some(amount) = state.request.amount.filter(|wanted| *wanted != amount) {
             return Err(RefusalReason::RequestAmount { amount }.into());
         }
+        self.pay_checkout(id, by)?;
         self.pay((by, state.request.to), state.request.asset, amount)?;
         state.paid = state.paid.saturating_add(1);
         state.last = Some((by, self.now));
         self.put_request(id, state)
     }
 
-    fn request_cancel(&mut self, id: PaymentId) -> Result<(), Stop> {
+    pub(super) fn request_cancel(&mut self, id: PaymentId) -> Result<(), Stop> {
         let mut state = self.request(id)?;
         let is_paid = state.request.times.is_some_and(|times| state.paid >= times);
         if state.is_cancelled || is_paid || is_over(state.request.until, self.now) {
@@ -182,7 +188,7 @@ impl Execution<'_, '_> {
         self.put_request(id, state)
     }
 
-    fn request(&mut self, id: PaymentId) -> Result<RequestState, Stop> {
+    pub(super) fn request(&mut self, id: PaymentId) -> Result<RequestState, Stop> {
         Ok(known_request(self.overlay, id, self.now)?.ok_or(RefusalReason::NoRequest(id))?)
     }
 

@@ -48,6 +48,7 @@ pub(super) const FAMILIES: Declarations = Declarations {
     restricted_key: None,
     key_recovery: None,
     alias: None,
+    checkout: None,
     attestation: None,
     kyc: None,
     sealed: None,

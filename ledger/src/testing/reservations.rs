@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use syndic_types::account::KeySet;
 use syndic_types::auction::{Auction, AuctionKind, sealed};
 use syndic_types::codec::{List, Text};
+use syndic_types::families::checkout::{self, Kind};
 use syndic_types::gift::{Gift, GiftDivision, Receiver};
 use syndic_types::hash::Digest;
 use syndic_types::instruction::{Instruction, PaymentId};
@@ -67,6 +68,15 @@ pub(super) fn instruction(values: &BTreeMap<StateKey, StateValue>, words: &[&str
             Instruction::RequestPay { request: request_id(values), by: account(by), amount: amount(units) }
         }
         ["cancel"] => Instruction::RequestCancel { request: request_id(values) },
+        ["checkout", payee, kind, ref url @ ..] => {
+            let return_url = url.concat().parse().unwrap();
+            checkout::Instruction::Offer { payee: account(payee), kind: checkout_kind(kind), return_url }.into()
+        }
+        ["offered", kind, by] => {
+            let StateValue::Request(state) = values.get(&StateKey::Request(request_id(values)))? else { return None };
+            checkout_kind(kind).acceptance::<Instruction>(&state.request, state.created, account(by))?
+        }
+        ["check-out", by] => checkout::Instruction::Accept { request: request_id(values), by: account(by) }.into(),
         ["bid", by, units] => {
             Instruction::AuctionBid { auction: auction_id(values), by: account(by), amount: amount(units) }
         }
@@ -139,6 +149,14 @@ fn request(to: &str, what: &str, from: &str, times: &str, offset: &str) -> Payme
         until: Timestamp::new(START + offset.parse::<u64>().unwrap()),
         reference: "17".parse().unwrap(),
         note: "note".parse().unwrap(),
+    }
+}
+
+/// `payment`, the milliseconds of a hold, or the period of a mandate.
+fn checkout_kind(word: &str) -> Kind {
+    match word.parse() {
+        Ok(lasts) => Kind::Hold { lasts },
+        Err(_) => word.parse().map_or(Kind::Payment, |period| Kind::Mandate { period }),
     }
 }
 

@@ -7,6 +7,7 @@ use crate::partition::Partition;
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
+use syndic_types::families::checkout;
 use syndic_types::instruction::{Instruction, PaymentId};
 use syndic_types::numbers::Amount;
 use syndic_types::numbers::Timestamp;
@@ -95,6 +96,11 @@ impl History for Replay {
             }
             Instruction::RequestCancel { request } => {
                 self.requests.entry(*request).and_modify(|(_, _, is_cancelled)| *is_cancelled = true);
+            }
+            Instruction::Checkout(own) => {
+                if let checkout::Instruction::Accept { request, .. } = **own {
+                    self.requests.entry(request).and_modify(|(_, _, is_cancelled)| *is_cancelled = true);
+                }
             }
             _ => {}
         }

@@ -1,5 +1,6 @@
 //! Requests to the bank, staff reads, shops' names and the limits on payment codes, at the public listener.
 
+mod checkouts;
 mod records;
 
 use super::back_office;

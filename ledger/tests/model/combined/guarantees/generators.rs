@@ -3,6 +3,7 @@
 use super::*;
 use syndic_types::asset::{Power, Powers};
 use syndic_types::auction::{Auction, AuctionKind};
+use syndic_types::families::checkout::{self, Kind};
 use syndic_types::gift::{Gift, GiftDivision, Receiver};
 use syndic_types::instruction::{Share, SplitPart};
 use syndic_types::offer::{Leg, Offer};
@@ -137,6 +138,9 @@ fn any_gift(dice: &Dice, ledger: &Ledger) -> Vec<Any> {
 }
 
 fn any_request_or_split(dice: &Dice, ledger: &Ledger) -> Vec<Any> {
+    if ledger.protocol >= 5 && dice.chance(45) {
+        return any_checkout(dice, ledger);
+    }
     let from = dice.account();
     let to = dice.other_than(from);
     if dice.chance(50) {
@@ -162,6 +166,35 @@ fn any_request_or_split(dice: &Dice, ledger: &Ledger) -> Vec<Any> {
             note: text(""),
         })),
     }]
+}
+
+fn any_checkout(dice: &Dice, ledger: &Ledger) -> Vec<Any> {
+    let open = select!(ledger, Checkout, (checkout::Key(id), own) if ledger.now < own.until.get() => (id, own.kind));
+    if let Some((request, kind)) = dice.among(open).filter(|_| dice.chance(70))
+        && let Some(StateValue::Request(state)) = ledger.value(StateKey::Request(request))
+    {
+        let by = dice.other_than(state.request.to);
+        return match kind.acceptance::<Any>(&state.request, state.created, by) {
+            Some(wanted) => vec![wanted, checkout::Instruction::Accept { request, by }.into()],
+            None => vec![Any::RequestPay { request, by, amount: state.request.amount.unwrap() }],
+        };
+    }
+    let (payee, period) = (dice.account(), syndic_types::calendar::Period::Day);
+    let request = PaymentRequest {
+        to: payee,
+        asset: dice.currency(),
+        amount: Some(dice.amount()),
+        from: None,
+        times: Some(1),
+        until: dice.much_later(),
+        reference: text(&dice.below(1_000).to_string()),
+        note: text(""),
+    };
+    let kind = dice.pick(&[Kind::Payment, Kind::Hold { lasts: 1_000 }, Kind::Mandate { period }]);
+    vec![
+        Any::RequestCreate(Box::new(request)),
+        checkout::Instruction::Offer { payee, kind, return_url: text("") }.into(),
+    ]
 }
 
 fn any_firm_quote(dice: &Dice, ledger: &Ledger) -> Vec<Any> {

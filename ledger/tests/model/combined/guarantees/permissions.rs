@@ -25,13 +25,18 @@ pub(super) fn is_for(permission: Permission, any: &Any) -> bool {
                 )
         }
         Permission::Refund => matches!(any, Any::Refund { .. } | Any::PaymentReturn(_)),
-        Permission::Hold => matches!(any, Any::Hold(_)),
+        Permission::Hold => {
+            matches!(family, Family::Hold(_) | Family::Checkout(families::checkout::Instruction::Accept { .. }))
+        }
         Permission::Gift => matches!(any, Any::GiftCreate(_) | Any::GiftReturn { .. } | Any::Campaign(_)),
         Permission::Offer => matches!(family, Family::Offer(_)),
         Permission::Auction => {
             matches!(any, Any::AuctionCreate(_) | Any::AuctionBid { .. } | Any::AuctionSettle { .. })
         }
-        Permission::Request => matches!(any, Any::RequestCreate(_) | Any::RequestCancel { .. }),
+        Permission::Request => {
+            matches!(any, Any::RequestCreate(_) | Any::RequestCancel { .. })
+                || matches!(family, Family::Checkout(families::checkout::Instruction::Offer { .. }))
+        }
         Permission::Present => matches!(any, Any::VoucherShow { .. } | Any::VoucherWithdraw { .. }),
         Permission::Redeem => matches!(any, Any::VoucherAccept { .. }),
         Permission::Reverse => matches!(any, Any::VoucherReverse { .. }),
