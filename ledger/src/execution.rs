@@ -89,8 +89,8 @@ pub(crate) struct Execution<'o, 'a> {
     pub(crate) work: u64,
     /// What the signer of the present instruction gave up of a reservation in its favour.
     pub(crate) forgone: Option<(AssetCode, Amount)>,
-    /// What the signer of the present instruction promised to pay without reserving it.
-    pub(crate) promised: Option<(AssetCode, Amount)>,
+    /// What the signer of the present instruction promised to pay without reserving it, or collected from a payer.
+    pub(crate) promised: Vec<(AssetCode, Amount)>,
     /// Set if the transaction executes a request that an officer with daily limits approved.
     approvers: Option<officers::Approvers>,
 }
@@ -156,7 +156,7 @@ impl<'o, 'a> Execution<'o, 'a> {
             rekeyed: Vec::new(),
             work: 0,
             forgone: None,
-            promised: None,
+            promised: Vec::new(),
             approvers: None,
         })
     }

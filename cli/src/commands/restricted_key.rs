@@ -114,7 +114,14 @@ impl Grant {
         let allowed = KeyPermission::ALL.iter().filter(|(_, name, _)| self.allow.iter().any(|given| given == name));
         let permissions: Vec<KeyPermission> = allowed.map(|(permission, ..)| *permission).collect();
         let spends = |each: &&KeyPermission| {
-            matches!(each, KeyPermission::Transfer | KeyPermission::Refund | KeyPermission::Gift)
+            matches!(
+                each,
+                KeyPermission::Transfer
+                    | KeyPermission::Refund
+                    | KeyPermission::Gift
+                    | KeyPermission::Collect
+                    | KeyPermission::Payout
+            )
         };
         if let (Some(permission), []) = (permissions.iter().find(spends), &self.daily_limit[..]) {
             return Err(Failure::usage(format!("`{}` is of no use without a daily limit", permission.name())).hint(

@@ -1,8 +1,8 @@
 //! What restricted keys may sign, and what they spend.
 //!
 //! - each family declares the permission that its instructions need;
-//! - spending is whatever an instruction takes from the available balance, whether it pays or only reserves it, and the
-//!   total of a net interbank bundle;
+//! - spending is whatever an instruction takes from the available balance, whether it pays or only reserves it, the
+//!   total of a net interbank bundle or a payout, and a direct debit, for whose refund the creditor is liable;
 //! - no instruction is permitted that lets others debit the account uncounted, such as funding a campaign or sealing a bid.
 
 use super::authority::keys_digest;
@@ -99,9 +99,9 @@ impl Execution<'_, '_> {
     pub(crate) fn charged_to(&mut self, key: Key, run: impl FnOnce(&mut Self) -> Result<(), Stop>) -> Result<(), Stop> {
         let Actor::Account(account) = key.owner else { return run(self) };
         let earlier = self.written_holdings(account);
-        (self.forgone, self.promised) = (None, None);
+        (self.forgone, self.promised) = (None, Vec::new());
         run(self)?;
-        if let Some((asset, amount)) = self.promised {
+        for (asset, amount) in std::mem::take(&mut self.promised) {
             self.charge(key, asset, amount)?;
         }
         if let Some((asset, amount)) = self.forgone.filter(|_| self.config.releases_count_as_spending) {

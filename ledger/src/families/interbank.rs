@@ -293,7 +293,7 @@ impl Execution<'_, '_> {
         match bundle.mode {
             Mode::Gross => self.reserve_for_payment(bundle.payer, channel.currency, bundle.total),
             Mode::Net => {
-                self.promised = Some((channel.currency, bundle.total));
+                self.promised.push((channel.currency, bundle.total));
                 self.check_credit_line(channel.currency, (channel.from, channel.to), bundle.total)
             }
         }

@@ -23,6 +23,7 @@ use syndic_types::families::mandate::{
     ANNOUNCEMENT_HORIZON, Action, Announcement, COLLECTION_WINDOW, Change, Event, Instruction, Key, LIMITS_MAX, Limit,
     Limits, Mandate, MandateId, Meter, Refusal, Scheme, State, Status, Terms,
 };
+use syndic_types::families::restricted_key::Permission;
 use syndic_types::instruction::{Instruction as AnyInstruction, Order};
 use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::receipt::{EventKind, Invariant, RefusalReason};
@@ -45,8 +46,12 @@ impl Family for Rules {
         Profile { class: if ends { Class::Releases } else { Class::Ordinary }, long_entry: None }
     }
 
-    fn permission(_: &Instruction) -> Need {
-        Need::OwnKeys
+    fn permission(instruction: &Instruction) -> Need {
+        let is_creditors = matches!(
+            instruction,
+            Instruction::Mandate(_, Action::Announce(..) | Action::Collect(_) | Action::Surrender)
+        );
+        if is_creditors { Need::Permission(Permission::Collect) } else { Need::OwnKeys }
     }
 
     fn authorise(instruction: &Instruction, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {

@@ -27,6 +27,7 @@ use syndic_types::codec::{List, Version};
 use syndic_types::families::payout::{
     Change, Chunk, Event, Header, Instruction, Key, Mode, Payout, PayoutId, Refusal, State, Status, Step,
 };
+use syndic_types::families::restricted_key::Permission;
 use syndic_types::instruction::{Actor, Instruction as AnyInstruction};
 use syndic_types::numbers::Timestamp;
 use syndic_types::receipt::{EventKind, Invariant, RefusalReason};
@@ -34,6 +35,9 @@ use syndic_types::state::{EndingKey, KeyPrefix, StateKey, StateValue};
 
 /// Nodes leave a staged chunk to its client for so many milliseconds.
 const LEFT_TO_CLIENT: u64 = 20_000;
+/// A restricted key's payout ends within so many milliseconds. Its totals count on the day on which it opens, so later windows
+/// would let the key save up many days' limits, and pay long after its revocation.
+const RESTRICTED_WINDOW_MAX: u64 = 2 * expiry::HOUR_MILLISECONDS;
 
 pub(crate) struct Rules;
 
@@ -69,12 +73,20 @@ impl Family for Rules {
     }
 
     fn permission(instruction: &Instruction) -> Need {
+        if matches!(instruction, Instruction::Open(Header { mode: Mode::LineByLine, .. })) {
+            return Need::Permission(Permission::Payout);
+        }
         if matches!(instruction, Instruction::Prepare { .. }) { file::PREPARING } else { Need::OwnKeys }
     }
 
     fn authorise(instruction: &Instruction, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
         match instruction {
-            Instruction::Open(header) => signers.account(header.payer),
+            Instruction::Open(header) => {
+                if header.until > signers.now.saturating_add(RESTRICTED_WINDOW_MAX) {
+                    signers.need = Need::OwnKeys;
+                }
+                signers.account(header.payer)
+            }
             Instruction::Cancel(id) => file::authorise_cancel(*id, signers),
             Instruction::Prepare { header, by } => signers.key_of(Actor::Account(header.payer), *by),
             Instruction::Release { payout, .. } => signers.account(payout.payer),
@@ -207,6 +219,8 @@ impl Execution<'_, '_> {
                 self.reserve_for_payment(*payer, *asset, *amount)?;
                 // A committed payout is paid whatever has expired since.
                 self.check_points_last(*payer, *asset, *amount, header.until)?;
+            } else {
+                self.promised.push((*asset, *amount));
             }
         }
         let payout = Payout {

@@ -65,13 +65,17 @@ pub enum Permission {
     Officer,
     /// Beside `Officer`: the requests that the key approves count against its daily limits. From protocol 5.
     Capped,
+    /// Announcing and collecting direct debits, and surrendering mandates. From protocol 5.
+    Collect,
+    /// Opening payouts that pay line by line, and end within two hours. From protocol 5.
+    Payout,
 }
 
 impl Permission {
     /// The first protocol version in which it can be granted. Internal to Syndic's crates.
     #[doc(hidden)]
     pub const fn since(self) -> u32 {
-        if matches!(self, Self::Capped) {
+        if matches!(self, Self::Capped | Self::Collect | Self::Payout) {
             return 5;
         }
         if matches!(self, Self::Interbank | Self::PayOnce | Self::Teller | Self::Officer) { 4 } else { 3 }

@@ -104,6 +104,10 @@ permissions! {
     Officer "officer",
     /// Beside `officer`: what the approved requests mint or pay counts against the daily limits. Needs protocol 5.
     Capped "capped",
+    /// Announce and collect direct debits within the daily limits, and surrender mandates. Needs protocol 5.
+    Collect "collect",
+    /// Pay out a list line by line, within two hours and the daily limits. Needs protocol 5.
+    Payout "payout",
 }
 
 /// An amount of an asset per day.
@@ -289,10 +293,10 @@ extended! {
         pub spent_today: Vec<DailyAmount>,
     }
     struct RestrictedKeyJson = "RestrictedKeyJson" {
-        /// All permissions but `capped`, if one of them needs protocol 4 or later, which clients of release 0.2.0 cannot read.
+        /// The permissions up to protocol 4, if any permission needs protocol 4 or later, which clients of release 0.2.0 cannot read.
         all_permissions: Option<Vec<KeyPermission>>,
-        /// True if it also has the permission `capped`, which clients of release 0.3.0 cannot read.
-        is_capped: Option<bool>,
+        /// All permissions, if one of them needs protocol 5, which clients of release 0.3.0 cannot read.
+        permissions_v5: Option<Vec<KeyPermission>>,
     }
     struct RestrictedKeyView;
 }
@@ -306,16 +310,17 @@ impl Serialize for RestrictedKey {
         }
         let mut terms = self.terms.clone();
         terms.permissions.retain(is_released);
-        let is_capped = all.contains(&KeyPermission::Capped).then_some(&true);
-        let others: Vec<_> = all.iter().copied().filter(|each| *each != KeyPermission::Capped).collect();
-        RestrictedKeyView { terms: &terms, all_permissions: Some(&others), is_capped, ..view }.serialize(serializer)
+        let others: Vec<_> = all.iter().copied().filter(|each| types::Permission::from(*each).since() <= 4).collect();
+        let permissions_v5 = (others.len() < all.len()).then_some(all);
+        RestrictedKeyView { terms: &terms, all_permissions: Some(&others), permissions_v5, ..view }
+            .serialize(serializer)
     }
 }
 
 impl From<RestrictedKeyJson> for RestrictedKey {
     fn from(mut json: RestrictedKeyJson) -> Self {
-        json.terms.permissions = json.all_permissions.take().unwrap_or(json.terms.permissions);
-        json.terms.permissions.extend((json.is_capped == Some(true)).then_some(KeyPermission::Capped));
+        json.terms.permissions =
+            json.permissions_v5.take().or(json.all_permissions.take()).unwrap_or(json.terms.permissions);
         json.released()
     }
 }
@@ -339,4 +344,22 @@ pub struct RestrictedKeyPage {
     pub keys: Vec<RestrictedKey>,
     /// The `after` for the next page, if there is one.
     pub next: Option<PublicKeyText>,
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{KeyPermission, RestrictedKey};
+    use serde_json::json;
+
+    #[test]
+    fn each_list_of_permissions_has_only_those_that_its_readers_know() {
+        let sent = json!({
+            "key": "ed25519:3b6a27bcceb6a42d62a3a8d02a6f0d73653215771de243a63ac048a18b59da29", "spent_today": [],
+            "terms": {"permissions": ["read"], "until": "1"}, "all_permissions": ["read", "officer"],
+            "permissions_v5": ["read", "officer", "capped", "collect", "payout"],
+        });
+        let key: RestrictedKey = serde_json::from_str(&sent.to_string()).unwrap();
+        assert_eq!(key.terms.permissions.last(), Some(&KeyPermission::Payout));
+        assert_eq!(json!(key), sent);
+    }
 }

@@ -91,6 +91,7 @@ impl Execution<'_, '_> {
             self.put_mandate_entry(ceiling, Some(State::Ceiling(meter, offset)))?;
         }
         self.pay((id.payer, payee), asset, amount)?;
+        self.promised.push((asset, amount));
         self.remember_order(order, || Details {
             counterparty: id.payer,
             collected_for: Some(payee),

@@ -22,6 +22,7 @@ fn verbs(words: &[&str]) -> Option<Any> {
         Limits { each: amount(each), periodic: List::try_from(periodic).unwrap() }
     };
     let action = match *words {
+        ["grant", .., "until", _] => return (crate::families::restricted_key::tests::SCRIPT.verbs)(words),
         ["grant", each, ..] => {
             let scheme =
                 [("once", Scheme::Once), ("business", Scheme::Business)].into_iter().find(|(word, _)| has(word));
@@ -331,4 +332,25 @@ fn the_effects_are_the_recorded_ones() {
             ("announcement", "grant 30 notice | announce 1 30 90000000; refuse 1 | surrender"),
         ],
     );
+}
+
+#[test]
+fn a_restricted_key_collects_within_its_limit_for_any_payee_and_never_acts_as_a_payer() {
+    let check = |steps: &str, expected: &str| {
+        let keys = "grant B app collect 30CZK until 60000; grant A own collect 30CZK until 60000; grant B old transfer 30CZK until 60000";
+        let steps = format!("unlimited | grant 30 | grant 30 platform other | {keys} | {steps}");
+        Script { protocol: 5, ..SCRIPT }.check(&steps, &format!(" | applied | applied | applied | {expected}"));
+    };
+    check(
+        "by app collect 1 20 | by app collect 1 20 | by app collect 2 11 for C other | by app collect 2 10 for C other \
+         | by app collect 3 1 | show A CZK",
+        "applied | refused 0 order_repeated | refused 0 key_daily_limit | applied | refused 0 key_daily_limit | 70",
+    );
+    check("by app announce 1 30 50000 | by app surrender", "applied | applied");
+    for step in
+        ["by old collect 1 1", "by app pay B A 1 CZK", "by own amend 99", "by own revoke", "by own ceiling none"]
+    {
+        check(step, "refused 0 key_not_permitted");
+    }
+    Script { protocol: 4, ..SCRIPT }.check("grant B app collect 30CZK until 60000", "refused 0 protocol_not_active");
 }

@@ -5,7 +5,7 @@ use syndic_types::instruction::Order;
 use syndic_types::receipt_tree::{ReceiptPath, receipts_root};
 
 /// A pays 66 lines of run `r`, with the ids 0 to 65, in two chunks: 1 CZK to B each, except for line 64, which is 5 CZK to C.
-/// `payout each` or `payout all` opens it until +50000, and takes `late` (from +10000) and `total N`. `chunk STEP N pay`,
+/// `payout each` or `payout all` opens it until +50000, and takes `late` (from +10000), `long` and `total N`. `chunk STEP N pay`,
 /// `line N` and `cancel STEP` name it by the step that opened it.
 const SCRIPT: Script = Script { protocol: 3, verbs };
 const LINES: usize = 66;
@@ -42,7 +42,7 @@ fn verbs(words: &[&str]) -> Option<AnyInstruction> {
             )])
             .unwrap(),
             from: Timestamp::new(START + if words.contains(&"late") { 10_000 } else { 0 }),
-            until: Timestamp::new(START + 50_000),
+            until: Timestamp::new(START + if words.contains(&"long") { 3 * expiry::HOUR_MILLISECONDS } else { 50_000 }),
             mode: if mode == "all" { Mode::AllOrNothing } else { Mode::LineByLine },
         }),
         ["chunk", opened, index, step] => Instruction::Chunk(Chunk {
@@ -56,7 +56,7 @@ fn verbs(words: &[&str]) -> Option<AnyInstruction> {
         ["line", number] => Instruction::Line(line(number.parse().unwrap())),
         ["line", number, units] => Instruction::Line(Line { amount: amount(units), ..line(number.parse().unwrap()) }),
         ["cancel", opened] => Instruction::Cancel(id(opened)),
-        _ => return None,
+        _ => return (crate::families::restricted_key::tests::SCRIPT.verbs)(words),
     };
     Some(instruction.into())
 }
@@ -194,4 +194,22 @@ fn the_effects_are_the_recorded_ones() {
     let (each, all) =
         (expanded("payout each | freeze C all | pay1"), expanded("payout all | stage1 | cancel 1 | settle1"));
     check_recorded(SCRIPT, page, &[("payout line by line", &each), ("payout all or nothing", &all)]);
+}
+
+#[test]
+fn a_restricted_key_is_charged_with_the_whole_payout_when_it_opens_it() {
+    let check = |steps: &str, expected: &str| {
+        let keys = "grant A app payout 75CZK until 60000; grant A old transfer 75CZK until 60000";
+        let steps = format!("unlimited | {keys} | {}", expanded(steps));
+        Script { protocol: 5, ..SCRIPT }.check(&steps, &format!(" | applied | {expected}"));
+    };
+    check(
+        "by app payout each | by app payout each total 6 | by app pay0@2 | by E pay1@2 | show A CZK",
+        "applied | refused 0 key_daily_limit | applied | applied | 30",
+    );
+    check("by app payout each total 5 | pay0@2", "applied | refused 0 payout_totals_differ");
+    for step in ["by old payout each", "by app payout all", "by app payout each long", "by app pay A B 1 CZK"] {
+        check(step, "refused 0 key_not_permitted");
+    }
+    Script { protocol: 4, ..SCRIPT }.check("grant A app payout 75CZK until 60000", "refused 0 protocol_not_active");
 }

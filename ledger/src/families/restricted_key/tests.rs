@@ -32,7 +32,7 @@ fn permission(name: &str) -> Permission {
     use Permission::*;
     let all = [Read, Transfer, Refund, Hold, Gift, Offer, Auction, Request, Present, Redeem, Reverse, Record, Campaign];
     all.into_iter()
-        .chain([PayOnce, Teller, Officer, Capped])
+        .chain([PayOnce, Teller, Officer, Capped, Collect, Payout])
         .find(|each| format!("{each:?}").to_lowercase() == name)
         .unwrap()
 }

@@ -45,7 +45,7 @@ pub(super) fn by_key(dice: &Dice, ledger: &Ledger, all: &[Any]) -> Option<(Optio
     if let Actor::Account(account) = owner {
         assets.extend(ledger.falls(&after, account).into_iter().map(|each| each.0).take(3));
         if assets.is_empty() {
-            assets.push(asset(EUR));
+            assets.push(all.iter().flat_map(signatures::promised).next().map_or(asset(EUR), |each| each.0));
         }
     }
     let limit = |asset: AssetCode| Limit { asset, amount: Amount::new(dice.pick(&[6, 15, 30, 300])) };

@@ -42,6 +42,16 @@ pub(super) fn is_for(permission: Permission, any: &Any) -> bool {
         Permission::Reverse => matches!(any, Any::VoucherReverse { .. }),
         Permission::Record => matches!(family, Family::Record(_)),
         Permission::Campaign => campaign_asset(any).is_some(),
+        Permission::Collect => {
+            use families::mandate::Action::{Announce, Collect, Surrender};
+            matches!(
+                family,
+                Family::Mandate(families::mandate::Instruction::Mandate(_, Announce(..) | Collect(_) | Surrender))
+            )
+        }
+        Permission::Payout => {
+            matches!(family, Family::Payout(payout::Instruction::Open(header)) if header.mode == payout::Mode::LineByLine)
+        }
         Permission::Interbank => matches!(any, Any::Interbank(_)),
         Permission::PayOnce => {
             matches!(any, Any::Transfer(Transfer { amount: TransferAmount::Exact(_), order: None, .. }))
@@ -88,6 +98,7 @@ pub(super) fn allows(
         (_, Family::Payout(payout::Instruction::Cancel(id))) => {
             before.prepared_file(*id).is_some_and(|file| file.prepared_by == signer.key)
         }
+        (_, Family::Payout(payout::Instruction::Open(header))) => header.until.get() <= before.now + 2 * HOUR,
         (Any::AccountFreeze { account, grade, .. }, _) => before.account_freeze(*account) <= Some(*grade),
         (_, Family::RestrictedKey(restricted_key::Instruction::Grant(_, terms))) => sent.all.iter().any(|other| {
             matches!(other, Any::AccountOpen { account, .. } if shop_prefix(*account) == terms.asset_prefix.as_str())

@@ -49,6 +49,21 @@ fn needs_one_key(before: &Ledger, any: &Any) -> bool {
     }
 }
 
+/// What counts against a key's limit although it does not leave the owner's available balance at once.
+pub(super) fn promised(any: &Any) -> Vec<(AssetCode, u64)> {
+    use families::mandate::{Action::Collect, Instruction::Mandate};
+    match any.family() {
+        Family::Interbank(interbank::Instruction::Send { channel, total, mode: interbank::Mode::Net, .. }) => {
+            vec![(channel.currency, total.get())]
+        }
+        Family::Mandate(Mandate(_, Collect(own))) => vec![(own.asset, own.amount.get())],
+        Family::Payout(payout::Instruction::Open(header)) => {
+            header.totals.iter().map(|each| (each.0, each.1.get())).collect()
+        }
+        _ => vec![],
+    }
+}
+
 impl Checker {
     /// Judges an instruction of a transaction that this checker has not observed yet.
     pub(super) fn basis(&self, step: Step<'_>, owner: Actor, any: &Any) -> Option<Basis> {
@@ -155,12 +170,7 @@ impl Checker {
             taken.push((asset, fall.saturating_sub(legs.map(|leg| leg.amount.get()).sum())));
         }
         for place in places {
-            if let Family::Interbank(interbank::Instruction::Send {
-                channel, total, mode: interbank::Mode::Net, ..
-            }) = sent.all[usize::from(*place)].family()
-            {
-                taken.push((channel.currency, total.get()));
-            }
+            taken.extend(promised(&sent.all[usize::from(*place)]));
         }
         let Grant { terms, spent } = self.grants.get_mut(&signer).unwrap();
         for (asset, amount) in taken {
