@@ -4,7 +4,7 @@ use crate::client::{Client, ClientError, chain_of, with_query};
 use std::collections::VecDeque;
 use std::time::Duration;
 use syndic_api_schema::coverage::NO_INDEXES_STATUS;
-use syndic_api_schema::event::{CHAIN_HEADER, CURSOR_HEADER, Event, EventsQuery};
+use syndic_api_schema::event::{CHAIN_HEADER, CURSOR_HEADER, Event, EventWithActions, EventsQuery};
 use syndic_api_schema::problem::ProblemKind;
 use syndic_api_schema::routes;
 
@@ -65,9 +65,13 @@ impl Events<'_> {
     /// # Errors
     /// The node can't be reached, or sent what is no event.
     pub async fn next(&mut self) -> Result<Event, ClientError> {
+        Ok(self.next_with_actions().await?.event)
+    }
+
+    pub(crate) async fn next_with_actions(&mut self) -> Result<EventWithActions, ClientError> {
         loop {
             if let Some(message) = self.parser.messages.pop_front() {
-                let event: Event = serde_json::from_str(&message.data).map_err(|error| self.unreadable(error))?;
+                let event = message.data.parse::<EventWithActions>().map_err(|error| self.unreadable(error))?;
                 self.last = message.id.or(self.last.take());
                 return Ok(event);
             }

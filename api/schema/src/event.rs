@@ -95,8 +95,50 @@ extended! {
     struct EventMessageJson = "EventMessageJson" {
         /// All events, if one of them needs protocol 4 or later, which clients of release 0.2.0 cannot read.
         all_events: Option<Vec<ReceiptEvent>>,
+        /// With `account` and `details`: what each instruction that concerns the account asked for.
+        actions: Option<Vec<AccountAction>>,
     }
     struct EventView;
 }
 
 with_whole_list!(Event, EventMessageJson, EventView, events, all_events);
+
+/// An instruction that concerns an account, with the names of its subject.
+#[json]
+#[derive(Default)]
+#[non_exhaustive]
+pub struct AccountAction {
+    /// The instruction's kind, such as `mandate-grant`, `hold-release` or `request-pay`.
+    pub kind: String,
+    /// The instruction in words.
+    pub description: Option<String>,
+    /// The account that pays, or would pay.
+    pub payer: Option<AccountText>,
+    /// The account that is paid, or the creditor of a mandate.
+    pub payee: Option<AccountText>,
+    /// The reference of a hold, a mandate or a payment request, or the end-to-end id of a payment.
+    pub reference: Option<String>,
+    /// The id of the payment request.
+    pub request: Option<String>,
+}
+
+/// An event with the field of its JSON that [`Event`] cannot hold. Internal to Syndic's crates.
+#[doc(hidden)]
+#[derive(Debug, Clone, serde::Serialize)]
+pub struct EventWithActions {
+    /// The event.
+    #[serde(flatten)]
+    pub event: Event,
+    /// Absent unless the stream has an account and details.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub actions: Option<Vec<AccountAction>>,
+}
+
+impl std::str::FromStr for EventWithActions {
+    type Err = serde_json::Error;
+
+    fn from_str(text: &str) -> Result<Self, Self::Err> {
+        let mut json: EventMessageJson = serde_json::from_str(text)?;
+        Ok(Self { actions: json.actions.take(), event: json.into() })
+    }
+}

@@ -49,7 +49,7 @@ impl Scope {
     }
 
     /// Whether it may see each instruction of a transaction: one of its own, or one whose family shows it to this party.
-    fn sees_instructions(&self, content: &Transaction, postings: &[Posting]) -> Vec<bool> {
+    pub(crate) fn sees_instructions(&self, content: &Transaction, postings: &[Posting]) -> Vec<bool> {
         let mut legs = Leg::all_of(postings);
         legs.retain(|leg| self.sees_leg(leg));
         let sees = |(place, instruction): (u8, &Instruction)| {

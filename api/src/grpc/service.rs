@@ -216,7 +216,7 @@ impl Ledger for Service {
         let (cursor, feed) = Feed::open(self.0.clone(), caller, &query, None).await?;
         let events = stream::unfold(feed, |mut feed| async move {
             let interrupted = || Status::unavailable("the stream was interrupted: resume it after the last cursor");
-            Some((feed.next().await.map(messages::event).ok_or_else(interrupted), feed))
+            Some((feed.next().await.map(|next| messages::event(next.event)).ok_or_else(interrupted), feed))
         });
         let mut response = Response::new(while_admitted(&self.0, &lease, events.boxed()));
         for (name, value) in [(CURSOR_HEADER, cursor), (CHAIN_HEADER, self.0.shared.chain.to_string())] {

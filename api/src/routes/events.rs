@@ -3,6 +3,8 @@
 //! - the id of an event is its cursor `height:position`; a keep-alive is a comment and has none;
 //! - events are made a few blocks at a time and only as fast as they are taken, so a slow reader holds little memory.
 
+mod actions;
+
 use super::blocks::{applied, count};
 use super::openapi::Problems;
 use crate::access::caller::{Caller, Scope};
@@ -20,7 +22,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::convert::Infallible;
 use std::sync::Arc;
 use std::time::Duration;
-use syndic_api_schema::event::{CHAIN_HEADER, CURSOR_HEADER, Event, EventKind, EventsQuery};
+use syndic_api_schema::event::{CHAIN_HEADER, CURSOR_HEADER, Event, EventKind, EventWithActions, EventsQuery};
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::problem::ProblemKind;
 use syndic_api_schema::routes;
@@ -85,13 +87,13 @@ pub(crate) async fn stream_events(
     Ok((headers, Sse::new(first.chain(events)).keep_alive(KeepAlive::new().interval(KEEP_ALIVE).text(""))))
 }
 
-fn message(event: &Event) -> sse::Event {
-    let name = match event.kind {
+fn message(whole: &EventWithActions) -> sse::Event {
+    let name = match whole.event.kind {
         EventKind::Block => "block",
         EventKind::Transaction => "transaction",
     };
-    let data = serde_json::to_string(event).unwrap_or_default();
-    sse::Event::default().event(name).id(&event.cursor).data(data)
+    let data = serde_json::to_string(whole).unwrap_or_default();
+    sse::Event::default().event(name).id(&whole.event.cursor).data(data)
 }
 
 /// Reads a cursor, `height:position`; gives the place after it.
@@ -120,7 +122,7 @@ pub(crate) struct Feed {
     wants: Wants,
     /// The height whose events come next, and the first position of it that is wanted.
     next: (u64, u32),
-    ready: VecDeque<Event>,
+    ready: VecDeque<EventWithActions>,
     executed: watch::Receiver<u64>,
     stopping: watch::Receiver<bool>,
     /// When the stream last found the node current, or else when it began.
@@ -185,7 +187,7 @@ impl Feed {
     }
 
     /// The next event; none when the node stops, stays stale or can't read on. The client comes back with its cursor.
-    pub(crate) async fn next(&mut self) -> Option<Event> {
+    pub(crate) async fn next(&mut self) -> Option<EventWithActions> {
         loop {
             if self.stays_stale() || *self.stopping.borrow() {
                 return None;
@@ -238,7 +240,11 @@ impl Api {
     }
 
     /// The events from a height and position on, as far as one turn goes, and the last height that they are of.
-    fn events_of_turn(&self, (height, first): (u64, u32), wants: &Wants) -> Result<(VecDeque<Event>, u64), Failure> {
+    fn events_of_turn(
+        &self,
+        (height, first): (u64, u32),
+        wants: &Wants,
+    ) -> Result<(VecDeque<EventWithActions>, u64), Failure> {
         let (begun, newest) = (Instant::now(), *self.shared.executed.borrow());
         let (mut events, mut last) = (self.events_of(Height::new(height), first, wants)?, height);
         for next in (height..=newest).skip(1).take_while(|_| begun.elapsed() < TURN) {
@@ -251,7 +257,7 @@ impl Api {
     }
 
     /// The events of a block from a position on, in order.
-    fn events_of(&self, height: Height, first: u32, wants: &Wants) -> Result<VecDeque<Event>, Failure> {
+    fn events_of(&self, height: Height, first: u32, wants: &Wants) -> Result<VecDeque<EventWithActions>, Failure> {
         // A stream of blocks needs no receipts if the executor has counted them.
         if let Some((executed, applied)) = self.shared.board.counts(height).filter(|_| !wants.transactions)
             && let Some(block) = self.shared.store.block(height)?
@@ -287,7 +293,7 @@ impl Api {
                     events: scope.events(receipt),
                     ..event(EventKind::Transaction, block, position)
                 };
-                events.push_back(if wants.details {
+                let event = if wants.details {
                     self.with_details(event, (block, receipt, content), wants)
                 } else {
                     let meaning = content.map(|content| scope.meaning(self.meaning_of(content), content, receipt));
@@ -295,7 +301,11 @@ impl Api {
                     let movements = self.posted(block, receipt, instructions, |posted| posted.movements(wants.account));
                     let payments = scope.payments(movements);
                     Event { meaning: meaning.unwrap_or_default(), payments, ..event }
-                });
+                };
+                let followed = wants.account.filter(|_| wants.details).zip(content);
+                let actions = followed
+                    .map(|(account, content)| self.looking_up(|state| actions::of(account, content, receipt, state)));
+                events.push_back(EventWithActions { event, actions });
             }
         }
         events.extend(self.block_event(block, first, count(receipts.len()), applied(receipts)));
@@ -303,14 +313,15 @@ impl Api {
     }
 
     /// The last event of a block, unless it is before the position `first`.
-    fn block_event(&self, block: &Block, first: u32, executed: u32, applied: u32) -> Option<Event> {
-        (executed >= first).then(|| Event {
+    fn block_event(&self, block: &Block, first: u32, executed: u32, applied: u32) -> Option<EventWithActions> {
+        let last = (executed >= first).then(|| Event {
             block: Some(block.digest().to_string()),
             leader: self.leader_of(block),
             transactions: Some(executed),
             applied: Some(applied),
             ..event(EventKind::Block, block, executed)
-        })
+        });
+        last.map(|event| EventWithActions { event, actions: None })
     }
 
     fn with_details(

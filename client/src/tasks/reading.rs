@@ -5,7 +5,7 @@ use crate::client::{Client, ClientError};
 use crate::events::Events;
 use std::time::{Duration, Instant};
 use syndic_api_schema::booking::{BOOKINGS, Booking, BookingKind, BookingPage, BookingsQuery};
-use syndic_api_schema::event::{Event, EventKind, EventsQuery};
+use syndic_api_schema::event::{AccountAction, EventKind, EventWithActions, EventsQuery};
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::problem::ProblemKind;
 use syndic_api_schema::refusal::Direction;
@@ -101,6 +101,8 @@ pub struct AccountEvent {
     pub time: Timestamp,
     /// The account's debits and credits; none if nothing moved, as for a hold.
     pub entries: Vec<Entry>,
+    /// What happened, such as the grant of a mandate. A node of release 0.3.0 or older gives only the kinds.
+    pub actions: Vec<AccountAction>,
 }
 
 /// The events of an account, each once and in order.
@@ -112,7 +114,7 @@ pub struct AccountEvents<'a> {
     after: String,
     stream: Option<Events<'a>>,
     /// An event that was received and not returned yet.
-    received: Option<Event>,
+    received: Option<EventWithActions>,
 }
 
 impl AccountEvents<'_> {
@@ -126,6 +128,8 @@ impl AccountEvents<'_> {
             None => self.receive().await?,
         };
         self.received = Some(event.clone());
+        let EventWithActions { event, actions } = event;
+        let actions = actions.unwrap_or_else(|| actions_of_kinds(&event.kinds));
         let mut entries = Vec::new();
         for booking in &event.bookings {
             if booking.account.0 == self.account {
@@ -136,19 +140,20 @@ impl AccountEvents<'_> {
         let transaction = transaction.ok_or_else(|| self.client.unreadable("an event has no transaction id"))?;
         self.received = None;
         let time = Timestamp::new(event.time.0);
-        Ok(AccountEvent { cursor: event.cursor, transaction, height: event.height.0, time, entries })
+        Ok(AccountEvent { cursor: event.cursor, transaction, height: event.height.0, time, entries, actions })
     }
 
     /// The next event of an applied transaction.
-    async fn receive(&mut self) -> Result<Event, ClientError> {
+    async fn receive(&mut self) -> Result<EventWithActions, ClientError> {
         let mut failing_since: Option<Instant> = None;
         loop {
             match self.receive_any().await {
-                Ok(event) => {
+                Ok(whole) => {
+                    let event = &whole.event;
                     failing_since = None;
                     self.after.clone_from(&event.cursor);
                     if event.kind == EventKind::Transaction && event.state == Some(TransactionState::Applied) {
-                        return Ok(event);
+                        return Ok(whole);
                     }
                 }
                 Err(error) => {
@@ -164,9 +169,9 @@ impl AccountEvents<'_> {
         }
     }
 
-    async fn receive_any(&mut self) -> Result<Event, ClientError> {
+    async fn receive_any(&mut self) -> Result<EventWithActions, ClientError> {
         if let Some(stream) = &mut self.stream {
-            return stream.next().await;
+            return stream.next_with_actions().await;
         }
         let client = self.client;
         let query = EventsQuery {
@@ -176,8 +181,17 @@ impl AccountEvents<'_> {
             details: Some(true),
             transactions: None,
         };
-        self.stream.insert(client.events(&query)).next().await
+        self.stream.insert(client.events(&query)).next_with_actions().await
     }
+}
+
+fn actions_of_kinds(kinds: &[String]) -> Vec<AccountAction> {
+    let action = |kind: &String| {
+        let mut action = AccountAction::default();
+        action.kind.clone_from(kind);
+        action
+    };
+    kinds.iter().filter(|kind| *kind != "idempotency-key").map(action).collect()
 }
 
 fn is_transient(error: &ClientError) -> bool {
