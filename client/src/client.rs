@@ -9,6 +9,7 @@ mod approvals;
 mod bundles;
 mod consortium;
 mod coverage;
+pub(crate) mod deadline;
 mod following;
 mod gateway;
 #[cfg(test)]

@@ -3,6 +3,7 @@
 //! - a transaction is signed once; every repetition sends the very same bytes, which is always safe;
 //! - a lost answer is never taken for a refusal: an outcome is final, expired, or not known.
 
+use crate::client::deadline::ANSWER_GRACE;
 use crate::client::{Client, ClientError, Submitted, timed_out};
 use crate::signer::{SignError, Signer, sign};
 use std::collections::BTreeSet;
@@ -21,8 +22,6 @@ use syndic_types::transaction::{SIGNERS_MAX, SignedTransaction, Transaction, Tra
 pub const VALIDITY_DEFAULT: Duration = Duration::from_secs(5 * 60);
 /// The longest that one request waits for an outcome.
 const WAIT_MAX: Duration = Duration::from_secs(10);
-/// How much longer than it was asked to wait a node may take to answer.
-const ANSWER_GRACE: Duration = Duration::from_secs(2);
 /// The first pause before a repetition; it doubles up to [`PAUSE_MAX`].
 const PAUSE_MIN: Duration = Duration::from_millis(100);
 /// The longest pause before a repetition.

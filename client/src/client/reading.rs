@@ -1,9 +1,9 @@
 //! Requests that change nothing, and so may be repeated: at the next node, and again when an answer is lost.
 
 use super::transport::Answer;
-use super::{Body, Client, ClientError, TIMED_OUT};
+use super::{Body, Client, ClientError, TIMED_OUT, deadline, timed_out};
 use std::sync::atomic::Ordering;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 use syndic_api_schema::coverage::NO_INDEXES_STATUS;
 use syndic_api_schema::problem::ProblemKind;
 
@@ -60,12 +60,26 @@ impl Client {
         let mut turn = self.current.load(Ordering::Relaxed);
         let (mut untried, mut retries, mut lost) = (self.nodes.len(), Retries::new(), None::<String>);
         let (mut requires_current, mut first_stale) = (self.nodes.len() > 1 && !self.options.accepts_stale, None);
+        let end = deadline::end_of_read();
         loop {
             let node = self.node_at(turn);
-            let result = if requires_current {
-                self.ask_if_current(node, method, url, body.clone(), wait).await.transpose()
-            } else {
-                Some(self.ask(node, method, url, body.clone(), wait).await)
+            let asking = async {
+                if requires_current {
+                    self.ask_if_current(node, method, url, body.clone(), wait).await.transpose()
+                } else {
+                    Some(self.ask(node, method, url, body.clone(), wait).await)
+                }
+            };
+            let result = match end.map(|end| end.saturating_duration_since(Instant::now())) {
+                None => asking.await,
+                Some(left) if left.is_zero() => return Err(timed_out(node)),
+                Some(left) => {
+                    // A silent node must leave time for the others.
+                    let has_others = untried > 1 || first_stale.is_some();
+                    let kept = if has_others { left.saturating_sub(wait) / 2 } else { Duration::ZERO };
+                    let answer = tokio::time::timeout(left.saturating_sub(kept), asking).await;
+                    answer.unwrap_or_else(|_| Some(Err(timed_out(node))))
+                }
             };
             let result = result.unwrap_or_else(|| {
                 first_stale = first_stale.or(Some(turn));

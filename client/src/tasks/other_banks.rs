@@ -52,7 +52,7 @@ impl Client {
                 first.postings.iter().find(|each| each.account == account).map_or(instruction, |each| each.instruction);
         }
         let mut deliveries = [Delivery::new(PaymentId { transaction, instruction }.into(), payee)];
-        self.await_deliveries(&mut deliveries, call.timeout).await;
+        self.await_deliveries(&mut deliveries, call.left()).await;
         let [delivery] = deliveries;
         result.after(&delivery)
     }

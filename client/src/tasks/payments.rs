@@ -8,6 +8,7 @@ use super::result::TaskResult;
 use super::run::{Call, Moment};
 use super::values::{milliseconds, optional, required};
 use crate::client::Client;
+use crate::client::deadline::within;
 use std::time::Duration;
 use syndic_api_schema::booking::BookingsQuery;
 use syndic_api_schema::families::hold::{HOLD, HoldDetails, HoldQuery, HoldStatus};
@@ -44,10 +45,13 @@ impl Client {
     /// # Errors
     /// Nothing was sent; see [`TaskError`].
     pub async fn open_account(&self, request: OpenAccount<'_>, call: Call<'_>) -> Result<TaskResult, TaskError> {
-        let OpenAccount { account, public_key, label } = request;
-        let label: Label = optional("label", label)?.unwrap_or_default();
-        let open = Instruction::AccountOpen { account, keys: KeySet::single(public_key), label };
-        self.run_fixed(&call, Actor::Institution(account.institution), open).await
+        within(call.timeout, async {
+            let OpenAccount { account, public_key, label } = request;
+            let label: Label = optional("label", label)?.unwrap_or_default();
+            let open = Instruction::AccountOpen { account, keys: KeySet::single(public_key), label };
+            self.run_fixed(&call, Actor::Institution(account.institution), open).await
+        })
+        .await
     }
 
     /// Pays an amount. For a customer of another bank, it waits until the payment is settled or returned.
@@ -55,25 +59,28 @@ impl Client {
     /// # Errors
     /// Nothing was sent; see [`TaskError`].
     pub async fn pay(&self, request: Pay<'_>, call: Call<'_>) -> Result<TaskResult, TaskError> {
-        let transfer = Transfer {
-            from: request.payer,
-            to: request.payee,
-            asset: request.asset,
-            amount: TransferAmount::Exact(self.amount_of("amount", request.amount, request.asset).await?),
-            order: None,
-            end_to_end_id: optional("end_to_end_id", request.end_to_end_id)?,
-            remittance: optional("remittance", request.remittance)?,
-            refundable_until: None,
-        };
-        let (Pay { payer, payee, .. }, instruction) = (request, Instruction::Transfer(transfer));
-        let is_proxy = self.is_proxy(payer, payee).await?;
-        let mut result = self.run_fixed(&call, Actor::Account(payer), instruction.clone()).await?;
-        if is_proxy && lacks_account(&result) {
-            self.confirm_payee(payer, payee, None, call.timeout).await?;
-            result = self.run_fixed(&call, Actor::Account(payer), instruction).await?;
-        }
-        // The transfer follows the claim of the key.
-        Ok(if is_proxy { self.delivered(&call, result, (1, payee)).await } else { result })
+        within(call.timeout, async {
+            let transfer = Transfer {
+                from: request.payer,
+                to: request.payee,
+                asset: request.asset,
+                amount: TransferAmount::Exact(self.amount_of("amount", request.amount, request.asset).await?),
+                order: None,
+                end_to_end_id: optional("end_to_end_id", request.end_to_end_id)?,
+                remittance: optional("remittance", request.remittance)?,
+                refundable_until: None,
+            };
+            let (Pay { payer, payee, .. }, instruction) = (request, Instruction::Transfer(transfer));
+            let is_proxy = self.is_proxy(payer, payee).await?;
+            let mut result = self.run_fixed(&call, Actor::Account(payer), instruction.clone()).await?;
+            if is_proxy && lacks_account(&result) {
+                self.confirm_payee(payer, payee, None, call.left()).await?;
+                result = self.run_fixed(&call, Actor::Account(payer), instruction).await?;
+            }
+            // The transfer follows the claim of the key.
+            Ok(if is_proxy { self.delivered(&call, result, (1, payee)).await } else { result })
+        })
+        .await
     }
 
     /// Reserves an amount, which the payee then captures or releases.
@@ -81,23 +88,26 @@ impl Client {
     /// # Errors
     /// Nothing was sent; see [`TaskError`].
     pub async fn hold(&self, request: Hold<'_>, call: Call<'_>) -> Result<TaskResult, TaskError> {
-        let id = hold_id(request.payer, request.payee, request.reference)?;
-        let valid_for = milliseconds("valid_for", request.valid_for.unwrap_or(HOLD_VALIDITY))?;
-        let terms = hold::Terms {
-            asset: request.asset,
-            expires: Timestamp::ZERO,
-            multiple_captures: false,
-            allow_increase: false,
-            payer_may_release: false,
-            remittance: optional("remittance", request.remittance)?.unwrap_or_default(),
-        };
-        let amount = self.amount_of("amount", request.amount, request.asset).await?;
-        let at = |moment: Moment| {
-            let terms = hold::Terms { expires: moment.now.saturating_add(valid_for), ..terms.clone() };
-            let action = hold::Action::Reserve { amount, terms };
-            vec![Instruction::from(hold::Instruction { hold: id.clone(), action })]
-        };
-        self.run_timed(&call, Actor::Account(request.payer), at).await
+        within(call.timeout, async {
+            let id = hold_id(request.payer, request.payee, request.reference)?;
+            let valid_for = milliseconds("valid_for", request.valid_for.unwrap_or(HOLD_VALIDITY))?;
+            let terms = hold::Terms {
+                asset: request.asset,
+                expires: Timestamp::ZERO,
+                multiple_captures: false,
+                allow_increase: false,
+                payer_may_release: false,
+                remittance: optional("remittance", request.remittance)?.unwrap_or_default(),
+            };
+            let amount = self.amount_of("amount", request.amount, request.asset).await?;
+            let at = |moment: Moment| {
+                let terms = hold::Terms { expires: moment.now.saturating_add(valid_for), ..terms.clone() };
+                let action = hold::Action::Reserve { amount, terms };
+                vec![Instruction::from(hold::Instruction { hold: id.clone(), action })]
+            };
+            self.run_timed(&call, Actor::Account(request.payer), at).await
+        })
+        .await
     }
 
     /// Takes some or all of a hold, and returns the rest to the payer.
@@ -105,13 +115,16 @@ impl Client {
     /// # Errors
     /// Nothing was sent, for example because there is no such hold; see [`TaskError`].
     pub async fn capture(&self, request: Capture<'_>, call: Call<'_>) -> Result<TaskResult, TaskError> {
-        let id = hold_id(request.payer, request.payee, request.reference)?;
-        let found = self.find_hold(&id).await?.hold;
-        let asset =
-            found.asset.ok_or_else(|| TaskError::input("reference", "the hold was released before it was made"))?;
-        let amount = self.amount_of("amount", request.amount, asset.0).await?;
-        let action = hold::Action::Capture { sequence: 1, amount, is_final: true };
-        self.run_fixed(&call, Actor::Account(request.payee), hold::Instruction { hold: id, action }.into()).await
+        within(call.timeout, async {
+            let id = hold_id(request.payer, request.payee, request.reference)?;
+            let found = self.find_hold(&id).await?.hold;
+            let asset =
+                found.asset.ok_or_else(|| TaskError::input("reference", "the hold was released before it was made"))?;
+            let amount = self.amount_of("amount", request.amount, asset.0).await?;
+            let action = hold::Action::Capture { sequence: 1, amount, is_final: true };
+            self.run_fixed(&call, Actor::Account(request.payee), hold::Instruction { hold: id, action }.into()).await
+        })
+        .await
     }
 
     /// Returns a hold to its payer. If there was none, the result has the code `no_hold`.
@@ -119,20 +132,23 @@ impl Client {
     /// # Errors
     /// Nothing was sent; see [`TaskError`].
     pub async fn release(&self, request: Release<'_>, call: Call<'_>) -> Result<TaskResult, TaskError> {
-        let id = hold_id(request.payer, request.payee, request.reference)?;
-        let action = hold::Action::Release { by: hold::Party::Payee };
-        let release = hold::Instruction { hold: id.clone(), action };
-        let result = self.run_fixed(&call, Actor::Account(request.payee), release.into()).await?;
-        if !result.is_done() {
-            return Ok(result);
-        }
-        Ok(match self.find_hold(&id).await.map(|found| found.hold.status) {
-            Ok(HoldStatus::Fenced) => {
-                TaskResult { code: Some("no_hold".to_owned()), message: NO_HOLD.to_owned(), ..result }
+        within(call.timeout, async {
+            let id = hold_id(request.payer, request.payee, request.reference)?;
+            let action = hold::Action::Release { by: hold::Party::Payee };
+            let release = hold::Instruction { hold: id.clone(), action };
+            let result = self.run_fixed(&call, Actor::Account(request.payee), release.into()).await?;
+            if !result.is_done() {
+                return Ok(result);
             }
-            Ok(_) => result,
-            Err(_) => TaskResult { details_known: false, ..result },
+            Ok(match self.find_hold(&id).await.map(|found| found.hold.status) {
+                Ok(HoldStatus::Fenced) => {
+                    TaskResult { code: Some("no_hold".to_owned()), message: NO_HOLD.to_owned(), ..result }
+                }
+                Ok(_) => result,
+                Err(_) => TaskResult { details_known: false, ..result },
+            })
         })
+        .await
     }
 
     async fn find_hold(&self, id: &HoldId) -> Result<HoldDetails, TaskError> {
@@ -148,36 +164,39 @@ impl Client {
     /// # Errors
     /// Nothing was sent; see [`TaskError`].
     pub async fn grant_mandate(&self, request: GrantMandate<'_>, call: Call<'_>) -> Result<TaskResult, TaskError> {
-        let GrantMandate { payer, creditor, asset, .. } = request;
-        let id = MandateId { payer, creditor, reference: required("reference", request.reference)? };
-        let valid_for = request.valid_for.map(|valid_for| milliseconds("valid_for", valid_for)).transpose()?;
-        let terms = mandate::Terms {
-            asset,
-            payees: List::new(),
-            purpose: optional("purpose", request.purpose)?.unwrap_or_default(),
-            scheme: mandate::Scheme::Core,
-            from: Timestamp::ZERO,
-            until: Timestamp::MAX,
-            utc_offset: 0,
-            notice: 0,
-            interval: 0,
-            dormant_after: MANDATE_DORMANT_AFTER,
-            kyc_level: 0,
-        };
-        let each = self.amount_of("max_amount", request.max_amount, asset).await?;
-        let mut limits = mandate::Limits { each, periodic: List::new() };
-        if let Some(most) = request.max_per_month {
-            let amount = Some(self.amount_of("max_per_month", most, asset).await?);
-            let monthly = mandate::Limit { period: Period::Month, is_anchored: false, amount, count: None };
-            limits.periodic.push(monthly).map_err(|reason| TaskError::input("max_per_month", reason))?;
-        }
-        let at = |moment: Moment| {
-            let until = valid_for.map_or(Timestamp::MAX, |valid_for| moment.now.saturating_add(valid_for));
-            let terms = mandate::Terms { from: moment.start, until, ..terms.clone() };
-            let grant = mandate::Action::Grant(terms, limits.clone());
-            vec![Instruction::from(mandate::Instruction::Mandate(id.clone(), grant))]
-        };
-        self.run_timed(&call, Actor::Account(payer), at).await
+        within(call.timeout, async {
+            let GrantMandate { payer, creditor, asset, .. } = request;
+            let id = MandateId { payer, creditor, reference: required("reference", request.reference)? };
+            let valid_for = request.valid_for.map(|valid_for| milliseconds("valid_for", valid_for)).transpose()?;
+            let terms = mandate::Terms {
+                asset,
+                payees: List::new(),
+                purpose: optional("purpose", request.purpose)?.unwrap_or_default(),
+                scheme: mandate::Scheme::Core,
+                from: Timestamp::ZERO,
+                until: Timestamp::MAX,
+                utc_offset: 0,
+                notice: 0,
+                interval: 0,
+                dormant_after: MANDATE_DORMANT_AFTER,
+                kyc_level: 0,
+            };
+            let each = self.amount_of("max_amount", request.max_amount, asset).await?;
+            let mut limits = mandate::Limits { each, periodic: List::new() };
+            if let Some(most) = request.max_per_month {
+                let amount = Some(self.amount_of("max_per_month", most, asset).await?);
+                let monthly = mandate::Limit { period: Period::Month, is_anchored: false, amount, count: None };
+                limits.periodic.push(monthly).map_err(|reason| TaskError::input("max_per_month", reason))?;
+            }
+            let at = |moment: Moment| {
+                let until = valid_for.map_or(Timestamp::MAX, |valid_for| moment.now.saturating_add(valid_for));
+                let terms = mandate::Terms { from: moment.start, until, ..terms.clone() };
+                let grant = mandate::Action::Grant(terms, limits.clone());
+                vec![Instruction::from(mandate::Instruction::Mandate(id.clone(), grant))]
+            };
+            self.run_timed(&call, Actor::Account(payer), at).await
+        })
+        .await
     }
 
     /// Collects a direct debit. The idempotency key becomes the collection's order id.
@@ -185,22 +204,25 @@ impl Client {
     /// # Errors
     /// Nothing was sent; see [`TaskError`].
     pub async fn collect(&self, request: Collect<'_>, call: Call<'_>) -> Result<TaskResult, TaskError> {
-        let Collect { payer, creditor, asset, .. } = request;
-        let id = MandateId { payer, creditor, reference: required("reference", request.reference)? };
-        let claim = idempotency::Instruction::Claim {
-            by: Actor::Account(creditor),
-            key: required("idempotency_key", call.idempotency_key)?,
-        };
-        let collect = mandate::Collect {
-            payee: creditor,
-            asset,
-            order: order_of_task(self, &claim).await?,
-            end_to_end_id: optional("end_to_end_id", request.end_to_end_id)?,
-            remittance: optional("remittance", request.remittance)?,
-            amount: self.amount_of("amount", request.amount, asset).await?,
-        };
-        let instruction = Instruction::from(mandate::Instruction::Mandate(id, mandate::Action::Collect(collect)));
-        self.perform(&call, self.moment().await?, vec![instruction], false).await
+        within(call.timeout, async {
+            let Collect { payer, creditor, asset, .. } = request;
+            let id = MandateId { payer, creditor, reference: required("reference", request.reference)? };
+            let claim = idempotency::Instruction::Claim {
+                by: Actor::Account(creditor),
+                key: required("idempotency_key", call.idempotency_key)?,
+            };
+            let collect = mandate::Collect {
+                payee: creditor,
+                asset,
+                order: order_of_task(self, &claim).await?,
+                end_to_end_id: optional("end_to_end_id", request.end_to_end_id)?,
+                remittance: optional("remittance", request.remittance)?,
+                amount: self.amount_of("amount", request.amount, asset).await?,
+            };
+            let instruction = Instruction::from(mandate::Instruction::Mandate(id, mandate::Action::Collect(collect)));
+            self.perform(&call, self.moment().await?, vec![instruction], false).await
+        })
+        .await
     }
 
     /// Gives some or all of a payment back. The node must have the payment's block.
@@ -208,52 +230,55 @@ impl Client {
     /// # Errors
     /// Nothing was sent, for example because there is no such payment; see [`TaskError`].
     pub async fn return_payment(&self, request: ReturnPayment<'_>, call: Call<'_>) -> Result<TaskResult, TaskError> {
-        let code: Text<REASON_CODE_BYTES_MAX> = optional("reason_code", request.reason_code)?.unwrap_or_default();
-        let reason: Text<REASON_BYTES_MAX> = optional("reason", request.reason)?.unwrap_or_default();
-        let record = self.returnable(request.payee, request.payment).await?;
-        let (id, original) = record
-            .record_id()
-            .zip(record.original())
-            .ok_or_else(|| self.unreadable("the record of the payment is incomplete"))?;
-        // Fingerprints are stored, and have never had the end-to-end id.
-        let bare = Original { end_to_end_id: None, ..original.clone() };
-        let stated = match request.amount {
-            Some(amount) => Some(self.amount_of("amount", amount, original.asset).await?),
-            None => None,
-        };
-        let is_proxy = self.is_proxy(request.payee, original.payer).await?;
-        // The ledger checks both values, so a node that cannot search its history only costs further attempts.
-        let (rest, count) = self.rest_of(&record, &original).await.unwrap_or((original.amount, 0));
-        let mut amount = stated.unwrap_or(if rest.is_zero() { original.amount } else { rest });
-        let mut sequence = count.saturating_add(1);
-        loop {
-            let moment = self.moment().await?;
-            let numbered = |original: &Original, amount: Amount, sequence: u32| {
-                let action = match record.is_repeat && moment.protocol >= PARTS_SINCE {
-                    true => payment_return::Action::ReturnPart { part: id.part, amount, sequence },
-                    false => payment_return::Action::Return { amount, sequence },
-                };
-                let (original, code, reason) = (original.clone(), code.clone(), reason.clone());
-                Instruction::from(payment_return::Instruction { original, action, code, reason })
+        within(call.timeout, async {
+            let code: Text<REASON_CODE_BYTES_MAX> = optional("reason_code", request.reason_code)?.unwrap_or_default();
+            let reason: Text<REASON_BYTES_MAX> = optional("reason", request.reason)?.unwrap_or_default();
+            let record = self.returnable(request.payee, request.payment).await?;
+            let (id, original) = record
+                .record_id()
+                .zip(record.original())
+                .ok_or_else(|| self.unreadable("the record of the payment is incomplete"))?;
+            // Fingerprints are stored, and have never had the end-to-end id.
+            let bare = Original { end_to_end_id: None, ..original.clone() };
+            let stated = match request.amount {
+                Some(amount) => Some(self.amount_of("amount", amount, original.asset).await?),
+                None => None,
             };
-            let mut instructions =
-                call.claims(Actor::Account(request.payee), vec![numbered(&bare, stated.unwrap_or(Amount::ZERO), 0)])?;
-            instructions.push(numbered(&original, amount, sequence));
-            let result = self.perform(&call, moment, instructions, true).await?;
-            match result.code.as_deref() {
-                Some("return_repeated") if sequence < RETURNS_MAX => sequence += 1,
-                Some("return_exceeds_payment") if stated.is_none() => {
-                    let (rest, _) = self.rest_of(&record, &original).await?;
-                    if rest.is_zero() || rest >= amount {
-                        return Ok(result);
+            let is_proxy = self.is_proxy(request.payee, original.payer).await?;
+            // The ledger checks both values, so a node that cannot search its history only costs further attempts.
+            let (rest, count) = self.rest_of(&record, &original).await.unwrap_or((original.amount, 0));
+            let mut amount = stated.unwrap_or(if rest.is_zero() { original.amount } else { rest });
+            let mut sequence = count.saturating_add(1);
+            loop {
+                let moment = self.moment().await?;
+                let numbered = |original: &Original, amount: Amount, sequence: u32| {
+                    let action = match record.is_repeat && moment.protocol >= PARTS_SINCE {
+                        true => payment_return::Action::ReturnPart { part: id.part, amount, sequence },
+                        false => payment_return::Action::Return { amount, sequence },
+                    };
+                    let (original, code, reason) = (original.clone(), code.clone(), reason.clone());
+                    Instruction::from(payment_return::Instruction { original, action, code, reason })
+                };
+                let mut instructions = call
+                    .claims(Actor::Account(request.payee), vec![numbered(&bare, stated.unwrap_or(Amount::ZERO), 0)])?;
+                instructions.push(numbered(&original, amount, sequence));
+                let result = self.perform(&call, moment, instructions, true).await?;
+                match result.code.as_deref() {
+                    Some("return_repeated") if sequence < RETURNS_MAX => sequence += 1,
+                    Some("return_exceeds_payment") if stated.is_none() => {
+                        let (rest, _) = self.rest_of(&record, &original).await?;
+                        if rest.is_zero() || rest >= amount {
+                            return Ok(result);
+                        }
+                        amount = rest;
                     }
-                    amount = rest;
+                    // The return follows the two claims.
+                    _ if is_proxy => return Ok(self.delivered(&call, result, (2, original.payer)).await),
+                    _ => return Ok(result),
                 }
-                // The return follows the two claims.
-                _ if is_proxy => return Ok(self.delivered(&call, result, (2, original.payer)).await),
-                _ => return Ok(result),
             }
-        }
+        })
+        .await
     }
 
     /// What the returns and refunds in the node's history leave of a payment, and their number.

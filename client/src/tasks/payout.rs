@@ -6,6 +6,7 @@ use super::requests::{PayOut, PayoutLine};
 use super::result::{TaskOutcome, TaskResult};
 use super::run::Call;
 use super::values::{amount, optional, required};
+use crate::client::deadline::each_step_within;
 use crate::client::{Client, ClientError};
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_api_schema::families::EventDetail;
@@ -185,14 +186,17 @@ impl Client {
     /// # Errors
     /// Nothing was paid; see [`TaskError`].
     pub async fn pay_out(&self, request: PayOut<'_>, call: Call<'_>) -> Result<PayoutResult, TaskError> {
-        let parties: Vec<_> = request.lines.iter().map(|line| (request.payer, line.payee)).collect();
-        let gateway = self.gateway_for(&parties).await?;
-        let mut lines = self.pay_list(&request, &call, true).await?;
-        if let Some(gateway) = gateway {
-            self.deliver_lines(&gateway, (request, call), &mut lines).await;
-        }
-        let worst = PRECEDENCE.into_iter().find(|outcome| lines.iter().any(|line| line.result.outcome == *outcome));
-        Ok(PayoutResult { outcome: worst.unwrap_or(TaskOutcome::AlreadyDone), lines })
+        each_step_within(call.timeout, async {
+            let parties: Vec<_> = request.lines.iter().map(|line| (request.payer, line.payee)).collect();
+            let gateway = self.gateway_for(&parties).await?;
+            let mut lines = self.pay_list(&request, &call, true).await?;
+            if let Some(gateway) = gateway {
+                self.deliver_lines(&gateway, (request, call), &mut lines).await;
+            }
+            let worst = PRECEDENCE.into_iter().find(|outcome| lines.iter().any(|line| line.result.outcome == *outcome));
+            Ok(PayoutResult { outcome: worst.unwrap_or(TaskOutcome::AlreadyDone), lines })
+        })
+        .await
     }
 
     /// Pays the unpaid lines on this ledger, and gives each line's result.

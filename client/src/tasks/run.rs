@@ -7,10 +7,10 @@
 use super::error::TaskError;
 use super::result::TaskResult;
 use super::values::{required, text};
-use crate::client::Client;
+use crate::client::{Client, deadline};
 use crate::signer::Signer;
 use crate::submission::{SubmitError, VALIDITY_DEFAULT, fresh_reference};
-use std::time::Duration;
+use std::time::{Duration, Instant};
 use syndic_api_schema::transaction::TransactionStatus;
 use syndic_types::codec::Text;
 use syndic_types::families::idempotency::{self, IDEMPOTENCY_KEY_BYTES_MAX};
@@ -27,7 +27,7 @@ pub struct Call<'a> {
     pub idempotency_key: &'a str,
     /// The keys that sign.
     pub signers: &'a [&'a dyn Signer],
-    /// How long to wait for the outcome of each transaction; 30 seconds by default.
+    /// How long the task may take, without signing; for a list, each of its steps. 30 seconds by default.
     pub timeout: Duration,
 }
 
@@ -41,6 +41,11 @@ impl<'a> Call<'a> {
     #[must_use]
     pub const fn timeout(self, timeout: Duration) -> Self {
         Self { timeout, ..self }
+    }
+
+    /// What is left of the timeout.
+    pub(super) fn left(&self) -> Duration {
+        deadline::left().unwrap_or(self.timeout)
     }
 
     pub(super) fn claim(&self, by: Actor) -> Result<Instruction, TaskError> {
@@ -89,8 +94,10 @@ impl Client {
         instructions: Vec<Instruction>,
     ) -> Result<TransactionStatus, SubmitError> {
         let valid_until = moment.now.saturating_add(VALIDITY_DEFAULT.as_secs().saturating_mul(1000));
+        let started = Instant::now();
         let signed = self.build_and_sign(instructions, call.signers, fresh_reference(valid_until), valid_until).await?;
-        super::keys::submit(self, &signed, call.timeout, false).await
+        deadline::extend(started.elapsed());
+        super::keys::submit(self, &signed, call.left(), false).await
     }
 
     pub(super) async fn perform(

@@ -168,3 +168,18 @@ async fn a_statement_needs_the_whole_history_of_the_right_account() {
     assert!(read().await.unwrap_err().to_string().contains("CD23-2002"));
     assert!(matches!(read().await, Err(TaskError::MissingHistory { through: 3 })));
 }
+
+#[tokio::test]
+async fn a_silent_node_holds_up_no_task_beyond_its_timeout() {
+    let silent = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+    let client = crate::client::Client::new(&format!("http://{}", silent.local_addr().unwrap())).unwrap();
+    let ((alice, bob), asset) = (accounts(), "DEM".parse().unwrap());
+    let (call, lines) = (Call::new("k", &[]).timeout(std::time::Duration::ZERO), [PayoutLine::new("1", bob, "1")]);
+    let both = futures::future::join(
+        client.pay(Pay::new(alice, bob, asset, "1"), call),
+        client.pay_out(PayOut::new(alice, asset, &lines), call),
+    );
+    // A read outside a task waits twice for 20 seconds.
+    let ends = tokio::time::timeout(std::time::Duration::from_secs(15), both).await.unwrap();
+    assert!(matches!(ends, (Err(TaskError::Client(_)), Err(TaskError::Client(_)))), "{ends:?}");
+}
