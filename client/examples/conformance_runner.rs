@@ -7,8 +7,8 @@ use std::time::Duration;
 use syndic_client::client::Client;
 use syndic_client::signer::Signer;
 use syndic_client::tasks::{
-    Call, Capture, Collect, Entry, GrantMandate, Hold, IssueVoucher, OpenAccount, Pay, PayOut, PayoutLine,
-    PresentVoucher, RedeemVoucher, Release, ReturnPayment, TaskResult,
+    Call, Capture, Collect, Entry, GrantMandate, Hold, IssueVoucher, MandateName, OpenAccount, Pay, PayOut, PayoutLine,
+    PresentVoucher, RedeemVoucher, Release, Request, ReturnPayment, Split, SplitPart, TaskResult,
 };
 use syndic_types::account::AccountId;
 use syndic_types::hash::parse_hex;
@@ -52,6 +52,14 @@ impl<'a> Fields<'a> {
 
     fn list(self, name: &str) -> &'a [Value] {
         self.0.get(name).and_then(Value::as_array).map(Vec::as_slice).unwrap_or_default()
+    }
+
+    fn accounts(self, name: &str) -> Fallible<Vec<AccountId>> {
+        Ok(self.texts(name).into_iter().map(str::parse::<AccountId>).collect::<Result<Vec<_>, _>>()?)
+    }
+
+    fn mandate(self) -> Fallible<MandateName<'a>> {
+        Ok(MandateName::new(self.parsed("payer")?, self.parsed("creditor")?, self.text("reference")?))
     }
 
     fn texts(self, name: &str) -> Vec<&'a str> {
@@ -115,14 +123,61 @@ async fn observe(step: Fields<'_>) -> Fallible<Value> {
                 let event = stream.next().await?;
                 let transaction = event.transaction.to_string();
                 events.push(
-                    json!({"cursor": event.cursor, "transaction": transaction, "entries": listed(&event.entries)}),
+                    json!({"cursor": event.cursor, "transaction": transaction, "entries": listed(&event.entries),
+                        "actions": event.actions}),
                 );
             }
             Ok(json!({ "events": events }))
         }
+        "get_mandate" => {
+            let Some(found) = client.get_mandate(args.mandate()?).await? else { return Ok(json!({"status": null})) };
+            let payees: Vec<String> = found.payees.iter().map(ToString::to_string).collect();
+            Ok(json!({"status": found.status, "asset": found.asset.to_string(), "max_amount": found.max_amount,
+                "max_per_month": found.max_per_month, "payees": payees}))
+        }
+        "request_outcome" => {
+            let found = client.request_outcome(args.parsed("request")?).await?;
+            Ok(json!({"status": found.status, "kind": found.kind, "amount": found.amount, "reference": found.reference,
+                "payer": found.payer.map(|payer| payer.to_string()), "payment": found.payment}))
+        }
+        task @ ("request_payment" | "request_hold" | "request_mandate") => ask(&client, task, args, call).await,
+        "cancel_request" => {
+            Ok(described(&client.cancel_request(args.parsed("payee")?, args.parsed("request")?, call).await?))
+        }
+        "revoke_mandate" => Ok(described(&client.revoke_mandate(args.mandate()?, call).await?)),
+        "surrender_mandate" => Ok(described(&client.surrender_mandate(args.mandate()?, call).await?)),
+        "split" => split(&client, args, call).await,
         "pay_out" => pay_out(&client, args, call).await,
         task => Ok(described(&change(&client, task, args, call).await?)),
     }
+}
+
+async fn ask(client: &Client, task: &str, args: Fields<'_>, call: Call<'_>) -> Fallible<Value> {
+    let mut request =
+        Request::new(args.parsed("payee")?, args.text("reference")?, args.parsed("asset")?, args.text("amount")?);
+    (request.note, request.return_url) = (args.optional("note"), args.optional("return_url"));
+    request.valid_for = args.duration("valid_for");
+    let asked = match task {
+        "request_hold" => client.request_hold(request, args.duration("hold_for"), call).await?,
+        "request_mandate" => client.request_mandate(request, args.maybe("period")?, call).await?,
+        _ => client.request_payment(request, call).await?,
+    };
+    let mut result = described(&asked.result);
+    if let Some(fields) = result.as_object_mut() {
+        fields.insert("request".to_owned(), json!(asked.request.map(|id| id.to_string())));
+        fields.insert("link".to_owned(), json!(asked.link));
+    }
+    Ok(result)
+}
+
+async fn split(client: &Client, args: Fields<'_>, call: Call<'_>) -> Fallible<Value> {
+    let mut parts = Vec::new();
+    for given in args.list("parts").iter().map(Fields) {
+        parts.push(SplitPart::new(given.parsed("payee")?, given.text("amount")?));
+    }
+    let mut request = Split::new(args.parsed("payer")?, args.parsed("asset")?, &parts);
+    (request.remittance, request.end_to_end_id) = (args.optional("remittance"), args.optional("end_to_end_id"));
+    Ok(described(&client.split(request, call).await?))
 }
 
 async fn pay_out(client: &Client, args: Fields<'_>, call: Call<'_>) -> Fallible<Value> {
@@ -178,12 +233,14 @@ async fn change(client: &Client, task: &str, args: Fields<'_>, call: Call<'_>) -
                 GrantMandate::new(payer, creditor, reference, args.parsed("asset")?, args.text("max_amount")?);
             (request.max_per_month, request.purpose) = (args.optional("max_per_month"), args.optional("purpose"));
             request.valid_for = valid_for;
-            client.grant_mandate(request, call).await
+            let payees = args.accounts("payees")?;
+            client.grant_mandate(request.payees(&payees), call).await
         }
         "collect" => {
             let (payer, creditor) = (account("payer")?, account("creditor")?);
             let mut request = Collect::new(payer, creditor, reference, args.parsed("asset")?, args.text("amount")?);
             (request.remittance, request.end_to_end_id) = (remittance, end_to_end_id);
+            request.payee = args.maybe("payee")?;
             client.collect(request, call).await
         }
         "return_payment" => {
@@ -193,8 +250,7 @@ async fn change(client: &Client, task: &str, args: Fields<'_>, call: Call<'_>) -
             client.return_payment(request, call).await
         }
         "issue_voucher" => {
-            let merchants = args.texts("merchants").into_iter().map(str::parse::<AccountId>);
-            let merchants = merchants.collect::<Result<Vec<AccountId>, _>>()?;
+            let merchants = args.accounts("merchants")?;
             let mut request = IssueVoucher::new(
                 args.parsed("issuer")?,
                 args.parsed("voucher")?,

@@ -6,8 +6,8 @@ use std::error::Error;
 use std::time::Duration;
 use syndic_client::signer::Signer;
 use syndic_client::tasks::{
-    Call, Capture, Collect, GrantMandate, Hold, IssueVoucher, OpenAccount, Pay, PayOut, PayoutLine, PresentVoucher,
-    RedeemVoucher, Release, ReturnPayment, new_voucher_code,
+    Call, Capture, Collect, GrantMandate, Hold, IssueVoucher, MandateName, OpenAccount, Pay, PayOut, PayoutLine,
+    PresentVoucher, RedeemVoucher, Release, Request, ReturnPayment, Split, SplitPart, new_voucher_code,
 };
 use syndic_client::test_network::TestNetwork;
 use syndic_types::account::AccountId;
@@ -83,6 +83,8 @@ async fn recipes(network: &TestNetwork, code: &str) -> Result<String, Box<dyn Er
     let redeem = RedeemVoucher::new(shop.account, code, "20.00");
     client.redeem_voucher(redeem, Call::new("sale-1", &by_shop)).await?.require_done()?;
 
+    shop_recipes(network).await?;
+
     // Follow events. An application stores each cursor, and passes the last one when it restarts.
     let mut events = client.follow_account(savings, None);
     loop {
@@ -95,4 +97,36 @@ async fn recipes(network: &TestNetwork, code: &str) -> Result<String, Box<dyn Er
 
     // Get a statement.
     Ok(client.statement(alice.account, dem, None, None).await?.closing)
+}
+
+async fn shop_recipes(network: &TestNetwork) -> Result<(), Box<dyn Error>> {
+    let client = network.client();
+    let (alice, bob, shop) = (network.account("alice")?, network.account("bob")?, network.account("shop")?);
+    let [by_alice, by_shop]: [[&dyn Signer; 1]; 2] = [[&alice.key], [&shop.key]];
+    let dem: AssetCode = "DEM".parse()?;
+
+    // Ask for a payment, cancel it, and read the outcome. A shop fulfils an order only if the status is done.
+    let order = Request::new(shop.account, "order-9", dem, "19.90").return_url("https://shop.example/orders/9");
+    let asked = client.request_payment(order, Call::new("order-9", &by_shop)).await?;
+    let (request, link) = asked.request.zip(asked.link).ok_or(asked.result.message)?;
+    println!("the customer pays at {link}");
+    client.cancel_request(shop.account, request, Call::new("cancel-9", &by_shop)).await?.require_done()?;
+    println!("the request is {:?}", client.request_outcome(request).await?.status);
+
+    // Ask for a hold, and for a monthly mandate.
+    let deposit = Request::new(shop.account, "room-4", dem, "200.00");
+    client.request_hold(deposit, None, Call::new("room-4", &by_shop)).await?.result.require_done()?;
+    let plan = Request::new(shop.account, "plan-5", dem, "9.90");
+    client.request_mandate(plan, None, Call::new("plan-5", &by_shop)).await?.result.require_done()?;
+
+    // Split an order among its sellers.
+    let parts = [SplitPart::new(alice.account, "12.00"), SplitPart::new(bob.account, "6.00")];
+    let split = Split::new(shop.account, dem, &parts).end_to_end_id("order-7");
+    client.split(split, Call::new("split-7", &by_shop)).await?.require_done()?;
+
+    // Revoke a mandate, and read it. A creditor calls `surrender_mandate` instead.
+    let gym = MandateName::new(alice.account, bob.account, "gym-17");
+    client.revoke_mandate(gym, Call::new("revoke-gym-17", &by_alice)).await?.require_done()?;
+    println!("the mandate is {:?}", client.get_mandate(gym).await?.map(|mandate| mandate.status));
+    Ok(())
 }

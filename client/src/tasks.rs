@@ -6,10 +6,12 @@
 //! - Dropping a task's future leaves its outcome unknown: call it again with the same key.
 //! - Times come from the node's clock, never from this machine's.
 
+mod checkout;
 mod error;
 #[doc(hidden)]
 pub mod keys;
 mod lists;
+mod mandates;
 mod other_banks;
 mod payments;
 mod payout;
@@ -20,14 +22,16 @@ mod run;
 mod values;
 mod vouchers;
 
+pub use checkout::{RequestOutcome, RequestResult};
 pub use error::TaskError;
+pub use mandates::MandateInfo;
 pub use payout::{LineResult, PayoutResult};
 #[doc(hidden)]
 pub use payout::{chunk_roots, payout_header, payout_totals};
 pub use reading::{AccountEvent, AccountEvents, Entry, Statement};
 pub use requests::{
-    Capture, Collect, GrantMandate, Hold, IssueVoucher, OpenAccount, Pay, PayOut, PayoutLine, PresentVoucher,
-    RedeemVoucher, Release, ReturnPayment,
+    Capture, Collect, GrantMandate, Hold, IssueVoucher, MandateName, OpenAccount, Pay, PayOut, PayoutLine,
+    PresentVoucher, RedeemVoucher, Release, Request, ReturnPayment, Split, SplitPart,
 };
 pub use result::{TaskOutcome, TaskResult};
 pub use run::Call;

@@ -1,9 +1,8 @@
-//! The tasks for accounts, payments, holds, mandates and returns.
+//! The tasks for accounts, payments, holds and returns.
 
 use super::error::TaskError;
-use super::keys::order_of_task;
 use super::other_banks::lacks_account;
-use super::requests::{Capture, Collect, GrantMandate, Hold, OpenAccount, Pay, Release, ReturnPayment};
+use super::requests::{Capture, Hold, OpenAccount, Pay, Release, ReturnPayment, Split};
 use super::result::TaskResult;
 use super::run::{Call, Moment};
 use super::values::{milliseconds, optional, required};
@@ -16,18 +15,16 @@ use syndic_api_schema::number::Whole;
 use syndic_api_schema::payment_record::{PAYMENTS, PaymentPage, PaymentRecord};
 use syndic_api_schema::text::{AccountText, DigestText};
 use syndic_types::account::{AccountId, KeySet, Label};
-use syndic_types::calendar::{DAY, Period};
-use syndic_types::codec::{List, Text};
+use syndic_types::calendar::DAY;
+use syndic_types::codec::Text;
 use syndic_types::families::hold::{self, HoldId};
-use syndic_types::families::idempotency;
-use syndic_types::families::mandate::{self, MandateId};
 use syndic_types::families::payment_return::{self, Original, REASON_CODE_BYTES_MAX};
 use syndic_types::instruction::{Actor, Instruction, REASON_BYTES_MAX, Transfer, TransferAmount};
 use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::transaction::TransactionId;
 
 const HOLD_VALIDITY: Duration = Duration::from_millis(7 * DAY);
-const MANDATE_DORMANT_AFTER: u64 = 1_096 * DAY;
+const PARTS_MAX: usize = 32;
 const NO_HOLD: &str = "no hold had this reference, so nothing was released, and none can be made with it: if you expected \
                        one, correct the reference and use a new idempotency key";
 /// The most returns of one payment among which a task looks for the next number.
@@ -60,17 +57,7 @@ impl Client {
     /// Nothing was sent; see [`TaskError`].
     pub async fn pay(&self, request: Pay<'_>, call: Call<'_>) -> Result<TaskResult, TaskError> {
         within(call.timeout, async {
-            let transfer = Transfer {
-                from: request.payer,
-                to: request.payee,
-                asset: request.asset,
-                amount: TransferAmount::Exact(self.amount_of("amount", request.amount, request.asset).await?),
-                order: None,
-                end_to_end_id: optional("end_to_end_id", request.end_to_end_id)?,
-                remittance: optional("remittance", request.remittance)?,
-                refundable_until: None,
-            };
-            let (Pay { payer, payee, .. }, instruction) = (request, Instruction::Transfer(transfer));
+            let (Pay { payer, payee, .. }, instruction) = (request, self.transfer_of(request).await?);
             let is_proxy = self.is_proxy(payer, payee).await?;
             let mut result = self.run_fixed(&call, Actor::Account(payer), instruction.clone()).await?;
             if is_proxy && lacks_account(&result) {
@@ -79,6 +66,54 @@ impl Client {
             }
             // The transfer follows the claim of the key.
             Ok(if is_proxy { self.delivered(&call, result, (1, payee)).await } else { result })
+        })
+        .await
+    }
+
+    async fn transfer_of(&self, request: Pay<'_>) -> Result<Instruction, TaskError> {
+        Ok(Instruction::Transfer(Transfer {
+            from: request.payer,
+            to: request.payee,
+            asset: request.asset,
+            amount: TransferAmount::Exact(self.amount_of("amount", request.amount, request.asset).await?),
+            order: None,
+            end_to_end_id: optional("end_to_end_id", request.end_to_end_id)?,
+            remittance: optional("remittance", request.remittance)?,
+            refundable_until: None,
+        }))
+    }
+
+    /// Pays several payees, all or none. Each part is a payment of its own, which its payee can return.
+    ///
+    /// # Errors
+    /// Nothing was sent; see [`TaskError`].
+    pub async fn split(&self, request: Split<'_>, call: Call<'_>) -> Result<TaskResult, TaskError> {
+        within(call.timeout, async {
+            let Split { payer, asset, parts, remittance, end_to_end_id } = request;
+            if !(1..=PARTS_MAX).contains(&parts.len()) {
+                return Err(TaskError::input("parts", format!("expected 1 to {PARTS_MAX}, got {}", parts.len())));
+            }
+            let (mut instructions, mut parties) = (vec![call.claim(Actor::Account(payer))?], Vec::new());
+            for part in parts {
+                let (payee, amount) = (part.payee, part.amount);
+                if parties.contains(&(payer, payee)) {
+                    return Err(TaskError::input("parts", format!("{payee} has two parts: add them up")));
+                }
+                parties.push((payer, payee));
+                instructions
+                    .push(self.transfer_of(Pay { payer, payee, asset, amount, remittance, end_to_end_id }).await?);
+            }
+            if self
+                .gateway_for(&parties)
+                .await?
+                .is_some_and(|gateway| parts.iter().any(|part| gateway.is_proxy(part.payee)))
+            {
+                return Err(TaskError::input(
+                    "parts",
+                    "a payee is at another bank, which may return its part: use pay_out",
+                ));
+            }
+            self.perform(&call, self.moment().await?, instructions, false).await
         })
         .await
     }
@@ -157,72 +192,6 @@ impl Client {
         let named = HoldId { payer: found.payer.0, payee: found.payee.0, reference: found.reference.0.clone() };
         self.check_subject("hold", id, &named)?;
         Ok(details)
-    }
-
-    /// Lets a creditor collect direct debits, which the payer can take back for eight weeks.
-    ///
-    /// # Errors
-    /// Nothing was sent; see [`TaskError`].
-    pub async fn grant_mandate(&self, request: GrantMandate<'_>, call: Call<'_>) -> Result<TaskResult, TaskError> {
-        within(call.timeout, async {
-            let GrantMandate { payer, creditor, asset, .. } = request;
-            let id = MandateId { payer, creditor, reference: required("reference", request.reference)? };
-            let valid_for = request.valid_for.map(|valid_for| milliseconds("valid_for", valid_for)).transpose()?;
-            let terms = mandate::Terms {
-                asset,
-                payees: List::new(),
-                purpose: optional("purpose", request.purpose)?.unwrap_or_default(),
-                scheme: mandate::Scheme::Core,
-                from: Timestamp::ZERO,
-                until: Timestamp::MAX,
-                utc_offset: 0,
-                notice: 0,
-                interval: 0,
-                dormant_after: MANDATE_DORMANT_AFTER,
-                kyc_level: 0,
-            };
-            let each = self.amount_of("max_amount", request.max_amount, asset).await?;
-            let mut limits = mandate::Limits { each, periodic: List::new() };
-            if let Some(most) = request.max_per_month {
-                let amount = Some(self.amount_of("max_per_month", most, asset).await?);
-                let monthly = mandate::Limit { period: Period::Month, is_anchored: false, amount, count: None };
-                limits.periodic.push(monthly).map_err(|reason| TaskError::input("max_per_month", reason))?;
-            }
-            let at = |moment: Moment| {
-                let until = valid_for.map_or(Timestamp::MAX, |valid_for| moment.now.saturating_add(valid_for));
-                let terms = mandate::Terms { from: moment.start, until, ..terms.clone() };
-                let grant = mandate::Action::Grant(terms, limits.clone());
-                vec![Instruction::from(mandate::Instruction::Mandate(id.clone(), grant))]
-            };
-            self.run_timed(&call, Actor::Account(payer), at).await
-        })
-        .await
-    }
-
-    /// Collects a direct debit. The idempotency key becomes the collection's order id.
-    ///
-    /// # Errors
-    /// Nothing was sent; see [`TaskError`].
-    pub async fn collect(&self, request: Collect<'_>, call: Call<'_>) -> Result<TaskResult, TaskError> {
-        within(call.timeout, async {
-            let Collect { payer, creditor, asset, .. } = request;
-            let id = MandateId { payer, creditor, reference: required("reference", request.reference)? };
-            let claim = idempotency::Instruction::Claim {
-                by: Actor::Account(creditor),
-                key: required("idempotency_key", call.idempotency_key)?,
-            };
-            let collect = mandate::Collect {
-                payee: creditor,
-                asset,
-                order: order_of_task(self, &claim).await?,
-                end_to_end_id: optional("end_to_end_id", request.end_to_end_id)?,
-                remittance: optional("remittance", request.remittance)?,
-                amount: self.amount_of("amount", request.amount, asset).await?,
-            };
-            let instruction = Instruction::from(mandate::Instruction::Mandate(id, mandate::Action::Collect(collect)));
-            self.perform(&call, self.moment().await?, vec![instruction], false).await
-        })
-        .await
     }
 
     /// Gives some or all of a payment back. The node must have the payment's block.

@@ -163,6 +163,8 @@ requests! {
         valid_for: Duration,
         /// What it is for.
         purpose: &'a str,
+        /// Up to 32 sub-merchants. If there are any, collections can pay only them.
+        payees: &'a [AccountId],
     }
 
     /// Collects a direct debit. The creditor signs.
@@ -183,6 +185,64 @@ requests! {
         remittance: &'a str,
         /// The creditor's reference.
         end_to_end_id: &'a str,
+        /// The sub-merchant that is paid; the creditor by default.
+        payee: AccountId,
+    }
+
+    /// Names a mandate.
+    #[derive(Debug)]
+    MandateName<'a> {
+        /// The payer of the mandate.
+        payer: AccountId,
+        /// Its creditor.
+        creditor: AccountId,
+        /// Its reference.
+        reference: &'a str,
+    } optional {}
+
+    /// One payee's part of a split.
+    #[derive(Debug)]
+    SplitPart<'a> {
+        /// The account that is paid.
+        payee: AccountId,
+        /// The amount.
+        amount: &'a str,
+    } optional {}
+
+    /// Pays several payees at once. The payer signs.
+    #[derive(Debug)]
+    Split<'a> {
+        /// The account that pays.
+        payer: AccountId,
+        /// The asset.
+        asset: AssetCode,
+        /// 1 to 32 parts, with different payees.
+        parts: &'a [SplitPart<'a>],
+    } optional {
+        /// A text for the payees.
+        remittance: &'a str,
+        /// The order number, which every part carries.
+        end_to_end_id: &'a str,
+    }
+
+    /// Asks a customer for a payment, a hold or a mandate. The payee signs.
+    #[derive(Debug)]
+    Request<'a> {
+        /// The shop's account.
+        payee: AccountId,
+        /// The order number, which also names the hold or the mandate.
+        reference: &'a str,
+        /// The asset.
+        asset: AssetCode,
+        /// The amount; for a mandate, the most in one period.
+        amount: &'a str,
+    } optional {
+        /// A text for the customer.
+        note: &'a str,
+        /// The page to which the customer goes back. Every member can read it.
+        return_url: &'a str,
+        /// How long the customer has; 30 minutes by default.
+        valid_for: Duration,
     }
 
     /// Gives some or all of a payment back. Its payee signs.

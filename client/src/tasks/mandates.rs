@@ -1,0 +1,169 @@
+//! The tasks for mandates: grant, collect, read and end.
+
+use super::error::TaskError;
+use super::keys::order_of_task;
+use super::requests::{Collect, GrantMandate, MandateName};
+use super::result::TaskResult;
+use super::run::{Call, Moment};
+use super::values::{milliseconds, optional, required};
+use crate::client::Client;
+use crate::client::deadline::within;
+use syndic_api_schema::families::mandate::{
+    DORMANT_AFTER_DEFAULT, MANDATES, MandatePage, MandateStatus, MandatesQuery,
+};
+use syndic_api_schema::number::Whole;
+use syndic_api_schema::text::{AccountText, IdText};
+use syndic_types::account::AccountId;
+use syndic_types::asset::AssetCode;
+use syndic_types::calendar::Period;
+use syndic_types::codec::List;
+use syndic_types::families::idempotency;
+use syndic_types::families::mandate::{self, MandateId};
+use syndic_types::instruction::{Actor, Instruction};
+use syndic_types::numbers::{Amount, Timestamp};
+
+/// A mandate as it stands.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct MandateInfo {
+    /// Whether the creditor can collect.
+    pub status: MandateStatus,
+    /// The asset.
+    pub asset: AssetCode,
+    /// The largest single collection, as a decimal.
+    pub max_amount: String,
+    /// The most in one calendar month, as a decimal.
+    pub max_per_month: Option<String>,
+    /// The sub-merchants; none if only the creditor is paid.
+    pub payees: Vec<AccountId>,
+    /// What it is for.
+    pub purpose: Option<String>,
+    /// When it expires.
+    pub until: Option<Timestamp>,
+    /// The time of the last collection.
+    pub last_collected: Option<Timestamp>,
+}
+
+impl MandateName<'_> {
+    fn id(&self) -> Result<MandateId, TaskError> {
+        Ok(MandateId { payer: self.payer, creditor: self.creditor, reference: required("reference", self.reference)? })
+    }
+}
+
+impl Client {
+    /// Lets a creditor collect direct debits, which the payer can take back for eight weeks.
+    ///
+    /// # Errors
+    /// Nothing was sent; see [`TaskError`].
+    pub async fn grant_mandate(&self, request: GrantMandate<'_>, call: Call<'_>) -> Result<TaskResult, TaskError> {
+        within(call.timeout, async {
+            let GrantMandate { payer, creditor, asset, .. } = request;
+            let id = MandateName::new(payer, creditor, request.reference).id()?;
+            let valid_for = request.valid_for.map(|valid_for| milliseconds("valid_for", valid_for)).transpose()?;
+            let terms = mandate::Terms {
+                asset,
+                payees: List::try_from(request.payees.unwrap_or_default().to_vec())
+                    .map_err(|reason| TaskError::input("payees", reason))?,
+                purpose: optional("purpose", request.purpose)?.unwrap_or_default(),
+                scheme: mandate::Scheme::Core,
+                from: Timestamp::ZERO,
+                until: Timestamp::MAX,
+                utc_offset: 0,
+                notice: 0,
+                interval: 0,
+                dormant_after: DORMANT_AFTER_DEFAULT,
+                kyc_level: 0,
+            };
+            let each = self.amount_of("max_amount", request.max_amount, asset).await?;
+            let mut limits = mandate::Limits { each, periodic: List::new() };
+            if let Some(most) = request.max_per_month {
+                let amount = Some(self.amount_of("max_per_month", most, asset).await?);
+                let monthly = mandate::Limit { period: Period::Month, is_anchored: false, amount, count: None };
+                limits.periodic.push(monthly).map_err(|reason| TaskError::input("max_per_month", reason))?;
+            }
+            let at = |moment: Moment| {
+                let until = valid_for.map_or(Timestamp::MAX, |valid_for| moment.now.saturating_add(valid_for));
+                let terms = mandate::Terms { from: moment.start, until, ..terms.clone() };
+                let grant = mandate::Action::Grant(terms, limits.clone());
+                vec![Instruction::from(mandate::Instruction::Mandate(id.clone(), grant))]
+            };
+            self.run_timed(&call, Actor::Account(payer), at).await
+        })
+        .await
+    }
+
+    /// Collects a direct debit. The idempotency key becomes the collection's order id.
+    ///
+    /// # Errors
+    /// Nothing was sent; see [`TaskError`].
+    pub async fn collect(&self, request: Collect<'_>, call: Call<'_>) -> Result<TaskResult, TaskError> {
+        within(call.timeout, async {
+            let Collect { payer, creditor, asset, .. } = request;
+            let id = MandateName::new(payer, creditor, request.reference).id()?;
+            let claim = idempotency::Instruction::Claim {
+                by: Actor::Account(creditor),
+                key: required("idempotency_key", call.idempotency_key)?,
+            };
+            let collect = mandate::Collect {
+                payee: request.payee.unwrap_or(creditor),
+                asset,
+                order: order_of_task(self, &claim).await?,
+                end_to_end_id: optional("end_to_end_id", request.end_to_end_id)?,
+                remittance: optional("remittance", request.remittance)?,
+                amount: self.amount_of("amount", request.amount, asset).await?,
+            };
+            let instruction = Instruction::from(mandate::Instruction::Mandate(id, mandate::Action::Collect(collect)));
+            self.perform(&call, self.moment().await?, vec![instruction], false).await
+        })
+        .await
+    }
+
+    /// Ends a mandate. The payer signs.
+    ///
+    /// # Errors
+    /// Nothing was sent; see [`TaskError`].
+    pub async fn revoke_mandate(&self, name: MandateName<'_>, call: Call<'_>) -> Result<TaskResult, TaskError> {
+        let end = mandate::Instruction::Mandate(name.id()?, mandate::Action::Revoke);
+        within(call.timeout, self.run_fixed(&call, Actor::Account(name.payer), end.into())).await
+    }
+
+    /// Ends a mandate. The creditor signs.
+    ///
+    /// # Errors
+    /// Nothing was sent; see [`TaskError`].
+    pub async fn surrender_mandate(&self, name: MandateName<'_>, call: Call<'_>) -> Result<TaskResult, TaskError> {
+        let end = mandate::Instruction::Mandate(name.id()?, mandate::Action::Surrender);
+        within(call.timeout, self.run_fixed(&call, Actor::Account(name.creditor), end.into())).await
+    }
+
+    /// Reads a mandate; none if the ledger has none of this name.
+    ///
+    /// # Errors
+    /// A read fails.
+    pub async fn get_mandate(&self, name: MandateName<'_>) -> Result<Option<MandateInfo>, TaskError> {
+        let id = name.id()?;
+        let query = MandatesQuery {
+            payer: Some(AccountText(id.payer)),
+            creditor: Some(AccountText(id.creditor)),
+            reference: Some(IdText(id.reference.clone())),
+            after: None,
+        };
+        let Some(found) = self.fetch::<MandatePage>(MANDATES, &query).await?.mandates.pop() else { return Ok(None) };
+        let named = MandateId { payer: found.payer.0, creditor: found.creditor.0, reference: found.reference.0 };
+        self.check_subject("mandate", &id, &named)?;
+        let terms = found.terms;
+        let decimals = self.decimals_of(terms.asset.0).await?;
+        let decimal = |units: Whole| Amount::new(units.0).to_decimal(decimals);
+        let monthly = found.usage.iter().find(|each| each.limit.period.0 == Period::Month && !each.limit.is_anchored);
+        Ok(Some(MandateInfo {
+            status: found.status,
+            asset: terms.asset.0,
+            max_amount: decimal(found.each),
+            max_per_month: monthly.and_then(|each| each.limit.amount).map(decimal),
+            payees: terms.payees.iter().map(|payee| payee.0).collect(),
+            purpose: terms.purpose.map(|purpose| purpose.0.to_string()),
+            until: terms.until.map(|time| Timestamp::new(time.0)),
+            last_collected: found.last_collected.map(|time| Timestamp::new(time.0)),
+        }))
+    }
+}
