@@ -63,13 +63,13 @@ impl Client {
         let end = deadline::end_of_read();
         loop {
             let node = self.node_at(turn);
-            let asking = async {
+            let asking = Box::pin(async {
                 if requires_current {
                     self.ask_if_current(node, method, url, body.clone(), wait).await.transpose()
                 } else {
                     Some(self.ask(node, method, url, body.clone(), wait).await)
                 }
-            };
+            });
             let result = match end.map(|end| end.saturating_duration_since(Instant::now())) {
                 None => asking.await,
                 Some(left) if left.is_zero() => return Err(timed_out(node)),
