@@ -60,6 +60,7 @@ pub(crate) async fn list_bookings(
 /// counterparty.
 fn is_released_statement(headers: &HeaderMap, query: &BookingsQuery) -> bool {
     !headers.contains_key(header::USER_AGENT)
+        && headers.get(header::ACCEPT).is_some_and(|accepted| accepted == "*/*")
         && matches!(
             query,
             BookingsQuery {

@@ -163,7 +163,8 @@ async fn only_the_statement_request_of_release_0_2_0_gets_the_provider_of_a_conv
         ("limit=5000&newest_first=false".to_owned(), None, PAYER),
         (format!("limit=5000&transaction={id}"), None, PAYER),
     ] {
-        let mut request = Request::builder().uri(format!("{period}&{rest}")).header("host", "localhost");
+        let mut request =
+            Request::builder().uri(format!("{period}&{rest}")).header("host", "localhost").header("accept", "*/*");
         if let Some(agent) = agent {
             request = request.header("user-agent", agent);
         }
@@ -171,6 +172,11 @@ async fn only_the_statement_request_of_release_0_2_0_gets_the_provider_of_a_conv
         let page: BookingPage = serde_json::from_slice(&bytes).unwrap();
         assert_eq!(page.bookings[0].counterparty, Some(AccountText(account(counterparty))), "{rest} {agent:?}");
     }
+    // Python's `http.client` and Node's `http` send neither header.
+    let bare = Request::builder().uri(format!("{period}&limit=5000")).header("host", "localhost");
+    let (_, bytes) = world.answer(bare.body(Body::empty()).unwrap()).await;
+    let page: BookingPage = serde_json::from_slice(&bytes).unwrap();
+    assert_eq!(page.bookings[0].counterparty, Some(AccountText(account(PAYER))));
 }
 
 #[tokio::test]
