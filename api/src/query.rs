@@ -10,6 +10,7 @@ pub(crate) mod cursor;
 mod debtors;
 pub(crate) mod due_work;
 mod duplicates;
+pub(crate) mod fees;
 pub(crate) mod history;
 pub(crate) mod incidents;
 pub(crate) mod indexes;

@@ -27,6 +27,7 @@ mod duplicates;
 pub(crate) mod elections;
 pub(crate) mod entitlements;
 pub(crate) mod events;
+mod fees;
 pub(crate) mod freshness;
 pub(crate) mod gateway;
 mod gateway_accounts;
@@ -97,6 +98,7 @@ use syndic_api_schema::families::{
     agreement, alias, approvals, attestation, campaign, contract, distribution, entitlement, firm_quote, fx, hold,
     key_recovery, mandate, payout, policy, restricted_key, rights, sealed, standby, standing_order,
 };
+use syndic_api_schema::fees::{FEE_TARIFFS, FEES};
 use syndic_api_schema::gateway::{GATEWAY, OUTBOUND, OUTBOUND_PROOF, OUTBOUND_QUERY, PAYEES};
 use syndic_api_schema::history::HISTORY_RANGE;
 use syndic_api_schema::node::NODE;
@@ -240,6 +242,8 @@ routed! {
     get approvals::APPROVAL => approval_requests::get_approval (Read, OfQuery(&["owner"]), Signed) State;
     get mandate::MANDATES => mandates::list_mandates (Read, OfQuery(&["payer", "creditor"]), Signed) State;
     post mandate::COLLECTIONS_QUERY => orders::query_collections (Read, Scoped, Private) Orders;
+    get FEE_TARIFFS => fees::get_fee_tariffs (Read, OfQuery(&["account"]), Signed) State;
+    get FEES => fees::list_fees (Read, OfQuery(&["account"]), Signed) Current;
     get standing_order::STANDING_ORDERS => mandates::list_standing_orders (Read, OfQuery(&["payer"]), Signed) State;
     get agreement::AGREEMENTS => agreements::list_agreements (Read, Scoped, Signed) State;
     get agreement::AWARDS => agreements::list_awards (Read, Scoped, Private) State;

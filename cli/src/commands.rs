@@ -10,6 +10,7 @@ pub(crate) mod auction;
 pub(crate) mod audit;
 pub(crate) mod balance;
 pub(crate) mod bench;
+pub(crate) mod billing;
 pub(crate) mod block;
 pub(crate) mod candidates;
 pub(crate) mod checkpoint;
@@ -230,6 +231,8 @@ pub(crate) enum Command {
     Reconcile(reconcile::Reconcile),
     /// List everything that needs a person: returns, recalls, refused payments, waiting approvals
     Exceptions(exceptions::Exceptions),
+    /// Offer a tariff to shops, and preview or collect their fees
+    Billing(Box<billing::Billing>),
     /// Show the outcome of a transaction
     Tx(tx::Tx),
     /// Show a block and its transactions
@@ -331,6 +334,7 @@ async fn run_command(global: &GlobalArguments, command: Command) -> Result<(), F
         Command::Journal(command) => journal::run(global, &command).await,
         Command::Reconcile(command) => reconcile::run(global, &command).await,
         Command::Exceptions(command) => exceptions::run(global, &command).await,
+        Command::Billing(command) => Box::pin(billing::run(global, &command)).await,
         Command::Balance(balance) => balance::run(global, &balance).await,
         Command::History(history) => history::run(global, &history).await,
         Command::Tx(tx) => tx::run(global, &tx).await,

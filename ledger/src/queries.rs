@@ -61,6 +61,11 @@ pub fn is_suspended(state: &impl StateRead, account: AccountId, consent: StateKe
     authority::is_suspended(&mut Overlay::new(state), account, consent)
 }
 
+/// Whether an account is its bank's position, suspense, cash or settlement account.
+pub fn is_banks_own(state: &impl StateRead, account: AccountId) -> Result<bool, Unreadable> {
+    rights::is_banks_own(&mut Overlay::new(state), account)
+}
+
 /// The active institution that signs for an institution's accounts and assets: itself, or its successor.
 pub fn administrator(state: &impl StateRead, code: InstitutionCode) -> Result<Option<InstitutionCode>, Unreadable> {
     authority::administrator(&mut Overlay::new(state), code)

@@ -28,6 +28,8 @@ pub mod election;
 pub mod event;
 mod extended;
 pub mod families;
+#[doc(hidden)]
+pub mod fees;
 pub mod gateway;
 pub mod gift;
 pub mod governance;

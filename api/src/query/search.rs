@@ -4,6 +4,7 @@
 use super::Api;
 use super::bookings::{BookingReader, Posted};
 use super::duplicates::{self, terms::Between};
+use super::fees;
 use super::incidents::Reversal;
 use super::other_banks::{Conclusion, Effect, leaves, other_banks};
 use super::outcome::postings_of;
@@ -46,7 +47,7 @@ const PRUNING_PAUSE: Duration = Duration::from_millis(10);
 const PRUNING_DIVISOR: u64 = 16;
 
 /// Raised whenever a transaction gets other terms, so that an index with the former ones is built again.
-const TERMS_VERSION: u8 = 5;
+const TERMS_VERSION: u8 = 6;
 
 /// The index, once it is open.
 #[derive(Default)]
@@ -144,6 +145,7 @@ fn incident_terms(api: &Api, posted: &Posted<'_>, position: u32) -> Result<BTree
             .filter_map(second_key)
             .map(|(_, payment)| duplicates::terms::decision_term(payment)),
     );
+    terms.extend(fees::terms::of_mandates(posted.receipt));
     for reversal in Reversal::all_of(posted) {
         terms.insert(reversal_term(reversal.original.transaction));
         let accounts = [reversal.payer, reversal.payee].into_iter().chain(reversal.creditor);
@@ -172,6 +174,7 @@ fn terms_of(posted: &Posted<'_>) -> BTreeSet<Term> {
     };
     for payment in payments {
         terms.extend(duplicates::terms::of(&payment));
+        terms.extend(fees::terms::of_payment(posted, &payment).into_iter().flatten());
         terms.extend(payment.references.end_to_end_id.as_deref().map(id_term));
         terms.extend(payment.references.order.as_ref().map(|order| id_term(order.id.as_str())));
         if payment.legs.len() > 1 {

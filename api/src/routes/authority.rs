@@ -1,9 +1,10 @@
 //! Authority that outlives a signature: an account's standing consents, and the successors of removed institutions.
 
-use super::mandates::{MANDATES_TAG, mandate_of};
+use super::mandates::mandate_of;
 use super::openapi::Problems;
 use super::quotes::reserved_for;
 use crate::query::Api;
+use crate::query::fees::offers::MANDATES_TAG;
 use crate::query::ledger_view::LedgerView;
 use crate::query::pagination::{PageLimit, scan_prefixes};
 use crate::server::error::{Failure, unreadable};

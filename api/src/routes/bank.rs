@@ -73,9 +73,14 @@ fn institution(shared: &NodeContext, code: InstitutionCode) -> Result<Option<Ins
 /// The cash account, if it has the operator's keys. Under protocol 4, two officers could open an account of that number for any key.
 pub(super) fn open_cash_account(shared: &NodeContext, bank: InstitutionCode) -> Result<Option<AccountId>, Failure> {
     let account = cash_account(bank);
-    let Some(StateValue::Account(state)) = shared.store.state(&StateKey::Account(account))? else { return Ok(None) };
-    let is_own = institution(shared, bank)?.is_some_and(|own| are_same(&own.operator, &state.keys));
-    Ok((is_own && state.status != AccountStatus::Closed).then_some(account))
+    Ok(has_operator_keys(shared, account)?.then_some(account))
+}
+
+/// Whether an account is open, and has exactly the keys of its bank's operator.
+pub(super) fn has_operator_keys(shared: &NodeContext, account: AccountId) -> Result<bool, Failure> {
+    let Some(StateValue::Account(state)) = shared.store.state(&StateKey::Account(account))? else { return Ok(false) };
+    let is_own = institution(shared, account.institution)?.is_some_and(|own| are_same(&own.operator, &state.keys));
+    Ok(is_own && state.status != AccountStatus::Closed)
 }
 
 /// Whether two key sets are equal in any order. A set has no key twice.

@@ -3,6 +3,7 @@
 use super::openapi::Problems;
 use crate::query::Api;
 use crate::query::cursor::ScanCursor;
+use crate::query::fees::offers::MANDATES_TAG;
 use crate::query::ledger_view::LedgerView;
 use crate::query::pagination::{PageLimit, dotted_cursor, scan_page};
 use crate::server::error::{Failure, unreadable};
@@ -27,8 +28,7 @@ use syndic_types::state::{KeyPrefix, StateKey, StateValue};
 
 /// The most ceilings that the first page lists.
 const CEILINGS_MAX: usize = 1_000;
-/// The tags of `Key::Mandate` and `Key::Ceiling`.
-pub(super) const MANDATES_TAG: u8 = 0;
+/// The tag of `Key::Ceiling`.
 const CEILINGS_TAG: u8 = 2;
 
 /// Lists mandates, with what is left of their limits and what is announced.

@@ -398,6 +398,7 @@ async fn events_come_once_in_order_from_any_cursor_and_end_when_the_node_stops()
 mod access;
 mod audits;
 mod authority;
+mod fees;
 mod interbank;
 mod itself;
 mod lean;

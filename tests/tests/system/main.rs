@@ -54,6 +54,7 @@ mod dev {
     mod dev_network;
     mod earlier_nodes;
     mod events;
+    mod fees;
     mod file_contents;
     mod files;
     mod firms_year;

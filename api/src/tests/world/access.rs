@@ -183,7 +183,7 @@ const OF_AN_ACCOUNT: &str = "/v1/accounts/{account} /v1/accounts/{account}/balan
     /v1/accounts/{account}/orders /v1/accounts/{account}/key-recovery /v1/restricted-keys /v1/orders \
     /v1/checkouts /v1/requests /v1/holds/lookup /v1/events /v1/bookings /v1/aliases /v1/payouts /v1/standing-orders \
     /v1/agreements /v1/contracts /v1/contracts/records /v1/holders /v1/kyc /v1/mandates /v1/redemptions \
-    /v1/shop-grants /v1/accounts/{account}/recovery-terms \
+    /v1/shop-grants /v1/accounts/{account}/recovery-terms /v1/fees /v1/fee-tariffs \
     /v1/campaigns /v1/reservations /v1/payments /v1/claims /v1/consents /v1/reserved-units \
     /v1/payment-checks/order /v1/payment-checks/recent /v1/approvals /v1/approval /v1/stored-files /v1/stored-files/lines \
     /v1/bank/cases /v1/till-records \

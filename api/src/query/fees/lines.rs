@@ -1,0 +1,167 @@
+//! The fee of each sale, and the credit of each refund.
+//!
+//! The ledger does not check which payment a return names, so a credit is calculated from the payment in the history.
+
+use super::date_of;
+use super::tariffs::{Tariffs, no_content};
+use crate::query::Api;
+use crate::query::bookings::BookingReader;
+use crate::query::incidents::Reversal;
+use crate::query::search::reversal_term;
+use crate::query::tracking::Place;
+use crate::server::error::{Failure, unreadable};
+use std::collections::BTreeMap;
+use syndic_api_schema::fees::{FeeLine, credit};
+use syndic_api_schema::number::Whole;
+use syndic_types::numbers::Timestamp;
+use syndic_types::payment_record::{Payment, PaymentKind, PaymentRecordId};
+use syndic_types::transaction::TransactionId;
+
+/// The most transactions that are read for the refunds of one transaction's payments.
+const REVERSALS_MAX: usize = 10_000;
+
+/// What a refund gives back.
+#[derive(Clone, Copy)]
+struct Credit {
+    sale: PaymentRecordId,
+    sold: Timestamp,
+    fee: u64,
+}
+
+/// The credits for one transaction's sales, by refund.
+type Credits = BTreeMap<PaymentRecordId, Credit>;
+
+/// A transaction that posts to the shop.
+struct Content {
+    time: Timestamp,
+    payments: Vec<Payment>,
+    /// The shop's refunds in the tariff's asset.
+    refunds: Vec<Reversal>,
+}
+
+pub(super) struct Itemiser<'a> {
+    api: &'a Api,
+    tariffs: &'a Tariffs,
+    reader: BookingReader<'a>,
+    credits: BTreeMap<TransactionId, Credits>,
+    /// How many transactions it has read.
+    pub(super) reads: usize,
+    /// The day of the oldest refunded sale. The lines are right only if the history is complete from then on.
+    pub(super) oldest_day: u64,
+}
+
+impl<'a> Itemiser<'a> {
+    pub(super) const fn new(api: &'a Api, tariffs: &'a Tariffs) -> Self {
+        Self { api, tariffs, reader: BookingReader::new(api), credits: BTreeMap::new(), reads: 0, oldest_day: u64::MAX }
+    }
+
+    /// The lines of one transaction.
+    pub(super) fn lines_at(&mut self, place: Place) -> Result<Vec<FeeLine>, Failure> {
+        let (tariffs, mut lines) = (self.tariffs, Vec::new());
+        let Some(Content { time, payments, refunds }) = self.read(place)? else { return Ok(lines) };
+        for payment in payments {
+            let refund = refunds.iter().find(|refund| refund.by == Some(payment.id));
+            let (sold, fee, returns) = if let Some(refund) = refund {
+                let Some(Credit { sale, sold, fee }) = self.credit_for(refund, payment.id)? else { continue };
+                (sold, fee, Some(sale.to_string()))
+            } else {
+                let Some(fee) = self.fee(&payment, time)? else { continue };
+                (time, fee, None)
+            };
+            lines.push(FeeLine {
+                payment: payment.id.to_string(),
+                time: Whole(time.get()),
+                date: date_of(tariffs.day_of(time)),
+                amount: Whole(payment.amount.get()),
+                fee: Whole(fee),
+                tariff: tariffs.at(sold).map(|tariff| tariff.text.clone()),
+                returns,
+                end_to_end_id: payment.references.end_to_end_id,
+            });
+        }
+        Ok(lines)
+    }
+
+    fn read(&mut self, place: Place) -> Result<Option<Content>, Failure> {
+        let (shop, _, asset) = self.tariffs.parties();
+        self.reads += 1;
+        let content = self.reader.at(
+            place,
+            |account| account == shop,
+            |posted| {
+                let mut refunds = Reversal::all_of(posted);
+                refunds.retain(|refund| (refund.payee, refund.asset) == (shop, asset));
+                Some(Content { time: posted.block.timestamp, payments: posted.payments()?, refunds })
+            },
+        )?;
+        content.map(|content| content.ok_or_else(no_content)).transpose()
+    }
+
+    /// None unless the payment is a sale under a mandate.
+    fn fee(&self, payment: &Payment, time: Timestamp) -> Result<Option<u64>, Failure> {
+        use PaymentKind::{DirectDebit, Hold, Request, Split, Transfer};
+        let (shop, fee_account, asset) = self.tariffs.parties();
+        let is_sale = matches!(payment.kind, Transfer | Split | Request | Hold | DirectDebit)
+            && (payment.beneficiary, payment.asset) == (Some(shop), asset)
+            && self.tariffs.apply_at(time);
+        let Some(payer) = payment.originator.filter(|payer| is_sale && *payer != fee_account) else { return Ok(None) };
+        let is_from_bank = payer.institution == shop.institution
+            && self.api.shared.store.with_state(|all| syndic_ledger::is_banks_own(all, payer)).map_err(unreadable)?;
+        Ok((!is_from_bank).then(|| self.tariffs.at(time).map_or(0, |tariff| tariff.fee(payment.amount.get()))))
+    }
+
+    fn credit_for(&mut self, refund: &Reversal, id: PaymentRecordId) -> Result<Option<Credit>, Failure> {
+        let transaction = refund.original.transaction;
+        if let Some(known) = self.credits.get(&transaction) {
+            return Ok(known.get(&id).copied());
+        }
+        let kept = self.api.heights_kept()?;
+        let Some(at) = self.api.locate(&transaction)?.filter(|at| kept.contains(&at.height)) else {
+            self.needs_history_from(refund.stated.as_ref().map_or(self.tariffs.offered, |stated| stated.time));
+            return Ok(None);
+        };
+        let credits = self.credits_for(transaction, (at.height, at.position))?;
+        Ok(self.credits.entry(transaction).or_insert(credits).get(&id).copied())
+    }
+
+    fn needs_history_from(&mut self, time: Timestamp) {
+        if time >= self.tariffs.offered {
+            self.oldest_day = self.oldest_day.min(self.tariffs.day_of(time));
+        }
+    }
+
+    /// Goes through all refunds of a transaction's sales, in order.
+    fn credits_for(&mut self, transaction: TransactionId, place: Place) -> Result<Credits, Failure> {
+        let (tariffs, mut credits) = (self.tariffs, Credits::new());
+        let Some(Content { time: sold, payments, .. }) = self.read(place)? else { return Ok(credits) };
+        self.needs_history_from(sold);
+        let mut places =
+            tariffs.index.find(reversal_term(transaction), tariffs.heights.clone(), false, REVERSALS_MAX)?;
+        if places.len() >= REVERSALS_MAX {
+            return Err(Failure::malformed(format!("transaction {transaction} has too many refunds and recalls")));
+        }
+        places.retain(|later| *later > place);
+        let mut returned: BTreeMap<PaymentRecordId, u64> = BTreeMap::new();
+        for later in places {
+            for refund in self.read(later)?.map(|content| content.refunds).unwrap_or_default() {
+                if let Some((id, amount)) = refund.by.zip(refund.returned)
+                    && let Some(sale) = payments.iter().find(|sale| gives_back(&refund, sale))
+                    && let Some(fee) = self.fee(sale, sold)?
+                {
+                    let earlier = returned.entry(sale.id).or_default();
+                    let fee = credit(fee, sale.amount.get(), *earlier, amount.get());
+                    *earlier = earlier.saturating_add(amount.get());
+                    credits.insert(id, Credit { sale: sale.id, sold, fee });
+                }
+            }
+        }
+        Ok(credits)
+    }
+}
+
+fn gives_back(refund: &Reversal, sale: &Payment) -> bool {
+    (sale.id.instruction, sale.originator, sale.beneficiary)
+        == (refund.original, Some(refund.payer), Some(refund.payee))
+        && refund.part.is_none_or(|part| part == sale.id.part)
+        && refund.stated.as_ref().is_none_or(|stated| stated.amount == sale.amount)
+}

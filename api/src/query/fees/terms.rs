@@ -1,0 +1,79 @@
+//! The terms of the search index by which fee mandates and the payments of bills are found.
+
+use crate::query::bookings::Posted;
+use crate::query::incidents::creditor_of;
+use crate::query::search::term;
+use syndic_api_schema::fees::{MANDATE_PREFIX, read_bill_order};
+use syndic_storage::Term;
+use syndic_types::account::AccountId;
+use syndic_types::asset::AssetCode;
+use syndic_types::calendar::DAY;
+use syndic_types::families::mandate::{Change, Event, MandateId};
+use syndic_types::payment_record::{Payment, PaymentKind};
+use syndic_types::receipt::{EventKind, Receipt};
+use syndic_types::time_text::parse_utc;
+use syndic_types::transaction::TransactionId;
+
+/// The shop, the fee account and the asset.
+pub(super) type Parties = (AccountId, AccountId, AssetCode);
+
+/// A payment with a bill's order key, which the fee account signed.
+pub(super) struct BillPayment {
+    pub(super) parties: Parties,
+    pub(super) day: u64,
+    pub(super) is_credit: bool,
+    pub(super) amount: u64,
+    pub(super) transaction: TransactionId,
+}
+
+impl BillPayment {
+    /// Those of a transaction; none if this node lacks its content.
+    pub(super) fn all_of(posted: &Posted<'_>) -> Option<Vec<Self>> {
+        Some(posted.payments()?.iter().filter_map(|payment| Self::of(posted, payment)).collect())
+    }
+
+    fn of(posted: &Posted<'_>, payment: &Payment) -> Option<Self> {
+        let (payer, payee, id) = (payment.originator?, payment.beneficiary?, payment.id.instruction);
+        let (shop, bank) = match payment.kind {
+            PaymentKind::Transfer | PaymentKind::Payout => (payee, payer),
+            // Not the payee: any creditor can collect for the fee account, under keys of its own.
+            PaymentKind::DirectDebit => (payer, creditor_of(posted.instructions?.get(usize::from(id.instruction))?)?),
+            _ => return None,
+        };
+        let date = read_bill_order(payment.references.order.as_ref()?, shop, payment.asset)?;
+        Some(Self {
+            parties: (shop, bank, payment.asset),
+            day: parse_utc(date)?.get() / DAY,
+            is_credit: shop == payee,
+            amount: payment.amount.get(),
+            transaction: id.transaction,
+        })
+    }
+}
+
+/// The transactions that pay the bill of a day, or of any.
+pub(super) fn bill_term(parties: Parties, day: Option<u64>) -> Term {
+    term((40u8, parties, day))
+}
+
+/// The transactions that grant or end a fee mandate.
+pub(super) fn mandate_term(shop: AccountId, fee_account: AccountId) -> Term {
+    term((41u8, shop, fee_account))
+}
+
+pub(super) fn is_for_fees(id: &MandateId) -> bool {
+    id.reference.as_str().starts_with(MANDATE_PREFIX)
+}
+
+pub(crate) fn of_payment(posted: &Posted<'_>, payment: &Payment) -> Option<[Term; 2]> {
+    BillPayment::of(posted, payment).map(|paid| [None, Some(paid.day)].map(|day| bill_term(paid.parties, day)))
+}
+
+pub(crate) fn of_mandates(receipt: &Receipt) -> impl Iterator<Item = Term> + '_ {
+    receipt.events.iter().filter_map(|event| match &event.kind {
+        EventKind::Mandate(Event { mandate, change: Change::Granted | Change::Revoked }) if is_for_fees(mandate) => {
+            Some(mandate_term(mandate.payer, mandate.creditor))
+        }
+        _ => None,
+    })
+}

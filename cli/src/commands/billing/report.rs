@@ -1,0 +1,180 @@
+//! What `syndic billing` prints, and its itemised CSV file.
+
+use crate::back_office::tables::formulas::guard;
+use crate::context::AssetBook;
+use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::showing::{table, text};
+use serde::Serialize;
+use std::io::{self, Write};
+use syndic_client::api::fees::{FeeBill, FeeBillStatus, FeeFault, FeeLine};
+use syndic_client::api::text::{AccountText, AssetText};
+use syndic_types::account::AccountId;
+use syndic_types::asset::AssetCode;
+use syndic_types::numbers::{Amount, Timestamp};
+use syndic_types::time_text::utc;
+
+#[derive(Serialize)]
+pub(super) struct Report {
+    pub(super) date: String,
+    pub(super) bills: Vec<Bill>,
+    pub(super) errors: Vec<ShopError>,
+}
+
+/// A shop whose fees the node cannot calculate.
+#[derive(Serialize)]
+pub(super) struct ShopError {
+    pub(super) shop: AccountText,
+    pub(super) asset: AssetText,
+    pub(super) error: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) hint: Option<String>,
+}
+
+/// A bill, and what this run did about it.
+#[derive(Serialize)]
+pub(super) struct Bill {
+    pub(super) shop: AccountText,
+    name: String,
+    pub(super) asset: AssetText,
+    #[serde(flatten)]
+    pub(super) day: FeeBill,
+    /// Whether this run paid it.
+    pub(super) is_new: bool,
+    /// Why this run did not.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    reason: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    code: Option<String>,
+}
+
+const UNKNOWN: &str = "outcome_unknown";
+
+impl Bill {
+    pub(super) fn new(shop: AccountId, name: &str, asset: AssetCode, day: FeeBill) -> Self {
+        let (shop, asset) = (AccountText(shop), AssetText(asset));
+        Self { shop, name: name.to_owned(), asset, day, is_new: false, reason: None, code: None }
+    }
+
+    pub(super) fn fail(&mut self, failure: Failure) {
+        self.code = if failure.exit == Exit::Unknown { Some(UNKNOWN.to_owned()) } else { failure.code };
+        self.reason = Some(failure.error);
+    }
+
+    fn is_unknown(&self) -> bool {
+        self.code.as_deref() == Some(UNKNOWN)
+    }
+
+    fn money(&self, book: &AssetBook, units: i128) -> String {
+        let size = u64::try_from(units.unsigned_abs()).unwrap_or(u64::MAX);
+        format!("{}{}", if units < 0 { "-" } else { "" }, book.text(size, self.asset.0.as_str()))
+    }
+
+    fn status(&self, date: &str) -> &'static str {
+        match self.day.status {
+            FeeBillStatus::Open => "day not ended",
+            FeeBillStatus::Due if self.is_unknown() => "unknown",
+            FeeBillStatus::Due if self.reason.is_some() || self.day.date != date => "in arrears",
+            FeeBillStatus::Due => "due",
+            FeeBillStatus::Differs => "differs",
+            FeeBillStatus::Settled if self.day.transaction.is_none() => "nothing due",
+            FeeBillStatus::Settled if !self.is_new => "already paid",
+            FeeBillStatus::Settled if self.day.owed() < 0 => "credited",
+            FeeBillStatus::Settled => "collected",
+        }
+    }
+
+    fn notes(&self, book: &AssetBook) -> Vec<String> {
+        let differs = (self.day.status == FeeBillStatus::Differs).then(|| {
+            let [paid, owed] = [self.day.paid(), self.day.owed()].map(|units| self.money(book, units));
+            format!("{paid} was paid, but the bill is now {owed}; settle the difference with a transfer")
+        });
+        let fault = self.day.fault.map(|fault| {
+            let cause = match fault {
+                FeeFault::Overlapping => "two tariffs overlap",
+                FeeFault::Unreadable => "a mandate states no tariff that the bank has offered",
+            };
+            format!("no fees, because {cause}; the shop must accept the tariff again")
+        });
+        let notes = [differs, fault, self.reason.clone()].into_iter().flatten();
+        notes.map(|note| format!("{} {}: {note}", self.shop.0, self.day.date)).collect()
+    }
+}
+
+impl Report {
+    /// The exit status, if something needs a person.
+    pub(super) fn exit(&self, has_collected: bool) -> Option<Exit> {
+        if self.bills.iter().any(Bill::is_unknown) {
+            return Some(Exit::Unknown);
+        }
+        let is_wrong = |bill: &Bill| bill.day.fault.is_some() || bill.day.status == FeeBillStatus::Differs;
+        (!self.errors.is_empty() || self.bills.iter().any(is_wrong) || (has_collected && self.is_any_due()))
+            .then_some(Exit::Refused)
+    }
+
+    fn is_any_due(&self) -> bool {
+        self.bills.iter().any(|bill| bill.day.status == FeeBillStatus::Due)
+    }
+
+    pub(super) fn text(&self, book: &AssetBook, has_collected: bool) -> String {
+        let mut rows = table(["date", "shop", "gross", "refunds", "fee", "net", "status"]);
+        for bill in &self.bills {
+            let (gross, refunds, fee) = (i128::from(bill.day.gross.0), i128::from(bill.day.refunds.0), bill.day.owed());
+            let [gross, refunds, fee, net] =
+                [gross, refunds, fee, gross - refunds - fee].map(|each| bill.money(book, each));
+            let shop = format!("{} {}", bill.shop.0, bill.name);
+            rows.add_row([bill.day.date.clone(), shop, gross, refunds, fee, net, bill.status(&self.date).to_owned()]);
+        }
+        let mut lines = Vec::from_iter((!self.bills.is_empty()).then(|| text(&rows)));
+        lines.extend(self.bills.iter().flat_map(|bill| bill.notes(book)));
+        lines.extend(self.errors.iter().map(|each| {
+            let hint = each.hint.as_ref().map(|hint| format!("; {hint}")).unwrap_or_default();
+            format!("{} is not billed in {}: {}{hint}", each.shop.0, each.asset.0, each.error)
+        }));
+        if lines.is_empty() {
+            lines.push(format!("no bills for {}, and no arrears", self.date));
+        } else if self.is_any_due() {
+            let next = if has_collected {
+                "the next run tries the unpaid bills again"
+            } else {
+                "preview: add --collect to collect"
+            };
+            lines.push(next.to_owned());
+        }
+        lines.join("\n")
+    }
+}
+
+pub(super) fn write_headings(output: &mut dyn Write) -> io::Result<()> {
+    writeln!(output, "date,time,shop,name,asset,gross,fee,net,tariff,end_to_end_id,payment,returns")
+}
+
+/// The amounts of a refund are negative.
+pub(super) fn write_lines(
+    output: &mut dyn Write,
+    (shop, name): (AccountId, &str),
+    (asset, decimals): (AssetCode, u8),
+    lines: &[FeeLine],
+) -> io::Result<()> {
+    let mut writer = csv::Writer::from_writer(output);
+    for line in lines {
+        let amount = |units: u64| {
+            let sign = if line.returns.is_some() && units > 0 { "-" } else { "" };
+            format!("{sign}{}", Amount::new(units).to_decimal(decimals))
+        };
+        writer.write_record([
+            line.date.clone(),
+            utc(Timestamp::new(line.time.0)),
+            shop.to_string(),
+            guard(name),
+            asset.to_string(),
+            amount(line.amount.0),
+            amount(line.fee.0),
+            amount(line.amount.0.saturating_sub(line.fee.0)),
+            line.tariff.clone().unwrap_or_default(),
+            guard(line.end_to_end_id.as_deref().unwrap_or_default()),
+            line.payment.clone(),
+            line.returns.clone().unwrap_or_default(),
+        ])?;
+    }
+    writer.flush()
+}

@@ -1,0 +1,195 @@
+//! A bank bills its shops.
+#![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't run a command has failed")]
+
+use super::office::{Office, STAFF};
+use syndic_tests::network::processes::text;
+use syndic_types::account::AccountId;
+use syndic_types::calendar::DAY;
+use syndic_types::numbers::Timestamp;
+use syndic_types::time_text::utc;
+
+/// `$SHOP` and `$OTHER` are shops at CD, whose fee account is `$FEES`. `$D0` to `$D4` are the first billing days.
+struct Bank {
+    office: Office,
+    fee_account: String,
+    prelude: String,
+}
+
+impl Bank {
+    /// `$SHOP` has accepted 1% + 0.10 EUR, at most 2.00 EUR. It is noon in the bank's time zone.
+    fn open() -> Self {
+        let office = Office::open();
+        let now: u64 = text(&office.json("syndic status --json"), "block_time").parse().unwrap();
+        let days = [0, 1, 2, 3, 4].map(|day: u64| format!("D{day}={}", &utc(Timestamp::new(now + day * DAY))[..10]));
+        let hours = 12 - i64::try_from(now % DAY / 3_600_000).unwrap();
+        let fee_account = AccountId { institution: "CD".parse().unwrap(), number: 6900_u64.into() }.to_string();
+        let prelude = format!(
+            "SHOP={} OTHER={} FEES={fee_account} ZONE={hours:+03}:00 {}
+             OFFER=\"syndic billing offer EUR --account $FEES --limit 10 $CD\"
+             ACCEPT=\"syndic billing accept EUR $BOB --shop\"
+             MANDATE=\"--payer $SHOP --creditor $FEES\"
+             sell() {{ syndic transfer $2 EUR --from $EMPLOYER --to ${{3:-$SHOP}} --end-to-end-id $1 $ALICE; }}",
+            STAFF[0],
+            STAFF[1],
+            days.join(" ")
+        );
+        let bank = Self { office, fee_account, prelude };
+        bank.run(
+            "syndic account open $FEES --holder $(cat net/keys/CD.public) $CD
+             sell before 7
+             $OFFER --rate 1 --fixed 0.10 --max 2 --timezone $ZONE
+             $ACCEPT $SHOP",
+        );
+        bank
+    }
+
+    #[track_caller]
+    fn run(&self, script: &str) -> String {
+        self.office.run(&format!("{}\n{script}", self.prelude)).done().out
+    }
+
+    #[track_caller]
+    fn refused(&self, script: &str, reason: &str) {
+        self.office.refused(&format!("{}\n{script}", self.prelude), reason);
+    }
+
+    fn refund(&self, sale: &str, amount: &str) {
+        self.run(&format!("syndic return {sale} {amount} $BOB"));
+    }
+
+    /// Expects each bill as `FEES-CREDITS STATUS`, with its fault or refusal code.
+    #[track_caller]
+    fn check(&self, options: &str, is_success: bool, expected: &[&str]) {
+        let said = self.office.run(&format!("{}\nsyndic billing {options} --bank CD --json", self.prelude));
+        assert_eq!(said.status, if is_success { 0 } else { 1 }, "{said:?}");
+        let report = said.json();
+        let bills = report["bills"].as_array().unwrap().iter().map(|bill| {
+            let words: Vec<&str> =
+                ["status", "fault", "code"].into_iter().filter_map(|name| bill[name].as_str()).collect();
+            format!("{}-{} {}", text(bill, "fees"), text(bill, "credits"), words.join(" "))
+        });
+        assert_eq!(bills.collect::<Vec<_>>(), expected, "{report}");
+    }
+
+    fn earned(&self) -> u64 {
+        self.office.available(&self.fee_account)
+    }
+}
+
+#[test]
+fn each_kind_of_sale_is_billed_once_also_by_two_runs_and_after_the_retention() {
+    let bank = Bank::open();
+    bank.run(
+        "sell =small 0.03; sell large 500; sell elsewhere 9 $OTHER
+         syndic split 30 EUR --from $EMPLOYER --part $SHOP=10.99 --part $OTHER=rest $ALICE
+         syndic hold reserve room 50 EUR --from $EMPLOYER --to $SHOP $ALICE
+         syndic hold capture room 20 --from $EMPLOYER --to $SHOP $BOB
+         syndic mandate grant club --payer $EMPLOYER --creditor $SHOP --asset EUR --max-each 30 $ALICE
+         syndic mandate collect club 30 --payer $EMPLOYER --creditor $SHOP --run may $BOB
+         syndic account open CD-9999999999999999903 --holder $(cat net/keys/CD.public) $CD",
+    );
+    let request = bank.office.json(&format!("syndic request create EUR 40 --to {} $BOB --json", STAFF[0]));
+    let cash = syndic_types::families::staff::cash_account("CD".parse().unwrap());
+    bank.run(&format!(
+        "syndic request pay {}:0 --by $EMPLOYER $ALICE
+         for own in $FEES {cash}; do
+             syndic asset mint EUR 5 --to $own $AB; syndic transfer 5 EUR --from $own --to $SHOP $CD
+         done",
+        text(&request, "transaction")
+    ));
+    // 0.03 + 2.00 + 0.20 + 0.30 + 0.40 + 0.50 EUR.
+    bank.check("$D0", true, &["343-0 open"]);
+    bank.refused("syndic billing $D0 --bank CD --collect $CD --json", "day_unfinished");
+    bank.office.advance_days(1);
+    bank.check("$D0 --csv fees.csv", true, &["343-0 due"]);
+    let csv = bank.office.read("fees.csv");
+    assert!(csv.lines().count() == 7 && csv.contains(",EUR,500.00,2.00,498.00,") && !csv.contains(",=small"), "{csv}");
+    assert_eq!(bank.earned(), 0);
+
+    let collect = "syndic billing $D0 --bank CD --collect $CD";
+    let both = bank.run(&format!("{collect} & {collect}; wait $!"));
+    assert_eq!(["collected", "already paid"].map(|word| both.matches(word).count()), [1, 1], "{both}");
+    bank.run("$OFFER --rate 2; $ACCEPT $SHOP");
+    bank.office.advance_days(410);
+    bank.check("$D0 --collect $CD", true, &["343-0 settled"]);
+    assert_eq!(bank.earned(), 343);
+}
+
+#[test]
+fn a_restricted_key_bills_a_change_of_tariff_and_credits_refunds_under_the_old_one() {
+    let bank = Bank::open();
+    bank.run(
+        "syndic restricted-key grant $FEES net/keys/alice.key --allow collect,transfer --daily-limit '10 EUR' $CD
+         sell first 90",
+    );
+    let [before, first] = ["before", "first"].map(|sale| bank.office.payment(sale));
+    bank.office.advance_days(1);
+    bank.run("$OFFER --rate 5; sell unaccepted 10; $ACCEPT $SHOP; sell accepted 20");
+    assert_eq!(bank.run("$OFFER --rate 5%; $ACCEPT $SHOP").matches("already").count(), 2);
+    bank.refund(&first, "30");
+    bank.refund(&before, "7");
+    bank.office.advance_days(1);
+    bank.run("syndic mandate pause fees-EUR-2 $MANDATE $BOB; $ACCEPT $SHOP");
+    bank.check("$D1 --collect $ALICE", true, &["100-0 settled", "120-33 settled"]);
+    bank.run("syndic mandate revoke fees-EUR-3 $MANDATE $BOB; sell free 11");
+    bank.office.advance_days(1);
+    bank.refund(&first, "60");
+    bank.office.advance_days(1);
+    for _ in 0..2 {
+        bank.check("$D3 --collect $ALICE --csv fees.csv", true, &["0-67 settled"]);
+    }
+    assert!(bank.office.read("fees.csv").contains(",-60.00,-0.67,-59.33,\"1.00% + 0.10 EUR, max 2.00 EUR\","));
+    assert_eq!(bank.earned(), 120);
+}
+
+#[test]
+fn arrears_are_listed_and_retried_and_no_unpaid_fee_is_credited() {
+    let bank = Bank::open();
+    bank.run("$ACCEPT $OTHER; sell first 90; sell other 190 $OTHER");
+    bank.office.advance_days(1);
+    bank.refund(&bank.office.payment("first"), "45");
+    bank.run("syndic transfer 52 EUR --from $SHOP --to $EMPLOYER $BOB");
+    bank.office.advance_days(1);
+    let (collect, waiting) = ("$D1 --collect $CD", "0-50 due earlier_bill_due");
+    bank.check(collect, false, &["100-0 due short", waiting, "200-0 settled"]);
+    bank.run("syndic asset mint EUR 5 --to $SHOP $AB; syndic account freeze $SHOP $CD");
+    bank.check(collect, false, &["100-0 due account_frozen", waiting]);
+    bank.run("syndic account unfreeze $SHOP $CD; syndic mandate amend fees-EUR-1 $MANDATE --max-each 0.99 $BOB");
+    bank.check(collect, false, &["100-0 due mandate_collection_limit", waiting]);
+    bank.run("syndic mandate revoke fees-EUR-1 $MANDATE $BOB");
+    bank.check(collect, false, &["100-0 due no_mandate", waiting]);
+    // Another creditor's collection with the bill's key pays no bill.
+    bank.run(
+        "syndic mandate grant own --payer $SHOP --creditor $OTHER --payee $FEES --asset EUR --max-each 1 $BOB
+         syndic mandate collect own 0.01 --payer $SHOP --creditor $OTHER --to $FEES --run fees-EUR-$D0 --order $SHOP $BOB",
+    );
+    assert_eq!(bank.run("syndic billing $D2 --bank CD").matches("in arrears").count(), 2);
+    bank.run("$ACCEPT $SHOP");
+    bank.check(collect, true, &["100-0 settled", "0-50 settled"]);
+    assert_eq!(bank.earned(), 251);
+}
+
+#[test]
+fn a_doubtful_tariff_collects_nothing_and_a_wrongly_paid_bill_is_reported() {
+    let bank = Bank::open();
+    bank.refused("$OFFER --rate 100.5", "from 0 to 100");
+    bank.refused("$OFFER --rate 1 --fixed 0.001", "never rounded");
+    bank.refused("$OFFER --rate 1 --timezone +05:45", "cannot change");
+    bank.refused("syndic billing offer EUR --account $OTHER --rate 1 --limit 1 $CD", "cannot be the fee account");
+    bank.refused("syndic billing $D0 --bank AB", "no tariff");
+    bank.refused("syndic billing $D0 --since $D1", "is after");
+    bank.run(
+        "TERMS=\"--creditor $FEES --asset EUR --scheme b2b --max-each 9 --timezone $ZONE $BOB\"
+         syndic mandate grant fees-again --payer $SHOP $TERMS --purpose '1.00% + 0.10 EUR, max 2.00 EUR'
+         syndic mandate grant fees-own --payer $OTHER $TERMS --purpose '0.01% + 0.00 EUR'
+         sell first 90; sell other 190 $OTHER; $ACCEPT $SHOP",
+    );
+    bank.office.advance_days(1);
+    bank.check("$D0 --collect $CD", false, &["0-0 settled overlapping", "0-0 settled unreadable"]);
+    bank.refund(&bank.office.payment("first"), "90");
+    bank.run("sell second 40; syndic mandate collect fees-EUR-2 0.75 $MANDATE --run fees-EUR-$D1 --order $SHOP $CD");
+    bank.office.advance_days(2);
+    bank.check("$D2 --since $D1 --shop $SHOP --collect $CD", false, &["50-0 differs"]);
+    bank.refused("syndic billing $D1 --shop $SHOP", "0.75 EUR was paid, but the bill is now 0.50 EUR");
+    assert_eq!(bank.earned(), 75);
+}
