@@ -25,7 +25,7 @@ pub(crate) mod outstanding;
 pub(crate) mod pagination;
 pub(crate) mod readiness;
 pub(crate) mod recent_payments;
-mod references;
+pub(crate) mod references;
 mod same_request;
 pub(crate) mod search;
 mod singles;

@@ -18,6 +18,7 @@ pub(crate) mod bank_requests;
 pub(crate) mod blocks;
 pub(crate) mod bookings;
 pub(crate) mod campaigns;
+mod cards;
 mod cases;
 mod checkouts;
 mod customers;
@@ -95,8 +96,8 @@ use syndic_api_schema::families::interbank::views::{BUNDLES, CHANNELS};
 use syndic_api_schema::families::kyc::KYC;
 use syndic_api_schema::families::settlement::views;
 use syndic_api_schema::families::{
-    agreement, alias, approvals, attestation, campaign, contract, distribution, entitlement, firm_quote, fx, hold,
-    key_recovery, mandate, payout, policy, restricted_key, rights, sealed, standby, standing_order,
+    agreement, alias, approvals, attestation, campaign, card, contract, distribution, entitlement, firm_quote, fx,
+    hold, key_recovery, mandate, payout, policy, restricted_key, rights, sealed, standby, standing_order,
 };
 use syndic_api_schema::fees::{FEE_TARIFFS, FEES};
 use syndic_api_schema::gateway::{GATEWAY, OUTBOUND, OUTBOUND_PROOF, OUTBOUND_QUERY, PAYEES};
@@ -178,6 +179,8 @@ routed! {
     post payment_check::RECENT_PAYMENTS_QUERY => payment_checks::query_recent_payments (Read, Scoped, Private) Current;
     get payment_check::RECENT_PAYMENTS => payment_checks::list_recent_payments (Read, OfQuery(&["account"]), Signed) Current;
     post payment_check::PAYERS => payment_checks::query_payers (Read, Scoped, Private) State;
+    get card::CARDS => cards::list_cards (Read, OfQuery(&["account"]), Signed) State;
+    get card::CARD => cards::get_card (Read, Open, Public) State;
     get routes::GIFT => gifts::get_gift (Read, Open, Public) State;
     get routes::OFFERS => offers::list_offers (Read, Scoped, Public) State;
     get routes::OFFER => offers::get_offer (Read, Open, Public) State;

@@ -13,6 +13,7 @@ pub(crate) mod bench;
 pub(crate) mod billing;
 pub(crate) mod block;
 pub(crate) mod candidates;
+pub(crate) mod card;
 pub(crate) mod checkpoint;
 pub(crate) mod completions;
 pub(crate) mod contract;
@@ -186,6 +187,9 @@ pub(crate) enum Command {
     /// Send a gift that one or more recipients claim through a link
     #[command(subcommand)]
     Gift(gift::GiftCommand),
+    /// Issue, accept and replace gift cards, which pay without an account
+    #[command(subcommand)]
+    Card(card::CardCommand),
     /// Swap assets, or exchange them at a fixed rate
     #[command(subcommand)]
     Offer(offer::OfferCommand),
@@ -315,6 +319,7 @@ async fn run_command(global: &GlobalArguments, command: Command) -> Result<(), F
         Command::SealingKey(command) => sealing_key::run(global, &command).await,
         Command::Interbank(command) => interbank::run(global, &command).await,
         Command::Settlement(command) => settlement::run(global, &command).await,
+        Command::Card(command) => card::run(global, &command).await,
         Command::Gift(command) => gift::run(global, &command).await,
         Command::Offer(command) => offer::run(global, &command).await,
         Command::Auction(command) => auction::run(global, &command).await,

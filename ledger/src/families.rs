@@ -13,6 +13,7 @@ mod attestation;
 mod auction;
 mod authority;
 mod campaign;
+mod card;
 mod checkout;
 mod contract;
 mod distribution;

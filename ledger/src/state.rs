@@ -18,7 +18,7 @@ use syndic_types::families::{
     agreement, alias, attestation, campaign, contract, distribution, fx, interbank, kyc, mandate, payment_return,
     payout, policy, settlement,
 };
-use syndic_types::families::{approvals, authority, entitlement, firm_quote, rights, standby};
+use syndic_types::families::{approvals, authority, card, entitlement, firm_quote, rights, standby};
 use syndic_types::gift::GiftState;
 use syndic_types::governance::{AssetCodeState, LastChangeState, ProposalNumber, Setting};
 use syndic_types::hash::Digest;
@@ -479,6 +479,7 @@ impl<'a> Overlay<'a> {
         standby(key: standby::Key) = StateKey::Standby(key) => Standby(standby::State);
         interbank(key: interbank::Key) = StateKey::Interbank(key) => Interbank(interbank::State);
         rights(key: rights::Key) = StateKey::Rights(key) => Rights(rights::State);
+        card(key: card::Key) = StateKey::Card(key) => Card(card::State);
         sponsorship(code: InstitutionCode) = StateKey::Sponsorship(code) => Sponsorship(SponsorshipState);
     }
 }

@@ -262,7 +262,7 @@ impl World {
         let instructions: Vec<Instruction> = text.split(';').map(|text| self.instruction(text.trim())).collect();
         // By default everybody signs: the tests of authority say who.
         let mut all = ["A", "B", "C", "D", "E", "YZ", "BK", "vote of YZ", "vote of NEW"].map(key).to_vec();
-        all.extend(text.contains("claim").then(|| key("link")));
+        all.extend(text.contains("claim").then(|| key("link")).filter(|link| !self.more_signers.contains(link)));
         all.extend(["code1", "code2"].into_iter().filter(|code| text.contains(code)).map(key));
         all.extend(&self.more_signers);
         self.signed(instructions, signers.unwrap_or(all))

@@ -11,6 +11,7 @@ pub mod attestation;
 pub mod auction;
 pub mod authority;
 pub mod campaign;
+pub mod card;
 pub mod checkout;
 pub mod contract;
 pub mod distribution;
@@ -85,7 +86,8 @@ macro_rules! with_families {
                 Standby standby,
                 Interbank interbank,
                 Rights rights,
-                Checkout checkout
+                Checkout checkout,
+                Card card
             ]
             $($arguments)*
         }

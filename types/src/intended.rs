@@ -258,6 +258,13 @@ impl Intends for GiftInstruction<'_> {
     }
 }
 
+impl Intends for &families::card::Instruction {
+    fn intends(self, _: Reader<'_>) -> Vec<Intended> {
+        let families::card::Instruction::Issue { from, asset, amount, sale, .. } = self else { return Vec::new() };
+        vec![Intended::new(PaymentKind::Gift, *from, None, *asset, Some(*amount)).described("", sale.as_str())]
+    }
+}
+
 impl Intends for OfferInstruction<'_> {
     fn intends(self, state: Reader<'_>) -> Vec<Intended> {
         match self {

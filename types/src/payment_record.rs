@@ -11,7 +11,7 @@ pub use crate::families::declared::PaymentKind;
 use crate::families::declared::{Purpose, Referenced};
 use crate::families::payment::Order;
 use crate::families::payment_return::Original;
-use crate::families::{agreement, contract, hold};
+use crate::families::{agreement, card, contract, hold};
 use crate::ids::{PaymentId, TransactionId};
 use crate::instruction::Instruction;
 use crate::numbers::{Amount, Timestamp};
@@ -168,6 +168,9 @@ fn stored(entry: Referenced, state: Reader<'_>) -> Option<(Option<String>, Optio
             Some((None, text(&found.offer.note)))
         }
         Referenced::Gift(key) => {
+            if let Some(StateValue::Card(found)) = state(StateKey::Card(card::Key::Card(key))) {
+                return Some((None, text(&found.paper()?.note)));
+            }
             let StateValue::Gift(found) = state(StateKey::Gift(key))? else { return None };
             Some((None, text(&found.note)))
         }

@@ -7,6 +7,7 @@ pub mod approvals;
 pub mod attestation;
 pub mod authority;
 pub mod campaign;
+pub mod card;
 pub mod checkout;
 pub mod contract;
 pub mod distribution;

@@ -38,13 +38,13 @@ pub struct Redemption {
     pub name: String,
     /// The asset of `spend` and `paid`.
     pub currency: AssetText,
-    /// The customer's account.
+    /// The customer's account; for a printed gift card, the shop that issued it.
     pub holder: AccountText,
     /// The merchant's account.
     pub merchant: AccountText,
     /// The purchase amount, in minor units.
     pub spend: Whole,
-    /// The discount, in minor units.
+    /// The discount, in minor units, less partial refunds.
     pub paid: Whole,
     /// The merchant's sale number.
     pub sale: Option<String>,

@@ -12,9 +12,9 @@ use std::collections::{BTreeMap, VecDeque};
 use std::sync::{Mutex, PoisonError};
 use syndic_types::account::AccountId;
 use syndic_types::families::declared::Referenced;
-use syndic_types::families::{agreement, contract, hold};
+use syndic_types::families::{agreement, card, contract, hold};
 use syndic_types::hash::Digest;
-use syndic_types::instruction::{Instruction, PaymentId};
+use syndic_types::instruction::{FamilyInstruction, Instruction, PaymentId};
 use syndic_types::numbers::Height;
 use syndic_types::payment_record::{Leg, References};
 use syndic_types::receipt::{EventKind, Outcome, Place, Posting, Receipt};
@@ -62,12 +62,15 @@ impl Source {
                 let contract::Instruction::Sign { terms, .. } = &**own else { return None };
                 (Referenced::Contract(terms.id()), terms.reference.as_str(), terms.title.as_str())
             }
-            Instruction::VoucherAccept { code, sale, .. } if self == Self::Redemption(*code) => {
-                let mut references = texts(sale.as_str(), "");
+            _ => {
+                if let FamilyInstruction::Card(card::Instruction::Issue { card, sale, .. }) = instruction.family() {
+                    return (self == Self::Object(Referenced::Gift(*card))).then(|| texts("", sale.as_str()));
+                }
+                let (_, sale) = redeemed_by(instruction).filter(|(code, _)| self == Self::Redemption(*code))?;
+                let mut references = texts(sale, "");
                 references.original = Some(id);
                 return Some(references);
             }
-            _ => return None,
         };
         (self == Self::Object(object)).then(|| texts(reference, text))
     }
@@ -97,6 +100,15 @@ impl Source {
     }
 }
 
+/// The code and the sale number of the redemption that an instruction makes.
+pub(crate) fn redeemed_by(instruction: &Instruction) -> Option<(ShownCode, &str)> {
+    match (instruction, instruction.family()) {
+        (Instruction::VoucherAccept { code, sale, .. }, _)
+        | (_, FamilyInstruction::Card(card::Instruction::Pay { code, sale, .. })) => Some((*code, sale.as_str())),
+        _ => None,
+    }
+}
+
 fn texts(end_to_end_id: &str, remittance: &str) -> References {
     let given = |text: &str| (!text.is_empty()).then(|| text.to_owned());
     let mut references = References::default();
@@ -114,7 +126,9 @@ impl Posted<'_> {
 
     fn references_within(&self, index: u8, returns_left: usize) -> Option<References> {
         let instruction = self.instructions?.get(usize::from(index))?;
-        if let Instruction::VoucherReverse { code } = instruction {
+        if let (Instruction::VoucherReverse { code }, _)
+        | (_, FamilyInstruction::Card(card::Instruction::Refund { code, .. })) = (instruction, instruction.family())
+        {
             return self.search(index, Source::Redemption(*code)).ok().flatten().or_else(|| self.stored_sale(*code));
         }
         let mut lacks_entry = false;
@@ -140,6 +154,7 @@ impl Posted<'_> {
             StateValue::Hold(state) => {
                 matches!(&**state, hold::State::Hold(hold) if hold.created <= self.block.timestamp)
             }
+            StateValue::Card(state) => state.paper().is_some_and(|paper| paper.created <= self.block.timestamp),
             StateValue::Gift(gift) => gift.created <= self.block.timestamp,
             _ => true,
         }
@@ -148,7 +163,7 @@ impl Posted<'_> {
     /// The sale number of a reversed redemption. Its entry does not name the payment.
     fn stored_sale(&self, code: ShownCode) -> Option<References> {
         let StateValue::Shown(state) = self.state.0(&StateKey::Shown(code))? else { return None };
-        let Shown::Reversed(redemption) = &state.shown else { return None };
+        let (Shown::Redeemed(redemption) | Shown::Reversed(redemption)) = &state.shown else { return None };
         (redemption.at <= self.block.timestamp).then(|| texts(redemption.sale.as_str(), ""))
     }
 

@@ -6,6 +6,7 @@ use super::vouchers;
 use crate::query::Api;
 use crate::query::content::BatchReader;
 use crate::query::outcome::postings_of;
+use crate::query::references::redeemed_by;
 use crate::server::error::{Failure, unreadable};
 use crate::server::extract::{Arguments, page_limit};
 use axum::Json;
@@ -21,7 +22,7 @@ use syndic_node_core::process::clock;
 use syndic_storage::StatePrefix;
 use syndic_types::account::AccountId;
 use syndic_types::families::restricted_key::{Key, Permission};
-use syndic_types::instruction::{Actor, Instruction};
+use syndic_types::instruction::Actor;
 use syndic_types::numbers::{Height, Timestamp};
 use syndic_types::receipt::Place;
 use syndic_types::state::{KeyPrefix, StateKey, StateValue};
@@ -124,8 +125,8 @@ fn redemptions(api: &Api, query: &RedemptionsQuery, before: Option<Height>) -> R
             let location = store.transaction_location(&receipt.transaction)?;
             let signed = location.and_then(|at| batches.transaction(&receipt.transaction, &at));
             for instruction in signed.iter().flat_map(|signed| signed.content.instructions.iter().rev()) {
-                if let Instruction::VoucherAccept { code, .. } = instruction {
-                    redemptions.extend(redemption(api, query, *code, executed.block.timestamp)?);
+                if let Some((code, _)) = redeemed_by(instruction) {
+                    redemptions.extend(redemption(api, query, code, executed.block.timestamp)?);
                 }
             }
         }

@@ -1,5 +1,6 @@
 //! Gifts: what whoever has a link may know before claiming, and who got what.
 
+use super::cards::paper_of;
 use super::openapi::Problems;
 use crate::query::Api;
 use crate::server::error::{Failure, parsed};
@@ -11,15 +12,18 @@ use syndic_api_schema::number::Whole;
 use syndic_api_schema::routes;
 use syndic_node_core::process::clock;
 use syndic_types::account::AccountId;
+use syndic_types::codec::{List, Version};
 use syndic_types::families::campaign;
+use syndic_types::families::card::{Ending, Paper};
 use syndic_types::gift::{Claimed, GiftDivision, GiftState, Receiver};
+use syndic_types::numbers::Amount;
 use syndic_types::signature::PublicKey;
 use syndic_types::state::{StateKey, StateValue};
 
 /// Returns a gift.
 ///
 /// Reading a gift does not claim it. A gift is identified by the public key of the secret that follows `#` in its link.
-/// Browsers never send that secret to the server.
+/// Browsers never send that secret to the server. A gift card reads as a gift of its balance.
 #[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = routes::GIFT,
@@ -29,13 +33,39 @@ use syndic_types::state::{StateKey, StateValue};
 ))]
 pub(crate) async fn get_gift(State(api): State<Arc<Api>>, Path(gift): Path<String>) -> Result<Json<Gift>, Failure> {
     let key: PublicKey = parsed("gift", &gift)?;
-    let read = move |api: &Api| match api.shared.store.state(&StateKey::Gift(key))? {
-        Some(StateValue::Gift(state)) => describe(api, key, &state),
+    let read = move |api: &Api| match (api.shared.store.state(&StateKey::Gift(key))?, paper_of(api, key)?) {
+        (_, Some(paper)) => describe_card(api, key, paper),
+        (Some(StateValue::Gift(state)), None) => describe(api, key, &state),
         _ => Err(Failure::not_found(
             "gift not found: it does not exist, or it ended and its retention period has passed",
         )),
     };
     api.long_read(read).await.map(Json)
+}
+
+fn describe_card(api: &Api, key: PublicKey, paper: Paper) -> Result<Gift, Failure> {
+    let Paper { from, asset, left: amount, created, until, note, ended, .. } = paper;
+    let (left, claimed, returned) = match ended {
+        None => (vec![amount], Vec::new(), Amount::ZERO),
+        Some((at, Ending::Moved(by))) => (Vec::new(), vec![Claimed { by, amount, at }], Amount::ZERO),
+        Some(_) => (Vec::new(), Vec::new(), amount),
+    };
+    let state = GiftState {
+        version: Version,
+        from,
+        asset,
+        amount,
+        shares: 1,
+        division: GiftDivision::Equal,
+        created,
+        until,
+        note,
+        left: List::try_from(left).unwrap_or_default(),
+        claimed: List::try_from(claimed).unwrap_or_default(),
+        returned,
+    };
+    let gift = describe(api, key, &state)?;
+    Ok(Gift { status: if amount.is_zero() { GiftStatus::Over } else { gift.status }, is_paused: false, ..gift })
 }
 
 fn describe(api: &Api, key: PublicKey, state: &GiftState) -> Result<Gift, Failure> {

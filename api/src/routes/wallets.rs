@@ -73,8 +73,9 @@ pub(crate) async fn list_reservations(
         for key in keys.iter().filter(|key| !is_waiting_work(key)) {
             let open = api.shared.store.state(key)?.and_then(|value| syndic_ledger::reservation(key, &value));
             // Clients of release 0.2.0 cannot read the instructions of protocol 4. A deferred capture repeats its hold.
-            let is_deferred = matches!(key, StateKey::Hold(hold::Key::Deferred(..)));
-            let open = open.filter(|open| query.all == Some(true) || (open.release.since() < 4 && !is_deferred));
+            // A gift card would pass for a gift that can be taken back.
+            let is_optional = matches!(key, StateKey::Hold(hold::Key::Deferred(..)) | StateKey::Card(_));
+            let open = open.filter(|open| query.all == Some(true) || (open.release.since() < 4 && !is_optional));
             last = open.is_some().then_some(key).or(last);
             reservations.extend(open.map(|open| Reservation {
                 until: Whole(open.until.get()),

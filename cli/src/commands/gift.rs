@@ -141,7 +141,7 @@ pub(crate) fn secret_of(link: &str) -> Result<SecretKey, Failure> {
     Ok(SecretKey::from_seed(&seed))
 }
 
-fn key_of(link: &str) -> Result<PublicKey, Failure> {
+pub(super) fn key_of(link: &str) -> Result<PublicKey, Failure> {
     if link.starts_with("ed25519:") { parse("the gift", link) } else { secret_of(link).map(|secret| secret.public()) }
 }
 

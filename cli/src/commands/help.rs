@@ -12,7 +12,7 @@ const GROUPS: [(&str, &str); 8] = [
         "account balance history asset alias keys restricted-key key-recovery sealing-key kyc profile",
     ),
     ("Back office", "pay-file file approval scheduled payments statement journal reconcile exceptions billing"),
-    ("Commerce", "shop request gift voucher offer auction"),
+    ("Commerce", "shop request gift card voucher offer auction"),
     ("Agreements and settlement", "escrow agreement contract attestation settlement interbank distribution"),
     ("Verify", "proof verify checkpoint audit notarise block watch"),
     ("Govern", "institution staff proposal validators candidates delegate evidence"),

@@ -139,6 +139,9 @@ async fn act_for(client: &Client, owner: Actor, instructions: &mut [Instruction]
                 let contract::Instruction::Sign { terms, party, keys } = &mut **own else { continue };
                 (*party, keys, terms.sign_by)
             }
+            Instruction::Card(own) if matches!(**own, syndic_types::families::card::Instruction::Pay { .. }) => {
+                return Err(needs("the card's key"));
+            }
             Instruction::GiftClaim { .. } | Instruction::VoucherAccept { .. } => {
                 return Err(needs("the key in its link or code"));
             }

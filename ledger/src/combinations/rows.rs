@@ -105,6 +105,15 @@ fn voucher() -> Value {
     ])
 }
 
+fn card() -> Value {
+    Value::Moves(vec![in_currency(
+        "Gift card's fund (protocol 5)",
+        "protocol 5 | create TEA YZ 2 voucher; terms TEA balance from N at B until END in GEM; mint 10 TEA N \
+         | card code1 issue N 10",
+        "card code1 pay B 10 of 20 code2",
+    )])
+}
+
 fn auction() -> Value {
     Value::Moves(vec![
         exchange("Auction lot", "auction N 10GEM for 1PTS until DUE | bid B 1", ""),

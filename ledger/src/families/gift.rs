@@ -10,6 +10,7 @@ mod checks;
 mod history;
 
 use super::account::opened;
+use super::card;
 use crate::checks::Rule;
 use crate::execution::expiry::{self, is_over};
 use crate::execution::expiry::{Expires, Reservation};
@@ -21,6 +22,7 @@ use crate::families::{Class, Expiry, Family, HoldingKey, Profile};
 use crate::state::{Overlay, Unreadable};
 use syndic_types::account::AccountId;
 use syndic_types::account::Label;
+use syndic_types::asset::AssetCode;
 use syndic_types::codec::{List, Version};
 use syndic_types::families::restricted_key::Permission;
 use syndic_types::gift::{Claimed, GIFT_SHARES_MAX, Gift, GiftDivision, GiftState, Receiver, draw};
@@ -68,6 +70,9 @@ impl Family for Rules {
             GiftInstruction::GiftCreate(gift) => signers.account(gift.from),
             GiftInstruction::GiftClaim { gift, .. } => signers.link(*gift),
             GiftInstruction::GiftReturn { gift } => {
+                if let Some(paper) = card::stored(signers.overlay, *gift)? {
+                    return signers.owner_until_expiry(Some(paper), RefusalReason::NoGift(*gift));
+                }
                 let found = known_gift(signers.overlay, *gift, signers.now)?;
                 signers.owner_until_expiry(found, RefusalReason::NoGift(*gift))
             }
@@ -78,8 +83,14 @@ impl Family for Rules {
     fn apply(instruction: GiftInstruction<'_>, execution: &mut Execution<'_, '_>) -> Result<(), Stop> {
         match instruction {
             GiftInstruction::GiftCreate(gift) => execution.gift_create(gift),
-            GiftInstruction::GiftClaim { gift, to } => execution.gift_claim(*gift, to),
-            GiftInstruction::GiftReturn { gift } => execution.gift_return(*gift),
+            GiftInstruction::GiftClaim { gift, to } => match card::stored(execution.overlay, *gift)? {
+                Some(paper) => execution.move_card(*gift, paper, to),
+                None => execution.gift_claim(*gift, to),
+            },
+            GiftInstruction::GiftReturn { gift } => match card::stored(execution.overlay, *gift)? {
+                Some(paper) => execution.expire_card(*gift, paper),
+                None => execution.gift_return(*gift),
+            },
             GiftInstruction::Sponsor { by, accounts } => execution.sponsor(*by, *accounts),
         }
     }
@@ -134,7 +145,7 @@ impl Execution<'_, '_> {
         let Gift { from, asset, amount, shares, division, key, until, ref note } = *gift;
         self.existing_asset(asset)?;
         let giver = self.standing(from)?;
-        if known_gift(self.overlay, key, self.now)?.is_some() {
+        if known_gift(self.overlay, key, self.now)?.is_some() || card::stored(self.overlay, key)?.is_some() {
             return Err(RefusalReason::GiftExists(key).into());
         }
         giver.not_closed()?;
@@ -180,28 +191,7 @@ impl Execution<'_, '_> {
         if state.division == GiftDivision::Random && !self.is_last() {
             return Err(RefusalReason::ClaimNotLast.into());
         }
-        if let Receiver::New { institution, keys } = to {
-            match self.overlay.account(account)?.map(|state| state.keys == *keys) {
-                Some(true) => {}
-                // Somebody opened the number for keys of his own.
-                Some(false) => return Err(RefusalReason::AccountExists(account).into()),
-                None => {
-                    self.check_keys(keys)?;
-                    self.check_not_shadowed(account)?;
-                    self.use_sponsorship(*institution)?;
-                    let value = StateValue::Account(opened(keys.clone(), Label::default(), self.now));
-                    self.overlay.set(StateKey::Account(account), Some(value))?;
-                }
-            }
-        }
-        let (giver, receiver) = (self.standing(state.from)?, self.standing(account)?.not_closed()?);
-        if state.from == account {
-            return Err(RefusalReason::SelfTransfer(account).into());
-        }
-        giver.may_be_taken_from(self.config)?;
-        receiver.may_receive()?;
-        self.holding(state.from, state.asset)?.may_be_taken_from(self.config)?;
-        self.check_still_offered(state.from, state.asset)?;
+        self.admit_claimant(state.from, state.asset, to)?;
         let mut left = state.left.into_vec();
         let place = match state.division {
             GiftDivision::Equal => 0,
@@ -222,7 +212,34 @@ impl Execution<'_, '_> {
         self.put_gift(gift, state)
     }
 
-    fn gift_return(&mut self, gift: PublicKey) -> Result<(), Stop> {
+    /// Checks that a receiver may take what an account has put up, and opens its account if that is new.
+    pub(super) fn admit_claimant(&mut self, from: AccountId, asset: AssetCode, to: &Receiver) -> Result<(), Stop> {
+        let account = to.account();
+        if let Receiver::New { institution, keys } = to {
+            match self.overlay.account(account)?.map(|state| state.keys == *keys) {
+                Some(true) => {}
+                // Somebody opened the number for keys of his own.
+                Some(false) => return Err(RefusalReason::AccountExists(account).into()),
+                None => {
+                    self.check_keys(keys)?;
+                    self.check_not_shadowed(account)?;
+                    self.use_sponsorship(*institution)?;
+                    let value = StateValue::Account(opened(keys.clone(), Label::default(), self.now));
+                    self.overlay.set(StateKey::Account(account), Some(value))?;
+                }
+            }
+        }
+        let (giver, receiver) = (self.standing(from)?, self.standing(account)?.not_closed()?);
+        if from == account {
+            return Err(RefusalReason::SelfTransfer(account).into());
+        }
+        giver.may_be_taken_from(self.config)?;
+        receiver.may_receive()?;
+        self.holding(from, asset)?.may_be_taken_from(self.config)?;
+        self.check_still_offered(from, asset)
+    }
+
+    pub(super) fn gift_return(&mut self, gift: PublicKey) -> Result<(), Stop> {
         let mut state = known_gift(self.overlay, gift, self.now)?.ok_or(RefusalReason::NoGift(gift))?;
         if state.left.is_empty() {
             return Err(RefusalReason::GiftOver(state.until).into());

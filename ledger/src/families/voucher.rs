@@ -110,7 +110,7 @@ impl Family for Rules {
             VoucherInstruction::VoucherAccept { code, by, spend, sale } => {
                 execution.voucher_accept(*code, *by, *spend, sale)
             }
-            VoucherInstruction::VoucherReverse { code } => execution.voucher_reverse(*code),
+            VoucherInstruction::VoucherReverse { code } => execution.voucher_reverse(*code, None),
             VoucherInstruction::VoucherWithdraw { code } => execution.voucher_withdraw(*code),
         }
     }
@@ -194,7 +194,7 @@ impl Execution<'_, '_> {
         Ok(self.overlay.set(StateKey::VoucherTerms(asset), Some(StateValue::VoucherTerms(value)))?)
     }
 
-    fn voucher_show(
+    pub(super) fn voucher_show(
         &mut self,
         from: AccountId,
         asset: AssetCode,
@@ -205,9 +205,7 @@ impl Execution<'_, '_> {
         self.existing_asset(asset)?;
         let terms = self.terms(asset)?.terms;
         let holder = self.standing(from)?;
-        if known_shown(self.overlay, code, self.now)?.is_some() {
-            return Err(RefusalReason::CodeUsed(code).into());
-        }
+        self.check_code_unused(code)?;
         holder.not_closed()?;
         self.check_window(&terms)?;
         not_zero(amount)?;
@@ -228,7 +226,7 @@ impl Execution<'_, '_> {
         self.put_shown(code, state)
     }
 
-    fn voucher_accept(
+    pub(super) fn voucher_accept(
         &mut self,
         code: ShownCode,
         by: AccountId,
@@ -293,11 +291,14 @@ impl Execution<'_, '_> {
         self.put_shown(code, state)
     }
 
-    fn voucher_reverse(&mut self, code: ShownCode) -> Result<(), Stop> {
+    /// Reverses a redemption, or a smaller part of a stored balance's, whose rest then stays redeemed.
+    pub(super) fn voucher_reverse(&mut self, code: ShownCode, part: Option<Amount>) -> Result<(), Stop> {
         let mut state = self.shown(code)?;
         let kind = self.terms(state.asset)?;
         let terms = &kind.terms;
-        let Shown::Redeemed(redemption) = state.shown else { return Err(RefusalReason::NotRedeemed(code).into()) };
+        let Shown::Redeemed(redemption) = state.shown.clone() else {
+            return Err(RefusalReason::NotRedeemed(code).into());
+        };
         let until = redemption.at.saturating_add(terms.reversible);
         if is_over(until, self.now) {
             return Err(RefusalReason::TimePassed { time: until, now: self.now }.into());
@@ -307,18 +308,23 @@ impl Execution<'_, '_> {
         self.standing(state.from)?.not_closed()?;
         merchant.may_act()?;
         self.holding(redemption.by, terms.currency)?.may_pay()?;
+        let (paid, units) = (part.unwrap_or(redemption.paid), part.unwrap_or(redemption.units));
         if redemption.by != terms.fund {
-            self.reimburse((redemption.by, terms.fund), terms.currency, redemption.paid)?;
+            self.reimburse((redemption.by, terms.fund), terms.currency, paid)?;
         }
-        self.restore(state.asset, state.from, redemption.units)?;
-        self.take_from_sale(&redemption, terms)?;
-        if !is_over(terms.until, self.now) {
+        self.restore_redeemed(code, &state, units)?;
+        self.take_from_sale(&redemption, paid, terms)?;
+        if part.is_none() && !is_over(terms.until, self.now) {
             let reversed = |holder: &mut VoucherHolderState| holder.redeemed = holder.redeemed.saturating_sub(1);
             self.change_voucher_holder(state.from, state.asset, terms.until, reversed)?;
         }
-        let (count, sum) = (kind.redeemed.saturating_sub(1), kind.paid.saturating_sub(redemption.paid.get()));
+        let (count, sum) =
+            (kind.redeemed.saturating_sub(u64::from(part.is_none())), kind.paid.saturating_sub(paid.get()));
         self.put_terms(state.asset, VoucherTermsState { redeemed: count, paid: sum, ..kind })?;
-        state.shown = Shown::Reversed(redemption);
+        state.shown = match part.map(|part| redemption.paid.saturating_sub(part.get())) {
+            Some(rest) => Shown::Redeemed(Redemption { paid: rest, units: rest, ..redemption }),
+            None => Shown::Reversed(redemption),
+        };
         self.put_shown(code, state)
     }
 
@@ -373,7 +379,7 @@ impl Execution<'_, '_> {
     }
 
     /// What was reversed makes room for other vouchers of the same sale.
-    fn take_from_sale(&mut self, redemption: &Redemption, terms: &VoucherTerms) -> Result<(), Stop> {
+    fn take_from_sale(&mut self, redemption: &Redemption, amount: Amount, terms: &VoucherTerms) -> Result<(), Stop> {
         if redemption.sale.as_str().is_empty() {
             return Ok(());
         }
@@ -383,9 +389,9 @@ impl Execution<'_, '_> {
             return Ok(());
         }
         let mut groups = sale.groups.into_vec();
-        groups.retain(|group| *group != terms.group);
+        groups.retain(|group| *group != terms.group || amount < redemption.paid);
         let groups = List::try_from(groups).unwrap_or_default();
-        let paid = sale.paid.saturating_sub(redemption.paid.get());
+        let paid = sale.paid.saturating_sub(amount.get());
         self.put_sale(redemption.by, &redemption.sale, SaleState { paid, groups, ..sale })
     }
 
@@ -411,12 +417,19 @@ impl Execution<'_, '_> {
         Ok(self.overlay.set(StateKey::VoucherTerms(asset), Some(StateValue::VoucherTerms(state)))?)
     }
 
-    fn terms(&mut self, asset: AssetCode) -> Result<VoucherTermsState, Stop> {
+    pub(super) fn terms(&mut self, asset: AssetCode) -> Result<VoucherTermsState, Stop> {
         Ok(self.overlay.voucher_terms(asset)?.ok_or(RefusalReason::NoVoucher(asset))?.clone())
     }
 
-    fn shown(&mut self, code: ShownCode) -> Result<ShownState, Stop> {
+    pub(super) fn shown(&mut self, code: ShownCode) -> Result<ShownState, Stop> {
         Ok(known_shown(self.overlay, code, self.now)?.ok_or(RefusalReason::NoCode(code))?)
+    }
+
+    pub(super) fn check_code_unused(&mut self, code: ShownCode) -> Result<(), Stop> {
+        if known_shown(self.overlay, code, self.now)?.is_some() {
+            return Err(RefusalReason::CodeUsed(code).into());
+        }
+        Ok(())
     }
 
     fn check_window(&self, terms: &VoucherTerms) -> Result<(), RefusalReason> {

@@ -25,7 +25,7 @@ pub(super) fn holds(change: &TransactionChange<'_>) -> bool {
             continue;
         }
         let to = if redeemed.is_reversed { state.terms.fund } else { redeemed.redemption.by };
-        *due.entry((to, state.terms.currency)).or_default() += i128::from(redeemed.redemption.paid.get());
+        *due.entry((to, state.terms.currency)).or_default() += redeemed.paid().abs();
     }
     due.iter().all(|((to, asset), units)| {
         let theirs =

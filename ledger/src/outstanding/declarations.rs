@@ -5,7 +5,9 @@ use crate::families::standing_order::standing_order_of;
 use crate::queries::{distribution_need, is_suspended};
 use crate::state::StateRead;
 use syndic_types::families::approval::Status;
-use syndic_types::families::{agreement, contract, distribution, entitlement, hold, interbank, mandate, payment_order};
+use syndic_types::families::{
+    agreement, card, contract, distribution, entitlement, hold, interbank, mandate, payment_order,
+};
 use syndic_types::instruction::PaymentId;
 use syndic_types::intended::Intended;
 use syndic_types::numbers::Amount;
@@ -23,6 +25,7 @@ pub(super) const FAMILIES: Declarations = Declarations {
     distribution: Some((KeyPrefix::Distribution, of_distribution)),
     entitlement: Some((KeyPrefix::Entitlement, of_claim)),
     gift: Some((KeyPrefix::Gift, of_gift)),
+    card: Some((KeyPrefix::Card, of_card)),
     offer: Some((KeyPrefix::Offer, of_offer)),
     auction: Some((KeyPrefix::Auction, of_auction)),
     interbank: Some((KeyPrefix::Interbank, of_bundle)),
@@ -224,6 +227,17 @@ fn of_gift(entry: &Entry<'_>) -> Declared {
         Intended::new(PaymentKind::Gift, own.from, None, own.asset, Some(left)).described("", own.note.as_str());
     let shares = entry.reserved(Source::Gift, payment, Some(own.until));
     Ok(entry.open([Outstanding { reference: Some(key.to_string()), created: Some(own.created), ..shares }]))
+}
+
+fn of_card(entry: &Entry<'_>) -> Declared {
+    let (StateKey::Card(card::Key::Card(key)), StateValue::Card(state)) = (entry.key, entry.value) else {
+        return Ok(Vec::new());
+    };
+    let Some(own) = state.paper().filter(|own| own.ended.is_none()) else { return Ok(Vec::new()) };
+    let payment =
+        Intended::new(PaymentKind::Gift, own.from, None, own.asset, Some(own.left)).described("", own.note.as_str());
+    let balance = entry.reserved(Source::Gift, payment, Some(own.until));
+    Ok(entry.open([Outstanding { reference: Some(key.to_string()), created: Some(own.created), ..balance }]))
 }
 
 fn of_offer(entry: &Entry<'_>) -> Declared {

@@ -11,11 +11,11 @@
 //! - `file A B 5CZK prepare FROM UNTIL` begins a stored file of one line, which `store` and `release` continue;
 //! - `approval A B 5CZK submit UNTIL` requests a transfer, and `approve` approves it;
 //! - `return B A 5CZK` returns a payment of A's in full, and takes `part 1`;
-//! - `permit A till transfer 5CZK` grants a restricted key, which may also be for `hold` or `interbank`;
+//! - `permit A till transfer 5CZK` grants a restricted key, which may also be for `gift`, `hold` or `interbank`;
 //! - `recover A KEY` starts a key recovery that `recovered A` completes after three days;
 //! - `alias A TEXT`; `consent A E` and `rely E A DOCUMENTS` share a customer check.
 
-use super::families::{agreement, contract, distribution, fx, interbank, settlement};
+use super::families::{agreement, card, contract, distribution, fx, interbank, settlement};
 use super::reservations::UNKNOWN;
 use super::{Script, account, actor, after, asset, key, money, option, payment_of_step};
 use crate::execution::listed;
@@ -45,6 +45,7 @@ fn verbs(words: &[&str]) -> Option<Instruction> {
     }
     agreement::verbs(words)
         .or_else(|| distribution::verbs(words))
+        .or_else(|| card::verbs(words))
         .or_else(|| fx::verbs(words))
         .or_else(|| settlement::verbs(words))
         .or_else(|| interbank::verbs(words))
@@ -97,8 +98,9 @@ fn of_assets(values: &Values, words: &[&str]) -> Option<Instruction> {
 fn of_accounts(words: &[&str]) -> Option<Instruction> {
     Some(match *words {
         ["suspend", name] => authority::Instruction::Suspend { account: account(name) }.into(),
-        ["permit", owner, name, permission @ ("transfer" | "hold" | "interbank"), sum] => {
+        ["permit", owner, name, permission @ ("transfer" | "gift" | "hold" | "interbank"), sum] => {
             let permission = match permission {
+                "gift" => restricted_key::Permission::Gift,
                 "hold" => restricted_key::Permission::Hold,
                 "interbank" => restricted_key::Permission::Interbank,
                 _ => restricted_key::Permission::Transfer,

@@ -1,6 +1,7 @@
 //! The verbs of families that their own tests and the combined ones share.
 
 pub(crate) mod agreement;
+pub(crate) mod card;
 pub(crate) mod contract;
 pub(crate) mod distribution;
 pub(crate) mod fx;

@@ -46,6 +46,7 @@ mod dev {
     mod approvals;
     mod auctions;
     mod books;
+    mod cards;
     mod checkouts;
     mod command_retries;
     mod corrections;

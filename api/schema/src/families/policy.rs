@@ -269,6 +269,7 @@ pub fn rules(terms: &Terms, money: &Money<'_>) -> Vec<String> {
 pub fn entry_name(key: &StateKey) -> String {
     match key {
         StateKey::Gift(gift) => format!("gift {gift}"),
+        StateKey::Card(syndic_types::families::card::Key::Card(card)) => format!("gift card {card}"),
         StateKey::Offer(offer) => format!("offer {offer}"),
         StateKey::Auction(auction) => format!("auction {auction}"),
         StateKey::Hold(hold::Key::Hold(payer, digest)) => format!("hold {digest} of {payer}"),

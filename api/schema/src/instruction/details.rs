@@ -32,7 +32,9 @@ fn assets(instruction: &Instruction, state: Lookup<'_>) -> Details {
             StateKey::Auction(*auction)
         }
         Instruction::RequestPay { request, .. } => StateKey::Request(*request),
-        Instruction::GiftClaim { gift, .. } => StateKey::Gift(*gift),
+        Instruction::GiftClaim { gift, .. } | Instruction::GiftReturn { gift } => {
+            return families::card::asset_of(*gift, state).map(paying).unwrap_or_default();
+        }
         Instruction::VoucherAccept { code, .. } => match state.0(&StateKey::Shown(*code)) {
             Some(StateValue::Shown(shown)) => StateKey::VoucherTerms(shown.asset),
             _ => return Details::default(),
@@ -48,7 +50,6 @@ fn assets(instruction: &Instruction, state: Lookup<'_>) -> Details {
         }
         Some(StateValue::Auction(state)) => paying(state.auction.least.asset),
         Some(StateValue::Request(state)) => paying(state.request.asset),
-        Some(StateValue::Gift(gift)) => paying(gift.asset),
         Some(StateValue::VoucherTerms(state)) => paying(state.terms.currency),
         _ => Details::default(),
     }

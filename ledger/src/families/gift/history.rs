@@ -3,6 +3,7 @@
 use crate::families::replay::Fact::{Known, Unknown};
 use crate::families::replay::{Applied, Entries, Fact, Rebuild, digest};
 use syndic_types::account::AccountId;
+use syndic_types::families::card;
 use syndic_types::gift::Receiver;
 use syndic_types::hash::Digest;
 use syndic_types::instruction::Instruction;
@@ -45,7 +46,8 @@ impl Rebuild for Facts {
             }
             Instruction::GiftClaim { gift, to } => {
                 change(entries, StateKey::Gift(*gift), |gift| {
-                    gift.claimants.push(to.account());
+                    // With no share left, the claim was for the card that the gift has become.
+                    gift.claimants.extend((gift.left > 0).then(|| to.account()));
                     gift.left = gift.left.saturating_sub(1);
                 });
                 // The claim uses the sponsorship only if the account is new.
@@ -54,6 +56,11 @@ impl Rebuild for Facts {
                 }
             }
             Instruction::GiftReturn { gift } => change(entries, StateKey::Gift(*gift), |gift| gift.left = 0),
+            Instruction::Card(own) => {
+                if let card::Instruction::Convert { card, .. } = **own {
+                    change(entries, StateKey::Gift(card), |gift| gift.left = 0);
+                }
+            }
             Instruction::Sponsor { by, accounts } => {
                 entries.set(StateKey::Sponsorship(*by), (*accounts > 0).then_some(Self::Sponsorship(Known(*accounts))));
             }

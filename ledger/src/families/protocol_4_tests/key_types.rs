@@ -17,6 +17,7 @@ use syndic_types::signature::{PublicKey, SecretKey};
 /// A place, a program whose last step registers a key there, and the name of that key.
 type Place = (&'static str, &'static str, &'static str);
 
+const CARDS: &str = "create TEA BK 2 voucher; terms TEA balance from C at B until 60000; mint 5 TEA C | ";
 const ADMIT: &str = "propose YZ admit:NEW:1";
 
 /// The keys of accounts and operators, and restricted keys.
@@ -31,6 +32,9 @@ const ANY_SCHEME: &[Place] = &[
 ];
 
 const ED25519_ONLY: &[Place] = &[
+    ("Card.Issue.card", "card code1 issue C 5", "code1"),
+    ("Card.Pay.code", "card code1 issue C 5 | card code1 pay B 5 of 5 new", "new"),
+    ("Card.Reissue.replacement", "card code1 issue C 5 | card code1 reissue 5 new", "new"),
     ("GiftCreate.key", "give A 9 CZK for 3 until 50000", "link"),
     ("Propose.changes.Admit.candidate.vote_key", ADMIT, "vote of NEW"),
     ("Propose.changes.Admit.node_key", ADMIT, "node of NEW"),
@@ -51,6 +55,12 @@ const REFERENCES: &[&str] = &[
     "Approvals.Approve.keys",
     "Approvals.Reject.by",
     "Approvals.Submit.by",
+    "Card.Cancel.card",
+    "Card.Convert.card",
+    "Card.Issue.till",
+    "Card.Pay.card",
+    "Card.Refund.code",
+    "Card.Reissue.card",
     "Contract.Sign.keys",
     "GiftClaim.gift",
     "GiftReturn.gift",
@@ -62,7 +72,7 @@ const REFERENCES: &[&str] = &[
 ];
 
 fn verbs(words: &[&str]) -> Option<Instruction> {
-    let ["standby"] = words else { return None };
+    let ["standby"] = words else { return crate::testing::families::card::verbs(words) };
     let by = "YZ".parse().unwrap();
     let link = SecretKey::from_seed(hash::hash(Context::Document, b"standby link").as_bytes());
     let reveal = RevealAnchor { anchor: Digest::ZERO, links: 1, epoch: Epoch::ZERO };
@@ -116,8 +126,13 @@ fn every_key_in_the_schema_of_instructions_is_covered_here() {
 fn only_protocol_4_registers_fingerprints_and_only_for_accounts_and_operators() {
     for (places, allows) in [(ANY_SCHEME, true), (ED25519_ONLY, false)] {
         for &(place, program, name) in places {
-            let first = if program == "standby" { 4 } else { 3 };
-            for protocol in first..=4 {
+            let (protocols, setup) = match program {
+                "standby" => (4..=4, ""),
+                _ if place.starts_with("Card.") => (5..=5, CARDS),
+                _ => (3..=4, ""),
+            };
+            let program = &format!("{setup}{program}");
+            for protocol in protocols {
                 let outcome = |new| Script { protocol, verbs }.outcome_with_key(program, key(name), new);
                 assert_eq!(outcome(key(name)), "applied", "{place}, protocol {protocol}");
                 let expected = if allows && protocol == 4 { "applied" } else { "refused 0 bad_keys" };

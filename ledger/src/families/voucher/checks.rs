@@ -6,9 +6,11 @@ use crate::families::{Clock, History};
 use crate::partition::Partition;
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_types::asset::AssetCode;
+use syndic_types::families::card;
 use syndic_types::instruction::{Instruction, PaymentId};
 use syndic_types::numbers::Timestamp;
 use syndic_types::receipt::Event;
+use syndic_types::signature::PublicKey;
 use syndic_types::state::{StateKey, StateValue};
 use syndic_types::voucher::{ShownCode, VoucherTerms};
 
@@ -24,6 +26,10 @@ pub(crate) struct Replay {
     partition: Partition,
     /// The terms, and how many were redeemed, less what was reversed.
     kinds: BTreeMap<AssetCode, (VoucherTerms, u64)>,
+    /// The voucher of each gift card. A purchase is in the partition of its card's first key.
+    cards: BTreeMap<PublicKey, AssetCode>,
+    /// When each card expires.
+    card_ends: BTreeSet<(Timestamp, PublicKey)>,
     /// What each code presented last.
     codes: BTreeMap<ShownCode, AssetCode>,
     /// When each code is forgotten.
@@ -33,6 +39,33 @@ pub(crate) struct Replay {
 }
 
 impl Replay {
+    fn replay_card(&mut self, instruction: &card::Instruction, clock: Clock) {
+        match *instruction {
+            card::Instruction::Issue { card, asset, .. } | card::Instruction::Convert { card, asset, .. }
+                if self.partition.contains(&card) =>
+            {
+                self.add_card(card, asset);
+            }
+            card::Instruction::Reissue { card, replacement, .. } => {
+                let Some(&asset) = self.cards.get(&card) else { return };
+                self.add_card(replacement, asset);
+            }
+            card::Instruction::Pay { card, code, .. } => {
+                let Some(&asset) = self.cards.get(&card) else { return };
+                self.codes.insert(code, asset);
+                self.ends.insert((clock.now.saturating_add(1).saturating_add(clock.retention), code));
+                self.change_redeemed(&code, 1);
+            }
+            card::Instruction::Refund { code, amount, paid } if amount == paid => self.change_redeemed(&code, -1),
+            _ => {}
+        }
+    }
+
+    fn add_card(&mut self, card: PublicKey, asset: AssetCode) {
+        self.cards.insert(card, asset);
+        self.card_ends.extend(self.kinds.get(&asset).map(|(terms, _)| (terms.until, card)));
+    }
+
     fn change_redeemed(&mut self, code: &ShownCode, by: i64) {
         if let Some((_, redeemed)) = self.codes.get(code).and_then(|asset| self.kinds.get_mut(asset)) {
             *redeemed = redeemed.saturating_add_signed(by);
@@ -46,7 +79,7 @@ impl History for Replay {
     }
 
     fn items(&self) -> usize {
-        self.codes.len()
+        self.codes.len() + self.cards.len()
     }
 
     fn begin_block(&mut self, clock: Clock) {
@@ -55,6 +88,12 @@ impl History for Replay {
         {
             self.ends.pop_first();
             self.codes.remove(&code);
+        }
+        while let Some((end, card)) = self.card_ends.first().copied()
+            && end <= clock.now
+        {
+            self.card_ends.pop_first();
+            self.cards.remove(&card);
         }
     }
 
@@ -69,6 +108,7 @@ impl History for Replay {
             }
             Instruction::VoucherAccept { code, .. } => self.change_redeemed(code, 1),
             Instruction::VoucherReverse { code } => self.change_redeemed(code, -1),
+            Instruction::Card(own) => self.replay_card(own, clock),
             _ => {}
         }
     }

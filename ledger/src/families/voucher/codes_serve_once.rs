@@ -1,11 +1,11 @@
-//! A code serves once: what is shown is redeemed or withdrawn, what was redeemed can be reversed, and while a code is
-//! remembered nothing opens it again. What it stands for never changes.
+//! A code serves once: what is shown is redeemed or withdrawn, what was redeemed can be reversed, also in parts, and while
+//! a code is remembered nothing opens it again. What it stands for never changes.
 #![allow(clippy::arithmetic_side_effects, reason = "128 bits hold the sum of far more amounts than a receipt has")]
 
 use crate::checks::TransactionChange;
 use syndic_types::numbers::Timestamp;
 use syndic_types::state::StateValue;
-use syndic_types::voucher::{SHOWN_MILLISECONDS_MAX, Shown, ShownState};
+use syndic_types::voucher::{Redemption, SHOWN_MILLISECONDS_MAX, Shown, ShownState};
 
 pub(crate) fn holds(change: &TransactionChange<'_>) -> bool {
     change.touched.iter().all(|touched| match (touched.before, touched.after) {
@@ -39,7 +39,10 @@ fn became(before: &Shown, after: &ShownState, now: Timestamp) -> bool {
             redemption.at == now && now < after.until && is_part
         }
         (Shown::Open, Shown::Withdrawn) => true,
-        (Shown::Redeemed(before), Shown::Reversed(after)) => before == after,
+        (Shown::Redeemed(before), Shown::Redeemed(after) | Shown::Reversed(after)) => {
+            let rest = Redemption { paid: after.paid, units: after.paid, ..before.clone() };
+            before == after || (*after == rest && !after.paid.is_zero() && after.paid < before.paid)
+        }
         (before, after) => before == after,
     }
 }

@@ -4,6 +4,7 @@
 
 use crate::checks::TransactionChange;
 use syndic_types::asset::AssetCode;
+use syndic_types::numbers::Amount;
 use syndic_types::state::{StateKey, StateValue};
 use syndic_types::voucher::{Redemption, Shown, ShownState, VoucherTermsState};
 
@@ -13,17 +14,20 @@ pub(crate) struct Redeemed<'a> {
     pub(crate) code: &'a ShownState,
     pub(crate) redemption: &'a Redemption,
     pub(crate) is_reversed: bool,
+    /// What stays redeemed after a partial reversal; otherwise zero.
+    pub(crate) rest: Amount,
 }
 
 impl Redeemed<'_> {
     /// What it adds to a count of redemptions.
-    pub(crate) const fn one(&self) -> i128 {
-        if self.is_reversed { -1 } else { 1 }
+    pub(crate) fn one(&self) -> i128 {
+        if self.is_reversed { -i128::from(self.rest.is_zero()) } else { 1 }
     }
 
     /// What it adds to a sum of what was paid for them.
     pub(crate) fn paid(&self) -> i128 {
-        self.one() * i128::from(self.redemption.paid.get())
+        let paid = i128::from(self.redemption.paid.get());
+        if self.is_reversed { i128::from(self.rest.get()) - paid } else { paid }
     }
 }
 
@@ -35,12 +39,16 @@ pub(crate) fn redemptions<'a>(change: &TransactionChange<'a>) -> impl Iterator<I
             Some(StateValue::Shown(ShownState { shown: Shown::Redeemed(before), .. })) => Some(before),
             _ => None,
         };
-        match &code.shown {
-            Shown::Redeemed(redemption) if before != Some(redemption) => {
-                Some(Redeemed { code, redemption, is_reversed: false })
+        // A code that serves again has a redemption of a later time.
+        match (before, &code.shown) {
+            (Some(redemption), Shown::Redeemed(after)) if redemption.at == after.at => {
+                (redemption != after).then_some(Redeemed { code, redemption, is_reversed: true, rest: after.paid })
             }
-            Shown::Reversed(redemption) if before == Some(redemption) => {
-                Some(Redeemed { code, redemption, is_reversed: true })
+            (Some(redemption), Shown::Reversed(after)) if redemption.at == after.at => {
+                Some(Redeemed { code, redemption, is_reversed: true, rest: Amount::ZERO })
+            }
+            (_, Shown::Redeemed(redemption)) => {
+                Some(Redeemed { code, redemption, is_reversed: false, rest: Amount::ZERO })
             }
             _ => None,
         }

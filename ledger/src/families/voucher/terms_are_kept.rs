@@ -21,7 +21,8 @@ pub(crate) fn holds(change: &TransactionChange<'_>) -> bool {
 fn is_by_terms(redeemed: &Redeemed<'_>, terms: &VoucherTerms, now: Timestamp) -> bool {
     let redemption = redeemed.redemption;
     if redeemed.is_reversed {
-        return now < redemption.at.saturating_add(terms.reversible);
+        return now < redemption.at.saturating_add(terms.reversible)
+            && (redeemed.rest.is_zero() || terms.worth == Worth::Balance);
     }
     let (units, paid, spend) = (redemption.units, redemption.paid, redemption.spend);
     let is_worth = match terms.worth {

@@ -56,7 +56,7 @@ use findings::{Findings, Guarantee};
 use ledger::{Ledger, Sent, Step};
 use syndic_types::families::restricted_key::Permission;
 use syndic_types::families::{
-    agreement, alias, approval, approvals, authority, contract, distribution, entitlement, firm_quote, fx, hold,
+    agreement, alias, approval, approvals, authority, card, contract, distribution, entitlement, firm_quote, fx, hold,
     interbank, key_recovery, mandate, payment_order, payment_return, payout, policy, restricted_key, rights,
     settlement, standing_order,
 };

@@ -172,6 +172,18 @@ fn shown_by_added_family(before: &Ledger, after: &Ledger, own: Subject, any: &An
         | Family::FirmQuote(firm_quote::Instruction::Publish { provider, from_asset, to_asset, quote }) => {
             (Subject::Quote(*from_asset, *to_asset), *provider, *to_asset, total(&quote.limit))
         }
+        // Refunds refill a card, so its value bounds each use.
+        Family::Card(
+            card::Instruction::Issue { card: new, .. } | card::Instruction::Reissue { replacement: new, .. },
+        ) => {
+            return select!(after, Card, (card::Key::Card(at), card::State::Card(paper)) if at == *new =>
+                (Subject::Link(at), paper.from, paper.asset, Shown::Each(paper.amount.get())));
+        }
+        Family::Card(card::Instruction::Refund { code, amount, .. }) => {
+            let Some(StateValue::Shown(state)) = before.value(StateKey::Shown(*code)) else { return vec![] };
+            let voucher::Shown::Redeemed(sale) = &state.shown else { return vec![] };
+            (own, sale.by, before.voucher(state.asset).unwrap().currency, total(amount))
+        }
         Family::Fx(fx::Instruction::Pay { from, asset, pay, .. }) => (own, *from, *asset, total(pay)),
         Family::Settlement(settlement::Instruction::Convert { account, from_asset, amount, .. }) => {
             (own, *account, *from_asset, total(amount))
@@ -209,6 +221,7 @@ fn invoked(id: PaymentId, up_to: &[Any]) -> Vec<Subject> {
         | (Any::AuctionBid { auction: created, .. } | Any::AuctionSettle { auction: created }, _) => {
             vec![Subject::Instruction(*created)]
         }
+        (_, Family::Card(card::Instruction::Pay { card, .. })) => vec![Subject::Link(*card)],
         (_, Family::Hold(own)) => vec![Subject::Entry(StateKey::Hold(own.hold.key()))],
         (_, Family::Mandate(mandate::Instruction::Mandate(own, _))) => {
             vec![Subject::Entry(StateKey::Mandate(own.key()))]
@@ -241,7 +254,9 @@ fn invoked(id: PaymentId, up_to: &[Any]) -> Vec<Subject> {
 /// Whether a declared issuer power, a refund right, or a published obligation covers a debit.
 fn is_declared(Step { before, after, .. }: Step<'_>, any: &Any, from: AccountId, asset: AssetCode, sum: u64) -> bool {
     let terms = before.policy(asset).map(|policy| policy.terms);
-    if let Any::VoucherAccept { code, spend, .. } = any {
+    if let (Any::VoucherAccept { code, spend, .. }, _) | (_, Family::Card(card::Instruction::Pay { code, spend, .. })) =
+        (any, any.family())
+    {
         // The fund and the settlement accounts signed for the value of each voucher.
         let Some(StateValue::Shown(shown)) = after.value(StateKey::Shown(*code)) else { return false };
         return after.voucher(shown.asset).is_some_and(|voucher| {

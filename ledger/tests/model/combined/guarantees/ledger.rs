@@ -157,6 +157,11 @@ impl Ledger {
         for any in all {
             match any {
                 Any::GiftClaim { gift: link, .. } | Any::VoucherAccept { code: link, .. } => signers.push(*link),
+                Any::Card(own) => {
+                    if let card::Instruction::Pay { card, .. } | card::Instruction::Convert { card, .. } = **own {
+                        signers.push(card);
+                    }
+                }
                 Any::KeyRecovery(own) if matches!(own.action, key_recovery::Action::Complete) => {
                     let pending = select!(self, KeyRecovery, (at, state) if at.0 == own.account => &state.keys);
                     signers.extend(pending.into_iter().flat_map(|keys| keys.keys.iter().map(|each| each.key)));

@@ -28,7 +28,10 @@ pub(super) fn is_for(permission: Permission, any: &Any) -> bool {
         Permission::Hold => {
             matches!(family, Family::Hold(_) | Family::Checkout(families::checkout::Instruction::Accept { .. }))
         }
-        Permission::Gift => matches!(any, Any::GiftCreate(_) | Any::GiftReturn { .. } | Any::Campaign(_)),
+        Permission::Gift => {
+            matches!(any, Any::GiftCreate(_) | Any::GiftReturn { .. } | Any::Campaign(_))
+                || matches!(family, Family::Card(card::Instruction::Issue { .. } | card::Instruction::Cancel { .. }))
+        }
         Permission::Offer => matches!(family, Family::Offer(_)),
         Permission::Auction => {
             matches!(any, Any::AuctionCreate(_) | Any::AuctionBid { .. } | Any::AuctionSettle { .. })
@@ -38,8 +41,13 @@ pub(super) fn is_for(permission: Permission, any: &Any) -> bool {
                 || matches!(family, Family::Checkout(families::checkout::Instruction::Offer { .. }))
         }
         Permission::Present => matches!(any, Any::VoucherShow { .. } | Any::VoucherWithdraw { .. }),
-        Permission::Redeem => matches!(any, Any::VoucherAccept { .. }),
-        Permission::Reverse => matches!(any, Any::VoucherReverse { .. }),
+        Permission::Redeem => {
+            matches!(any, Any::VoucherAccept { .. }) || matches!(family, Family::Card(card::Instruction::Pay { .. }))
+        }
+        Permission::Reverse => {
+            matches!(any, Any::VoucherReverse { .. })
+                || matches!(family, Family::Card(card::Instruction::Refund { .. }))
+        }
         Permission::Record => matches!(family, Family::Record(_)),
         Permission::Campaign => campaign_asset(any).is_some(),
         Permission::Collect => {

@@ -78,6 +78,9 @@ pub(super) fn sponsored_gift(dice: &Dice, _: &Ledger) -> Vec<Cue> {
 
 /// Restricted keys issue, present, redeem and reverse a voucher of any kind.
 pub(super) fn voucher_sale(dice: &Dice, ledger: &Ledger) -> Vec<Cue> {
+    if ledger.protocol >= 5 && dice.chance(40) {
+        return paper_card(dice, ledger);
+    }
     let (name, decimals, units, worth) = dice.pick(&[
         ("FACE", 0, 1, Worth::Face(Amount::new(4))),
         ("SHARE", 0, 1, Worth::Share { basis_points: 5_000, most: Amount::new(4) }),
@@ -99,6 +102,58 @@ pub(super) fn voucher_sale(dice: &Dice, ledger: &Ledger) -> Vec<Cue> {
         undo,
     ];
     cues.insert(dice.pick(&[4, 4, 5]), event);
+    cues
+}
+
+/// A card, or a link that becomes one, pays and ends in any way. Its payment is then refunded in two parts.
+fn paper_card(dice: &Dice, ledger: &Ledger) -> Vec<Cue> {
+    let Any::VoucherTerms { terms, .. } = super::super::settlement::voucher_terms() else { unreachable!() };
+    let (asset, from, by): (AssetCode, _, _) = ("PAPER".parse().unwrap(), terms.fund, dice.pick(&terms.redeemers));
+    let (issuer, kind, powers) = (institution(0), AssetKind::Voucher, Powers { freeze: Power::Never });
+    let terms = VoucherTerms {
+        worth: Worth::Balance,
+        reversible: HOUR,
+        until: Timestamp::new(ledger.now + 20 * DAY),
+        ..*terms
+    };
+    let [card, code, replacement] = [(); 3].map(|()| {
+        syndic_types::signature::SecretKey::from_seed(&std::array::from_fn(|_| dice.below(256) as u8)).public()
+    });
+    let ([amount, paid, left], until) = ([9, 5, 4].map(Amount::new), dice.later());
+    let mut cues = vec![
+        send(Any::AssetCreate { asset, issuer, kind, decimals: 2, name: text(""), supply_max: None, powers }),
+        send(Any::VoucherTerms { asset, terms: Box::new(terms) }),
+        send(mint(from, asset, 9)),
+    ];
+    if dice.chance(40) {
+        let gift =
+            Gift { from, asset, amount, shares: 1, division: GiftDivision::Equal, key: card, until, note: text("") };
+        cues.extend([
+            send(Any::GiftCreate(Box::new(gift))),
+            send(card::Instruction::Convert { card, from, asset, amount }),
+        ]);
+    } else {
+        let till = dice.maybe(70, delegation::key_for(Permission::Gift));
+        cues.push(Cue::Delegate(vec![
+            card::Instruction::Issue { card, from, asset, amount, sale: text(""), till }.into(),
+        ]));
+    }
+    let ending: Any = match dice.below(3) {
+        0 => card::Instruction::Cancel { card, left }.into(),
+        1 => card::Instruction::Reissue { card, left, replacement }.into(),
+        _ => Any::GiftClaim { gift: card, to: Receiver::Account(dice.account()) },
+    };
+    let (event, undo) = interference(dice, ledger, Actor::Account(from), until, send(Any::GiftReturn { gift: card }));
+    cues.extend([
+        event,
+        Cue::Delegate(vec![
+            card::Instruction::Pay { card, code, by, amount: paid, spend: amount, sale: text("") }.into(),
+        ]),
+        Cue::Delegate(vec![ending]),
+        Cue::Delegate(vec![card::Instruction::Refund { code, amount: Amount::new(1 + dice.below(6)), paid }.into()]),
+        Cue::Delegate(vec![Any::VoucherReverse { code }]),
+        undo,
+    ]);
     cues
 }
 

@@ -18,7 +18,7 @@ const PARAMETERS: &[(&str, &str)] = &[
     ("payment|payout|auction", "$TRANSACTION:0"),
     ("offer", "$OFFER:0"),
     ("request", "$REQUEST:0"),
-    ("key|gift|code", "$KEY"),
+    ("key|gift|card|code", "$KEY"),
     ("run|reference|topic", "rent"),
     ("id|case|height|proposal|amount", "1"),
     ("since", "0"),
