@@ -2312,6 +2312,441 @@ func decodeCandidate(d *decoder) (v Candidate) {
 	return v
 }
 
+func (v CardEndingMoved) encode(e *encoder) {
+	putUint[uint32](0, e)
+	AccountID.encode(AccountID(v), e)
+}
+
+func decodeCardEndingMoved(d *decoder) (v CardEndingMoved) {
+	return CardEndingMoved(decodeAccountID(d))
+}
+
+func (CardEndingMoved) isCardEnding() {
+}
+
+func (v CardEndingCancelled) encode(e *encoder) {
+	putUint[uint32](1, e)
+}
+
+func decodeCardEndingCancelled(d *decoder) (v CardEndingCancelled) {
+	return v
+}
+
+func (CardEndingCancelled) isCardEnding() {
+}
+
+func (v CardEndingReplaced) encode(e *encoder) {
+	putUint[uint32](2, e)
+	PublicKey.encode(PublicKey(v), e)
+}
+
+func decodeCardEndingReplaced(d *decoder) (v CardEndingReplaced) {
+	return CardEndingReplaced(decodePublicKey(d))
+}
+
+func (CardEndingReplaced) isCardEnding() {
+}
+
+func (v CardEndingExpired) encode(e *encoder) {
+	putUint[uint32](3, e)
+}
+
+func decodeCardEndingExpired(d *decoder) (v CardEndingExpired) {
+	return v
+}
+
+func (CardEndingExpired) isCardEnding() {
+}
+
+func decodeCardEnding(d *decoder) CardEnding {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	case 0:
+		return decodeCardEndingMoved(d)
+	case 1:
+		return decodeCardEndingCancelled(d)
+	case 2:
+		return decodeCardEndingReplaced(d)
+	case 3:
+		return decodeCardEndingExpired(d)
+	default:
+		d.fail(checkTag("CardEnding", tag))
+		return nil
+	}
+}
+
+func decodeCardEvent(d *decoder) CardEvent {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	default:
+		d.fail(checkTag("CardEvent", tag))
+		return nil
+	}
+}
+
+func (v CardInstructionIssue) encode(e *encoder) {
+	putUint[uint32](0, e)
+	put(e, "Card", v.Card, PublicKey.encode)
+	put(e, "From", v.From, AccountID.encode)
+	put(e, "Asset", v.Asset, putAsset)
+	put(e, "Amount", v.Amount, Amount.encode)
+	put(e, "Sale", v.Sale, putText(35))
+	put(e, "Till", v.Till, putOption(PublicKey.encode))
+}
+
+func decodeCardInstructionIssue(d *decoder) (v CardInstructionIssue) {
+	v.Card = decodePublicKey(d)
+	v.From = decodeAccountID(d)
+	v.Asset = getAsset(d)
+	v.Amount = decodeAmount(d)
+	v.Sale = getText(35)(d)
+	v.Till = getOption(decodePublicKey)(d)
+	return v
+}
+
+func (CardInstructionIssue) isCardInstruction() {
+}
+
+func (v CardInstructionPay) encode(e *encoder) {
+	putUint[uint32](1, e)
+	put(e, "Card", v.Card, PublicKey.encode)
+	put(e, "Code", v.Code, PublicKey.encode)
+	put(e, "By", v.By, AccountID.encode)
+	put(e, "Amount", v.Amount, Amount.encode)
+	put(e, "Spend", v.Spend, Amount.encode)
+	put(e, "Sale", v.Sale, putText(35))
+}
+
+func decodeCardInstructionPay(d *decoder) (v CardInstructionPay) {
+	v.Card = decodePublicKey(d)
+	v.Code = decodePublicKey(d)
+	v.By = decodeAccountID(d)
+	v.Amount = decodeAmount(d)
+	v.Spend = decodeAmount(d)
+	v.Sale = getText(35)(d)
+	return v
+}
+
+func (CardInstructionPay) isCardInstruction() {
+}
+
+func (v CardInstructionRefund) encode(e *encoder) {
+	putUint[uint32](2, e)
+	put(e, "Code", v.Code, PublicKey.encode)
+	put(e, "Amount", v.Amount, Amount.encode)
+	put(e, "Paid", v.Paid, Amount.encode)
+}
+
+func decodeCardInstructionRefund(d *decoder) (v CardInstructionRefund) {
+	v.Code = decodePublicKey(d)
+	v.Amount = decodeAmount(d)
+	v.Paid = decodeAmount(d)
+	return v
+}
+
+func (CardInstructionRefund) isCardInstruction() {
+}
+
+func (v CardInstructionCancel) encode(e *encoder) {
+	putUint[uint32](3, e)
+	put(e, "Card", v.Card, PublicKey.encode)
+	put(e, "Left", v.Left, Amount.encode)
+}
+
+func decodeCardInstructionCancel(d *decoder) (v CardInstructionCancel) {
+	v.Card = decodePublicKey(d)
+	v.Left = decodeAmount(d)
+	return v
+}
+
+func (CardInstructionCancel) isCardInstruction() {
+}
+
+func (v CardInstructionReissue) encode(e *encoder) {
+	putUint[uint32](4, e)
+	put(e, "Card", v.Card, PublicKey.encode)
+	put(e, "Left", v.Left, Amount.encode)
+	put(e, "Replacement", v.Replacement, PublicKey.encode)
+}
+
+func decodeCardInstructionReissue(d *decoder) (v CardInstructionReissue) {
+	v.Card = decodePublicKey(d)
+	v.Left = decodeAmount(d)
+	v.Replacement = decodePublicKey(d)
+	return v
+}
+
+func (CardInstructionReissue) isCardInstruction() {
+}
+
+func (v CardInstructionConvert) encode(e *encoder) {
+	putUint[uint32](5, e)
+	put(e, "Card", v.Card, PublicKey.encode)
+	put(e, "From", v.From, AccountID.encode)
+	put(e, "Asset", v.Asset, putAsset)
+	put(e, "Amount", v.Amount, Amount.encode)
+}
+
+func decodeCardInstructionConvert(d *decoder) (v CardInstructionConvert) {
+	v.Card = decodePublicKey(d)
+	v.From = decodeAccountID(d)
+	v.Asset = getAsset(d)
+	v.Amount = decodeAmount(d)
+	return v
+}
+
+func (CardInstructionConvert) isCardInstruction() {
+}
+
+func decodeCardInstruction(d *decoder) CardInstruction {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	case 0:
+		return decodeCardInstructionIssue(d)
+	case 1:
+		return decodeCardInstructionPay(d)
+	case 2:
+		return decodeCardInstructionRefund(d)
+	case 3:
+		return decodeCardInstructionCancel(d)
+	case 4:
+		return decodeCardInstructionReissue(d)
+	case 5:
+		return decodeCardInstructionConvert(d)
+	default:
+		d.fail(checkTag("CardInstruction", tag))
+		return nil
+	}
+}
+
+func (v CardKeyCard) encode(e *encoder) {
+	putUint[uint32](0, e)
+	PublicKey.encode(PublicKey(v), e)
+}
+
+func decodeCardKeyCard(d *decoder) (v CardKeyCard) {
+	return CardKeyCard(decodePublicKey(d))
+}
+
+func (CardKeyCard) isCardKey() {
+}
+
+func (v CardKeyListed) encode(e *encoder) {
+	putUint[uint32](1, e)
+	put(e, "Account", v.Account, AccountID.encode)
+	put(e, "Value", v.Value, putArray8)
+	put(e, "PublicKey", v.PublicKey, PublicKey.encode)
+}
+
+func decodeCardKeyListed(d *decoder) (v CardKeyListed) {
+	v.Account = decodeAccountID(d)
+	v.Value = getArray8(d)
+	v.PublicKey = decodePublicKey(d)
+	return v
+}
+
+func (CardKeyListed) isCardKey() {
+}
+
+func (v CardKeyPurchase) encode(e *encoder) {
+	putUint[uint32](2, e)
+	PublicKey.encode(PublicKey(v), e)
+}
+
+func decodeCardKeyPurchase(d *decoder) (v CardKeyPurchase) {
+	return CardKeyPurchase(decodePublicKey(d))
+}
+
+func (CardKeyPurchase) isCardKey() {
+}
+
+func decodeCardKey(d *decoder) CardKey {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	case 0:
+		return decodeCardKeyCard(d)
+	case 1:
+		return decodeCardKeyListed(d)
+	case 2:
+		return decodeCardKeyPurchase(d)
+	default:
+		d.fail(checkTag("CardKey", tag))
+		return nil
+	}
+}
+
+func (v CardPaper) encode(e *encoder) {
+	putByte(1, e)
+	put(e, "First", v.First, PublicKey.encode)
+	put(e, "From", v.From, AccountID.encode)
+	put(e, "Asset", v.Asset, putAsset)
+	put(e, "Amount", v.Amount, Amount.encode)
+	put(e, "Left", v.Left, Amount.encode)
+	put(e, "Created", v.Created, Timestamp.encode)
+	put(e, "Until", v.Until, Timestamp.encode)
+	put(e, "Note", v.Note, putText(140))
+	put(e, "Till", v.Till, putOption(PublicKey.encode))
+	put(e, "Ended", v.Ended, putOption(putPair(Timestamp.encode, putVariant[CardEnding])))
+}
+
+func decodeCardPaper(d *decoder) (v CardPaper) {
+	d.version(1)
+	v.First = decodePublicKey(d)
+	v.From = decodeAccountID(d)
+	v.Asset = getAsset(d)
+	v.Amount = decodeAmount(d)
+	v.Left = decodeAmount(d)
+	v.Created = decodeTimestamp(d)
+	v.Until = decodeTimestamp(d)
+	v.Note = getText(140)(d)
+	v.Till = getOption(decodePublicKey)(d)
+	v.Ended = getOption(getPair(decodeTimestamp, decodeCardEnding))(d)
+	return v
+}
+
+func (v CardRefusalUnknown) encode(e *encoder) {
+	putUint[uint32](0, e)
+}
+
+func decodeCardRefusalUnknown(d *decoder) (v CardRefusalUnknown) {
+	return v
+}
+
+func (CardRefusalUnknown) isCardRefusal() {
+}
+
+func (v CardRefusalUnsuitable) encode(e *encoder) {
+	putUint[uint32](1, e)
+}
+
+func decodeCardRefusalUnsuitable(d *decoder) (v CardRefusalUnsuitable) {
+	return v
+}
+
+func (CardRefusalUnsuitable) isCardRefusal() {
+}
+
+func (v CardRefusalEnded) encode(e *encoder) {
+	putUint[uint32](2, e)
+}
+
+func decodeCardRefusalEnded(d *decoder) (v CardRefusalEnded) {
+	return v
+}
+
+func (CardRefusalEnded) isCardRefusal() {
+}
+
+func (v CardRefusalShort) encode(e *encoder) {
+	putUint[uint32](3, e)
+	Amount.encode(Amount(v), e)
+}
+
+func decodeCardRefusalShort(d *decoder) (v CardRefusalShort) {
+	return CardRefusalShort(decodeAmount(d))
+}
+
+func (CardRefusalShort) isCardRefusal() {
+}
+
+func (v CardRefusalChanged) encode(e *encoder) {
+	putUint[uint32](4, e)
+	Amount.encode(Amount(v), e)
+}
+
+func decodeCardRefusalChanged(d *decoder) (v CardRefusalChanged) {
+	return CardRefusalChanged(decodeAmount(d))
+}
+
+func (CardRefusalChanged) isCardRefusal() {
+}
+
+func (v CardRefusalRefundExceeded) encode(e *encoder) {
+	putUint[uint32](5, e)
+	Amount.encode(Amount(v), e)
+}
+
+func decodeCardRefusalRefundExceeded(d *decoder) (v CardRefusalRefundExceeded) {
+	return CardRefusalRefundExceeded(decodeAmount(d))
+}
+
+func (CardRefusalRefundExceeded) isCardRefusal() {
+}
+
+func decodeCardRefusal(d *decoder) CardRefusal {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	case 0:
+		return decodeCardRefusalUnknown(d)
+	case 1:
+		return decodeCardRefusalUnsuitable(d)
+	case 2:
+		return decodeCardRefusalEnded(d)
+	case 3:
+		return decodeCardRefusalShort(d)
+	case 4:
+		return decodeCardRefusalChanged(d)
+	case 5:
+		return decodeCardRefusalRefundExceeded(d)
+	default:
+		d.fail(checkTag("CardRefusal", tag))
+		return nil
+	}
+}
+
+func (v CardStateCard) encode(e *encoder) {
+	putUint[uint32](0, e)
+	CardPaper.encode(CardPaper(v), e)
+}
+
+func decodeCardStateCard(d *decoder) (v CardStateCard) {
+	return CardStateCard(decodeCardPaper(d))
+}
+
+func (CardStateCard) isCardState() {
+}
+
+func (v CardStateListed) encode(e *encoder) {
+	putUint[uint32](1, e)
+}
+
+func decodeCardStateListed(d *decoder) (v CardStateListed) {
+	return v
+}
+
+func (CardStateListed) isCardState() {
+}
+
+func (v CardStatePurchase) encode(e *encoder) {
+	putUint[uint32](2, e)
+	put(e, "First", v.First, PublicKey.encode)
+	put(e, "Until", v.Until, Timestamp.encode)
+}
+
+func decodeCardStatePurchase(d *decoder) (v CardStatePurchase) {
+	v.First = decodePublicKey(d)
+	v.Until = decodeTimestamp(d)
+	return v
+}
+
+func (CardStatePurchase) isCardState() {
+}
+
+func decodeCardState(d *decoder) CardState {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	case 0:
+		return decodeCardStateCard(d)
+	case 1:
+		return decodeCardStateListed(d)
+	case 2:
+		return decodeCardStatePurchase(d)
+	default:
+		d.fail(checkTag("CardState", tag))
+		return nil
+	}
+}
+
 func (v ChainID) encode(e *encoder) {
 	Digest.encode(Digest(v), e)
 }
@@ -2376,6 +2811,161 @@ func decodeChange(d *decoder) Change {
 		d.fail(checkTag("Change", tag))
 		return nil
 	}
+}
+
+func (v CheckoutCompletion) encode(e *encoder) {
+	put(e, "By", v.By, AccountID.encode)
+	put(e, "At", v.At, Timestamp.encode)
+	put(e, "Instruction", v.Instruction, PaymentID.encode)
+}
+
+func decodeCheckoutCompletion(d *decoder) (v CheckoutCompletion) {
+	v.By = decodeAccountID(d)
+	v.At = decodeTimestamp(d)
+	v.Instruction = decodePaymentID(d)
+	return v
+}
+
+func decodeCheckoutEvent(d *decoder) CheckoutEvent {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	default:
+		d.fail(checkTag("CheckoutEvent", tag))
+		return nil
+	}
+}
+
+func (v CheckoutInstructionOffer) encode(e *encoder) {
+	putUint[uint32](0, e)
+	put(e, "Payee", v.Payee, AccountID.encode)
+	put(e, "Kind", v.Kind, putVariant[CheckoutKind])
+	put(e, "ReturnUrl", v.ReturnUrl, putText(140))
+}
+
+func decodeCheckoutInstructionOffer(d *decoder) (v CheckoutInstructionOffer) {
+	v.Payee = decodeAccountID(d)
+	v.Kind = decodeCheckoutKind(d)
+	v.ReturnUrl = getText(140)(d)
+	return v
+}
+
+func (CheckoutInstructionOffer) isCheckoutInstruction() {
+}
+
+func (v CheckoutInstructionAccept) encode(e *encoder) {
+	putUint[uint32](1, e)
+	put(e, "Request", v.Request, PaymentID.encode)
+	put(e, "By", v.By, AccountID.encode)
+}
+
+func decodeCheckoutInstructionAccept(d *decoder) (v CheckoutInstructionAccept) {
+	v.Request = decodePaymentID(d)
+	v.By = decodeAccountID(d)
+	return v
+}
+
+func (CheckoutInstructionAccept) isCheckoutInstruction() {
+}
+
+func decodeCheckoutInstruction(d *decoder) CheckoutInstruction {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	case 0:
+		return decodeCheckoutInstructionOffer(d)
+	case 1:
+		return decodeCheckoutInstructionAccept(d)
+	default:
+		d.fail(checkTag("CheckoutInstruction", tag))
+		return nil
+	}
+}
+
+func (v CheckoutKey) encode(e *encoder) {
+	PaymentID.encode(PaymentID(v), e)
+}
+
+func decodeCheckoutKey(d *decoder) (v CheckoutKey) {
+	return CheckoutKey(decodePaymentID(d))
+}
+
+func (v CheckoutKindPayment) encode(e *encoder) {
+	putUint[uint32](0, e)
+}
+
+func decodeCheckoutKindPayment(d *decoder) (v CheckoutKindPayment) {
+	return v
+}
+
+func (CheckoutKindPayment) isCheckoutKind() {
+}
+
+func (v CheckoutKindHold) encode(e *encoder) {
+	putUint[uint32](1, e)
+	put(e, "Lasts", v.Lasts, putUint[uint64])
+}
+
+func decodeCheckoutKindHold(d *decoder) (v CheckoutKindHold) {
+	v.Lasts = getUint[uint64](d)
+	return v
+}
+
+func (CheckoutKindHold) isCheckoutKind() {
+}
+
+func (v CheckoutKindMandate) encode(e *encoder) {
+	putUint[uint32](2, e)
+	put(e, "Period", v.Period, Period.encode)
+}
+
+func decodeCheckoutKindMandate(d *decoder) (v CheckoutKindMandate) {
+	v.Period = decodePeriod(d)
+	return v
+}
+
+func (CheckoutKindMandate) isCheckoutKind() {
+}
+
+func decodeCheckoutKind(d *decoder) CheckoutKind {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	case 0:
+		return decodeCheckoutKindPayment(d)
+	case 1:
+		return decodeCheckoutKindHold(d)
+	case 2:
+		return decodeCheckoutKindMandate(d)
+	default:
+		d.fail(checkTag("CheckoutKind", tag))
+		return nil
+	}
+}
+
+func (v CheckoutRefusal) encode(e *encoder) {
+	e.fail(checkTag("CheckoutRefusal", v, 0, 1, 2))
+	putUint(v, e)
+}
+
+func decodeCheckoutRefusal(d *decoder) (v CheckoutRefusal) {
+	v = getUint[CheckoutRefusal](d)
+	d.fail(checkTag("CheckoutRefusal", v, 0, 1, 2))
+	return v
+}
+
+func (v CheckoutState) encode(e *encoder) {
+	putByte(1, e)
+	put(e, "Kind", v.Kind, putVariant[CheckoutKind])
+	put(e, "ReturnUrl", v.ReturnUrl, putText(140))
+	put(e, "Until", v.Until, Timestamp.encode)
+	put(e, "Completion", v.Completion, putOption(CheckoutCompletion.encode))
+}
+
+func decodeCheckoutState(d *decoder) (v CheckoutState) {
+	d.version(1)
+	v.Kind = decodeCheckoutKind(d)
+	v.ReturnUrl = getText(140)(d)
+	v.Until = decodeTimestamp(d)
+	v.Completion = getOption(decodeCheckoutCompletion)(d)
+	return v
 }
 
 func (v Claimed) encode(e *encoder) {
@@ -4615,6 +5205,32 @@ func decodeEventKindRights(d *decoder) (v EventKindRights) {
 func (EventKindRights) isEventKind() {
 }
 
+func (v EventKindCheckout) encode(e *encoder) {
+	putUint[uint32](27, e)
+	put(e, "Value", v.Value, putVariant[CheckoutEvent])
+}
+
+func decodeEventKindCheckout(d *decoder) (v EventKindCheckout) {
+	v.Value = decodeCheckoutEvent(d)
+	return v
+}
+
+func (EventKindCheckout) isEventKind() {
+}
+
+func (v EventKindCard) encode(e *encoder) {
+	putUint[uint32](28, e)
+	put(e, "Value", v.Value, putVariant[CardEvent])
+}
+
+func decodeEventKindCard(d *decoder) (v EventKindCard) {
+	v.Value = decodeCardEvent(d)
+	return v
+}
+
+func (EventKindCard) isEventKind() {
+}
+
 func decodeEventKind(d *decoder) EventKind {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -4672,6 +5288,10 @@ func decodeEventKind(d *decoder) EventKind {
 		return decodeEventKindInterbank(d)
 	case 26:
 		return decodeEventKindRights(d)
+	case 27:
+		return decodeEventKindCheckout(d)
+	case 28:
+		return decodeEventKindCard(d)
 	default:
 		d.fail(checkTag("EventKind", tag))
 		return nil
@@ -7455,6 +8075,32 @@ func decodeInstructionRights(d *decoder) (v InstructionRights) {
 func (InstructionRights) isInstruction() {
 }
 
+func (v InstructionCheckout) encode(e *encoder) {
+	putUint[uint32](70, e)
+	put(e, "Value", v.Value, putVariant[CheckoutInstruction])
+}
+
+func decodeInstructionCheckout(d *decoder) (v InstructionCheckout) {
+	v.Value = decodeCheckoutInstruction(d)
+	return v
+}
+
+func (InstructionCheckout) isInstruction() {
+}
+
+func (v InstructionCard) encode(e *encoder) {
+	putUint[uint32](71, e)
+	put(e, "Value", v.Value, putVariant[CardInstruction])
+}
+
+func decodeInstructionCard(d *decoder) (v InstructionCard) {
+	v.Value = decodeCardInstruction(d)
+	return v
+}
+
+func (InstructionCard) isInstruction() {
+}
+
 func decodeInstruction(d *decoder) Instruction {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -7598,6 +8244,10 @@ func decodeInstruction(d *decoder) Instruction {
 		return decodeInstructionInterbank(d)
 	case 69:
 		return decodeInstructionRights(d)
+	case 70:
+		return decodeInstructionCheckout(d)
+	case 71:
+		return decodeInstructionCard(d)
 	default:
 		d.fail(checkTag("Instruction", tag))
 		return nil
@@ -14430,6 +15080,31 @@ func decodeRefusalReasonRights(d *decoder) (v RefusalReasonRights) {
 func (RefusalReasonRights) isRefusalReason() {
 }
 
+func (v RefusalReasonCheckout) encode(e *encoder) {
+	putUint[uint32](131, e)
+	CheckoutRefusal.encode(CheckoutRefusal(v), e)
+}
+
+func decodeRefusalReasonCheckout(d *decoder) (v RefusalReasonCheckout) {
+	return RefusalReasonCheckout(decodeCheckoutRefusal(d))
+}
+
+func (RefusalReasonCheckout) isRefusalReason() {
+}
+
+func (v RefusalReasonCard) encode(e *encoder) {
+	putUint[uint32](132, e)
+	put(e, "Value", v.Value, putVariant[CardRefusal])
+}
+
+func decodeRefusalReasonCard(d *decoder) (v RefusalReasonCard) {
+	v.Value = decodeCardRefusal(d)
+	return v
+}
+
+func (RefusalReasonCard) isRefusalReason() {
+}
+
 func decodeRefusalReason(d *decoder) RefusalReason {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -14695,6 +15370,10 @@ func decodeRefusalReason(d *decoder) RefusalReason {
 		return decodeRefusalReasonInterbank(d)
 	case 130:
 		return decodeRefusalReasonRights(d)
+	case 131:
+		return decodeRefusalReasonCheckout(d)
+	case 132:
+		return decodeRefusalReasonCard(d)
 	default:
 		d.fail(checkTag("RefusalReason", tag))
 		return nil
@@ -14888,13 +15567,13 @@ func decodeRestrictedKeyLimit(d *decoder) (v RestrictedKeyLimit) {
 }
 
 func (v RestrictedKeyPermission) encode(e *encoder) {
-	e.fail(checkTag("RestrictedKeyPermission", v, 0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17))
+	e.fail(checkTag("RestrictedKeyPermission", v, 0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19))
 	putUint(v, e)
 }
 
 func decodeRestrictedKeyPermission(d *decoder) (v RestrictedKeyPermission) {
 	v = getUint[RestrictedKeyPermission](d)
-	d.fail(checkTag("RestrictedKeyPermission", v, 0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17))
+	d.fail(checkTag("RestrictedKeyPermission", v, 0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19))
 	return v
 }
 
@@ -18072,6 +18751,31 @@ func decodeStateKeyRights(d *decoder) (v StateKeyRights) {
 func (StateKeyRights) isStateKey() {
 }
 
+func (v StateKeyCheckout) encode(e *encoder) {
+	putUint[uint32](56, e)
+	CheckoutKey.encode(CheckoutKey(v), e)
+}
+
+func decodeStateKeyCheckout(d *decoder) (v StateKeyCheckout) {
+	return StateKeyCheckout(decodeCheckoutKey(d))
+}
+
+func (StateKeyCheckout) isStateKey() {
+}
+
+func (v StateKeyCard) encode(e *encoder) {
+	putUint[uint32](57, e)
+	put(e, "Value", v.Value, putVariant[CardKey])
+}
+
+func decodeStateKeyCard(d *decoder) (v StateKeyCard) {
+	v.Value = decodeCardKey(d)
+	return v
+}
+
+func (StateKeyCard) isStateKey() {
+}
+
 func decodeStateKey(d *decoder) StateKey {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -18187,6 +18891,10 @@ func decodeStateKey(d *decoder) StateKey {
 		return decodeStateKeyInterbank(d)
 	case 55:
 		return decodeStateKeyRights(d)
+	case 56:
+		return decodeStateKeyCheckout(d)
+	case 57:
+		return decodeStateKeyCard(d)
 	default:
 		d.fail(checkTag("StateKey", tag))
 		return nil
@@ -18894,6 +19602,31 @@ func decodeStateValueRights(d *decoder) (v StateValueRights) {
 func (StateValueRights) isStateValue() {
 }
 
+func (v StateValueCheckout) encode(e *encoder) {
+	putUint[uint32](56, e)
+	CheckoutState.encode(CheckoutState(v), e)
+}
+
+func decodeStateValueCheckout(d *decoder) (v StateValueCheckout) {
+	return StateValueCheckout(decodeCheckoutState(d))
+}
+
+func (StateValueCheckout) isStateValue() {
+}
+
+func (v StateValueCard) encode(e *encoder) {
+	putUint[uint32](57, e)
+	put(e, "Value", v.Value, putVariant[CardState])
+}
+
+func decodeStateValueCard(d *decoder) (v StateValueCard) {
+	v.Value = decodeCardState(d)
+	return v
+}
+
+func (StateValueCard) isStateValue() {
+}
+
 func decodeStateValue(d *decoder) StateValue {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -19009,6 +19742,10 @@ func decodeStateValue(d *decoder) StateValue {
 		return decodeStateValueInterbank(d)
 	case 55:
 		return decodeStateValueRights(d)
+	case 56:
+		return decodeStateValueCheckout(d)
+	case 57:
+		return decodeStateValueCard(d)
 	default:
 		d.fail(checkTag("StateValue", tag))
 		return nil
@@ -19460,6 +20197,15 @@ func decodeWorth(d *decoder) Worth {
 	}
 }
 
+func putArray8(v [8]byte, e *encoder) {
+	e.write(v[:])
+}
+
+func getArray8(d *decoder) (v [8]byte) {
+	copy(v[:], d.take(8))
+	return v
+}
+
 func putArray16(v [16]byte, e *encoder) {
 	e.write(v[:])
 }
@@ -19611,12 +20357,40 @@ func decodeInto(d *decoder, target any) {
 		*target = decodeCampaignState(d)
 	case *Candidate:
 		*target = decodeCandidate(d)
+	case *CardEnding:
+		*target = decodeCardEnding(d)
+	case *CardEvent:
+		*target = decodeCardEvent(d)
+	case *CardInstruction:
+		*target = decodeCardInstruction(d)
+	case *CardKey:
+		*target = decodeCardKey(d)
+	case *CardPaper:
+		*target = decodeCardPaper(d)
+	case *CardRefusal:
+		*target = decodeCardRefusal(d)
+	case *CardState:
+		*target = decodeCardState(d)
 	case *ChainID:
 		*target = decodeChainID(d)
 	case *ChainState:
 		*target = decodeChainState(d)
 	case *Change:
 		*target = decodeChange(d)
+	case *CheckoutCompletion:
+		*target = decodeCheckoutCompletion(d)
+	case *CheckoutEvent:
+		*target = decodeCheckoutEvent(d)
+	case *CheckoutInstruction:
+		*target = decodeCheckoutInstruction(d)
+	case *CheckoutKey:
+		*target = decodeCheckoutKey(d)
+	case *CheckoutKind:
+		*target = decodeCheckoutKind(d)
+	case *CheckoutRefusal:
+		*target = decodeCheckoutRefusal(d)
+	case *CheckoutState:
+		*target = decodeCheckoutState(d)
 	case *Claimed:
 		*target = decodeClaimed(d)
 	case *Contract:

@@ -1123,6 +1123,179 @@ type Candidate struct {
 	Reveal RevealAnchor
 }
 
+// CardEnding: What became of a card's balance. It is one of [CardEndingMoved], [CardEndingCancelled],
+// [CardEndingReplaced], [CardEndingExpired].
+type CardEnding interface {
+	Value
+	isCardEnding()
+}
+
+// CardEndingMoved: Its holder moved it to this account, which also gets later refunds.
+type CardEndingMoved AccountID
+
+// CardEndingCancelled: The shop took it back.
+type CardEndingCancelled struct{}
+
+// CardEndingReplaced: It went to this card. The first card always names the newest replacement.
+type CardEndingReplaced PublicKey
+
+// CardEndingExpired: It returned to the shop after the expiry.
+type CardEndingExpired struct{}
+
+// CardEvent: There are none. It has no values.
+type CardEvent interface {
+	Value
+	isCardEvent()
+}
+
+// CardInstruction: An instruction. A card is also claimed, and returned after its expiry, by the instructions of
+// gifts. It is one of [CardInstructionIssue], [CardInstructionPay], [CardInstructionRefund],
+// [CardInstructionCancel], [CardInstructionReissue], [CardInstructionConvert].
+type CardInstruction interface {
+	Value
+	isCardInstruction()
+}
+
+// CardInstructionIssue: A voucher's fund puts units on a new card. A restricted key that signs must name itself as
+// `till`.
+type CardInstructionIssue struct {
+	Card   PublicKey
+	From   AccountID
+	Asset  Asset
+	Amount Amount
+	Sale   string
+	Till   *PublicKey
+}
+
+// CardInstructionPay: A merchant redeems exactly `amount` of a card, for a purchase of `spend`. The new `code`
+// names the redemption.
+type CardInstructionPay struct {
+	Card   PublicKey
+	Code   PublicKey
+	By     AccountID
+	Amount Amount
+	Spend  Amount
+	Sale   string
+}
+
+// CardInstructionRefund: The merchant gives back a part of a stored balance's redemption, of which `paid` is not
+// yet refunded.
+type CardInstructionRefund struct {
+	Code   PublicKey
+	Amount Amount
+	Paid   Amount
+}
+
+// CardInstructionCancel: The shop takes back a card's balance, which must be `left`.
+type CardInstructionCancel struct {
+	Card PublicKey
+	Left Amount
+}
+
+// CardInstructionReissue: The shop moves a card's balance, which must be `left`, to a new key.
+type CardInstructionReissue struct {
+	Card        PublicKey
+	Left        Amount
+	Replacement PublicKey
+}
+
+// CardInstructionConvert: The holder of a link turns its gift, which the other fields restate, into a card with
+// the same key.
+type CardInstructionConvert struct {
+	Card   PublicKey
+	From   AccountID
+	Asset  Asset
+	Amount Amount
+}
+
+// CardKey: A state key. It is one of [CardKeyCard], [CardKeyListed], [CardKeyPurchase].
+type CardKey interface {
+	Value
+	isCardKey()
+}
+
+// CardKeyCard: A card.
+type CardKeyCard PublicKey
+
+// CardKeyListed: A card in its shop's list. The bytes are its creation time, inverted and big-endian, so that the
+// newest is first.
+type CardKeyListed struct {
+	Account   AccountID
+	Value     [8]byte
+	PublicKey PublicKey
+}
+
+// CardKeyPurchase: The card that paid the redemption with this code.
+type CardKeyPurchase PublicKey
+
+// CardPaper: A printed card. Internal to Syndic's crates.
+type CardPaper struct {
+	// The key with which it was sold: its own, unless it is a replacement.
+	First PublicKey
+	// The shop, whose holding keeps the balance reserved.
+	From AccountID
+	// The voucher.
+	Asset Asset
+	// The value with which it was sold.
+	Amount Amount
+	// Its balance; once it has ended, the balance at that time.
+	Left Amount
+	// When it was made.
+	Created Timestamp
+	// When the voucher expires (exclusive).
+	Until Timestamp
+	// The sale number, or the note of the gift from which it was converted.
+	Note string
+	// The restricted key that sold it.
+	Till *PublicKey
+	// When and how it ended.
+	Ended *Pair[Timestamp, CardEnding]
+}
+
+// CardRefusal: Why an instruction is refused. It is one of [CardRefusalUnknown], [CardRefusalUnsuitable],
+// [CardRefusalEnded], [CardRefusalShort], [CardRefusalChanged], [CardRefusalRefundExceeded].
+type CardRefusal interface {
+	Value
+	isCardRefusal()
+}
+
+// CardRefusalUnknown: No card has the key.
+type CardRefusalUnknown struct{}
+
+// CardRefusalUnsuitable: The voucher, its sender or the gift does not suit a card.
+type CardRefusalUnsuitable struct{}
+
+// CardRefusalEnded: The card has ended or expired.
+type CardRefusalEnded struct{}
+
+// CardRefusalShort: The card has only this balance.
+type CardRefusalShort Amount
+
+// CardRefusalChanged: The amount that the instruction restates is now this one.
+type CardRefusalChanged Amount
+
+// CardRefusalRefundExceeded: Only this much of the redemption is not yet refunded.
+type CardRefusalRefundExceeded Amount
+
+// CardState: A state entry, of the key with the same name. It is one of [CardStateCard], [CardStateListed],
+// [CardStatePurchase].
+type CardState interface {
+	Value
+	isCardState()
+}
+
+// CardStateCard: The card.
+type CardStateCard CardPaper
+
+// CardStateListed: It has no content.
+type CardStateListed struct{}
+
+// CardStatePurchase: The card's first key, and the deadline of the redemption code.
+type CardStatePurchase struct {
+	First PublicKey
+	Until Timestamp
+}
+
 // ChainID: The hash of the canonical genesis.
 type ChainID Digest
 
@@ -1169,6 +1342,97 @@ type ChangeCredit Amount
 
 // ChangeDebit: Taken from the place.
 type ChangeDebit Amount
+
+// CheckoutCompletion: How a checkout was completed. Internal to Syndic's crates.
+type CheckoutCompletion struct {
+	// The payer.
+	By AccountID
+	// The time of the block.
+	At Timestamp
+	// The instruction that paid or accepted it.
+	Instruction PaymentID
+}
+
+// CheckoutEvent: There are none. It has no values.
+type CheckoutEvent interface {
+	Value
+	isCheckoutEvent()
+}
+
+// CheckoutInstruction: An instruction. It is one of [CheckoutInstructionOffer], [CheckoutInstructionAccept].
+type CheckoutInstruction interface {
+	Value
+	isCheckoutInstruction()
+}
+
+// CheckoutInstructionOffer: Makes a checkout of the request that the previous instruction creates.
+type CheckoutInstructionOffer struct {
+	// The request's payee; its keys sign.
+	Payee AccountID
+	// What it asks for.
+	Kind CheckoutKind
+	// Where the customer goes afterwards.
+	ReturnUrl string
+}
+
+// CheckoutInstructionAccept: Completes a checkout with the hold or the mandate that the previous instruction
+// makes.
+type CheckoutInstructionAccept struct {
+	// The checkout's request.
+	Request PaymentID
+	// The payer; its keys sign.
+	By AccountID
+}
+
+// CheckoutKey: The state key of a checkout: the id of its request.
+type CheckoutKey PaymentID
+
+// CheckoutKind: What a checkout asks for. It is one of [CheckoutKindPayment], [CheckoutKindHold],
+// [CheckoutKindMandate].
+type CheckoutKind interface {
+	Value
+	isCheckoutKind()
+}
+
+// CheckoutKindPayment: A payment of the request's amount.
+type CheckoutKindPayment struct{}
+
+// CheckoutKindHold: A hold of that amount.
+type CheckoutKindHold struct {
+	// For how many milliseconds after the request's deadline it can be captured.
+	Lasts uint64
+}
+
+// CheckoutKindMandate: A refundable mandate for at most that amount in each period.
+type CheckoutKindMandate struct {
+	// Periods count from the creation of the request.
+	Period Period
+}
+
+// CheckoutRefusal: Why an instruction is refused.
+type CheckoutRefusal uint32
+
+// The values of CheckoutRefusal.
+const (
+	// The previous instruction creates no request that fits.
+	CheckoutRefusalMalformed CheckoutRefusal = 0
+	// The return address is not allowed.
+	CheckoutRefusalReturnUrlInvalid CheckoutRefusal = 1
+	// The payer gives something other than what the checkout asks for.
+	CheckoutRefusalTermsDiffer CheckoutRefusal = 2
+)
+
+// CheckoutState: A checkout, which is kept as long as its request. Internal to Syndic's crates.
+type CheckoutState struct {
+	// What it asks for.
+	Kind CheckoutKind
+	// Where the customer goes afterwards.
+	ReturnUrl string
+	// The request's deadline.
+	Until Timestamp
+	// Set once it is paid or accepted.
+	Completion *CheckoutCompletion
+}
 
 // Claimed: One share of a gift that was claimed.
 type Claimed struct {
@@ -2055,7 +2319,7 @@ type Event struct {
 // [EventKindSettlement], [EventKindFX], [EventKindPolicy], [EventKindDistribution], [EventKindKYC],
 // [EventKindSealed], [EventKindContract], [EventKindCampaign], [EventKindAuthority], [EventKindEntitlement],
 // [EventKindFirmQuote], [EventKindApprovals], [EventKindPaymentOrder], [EventKindStandby], [EventKindInterbank],
-// [EventKindRights].
+// [EventKindRights], [EventKindCheckout], [EventKindCard].
 type EventKind interface {
 	Value
 	isEventKind()
@@ -2184,6 +2448,16 @@ type EventKindInterbank struct {
 // EventKindRights: Of `rights`.
 type EventKindRights struct {
 	Value RightsEvent
+}
+
+// EventKindCheckout: Of `checkout`.
+type EventKindCheckout struct {
+	Value CheckoutEvent
+}
+
+// EventKindCard: Of `card`.
+type EventKindCard struct {
+	Value CardEvent
 }
 
 // Failure: Why a payment failed in a transaction that was applied all the same: a line of a payout, or a date of a
@@ -3100,7 +3374,8 @@ const (
 // [InstructionAgreement], [InstructionSettlement], [InstructionFX], [InstructionPolicy],
 // [InstructionDistribution], [InstructionKYC], [InstructionSealed], [InstructionContract], [InstructionCampaign],
 // [InstructionAuthority], [InstructionEntitlement], [InstructionFirmQuote], [InstructionApprovals],
-// [InstructionPaymentOrder], [InstructionStandby], [InstructionInterbank], [InstructionRights].
+// [InstructionPaymentOrder], [InstructionStandby], [InstructionInterbank], [InstructionRights],
+// [InstructionCheckout], [InstructionCard].
 type Instruction interface {
 	Value
 	isInstruction()
@@ -3593,6 +3868,16 @@ type InstructionInterbank struct {
 // InstructionRights: An instruction of `rights`.
 type InstructionRights struct {
 	Value RightsInstruction
+}
+
+// InstructionCheckout: An instruction of `checkout`.
+type InstructionCheckout struct {
+	Value CheckoutInstruction
+}
+
+// InstructionCard: An instruction of `card`.
+type InstructionCard struct {
+	Value CardInstruction
 }
 
 // InterbankBundle: An open bundle.
@@ -6129,7 +6414,8 @@ type Refusal struct {
 // [RefusalReasonSettlement], [RefusalReasonFX], [RefusalReasonPolicy], [RefusalReasonDistribution],
 // [RefusalReasonKYC], [RefusalReasonSealed], [RefusalReasonContract], [RefusalReasonCampaign],
 // [RefusalReasonAuthority], [RefusalReasonEntitlement], [RefusalReasonFirmQuote], [RefusalReasonApprovals],
-// [RefusalReasonPaymentOrder], [RefusalReasonStandby], [RefusalReasonInterbank], [RefusalReasonRights].
+// [RefusalReasonPaymentOrder], [RefusalReasonStandby], [RefusalReasonInterbank], [RefusalReasonRights],
+// [RefusalReasonCheckout], [RefusalReasonCard].
 type RefusalReason interface {
 	Value
 	isRefusalReason()
@@ -6789,6 +7075,14 @@ type RefusalReasonRights struct {
 	Value RightsRefusal
 }
 
+// RefusalReasonCheckout: Of `checkout`.
+type RefusalReasonCheckout CheckoutRefusal
+
+// RefusalReasonCard: Of `card`.
+type RefusalReasonCard struct {
+	Value CardRefusal
+}
+
 // RequestState: A request as the ledger keeps it.
 type RequestState struct {
 	// What is asked for.
@@ -6932,6 +7226,10 @@ const (
 	RestrictedKeyPermissionOfficer RestrictedKeyPermission = 16
 	// Beside `Officer`: the requests that the key approves count against its daily limits. From protocol 5.
 	RestrictedKeyPermissionCapped RestrictedKeyPermission = 17
+	// Announcing and collecting direct debits, and surrendering mandates. From protocol 5.
+	RestrictedKeyPermissionCollect RestrictedKeyPermission = 18
+	// Opening payouts that pay line by line, and end within two hours. From protocol 5.
+	RestrictedKeyPermissionPayout RestrictedKeyPermission = 19
 )
 
 // RestrictedKeyRefusal: Why a restricted key can't be used, granted or revoked. It is one of
@@ -8039,7 +8337,8 @@ type StandingOrderTerms struct {
 // [StateKeyPaymentReturn], [StateKeyMandate], [StateKeyStandingOrder], [StateKeyAttestation], [StateKeyAgreement],
 // [StateKeySettlement], [StateKeyFX], [StateKeyPolicy], [StateKeyDistribution], [StateKeyKYC], [StateKeySealed],
 // [StateKeyContract], [StateKeyCampaign], [StateKeyAuthority], [StateKeyEntitlement], [StateKeyFirmQuote],
-// [StateKeyApprovals], [StateKeyPaymentOrder], [StateKeyStandby], [StateKeyInterbank], [StateKeyRights].
+// [StateKeyApprovals], [StateKeyPaymentOrder], [StateKeyStandby], [StateKeyInterbank], [StateKeyRights],
+// [StateKeyCheckout], [StateKeyCard].
 type StateKey interface {
 	Value
 	isStateKey()
@@ -8280,6 +8579,14 @@ type StateKeyRights struct {
 	Value RightsKey
 }
 
+// StateKeyCheckout: Of `checkout`.
+type StateKeyCheckout CheckoutKey
+
+// StateKeyCard: Of `card`.
+type StateKeyCard struct {
+	Value CardKey
+}
+
 // StateProof: What the state says about one key, and the way to the state root.
 type StateProof struct {
 	// The key.
@@ -8305,7 +8612,7 @@ type StateProof struct {
 // [StateValueFX], [StateValuePolicy], [StateValueDistribution], [StateValueKYC], [StateValueSealed],
 // [StateValueContract], [StateValueCampaign], [StateValueAuthority], [StateValueEntitlement],
 // [StateValueFirmQuote], [StateValueApprovals], [StateValuePaymentOrder], [StateValueStandby],
-// [StateValueInterbank], [StateValueRights].
+// [StateValueInterbank], [StateValueRights], [StateValueCheckout], [StateValueCard].
 type StateValue interface {
 	Value
 	isStateValue()
@@ -8505,6 +8812,14 @@ type StateValueInterbank struct {
 // StateValueRights: Of `rights`.
 type StateValueRights struct {
 	Value RightsState
+}
+
+// StateValueCheckout: Of `checkout`.
+type StateValueCheckout CheckoutState
+
+// StateValueCard: Of `card`.
+type StateValueCard struct {
+	Value CardState
 }
 
 // Statement: What a proof is about. It is one of [StatementState], [StatementReceipt], [StatementLine].

@@ -17,6 +17,7 @@ from syndic.wire import (
     AUCTION,
     CANDIDATE,
     CHAIN_ID,
+    CHECKOUT_KIND,
     CONTRACT_DEPOSIT,
     CONTRACT_TERMS,
     DIGEST,
@@ -77,6 +78,7 @@ from syndic.wire import (
     Auction,
     Candidate,
     ChainId,
+    CheckoutKind,
     ContractDeposit,
     ContractTerms,
     Digest,
@@ -1512,6 +1514,217 @@ class CampaignState:
 CAMPAIGN_STATE: codec.Codec[CampaignState] = codec.Struct(CampaignState, version=codec.Version(1), since=TIMESTAMP)
 
 
+@dataclass(frozen=True)
+class CardEndingMoved:
+    """Its holder moved it to this account, which also gets later refunds."""
+
+    value: AccountId
+
+
+@dataclass(frozen=True)
+class CardEndingCancelled:
+    """The shop took it back."""
+
+
+@dataclass(frozen=True)
+class CardEndingReplaced:
+    """It went to this card. The first card always names the newest replacement."""
+
+    value: PublicKey
+
+
+@dataclass(frozen=True)
+class CardEndingExpired:
+    """It returned to the shop after the expiry."""
+
+
+#: What became of a card's balance.
+CardEnding: TypeAlias = CardEndingMoved | CardEndingCancelled | CardEndingReplaced | CardEndingExpired
+CARD_ENDING: codec.Codec[CardEnding] = codec.Union(
+    "CardEnding",
+    {
+        0: codec.Struct(CardEndingMoved, value=ACCOUNT_ID),
+        1: codec.Struct(CardEndingCancelled),
+        2: codec.Struct(CardEndingReplaced, value=PUBLIC_KEY),
+        3: codec.Struct(CardEndingExpired),
+    },
+)
+
+
+#: There are none.
+CardEvent: TypeAlias = NoReturn
+CARD_EVENT: codec.Codec[CardEvent] = codec.Union("CardEvent", {})
+
+
+@dataclass(frozen=True)
+class CardKeyCard:
+    """A card."""
+
+    value: PublicKey
+
+
+@dataclass(frozen=True, kw_only=True)
+class CardKeyListed:
+    """A card in its shop's list. The bytes are its creation time, inverted and big-endian, so that the newest is
+    first.
+    """
+
+    account: AccountId
+    value: bytes
+    public_key: PublicKey
+
+
+@dataclass(frozen=True)
+class CardKeyPurchase:
+    """The card that paid the redemption with this code."""
+
+    value: PublicKey
+
+
+#: A state key.
+CardKey: TypeAlias = CardKeyCard | CardKeyListed | CardKeyPurchase
+CARD_KEY: codec.Codec[CardKey] = codec.Union(
+    "CardKey",
+    {
+        0: codec.Struct(CardKeyCard, value=PUBLIC_KEY),
+        1: codec.Struct(CardKeyListed, account=ACCOUNT_ID, value=codec.Fixed(8), public_key=PUBLIC_KEY),
+        2: codec.Struct(CardKeyPurchase, value=PUBLIC_KEY),
+    },
+)
+
+
+@dataclass(frozen=True, kw_only=True)
+class CardPaper:
+    """A printed card. Internal to Syndic's crates."""
+
+    #: The key with which it was sold: its own, unless it is a replacement.
+    first: PublicKey
+    #: The shop, whose holding keeps the balance reserved.
+    from_: AccountId
+    #: The voucher.
+    asset: str
+    #: The value with which it was sold.
+    amount: Amount
+    #: Its balance; once it has ended, the balance at that time.
+    left: Amount
+    #: When it was made.
+    created: Timestamp
+    #: When the voucher expires (exclusive).
+    until: Timestamp
+    #: The sale number, or the note of the gift from which it was converted.
+    note: str
+    #: The restricted key that sold it.
+    till: PublicKey | None = None
+    #: When and how it ended.
+    ended: tuple[Timestamp, CardEnding] | None = None
+
+
+CARD_PAPER: codec.Codec[CardPaper] = codec.Struct(
+    CardPaper,
+    version=codec.Version(1),
+    first=PUBLIC_KEY,
+    from_=ACCOUNT_ID,
+    asset=codec.ASSET,
+    amount=AMOUNT,
+    left=AMOUNT,
+    created=TIMESTAMP,
+    until=TIMESTAMP,
+    note=codec.Text(140),
+    till=codec.Option(PUBLIC_KEY),
+    ended=codec.Option(codec.Tuple(TIMESTAMP, CARD_ENDING)),
+)
+
+
+@dataclass(frozen=True)
+class CardRefusalUnknown:
+    """No card has the key."""
+
+
+@dataclass(frozen=True)
+class CardRefusalUnsuitable:
+    """The voucher, its sender or the gift does not suit a card."""
+
+
+@dataclass(frozen=True)
+class CardRefusalEnded:
+    """The card has ended or expired."""
+
+
+@dataclass(frozen=True)
+class CardRefusalShort:
+    """The card has only this balance."""
+
+    value: Amount
+
+
+@dataclass(frozen=True)
+class CardRefusalChanged:
+    """The amount that the instruction restates is now this one."""
+
+    value: Amount
+
+
+@dataclass(frozen=True)
+class CardRefusalRefundExceeded:
+    """Only this much of the redemption is not yet refunded."""
+
+    value: Amount
+
+
+#: Why an instruction is refused.
+CardRefusal: TypeAlias = (
+    CardRefusalUnknown
+    | CardRefusalUnsuitable
+    | CardRefusalEnded
+    | CardRefusalShort
+    | CardRefusalChanged
+    | CardRefusalRefundExceeded
+)
+CARD_REFUSAL: codec.Codec[CardRefusal] = codec.Union(
+    "CardRefusal",
+    {
+        0: codec.Struct(CardRefusalUnknown),
+        1: codec.Struct(CardRefusalUnsuitable),
+        2: codec.Struct(CardRefusalEnded),
+        3: codec.Struct(CardRefusalShort, value=AMOUNT),
+        4: codec.Struct(CardRefusalChanged, value=AMOUNT),
+        5: codec.Struct(CardRefusalRefundExceeded, value=AMOUNT),
+    },
+)
+
+
+@dataclass(frozen=True)
+class CardStateCard:
+    """The card."""
+
+    value: CardPaper
+
+
+@dataclass(frozen=True)
+class CardStateListed:
+    """It has no content."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class CardStatePurchase:
+    """The card's first key, and the deadline of the redemption code."""
+
+    first: PublicKey
+    until: Timestamp
+
+
+#: A state entry, of the key with the same name.
+CardState: TypeAlias = CardStateCard | CardStateListed | CardStatePurchase
+CARD_STATE: codec.Codec[CardState] = codec.Union(
+    "CardState",
+    {
+        0: codec.Struct(CardStateCard, value=CARD_PAPER),
+        1: codec.Struct(CardStateListed),
+        2: codec.Struct(CardStatePurchase, first=PUBLIC_KEY, until=TIMESTAMP),
+    },
+)
+
+
 @dataclass(frozen=True, kw_only=True)
 class ChainState:
     """What the last executed block left."""
@@ -1562,6 +1775,74 @@ Change: TypeAlias = ChangeCredit | ChangeDebit
 CHANGE: codec.Codec[Change] = codec.Union(
     "Change",
     {0: codec.Struct(ChangeCredit, value=AMOUNT), 1: codec.Struct(ChangeDebit, value=AMOUNT)},
+)
+
+
+@dataclass(frozen=True, kw_only=True)
+class CheckoutCompletion:
+    """How a checkout was completed. Internal to Syndic's crates."""
+
+    #: The payer.
+    by: AccountId
+    #: The time of the block.
+    at: Timestamp
+    #: The instruction that paid or accepted it.
+    instruction: PaymentId
+
+
+CHECKOUT_COMPLETION: codec.Codec[CheckoutCompletion] = codec.Struct(
+    CheckoutCompletion,
+    by=ACCOUNT_ID,
+    at=TIMESTAMP,
+    instruction=PAYMENT_ID,
+)
+
+
+#: There are none.
+CheckoutEvent: TypeAlias = NoReturn
+CHECKOUT_EVENT: codec.Codec[CheckoutEvent] = codec.Union("CheckoutEvent", {})
+
+
+#: The state key of a checkout: the id of its request.
+CheckoutKey: TypeAlias = PaymentId
+CHECKOUT_KEY: codec.Codec[CheckoutKey] = PAYMENT_ID
+
+
+class CheckoutRefusal(enum.Enum):
+    """Why an instruction is refused."""
+
+    #: The previous instruction creates no request that fits.
+    MALFORMED = 0
+    #: The return address is not allowed.
+    RETURN_URL_INVALID = 1
+    #: The payer gives something other than what the checkout asks for.
+    TERMS_DIFFER = 2
+
+
+CHECKOUT_REFUSAL: codec.Codec[CheckoutRefusal] = codec.Enum(CheckoutRefusal)
+
+
+@dataclass(frozen=True, kw_only=True)
+class CheckoutState:
+    """A checkout, which is kept as long as its request. Internal to Syndic's crates."""
+
+    #: What it asks for.
+    kind: CheckoutKind
+    #: Where the customer goes afterwards.
+    return_url: str
+    #: The request's deadline.
+    until: Timestamp
+    #: Set once it is paid or accepted.
+    completion: CheckoutCompletion | None = None
+
+
+CHECKOUT_STATE: codec.Codec[CheckoutState] = codec.Struct(
+    CheckoutState,
+    version=codec.Version(1),
+    kind=CHECKOUT_KIND,
+    return_url=codec.Text(140),
+    until=TIMESTAMP,
+    completion=codec.Option(CHECKOUT_COMPLETION),
 )
 
 
@@ -3225,6 +3506,20 @@ class StateKeyRights:
     value: RightsKey
 
 
+@dataclass(frozen=True)
+class StateKeyCheckout:
+    """Of `checkout`."""
+
+    value: CheckoutKey
+
+
+@dataclass(frozen=True)
+class StateKeyCard:
+    """Of `card`."""
+
+    value: CardKey
+
+
 #: What a value of the state is about. The tags are part of the format.
 StateKey: TypeAlias = (
     StateKeyParameters
@@ -3283,6 +3578,8 @@ StateKey: TypeAlias = (
     | StateKeyStandby
     | StateKeyInterbank
     | StateKeyRights
+    | StateKeyCheckout
+    | StateKeyCard
 )
 STATE_KEY: codec.Codec[StateKey] = codec.Union(
     "StateKey",
@@ -3343,6 +3640,8 @@ STATE_KEY: codec.Codec[StateKey] = codec.Union(
         53: codec.Struct(StateKeyStandby, value=STANDBY_KEY),
         54: codec.Struct(StateKeyInterbank, value=INTERBANK_KEY),
         55: codec.Struct(StateKeyRights, value=RIGHTS_KEY),
+        56: codec.Struct(StateKeyCheckout, value=CHECKOUT_KEY),
+        57: codec.Struct(StateKeyCard, value=CARD_KEY),
     },
 )
 
@@ -4652,6 +4951,20 @@ class EventKindRights:
     value: RightsEvent
 
 
+@dataclass(frozen=True)
+class EventKindCheckout:
+    """Of `checkout`."""
+
+    value: CheckoutEvent
+
+
+@dataclass(frozen=True)
+class EventKindCard:
+    """Of `card`."""
+
+    value: CardEvent
+
+
 #: An event, by its family.
 EventKind: TypeAlias = (
     EventKindIdempotency
@@ -4681,6 +4994,8 @@ EventKind: TypeAlias = (
     | EventKindStandby
     | EventKindInterbank
     | EventKindRights
+    | EventKindCheckout
+    | EventKindCard
 )
 EVENT_KIND: codec.Codec[EventKind] = codec.Union(
     "EventKind",
@@ -4712,6 +5027,8 @@ EVENT_KIND: codec.Codec[EventKind] = codec.Union(
         24: codec.Struct(EventKindStandby, value=STANDBY_EVENT),
         25: codec.Struct(EventKindInterbank, value=INTERBANK_EVENT),
         26: codec.Struct(EventKindRights, value=RIGHTS_EVENT),
+        27: codec.Struct(EventKindCheckout, value=CHECKOUT_EVENT),
+        28: codec.Struct(EventKindCard, value=CARD_EVENT),
     },
 )
 
@@ -8133,6 +8450,20 @@ class RefusalReasonRights:
     value: RightsRefusal
 
 
+@dataclass(frozen=True)
+class RefusalReasonCheckout:
+    """Of `checkout`."""
+
+    value: CheckoutRefusal
+
+
+@dataclass(frozen=True)
+class RefusalReasonCard:
+    """Of `card`."""
+
+    value: CardRefusal
+
+
 #: Why the ledger refused an instruction. The tags are part of the format: new ones are added at the end.
 RefusalReason: TypeAlias = (
     RefusalReasonUnauthorised
@@ -8266,6 +8597,8 @@ RefusalReason: TypeAlias = (
     | RefusalReasonStandby
     | RefusalReasonInterbank
     | RefusalReasonRights
+    | RefusalReasonCheckout
+    | RefusalReasonCard
 )
 REFUSAL_REASON: codec.Codec[RefusalReason] = codec.Union(
     "RefusalReason",
@@ -8413,6 +8746,8 @@ REFUSAL_REASON: codec.Codec[RefusalReason] = codec.Union(
         128: codec.Struct(RefusalReasonStandby, value=STANDBY_REFUSAL),
         129: codec.Struct(RefusalReasonInterbank, value=INTERBANK_REFUSAL),
         130: codec.Struct(RefusalReasonRights, value=RIGHTS_REFUSAL),
+        131: codec.Struct(RefusalReasonCheckout, value=CHECKOUT_REFUSAL),
+        132: codec.Struct(RefusalReasonCard, value=CARD_REFUSAL),
     },
 )
 
@@ -10365,6 +10700,20 @@ class StateValueRights:
     value: RightsState
 
 
+@dataclass(frozen=True)
+class StateValueCheckout:
+    """Of `checkout`."""
+
+    value: CheckoutState
+
+
+@dataclass(frozen=True)
+class StateValueCard:
+    """Of `card`."""
+
+    value: CardState
+
+
 #: A value of the state.
 StateValue: TypeAlias = (
     StateValueParameters
@@ -10423,6 +10772,8 @@ StateValue: TypeAlias = (
     | StateValueStandby
     | StateValueInterbank
     | StateValueRights
+    | StateValueCheckout
+    | StateValueCard
 )
 STATE_VALUE: codec.Codec[StateValue] = codec.Union(
     "StateValue",
@@ -10483,5 +10834,7 @@ STATE_VALUE: codec.Codec[StateValue] = codec.Union(
         53: codec.Struct(StateValueStandby, value=STANDBY_STATE),
         54: codec.Struct(StateValueInterbank, value=INTERBANK_STATE),
         55: codec.Struct(StateValueRights, value=RIGHTS_STATE),
+        56: codec.Struct(StateValueCheckout, value=CHECKOUT_STATE),
+        57: codec.Struct(StateValueCard, value=CARD_STATE),
     },
 )

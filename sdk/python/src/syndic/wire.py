@@ -1353,6 +1353,10 @@ class RestrictedKeyPermission(enum.Enum):
     OFFICER = 16
     #: Beside `Officer`: the requests that the key approves count against its daily limits. From protocol 5.
     CAPPED = 17
+    #: Announcing and collecting direct debits, and surrendering mandates. From protocol 5.
+    COLLECT = 18
+    #: Opening payouts that pay line by line, and end within two hours. From protocol 5.
+    PAYOUT = 19
 
 
 RESTRICTED_KEY_PERMISSION: codec.Codec[RestrictedKeyPermission] = codec.Enum(RestrictedKeyPermission)
@@ -4092,6 +4096,170 @@ RIGHTS_INSTRUCTION: codec.Codec[RightsInstruction] = codec.Union(
 )
 
 
+@dataclass(frozen=True)
+class CheckoutKindPayment:
+    """A payment of the request's amount."""
+
+
+@dataclass(frozen=True)
+class CheckoutKindHold:
+    """A hold of that amount."""
+
+    #: For how many milliseconds after the request's deadline it can be captured.
+    lasts: int
+
+
+@dataclass(frozen=True)
+class CheckoutKindMandate:
+    """A refundable mandate for at most that amount in each period."""
+
+    #: Periods count from the creation of the request.
+    period: Period
+
+
+#: What a checkout asks for.
+CheckoutKind: TypeAlias = CheckoutKindPayment | CheckoutKindHold | CheckoutKindMandate
+CHECKOUT_KIND: codec.Codec[CheckoutKind] = codec.Union(
+    "CheckoutKind",
+    {
+        0: codec.Struct(CheckoutKindPayment),
+        1: codec.Struct(CheckoutKindHold, lasts=codec.U64),
+        2: codec.Struct(CheckoutKindMandate, period=PERIOD),
+    },
+)
+
+
+@dataclass(frozen=True, kw_only=True)
+class CheckoutInstructionOffer:
+    """Makes a checkout of the request that the previous instruction creates."""
+
+    #: The request's payee; its keys sign.
+    payee: AccountId
+    #: What it asks for.
+    kind: CheckoutKind
+    #: Where the customer goes afterwards.
+    return_url: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class CheckoutInstructionAccept:
+    """Completes a checkout with the hold or the mandate that the previous instruction makes."""
+
+    #: The checkout's request.
+    request: PaymentId
+    #: The payer; its keys sign.
+    by: AccountId
+
+
+#: An instruction.
+CheckoutInstruction: TypeAlias = CheckoutInstructionOffer | CheckoutInstructionAccept
+CHECKOUT_INSTRUCTION: codec.Codec[CheckoutInstruction] = codec.Union(
+    "CheckoutInstruction",
+    {
+        0: codec.Struct(CheckoutInstructionOffer, payee=ACCOUNT_ID, kind=CHECKOUT_KIND, return_url=codec.Text(140)),
+        1: codec.Struct(CheckoutInstructionAccept, request=PAYMENT_ID, by=ACCOUNT_ID),
+    },
+)
+
+
+@dataclass(frozen=True, kw_only=True)
+class CardInstructionIssue:
+    """A voucher's fund puts units on a new card. A restricted key that signs must name itself as `till`."""
+
+    card: PublicKey
+    from_: AccountId
+    asset: str
+    amount: Amount
+    sale: str
+    till: PublicKey | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class CardInstructionPay:
+    """A merchant redeems exactly `amount` of a card, for a purchase of `spend`. The new `code` names the redemption."""
+
+    card: PublicKey
+    code: PublicKey
+    by: AccountId
+    amount: Amount
+    spend: Amount
+    sale: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class CardInstructionRefund:
+    """The merchant gives back a part of a stored balance's redemption, of which `paid` is not yet refunded."""
+
+    code: PublicKey
+    amount: Amount
+    paid: Amount
+
+
+@dataclass(frozen=True, kw_only=True)
+class CardInstructionCancel:
+    """The shop takes back a card's balance, which must be `left`."""
+
+    card: PublicKey
+    left: Amount
+
+
+@dataclass(frozen=True, kw_only=True)
+class CardInstructionReissue:
+    """The shop moves a card's balance, which must be `left`, to a new key."""
+
+    card: PublicKey
+    left: Amount
+    replacement: PublicKey
+
+
+@dataclass(frozen=True, kw_only=True)
+class CardInstructionConvert:
+    """The holder of a link turns its gift, which the other fields restate, into a card with the same key."""
+
+    card: PublicKey
+    from_: AccountId
+    asset: str
+    amount: Amount
+
+
+#: An instruction. A card is also claimed, and returned after its expiry, by the instructions of gifts.
+CardInstruction: TypeAlias = (
+    CardInstructionIssue
+    | CardInstructionPay
+    | CardInstructionRefund
+    | CardInstructionCancel
+    | CardInstructionReissue
+    | CardInstructionConvert
+)
+CARD_INSTRUCTION: codec.Codec[CardInstruction] = codec.Union(
+    "CardInstruction",
+    {
+        0: codec.Struct(
+            CardInstructionIssue,
+            card=PUBLIC_KEY,
+            from_=ACCOUNT_ID,
+            asset=codec.ASSET,
+            amount=AMOUNT,
+            sale=codec.Text(35),
+            till=codec.Option(PUBLIC_KEY),
+        ),
+        1: codec.Struct(
+            CardInstructionPay,
+            card=PUBLIC_KEY,
+            code=PUBLIC_KEY,
+            by=ACCOUNT_ID,
+            amount=AMOUNT,
+            spend=AMOUNT,
+            sale=codec.Text(35),
+        ),
+        2: codec.Struct(CardInstructionRefund, code=PUBLIC_KEY, amount=AMOUNT, paid=AMOUNT),
+        3: codec.Struct(CardInstructionCancel, card=PUBLIC_KEY, left=AMOUNT),
+        4: codec.Struct(CardInstructionReissue, card=PUBLIC_KEY, left=AMOUNT, replacement=PUBLIC_KEY),
+        5: codec.Struct(CardInstructionConvert, card=PUBLIC_KEY, from_=ACCOUNT_ID, asset=codec.ASSET, amount=AMOUNT),
+    },
+)
+
+
 @dataclass(frozen=True, kw_only=True)
 class InstructionAccountOpen:
     """An institution opens an account under its code."""
@@ -4742,6 +4910,20 @@ class InstructionRights:
     value: RightsInstruction
 
 
+@dataclass(frozen=True)
+class InstructionCheckout:
+    """An instruction of `checkout`."""
+
+    value: CheckoutInstruction
+
+
+@dataclass(frozen=True)
+class InstructionCard:
+    """An instruction of `card`."""
+
+    value: CardInstruction
+
+
 #: What a transaction asks for. The order of the variants is part of the wire format.
 Instruction: TypeAlias = (
     InstructionAccountOpen
@@ -4814,6 +4996,8 @@ Instruction: TypeAlias = (
     | InstructionStandby
     | InstructionInterbank
     | InstructionRights
+    | InstructionCheckout
+    | InstructionCard
 )
 INSTRUCTION: codec.Codec[Instruction] = codec.Union(
     "Instruction",
@@ -4938,6 +5122,8 @@ INSTRUCTION: codec.Codec[Instruction] = codec.Union(
         67: codec.Struct(InstructionStandby, value=STANDBY_INSTRUCTION),
         68: codec.Struct(InstructionInterbank, value=INTERBANK_INSTRUCTION),
         69: codec.Struct(InstructionRights, value=RIGHTS_INSTRUCTION),
+        70: codec.Struct(InstructionCheckout, value=CHECKOUT_INSTRUCTION),
+        71: codec.Struct(InstructionCard, value=CARD_INSTRUCTION),
     },
 )
 

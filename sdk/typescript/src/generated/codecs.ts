@@ -512,6 +512,87 @@ export const Candidate: c.Codec<t.Candidate> = /* @__PURE__ */ c.lazy(() =>
   c.struct({ voteKey: PublicKey, reveal: RevealAnchor }),
 );
 
+export const CardEnding: c.Codec<t.CardEnding> = /* @__PURE__ */ c.lazy(() =>
+  c.union({
+    Moved: [0, c.struct({ value: AccountId })],
+    Cancelled: [1],
+    Replaced: [2, c.struct({ value: PublicKey })],
+    Expired: [3],
+  }),
+);
+
+export const CardEvent: c.Codec<t.CardEvent> = /* @__PURE__ */ c.lazy(() =>
+  c.names({}),
+);
+
+export const CardInstruction: c.Codec<t.CardInstruction> = /* @__PURE__ */ c.lazy(() =>
+  c.union({
+    Issue: [0, c.struct({
+      card: PublicKey,
+      from: AccountId,
+      asset: w.asset,
+      amount: Amount,
+      sale: c.text(35),
+      till: c.option(PublicKey),
+    })],
+    Pay: [1, c.struct({
+      card: PublicKey,
+      code: PublicKey,
+      by: AccountId,
+      amount: Amount,
+      spend: Amount,
+      sale: c.text(35),
+    })],
+    Refund: [2, c.struct({ code: PublicKey, amount: Amount, paid: Amount })],
+    Cancel: [3, c.struct({ card: PublicKey, left: Amount })],
+    Reissue: [4, c.struct({ card: PublicKey, left: Amount, replacement: PublicKey })],
+    Convert: [5, c.struct({ card: PublicKey, from: AccountId, asset: w.asset, amount: Amount })],
+  }),
+);
+
+export const CardKey: c.Codec<t.CardKey> = /* @__PURE__ */ c.lazy(() =>
+  c.union({
+    Card: [0, c.struct({ value: PublicKey })],
+    Listed: [1, c.struct({ account: AccountId, value: c.fixed(8), publicKey: PublicKey })],
+    Purchase: [2, c.struct({ value: PublicKey })],
+  }),
+);
+
+export const CardPaper: c.Codec<t.CardPaper> = /* @__PURE__ */ c.lazy(() =>
+  c.struct({
+    version: c.version(1),
+    first: PublicKey,
+    from: AccountId,
+    asset: w.asset,
+    amount: Amount,
+    left: Amount,
+    created: Timestamp,
+    until: Timestamp,
+    note: c.text(140),
+    till: c.option(PublicKey),
+    ended: c.option(c.tuple(Timestamp, CardEnding)),
+  }),
+);
+
+export const CardRefusal: c.Codec<t.CardRefusal> = /* @__PURE__ */ c.lazy(() =>
+  c.union({
+    Unknown: [0],
+    Unsuitable: [1],
+    Ended: [2],
+    Short: [3, c.struct({ value: Amount })],
+    Changed: [4, c.struct({ value: Amount })],
+    RefundExceeded: [5, c.struct({ value: Amount })],
+  }),
+);
+
+export const CardState: c.Codec<t.CardState> = /* @__PURE__ */ c.lazy(() =>
+  c.union({
+    Card: [0, CardPaper],
+    Listed: [1],
+    Purchase: [2, c.struct({ first: PublicKey, until: Timestamp })],
+  }),
+);
+
 export const ChainId: c.Codec<t.ChainId> = /* @__PURE__ */ c.lazy(() =>
   Digest,
 );
@@ -532,6 +613,47 @@ export const Change: c.Codec<t.Change> = /* @__PURE__ */ c.lazy(() =>
   c.union({
     Credit: [0, c.struct({ value: Amount })],
     Debit: [1, c.struct({ value: Amount })],
+  }),
+);
+
+export const CheckoutCompletion: c.Codec<t.CheckoutCompletion> = /* @__PURE__ */ c.lazy(() =>
+  c.struct({ by: AccountId, at: Timestamp, instruction: PaymentId }),
+);
+
+export const CheckoutEvent: c.Codec<t.CheckoutEvent> = /* @__PURE__ */ c.lazy(() =>
+  c.names({}),
+);
+
+export const CheckoutInstruction: c.Codec<t.CheckoutInstruction> = /* @__PURE__ */ c.lazy(() =>
+  c.union({
+    Offer: [0, c.struct({ payee: AccountId, kind: CheckoutKind, returnUrl: c.text(140) })],
+    Accept: [1, c.struct({ request: PaymentId, by: AccountId })],
+  }),
+);
+
+export const CheckoutKey: c.Codec<t.CheckoutKey> = /* @__PURE__ */ c.lazy(() =>
+  PaymentId,
+);
+
+export const CheckoutKind: c.Codec<t.CheckoutKind> = /* @__PURE__ */ c.lazy(() =>
+  c.union({
+    Payment: [0],
+    Hold: [1, c.struct({ lasts: c.u64 })],
+    Mandate: [2, c.struct({ period: Period })],
+  }),
+);
+
+export const CheckoutRefusal: c.Codec<t.CheckoutRefusal> = /* @__PURE__ */ c.lazy(() =>
+  c.names({ Malformed: 0, ReturnUrlInvalid: 1, TermsDiffer: 2 }),
+);
+
+export const CheckoutState: c.Codec<t.CheckoutState> = /* @__PURE__ */ c.lazy(() =>
+  c.struct({
+    version: c.version(1),
+    kind: CheckoutKind,
+    returnUrl: c.text(140),
+    until: Timestamp,
+    completion: c.option(CheckoutCompletion),
   }),
 );
 
@@ -961,6 +1083,8 @@ export const EventKind: c.Codec<t.EventKind> = /* @__PURE__ */ c.lazy(() =>
     Standby: [24, c.struct({ value: StandbyEvent })],
     Interbank: [25, c.struct({ value: InterbankEvent })],
     Rights: [26, c.struct({ value: RightsEvent })],
+    Checkout: [27, c.struct({ value: CheckoutEvent })],
+    Card: [28, c.struct({ value: CardEvent })],
   }),
 );
 
@@ -1473,6 +1597,8 @@ export const Instruction: c.Codec<t.Instruction> = /* @__PURE__ */ c.lazy(() =>
     Standby: [67, c.struct({ value: StandbyInstruction })],
     Interbank: [68, c.struct({ value: InterbankInstruction })],
     Rights: [69, c.struct({ value: RightsInstruction })],
+    Checkout: [70, c.struct({ value: CheckoutInstruction })],
+    Card: [71, c.struct({ value: CardInstruction })],
   }),
 );
 
@@ -2808,6 +2934,8 @@ export const RefusalReason: c.Codec<t.RefusalReason> = /* @__PURE__ */ c.lazy(()
     Standby: [128, c.struct({ value: StandbyRefusal })],
     Interbank: [129, c.struct({ value: InterbankRefusal })],
     Rights: [130, c.struct({ value: RightsRefusal })],
+    Checkout: [131, c.struct({ value: CheckoutRefusal })],
+    Card: [132, c.struct({ value: CardRefusal })],
   }),
 );
 
@@ -2871,6 +2999,8 @@ export const RestrictedKeyPermission: c.Codec<t.RestrictedKeyPermission> = /* @_
     Teller: 15,
     Officer: 16,
     Capped: 17,
+    Collect: 18,
+    Payout: 19,
   }),
 );
 
@@ -3487,6 +3617,8 @@ export const StateKey: c.Codec<t.StateKey> = /* @__PURE__ */ c.lazy(() =>
     Standby: [53, c.struct({ value: StandbyKey })],
     Interbank: [54, c.struct({ value: InterbankKey })],
     Rights: [55, c.struct({ value: RightsKey })],
+    Checkout: [56, c.struct({ value: CheckoutKey })],
+    Card: [57, c.struct({ value: CardKey })],
   }),
 );
 
@@ -3557,6 +3689,8 @@ export const StateValue: c.Codec<t.StateValue> = /* @__PURE__ */ c.lazy(() =>
     Standby: [53, StandbyState],
     Interbank: [54, c.struct({ value: InterbankState })],
     Rights: [55, c.struct({ value: RightsState })],
+    Checkout: [56, CheckoutState],
+    Card: [57, c.struct({ value: CardState })],
   }),
 );
 

@@ -708,6 +708,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/bank/top-up-instructions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Returns where customers pay for a top-up. */
+        get: operations["get_top_up_instructions"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/blocks": {
         parameters: {
             query?: never;
@@ -772,6 +789,77 @@ export interface paths {
         };
         /** Returns a merchant's permission to run campaigns, and its paused campaigns. */
         get: operations["get_campaigns"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/cards": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Lists the gift cards that a shop issued. */
+        get: operations["list_cards"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/cards/{card}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Returns a gift card.
+         * @description A card is identified by the public key of its secret, which the node never sees.
+         */
+        get: operations["get_card"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/checkouts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Lists a payee's requests that can be paid once, with their outcomes. */
+        get: operations["list_checkouts"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/checkouts/{request}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Returns the terms and the outcome of a checkout, or of any other payment request. */
+        get: operations["get_checkout"];
         put?: never;
         post?: never;
         delete?: never;
@@ -977,6 +1065,44 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/fee-tariffs": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Returns the tariffs that an account's bank offers, and what the account has accepted. */
+        get: operations["get_fee_tariffs"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/fees": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Lists a shop's fees and daily bills, oldest first.
+         * @description The answer covers whole billing days. A node that lacks history on which they depend refuses. The first request after many
+         *     new blocks may answer `not-ready` while it indexes them; repeat it.
+         */
+        get: operations["list_fees"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/gateway": {
         parameters: {
             query?: never;
@@ -1024,7 +1150,7 @@ export interface paths {
         /**
          * Returns a gift.
          * @description Reading a gift does not claim it. A gift is identified by the public key of the secret that follows `#` in its link.
-         *     Browsers never send that secret to the server.
+         *     Browsers never send that secret to the server. A gift card reads as a gift of its balance.
          */
         get: operations["get_gift"];
         put?: never;
@@ -2563,6 +2689,21 @@ export interface components {
              * @description The total key weight required to authorize a transaction.
              */
             threshold: number;
+        };
+        /** @description An instruction that concerns an account, with the names of its subject. */
+        AccountAction: {
+            /** @description The instruction in words. */
+            description?: string;
+            /** @description The instruction's kind, such as `mandate-grant`, `hold-release` or `request-pay`. */
+            kind: string;
+            /** @description The account that is paid, or the creditor of a mandate. */
+            payee?: components["schemas"]["AccountText"];
+            /** @description The account that pays, or would pay. */
+            payer?: components["schemas"]["AccountText"];
+            /** @description The reference of a hold, a mandate or a payment request, or the end-to-end id of a payment. */
+            reference?: string;
+            /** @description The id of the payment request. */
+            request?: string;
         };
         /**
          * @description Closes an empty account. Its institution signs.
@@ -4308,6 +4449,207 @@ export interface components {
             /** @description The key with which the validator signs consensus messages. */
             vote_key: string;
         };
+        /** @description A printed gift card. */
+        Card: {
+            /** @description The value with which it was first sold, in minor units. */
+            amount: components["schemas"]["Whole"];
+            /** @description The voucher. */
+            asset: components["schemas"]["AssetText"];
+            /** @description Its public key. */
+            card: components["schemas"]["PublicKeyText"];
+            /** @description When it was made, in milliseconds since 1970. */
+            created: components["schemas"]["Whole"];
+            /** @description The currency in which it pays. */
+            currency: components["schemas"]["AssetText"];
+            /**
+             * Format: int32
+             * @description The decimal places of both.
+             */
+            decimals: number;
+            /** @description When it ended, if that is recorded. */
+            ended?: components["schemas"]["Whole"];
+            /** @description The shop that issued it. */
+            from: components["schemas"]["AccountText"];
+            /** @description Whether it is still a gift, which needs `card-convert` before it pays. */
+            is_link: boolean;
+            /** @description Its balance, in minor units; unless it is active, the balance when it ended. */
+            left: components["schemas"]["Whole"];
+            /** @description The voucher's name. */
+            name: string;
+            /** @description Its replacement. The card that was sold names the newest one. */
+            replaced_by?: components["schemas"]["PublicKeyText"];
+            /** @description For a replacement, the card that was sold. */
+            replaces?: components["schemas"]["PublicKeyText"];
+            /** @description The number of the sale in which it was sold. */
+            sale?: string;
+            /** @description Its status. */
+            status: components["schemas"]["CardStatus"];
+            /** @description The restricted key that sold it. */
+            till?: components["schemas"]["PublicKeyText"];
+            /** @description When it expires (exclusive). */
+            until: components["schemas"]["Whole"];
+        };
+        /**
+         * @description Ends a gift card and returns its balance to the shop, which signs. Needs protocol 5.
+         * @example {
+         *       "card": "ed25519:d75a980182b10ab7d54bfed3c964073a0ee172f3daa62325af021a68f707511a",
+         *       "kind": "card-cancel",
+         *       "left": "4500"
+         *     }
+         */
+        CardCancelInstruction: {
+            /** @description The card's public key. */
+            card: components["schemas"]["PublicKeyText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "card-cancel";
+            /** @description Its current balance, in minor units. */
+            left: components["schemas"]["Whole"];
+        };
+        /**
+         * @description Turns a gift of one share into a gift card. The link's key signs. Needs protocol 5.
+         * @example {
+         *       "amount": "5000",
+         *       "asset": "CARD",
+         *       "card": "ed25519:d75a980182b10ab7d54bfed3c964073a0ee172f3daa62325af021a68f707511a",
+         *       "from": "AB11-1001",
+         *       "kind": "card-convert"
+         *     }
+         */
+        CardConvertInstruction: {
+            /** @description Its amount, in minor units. */
+            amount: components["schemas"]["Whole"];
+            /** @description Its voucher. */
+            asset: components["schemas"]["AssetText"];
+            /** @description The gift's public key. */
+            card: components["schemas"]["PublicKeyText"];
+            /** @description Its sender. */
+            from: components["schemas"]["AccountText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "card-convert";
+        };
+        /**
+         * @description Puts units of a stored-balance voucher on a new gift card. The voucher's fund signs. Needs protocol 5.
+         * @example {
+         *       "amount": "5000",
+         *       "asset": "CARD",
+         *       "card": "ed25519:d75a980182b10ab7d54bfed3c964073a0ee172f3daa62325af021a68f707511a",
+         *       "from": "AB11-1001",
+         *       "kind": "card-issue",
+         *       "sale": "17"
+         *     }
+         */
+        CardIssueInstruction: {
+            /** @description The value, in minor units. */
+            amount: components["schemas"]["Whole"];
+            /** @description The voucher. */
+            asset: components["schemas"]["AssetText"];
+            /** @description The card's public key. */
+            card: components["schemas"]["PublicKeyText"];
+            /** @description The shop's account. */
+            from: components["schemas"]["AccountText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "card-issue";
+            /** @description The sale in which it is sold. */
+            sale: components["schemas"]["SaleText"];
+            /** @description The restricted key that signs, if one does. */
+            till?: components["schemas"]["PublicKeyText"];
+        };
+        /** @description A page of gift cards. An empty page can have a successor. */
+        CardPage: {
+            /** @description The cards, newest first, and then the unclaimed gifts that can become cards. */
+            cards: components["schemas"]["Card"][];
+            /** @description Pass it as `after` for the next page. Absent on the last page. */
+            next?: string;
+        };
+        /**
+         * @description Pays with a gift card. The merchant and the card's key sign. Needs protocol 5.
+         * @example {
+         *       "amount": "800",
+         *       "by": "AB11-1001",
+         *       "card": "ed25519:d75a980182b10ab7d54bfed3c964073a0ee172f3daa62325af021a68f707511a",
+         *       "code": "ed25519:3d4017c3e843895a92b70aa74d1b7ebc9c982ccf2ec4968cc0cd55f12af4660c",
+         *       "kind": "card-pay",
+         *       "sale": "18",
+         *       "spend": "800"
+         *     }
+         */
+        CardPayInstruction: {
+            /** @description What the card pays, in minor units. */
+            amount: components["schemas"]["Whole"];
+            /** @description The merchant's account. */
+            by: components["schemas"]["AccountText"];
+            /** @description The card's public key. */
+            card: components["schemas"]["PublicKeyText"];
+            /** @description A new public key, which names the redemption and does not sign. */
+            code: components["schemas"]["PublicKeyText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "card-pay";
+            /** @description The sale. */
+            sale: components["schemas"]["SaleText"];
+            /** @description The purchase amount, in minor units. */
+            spend: components["schemas"]["Whole"];
+        };
+        /**
+         * @description Refunds a part of a payment by a gift card, on paper or in a wallet. The merchant signs. Needs protocol 5.
+         * @example {
+         *       "amount": "300",
+         *       "code": "ed25519:3d4017c3e843895a92b70aa74d1b7ebc9c982ccf2ec4968cc0cd55f12af4660c",
+         *       "kind": "card-refund",
+         *       "paid": "800"
+         *     }
+         */
+        CardRefundInstruction: {
+            /** @description The refund, in minor units. */
+            amount: components["schemas"]["Whole"];
+            /** @description The redemption's code. */
+            code: components["schemas"]["PublicKeyText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "card-refund";
+            /** @description The redemption's current `paid`. Each refund lowers it, so a repeat is refused. */
+            paid: components["schemas"]["Whole"];
+        };
+        /**
+         * @description Moves a gift card's balance to a new card. The shop's own keys sign. Needs protocol 5.
+         * @example {
+         *       "card": "ed25519:d75a980182b10ab7d54bfed3c964073a0ee172f3daa62325af021a68f707511a",
+         *       "kind": "card-reissue",
+         *       "left": "4500",
+         *       "replacement": "ed25519:3d4017c3e843895a92b70aa74d1b7ebc9c982ccf2ec4968cc0cd55f12af4660c"
+         *     }
+         */
+        CardReissueInstruction: {
+            /** @description The card's public key. */
+            card: components["schemas"]["PublicKeyText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "card-reissue";
+            /** @description Its current balance, in minor units. */
+            left: components["schemas"]["Whole"];
+            /** @description The new card's public key. */
+            replacement: components["schemas"]["PublicKeyText"];
+        };
+        /**
+         * @description The status of a gift card.
+         * @enum {string}
+         */
+        CardStatus: "active" | "moved" | "cancelled" | "replaced" | "expired";
         /** @description A note, such as a destination or the reference of a payment outside the ledger. */
         CaseNote: {
             /** @description 1 to 500 bytes. Repeating one's own last note adds nothing. */
@@ -4409,6 +4751,110 @@ export interface components {
          * @enum {string}
          */
         CheckedKeyKind: "order" | "collection" | "standing-order" | "hold" | "idempotency-key";
+        /** @description The terms and the outcome of a payment request. */
+        Checkout: {
+            /** @description What is paid, held, or at most collected in a period, in minor units; absent if the payer chooses it. */
+            amount?: components["schemas"]["Whole"];
+            /** @description The asset code. */
+            asset: string;
+            /** @description When it was created. A mandate's periods count from this time. */
+            created: components["schemas"]["Whole"];
+            /**
+             * Format: int32
+             * @description The asset's number of decimal places.
+             */
+            decimals: number;
+            /** @description When it was done. */
+            done_at?: components["schemas"]["Whole"];
+            /** @description When the hold expires. */
+            hold_expires?: components["schemas"]["Whole"];
+            /** @description What it asks for. */
+            kind: components["schemas"]["CheckoutKind"];
+            /** @description The page for the customer, if the node has a public URL. */
+            link?: string;
+            /** @description The mandate's period, such as `month`. */
+            mandate_period?: string;
+            /** @description A note from the payee. */
+            note?: string;
+            /** @description The account that completed it. Only for a caller who may read that account or the payee's. */
+            payer?: string;
+            /**
+             * @description The payment to refund, for the same callers. Without a `checkout-offer`, it is absent from lists, and at a node
+             *     that no longer has the transaction.
+             */
+            payment?: string;
+            /** @description The order or invoice number. */
+            reference?: string;
+            /** @description The request's id. */
+            request: string;
+            /** @description Where the customer goes afterwards, as the payee signed it. */
+            return_url?: string;
+            /** @description The outcome. */
+            status: components["schemas"]["CheckoutStatus"];
+            /** @description The payee's account. */
+            to: string;
+            /** @description The label of that account, if it has one. */
+            to_label?: string;
+            /** @description The deadline (exclusive). */
+            until: components["schemas"]["Whole"];
+        };
+        /**
+         * @description Completes a checkout with the hold or the mandate that the previous instruction makes. The payer signs. Needs protocol 5.
+         * @example {
+         *       "by": "AB11-1001",
+         *       "kind": "checkout-accept",
+         *       "request": "b40f5c1e9a7d3b2c8e6f4a1d0c9b8a7f6e5d4c3b2a1908f7e6d5c4b3a2918070:0"
+         *     }
+         */
+        CheckoutAcceptInstruction: {
+            /** @description The payer. */
+            by: components["schemas"]["AccountText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "checkout-accept";
+            /** @description The checkout's request. */
+            request: components["schemas"]["PaymentText"];
+        };
+        /**
+         * @description What a request asks for.
+         * @enum {string}
+         */
+        CheckoutKind: "payment" | "hold" | "mandate";
+        /** @description A payee's requests that can be paid once: open ones first, and then the newest. */
+        CheckoutList: {
+            /** @description At most 1000 entries. */
+            checkouts: components["schemas"]["Checkout"][];
+        };
+        /**
+         * @description Makes a checkout of the request that the previous instruction creates. The payee signs. Needs protocol 5.
+         * @example {
+         *       "kind": "checkout-offer",
+         *       "payee": "AB11-1001",
+         *       "return_url": "https://shop.example/orders/17"
+         *     }
+         */
+        CheckoutOfferInstruction: {
+            /** @description Asks for a hold that lasts this many milliseconds beyond the request's deadline. */
+            hold_for?: components["schemas"]["Whole"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "checkout-offer";
+            /** @description Asks for a mandate for at most the request's amount in each such period. */
+            mandate_period?: components["schemas"]["PeriodText"];
+            /** @description The request's payee. */
+            payee: components["schemas"]["AccountText"];
+            /** @description Where the customer goes afterwards. Every member can read it. */
+            return_url?: components["schemas"]["ReturnUrlText"];
+        };
+        /**
+         * @description The outcome of a request, by the time of the last block. Only `open` can change.
+         * @enum {string}
+         */
+        CheckoutStatus: "open" | "done" | "expired" | "cancelled";
         /** @description The name of a claim, as `GET /v1/claims` gives it. */
         ClaimName: {
             /** @description Its holder. */
@@ -5171,6 +5617,8 @@ export interface components {
         Event: {
             /** @description With `details`: the accounts in the credential's scope that the transaction names or posts to. */
             accounts?: components["schemas"]["AccountText"][];
+            /** @description With `account` and `details`: what each instruction that concerns the account asked for. */
+            actions?: components["schemas"]["AccountAction"][];
             /** @description All events, if one of them needs protocol 4 or later, which clients of release 0.2.0 cannot read. */
             all_events?: components["schemas"]["ReceiptEvent"][];
             /**
@@ -5447,6 +5895,129 @@ export interface components {
          * @enum {string}
          */
         ExistingState: "paid" | "returned" | "pending" | "draft" | "cancelled" | "failed";
+        /** @description One day's bill. The shop owes `fees` minus `credits`; if that is negative, the bank owes it. */
+        FeeBill: {
+            /** @description What the bank collected for the day. */
+            collected?: components["schemas"]["Whole"];
+            /** @description What the bank paid the shop for the day. */
+            credited?: components["schemas"]["Whole"];
+            /** @description The fees credited for the refunds. */
+            credits: components["schemas"]["Whole"];
+            /** @description The billing day, such as `2027-01-31`. */
+            date: string;
+            /** @description Why the day's payments have no fees. */
+            fault?: components["schemas"]["FeeFault"];
+            /** @description The fees on the payments. */
+            fees: components["schemas"]["Whole"];
+            /** @description When it begins. */
+            from: components["schemas"]["Whole"];
+            /** @description The sum of the payments. */
+            gross: components["schemas"]["Whole"];
+            /** @description The sum of the refunds. */
+            refunds: components["schemas"]["Whole"];
+            /** @description The status. */
+            status: components["schemas"]["FeeBillStatus"];
+            /** @description The transaction that paid the bill. */
+            transaction?: components["schemas"]["DigestText"];
+        };
+        /**
+         * @description Where a bill stands.
+         * @enum {string}
+         */
+        FeeBillStatus: "open" | "due" | "settled" | "differs";
+        /**
+         * @description What is wrong with a day's tariff.
+         * @enum {string}
+         */
+        FeeFault: "overlapping" | "unreadable";
+        /** @description A payment with its fee, or a refund with its credit. */
+        FeeLine: {
+            /** @description The gross amount. */
+            amount: components["schemas"]["Whole"];
+            /** @description Its billing day, such as `2027-01-31`. */
+            date: string;
+            /** @description The end-to-end id. */
+            end_to_end_id?: string;
+            /** @description The fee; for a refund, the credit. */
+            fee: components["schemas"]["Whole"];
+            /** @description Its id in the payment record. */
+            payment: string;
+            /** @description For a refund, the id of the payment that it gives back. */
+            returns?: string;
+            /** @description The text of the tariff; absent if the sale's day has a fault. */
+            tariff?: string;
+            /** @description The time of its block. */
+            time: components["schemas"]["Whole"];
+        };
+        /** @description A bank's newest tariff in one asset, and what a shop has accepted. */
+        FeeOffer: {
+            /**
+             * @description The instructions with which the shop accepts the offer and ends its other mandates. Empty if it has accepted, or while
+             *     the fee account does not have the bank's operator keys.
+             */
+            accept: components["schemas"]["InstructionFields"][];
+            /** @description The tariff that applies to the shop now; absent without a mandate, or with an unreadable or a second one. */
+            accepted?: components["schemas"]["FeeTariff"];
+            /** @description The asset. */
+            asset: components["schemas"]["AssetText"];
+            /** @description The bank's account that collects. */
+            fee_account: components["schemas"]["AccountText"];
+            /** @description Whether the shop's only mandate is for this offer, and the bank can collect under it. */
+            is_accepted: boolean;
+            /** @description The references of the shop's fee mandates that have not ended. */
+            mandates: components["schemas"]["IdText"][];
+            /** @description The most that the bank can collect in a calendar month. */
+            monthly_limit: components["schemas"]["Whole"];
+            /**
+             * Format: int32
+             * @description The number of the shop's next mandate.
+             */
+            next_mandate: number;
+            /** @description The offered tariff. */
+            tariff: components["schemas"]["FeeTariff"];
+            /**
+             * Format: int32
+             * @description The offset from UTC at which billing days begin, in minutes.
+             */
+            utc_offset: number;
+        };
+        /** @description A bank's offers. */
+        FeeOffers: {
+            /** @description Whether the account has the bank's operator keys, as a fee account must. */
+            has_operator_keys: boolean;
+            /**
+             * Format: int32
+             * @description The number of the bank's next offer.
+             */
+            next_offer: number;
+            /** @description The newest offer in each asset. */
+            offers: components["schemas"]["FeeOffer"][];
+        };
+        /** @description A page of a shop's fees, oldest first. */
+        FeePage: {
+            /** @description The bills of the days that end on this page. A day without lines and without a payment has none. */
+            bills: components["schemas"]["FeeBill"][];
+            /** @description The payments under a tariff, and their refunds. */
+            lines: components["schemas"]["FeeLine"][];
+            /** @description The reference of the mandate under which the bank collects now. */
+            mandate?: components["schemas"]["IdText"];
+            /** @description The cursor of the next page; absent on the last one. */
+            next?: string;
+        };
+        /** @description The fee for each payment. */
+        FeeTariff: {
+            /**
+             * Format: int32
+             * @description The rate, in hundredths of a percent.
+             */
+            basis_points: number;
+            /** @description The fixed part. */
+            fixed: components["schemas"]["Whole"];
+            /** @description The largest fee. */
+            max?: components["schemas"]["Whole"];
+            /** @description As a mandate's purpose states it, such as `0.60% + 0.10 EUR, max 5.00 EUR`. */
+            text: string;
+        };
         /**
          * @description Releases what an expired firm quote still reserves. Any key may sign; nodes send it by themselves. Needs protocol 4.
          * @example {
@@ -5651,6 +6222,8 @@ export interface components {
              *     pending until it is settled or returned.
              */
             other_banks: components["schemas"]["InstitutionText"][];
+            /** @description The shared ledger's chain id, by which payment codes name the network. A node gives it once a gateway has started. */
+            shared_chain?: string;
         };
         /** @description The genesis in JSON form. */
         GenesisFile: {
@@ -6271,7 +6844,7 @@ export interface components {
             institution: string;
         };
         /** @description An instruction, by its `kind`. Later versions add kinds. */
-        Instruction: components["schemas"]["AccountCloseInstruction"] | components["schemas"]["AccountFreezeInstruction"] | components["schemas"]["AccountLabelInstruction"] | components["schemas"]["AccountOpenInstruction"] | components["schemas"]["AccountSetKeysInstruction"] | components["schemas"]["AccountUnfreezeInstruction"] | components["schemas"]["AccuseInstruction"] | components["schemas"]["AgreementApproveInstruction"] | components["schemas"]["AgreementCancelInstruction"] | components["schemas"]["AgreementDivideInstruction"] | components["schemas"]["AgreementRefundInstruction"] | components["schemas"]["AgreementRevealInstruction"] | components["schemas"]["AgreementRunInstruction"] | components["schemas"]["AgreementSignInstruction"] | components["schemas"]["AgreementWithdrawInstruction"] | components["schemas"]["AliasAddInstruction"] | components["schemas"]["AliasRemoveInstruction"] | components["schemas"]["ApprovalsApproveInstruction"] | components["schemas"]["ApprovalsExecuteInstruction"] | components["schemas"]["ApprovalsRejectInstruction"] | components["schemas"]["ApprovalsSubmitInstruction"] | components["schemas"]["AssetBurnInstruction"] | components["schemas"]["AssetCreateInstruction"] | components["schemas"]["AssetFreezeHolderInstruction"] | components["schemas"]["AssetMintInstruction"] | components["schemas"]["AttestationPublishInstruction"] | components["schemas"]["AuctionBidInstruction"] | components["schemas"]["AuctionCreateInstruction"] | components["schemas"]["AuctionRevealInstruction"] | components["schemas"]["AuctionSealInstruction"] | components["schemas"]["AuctionSettleInstruction"] | components["schemas"]["AuthoritySuspendInstruction"] | components["schemas"]["CampaignPauseInstruction"] | components["schemas"]["CampaignResumeInstruction"] | components["schemas"]["ContractCallInstruction"] | components["schemas"]["ContractCancelInstruction"] | components["schemas"]["ContractRunInstruction"] | components["schemas"]["ContractSignInstruction"] | components["schemas"]["ContractStopInstruction"] | components["schemas"]["ContractUploadInstruction"] | components["schemas"]["ContractWithdrawInstruction"] | components["schemas"]["DelegateInstruction"] | components["schemas"]["DistributionAnnounceInstruction"] | components["schemas"]["DistributionCancelInstruction"] | components["schemas"]["DistributionDeferInstruction"] | components["schemas"]["DistributionLimitInstruction"] | components["schemas"]["DistributionPayInstruction"] | components["schemas"]["EntitlementClaimInstruction"] | components["schemas"]["FirmQuoteExpireInstruction"] | components["schemas"]["FirmQuotePublishInstruction"] | components["schemas"]["FxPayInstruction"] | components["schemas"]["FxQuoteInstruction"] | components["schemas"]["FxWithdrawInstruction"] | components["schemas"]["GiftClaimInstruction"] | components["schemas"]["GiftCreateInstruction"] | components["schemas"]["GiftReturnInstruction"] | components["schemas"]["HoldCaptureInstruction"] | components["schemas"]["HoldDeferInstruction"] | components["schemas"]["HoldExpireInstruction"] | components["schemas"]["HoldIncreaseInstruction"] | components["schemas"]["HoldReleaseInstruction"] | components["schemas"]["HoldReserveInstruction"] | components["schemas"]["IdempotencyKeyInstruction"] | components["schemas"]["InterbankAcceptInstruction"] | components["schemas"]["InterbankExpireInstruction"] | components["schemas"]["InterbankRejectInstruction"] | components["schemas"]["InterbankSendInstruction"] | components["schemas"]["KeyRecoveryCompleteInstruction"] | components["schemas"]["KeyRecoveryObjectInstruction"] | components["schemas"]["KeyRecoveryStartInstruction"] | components["schemas"]["KeyRecoveryWithdrawInstruction"] | components["schemas"]["KycAttestInstruction"] | components["schemas"]["KycConsentInstruction"] | components["schemas"]["KycRelyInstruction"] | components["schemas"]["KycRevokeInstruction"] | components["schemas"]["KycWithdrawInstruction"] | components["schemas"]["MandateAmendInstruction"] | components["schemas"]["MandateAnnounceInstruction"] | components["schemas"]["MandateCeilingInstruction"] | components["schemas"]["MandateCollectInstruction"] | components["schemas"]["MandateGrantInstruction"] | components["schemas"]["MandateGuaranteeInstruction"] | components["schemas"]["MandatePauseInstruction"] | components["schemas"]["MandateRefundInstruction"] | components["schemas"]["MandateRefuseInstruction"] | components["schemas"]["MandateResumeInstruction"] | components["schemas"]["MandateRevokeInstruction"] | components["schemas"]["MandateSurrenderInstruction"] | components["schemas"]["OfferCreateInstruction"] | components["schemas"]["OfferReturnInstruction"] | components["schemas"]["OfferTakeInstruction"] | components["schemas"]["PaymentOrderCreateDatedInstruction"] | components["schemas"]["PaymentReturnPartInstruction"] | components["schemas"]["PaymentReturnRecallInstruction"] | components["schemas"]["PaymentReturnSendInstruction"] | components["schemas"]["PayoutCancelInstruction"] | components["schemas"]["PayoutChunkInstruction"] | components["schemas"]["PayoutLineInstruction"] | components["schemas"]["PayoutOpenInstruction"] | components["schemas"]["PayoutPrepareInstruction"] | components["schemas"]["PayoutReleaseInstruction"] | components["schemas"]["PayoutStoreInstruction"] | components["schemas"]["PolicyAbandonInstruction"] | components["schemas"]["PolicyAllowInstruction"] | components["schemas"]["PolicyClawBackInstruction"] | components["schemas"]["PolicyDeclareInstruction"] | components["schemas"]["PolicyEndReservationInstruction"] | components["schemas"]["PolicyExpireInstruction"] | components["schemas"]["PolicyPauseInstruction"] | components["schemas"]["PolicyRenounceInstruction"] | components["schemas"]["PolicyTrustInstruction"] | components["schemas"]["ProposeInstruction"] | components["schemas"]["ReadyInstruction"] | components["schemas"]["RecordBatchInstruction"] | components["schemas"]["RecordPutInstruction"] | components["schemas"]["RefundInstruction"] | components["schemas"]["RequestCancelInstruction"] | components["schemas"]["RequestCreateInstruction"] | components["schemas"]["RequestPayInstruction"] | components["schemas"]["RequireInstruction"] | components["schemas"]["RestrictedKeyGrantInstruction"] | components["schemas"]["RestrictedKeyRevokeInstruction"] | components["schemas"]["RightsConsentInstruction"] | components["schemas"]["RightsGrantInstruction"] | components["schemas"]["RightsRevokeInstruction"] | components["schemas"]["SealedAttachInstruction"] | components["schemas"]["SealedRegisterInstruction"] | components["schemas"]["SettlementCloseInstruction"] | components["schemas"]["SettlementCloseOutInstruction"] | components["schemas"]["SettlementConvertInstruction"] | components["schemas"]["SettlementEndTariffInstruction"] | components["schemas"]["SettlementJoinInstruction"] | components["schemas"]["SettlementLeaveInstruction"] | components["schemas"]["SettlementLimitInstruction"] | components["schemas"]["SettlementOpenInstruction"] | components["schemas"]["SettlementOweInstruction"] | components["schemas"]["SettlementReprioritiseInstruction"] | components["schemas"]["SettlementTariffInstruction"] | components["schemas"]["SettlementVoucherInstruction"] | components["schemas"]["SettlementWaiveInstruction"] | components["schemas"]["SplitInstruction"] | components["schemas"]["SponsorInstruction"] | components["schemas"]["StandInstruction"] | components["schemas"]["StandbySetInstruction"] | components["schemas"]["StandbyTakeOverInstruction"] | components["schemas"]["StandingOrderCancelInstruction"] | components["schemas"]["StandingOrderCreateInstruction"] | components["schemas"]["StandingOrderResumeInstruction"] | components["schemas"]["StandingOrderRunInstruction"] | components["schemas"]["TransferInstruction"] | components["schemas"]["UnjailInstruction"] | components["schemas"]["VoteInstruction"] | components["schemas"]["VoucherAcceptInstruction"] | components["schemas"]["VoucherReverseInstruction"] | components["schemas"]["VoucherShowInstruction"] | components["schemas"]["VoucherTermsInstruction"] | components["schemas"]["VoucherWithdrawInstruction"];
+        Instruction: components["schemas"]["AccountCloseInstruction"] | components["schemas"]["AccountFreezeInstruction"] | components["schemas"]["AccountLabelInstruction"] | components["schemas"]["AccountOpenInstruction"] | components["schemas"]["AccountSetKeysInstruction"] | components["schemas"]["AccountUnfreezeInstruction"] | components["schemas"]["AccuseInstruction"] | components["schemas"]["AgreementApproveInstruction"] | components["schemas"]["AgreementCancelInstruction"] | components["schemas"]["AgreementDivideInstruction"] | components["schemas"]["AgreementRefundInstruction"] | components["schemas"]["AgreementRevealInstruction"] | components["schemas"]["AgreementRunInstruction"] | components["schemas"]["AgreementSignInstruction"] | components["schemas"]["AgreementWithdrawInstruction"] | components["schemas"]["AliasAddInstruction"] | components["schemas"]["AliasRemoveInstruction"] | components["schemas"]["ApprovalsApproveInstruction"] | components["schemas"]["ApprovalsExecuteInstruction"] | components["schemas"]["ApprovalsRejectInstruction"] | components["schemas"]["ApprovalsSubmitInstruction"] | components["schemas"]["AssetBurnInstruction"] | components["schemas"]["AssetCreateInstruction"] | components["schemas"]["AssetFreezeHolderInstruction"] | components["schemas"]["AssetMintInstruction"] | components["schemas"]["AttestationPublishInstruction"] | components["schemas"]["AuctionBidInstruction"] | components["schemas"]["AuctionCreateInstruction"] | components["schemas"]["AuctionRevealInstruction"] | components["schemas"]["AuctionSealInstruction"] | components["schemas"]["AuctionSettleInstruction"] | components["schemas"]["AuthoritySuspendInstruction"] | components["schemas"]["CampaignPauseInstruction"] | components["schemas"]["CampaignResumeInstruction"] | components["schemas"]["CardCancelInstruction"] | components["schemas"]["CardConvertInstruction"] | components["schemas"]["CardIssueInstruction"] | components["schemas"]["CardPayInstruction"] | components["schemas"]["CardRefundInstruction"] | components["schemas"]["CardReissueInstruction"] | components["schemas"]["CheckoutAcceptInstruction"] | components["schemas"]["CheckoutOfferInstruction"] | components["schemas"]["ContractCallInstruction"] | components["schemas"]["ContractCancelInstruction"] | components["schemas"]["ContractRunInstruction"] | components["schemas"]["ContractSignInstruction"] | components["schemas"]["ContractStopInstruction"] | components["schemas"]["ContractUploadInstruction"] | components["schemas"]["ContractWithdrawInstruction"] | components["schemas"]["DelegateInstruction"] | components["schemas"]["DistributionAnnounceInstruction"] | components["schemas"]["DistributionCancelInstruction"] | components["schemas"]["DistributionDeferInstruction"] | components["schemas"]["DistributionLimitInstruction"] | components["schemas"]["DistributionPayInstruction"] | components["schemas"]["EntitlementClaimInstruction"] | components["schemas"]["FirmQuoteExpireInstruction"] | components["schemas"]["FirmQuotePublishInstruction"] | components["schemas"]["FxPayInstruction"] | components["schemas"]["FxQuoteInstruction"] | components["schemas"]["FxWithdrawInstruction"] | components["schemas"]["GiftClaimInstruction"] | components["schemas"]["GiftCreateInstruction"] | components["schemas"]["GiftReturnInstruction"] | components["schemas"]["HoldCaptureInstruction"] | components["schemas"]["HoldDeferInstruction"] | components["schemas"]["HoldExpireInstruction"] | components["schemas"]["HoldIncreaseInstruction"] | components["schemas"]["HoldReleaseInstruction"] | components["schemas"]["HoldReserveInstruction"] | components["schemas"]["IdempotencyKeyInstruction"] | components["schemas"]["InterbankAcceptInstruction"] | components["schemas"]["InterbankExpireInstruction"] | components["schemas"]["InterbankRejectInstruction"] | components["schemas"]["InterbankSendInstruction"] | components["schemas"]["KeyRecoveryCompleteInstruction"] | components["schemas"]["KeyRecoveryObjectInstruction"] | components["schemas"]["KeyRecoveryStartInstruction"] | components["schemas"]["KeyRecoveryWithdrawInstruction"] | components["schemas"]["KycAttestInstruction"] | components["schemas"]["KycConsentInstruction"] | components["schemas"]["KycRelyInstruction"] | components["schemas"]["KycRevokeInstruction"] | components["schemas"]["KycWithdrawInstruction"] | components["schemas"]["MandateAmendInstruction"] | components["schemas"]["MandateAnnounceInstruction"] | components["schemas"]["MandateCeilingInstruction"] | components["schemas"]["MandateCollectInstruction"] | components["schemas"]["MandateGrantInstruction"] | components["schemas"]["MandateGuaranteeInstruction"] | components["schemas"]["MandatePauseInstruction"] | components["schemas"]["MandateRefundInstruction"] | components["schemas"]["MandateRefuseInstruction"] | components["schemas"]["MandateResumeInstruction"] | components["schemas"]["MandateRevokeInstruction"] | components["schemas"]["MandateSurrenderInstruction"] | components["schemas"]["OfferCreateInstruction"] | components["schemas"]["OfferReturnInstruction"] | components["schemas"]["OfferTakeInstruction"] | components["schemas"]["PaymentOrderCreateDatedInstruction"] | components["schemas"]["PaymentReturnPartInstruction"] | components["schemas"]["PaymentReturnRecallInstruction"] | components["schemas"]["PaymentReturnSendInstruction"] | components["schemas"]["PayoutCancelInstruction"] | components["schemas"]["PayoutChunkInstruction"] | components["schemas"]["PayoutLineInstruction"] | components["schemas"]["PayoutOpenInstruction"] | components["schemas"]["PayoutPrepareInstruction"] | components["schemas"]["PayoutReleaseInstruction"] | components["schemas"]["PayoutStoreInstruction"] | components["schemas"]["PolicyAbandonInstruction"] | components["schemas"]["PolicyAllowInstruction"] | components["schemas"]["PolicyClawBackInstruction"] | components["schemas"]["PolicyDeclareInstruction"] | components["schemas"]["PolicyEndReservationInstruction"] | components["schemas"]["PolicyExpireInstruction"] | components["schemas"]["PolicyPauseInstruction"] | components["schemas"]["PolicyRenounceInstruction"] | components["schemas"]["PolicyTrustInstruction"] | components["schemas"]["ProposeInstruction"] | components["schemas"]["ReadyInstruction"] | components["schemas"]["RecordBatchInstruction"] | components["schemas"]["RecordPutInstruction"] | components["schemas"]["RefundInstruction"] | components["schemas"]["RequestCancelInstruction"] | components["schemas"]["RequestCreateInstruction"] | components["schemas"]["RequestPayInstruction"] | components["schemas"]["RequireInstruction"] | components["schemas"]["RestrictedKeyGrantInstruction"] | components["schemas"]["RestrictedKeyRevokeInstruction"] | components["schemas"]["RightsConsentInstruction"] | components["schemas"]["RightsGrantInstruction"] | components["schemas"]["RightsRevokeInstruction"] | components["schemas"]["SealedAttachInstruction"] | components["schemas"]["SealedRegisterInstruction"] | components["schemas"]["SettlementCloseInstruction"] | components["schemas"]["SettlementCloseOutInstruction"] | components["schemas"]["SettlementConvertInstruction"] | components["schemas"]["SettlementEndTariffInstruction"] | components["schemas"]["SettlementJoinInstruction"] | components["schemas"]["SettlementLeaveInstruction"] | components["schemas"]["SettlementLimitInstruction"] | components["schemas"]["SettlementOpenInstruction"] | components["schemas"]["SettlementOweInstruction"] | components["schemas"]["SettlementReprioritiseInstruction"] | components["schemas"]["SettlementTariffInstruction"] | components["schemas"]["SettlementVoucherInstruction"] | components["schemas"]["SettlementWaiveInstruction"] | components["schemas"]["SplitInstruction"] | components["schemas"]["SponsorInstruction"] | components["schemas"]["StandInstruction"] | components["schemas"]["StandbySetInstruction"] | components["schemas"]["StandbyTakeOverInstruction"] | components["schemas"]["StandingOrderCancelInstruction"] | components["schemas"]["StandingOrderCreateInstruction"] | components["schemas"]["StandingOrderResumeInstruction"] | components["schemas"]["StandingOrderRunInstruction"] | components["schemas"]["TransferInstruction"] | components["schemas"]["UnjailInstruction"] | components["schemas"]["VoteInstruction"] | components["schemas"]["VoucherAcceptInstruction"] | components["schemas"]["VoucherReverseInstruction"] | components["schemas"]["VoucherShowInstruction"] | components["schemas"]["VoucherTermsInstruction"] | components["schemas"]["VoucherWithdrawInstruction"];
         /**
          * @description An instruction: its `kind`, and the fields that `InstructionKind` lists for that kind. Any other field is
          *     rejected. Amounts are in minor units, and times are in milliseconds since 1970.
@@ -6353,7 +6926,7 @@ export interface components {
             /** @description The keys that will control the account. */
             keys?: components["schemas"]["WeightedKey"][];
             /** @enum {string} */
-            kind: "account-close" | "account-freeze" | "account-label" | "account-open" | "account-set-keys" | "account-unfreeze" | "accuse" | "agreement-approve" | "agreement-cancel" | "agreement-divide" | "agreement-refund" | "agreement-reveal" | "agreement-run" | "agreement-sign" | "agreement-withdraw" | "alias-add" | "alias-remove" | "approvals-approve" | "approvals-execute" | "approvals-reject" | "approvals-submit" | "asset-burn" | "asset-create" | "asset-freeze-holder" | "asset-mint" | "attestation-publish" | "auction-bid" | "auction-create" | "auction-reveal" | "auction-seal" | "auction-settle" | "authority-suspend" | "campaign-pause" | "campaign-resume" | "contract-call" | "contract-cancel" | "contract-run" | "contract-sign" | "contract-stop" | "contract-upload" | "contract-withdraw" | "delegate" | "distribution-announce" | "distribution-cancel" | "distribution-defer" | "distribution-limit" | "distribution-pay" | "entitlement-claim" | "firm-quote-expire" | "firm-quote-publish" | "fx-pay" | "fx-quote" | "fx-withdraw" | "gift-claim" | "gift-create" | "gift-return" | "hold-capture" | "hold-defer" | "hold-expire" | "hold-increase" | "hold-release" | "hold-reserve" | "idempotency-key" | "interbank-accept" | "interbank-expire" | "interbank-reject" | "interbank-send" | "key-recovery-complete" | "key-recovery-object" | "key-recovery-start" | "key-recovery-withdraw" | "kyc-attest" | "kyc-consent" | "kyc-rely" | "kyc-revoke" | "kyc-withdraw" | "mandate-amend" | "mandate-announce" | "mandate-ceiling" | "mandate-collect" | "mandate-grant" | "mandate-guarantee" | "mandate-pause" | "mandate-refund" | "mandate-refuse" | "mandate-resume" | "mandate-revoke" | "mandate-surrender" | "offer-create" | "offer-return" | "offer-take" | "payment-order-create-dated" | "payment-return-part" | "payment-return-recall" | "payment-return-send" | "payout-cancel" | "payout-chunk" | "payout-line" | "payout-open" | "payout-prepare" | "payout-release" | "payout-store" | "policy-abandon" | "policy-allow" | "policy-claw-back" | "policy-declare" | "policy-end-reservation" | "policy-expire" | "policy-pause" | "policy-renounce" | "policy-trust" | "propose" | "ready" | "record-batch" | "record-put" | "refund" | "request-cancel" | "request-create" | "request-pay" | "require" | "restricted-key-grant" | "restricted-key-revoke" | "rights-consent" | "rights-grant" | "rights-revoke" | "sealed-attach" | "sealed-register" | "settlement-close" | "settlement-close-out" | "settlement-convert" | "settlement-end-tariff" | "settlement-join" | "settlement-leave" | "settlement-limit" | "settlement-open" | "settlement-owe" | "settlement-reprioritise" | "settlement-tariff" | "settlement-voucher" | "settlement-waive" | "split" | "sponsor" | "stand" | "standby-set" | "standby-take-over" | "standing-order-cancel" | "standing-order-create" | "standing-order-resume" | "standing-order-run" | "transfer" | "unjail" | "vote" | "voucher-accept" | "voucher-reverse" | "voucher-show" | "voucher-terms" | "voucher-withdraw";
+            kind: "account-close" | "account-freeze" | "account-label" | "account-open" | "account-set-keys" | "account-unfreeze" | "accuse" | "agreement-approve" | "agreement-cancel" | "agreement-divide" | "agreement-refund" | "agreement-reveal" | "agreement-run" | "agreement-sign" | "agreement-withdraw" | "alias-add" | "alias-remove" | "approvals-approve" | "approvals-execute" | "approvals-reject" | "approvals-submit" | "asset-burn" | "asset-create" | "asset-freeze-holder" | "asset-mint" | "attestation-publish" | "auction-bid" | "auction-create" | "auction-reveal" | "auction-seal" | "auction-settle" | "authority-suspend" | "campaign-pause" | "campaign-resume" | "card-cancel" | "card-convert" | "card-issue" | "card-pay" | "card-refund" | "card-reissue" | "checkout-accept" | "checkout-offer" | "contract-call" | "contract-cancel" | "contract-run" | "contract-sign" | "contract-stop" | "contract-upload" | "contract-withdraw" | "delegate" | "distribution-announce" | "distribution-cancel" | "distribution-defer" | "distribution-limit" | "distribution-pay" | "entitlement-claim" | "firm-quote-expire" | "firm-quote-publish" | "fx-pay" | "fx-quote" | "fx-withdraw" | "gift-claim" | "gift-create" | "gift-return" | "hold-capture" | "hold-defer" | "hold-expire" | "hold-increase" | "hold-release" | "hold-reserve" | "idempotency-key" | "interbank-accept" | "interbank-expire" | "interbank-reject" | "interbank-send" | "key-recovery-complete" | "key-recovery-object" | "key-recovery-start" | "key-recovery-withdraw" | "kyc-attest" | "kyc-consent" | "kyc-rely" | "kyc-revoke" | "kyc-withdraw" | "mandate-amend" | "mandate-announce" | "mandate-ceiling" | "mandate-collect" | "mandate-grant" | "mandate-guarantee" | "mandate-pause" | "mandate-refund" | "mandate-refuse" | "mandate-resume" | "mandate-revoke" | "mandate-surrender" | "offer-create" | "offer-return" | "offer-take" | "payment-order-create-dated" | "payment-return-part" | "payment-return-recall" | "payment-return-send" | "payout-cancel" | "payout-chunk" | "payout-line" | "payout-open" | "payout-prepare" | "payout-release" | "payout-store" | "policy-abandon" | "policy-allow" | "policy-claw-back" | "policy-declare" | "policy-end-reservation" | "policy-expire" | "policy-pause" | "policy-renounce" | "policy-trust" | "propose" | "ready" | "record-batch" | "record-put" | "refund" | "request-cancel" | "request-create" | "request-pay" | "require" | "restricted-key-grant" | "restricted-key-revoke" | "rights-consent" | "rights-grant" | "rights-revoke" | "sealed-attach" | "sealed-register" | "settlement-close" | "settlement-close-out" | "settlement-convert" | "settlement-end-tariff" | "settlement-join" | "settlement-leave" | "settlement-limit" | "settlement-open" | "settlement-owe" | "settlement-reprioritise" | "settlement-tariff" | "settlement-voucher" | "settlement-waive" | "split" | "sponsor" | "stand" | "standby-set" | "standby-take-over" | "standing-order-cancel" | "standing-order-create" | "standing-order-resume" | "standing-order-run" | "transfer" | "unjail" | "vote" | "voucher-accept" | "voucher-reverse" | "voucher-show" | "voucher-terms" | "voucher-withdraw";
             /** @description The account's display name. */
             label?: string;
             /** @description The asset's display name. */
@@ -6756,7 +7329,7 @@ export interface components {
          * @description A kind of instructions that a restricted key may sign.
          * @enum {string}
          */
-        KeyPermission: "read" | "transfer" | "refund" | "hold" | "gift" | "offer" | "auction" | "request" | "present" | "redeem" | "reverse" | "record" | "campaign" | "interbank" | "payonce" | "teller" | "officer" | "capped";
+        KeyPermission: "read" | "transfer" | "refund" | "hold" | "gift" | "offer" | "auction" | "request" | "present" | "redeem" | "reverse" | "record" | "campaign" | "interbank" | "payonce" | "teller" | "officer" | "capped" | "collect" | "payout";
         /** @description A pending key recovery. */
         KeyRecovery: {
             /** @description From when the new keys can complete it, in milliseconds since 1970. The holder can object until they do. */
@@ -9711,13 +10284,13 @@ export interface components {
             code: components["schemas"]["PublicKeyText"];
             /** @description The asset of `spend` and `paid`. */
             currency: components["schemas"]["AssetText"];
-            /** @description The customer's account. */
+            /** @description The customer's account; for a printed gift card, the shop that issued it. */
             holder: components["schemas"]["AccountText"];
             /** @description The merchant's account. */
             merchant: components["schemas"]["AccountText"];
             /** @description The voucher's name. */
             name: string;
-            /** @description The discount, in minor units. */
+            /** @description The discount, in minor units, less partial refunds. */
             paid: components["schemas"]["Whole"];
             /** @description The deadline for reversing it (exclusive). */
             reversible_until: components["schemas"]["Whole"];
@@ -9809,7 +10382,7 @@ export interface components {
          * @description Why the ledger refused a transaction. Later versions add codes.
          * @enum {string}
          */
-        RefusalCode: "unauthorised" | "no_institution" | "no_account" | "account_exists" | "account_closed" | "account_frozen" | "not_frozen" | "account_not_empty" | "bad_keys" | "no_asset" | "asset_exists" | "asset_code_reserved" | "too_many_decimals" | "supply_exceeded" | "no_power" | "holding_frozen" | "holding_not_frozen" | "holding_overflow" | "short" | "amount_zero" | "self_transfer" | "amount_bounds" | "order_repeated" | "time_passed" | "time_too_far" | "parts_differ" | "parts_malformed" | "part_zero" | "no_payment" | "refund_sequence" | "refund_exceeds" | "required_balance" | "required_supply" | "required_time" | "record_exists" | "no_record" | "record_count_zero" | "approvals_malformed" | "no_candidate" | "institution_inactive" | "institution_exists" | "too_many_institutions" | "key_in_use" | "candidate_without_node" | "no_change" | "parameter_refused" | "too_few_candidates" | "no_proposal" | "proposal_over" | "no_offence" | "barred_already" | "reveal_malformed" | "gift_exists" | "no_gift" | "no_link" | "shares_malformed" | "gift_claimed" | "gift_over" | "gift_empty" | "not_sponsored" | "claim_not_last" | "offer_malformed" | "no_offer" | "offer_taken" | "offer_over" | "offer_for_another" | "offer_short" | "terms_fixed" | "terms_malformed" | "no_voucher" | "code_used" | "no_code" | "code_over" | "not_yet_valid" | "expired" | "voucher_redeemed" | "no_redeemer" | "spend_too_little" | "not_redeemed" | "one_at_a_time" | "one_per_sale" | "sale_covered" | "budget_spent" | "redeemed_enough" | "passed_enough" | "auction_malformed" | "no_auction" | "auction_over" | "auction_running" | "bid_too_low" | "other_bids" | "no_sealed_bid" | "auction_full" | "price_higher" | "settle_not_last" | "no_request" | "request_paid" | "request_over" | "request_for_another" | "request_amount" | "protocol_not_active" | "too_many_postings" | "state_full" | "invariant_violated" | "idempotency_key_repeated" | "idempotency_key_conflict" | "idempotency_key_malformed" | "hold_reference_empty" | "no_hold" | "hold_exists" | "released_before" | "hold_captured" | "hold_released" | "hold_expired" | "hold_not_expired" | "hold_payee_releases" | "capture_repeated" | "capture_out_of_order" | "capture_exceeds_hold" | "hold_not_increasable" | "hold_total_not_higher" | "account_has_incoming_holds" | "hold_asset_not_paused" | "capture_deferred" | "key_not_permitted" | "key_expired" | "key_daily_limit" | "key_terms_malformed" | "no_restricted_key" | "payment_code_used" | "payment_code_limit" | "no_key_recovery" | "key_recovery_pending" | "key_recovery_delay" | "key_recovery_too_early" | "key_recovery_unsigned" | "alias_malformed" | "alias_taken" | "too_many_aliases" | "no_alias" | "foreign_bank_code" | "payout_malformed" | "no_payout" | "payout_chunk_malformed" | "payout_lines_not_signed" | "payout_chunk_repeated" | "payout_not_yet_valid" | "payout_expired" | "payout_cancelled" | "payout_keys_changed" | "payout_totals_differ" | "payout_not_committed" | "payout_final" | "order_pending" | "account_has_incoming_payouts" | "payout_too_many_lines" | "payout_chunk_stored" | "payout_not_stored" | "payout_header_differs" | "payout_released" | "payout_chunk_not_due" | "return_too_late" | "return_original_differs" | "already_returned" | "return_sequence" | "return_repeated" | "return_exceeds_payment" | "mandate_malformed" | "mandate_exists" | "no_mandate" | "mandate_revoked" | "mandate_paused" | "mandate_not_yet_valid" | "mandate_expired" | "mandate_dormant" | "mandate_used" | "mandate_other_asset" | "mandate_other_payee" | "notice_too_short" | "collection_announced" | "collection_not_announced" | "collection_not_due" | "collection_refused" | "mandate_collection_limit" | "collection_too_soon" | "mandate_period_limit" | "mandate_count_limit" | "mandate_ceiling" | "collection_not_refundable" | "refund_unfunded" | "collection_due_too_late" | "mandate_change_with_collection" | "standing_order_malformed" | "standing_order_exists" | "no_standing_order" | "standing_order_not_due" | "attestation_topic_empty" | "attestation_exists" | "agreement_malformed" | "no_agreement" | "agreement_no_role" | "agreement_step_repeated" | "agreement_already_signed" | "agreement_not_signed" | "agreement_ended" | "agreement_clause_closed" | "agreement_wrong_secret" | "agreement_not_due" | "agreement_attested_before" | "agreement_payment_expected" | "agreement_division_uneven" | "agreement_not_only_payee" | "account_has_agreements" | "settlement_malformed" | "no_clearing" | "no_clearing_member" | "clearing_full" | "clearing_obligations_open" | "settlement_queue_full" | "no_obligation" | "settlement_not_due" | "no_tariff" | "tariff_not_met" | "credit_line_exceeded" | "nothing_to_close_out" | "fx_malformed" | "no_quote" | "quote_limit_exceeded" | "fx_amount_out_of_range" | "fx_rate_worse" | "policy_malformed" | "policy_no_power" | "holder_not_allowed" | "asset_paused" | "asset_redeemed" | "asset_restricted" | "no_expired_points" | "points_expired" | "no_reservation" | "policy_instruction_misplaced" | "attesters_malformed" | "attester_not_trusted" | "delivery_expired" | "delivery_unusable" | "distribution_malformed" | "no_security" | "distribution_exists" | "no_distribution" | "distribution_not_due" | "distribution_in_progress" | "distribution_not_last" | "security_not_redeemable" | "distribution_over_limit" | "distribution_delay_malformed" | "kyc_malformed" | "no_kyc_check" | "no_kyc_consent" | "kyc_documents_differ" | "kyc_level_too_low" | "sealed_note_misplaced" | "contract_code_invalid" | "contract_code_exists" | "no_contract_code" | "contract_malformed" | "no_contract" | "contract_no_party" | "contract_step_repeated" | "contract_already_signed" | "contract_not_signed" | "contract_ended" | "contract_not_due" | "contract_deposits_full" | "contract_failed" | "campaign_paused" | "campaign_not_paused" | "consent_suspended" | "institution_not_removed" | "no_claim" | "claim_units_not_free" | "principal_due" | "no_firm_quote" | "quote_is_firm" | "approval_malformed" | "no_approval_request" | "approval_repeated" | "approval_conflict" | "approval_executed" | "approval_rejected" | "approval_expired" | "approval_void" | "approval_already_given" | "approval_incomplete" | "approval_instructions_differ" | "standing_order_dates_malformed" | "standing_order_repeated" | "standing_order_conflict" | "no_standby" | "link_key_not_proved" | "take_over_wrong_epoch" | "take_over_repeated" | "interbank_malformed" | "interbank_wrong_sequence" | "interbank_channel_full" | "interbank_no_sealing_key" | "interbank_wrong_readers" | "interbank_no_bundle" | "interbank_bundle_closed" | "interbank_bundle_expired" | "interbank_bundle_not_expired" | "interbank_line_repeated" | "interbank_line_not_proved" | "interbank_rejected_above_total" | "asset_prefix_malformed" | "asset_prefix_taken" | "no_shop_grant" | "no_recovery_consent" | "key_recovery_disputed" | "staff_key_as_holder" | "cash_account_stays_open" | "reference_reused";
+        RefusalCode: "unauthorised" | "no_institution" | "no_account" | "account_exists" | "account_closed" | "account_frozen" | "not_frozen" | "account_not_empty" | "bad_keys" | "no_asset" | "asset_exists" | "asset_code_reserved" | "too_many_decimals" | "supply_exceeded" | "no_power" | "holding_frozen" | "holding_not_frozen" | "holding_overflow" | "short" | "amount_zero" | "self_transfer" | "amount_bounds" | "order_repeated" | "time_passed" | "time_too_far" | "parts_differ" | "parts_malformed" | "part_zero" | "no_payment" | "refund_sequence" | "refund_exceeds" | "required_balance" | "required_supply" | "required_time" | "record_exists" | "no_record" | "record_count_zero" | "approvals_malformed" | "no_candidate" | "institution_inactive" | "institution_exists" | "too_many_institutions" | "key_in_use" | "candidate_without_node" | "no_change" | "parameter_refused" | "too_few_candidates" | "no_proposal" | "proposal_over" | "no_offence" | "barred_already" | "reveal_malformed" | "gift_exists" | "no_gift" | "no_link" | "shares_malformed" | "gift_claimed" | "gift_over" | "gift_empty" | "not_sponsored" | "claim_not_last" | "offer_malformed" | "no_offer" | "offer_taken" | "offer_over" | "offer_for_another" | "offer_short" | "terms_fixed" | "terms_malformed" | "no_voucher" | "code_used" | "no_code" | "code_over" | "not_yet_valid" | "expired" | "voucher_redeemed" | "no_redeemer" | "spend_too_little" | "not_redeemed" | "one_at_a_time" | "one_per_sale" | "sale_covered" | "budget_spent" | "redeemed_enough" | "passed_enough" | "auction_malformed" | "no_auction" | "auction_over" | "auction_running" | "bid_too_low" | "other_bids" | "no_sealed_bid" | "auction_full" | "price_higher" | "settle_not_last" | "no_request" | "request_paid" | "request_over" | "request_for_another" | "request_amount" | "protocol_not_active" | "too_many_postings" | "state_full" | "invariant_violated" | "idempotency_key_repeated" | "idempotency_key_conflict" | "idempotency_key_malformed" | "hold_reference_empty" | "no_hold" | "hold_exists" | "released_before" | "hold_captured" | "hold_released" | "hold_expired" | "hold_not_expired" | "hold_payee_releases" | "capture_repeated" | "capture_out_of_order" | "capture_exceeds_hold" | "hold_not_increasable" | "hold_total_not_higher" | "account_has_incoming_holds" | "hold_asset_not_paused" | "capture_deferred" | "key_not_permitted" | "key_expired" | "key_daily_limit" | "key_terms_malformed" | "no_restricted_key" | "payment_code_used" | "payment_code_limit" | "no_key_recovery" | "key_recovery_pending" | "key_recovery_delay" | "key_recovery_too_early" | "key_recovery_unsigned" | "alias_malformed" | "alias_taken" | "too_many_aliases" | "no_alias" | "foreign_bank_code" | "payout_malformed" | "no_payout" | "payout_chunk_malformed" | "payout_lines_not_signed" | "payout_chunk_repeated" | "payout_not_yet_valid" | "payout_expired" | "payout_cancelled" | "payout_keys_changed" | "payout_totals_differ" | "payout_not_committed" | "payout_final" | "order_pending" | "account_has_incoming_payouts" | "payout_too_many_lines" | "payout_chunk_stored" | "payout_not_stored" | "payout_header_differs" | "payout_released" | "payout_chunk_not_due" | "return_too_late" | "return_original_differs" | "already_returned" | "return_sequence" | "return_repeated" | "return_exceeds_payment" | "mandate_malformed" | "mandate_exists" | "no_mandate" | "mandate_revoked" | "mandate_paused" | "mandate_not_yet_valid" | "mandate_expired" | "mandate_dormant" | "mandate_used" | "mandate_other_asset" | "mandate_other_payee" | "notice_too_short" | "collection_announced" | "collection_not_announced" | "collection_not_due" | "collection_refused" | "mandate_collection_limit" | "collection_too_soon" | "mandate_period_limit" | "mandate_count_limit" | "mandate_ceiling" | "collection_not_refundable" | "refund_unfunded" | "collection_due_too_late" | "mandate_change_with_collection" | "standing_order_malformed" | "standing_order_exists" | "no_standing_order" | "standing_order_not_due" | "attestation_topic_empty" | "attestation_exists" | "agreement_malformed" | "no_agreement" | "agreement_no_role" | "agreement_step_repeated" | "agreement_already_signed" | "agreement_not_signed" | "agreement_ended" | "agreement_clause_closed" | "agreement_wrong_secret" | "agreement_not_due" | "agreement_attested_before" | "agreement_payment_expected" | "agreement_division_uneven" | "agreement_not_only_payee" | "account_has_agreements" | "settlement_malformed" | "no_clearing" | "no_clearing_member" | "clearing_full" | "clearing_obligations_open" | "settlement_queue_full" | "no_obligation" | "settlement_not_due" | "no_tariff" | "tariff_not_met" | "credit_line_exceeded" | "nothing_to_close_out" | "fx_malformed" | "no_quote" | "quote_limit_exceeded" | "fx_amount_out_of_range" | "fx_rate_worse" | "policy_malformed" | "policy_no_power" | "holder_not_allowed" | "asset_paused" | "asset_redeemed" | "asset_restricted" | "no_expired_points" | "points_expired" | "no_reservation" | "policy_instruction_misplaced" | "attesters_malformed" | "attester_not_trusted" | "delivery_expired" | "delivery_unusable" | "distribution_malformed" | "no_security" | "distribution_exists" | "no_distribution" | "distribution_not_due" | "distribution_in_progress" | "distribution_not_last" | "security_not_redeemable" | "distribution_over_limit" | "distribution_delay_malformed" | "kyc_malformed" | "no_kyc_check" | "no_kyc_consent" | "kyc_documents_differ" | "kyc_level_too_low" | "sealed_note_misplaced" | "contract_code_invalid" | "contract_code_exists" | "no_contract_code" | "contract_malformed" | "no_contract" | "contract_no_party" | "contract_step_repeated" | "contract_already_signed" | "contract_not_signed" | "contract_ended" | "contract_not_due" | "contract_deposits_full" | "contract_failed" | "campaign_paused" | "campaign_not_paused" | "consent_suspended" | "institution_not_removed" | "no_claim" | "claim_units_not_free" | "principal_due" | "no_firm_quote" | "quote_is_firm" | "approval_malformed" | "no_approval_request" | "approval_repeated" | "approval_conflict" | "approval_executed" | "approval_rejected" | "approval_expired" | "approval_void" | "approval_already_given" | "approval_incomplete" | "approval_instructions_differ" | "standing_order_dates_malformed" | "standing_order_repeated" | "standing_order_conflict" | "no_standby" | "link_key_not_proved" | "take_over_wrong_epoch" | "take_over_repeated" | "interbank_malformed" | "interbank_wrong_sequence" | "interbank_channel_full" | "interbank_no_sealing_key" | "interbank_wrong_readers" | "interbank_no_bundle" | "interbank_bundle_closed" | "interbank_bundle_expired" | "interbank_bundle_not_expired" | "interbank_line_repeated" | "interbank_line_not_proved" | "interbank_rejected_above_total" | "asset_prefix_malformed" | "asset_prefix_taken" | "no_shop_grant" | "no_recovery_consent" | "key_recovery_disputed" | "staff_key_as_holder" | "cash_account_stays_open" | "checkout_malformed" | "return_url_invalid" | "checkout_terms_differ" | "card_unknown" | "card_unsuitable" | "card_ended" | "card_short" | "card_changed" | "card_refund_exceeded" | "reference_reused";
         /** @description A line of a bundle that the receiver rejects, with the Merkle proof of its amount. */
         RejectedBundleLine: {
             /** @description Its amount, in minor units. */
@@ -10021,12 +10594,12 @@ export interface components {
         };
         /** @description A restricted key that can sign now. */
         RestrictedKey: {
-            /** @description All permissions but `capped`, if one of them needs protocol 4 or later, which clients of release 0.2.0 cannot read. */
+            /** @description The permissions up to protocol 4, if any permission needs protocol 4 or later, which clients of release 0.2.0 cannot read. */
             all_permissions?: components["schemas"]["KeyPermission"][];
-            /** @description True if it also has the permission `capped`, which clients of release 0.3.0 cannot read. */
-            is_capped?: boolean;
             /** @description The public key. */
             key: components["schemas"]["PublicKeyText"];
+            /** @description All permissions, if one of them needs protocol 5, which clients of release 0.3.0 cannot read. */
+            permissions_v5?: components["schemas"]["KeyPermission"][];
             /** @description What it has spent today (UTC), for each of its limits. */
             spent_today: components["schemas"]["DailyAmount"][];
             /** @description What it may do. In JSON its `permissions` lack those of protocol 4. */
@@ -10091,6 +10664,8 @@ export interface components {
             /** @description The account or institution, whose own keys must sign. */
             owner: components["schemas"]["ActorText"];
         };
+        /** @description An HTTPS URL, or an HTTP URL on loopback. At most 140 bytes of UTF-8. */
+        ReturnUrlText: string;
         /**
          * @description Agrees that a key recovery of the frozen account prevails 30 days after an objection. The account's keys sign.
          *     Needs protocol 5.
@@ -10178,6 +10753,8 @@ export interface components {
         };
         /** @description The run label of an order key. At most 35 bytes of UTF-8. */
         RunText: string;
+        /** @description A merchant's sale number; empty for none. At most 35 bytes of UTF-8. */
+        SaleText: string;
         /**
          * @description Attaches a note to the transfer before it. The payer signs.
          * @example {
@@ -11320,6 +11897,11 @@ export interface components {
             partial?: string;
             /** @description The records. */
             records: components["schemas"]["TillRecord"][];
+        };
+        /** @description Where customers pay for a top-up. */
+        TopUpInstructions: {
+            /** @description The node's setting `top_up_instructions`, as plain text. Absent if it is not set. */
+            text?: string;
         };
         /** @description What an attestation is about. At most 70 bytes of UTF-8. */
         TopicText: string;
@@ -19282,6 +19864,173 @@ export interface operations {
             };
         };
     };
+    get_top_up_instructions: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The bank's instructions. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TopUpInstructions"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     list_blocks: {
         parameters: {
             query?: {
@@ -19847,6 +20596,696 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Campaigns"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    list_cards: {
+        parameters: {
+            query: {
+                /** @description The shop that issued them. */
+                account: components["schemas"]["AccountText"];
+                /** @description Only those of this voucher. */
+                asset?: components["schemas"]["AssetText"];
+                /** @description Only those with this sale number. */
+                sale?: string;
+                /** @description Only those made from this time on, in milliseconds since 1970. */
+                from?: components["schemas"]["Whole"];
+                /** @description The `next` of the previous page. */
+                after?: string;
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of cards. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CardPage"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_card: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path: {
+                /** @description The card's public key. */
+                card: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The card. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Card"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    list_checkouts: {
+        parameters: {
+            query: {
+                /** @description The payee. */
+                account: components["schemas"]["AccountText"];
+                /** @description Leaves out requests that were made for fewer milliseconds than this, such as those of tills. */
+                lifetime_min?: components["schemas"]["Whole"];
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Up to 1000 requests. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CheckoutList"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_checkout: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path: {
+                /** @description The request's id, or a transaction's id for its first request. */
+                request: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The terms and the outcome. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Checkout"];
                 };
             };
             /** @description `malformed`: the request is invalid. */
@@ -21584,6 +23023,356 @@ export interface operations {
                 };
                 content: {
                     "text/event-stream": components["schemas"]["Event"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_fee_tariffs: {
+        parameters: {
+            query: {
+                /** @description A shop's account, or a bank's code for its offers alone. */
+                account: string;
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The offers. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["FeeOffers"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    list_fees: {
+        parameters: {
+            query: {
+                /** @description The shop. */
+                account: components["schemas"]["AccountText"];
+                /** @description The asset. */
+                asset: components["schemas"]["AssetText"];
+                /** @description A time in the first billing day; today by default. */
+                from?: components["schemas"]["Whole"];
+                /** @description Only billing days that begin before this time. */
+                until?: components["schemas"]["Whole"];
+                /** @description Begin after the last paid bill, if that is earlier than `from`. */
+                arrears?: boolean;
+                /** @description The `next` of the page before. */
+                after?: string;
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of fees. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["FeePage"];
                 };
             };
             /** @description `malformed`: the request is invalid. */

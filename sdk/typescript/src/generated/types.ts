@@ -965,6 +965,160 @@ export interface Candidate {
   reveal: RevealAnchor;
 }
 
+/** What became of a card's balance. */
+export type CardEnding =
+  /** Its holder moved it to this account, which also gets later refunds. */
+  | {
+      type: 'Moved';
+      value: AccountId;
+    }
+  /** The shop took it back. */
+  | { type: 'Cancelled' }
+  /** It went to this card. The first card always names the newest replacement. */
+  | {
+      type: 'Replaced';
+      value: PublicKey;
+    }
+  /** It returned to the shop after the expiry. */
+  | { type: 'Expired' };
+
+/** There are none. */
+export type CardEvent = never;
+
+/** An instruction. A card is also claimed, and returned after its expiry, by the instructions of gifts. */
+export type CardInstruction =
+  /** A voucher's fund puts units on a new card. A restricted key that signs must name itself as `till`. */
+  | {
+      type: 'Issue';
+      card: PublicKey;
+      from: AccountId;
+      asset: string;
+      amount: Amount;
+      sale: string;
+      till?: PublicKey | undefined;
+    }
+  /** A merchant redeems exactly `amount` of a card, for a purchase of `spend`. The new `code` names the redemption. */
+  | {
+      type: 'Pay';
+      card: PublicKey;
+      code: PublicKey;
+      by: AccountId;
+      amount: Amount;
+      spend: Amount;
+      sale: string;
+    }
+  /** The merchant gives back a part of a stored balance's redemption, of which `paid` is not yet refunded. */
+  | {
+      type: 'Refund';
+      code: PublicKey;
+      amount: Amount;
+      paid: Amount;
+    }
+  /** The shop takes back a card's balance, which must be `left`. */
+  | {
+      type: 'Cancel';
+      card: PublicKey;
+      left: Amount;
+    }
+  /** The shop moves a card's balance, which must be `left`, to a new key. */
+  | {
+      type: 'Reissue';
+      card: PublicKey;
+      left: Amount;
+      replacement: PublicKey;
+    }
+  /** The holder of a link turns its gift, which the other fields restate, into a card with the same key. */
+  | {
+      type: 'Convert';
+      card: PublicKey;
+      from: AccountId;
+      asset: string;
+      amount: Amount;
+    };
+
+/** A state key. */
+export type CardKey =
+  /** A card. */
+  | {
+      type: 'Card';
+      value: PublicKey;
+    }
+  /**
+   * A card in its shop's list. The bytes are its creation time, inverted and big-endian, so that the newest is first.
+   */
+  | {
+      type: 'Listed';
+      account: AccountId;
+      value: Uint8Array;
+      publicKey: PublicKey;
+    }
+  /** The card that paid the redemption with this code. */
+  | {
+      type: 'Purchase';
+      value: PublicKey;
+    };
+
+/** A printed card. Internal to Syndic's crates. */
+export interface CardPaper {
+  /** The key with which it was sold: its own, unless it is a replacement. */
+  first: PublicKey;
+  /** The shop, whose holding keeps the balance reserved. */
+  from: AccountId;
+  /** The voucher. */
+  asset: string;
+  /** The value with which it was sold. */
+  amount: Amount;
+  /** Its balance; once it has ended, the balance at that time. */
+  left: Amount;
+  /** When it was made. */
+  created: Timestamp;
+  /** When the voucher expires (exclusive). */
+  until: Timestamp;
+  /** The sale number, or the note of the gift from which it was converted. */
+  note: string;
+  /** The restricted key that sold it. */
+  till?: PublicKey | undefined;
+  /** When and how it ended. */
+  ended?: readonly [Timestamp, CardEnding] | undefined;
+}
+
+/** Why an instruction is refused. */
+export type CardRefusal =
+  /** No card has the key. */
+  | { type: 'Unknown' }
+  /** The voucher, its sender or the gift does not suit a card. */
+  | { type: 'Unsuitable' }
+  /** The card has ended or expired. */
+  | { type: 'Ended' }
+  /** The card has only this balance. */
+  | {
+      type: 'Short';
+      value: Amount;
+    }
+  /** The amount that the instruction restates is now this one. */
+  | {
+      type: 'Changed';
+      value: Amount;
+    }
+  /** Only this much of the redemption is not yet refunded. */
+  | {
+      type: 'RefundExceeded';
+      value: Amount;
+    };
+
+/** A state entry, of the key with the same name. */
+export type CardState =
+  /** The card. */
+  | ({ type: 'Card' } & CardPaper)
+  /** It has no content. */
+  | { type: 'Listed' }
+  /** The card's first key, and the deadline of the redemption code. */
+  | {
+      type: 'Purchase';
+      first: PublicKey;
+      until: Timestamp;
+    };
+
 /** The hash of the canonical genesis. */
 export type ChainId = Digest;
 
@@ -999,6 +1153,81 @@ export type Change =
       type: 'Debit';
       value: Amount;
     };
+
+/** How a checkout was completed. Internal to Syndic's crates. */
+export interface CheckoutCompletion {
+  /** The payer. */
+  by: AccountId;
+  /** The time of the block. */
+  at: Timestamp;
+  /** The instruction that paid or accepted it. */
+  instruction: PaymentId;
+}
+
+/** There are none. */
+export type CheckoutEvent = never;
+
+/** An instruction. */
+export type CheckoutInstruction =
+  /** Makes a checkout of the request that the previous instruction creates. */
+  | {
+      type: 'Offer';
+      /** The request's payee; its keys sign. */
+      payee: AccountId;
+      /** What it asks for. */
+      kind: CheckoutKind;
+      /** Where the customer goes afterwards. */
+      returnUrl: string;
+    }
+  /** Completes a checkout with the hold or the mandate that the previous instruction makes. */
+  | {
+      type: 'Accept';
+      /** The checkout's request. */
+      request: PaymentId;
+      /** The payer; its keys sign. */
+      by: AccountId;
+    };
+
+/** The state key of a checkout: the id of its request. */
+export type CheckoutKey = PaymentId;
+
+/** What a checkout asks for. */
+export type CheckoutKind =
+  /** A payment of the request's amount. */
+  | { type: 'Payment' }
+  /** A hold of that amount. */
+  | {
+      type: 'Hold';
+      /** For how many milliseconds after the request's deadline it can be captured. */
+      lasts: bigint;
+    }
+  /** A refundable mandate for at most that amount in each period. */
+  | {
+      type: 'Mandate';
+      /** Periods count from the creation of the request. */
+      period: Period;
+    };
+
+/** Why an instruction is refused. */
+export type CheckoutRefusal =
+  /** The previous instruction creates no request that fits. */
+  | 'Malformed'
+  /** The return address is not allowed. */
+  | 'ReturnUrlInvalid'
+  /** The payer gives something other than what the checkout asks for. */
+  | 'TermsDiffer';
+
+/** A checkout, which is kept as long as its request. Internal to Syndic's crates. */
+export interface CheckoutState {
+  /** What it asks for. */
+  kind: CheckoutKind;
+  /** Where the customer goes afterwards. */
+  returnUrl: string;
+  /** The request's deadline. */
+  until: Timestamp;
+  /** Set once it is paid or accepted. */
+  completion?: CheckoutCompletion | undefined;
+}
 
 /** One share of a gift that was claimed. */
 export interface Claimed {
@@ -1877,6 +2106,16 @@ export type EventKind =
   | {
       type: 'Rights';
       value: RightsEvent;
+    }
+  /** Of `checkout`. */
+  | {
+      type: 'Checkout';
+      value: CheckoutEvent;
+    }
+  /** Of `card`. */
+  | {
+      type: 'Card';
+      value: CardEvent;
     };
 
 /**
@@ -3155,6 +3394,16 @@ export type Instruction =
   | {
       type: 'Rights';
       value: RightsInstruction;
+    }
+  /** An instruction of `checkout`. */
+  | {
+      type: 'Checkout';
+      value: CheckoutInstruction;
+    }
+  /** An instruction of `card`. */
+  | {
+      type: 'Card';
+      value: CardInstruction;
     };
 
 /** An open bundle. */
@@ -6106,6 +6355,16 @@ export type RefusalReason =
   | {
       type: 'Rights';
       value: RightsRefusal;
+    }
+  /** Of `checkout`. */
+  | {
+      type: 'Checkout';
+      value: CheckoutRefusal;
+    }
+  /** Of `card`. */
+  | {
+      type: 'Card';
+      value: CardRefusal;
     };
 
 /** A request as the ledger keeps it. */
@@ -6234,7 +6493,11 @@ export type RestrictedKeyPermission =
   /** For staff: approving requests together with a second officer. From protocol 4. */
   | 'Officer'
   /** Beside `Officer`: the requests that the key approves count against its daily limits. From protocol 5. */
-  | 'Capped';
+  | 'Capped'
+  /** Announcing and collecting direct debits, and surrendering mandates. From protocol 5. */
+  | 'Collect'
+  /** Opening payouts that pay line by line, and end within two hours. From protocol 5. */
+  | 'Payout';
 
 /** Why a restricted key can't be used, granted or revoked. */
 export type RestrictedKeyRefusal =
@@ -7482,6 +7745,16 @@ export type StateKey =
   | {
       type: 'Rights';
       value: RightsKey;
+    }
+  /** Of `checkout`. */
+  | {
+      type: 'Checkout';
+      value: CheckoutKey;
+    }
+  /** Of `card`. */
+  | {
+      type: 'Card';
+      value: CardKey;
     };
 
 /** What the state says about one key, and the way to the state root. */
@@ -7651,6 +7924,13 @@ export type StateValue =
   | {
       type: 'Rights';
       value: RightsState;
+    }
+  /** Of `checkout`. */
+  | ({ type: 'Checkout' } & CheckoutState)
+  /** Of `card`. */
+  | {
+      type: 'Card';
+      value: CardState;
     };
 
 /** What a proof is about. */

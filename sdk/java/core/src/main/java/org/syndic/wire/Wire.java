@@ -3061,6 +3061,518 @@ public final class Wire {
         }
     }
 
+    /** What became of a card's balance. */
+    public sealed interface CardEnding extends Encodable {
+        Codec<CardEnding> CODEC = Codec.of(CardEnding::read);
+
+        private static CardEnding read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> new Moved(AccountId.CODEC.read(in));
+                case 1 -> new Cancelled();
+                case 2 -> new Replaced(PublicKey.CODEC.read(in));
+                case 3 -> new Expired();
+                default -> throw Decoder.unknownTag("CardEnding", tag);
+            };
+        }
+
+        /** Its holder moved it to this account, which also gets later refunds. */
+        record Moved(AccountId value) implements CardEnding {
+            public Moved {
+                value = AccountId.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(0);
+                AccountId.CODEC.write(out, this.value);
+            }
+        }
+
+        /** The shop took it back. */
+        record Cancelled() implements CardEnding {
+            @Override
+            public void write(Encoder out) {
+                out.integer(1);
+            }
+        }
+
+        /** It went to this card. The first card always names the newest replacement. */
+        record Replaced(PublicKey value) implements CardEnding {
+            public Replaced {
+                value = PublicKey.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(2);
+                PublicKey.CODEC.write(out, this.value);
+            }
+        }
+
+        /** It returned to the shop after the expiry. */
+        record Expired() implements CardEnding {
+            @Override
+            public void write(Encoder out) {
+                out.integer(3);
+            }
+        }
+    }
+
+    /** There are none. */
+    public enum CardEvent implements Encodable {
+        ;
+
+        public static final Codec<CardEvent> CODEC = Codec.of(CardEvent::read);
+
+        private static CardEvent read(Decoder in) {
+            int tag = in.tag();
+            throw Decoder.unknownTag("CardEvent", tag);
+        }
+
+        private final int tag;
+
+        CardEvent(int tag) {
+            this.tag = tag;
+        }
+
+        @Override
+        public void write(Encoder out) {
+            out.integer(tag);
+        }
+    }
+
+    /** An instruction. A card is also claimed, and returned after its expiry, by the instructions of gifts. */
+    public sealed interface CardInstruction extends Encodable {
+        Codec<CardInstruction> CODEC = Codec.of(CardInstruction::read);
+
+        private static CardInstruction read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> new Issue(
+                        PublicKey.CODEC.read(in),
+                        AccountId.CODEC.read(in),
+                        AssetCode.CODEC.read(in),
+                        Amount.CODEC.read(in),
+                        Codecs.text(35).read(in),
+                        Codecs.option(PublicKey.CODEC).read(in));
+                case 1 -> new Pay(
+                        PublicKey.CODEC.read(in),
+                        PublicKey.CODEC.read(in),
+                        AccountId.CODEC.read(in),
+                        Amount.CODEC.read(in),
+                        Amount.CODEC.read(in),
+                        Codecs.text(35).read(in));
+                case 2 -> new Refund(PublicKey.CODEC.read(in), Amount.CODEC.read(in), Amount.CODEC.read(in));
+                case 3 -> new Cancel(PublicKey.CODEC.read(in), Amount.CODEC.read(in));
+                case 4 -> new Reissue(PublicKey.CODEC.read(in), Amount.CODEC.read(in), PublicKey.CODEC.read(in));
+                case 5 -> new Convert(
+                        PublicKey.CODEC.read(in),
+                        AccountId.CODEC.read(in),
+                        AssetCode.CODEC.read(in),
+                        Amount.CODEC.read(in));
+                default -> throw Decoder.unknownTag("CardInstruction", tag);
+            };
+        }
+
+        /**
+         * A voucher's fund puts units on a new card. A restricted key that signs must name itself as <code>till</code>.
+         */
+        record Issue(
+                PublicKey card,
+                AccountId from,
+                AssetCode asset,
+                Amount amount,
+                String sale,
+                Optional<PublicKey> till) implements CardInstruction {
+            public Issue {
+                card = PublicKey.CODEC.check("card", card);
+                from = AccountId.CODEC.check("from", from);
+                asset = AssetCode.CODEC.check("asset", asset);
+                amount = Amount.CODEC.check("amount", amount);
+                sale = Codecs.text(35).check("sale", sale);
+                till = Codecs.option(PublicKey.CODEC).check("till", till);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(0);
+                PublicKey.CODEC.write(out, this.card);
+                AccountId.CODEC.write(out, this.from);
+                AssetCode.CODEC.write(out, this.asset);
+                Amount.CODEC.write(out, this.amount);
+                Codecs.text(35).write(out, this.sale);
+                Codecs.option(PublicKey.CODEC).write(out, this.till);
+            }
+        }
+
+        /**
+         * A merchant redeems exactly <code>amount</code> of a card, for a purchase of <code>spend</code>. The new
+         * <code>code</code> names the redemption.
+         */
+        record Pay(
+                PublicKey card,
+                PublicKey code,
+                AccountId by,
+                Amount amount,
+                Amount spend,
+                String sale) implements CardInstruction {
+            public Pay {
+                card = PublicKey.CODEC.check("card", card);
+                code = PublicKey.CODEC.check("code", code);
+                by = AccountId.CODEC.check("by", by);
+                amount = Amount.CODEC.check("amount", amount);
+                spend = Amount.CODEC.check("spend", spend);
+                sale = Codecs.text(35).check("sale", sale);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(1);
+                PublicKey.CODEC.write(out, this.card);
+                PublicKey.CODEC.write(out, this.code);
+                AccountId.CODEC.write(out, this.by);
+                Amount.CODEC.write(out, this.amount);
+                Amount.CODEC.write(out, this.spend);
+                Codecs.text(35).write(out, this.sale);
+            }
+        }
+
+        /**
+         * The merchant gives back a part of a stored balance's redemption, of which <code>paid</code> is not yet
+         * refunded.
+         */
+        record Refund(PublicKey code, Amount amount, Amount paid) implements CardInstruction {
+            public Refund {
+                code = PublicKey.CODEC.check("code", code);
+                amount = Amount.CODEC.check("amount", amount);
+                paid = Amount.CODEC.check("paid", paid);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(2);
+                PublicKey.CODEC.write(out, this.code);
+                Amount.CODEC.write(out, this.amount);
+                Amount.CODEC.write(out, this.paid);
+            }
+        }
+
+        /** The shop takes back a card's balance, which must be <code>left</code>. */
+        record Cancel(PublicKey card, Amount left) implements CardInstruction {
+            public Cancel {
+                card = PublicKey.CODEC.check("card", card);
+                left = Amount.CODEC.check("left", left);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(3);
+                PublicKey.CODEC.write(out, this.card);
+                Amount.CODEC.write(out, this.left);
+            }
+        }
+
+        /** The shop moves a card's balance, which must be <code>left</code>, to a new key. */
+        record Reissue(PublicKey card, Amount left, PublicKey replacement) implements CardInstruction {
+            public Reissue {
+                card = PublicKey.CODEC.check("card", card);
+                left = Amount.CODEC.check("left", left);
+                replacement = PublicKey.CODEC.check("replacement", replacement);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(4);
+                PublicKey.CODEC.write(out, this.card);
+                Amount.CODEC.write(out, this.left);
+                PublicKey.CODEC.write(out, this.replacement);
+            }
+        }
+
+        /** The holder of a link turns its gift, which the other fields restate, into a card with the same key. */
+        record Convert(PublicKey card, AccountId from, AssetCode asset, Amount amount) implements CardInstruction {
+            public Convert {
+                card = PublicKey.CODEC.check("card", card);
+                from = AccountId.CODEC.check("from", from);
+                asset = AssetCode.CODEC.check("asset", asset);
+                amount = Amount.CODEC.check("amount", amount);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(5);
+                PublicKey.CODEC.write(out, this.card);
+                AccountId.CODEC.write(out, this.from);
+                AssetCode.CODEC.write(out, this.asset);
+                Amount.CODEC.write(out, this.amount);
+            }
+        }
+    }
+
+    /** A state key. */
+    public sealed interface CardKey extends Encodable {
+        Codec<CardKey> CODEC = Codec.of(CardKey::read);
+
+        private static CardKey read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> new Card(PublicKey.CODEC.read(in));
+                case 1 -> new Listed(AccountId.CODEC.read(in), Codecs.fixed(8).read(in), PublicKey.CODEC.read(in));
+                case 2 -> new Purchase(PublicKey.CODEC.read(in));
+                default -> throw Decoder.unknownTag("CardKey", tag);
+            };
+        }
+
+        /** A card. */
+        record Card(PublicKey value) implements CardKey {
+            public Card {
+                value = PublicKey.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(0);
+                PublicKey.CODEC.write(out, this.value);
+            }
+        }
+
+        /**
+         * A card in its shop's list. The bytes are its creation time, inverted and big-endian, so that the newest is
+         * first.
+         */
+        record Listed(AccountId account, Bytes value, PublicKey publicKey) implements CardKey {
+            public Listed {
+                account = AccountId.CODEC.check("account", account);
+                value = Codecs.fixed(8).check("value", value);
+                publicKey = PublicKey.CODEC.check("publicKey", publicKey);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(1);
+                AccountId.CODEC.write(out, this.account);
+                Codecs.fixed(8).write(out, this.value);
+                PublicKey.CODEC.write(out, this.publicKey);
+            }
+        }
+
+        /** The card that paid the redemption with this code. */
+        record Purchase(PublicKey value) implements CardKey {
+            public Purchase {
+                value = PublicKey.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(2);
+                PublicKey.CODEC.write(out, this.value);
+            }
+        }
+    }
+
+    /**
+     * A printed card. Internal to Syndic's crates.
+     *
+     * @param first The key with which it was sold: its own, unless it is a replacement.
+     * @param from The shop, whose holding keeps the balance reserved.
+     * @param asset The voucher.
+     * @param amount The value with which it was sold.
+     * @param left Its balance; once it has ended, the balance at that time.
+     * @param created When it was made.
+     * @param until When the voucher expires (exclusive).
+     * @param note The sale number, or the note of the gift from which it was converted.
+     * @param till The restricted key that sold it.
+     * @param ended When and how it ended.
+     */
+    public record CardPaper(
+            PublicKey first,
+            AccountId from,
+            AssetCode asset,
+            Amount amount,
+            Amount left,
+            Instant created,
+            Instant until,
+            String note,
+            Optional<PublicKey> till,
+            Optional<Pair<Instant, CardEnding>> ended) implements Encodable {
+        public static final Codec<CardPaper> CODEC = Codec.of(CardPaper::read);
+
+        private static CardPaper read(Decoder in) {
+            return new CardPaper(
+                    PublicKey.CODEC.read(in.version(1)),
+                    AccountId.CODEC.read(in),
+                    AssetCode.CODEC.read(in),
+                    Amount.CODEC.read(in),
+                    Amount.CODEC.read(in),
+                    Codecs.TIME.read(in),
+                    Codecs.TIME.read(in),
+                    Codecs.text(140).read(in),
+                    Codecs.option(PublicKey.CODEC).read(in),
+                    Codecs.option(Codecs.pair(Codecs.TIME, CardEnding.CODEC)).read(in));
+        }
+
+        public CardPaper {
+            first = PublicKey.CODEC.check("first", first);
+            from = AccountId.CODEC.check("from", from);
+            asset = AssetCode.CODEC.check("asset", asset);
+            amount = Amount.CODEC.check("amount", amount);
+            left = Amount.CODEC.check("left", left);
+            created = Codecs.TIME.check("created", created);
+            until = Codecs.TIME.check("until", until);
+            note = Codecs.text(140).check("note", note);
+            till = Codecs.option(PublicKey.CODEC).check("till", till);
+            ended = Codecs.option(Codecs.pair(Codecs.TIME, CardEnding.CODEC)).check("ended", ended);
+        }
+
+        @Override
+        public void write(Encoder out) {
+            out.octet(1);
+            PublicKey.CODEC.write(out, this.first);
+            AccountId.CODEC.write(out, this.from);
+            AssetCode.CODEC.write(out, this.asset);
+            Amount.CODEC.write(out, this.amount);
+            Amount.CODEC.write(out, this.left);
+            Codecs.TIME.write(out, this.created);
+            Codecs.TIME.write(out, this.until);
+            Codecs.text(140).write(out, this.note);
+            Codecs.option(PublicKey.CODEC).write(out, this.till);
+            Codecs.option(Codecs.pair(Codecs.TIME, CardEnding.CODEC)).write(out, this.ended);
+        }
+    }
+
+    /** Why an instruction is refused. */
+    public sealed interface CardRefusal extends Encodable {
+        Codec<CardRefusal> CODEC = Codec.of(CardRefusal::read);
+
+        private static CardRefusal read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> new Unknown();
+                case 1 -> new Unsuitable();
+                case 2 -> new Ended();
+                case 3 -> new Short(Amount.CODEC.read(in));
+                case 4 -> new Changed(Amount.CODEC.read(in));
+                case 5 -> new RefundExceeded(Amount.CODEC.read(in));
+                default -> throw Decoder.unknownTag("CardRefusal", tag);
+            };
+        }
+
+        /** No card has the key. */
+        record Unknown() implements CardRefusal {
+            @Override
+            public void write(Encoder out) {
+                out.integer(0);
+            }
+        }
+
+        /** The voucher, its sender or the gift does not suit a card. */
+        record Unsuitable() implements CardRefusal {
+            @Override
+            public void write(Encoder out) {
+                out.integer(1);
+            }
+        }
+
+        /** The card has ended or expired. */
+        record Ended() implements CardRefusal {
+            @Override
+            public void write(Encoder out) {
+                out.integer(2);
+            }
+        }
+
+        /** The card has only this balance. */
+        record Short(Amount value) implements CardRefusal {
+            public Short {
+                value = Amount.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(3);
+                Amount.CODEC.write(out, this.value);
+            }
+        }
+
+        /** The amount that the instruction restates is now this one. */
+        record Changed(Amount value) implements CardRefusal {
+            public Changed {
+                value = Amount.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(4);
+                Amount.CODEC.write(out, this.value);
+            }
+        }
+
+        /** Only this much of the redemption is not yet refunded. */
+        record RefundExceeded(Amount value) implements CardRefusal {
+            public RefundExceeded {
+                value = Amount.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(5);
+                Amount.CODEC.write(out, this.value);
+            }
+        }
+    }
+
+    /** A state entry, of the key with the same name. */
+    public sealed interface CardState extends Encodable {
+        Codec<CardState> CODEC = Codec.of(CardState::read);
+
+        private static CardState read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> new Card(CardPaper.CODEC.read(in));
+                case 1 -> new Listed();
+                case 2 -> new Purchase(PublicKey.CODEC.read(in), Codecs.TIME.read(in));
+                default -> throw Decoder.unknownTag("CardState", tag);
+            };
+        }
+
+        /** The card. */
+        record Card(CardPaper value) implements CardState {
+            public Card {
+                value = CardPaper.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(0);
+                CardPaper.CODEC.write(out, this.value);
+            }
+        }
+
+        /** It has no content. */
+        record Listed() implements CardState {
+            @Override
+            public void write(Encoder out) {
+                out.integer(1);
+            }
+        }
+
+        /** The card's first key, and the deadline of the redemption code. */
+        record Purchase(PublicKey first, Instant until) implements CardState {
+            public Purchase {
+                first = PublicKey.CODEC.check("first", first);
+                until = Codecs.TIME.check("until", until);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(2);
+                PublicKey.CODEC.write(out, this.first);
+                Codecs.TIME.write(out, this.until);
+            }
+        }
+    }
+
     /**
      * What the last executed block left.
      *
@@ -3149,6 +3661,244 @@ public final class Wire {
                 out.integer(1);
                 Amount.CODEC.write(out, this.value);
             }
+        }
+    }
+
+    /**
+     * How a checkout was completed. Internal to Syndic's crates.
+     *
+     * @param by The payer.
+     * @param at The time of the block.
+     * @param instruction The instruction that paid or accepted it.
+     */
+    public record CheckoutCompletion(AccountId by, Instant at, PaymentId instruction) implements Encodable {
+        public static final Codec<CheckoutCompletion> CODEC = Codec.of(CheckoutCompletion::read);
+
+        private static CheckoutCompletion read(Decoder in) {
+            return new CheckoutCompletion(AccountId.CODEC.read(in), Codecs.TIME.read(in), PaymentId.CODEC.read(in));
+        }
+
+        public CheckoutCompletion {
+            by = AccountId.CODEC.check("by", by);
+            at = Codecs.TIME.check("at", at);
+            instruction = PaymentId.CODEC.check("instruction", instruction);
+        }
+
+        @Override
+        public void write(Encoder out) {
+            AccountId.CODEC.write(out, this.by);
+            Codecs.TIME.write(out, this.at);
+            PaymentId.CODEC.write(out, this.instruction);
+        }
+    }
+
+    /** There are none. */
+    public enum CheckoutEvent implements Encodable {
+        ;
+
+        public static final Codec<CheckoutEvent> CODEC = Codec.of(CheckoutEvent::read);
+
+        private static CheckoutEvent read(Decoder in) {
+            int tag = in.tag();
+            throw Decoder.unknownTag("CheckoutEvent", tag);
+        }
+
+        private final int tag;
+
+        CheckoutEvent(int tag) {
+            this.tag = tag;
+        }
+
+        @Override
+        public void write(Encoder out) {
+            out.integer(tag);
+        }
+    }
+
+    /** An instruction. */
+    public sealed interface CheckoutInstruction extends Encodable {
+        Codec<CheckoutInstruction> CODEC = Codec.of(CheckoutInstruction::read);
+
+        private static CheckoutInstruction read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> new Offer(AccountId.CODEC.read(in), CheckoutKind.CODEC.read(in), Codecs.text(140).read(in));
+                case 1 -> new Accept(PaymentId.CODEC.read(in), AccountId.CODEC.read(in));
+                default -> throw Decoder.unknownTag("CheckoutInstruction", tag);
+            };
+        }
+
+        /**
+         * Makes a checkout of the request that the previous instruction creates.
+         *
+         * @param payee The request's payee; its keys sign.
+         * @param kind What it asks for.
+         * @param returnUrl Where the customer goes afterwards.
+         */
+        record Offer(AccountId payee, CheckoutKind kind, String returnUrl) implements CheckoutInstruction {
+            public Offer {
+                payee = AccountId.CODEC.check("payee", payee);
+                kind = CheckoutKind.CODEC.check("kind", kind);
+                returnUrl = Codecs.text(140).check("returnUrl", returnUrl);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(0);
+                AccountId.CODEC.write(out, this.payee);
+                CheckoutKind.CODEC.write(out, this.kind);
+                Codecs.text(140).write(out, this.returnUrl);
+            }
+        }
+
+        /**
+         * Completes a checkout with the hold or the mandate that the previous instruction makes.
+         *
+         * @param request The checkout's request.
+         * @param by The payer; its keys sign.
+         */
+        record Accept(PaymentId request, AccountId by) implements CheckoutInstruction {
+            public Accept {
+                request = PaymentId.CODEC.check("request", request);
+                by = AccountId.CODEC.check("by", by);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(1);
+                PaymentId.CODEC.write(out, this.request);
+                AccountId.CODEC.write(out, this.by);
+            }
+        }
+    }
+
+    /** What a checkout asks for. */
+    public sealed interface CheckoutKind extends Encodable {
+        Codec<CheckoutKind> CODEC = Codec.of(CheckoutKind::read);
+
+        private static CheckoutKind read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> new Payment();
+                case 1 -> new Hold(Codecs.U64.read(in));
+                case 2 -> new Mandate(Period.CODEC.read(in));
+                default -> throw Decoder.unknownTag("CheckoutKind", tag);
+            };
+        }
+
+        /** A payment of the request's amount. */
+        record Payment() implements CheckoutKind {
+            @Override
+            public void write(Encoder out) {
+                out.integer(0);
+            }
+        }
+
+        /**
+         * A hold of that amount.
+         *
+         * @param lasts For how many milliseconds after the request's deadline it can be captured.
+         */
+        record Hold(long lasts) implements CheckoutKind {
+            public Hold {
+                lasts = Codecs.U64.check("lasts", lasts);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(1);
+                Codecs.U64.write(out, this.lasts);
+            }
+        }
+
+        /**
+         * A refundable mandate for at most that amount in each period.
+         *
+         * @param period Periods count from the creation of the request.
+         */
+        record Mandate(Period period) implements CheckoutKind {
+            public Mandate {
+                period = Period.CODEC.check("period", period);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(2);
+                Period.CODEC.write(out, this.period);
+            }
+        }
+    }
+
+    /** Why an instruction is refused. */
+    public enum CheckoutRefusal implements Encodable {
+        /** The previous instruction creates no request that fits. */
+        MALFORMED(0),
+        /** The return address is not allowed. */
+        RETURN_URL_INVALID(1),
+        /** The payer gives something other than what the checkout asks for. */
+        TERMS_DIFFER(2);
+
+        public static final Codec<CheckoutRefusal> CODEC = Codec.of(CheckoutRefusal::read);
+
+        private static CheckoutRefusal read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> MALFORMED;
+                case 1 -> RETURN_URL_INVALID;
+                case 2 -> TERMS_DIFFER;
+                default -> throw Decoder.unknownTag("CheckoutRefusal", tag);
+            };
+        }
+
+        private final int tag;
+
+        CheckoutRefusal(int tag) {
+            this.tag = tag;
+        }
+
+        @Override
+        public void write(Encoder out) {
+            out.integer(tag);
+        }
+    }
+
+    /**
+     * A checkout, which is kept as long as its request. Internal to Syndic's crates.
+     *
+     * @param kind What it asks for.
+     * @param returnUrl Where the customer goes afterwards.
+     * @param until The request's deadline.
+     * @param completion Set once it is paid or accepted.
+     */
+    public record CheckoutState(
+            CheckoutKind kind,
+            String returnUrl,
+            Instant until,
+            Optional<CheckoutCompletion> completion) implements Encodable {
+        public static final Codec<CheckoutState> CODEC = Codec.of(CheckoutState::read);
+
+        private static CheckoutState read(Decoder in) {
+            return new CheckoutState(
+                    CheckoutKind.CODEC.read(in.version(1)),
+                    Codecs.text(140).read(in),
+                    Codecs.TIME.read(in),
+                    Codecs.option(CheckoutCompletion.CODEC).read(in));
+        }
+
+        public CheckoutState {
+            kind = CheckoutKind.CODEC.check("kind", kind);
+            returnUrl = Codecs.text(140).check("returnUrl", returnUrl);
+            until = Codecs.TIME.check("until", until);
+            completion = Codecs.option(CheckoutCompletion.CODEC).check("completion", completion);
+        }
+
+        @Override
+        public void write(Encoder out) {
+            out.octet(1);
+            CheckoutKind.CODEC.write(out, this.kind);
+            Codecs.text(140).write(out, this.returnUrl);
+            Codecs.TIME.write(out, this.until);
+            Codecs.option(CheckoutCompletion.CODEC).write(out, this.completion);
         }
     }
 
@@ -5549,6 +6299,8 @@ public final class Wire {
                 case 24 -> new Standby(StandbyEvent.CODEC.read(in));
                 case 25 -> new Interbank(InterbankEvent.CODEC.read(in));
                 case 26 -> new Rights(RightsEvent.CODEC.read(in));
+                case 27 -> new Checkout(CheckoutEvent.CODEC.read(in));
+                case 28 -> new Card(CardEvent.CODEC.read(in));
                 default -> throw Decoder.unknownTag("EventKind", tag);
             };
         }
@@ -5901,6 +6653,32 @@ public final class Wire {
             public void write(Encoder out) {
                 out.integer(26);
                 RightsEvent.CODEC.write(out, this.value);
+            }
+        }
+
+        /** Of <code>checkout</code>. */
+        record Checkout(CheckoutEvent value) implements EventKind {
+            public Checkout {
+                value = CheckoutEvent.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(27);
+                CheckoutEvent.CODEC.write(out, this.value);
+            }
+        }
+
+        /** Of <code>card</code>. */
+        record Card(CardEvent value) implements EventKind {
+            public Card {
+                value = CardEvent.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(28);
+                CardEvent.CODEC.write(out, this.value);
             }
         }
     }
@@ -8510,6 +9288,8 @@ public final class Wire {
                 case 67 -> new Standby(StandbyInstruction.CODEC.read(in));
                 case 68 -> new Interbank(InterbankInstruction.CODEC.read(in));
                 case 69 -> new Rights(RightsInstruction.CODEC.read(in));
+                case 70 -> new Checkout(CheckoutInstruction.CODEC.read(in));
+                case 71 -> new Card(CardInstruction.CODEC.read(in));
                 default -> throw Decoder.unknownTag("Instruction", tag);
             };
         }
@@ -9767,6 +10547,32 @@ public final class Wire {
             public void write(Encoder out) {
                 out.integer(69);
                 RightsInstruction.CODEC.write(out, this.value);
+            }
+        }
+
+        /** An instruction of <code>checkout</code>. */
+        record Checkout(CheckoutInstruction value) implements Instruction {
+            public Checkout {
+                value = CheckoutInstruction.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(70);
+                CheckoutInstruction.CODEC.write(out, this.value);
+            }
+        }
+
+        /** An instruction of <code>card</code>. */
+        record Card(CardInstruction value) implements Instruction {
+            public Card {
+                value = CardInstruction.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(71);
+                CardInstruction.CODEC.write(out, this.value);
             }
         }
     }
@@ -17004,6 +17810,8 @@ public final class Wire {
                 case 128 -> new Standby(StandbyRefusal.CODEC.read(in));
                 case 129 -> new Interbank(InterbankRefusal.CODEC.read(in));
                 case 130 -> new Rights(RightsRefusal.CODEC.read(in));
+                case 131 -> new Checkout(CheckoutRefusal.CODEC.read(in));
+                case 132 -> new Card(CardRefusal.CODEC.read(in));
                 default -> throw Decoder.unknownTag("RefusalReason", tag);
             };
         }
@@ -18849,6 +19657,32 @@ public final class Wire {
                 RightsRefusal.CODEC.write(out, this.value);
             }
         }
+
+        /** Of <code>checkout</code>. */
+        record Checkout(CheckoutRefusal value) implements RefusalReason {
+            public Checkout {
+                value = CheckoutRefusal.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(131);
+                CheckoutRefusal.CODEC.write(out, this.value);
+            }
+        }
+
+        /** Of <code>card</code>. */
+        record Card(CardRefusal value) implements RefusalReason {
+            public Card {
+                value = CardRefusal.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(132);
+                CardRefusal.CODEC.write(out, this.value);
+            }
+        }
     }
 
     /**
@@ -19171,7 +20005,11 @@ public final class Wire {
          * Beside <code>Officer</code>: the requests that the key approves count against its daily limits. From protocol
          * 5.
          */
-        CAPPED(17);
+        CAPPED(17),
+        /** Announcing and collecting direct debits, and surrendering mandates. From protocol 5. */
+        COLLECT(18),
+        /** Opening payouts that pay line by line, and end within two hours. From protocol 5. */
+        PAYOUT(19);
 
         public static final Codec<RestrictedKeyPermission> CODEC = Codec.of(RestrictedKeyPermission::read);
 
@@ -19196,6 +20034,8 @@ public final class Wire {
                 case 15 -> TELLER;
                 case 16 -> OFFICER;
                 case 17 -> CAPPED;
+                case 18 -> COLLECT;
+                case 19 -> PAYOUT;
                 default -> throw Decoder.unknownTag("RestrictedKeyPermission", tag);
             };
         }
@@ -22456,6 +23296,8 @@ public final class Wire {
                 case 53 -> new Standby(InstitutionCode.CODEC.read(in));
                 case 54 -> new Interbank(InterbankKey.CODEC.read(in));
                 case 55 -> new Rights(RightsKey.CODEC.read(in));
+                case 56 -> new Checkout(PaymentId.CODEC.read(in));
+                case 57 -> new Card(CardKey.CODEC.read(in));
                 default -> throw Decoder.unknownTag("StateKey", tag);
             };
         }
@@ -23179,6 +24021,32 @@ public final class Wire {
                 RightsKey.CODEC.write(out, this.value);
             }
         }
+
+        /** Of <code>checkout</code>. */
+        record Checkout(PaymentId value) implements StateKey {
+            public Checkout {
+                value = PaymentId.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(56);
+                PaymentId.CODEC.write(out, this.value);
+            }
+        }
+
+        /** Of <code>card</code>. */
+        record Card(CardKey value) implements StateKey {
+            public Card {
+                value = CardKey.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(57);
+                CardKey.CODEC.write(out, this.value);
+            }
+        }
     }
 
     /**
@@ -23283,6 +24151,8 @@ public final class Wire {
                 case 53 -> new Standby(StandbyState.CODEC.read(in));
                 case 54 -> new Interbank(InterbankState.CODEC.read(in));
                 case 55 -> new Rights(RightsState.CODEC.read(in));
+                case 56 -> new Checkout(CheckoutState.CODEC.read(in));
+                case 57 -> new Card(CardState.CODEC.read(in));
                 default -> throw Decoder.unknownTag("StateValue", tag);
             };
         }
@@ -24012,6 +24882,32 @@ public final class Wire {
             public void write(Encoder out) {
                 out.integer(55);
                 RightsState.CODEC.write(out, this.value);
+            }
+        }
+
+        /** Of <code>checkout</code>. */
+        record Checkout(CheckoutState value) implements StateValue {
+            public Checkout {
+                value = CheckoutState.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(56);
+                CheckoutState.CODEC.write(out, this.value);
+            }
+        }
+
+        /** Of <code>card</code>. */
+        record Card(CardState value) implements StateValue {
+            public Card {
+                value = CardState.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(57);
+                CardState.CODEC.write(out, this.value);
             }
         }
     }
