@@ -9,6 +9,7 @@ import { parseArgs } from 'node:util';
 const root = dirname(fileURLToPath(import.meta.url));
 const TITLES = {
   cashier: 'Till',
+  checkout: 'Checkout',
   console: 'Bank console',
   explorer: 'Explorer',
   gift: 'A gift for you',
@@ -21,6 +22,7 @@ const TITLES = {
 /** What a chat shows for a link. Its crawler runs no script and does not know the reader's language. */
 const PREVIEWS = {
   cashier: ['Till · 收银台', 'Take payments and redeem vouchers. 收款与核销卡券。'],
+  checkout: ['Checkout · 在线付款', 'See what is asked, and pay with your wallet. 查看收款单，用卡包付款。'],
   console: ['Bank console · 银行控制台', 'For the staff of the bank. 供银行员工使用。'],
   explorer: ['Explorer · 账本浏览器', 'Look up transactions and verify proofs. 查询交易，验证凭证。'],
   gift: ['A gift for you · 送你一份礼物', 'Open it to claim it; no sign-up needed. 打开即可领取，无需注册。'],

@@ -9,6 +9,7 @@ import { common, defineMessages } from '../shared/i18n.ts';
 import { chainId } from '../shared/ledger.ts';
 import { acknowledge, type Outcome, submitOnce, unfinished } from '../shared/once.ts';
 import { checkSimilar, type Outgoing, SimilarPaymentError } from '../shared/similar.ts';
+import { BackToShop } from '../shared/ui/checkout.tsx';
 import { ConfirmSheet, Notice, ResultScreen, Text, toast } from '../shared/ui/index.ts';
 import { SimilarQuestion } from '../shared/ui/similar-question.tsx';
 import type { Sum } from './assets.ts';
@@ -65,6 +66,8 @@ export interface Receipt {
   toShop?: string | undefined;
   /** `to` is at another bank, so the first instruction's payment is pending until it is settled or returned. */
   isOutbound?: boolean;
+  /** The address that a checkout's payee signed. */
+  returnUrl?: string | undefined;
   /** The route to continue at. `{id}` stands for the id of what the first instruction created. */
   next: string;
   /** The screen at `next` is itself the result, such as a gift with its link. */
@@ -298,9 +301,12 @@ function Ended({ outcome, onDone }: { outcome: Outcome; onDone: () => void }): J
     );
   }
   const title = results[receipt?.result ?? 'done'];
+  // Otherwise this result would cover the next checkout.
+  const onLeave = () => acknowledge(SCOPE, outcome.id).catch(report);
   return (
     <ResultScreen tone="success" title={title} amount={amountOf(receipt)} facts={facts} onDone={onDone}>
       {repeat}
+      <BackToShop url={receipt?.returnUrl} kind="primary" onLeave={onLeave} />
     </ResultScreen>
   );
 }

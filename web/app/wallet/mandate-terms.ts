@@ -87,6 +87,17 @@ export async function readMandateLink(query: string): Promise<MandateView> {
 /** Browsers percent-encode an appended Chinese full stop, comma or bracket. */
 const withoutWideMarks = (query: string) => query.replace(/(%E3%80%[89][0-9A-F]|%EF%BC%[89][0-9A-F])+$/i, '');
 
+/** The mandate that a checkout asks for. */
+export function offeredMandate(checkout: Api['Checkout'], amount: bigint): Pick<MandateView, 'terms' | 'limits'> {
+  const { asset, note: purpose = '', created } = checkout;
+  const period = required('period', PERIODS.get(checkout.mandate_period ?? ''));
+  const defaults = { payees: [], utcOffset: 0, notice: 0n, interval: 0n, dormantAfter: DORMANT_AFTER, kycLevel: 0 };
+  return {
+    terms: { ...defaults, asset, purpose, scheme: 'Core', from: BigInt(created), until: NO_END },
+    limits: { each: amount, periodic: [{ period, isAnchored: true, amount }] },
+  };
+}
+
 export async function describeMandate(mandate: Api['Mandate']): Promise<MandateView> {
   const { creditor, reference, terms: json } = mandate;
   const terms: MandateTerms = {

@@ -5,6 +5,7 @@ import { UserError } from '../shared/errors.ts';
 import { date } from '../shared/format.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { Badge, Button, Empty, Facts, Loaded, Notice, Text } from '../shared/ui/index.ts';
+import { Party } from '../shared/ui/party.tsx';
 import { type Sum, sumText } from './assets.ts';
 import { HOUR, useWallet } from './context.ts';
 import type { Fact, Intent } from './flow.tsx';
@@ -20,7 +21,7 @@ function factsOf({ creditor, reference, terms, limits, of }: MandateView): Fact[
     return [t.limitPer(t.periods[period]), parts.filter(Boolean).join(', ')];
   });
   return [
-    [t.creditor, creditor],
+    [t.creditor, <Party key="creditor" account={creditor} />],
     terms.payees.length > 0 && [t.payees, terms.payees.join(', ')],
     terms.purpose !== '' && [t.purpose, <Text key="purpose">{terms.purpose}</Text>],
     [words.reference, <Text key="reference">{reference}</Text>],
@@ -108,7 +109,7 @@ function Mandate({ mandate, view }: { mandate: Api['Mandate']; view: MandateView
       id: `mandate:${action.type}:${creditor}:${reference}:${order}`,
       title: label,
       facts: [
-        [t.creditor, creditor],
+        [t.creditor, <Party key="creditor" account={creditor} />],
         [words.reference, <Text key="reference">{reference}</Text>],
       ],
       details: <p class="muted">{rule}</p>,

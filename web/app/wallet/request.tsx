@@ -1,14 +1,16 @@
 // A payment request: the payer pays it, and the payee shares its link and sees the payment arrive.
-import type { Api } from '@syndic/sdk';
+import type { Api, Client } from '@syndic/sdk';
 import type { JSX } from 'preact';
-import { dateTime, unitName } from '../shared/format.ts';
+import { askedText, type Checkout, CHECKOUT_REFRESH, loadCheckout } from '../shared/checkout.ts';
+import { dateTime } from '../shared/format.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { ledger, pageUrl } from '../shared/ledger.ts';
-import { currentShopName } from '../shared/shops.ts';
-import { Button, Facts, Form, Loaded, Notice, Text } from '../shared/ui/index.ts';
+import { pageUrl } from '../shared/ledger.ts';
+import { BackToShop, CheckoutCard, checkoutText } from '../shared/ui/checkout.tsx';
+import { Button, Form, Loaded, Notice, Text } from '../shared/ui/index.ts';
 import { ShareLink } from '../shared/ui/qr.tsx';
 import { type Asset, availableOf, loadAsset, sumText } from './assets.ts';
+import { Accept } from './checkout.tsx';
 import { useWallet } from './context.ts';
 import { AmountField, readAmount, useInput } from './fields.tsx';
 import { type Fact, payeeFacts } from './flow.tsx';
@@ -17,15 +19,11 @@ import { words } from './words.ts';
 
 const t = defineMessages(
   {
-    title: 'Payment request',
-    anyAmount: 'Any amount',
     pay: 'Pay',
     confirmTitle: 'Confirm the payment',
     confirm: 'Pay now',
-    short: (sum: string) => `You do not have enough for this. Available: ${sum}`,
     paidBefore: (time: string) => `You paid this request on ${time}.`,
     paid: 'This request has already been paid.',
-    over: 'This request has expired or was cancelled.',
     forAnother: 'This request is addressed to another account.',
     waiting: 'Waiting for the payment. Send the link, or let the payer scan it.',
     received: (payer: string, time: string) => `Paid by ${payer} on ${time}.`,
@@ -33,15 +31,11 @@ const t = defineMessages(
     linkEnds: 'The link can then no longer be paid.',
   },
   {
-    title: '收款单',
-    anyAmount: '金额不限',
     pay: '付款',
     confirmTitle: '确认付款',
     confirm: '立即支付',
-    short: (sum) => `余额不足，可用 ${sum}`,
     paidBefore: (time) => `你已于 ${time} 支付过这笔款项。`,
     paid: '这笔款项已付清，无需再付。',
-    over: '该收款单已过期或已取消。',
     forAnother: '该收款单指定由其他账户支付。',
     waiting: '等待对方付款。可发送链接，或请对方扫码。',
     received: (payer, time) => `${payer} 已于 ${time} 付款。`,
@@ -52,43 +46,44 @@ const t = defineMessages(
 
 interface Props {
   request: Api['PaymentRequest'];
+  checkout: Checkout;
   of: Asset;
-  /** The payee's public name, if it is a shop. */
-  shop?: string | undefined;
 }
 
-async function loadRequest(id: string): Promise<Props> {
-  const request = await ledger.get('/v1/requests/{request}', { path: { request: id } });
-  return { request, of: await loadAsset(request.asset), shop: await currentShopName(request.to) };
+async function loadRequest(id: string, client: Client) {
+  const checkout = await loadCheckout(id, client);
+  const path = { request: checkout.request };
+  // It says who may pay, and who last paid a request that can be paid again.
+  const request = checkout.kind === 'payment' ? await client.get('/v1/requests/{request}', { path }) : undefined;
+  return { checkout, request, of: await loadAsset(checkout.asset) };
 }
 
-export function requestedText({ request, of }: Props): string {
-  return request.amount ? sumText({ amount: BigInt(request.amount), of }) : `${t.anyAmount} (${unitName(of)})`;
+export function requestedText({ request, of }: Omit<Props, 'checkout'>): string {
+  return request.amount ? sumText({ amount: BigInt(request.amount), of }) : askedText({ unit: of });
 }
 
-function factsOf({ request, shop }: Props): Fact[] {
+function factsOf({ to, to_label: label, shop, reference, note }: Checkout): Fact[] {
   return [
-    ...payeeFacts(request.to, request.to_label, shop),
-    request.reference !== undefined && [words.reference, <Text key="reference">{request.reference}</Text>],
-    request.note !== undefined && [words.note, <Text key="note">{request.note}</Text>],
+    ...payeeFacts(to, label, shop),
+    reference !== undefined && [words.reference, <Text key="reference">{reference}</Text>],
+    note !== undefined && [words.note, <Text key="note">{note}</Text>],
   ];
 }
 
 export function RequestScreen({ id }: { id: string }): JSX.Element {
-  const { account } = useWallet();
-  const loaded = useLoad(() => loadRequest(id), [id], { every: 2000 });
+  const { account, client } = useWallet();
+  const loaded = useLoad(() => loadRequest(id, client), [id], { every: CHECKOUT_REFRESH });
+  const isOwn = loaded.data?.checkout.to === account;
+  const Payment = isOwn ? Collect : Answer;
   return (
-    <Screen title={t.title}>
+    <Screen title={checkoutText.kinds[loaded.data?.checkout.kind ?? 'payment']}>
       <Loaded of={loaded}>
-        {(data) => (
+        {({ request, checkout, of }) => (
           <>
-            <section class="card stack">
-              <p class="amount center">
-                <Text>{requestedText(data)}</Text>
-              </p>
-              <Facts items={[...factsOf(data), [words.until, dateTime(data.request.until)]]} />
-            </section>
-            {data.request.to === account ? <Collect {...data} /> : <Answer {...data} />}
+            <CheckoutCard checkout={checkout} />
+            {request && <Payment request={request} checkout={checkout} of={of} />}
+            {!request && !isOwn && <Accept checkout={checkout} of={of} />}
+            <BackToShop url={checkout.return_url} kind={checkout.status === 'open' ? 'quiet' : 'primary'} />
           </>
         )}
       </Loaded>
@@ -112,7 +107,6 @@ function Collect({ request, of }: Props): JSX.Element {
   return (
     <>
       {payer && paidAt && <Notice tone="success">{t.received(payer, dateTime(paidAt))}</Notice>}
-      {status === 'over' && <Notice>{t.over}</Notice>}
       {status === 'open' && (
         <>
           <p class="muted center">{t.waiting}</p>
@@ -126,19 +120,19 @@ function Collect({ request, of }: Props): JSX.Element {
   );
 }
 
-function Answer({ request, of, shop }: Props): JSX.Element {
+function Answer({ request, checkout, of }: Props): JSX.Element | null {
   const { account, holdings, review } = useWallet();
   const typed = useInput();
   const available = availableOf(holdings, of.asset);
   const { request: id, paid_at: paidAt } = request;
   const paidBefore = request.paid_by === account && paidAt ? t.paidBefore(dateTime(paidAt)) : undefined;
   if (request.status === 'paid') return <Notice tone="success">{paidBefore ?? t.paid}</Notice>;
-  if (request.status === 'over') return <Notice tone="warning">{t.over}</Notice>;
+  if (request.status === 'over') return null;
   if ((request.from ?? account) !== account) return <Notice tone="warning">{t.forAnother}</Notice>;
 
   const isShort = BigInt(request.amount ?? 0) > available;
   const warning = paidBefore && <Notice tone="warning">{paidBefore}</Notice>;
-  const payee = { to: request.to, toName: request.to_label, toShop: shop };
+  const payee = { to: request.to, toName: request.to_label, toShop: checkout.shop, returnUrl: checkout.return_url };
   const submit = () => {
     const amount = request.amount ? BigInt(request.amount) : readAmount(typed, of, available);
     if (!amount) return;
@@ -146,7 +140,7 @@ function Answer({ request, of, shop }: Props): JSX.Element {
       id: `request-pay:${id}:${amount}`,
       title: t.confirmTitle,
       confirm: t.confirm,
-      facts: factsOf({ request, of, shop }),
+      facts: factsOf(checkout),
       details: warning,
       spends: [{ amount, of }],
       pays: { from: account, to: request.to, asset: of.asset, amount, endToEndId: request.reference },
@@ -157,7 +151,7 @@ function Answer({ request, of, shop }: Props): JSX.Element {
   return (
     <Form onSubmit={submit}>
       {warning}
-      {isShort && <Notice tone="warning">{t.short(sumText({ amount: available, of }))}</Notice>}
+      {isShort && <Notice tone="warning">{words.short(sumText({ amount: available, of }))}</Notice>}
       {!request.amount && <AmountField input={typed} of={of} available={available} />}
       <Button type="submit" kind="primary" block disabled={isShort}>
         {t.pay}

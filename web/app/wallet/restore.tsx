@@ -12,6 +12,7 @@ import { HandOff } from '../shared/ui/hand-off.tsx';
 import { KeyFileField } from '../shared/ui/key-file-field.tsx';
 import { ApplyButton } from './apply.tsx';
 import { markBackedUp } from './backup.tsx';
+import { VisitorCheckout } from './checkout.tsx';
 import { controls } from './controls.ts';
 import { EarlierWallets } from './earlier-wallets.tsx';
 import { AccountField, readAccount, useInput } from './fields.tsx';
@@ -159,10 +160,11 @@ interface Props {
 
 export function Restore({ onRestored, notice, hasApplied }: Props): JSX.Element {
   // The hand-off follows the address.
-  useRoute();
+  const [screen, id] = useRoute()[0].split('/');
   return (
     <Page title={words.wallet}>
       <div class="stack">
+        {screen === 'request' && id && <VisitorCheckout id={id} />}
         {notice ?? (
           <Empty icon="wallet" title={t.none}>
             {t.noneHint}

@@ -4,6 +4,8 @@ import { defineMessages } from '../shared/i18n.ts';
 export const results = defineMessages(
   {
     paid: 'Paid',
+    reserved: 'Amount reserved',
+    subscribed: 'Subscription approved',
     giftReady: 'Your gift is ready',
     presented: 'Your code is ready',
     requested: 'Your request is ready',
@@ -38,6 +40,8 @@ export const results = defineMessages(
   },
   {
     paid: '支付成功',
+    reserved: '预授权成功',
+    subscribed: '订阅已开通',
     giftReady: '已生成领取链接',
     presented: '券码已生成',
     requested: '收款链接已生成',

@@ -33,6 +33,7 @@ export const words = defineMessages(
     topUp: 'Top up',
     payOut: 'Pay out',
     noMoney: 'You have no money available',
+    short: (sum: string) => `You do not have enough for this. Available: ${sum}`,
   },
   {
     wallet: '卡包',
@@ -65,5 +66,6 @@ export const words = defineMessages(
     topUp: '充值',
     payOut: '提现',
     noMoney: '暂无可用余额',
+    short: (sum) => `余额不足，可用 ${sum}`,
   },
 );
