@@ -93,7 +93,7 @@ browserTest('a payment that the earlier page left pending is finished, not repea
 browserTest('a request is paid once by its link, even after a chat has damaged it', async ({ open }) => {
   const [alice, bob] = await twoAccounts();
   const { page: payee } = await open('wallet#/receive', { identity: bob });
-  const own = readPaymentCode(await readQr(payee.getByRole('img', { name: 'Your payment code' })));
+  const own = readPaymentCode(await readQr(payee.getByRole('img', { name: 'Your payment code' })), network);
   assert.deepEqual([own?.account, own?.asset], [bob.account, network.currency]);
   await check(payee, 'receive');
   await press(payee, 'Request an amount');
@@ -128,7 +128,7 @@ browserTest('a request is paid once by its link, even after a chat has damaged i
   await press(page, 'Cancel the request');
   await confirm(page, 'Cancel the request', 'Request cancelled');
   await visit(payee, new URL(cancelled).hash);
-  await see(payee, 'This request has expired or was cancelled');
+  await see(payee, 'This checkout was cancelled');
 });
 
 browserTest('scanning pays the request of a till, or the account in a printed code', async ({ open }) => {
@@ -137,14 +137,16 @@ browserTest('scanning pays the request of a till, or the account in a printed co
   const terms = { to: shop.account, asset, amount: 420n, times: 1, until: inMilliseconds(600_000) };
   const { id } = await send([{ type: 'RequestCreate', ...terms, reference: 'S-17', note: '' }], [shop.signer]);
   const { page, showToCamera } = await open('wallet#/scan', { identity: alice, legacyBrowser: true });
-  const printed = writePaymentCode({ account: shop.account, asset, name: 'Fruit stall' });
+  const printed = writePaymentCode({ account: shop.account, asset, name: 'Fruit stall' }, network);
   await fill(page, 'Or paste a link, code or account number', printed.replace('Fruit', 'Fraud'));
   await press(page, 'Open');
   await see(page, 'This payment code is damaged');
   await check(page, 'scan');
 
   // The ledger's request counts, not the name and amount that the code claims.
-  await showToCamera(writePaymentCode({ account: shop.account, asset, request: `${id}:0`, amount: '0.01', name: 'X' }));
+  await showToCamera(
+    writePaymentCode({ account: shop.account, asset, request: `${id}:0`, amount: '0.01', name: 'X' }, network),
+  );
   await see(page, '€4.20');
   await press(page, 'Pay');
   await confirm(page, 'Pay now', 'Paid');
@@ -166,7 +168,10 @@ browserTest('two equal invoices are both paid, and a name cannot pose as the acc
   const { page, newTab } = await open('wallet#/scan', { identity: alice });
   const tabs = Object.entries({ 'INV-1': page, 'INV-2': await newTab('wallet#/scan') });
   for (const [reference, tab] of tabs) {
-    const code = writePaymentCode({ account: shop.account, asset: network.currency, amount: '3.00', name, reference });
+    const code = writePaymentCode(
+      { account: shop.account, asset: network.currency, amount: '3.00', name, reference },
+      network,
+    );
     await fill(tab, 'Or paste a link, code or account number', code);
     await press(tab, 'Open');
     await press(tab, 'Continue');
@@ -186,7 +191,7 @@ browserTest('an invoice that was paid elsewhere, or cannot be checked, is paid o
   const earlier = transfer({ from: alice.account, to: shop.account, asset, amount: 300n, endToEndId: reference });
   await send([earlier], [alice.signer]);
   const { page } = await open('wallet#/scan', { identity: alice });
-  const code = writePaymentCode({ account: shop.account, asset, amount: '3.00', name: 'Shop', reference });
+  const code = writePaymentCode({ account: shop.account, asset, amount: '3.00', name: 'Shop', reference }, network);
   await fill(page, 'Or paste a link, code or account number', code);
   await press(page, 'Open');
   await press(page, 'Continue');

@@ -1,13 +1,17 @@
 // Payment QR codes in the EMVCo merchant-presented format (EMV QRCPS 1.1).
 import { base64urlnopad } from '@scure/base';
-import { fromHex, toHex } from '@syndic/sdk';
-import { defineMessages } from './i18n.ts';
+import { fromHex, normalizeAccount, toHex } from '@syndic/sdk';
+import { currencyNumber, NO_CURRENCY } from './currency-numbers.ts';
+import { codeFaults as t } from './emv-faults.ts';
+import { checkedFields, field, type Fields, fieldsOf, withChecksum } from './emv-fields.ts';
+import { parseAmount } from './format.ts';
 import { UserError } from './user-error.ts';
 
-const t = defineMessages(
-  { damaged: 'This payment code is damaged. Scan it again.', foreign: 'This code is for another payment network.' },
-  { damaged: '收款码已损坏，请重新扫描。', foreign: '这是其他支付平台的收款码，暂不支持。' },
-);
+export interface CodeNetwork {
+  chain: string;
+  /** On a private ledger, the shared ledger through which its customers pay those of other banks. */
+  sharedChain?: string | undefined;
+}
 
 export interface PaymentCode {
   account: string;
@@ -21,37 +25,28 @@ export interface PaymentCode {
   reference?: string;
 }
 
-const NETWORK = 'org.syndic';
-const ACCOUNT_TEMPLATE = '26';
-/** A template holds at most 99 characters, so the request has its own, from the unreserved range. */
-const REQUEST_TEMPLATE = '80';
-/** ISO 4217 numbers. Other assets have 999, "no currency"; the account template always names the asset. */
-const CURRENCY_NUMBERS: Record<string, string> = {
-  AUD: '036',
-  CAD: '124',
-  CHF: '756',
-  CNY: '156',
-  CZK: '203',
-  EUR: '978',
-  GBP: '826',
-  HKD: '344',
-  JPY: '392',
-  SGD: '702',
-  USD: '840',
-};
+/** What a code adds to its amount: a tip that the payer chooses, or a fee. */
+type Extra = { kind: 'tip' } | { kind: 'fixed' | 'percent'; value: string };
 
-/** CRC-16/CCITT-FALSE of the UTF-8 bytes. */
-function crc(text: string): string {
-  let sum = 0xffff;
-  for (const byte of new TextEncoder().encode(text)) {
-    sum ^= byte << 8;
-    for (let bit = 0; bit < 8; bit++) sum = ((sum << 1) ^ (sum & 0x8000 ? 0x1021 : 0)) & 0xffff;
-  }
-  return sum.toString(16).toUpperCase().padStart(4, '0');
+export interface ScannedCode extends PaymentCode {
+  extra?: Extra;
+  /** The payer is to enter the reference. */
+  asksReference?: true;
+  /** The code is from release 0.3.0 or earlier, and could belong to any network. */
+  lacksNetwork?: true;
 }
 
-const field = (id: string, value: string | undefined): string =>
-  value ? `${id}${String([...value].length).padStart(2, '0')}${value}` : '';
+const IDENTIFIER = field('00', 'org.syndic');
+const idsFrom = (first: number, last: number): string[] =>
+  Array.from({ length: last - first + 1 }, (_, place) => String(first + place));
+/** An acquirer may move a template within its range to combine several networks. */
+export const ACCOUNT_IDS = idsFrom(26, 51);
+/** A template holds at most 99 characters, so the request has its own, from the unreserved range. */
+const REQUEST_IDS = idsFrom(80, 99);
+const CHAIN_DIGITS = 16;
+const PRIVATE_TIER = 'P';
+const ASK_THE_PAYER = '***';
+
 const cut = (text: string, length: number): string => [...text].slice(0, length).join('');
 const isAscii = (text: string): boolean => /^[ -~]*$/.test(text);
 
@@ -60,73 +55,139 @@ function deviceCountry(): string {
   return /^[A-Z]{2}$/.test(region) ? region : 'ZZ';
 }
 
-export function writePaymentCode({ account, asset, request, amount, name = '', reference = '' }: PaymentCode): string {
+export const accountTemplate = ({ account, asset }: PaymentCode, { chain, sharedChain }: CodeNetwork): string =>
+  IDENTIFIER +
+  field('01', account) +
+  field('02', asset) +
+  field('03', cut(sharedChain ?? chain, CHAIN_DIGITS)) +
+  field('04', sharedChain && PRIVATE_TIER);
+
+export function writePaymentCode(code: PaymentCode, network: CodeNetwork): string {
+  const { account, asset, request, amount, name = '', reference } = code;
   const [transaction, index] = request?.split(':') ?? [];
   const requestId = transaction && field('01', base64urlnopad.encode(fromHex(transaction))) + field('02', index);
   const payload = [
     field('00', '01'),
     field('01', request ? '12' : '11'),
-    field(ACCOUNT_TEMPLATE, field('00', NETWORK) + field('01', account) + field('02', asset)),
+    field('26', accountTemplate(code, network)),
     // The format requires a merchant category, country and city, which the ledger does not know. 5999 is other retail.
     field('52', '5999'),
-    field('53', CURRENCY_NUMBERS[asset] ?? '999'),
+    field('53', currencyNumber(asset)),
     field('54', amount && amount.length <= 13 ? amount : undefined),
     field('58', deviceCountry()),
     field('59', cut(name && isAscii(name) ? name : account, 25)),
     field('60', 'NA'),
-    field('62', isAscii(reference) ? field('01', cut(reference, 25)) : undefined),
+    field('62', reference && isAscii(reference) ? field('01', cut(reference, 25)) : undefined),
     field(
       '64',
       isAscii(name) ? undefined : field('00', /\p{sc=Han}/u.test(name) ? 'ZH' : 'EN') + field('01', cut(name, 25)),
     ),
-    field(REQUEST_TEMPLATE, requestId && field('00', NETWORK) + requestId),
-    '6304',
-  ].join('');
-  return payload + crc(payload);
+    field('80', requestId && IDENTIFIER + requestId),
+  ];
+  return withChecksum(payload.join(''));
 }
 
-function fieldsOf(text = ''): Map<string, string> {
-  const fields = new Map<string, string>();
-  const rest = [...text];
-  while (rest.length > 0) {
-    const head = rest.splice(0, 4).join('');
-    const [id, length] = [head.slice(0, 2), Number(head.slice(2))];
-    if (!/^\d{4}$/.test(head) || length > rest.length || fields.has(id)) throw new UserError(t.damaged);
-    fields.set(id, rest.splice(0, length).join(''));
+const templatesOf = (fields: Fields, ids: string[]): Fields[] =>
+  ids.flatMap((id) => (fields.get(id)?.toLowerCase().startsWith(IDENTIFIER) ? [fieldsOf(fields.get(id))] : []));
+
+/** A code's Syndic accounts, by the network that they name. */
+export function payeesOf(fields: Fields, { chain, sharedChain }: CodeNetwork) {
+  const all = templatesOf(fields, ACCOUNT_IDS);
+  const names = (payee: Fields, id: string | undefined): boolean =>
+    id !== undefined && payee.get('03')?.toLowerCase() === cut(id, CHAIN_DIGITS);
+  const isOwn = (payee: Fields): boolean =>
+    payee.has('04') ? payee.get('04') === PRIVATE_TIER && names(payee, sharedChain) : names(payee, chain);
+  return {
+    own: all.filter(isOwn),
+    unnamed: all.filter((payee) => !payee.has('03')),
+    isOfConsortium: all.some((payee) => names(payee, sharedChain ?? chain)),
+  };
+}
+
+function payeeOf(fields: Fields, network: CodeNetwork): ScannedCode {
+  const { own, unnamed, isOfConsortium } = payeesOf(fields, network);
+  const [payee, second] = own.length > 0 ? own : unnamed;
+  if (!payee) throw new UserError(isOfConsortium ? t.otherTier : t.foreign);
+  if (second) throw new UserError(t.ambiguous);
+  const asset = payee.get('02');
+  if (!asset) throw new UserError(t.damaged);
+  try {
+    return { account: normalizeAccount(payee.get('01') ?? ''), asset, ...(own.length === 0 && { lacksNetwork: true }) };
+  } catch {
+    throw new UserError(t.damaged);
   }
-  return fields;
 }
 
-/** Our template among those with the ids `first` to `last`. An acquirer may move it to combine several networks. */
-function ownTemplate(fields: Map<string, string>, first: number, last: number): Map<string, string> | undefined {
-  const found = [...fields].find(
-    ([id, value]) => +id >= first && +id <= last && value.startsWith(field('00', NETWORK)),
-  );
-  return found && fieldsOf(found[1]);
-}
-
-function requestOf(template: Map<string, string>): string {
+function requestOf(template: Fields): string {
   const [transaction = '', index = ''] = [template.get('01'), template.get('02')];
   if (!/^[\w-]{42}[AEIMQUYcgkosw048]$/.test(transaction) || !/^\d+$/.test(index)) throw new UserError(t.damaged);
   return `${toHex(base64urlnopad.decode(transaction))}:${index}`;
 }
 
+function extraOf(fields: Fields): Extra | undefined {
+  const [indicator, fixed, percent] = ['55', '56', '57'].map((id) => fields.get(id));
+  if (!indicator && !fixed && !percent) return undefined;
+  if (indicator === '01' && !fixed && !percent) return { kind: 'tip' };
+  if (indicator === '02' && fixed && !percent) return { kind: 'fixed', value: fixed };
+  if (indicator === '03' && percent && !fixed) return { kind: 'percent', value: percent };
+  throw new UserError(t.fee);
+}
+
+/** The fields of a code, which may be the fragment of another network's address. That address is never opened. */
+export function codeFields(text: string): Fields | undefined {
+  const fragment = /^https:\/\/[^\s#]+#code=(.*)$/is.exec(text.trim())?.[1];
+  try {
+    return checkedFields(fragment === undefined ? text : decodeURIComponent(fragment));
+  } catch {
+    throw new UserError(t.damaged);
+  }
+}
+
 /** Returns undefined for a text that is no EMVCo code at all. */
-export function readPaymentCode(text: string): PaymentCode | undefined {
-  const payload = text.trim();
-  if (!payload.startsWith('000201') || /^[0-9a-f]{64}$/i.test(payload)) return undefined;
-  if (payload.slice(-8).toUpperCase() !== `6304${crc(payload.slice(0, -4))}`) throw new UserError(t.damaged);
-  const fields = fieldsOf(payload);
-  const payee = ownTemplate(fields, 26, 51);
-  if (!payee) throw new UserError(t.foreign);
-  const [account, asset, request] = [payee.get('01'), payee.get('02'), ownTemplate(fields, 80, 99)];
-  if (!account || !asset) throw new UserError(t.damaged);
+export function readPaymentCode(text: string, network: CodeNetwork): ScannedCode | undefined {
+  const fields = codeFields(text);
+  if (!fields) return undefined;
+  const payee = payeeOf(fields, network);
+  const currency = fields.get('53') ?? NO_CURRENCY;
+  if (currency !== NO_CURRENCY && currency !== currencyNumber(payee.asset)) throw new UserError(t.currency);
+  const [request, secondRequest] = templatesOf(fields, REQUEST_IDS);
+  if (secondRequest) throw new UserError(t.ambiguous);
+  const extra = extraOf(fields);
+  // The ledger accepts only a request's own amount.
+  if (request && extra) throw new UserError(t.fee);
+  const additional = fieldsOf(fields.get('62'));
+  const reference = [additional.get('01'), additional.get('05')].find(Boolean);
   return {
-    account,
-    asset,
+    ...payee,
     request: request && requestOf(request),
     amount: fields.get('54'),
     name: fieldsOf(fields.get('64')).get('01') ?? fields.get('59'),
-    reference: fieldsOf(fields.get('62')).get('01'),
+    ...(reference === ASK_THE_PAYER ? { asksReference: true } : { reference }),
+    ...(extra && { extra }),
+  };
+}
+
+/** What a code asks for, in minor units. */
+export interface Charges {
+  /** Absent if the payer enters it. */
+  amount: bigint | undefined;
+  /** A percentage is rounded down. */
+  feeOn: (amount: bigint) => bigint;
+}
+
+/** EMVCo allows only digits and a point, and no amount of zero. */
+function unitsOf(text: string, decimals: number, fault: string): bigint {
+  const units = /^\d*\.?\d*$/.test(text) && parseAmount(text.replace(/(\.\d*?)0+$/, '$1'), decimals);
+  if (!units) throw new UserError(fault);
+  return units;
+}
+
+export function chargesOf({ amount, extra }: ScannedCode, decimals: number): Charges {
+  const fixed = extra?.kind === 'fixed' ? unitsOf(extra.value, decimals, t.fee) : 0n;
+  const basisPoints = extra?.kind === 'percent' ? unitsOf(extra.value, 2, t.fee) : 0n;
+  if (basisPoints >= 10_000n) throw new UserError(t.fee);
+  return {
+    amount: amount === undefined ? undefined : unitsOf(amount, decimals, t.amount),
+    feeOn: (price) => fixed + (price * basisPoints) / 10_000n,
   };
 }

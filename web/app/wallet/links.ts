@@ -1,6 +1,6 @@
 // Turns links and scanned codes into routes of the wallet. Chats add punctuation and queries, and change case.
 import { normalizeAccount } from '@syndic/sdk';
-import { readPaymentCode } from '../shared/emv.ts';
+import { codeFields } from '../shared/emv.ts';
 import { fromHex, toHex } from '../shared/secrets.ts';
 
 const ROUTES: Record<string, string> = { pay: 'request', offer: 'offer', auction: 'auction', agreement: 'agreement' };
@@ -22,7 +22,7 @@ export function routeOfFragment(fragment: string): string | undefined {
 
 /** The route for a link, a payment code or an account number. Throws a `UserError` for a damaged payment code. */
 export function routeOfText(text: string): string | undefined {
-  if (readPaymentCode(text)) return `pay-code/${routePart(text)}`;
+  if (codeFields(text)) return `pay-code/${routePart(text)}`;
   const fragment = /#(\S*)/.exec(text)?.[1];
   if (fragment !== undefined) return routeOfFragment(fragment) ?? LINKED_ROUTE.exec(fragment)?.[1];
   try {

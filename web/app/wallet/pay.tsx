@@ -1,17 +1,15 @@
-// Paying an account: typed in, or from a payment code.
+// Paying an account.
 import { type Client, transfer } from '@syndic/sdk';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { type PaymentCode, readPaymentCode } from '../shared/emv.ts';
-import { UserError } from '../shared/errors.ts';
-import { parseAmount, time } from '../shared/format.ts';
+import type { PaymentCode } from '../shared/emv.ts';
+import { time } from '../shared/format.ts';
 import { useAction, useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { ledgerNow } from '../shared/ledger.ts';
 import { currentShopName } from '../shared/shops.ts';
-import { Button, Empty, ErrorNotice, Facts, Field, Form, Loaded, Notice, Text } from '../shared/ui/index.ts';
-import { Party } from '../shared/ui/party.tsx';
-import { type Asset, availableOf, loadAsset, type Sum, sumText } from './assets.ts';
+import { Button, Empty, ErrorNotice, Field, Form, Notice, Text } from '../shared/ui/index.ts';
+import { type Sum, sumText } from './assets.ts';
 import { MINUTE, useWallet } from './context.ts';
 import {
   AccountField,
@@ -25,11 +23,10 @@ import {
 } from './fields.tsx';
 import { type Intent, payeeFacts } from './flow.tsx';
 import { addPayee, isAtOtherBank, NameNotice } from './other-bank.tsx';
-import { RequestScreen } from './request.tsx';
 import { Screen } from './screen.tsx';
 import { words } from './words.ts';
 
-const t = defineMessages(
+export const payText = defineMessages(
   {
     title: 'Pay',
     payee: 'Account to pay',
@@ -39,9 +36,6 @@ const t = defineMessages(
     confirm: 'Pay now',
     final: 'The payment arrives at once, and you cannot take it back.',
     similar: (at: string) => `You already paid this account the same amount at ${at}. Pay only if you mean to again.`,
-    name: 'Name in the code',
-    unverified: 'Anyone can put a name into a code. Check the account number if you are unsure.',
-    damaged: 'This payment code is damaged. Scan it again.',
     holder: 'Account holder’s name',
     holderHint: 'This account is at another bank, which checks the name before you pay. Leave it empty to skip that.',
     confirmAnyway: 'Pay anyway',
@@ -56,18 +50,16 @@ const t = defineMessages(
     confirm: '立即支付',
     final: '实时到账，付款后无法撤回。',
     similar: (at) => `你在 ${at} 已向该账户支付过相同金额，请确认不是重复付款。`,
-    name: '收款码上的名称',
-    unverified: '收款码上的名称未经核实，如有疑问请核对账号。',
-    damaged: '收款码已损坏，请重新扫描。',
     holder: '对方户名',
     holderHint: '这是他行账户，付款前由对方银行核对户名。留空则不核对。',
     confirmAnyway: '仍要支付',
     otherBank: '这是跨行付款，对方银行接收后无法撤回。',
   },
 );
+const t = payText;
 
 const SIMILAR_WITHIN = 10 * MINUTE;
-const NOTE_BYTES = 560;
+export const NOTE_BYTES = 560;
 /** In characters. */
 const NAME_MAX = 140;
 
@@ -85,11 +77,17 @@ function SimilarPayment({ to, sum }: { to: string; sum: Sum }): JSX.Element | nu
   return similar.data ? <Notice tone="warning">{t.similar(time(similar.data.time))}</Notice> : null;
 }
 
-async function paymentIntent(from: string, to: string, sum: Sum, note: string, code?: PaymentCode): Promise<Intent> {
+export async function paymentIntent(
+  from: string,
+  to: string,
+  sum: Sum,
+  note: string,
+  code?: Pick<PaymentCode, 'name' | 'reference'>,
+): Promise<Intent> {
   const toShop = await currentShopName(to);
   const { amount, of } = sum;
   const references = { ...(note && { remittance: note }), ...(code?.reference && { endToEndId: code.reference }) };
-  const toName = code?.name === to ? undefined : code?.name;
+  const toName = code?.name;
   return {
     id: `pay:${to}:${of.asset}:${amount}:${JSON.stringify([code?.reference ?? '', note])}`,
     title: t.confirmTitle,
@@ -109,7 +107,7 @@ async function paymentIntent(from: string, to: string, sum: Sum, note: string, c
 }
 
 /** The same payment to a customer of another bank, with that bank's answer about the name. */
-async function toOtherBank(client: Client, intent: Intent, from: string, to: string, sum: Sum, name: string) {
+export async function toOtherBank(client: Client, intent: Intent, from: string, to: string, sum: Sum, name: string) {
   const match = await addPayee(client, from, to, name);
   const details = (
     <>
@@ -166,62 +164,5 @@ export function Pay({ asset, to }: { asset?: string; to?: string }): JSX.Element
         </Button>
       </Form>
     </Screen>
-  );
-}
-
-async function loadCode(text: string): Promise<{ code: PaymentCode; of: Asset }> {
-  const code = readPaymentCode(text);
-  if (!code) throw new UserError(t.damaged);
-  const of = await loadAsset(code.asset);
-  if (code.amount !== undefined && !parseAmount(code.amount, of.decimals)) throw new UserError(t.damaged);
-  return { code, of };
-}
-
-export function PayCode({ text }: { text: string }): JSX.Element {
-  const loaded = useLoad(() => loadCode(text), [text]);
-  // The ledger's request says who is paid how much, whatever else the code claims.
-  const request = loaded.data?.code.request;
-  if (request) return <RequestScreen id={request} />;
-  return (
-    <Screen title={t.title}>
-      <Loaded of={loaded}>{(data) => <CodeForm {...data} />}</Loaded>
-    </Screen>
-  );
-}
-
-function CodeForm({ code, of }: { code: PaymentCode; of: Asset }): JSX.Element {
-  const { account, client, holdings, review } = useWallet();
-  const [amount, note] = [useInput(code.amount), useInput()];
-  const available = availableOf(holdings, of.asset);
-  const name = code.name === code.account ? undefined : code.name;
-  const prepare = useAction(async (sum: Sum, text: string) => {
-    const intent = await paymentIntent(account, code.account, sum, text, code);
-    const isOutbound = await isAtOtherBank(client, account, code.account);
-    review(isOutbound ? await toOtherBank(client, intent, account, code.account, sum, name ?? '') : intent);
-  });
-  const submit = () => {
-    const [units, text] = [readAmount(amount, of, available), readText(note, NOTE_BYTES)];
-    if (units && text !== undefined) prepare.run({ amount: units, of }, text);
-  };
-  if (code.account === account) return <Notice>{t.self}</Notice>;
-  return (
-    <Form onSubmit={submit}>
-      <div class="card">
-        <Facts
-          items={[
-            name !== undefined && [t.name, <Text key="name">{name}</Text>],
-            [words.account, <Party key="account" account={code.account} />],
-            code.reference !== undefined && [words.reference, <Text key="reference">{code.reference}</Text>],
-          ]}
-        />
-        {name !== undefined && <p class="muted small">{t.unverified}</p>}
-      </div>
-      <AmountField input={amount} of={of} available={available} isFixed={code.amount !== undefined} />
-      <Field label={words.optionalNote} autocomplete="off" {...bind(note)} />
-      <ErrorNotice error={prepare.error} />
-      <Button type="submit" kind="primary" busy={prepare.busy} block>
-        {words.review}
-      </Button>
-    </Form>
   );
 }

@@ -5,6 +5,7 @@ import { writePaymentCode } from '../shared/emv.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { ledgerNow } from '../shared/ledger.ts';
+import { ownNetwork } from '../shared/network.ts';
 import { Button, CopyButton, ErrorNotice, Field, Form, Row, Text } from '../shared/ui/index.ts';
 import { QrCode } from '../shared/ui/qr.tsx';
 import { useAssetChoice } from './asset-choice.tsx';
@@ -55,14 +56,19 @@ export function Receive(): JSX.Element {
   const { asset, field: choice } = useAssetChoice(t.asset);
   const name = label || nicknameOf(account);
   const requests = useLoad(() => loadRequests(client, account), []);
+  const network = useLoad(ownNetwork, []);
   const request = () => {
     go(`new-request/${asset?.asset ?? ''}`);
   };
   return (
     <Screen title={t.title}>
       <section class="card stack center">
-        {asset && (
-          <QrCode text={writePaymentCode({ account, asset: asset.asset, ...(name && { name }) })} label={t.picture} />
+        <ErrorNotice error={network.error} onRetry={network.reload} />
+        {asset && network.data && (
+          <QrCode
+            text={writePaymentCode({ account, asset: asset.asset, ...(name && { name }) }, network.data)}
+            label={t.picture}
+          />
         )}
         <p class="mono">{account}</p>
         <p class="muted small">{t.hint}</p>

@@ -1,0 +1,118 @@
+// Paying a shop's or a person's code, with the tip, fee and reference that it asks for.
+import type { JSX } from 'preact';
+import { codeFaults } from '../shared/emv-faults.ts';
+import { type Charges, chargesOf, readPaymentCode, type ScannedCode } from '../shared/emv.ts';
+import { UserError } from '../shared/errors.ts';
+import { decimalText } from '../shared/format.ts';
+import { useAction, useLoad } from '../shared/hooks.ts';
+import { defineMessages } from '../shared/i18n.ts';
+import { ownNetwork } from '../shared/network.ts';
+import { Button, ErrorNotice, Facts, Field, Form, Loaded, Notice, Text } from '../shared/ui/index.ts';
+import { Party } from '../shared/ui/party.tsx';
+import { type Asset, availableOf, loadAsset, sumText } from './assets.ts';
+import { useWallet } from './context.ts';
+import { AmountField, bind, readAmount, readText, useInput } from './fields.tsx';
+import { isAtOtherBank } from './other-bank.tsx';
+import { NOTE_BYTES, paymentIntent, payText, toOtherBank } from './pay.tsx';
+import { RequestScreen } from './request.tsx';
+import { Screen } from './screen.tsx';
+import { words } from './words.ts';
+
+const t = defineMessages(
+  {
+    name: 'Name in the code',
+    unverified: 'Anyone can put a name into a code. Check the account number if you are unsure.',
+    unnamed:
+      'This older code does not name its network. If it is from another one, you would pay a stranger. ' +
+      'Check with the payee that they use this network.',
+    optionalTip: 'Tip (optional)',
+    optionalReference: 'Bill or order number (optional)',
+    fee: 'The shop adds a fee of',
+    tipIncluded: 'Tip included',
+    feeIncluded: 'Shop’s fee included',
+  },
+  {
+    name: '收款码上的名称',
+    unverified: '收款码上的名称未经核实，如有疑问请核对账号。',
+    unnamed: '这是旧版收款码，未注明所属网络。如果它来自其他网络，款项会付给陌生人。请先向收款方确认其使用本网络。',
+    optionalTip: '小费（选填）',
+    optionalReference: '账单号或订单号（选填）',
+    fee: '商家加收手续费',
+    tipIncluded: '其中小费',
+    feeIncluded: '其中商家手续费',
+  },
+);
+
+const REFERENCE_BYTES = 36;
+
+interface Payable {
+  code: ScannedCode;
+  of: Asset;
+  charges: Charges;
+}
+
+async function loadCode(text: string): Promise<Payable> {
+  const code = readPaymentCode(text, await ownNetwork());
+  if (!code) throw new UserError(codeFaults.damaged);
+  const of = await loadAsset(code.asset);
+  return { code, of, charges: chargesOf(code, of.decimals) };
+}
+
+export function PayCode({ text }: { text: string }): JSX.Element {
+  const loaded = useLoad(() => loadCode(text), [text]);
+  // The ledger's request says who is paid how much, whatever else the code claims. Its id exists on one chain only.
+  const request = loaded.data?.code.request;
+  if (request) return <RequestScreen id={request} />;
+  return (
+    <Screen title={payText.title}>
+      <Loaded of={loaded}>{(data) => <CodeForm {...data} />}</Loaded>
+    </Screen>
+  );
+}
+
+function CodeForm({ code, of, charges }: Payable): JSX.Element {
+  const { account, client, holdings, review } = useWallet();
+  const amount = useInput(charges.amount === undefined ? '' : decimalText(charges.amount, of.decimals));
+  const [tip, bill, note] = [useInput(), useInput(), useInput()];
+  const available = availableOf(holdings, of.asset);
+  const { extra } = code;
+  const name = code.name === code.account ? undefined : code.name;
+  const prepare = useAction(async () => {
+    const [price, text] = [readAmount(amount, of, available), readText(note, NOTE_BYTES)];
+    const reference = code.reference ?? readText(bill, REFERENCE_BYTES);
+    const tipped = /^[0.,\s]*$/.test(tip.text) ? 0n : readAmount(tip, of);
+    if (!price || text === undefined || reference === undefined || tipped === undefined) return;
+    const added = tipped + charges.feeOn(price);
+    const sum = { amount: price + added, of };
+    const intent = await paymentIntent(account, code.account, sum, text, { name, ...(reference && { reference }) });
+    if (added > 0n) intent.facts?.push([tipped ? t.tipIncluded : t.feeIncluded, sumText({ amount: added, of })]);
+    const isOutbound = await isAtOtherBank(client, account, code.account);
+    review(isOutbound ? await toOtherBank(client, intent, account, code.account, sum, name ?? '') : intent);
+  });
+  if (code.account === account) return <Notice>{payText.self}</Notice>;
+  return (
+    <Form onSubmit={prepare.run}>
+      {code.lacksNetwork && <Notice tone="warning">{t.unnamed}</Notice>}
+      <div class="card">
+        <Facts
+          items={[
+            name !== undefined && [t.name, <Text key="name">{name}</Text>],
+            [words.account, <Party key="account" account={code.account} />],
+            code.reference !== undefined && [words.reference, <Text key="reference">{code.reference}</Text>],
+            extra?.kind === 'fixed' && [t.fee, sumText({ amount: charges.feeOn(0n), of })],
+            extra?.kind === 'percent' && [t.fee, `${Number(extra.value)}%`],
+          ]}
+        />
+        {name !== undefined && <p class="muted small">{t.unverified}</p>}
+      </div>
+      <AmountField input={amount} of={of} available={available} isFixed={charges.amount !== undefined} />
+      {extra?.kind === 'tip' && <AmountField input={tip} of={of} label={t.optionalTip} />}
+      {code.asksReference && <Field label={t.optionalReference} autocomplete="off" {...bind(bill)} />}
+      <Field label={words.optionalNote} autocomplete="off" {...bind(note)} />
+      <ErrorNotice error={prepare.error} />
+      <Button type="submit" kind="primary" busy={prepare.busy} block>
+        {words.review}
+      </Button>
+    </Form>
+  );
+}
