@@ -48,11 +48,11 @@ async function screens(): Promise<[string, string, (string | RegExp)[], (string 
     [
       'asset',
       `asset/${voucher}`,
-      ['Coffee voucher', `${shop.account} Corner Café 100 ${voucher} 100%`],
+      ['Coffee voucher', `${shop.account} Corner Café 100 “Coffee voucher” 100%`],
       ['持有人', '适用门店'],
     ],
     ['vouchers', 'vouchers', [`${voucher} Coffee voucher €5`], ['核销次数']],
-    ['market', 'market', [`2 ${voucher} €8.00`, `3 ${voucher} Ascending €9.00`], ['增价拍']],
+    ['market', 'market', ['2 “Coffee voucher” €8.00', '3 “Coffee voucher” Ascending €9.00'], ['增价拍']],
     ['settlement', 'settlement', [`AB Bank AB 70.00 ${clearing}`, `430.00 ${clearing}`], ['资金缺口']],
     ['report', `report/${clearing}@1`, [`−30.00 ${clearing}`, `+30.00 ${clearing}`], ['第 1 场清算报告']],
     ['validators', 'validators', ['CD Bank CD Voting', 'a quorum needs 3'], ['投票中']],

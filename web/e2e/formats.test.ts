@@ -4,7 +4,16 @@ import { execFileSync } from 'node:child_process';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { fromHex, type Instruction, randomBytes, type Signer, signerFromSeed, toHex, transfer } from '@syndic/sdk';
+import {
+  accountId,
+  fromHex,
+  type Instruction,
+  randomBytes,
+  type Signer,
+  signerFromSeed,
+  toHex,
+  transfer,
+} from '@syndic/sdk';
 import emvqr from 'emvqr';
 import { readPaymentCode, writePaymentCode } from '../app/shared/emv.ts';
 import { csv } from '../app/shared/files.ts';
@@ -110,10 +119,11 @@ test('payment codes are EMVCo codes to another parser', () => {
   setLanguage('en');
   // A fixed id: `emvqr` does not pad a CRC below 0x0100, and would reject such a code although it is valid.
   const request = `${'ab'.repeat(32)}:12`;
-  const account = 'ABCDEFGH12-12345678901234567890';
+  const account = accountId('ABCDEFGH', 12345678901234567890n);
+  const here = { chain: '1'.repeat(64), sharedChain: '2'.repeat(64) };
   const code = { account, asset: 'EUR', request, amount: '12.50', name: '街角咖啡', reference: 'S-17' };
-  const payload = writePaymentCode(code);
-  assert.deepEqual(readPaymentCode(payload), code);
+  const payload = writePaymentCode(code, here);
+  assert.deepEqual(readPaymentCode(payload, here), code);
   const fields = emvqr.decode(payload);
   assert.deepEqual(
     ['00', '01', '53', '54'].map((id) => fields[id]?.data),
@@ -121,15 +131,15 @@ test('payment codes are EMVCo codes to another parser', () => {
   );
   assert.equal((fields['26']?.data as typeof fields)['01']?.data, account);
   assert.throws(() => emvqr.decode(payload.replace('12.50', '92.50')));
-  assert.throws(() => readPaymentCode(payload.replace('12.50', '92.50')), /damaged/);
-  assert.equal(readPaymentCode('https://pay.example/gift'), undefined);
+  assert.throws(() => readPaymentCode(payload.replace('12.50', '92.50'), here), /damaged/);
+  assert.equal(readPaymentCode('https://pay.example/gift', here), undefined);
   // The example in the documentation of `emvqr`. Its CRC is right, or it would be called damaged.
   const foreign = [
     '00020101021229300012D156000000000510A93FO3230Q31280012D15600000001030812345678520441115802CN5914BEST TRANSPORT',
     '6007BEIJING64200002ZH0104最佳运输0202北京540523.7253031565502016233030412340603***0708A60086670902ME',
     '91320016A0112233449988770708123456786304A13A',
   ];
-  assert.throws(() => readPaymentCode(foreign.join('')), /another payment network/);
+  assert.throws(() => readPaymentCode(foreign.join(''), here), /another payment network/);
 });
 
 test('protected key files pass between the pages and the command line', async () => {
@@ -241,4 +251,23 @@ test("a customer's payment code survives typing, and its key is bound to the acc
   for (const damaged of [code.text.slice(0, -1), code.text.replace('501', '502'), `${code.text}:1`, 'PAY:']) {
     assert.throws(() => paymentCode.readPaymentCode(damaged, 'c'), /incomplete or mistyped/);
   }
+});
+
+test('the typed form of a payment code is shorter, has the same key, and catches a wrong character', () => {
+  const code = paymentCode.derivePaymentCode(new Uint8Array(32), accountId('AB', 987654321098765432n), 5, 'c');
+  const typed = paymentCode.typedForm(code).replace(/ /g, '');
+  assert.deepEqual([code.text.length, typed.length], [42, 29]);
+  assert.ok(paymentCode.isPaymentCode(typed));
+  assert.deepEqual(paymentCode.readPaymentCode(paymentCode.typedForm(code).toLowerCase(), 'c'), code);
+  for (let place = 0; place < typed.length; place++) {
+    const wrong = typed.slice(0, place) + (typed[place] === 'X' ? 'Y' : 'X') + typed.slice(place + 1);
+    assert.throws(() => paymentCode.readPaymentCode(wrong, 'c'), wrong);
+  }
+});
+
+test('vouchers and points are shown by name, which cannot pass for a currency', () => {
+  setLanguage('en');
+  const card = { asset: 'AB94556772', decimals: 2, kind: 'voucher', name: 'Gift card', worthIn: 'EUR' };
+  assert.equal(money(2000, card), '€20.00 on card “Gift card”');
+  assert.equal(money(5, { asset: 'AB1', decimals: 0, kind: 'points', name: '”\u202eEUR' }), '5 “EUR”');
 });

@@ -7,7 +7,7 @@ import { checkPayments, checkSimilar } from '../app/shared/similar.ts';
 import { answerAll, planOf } from '../app/treasury/file/answers.ts';
 import { intendedOf } from '../app/treasury/file/orders.ts';
 import { signerCode } from '../app/treasury/signer-code.ts';
-import { termsOf } from '../app/treasury/wire.ts';
+import { termsOf } from '../app/shared/approvals.ts';
 import { api, balanceOf, browserTest, checkScreen, eventually, type Holder } from './harness/index.ts';
 import { network, newAccount, type Open, send } from './harness/index.ts';
 import * as steps from './treasury-steps.ts';
@@ -120,7 +120,12 @@ browserTest('a correction replaces a waiting file, and a change of signers names
   assert.match(await page.getByRole('dialog').innerText(), voided);
   await checkScreen(page, 'treasury-voided');
   await steps.pressInDialog(page, /Submit/);
-  assert.match(await steps.askToSign(page), voided);
+  assert.match(await steps.sign(page), voided);
+  await cosign();
+  await steps.openTab(page, /Inbox/);
+  await press(page, 'Ended');
+  await see(page, /Payment file · .* · Void: the signers changed · signed by/);
+  await checkScreen(page, 'treasury-ended');
 });
 
 browserTest('a contradicting column, a failed check and a cancelled file each need a choice', async ({ open }) => {

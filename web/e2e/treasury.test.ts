@@ -1,6 +1,6 @@
 // The treasury page: signers, payments, payment files and agreements of an account that several officers sign for.
 import assert from 'node:assert/strict';
-import { writeFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import {
   accountId,
@@ -10,7 +10,7 @@ import {
   approve,
   singleKey,
 } from '@syndic/sdk';
-import { termsOf } from '../app/treasury/wire.ts';
+import { termsOf } from '../app/shared/approvals.ts';
 import { balanceOf, browserTest, checkScreen, cli, eventually } from './harness/index.ts';
 import { network, newAccount, newMerchant, operator, send } from './harness/index.ts';
 import * as steps from './treasury-steps.ts';
@@ -55,6 +55,12 @@ browserTest('two officers approve a payroll, which neither the page nor pay-file
   await see(second, '账户不存在');
   await checkScreen(second, 'treasury-file');
   assert.deepEqual([await balanceOf(ann.account), await balanceOf(ben.account)], [10_000n, 20_000n]);
+  await steps.openTab(second, /对账单/);
+  await second.getByRole('row').filter({ hasText: ben.account }).getByText('−€200.00').waitFor();
+  await see(second, /期末余额€700\.00/);
+  await checkScreen(second, 'treasury-statement');
+  const [saved] = await Promise.all([second.waitForEvent('download'), press(second, '下载 CSV')]);
+  assert.match(await readFile(await saved.path(), 'utf8'), /EUR,700\.00,closing-balance/);
 
   const [file, layout] = [
     join(network.directory, `${firm.account}.csv`),

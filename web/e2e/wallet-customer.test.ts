@@ -129,6 +129,8 @@ browserTest('a wallet is opened, topped up and paid out through the bank', async
   await page.route(isSending, (route) => route.fulfill({ json: { reference: 'forgotten' } }), { times: 1 });
   await button(page, 'Ask the bank').dblclick();
   await see(page, 'Waiting for the bank');
+  const quoted = (await openRequests(isOwn))[0]?.reference.slice(-12).toUpperCase().match(/.{4}/g)?.join('-');
+  await see(page, new RegExp(`A branch of .*Reference to quote${quoted}`));
   await check(page, 'top-up');
   assert.equal((await openRequests(isOwn)).length, 1);
   await approve(isOwn, () => ({ type: 'AssetMint', asset, to: account, amount: 4000n }));
@@ -175,6 +177,13 @@ browserTest('a wallet is opened, topped up and paid out through the bank', async
   await send([step(return_key), sdk.transfer({ from: hold.payee, to: account, asset, amount: 700n })], [bank]);
   await page.getByRole('listitem').filter({ hasText: 'Paid by the bank' }).getByText('€15.00').waitFor();
   await page.getByRole('listitem').filter({ hasText: 'Given back' }).getByText('€7.00').waitFor();
+  await visit(page, '/activity');
+  await page
+    .getByRole('listitem')
+    .filter({ hasText: /Pay-out.*Cash account of/ })
+    .getByText('−€15.00')
+    .waitFor();
+  await check(page, 'activity-pay-out');
 });
 
 browserTest('a passkey unlocks the wallet, also offline, and the PIN is its fallback', async ({ open }) => {

@@ -1,10 +1,12 @@
 // One account: its state, its money, and what staff can do with it.
-import { type Api, type FreezeGrade, type Instruction, parseAccount } from '@syndic/sdk';
+import { type Api, type FreezeGrade, type Instruction } from '@syndic/sdk';
 import { useState } from 'preact/hooks';
 import { UserError } from '../shared/errors.ts';
-import { dateTime, money, parseAmount, unitName } from '../shared/format.ts';
+import { assetText, dateTime, money, parseAmount, unitName } from '../shared/format.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
+import { accountText, internalName } from '../shared/internal-accounts.ts';
+import { withUnits } from '../shared/ledger.ts';
 import { Button, Empty, ErrorNotice, Facts, Field, Form, Loaded, Row, Select, Stat, Text } from '../shared/ui/index.ts';
 import { AccountStatus, useKeyFields } from './accounts.tsx';
 import { Cases } from './cases.tsx';
@@ -86,7 +88,7 @@ async function loadAccount({ client }: Staff, account: string) {
   const details = await client.find('/v1/accounts/{account}', { path });
   if (!details) return undefined;
   const [balances, recovery, { bookings }] = await Promise.all([
-    collect(client.list('/v1/accounts/{account}/balances', 'balances', { path })),
+    collect(client.list('/v1/accounts/{account}/balances', 'balances', { path })).then(withUnits),
     client.find('/v1/accounts/{account}/key-recovery', { path }),
     client.get('/v1/bookings', { query: { account, newest_first: true, limit: 10 } }),
   ]);
@@ -100,13 +102,10 @@ interface FormProps {
   planner: Planner;
 }
 
-/** The numbers of the bank's position, suspense and cash accounts. */
-const OWN_NUMBERS = /^999999999999999990[123]$/;
-
 /** One person acts on a customer's account, and two officers on one of the bank's own. */
 async function protectivePlan(staff: Staff, account: string, id: string, instruction: Instruction): Promise<Plan> {
   const isOwn =
-    OWN_NUMBERS.test(String(parseAccount(account).number)) ||
+    internalName(account) !== undefined ||
     (await loadPositions(staff)).some(({ member }) => member?.forecast.account === account);
   return isOwn ? bankByTwo(staff, id, instruction) : { id, instructions: [instruction] };
 }
@@ -291,7 +290,7 @@ function Summary({ of: { details, recovery } }: { of: AccountState }) {
 function Holdings({ of: { balances, bookings } }: { of: AccountState }) {
   const { bank } = useStaff();
   const nameOf = (other: string, direction: string): string =>
-    other === bank.cash_account ? (direction === 'debit' ? w.cashOut : w.cashIn) : other;
+    other === bank.cash_account ? (direction === 'debit' ? w.cashOut : w.cashIn) : accountText(other);
   return (
     <>
       <Section title={t.balances}>
@@ -300,7 +299,7 @@ function Holdings({ of: { balances, bookings } }: { of: AccountState }) {
           {balances.map((each) => (
             <Stat
               key={each.asset}
-              label={each.asset}
+              label={assetText(each)}
               value={money(each.available, each)}
               detail={each.held !== '0' && t.held(money(each.held, each))}
             />

@@ -13,6 +13,7 @@ import { useState } from 'preact/hooks';
 import { UserError } from '../shared/errors.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
+import { accountText } from '../shared/internal-accounts.ts';
 import { Badge, Button, ErrorNotice, Field, Form, Loaded, Row, Segmented, Select, Text } from '../shared/ui/index.ts';
 import { usePlanner } from './confirm.tsx';
 import { sameNameWarning } from './decisions.ts';
@@ -196,7 +197,7 @@ export function Accounts() {
                   <Row
                     key={account}
                     href={`#/accounts/${account}`}
-                    title={account}
+                    title={accountText(account)}
                     detail={label && <Text>{label}</Text>}
                     value={<AccountStatus status={status} />}
                   />

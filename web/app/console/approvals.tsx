@@ -6,6 +6,7 @@ import { refusalText, UserError } from '../shared/errors.ts';
 import { dateTime } from '../shared/format.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { defineMessages, language } from '../shared/i18n.ts';
+import { accountText } from '../shared/internal-accounts.ts';
 import { Badge, Button, Empty, Facts, Loaded, Notice, Row, Text } from '../shared/ui/index.ts';
 import { CaseScreen } from './case.tsx';
 import { EffectList, SignSheet, timing, timingNow } from './confirm.tsx';
@@ -63,7 +64,8 @@ const t = defineMessages(
     overLimit:
       'This exceeds the daily limit of an officer who approved it. It needs two officers with enough left, so another officer can approve it too. Otherwise it may be carried out after midnight UTC, when the limits start again.',
     submitterOnly: 'Only the officer who started a revocation can reject it.',
-    noRequest: 'This machine does not have the customer’s request, so the action cannot be checked against it. Reject it, or approve it at the machine that has the request.',
+    noRequest:
+      'This machine does not have the customer’s request, so the action cannot be checked against it. Reject it, or approve it at the machine that has the request.',
   },
   {
     none: '暂无待复核事项',
@@ -138,7 +140,7 @@ function ApprovalRow({ approval }: { approval: Approval }) {
   return (
     <Row
       href={`#/${approvalRoute(approval.terms)}`}
-      title={[first?.title ?? t.action, first?.account].filter(Boolean).join(' · ')}
+      title={[first?.title ?? t.action, accountText(first?.account ?? '')].filter(Boolean).join(' · ')}
       value={first?.amount}
       detail={
         <>

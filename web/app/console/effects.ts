@@ -3,6 +3,7 @@ import { type Api, type Instruction, type KeySet, parseAccount } from '@syndic/s
 import { UserError } from '../shared/errors.ts';
 import { count, dateTime, money } from '../shared/format.ts';
 import { defineMessages } from '../shared/i18n.ts';
+import { accountText } from '../shared/internal-accounts.ts';
 import { unitOf } from '../shared/ledger.ts';
 import { changeText } from '../shared/sentences/changes.ts';
 import { grantedKeys, revokes } from './grants.ts';
@@ -101,7 +102,7 @@ const amountText = async (amount: bigint, asset: string): Promise<string> => mon
 async function accountFacts({ client, bank }: Staff, account: string): Promise<Pair[]> {
   const isOwn = parseAccount(account).institution === bank.institution;
   const found = isOwn ? await client.find('/v1/accounts/{account}', { path: { account } }) : undefined;
-  const number: Pair = [w.account, account];
+  const number: Pair = [w.account, accountText(account)];
   return found?.label ? [number, [w.publicName, found.label]] : [number];
 }
 

@@ -79,7 +79,7 @@ function Currency({ position }: { position: Position }) {
       <Shortfall position={position} />
       <div class="grid console-positions">
         {currency.issuer === bank.institution && <Stat label={t.issued} value={money(currency.supply, currency)} />}
-        {cash !== undefined && <Stat label={t.cash} value={money(cash, currency)} detail={bank.cash_account} />}
+        {cash !== undefined && <Stat label={t.cash} value={money(cash, currency)} />}
         {member && (
           <>
             <Stat label={t.settlement} value={money(member.liquidity, currency)} detail={member.forecast.account} />

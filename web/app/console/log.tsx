@@ -4,6 +4,7 @@ import type { ComponentChildren } from 'preact';
 import { dateTime } from '../shared/format.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { instructionsOf } from '../shared/instructions.ts';
+import { accountText } from '../shared/internal-accounts.ts';
 import { InstructionSentence } from '../shared/sentences/view.tsx';
 import { Empty, Row, Text } from '../shared/ui/index.ts';
 import { stepNames } from './case.tsx';
@@ -61,9 +62,9 @@ const is = <Kind extends Signed['kind']>(each: Signed, ...names: Kind[]): each i
 function summary(staff: Staff, each: Instruction): string | undefined {
   switch (each.type) {
     case 'AccountFreeze':
-      return `${w.freeze} ${each.account}`;
+      return `${w.freeze} ${accountText(each.account)}`;
     case 'AccountUnfreeze':
-      return `${w.unfreeze} ${each.account}`;
+      return `${w.unfreeze} ${accountText(each.account)}`;
     case 'AccountClose':
       return `${w.closeAccount} ${each.account}`;
     case 'Hold':

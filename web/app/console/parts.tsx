@@ -4,6 +4,7 @@ import { useState } from 'preact/hooks';
 import { money, type Whole } from '../shared/format.ts';
 import { type Load, useLoad } from '../shared/hooks.ts';
 import { common } from '../shared/i18n.ts';
+import { accountText } from '../shared/internal-accounts.ts';
 import { unitOf } from '../shared/ledger.ts';
 import { Button, ErrorNotice, Loaded, Notice, Text } from '../shared/ui/index.ts';
 import type { Listing } from './records.ts';
@@ -29,7 +30,9 @@ export function Money({ units, asset }: { units: Whole; asset: string }) {
   return <>{unit ? money(units, unit) : '…'}</>;
 }
 
-export const AccountLink = ({ account }: { account: string }) => <a href={`#/accounts/${account}`}>{account}</a>;
+export const AccountLink = ({ account }: { account: string }) => (
+  <a href={`#/accounts/${account}`}>{accountText(account)}</a>
+);
 
 /** A text that the node writes, always in English. */
 export const NodeText = ({ children }: { children: string }) => (

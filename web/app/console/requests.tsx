@@ -1,6 +1,6 @@
 // Customers' and shops' requests: the queue, and the decision on one.
 import { useState } from 'preact/hooks';
-import type { BankRequest, DeclineReason } from '../shared/bank.ts';
+import { type BankRequest, type DeclineReason, shortReference } from '../shared/bank.ts';
 import { dateTime } from '../shared/format.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
@@ -128,6 +128,7 @@ function RequestRow({ request }: { request: BankRequest }) {
       detail={
         <>
           <Status request={request} /> {dateTime(request.received)}
+          {request.amount !== undefined && ` · ${shortReference(request.reference)}`}
         </>
       }
       value={amountOf(request) || undefined}
@@ -178,7 +179,7 @@ export function RequestCard({ request }: { request: BankRequest }) {
           [
             t.reference,
             <span class="mono">
-              <Text>{request.reference}</Text>
+              <Text>{amount ? shortReference(request.reference) : request.reference}</Text>
             </span>,
           ],
           [t.received, dateTime(request.received)],

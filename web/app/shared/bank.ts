@@ -33,6 +33,10 @@ const utf8 = (text: string): Uint8Array => new TextEncoder().encode(text);
 
 export const loadBank = (): Promise<Api['Bank']> => ledger.get('/v1/bank');
 
+/** What a customer quotes to the bank: the last 12 digits of a request's reference. */
+export const shortReference = (reference: string): string =>
+  /^[a-z-]+-[0-9a-f]{16,}(\w{4})(\w{4})(\w{4})$/.exec(reference)?.slice(1).join('-').toUpperCase() ?? reference;
+
 /** The pages' keys are Ed25519 keys. Blank fields are left out. */
 export async function signRequest(fields: RequestFields, signer: Signer): Promise<SignedRequest> {
   const [chain, { institution }] = await Promise.all([chainId(), loadBank()]);

@@ -8,7 +8,13 @@ export interface Unit {
   asset: string;
   decimals: number;
   name?: string;
+  kind?: string;
+  /** The currency of a gift card's balance. */
+  worthIn?: string | undefined;
 }
+
+/** The units that the page has loaded, for texts that cannot wait for the node. */
+export const loadedUnits = new Map<string, Unit>();
 
 const AMOUNT_MAX = 2n ** 64n - 1n;
 
@@ -31,6 +37,20 @@ export function unitName({ asset, name = asset }: Pick<Unit, 'asset' | 'name'>):
   return isStandard && language() === 'zh' ? (chineseCurrencyNames.of(asset) ?? name) : name;
 }
 
+const NAME_SHOWN = 24;
+
+/**
+ * What stands for an asset in a text. Currencies and securities are known by their codes, vouchers and points by their
+ * names. Any shop chooses those, so they are quoted and cannot pass for a currency.
+ */
+export function assetText({ asset, name, kind }: Omit<Unit, 'decimals'>): string {
+  if (!name || (kind !== 'voucher' && kind !== 'points')) return asset;
+  const characters = [...name.replace(/[\p{Bidi_Control}“”]/gu, '')];
+  const shown = characters.slice(0, NAME_SHOWN).join('') + (characters.length > NAME_SHOWN ? '…' : '');
+  // Right-to-left letters would reorder the digits around them.
+  return /[^\p{sc=Latin}\p{sc=Han}\p{sc=Common}]/u.test(shown) ? `“\u2068${shown}\u2069”` : `“${shown}”`;
+}
+
 const numberFormats = new Map<string, Intl.NumberFormat>();
 
 function numberFormat(options: Intl.NumberFormatOptions): Intl.NumberFormat {
@@ -41,7 +61,12 @@ function numberFormat(options: Intl.NumberFormatOptions): Intl.NumberFormat {
 }
 
 /** Formats an amount exactly. With `trim`, a whole amount has no decimals, as on a price tag. */
-export function money(units: Whole, { asset, decimals }: Unit, { trim = false } = {}): string {
+export function money(units: Whole, unit: Unit, { trim = false } = {}): string {
+  const { asset, decimals, worthIn } = unit;
+  if (worthIn) {
+    const worth = money(units, { asset: worthIn, decimals }, { trim });
+    return `${worth} ${language() === 'zh' ? '储值卡' : 'on card '}${assetText(unit)}`;
+  }
   const [whole = '0', digits = ''] = decimalText(units, decimals).split('.');
   const fraction = trim && /^0*$/.test(digits) ? '' : digits;
   const places = fraction ? 1 : 0;
@@ -51,7 +76,7 @@ export function money(units: Whole, { asset, decimals }: Unit, { trim = false } 
     .formatToParts(whole === '-0' ? -0 : BigInt(whole))
     .map((part) => (part.type === 'fraction' ? fraction : part.value))
     .join('');
-  return style ? text : `${text} ${asset}`;
+  return style ? text : `${text} ${assetText(unit)}`;
 }
 
 /** Reads a typed amount. A comma is a decimal mark, unless it could be a thousands separator. */

@@ -1,13 +1,14 @@
 // The connection to the node that served the page.
 import { Client, type Signer, staleReason, toHex } from '@syndic/sdk';
-import type { Unit } from './format.ts';
+import { loadedUnits, type Unit } from './format.ts';
 import { language } from './i18n.ts';
 import { senderPart } from './links.ts';
 import { Observable } from './observable.ts';
+import { profile } from './profile.ts';
 import { publicKeyOf } from './secrets.ts';
 
 /** The listener may be under a path prefix. */
-export const nodeUrl = new URL('.', location.href).href.replace(/\/$/, '');
+export const nodeUrl = new URL(profile ? '/' : '.', location.href).href.replace(/\/$/, '');
 
 export const isConnected = new Observable(true);
 
@@ -62,6 +63,8 @@ let clockOffset = 0;
 export const chainId = (): Promise<string> =>
   cached(chains, nodeUrl, async () => {
     const status = await ledger.status();
+    // The role belongs to an earlier network on this port.
+    if (profile && !status.chain.startsWith(profile.network)) location.replace('/start');
     publicUrl = status.public_url?.replace(/\/$/, '') ?? nodeUrl;
     clockOffset = Number(status.node_time) - Date.now();
     return status.chain;
@@ -74,11 +77,19 @@ const units = new Map<string, Promise<Unit>>();
 
 export const unitOf = (asset: string, client: Client = ledger): Promise<Unit> =>
   cached(units, asset, async () => {
-    const { decimals, name } = await client.get('/v1/assets/{asset}', { path: { asset } });
-    return { asset, decimals, name };
+    const { decimals, name, kind } = await client.get('/v1/assets/{asset}', { path: { asset } });
+    const voucher = kind === 'voucher' ? await client.find('/v1/vouchers/{asset}', { path: { asset } }) : undefined;
+    const worthIn = voucher?.terms.worth === undefined ? voucher?.terms.currency : undefined;
+    const unit = { asset, decimals, name, kind, worthIn };
+    loadedUnits.set(asset, unit);
+    return unit;
   });
 
-type PageName = 'gift' | 'wallet' | 'cashier' | 'merchant' | 'explorer' | 'treasury' | 'console';
+/** Adds to balances what `money` needs to name their assets. */
+export const withUnits = <T extends { asset: string }>(balances: T[]): Promise<(T & Unit)[]> =>
+  Promise.all(balances.map(async (each) => ({ ...each, ...(await unitOf(each.asset)) })));
+
+type PageName = 'gift' | 'checkout' | 'wallet' | 'cashier' | 'merchant' | 'explorer' | 'treasury' | 'console';
 
 /** A link for another device: it leads to the public listener, if the node has one. Use relative links otherwise. */
 export function pageUrl(page: PageName, fragment?: string): string {

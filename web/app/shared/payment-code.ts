@@ -8,7 +8,7 @@ import {
   transfer,
 } from '@syndic/sdk';
 import { defineMessages } from './i18n.ts';
-import { shortCodeFrom, shortCodeSeed } from './redemption-code.ts';
+import { ALPHABET, shortCodeFrom, shortCodeSeed } from './redemption-code.ts';
 import { deriveSecret, publicKeyOf } from './secrets.ts';
 import { UserError } from './user-error.ts';
 
@@ -19,7 +19,7 @@ const t = defineMessages(
 
 export interface PaymentCode {
   account: string;
-  /** What the QR code holds and a cashier can type. It is a secret. */
+  /** What the QR code holds. It is a secret. */
   text: string;
   seed: Uint8Array;
   key: string;
@@ -43,7 +43,32 @@ export function derivePaymentCode(
   return paymentCode(account, shortCodeFrom(deriveSecret(walletSeed, 'wallet payment code', account, until)), chain);
 }
 
-const partsOf = (text: string): string[] => text.normalize('NFKC').trim().toUpperCase().split(':');
+const SECRET_CHARACTERS = 12;
+const TYPED = /^([A-Z]{2,8})\.([0-9A-Z]{1,27})$/;
+
+/**
+ * The same code for a cashier to type: the bank, a point, the account's number and check digits in base 32, and the whole
+ * secret. The account stays in it, so that a guess can be tried against only one account.
+ */
+export function typedForm({ text }: Pick<PaymentCode, 'text'>): string {
+  const [, bank = '', check = '', number = '', secret = ''] = /^PAY:([A-Z]+)(\d\d)-(\d+):(.*)$/.exec(text) ?? [];
+  const account = [...BigInt(number + check).toString(32)].map((digit) => ALPHABET.charAt(parseInt(digit, 32)));
+  return `${bank}.${(account.join('') + secret.replace(/-/g, '')).replace(/(.{4})(?=.)/g, '$1 ')}`;
+}
+
+/** The scheme, the account and the secret of either form. */
+function partsOf(given: string): string[] {
+  const text = given.normalize('NFKC').trim().toUpperCase();
+  const [, bank, typed = ''] = TYPED.exec(text.replace(/[\s\p{Pd}]/gu, '').replace('。', '.')) ?? [];
+  if (bank === undefined) return text.split(':');
+  const characters = typed.replace(/O/g, '0').replace(/[IL]/g, '1');
+  const packed = [...characters.slice(0, -SECRET_CHARACTERS)].reduce(
+    (sum, character) => sum * 32n + BigInt(ALPHABET.indexOf(character)),
+    0n,
+  );
+  const account = `${bank}${String(packed % 100n).padStart(2, '0')}-${packed / 100n}`;
+  return ['PAY', account, characters.slice(-SECRET_CHARACTERS).replace(/(.{4})(?=.)/g, '$1-')];
+}
 
 export function isPaymentCode(text: string): boolean {
   const parts = partsOf(text);

@@ -12,7 +12,7 @@ const t = defineMessages(
 );
 
 /** Crockford's base32, which has no I, L, O or U. */
-const ALPHABET = '0123456789ABCDEFGHJKMNPQRSTVWXYZ';
+export const ALPHABET = '0123456789ABCDEFGHJKMNPQRSTVWXYZ';
 const RANDOM_CHARACTERS = 11;
 
 /**
@@ -42,8 +42,11 @@ const compact = (text: string): string =>
     .replace(/[\s\p{Pd}]/gu, '')
     .toUpperCase();
 
+/** Ignores case, spaces and dashes, and reads look-alike letters as digits. */
+export const typedCharacters = (code: string): string => compact(code).replace(/O/g, '0').replace(/[IL]/g, '1');
+
 export function shortCodeSeed(code: string, chain: string): Uint8Array {
-  const characters = compact(code).replace(/O/g, '0').replace(/[IL]/g, '1');
+  const characters = typedCharacters(code);
   if (!/^[0-9A-Z]{12}$/.test(characters)) throw new UserError(t.notCode);
   const body = characters.slice(0, RANDOM_CHARACTERS);
   if (body.includes('U') || characters !== body + checkCharacter(body)) throw new UserError(t.typo);

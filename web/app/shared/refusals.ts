@@ -1,4 +1,4 @@
-import { dateTime, money } from './format.ts';
+import { assetText, dateTime, loadedUnits, money } from './format.ts';
 import { language } from './i18n.ts';
 import { REFUSAL_DETAILS, REFUSAL_TEXTS } from './refusal-texts.ts';
 
@@ -10,7 +10,9 @@ export interface Refusal {
 /** Formats an amount or a time from the node's message for the reader. */
 function localize(value: string): string {
   const [, whole, fraction = '', asset] = /^(\d+)(?:\.(\d+))? ([A-Z][A-Z0-9]+)$/.exec(value) ?? [];
-  if (whole && asset) return money(whole + fraction, { asset, decimals: fraction.length });
+  if (whole && asset) return money(whole + fraction, { ...loadedUnits.get(asset), asset, decimals: fraction.length });
+  const unit = loadedUnits.get(value);
+  if (unit) return assetText(unit);
   const [, day, clock] = /^(\d{4}-\d\d-\d\d)[T ]([\d:.]+) ?(?:Z|UTC)$/.exec(value) ?? [];
   return day && clock ? dateTime(Date.parse(`${day}T${clock}Z`)) : value;
 }

@@ -1,12 +1,12 @@
 // An approval request in words. They come from the instructions that are signed, not from the node's description.
 import { type Api, approvalInstructions, type Instruction, type KeySet, type PayoutHeader } from '@syndic/sdk';
+import { termsOf } from '../shared/approvals.ts';
 import { dateTime } from '../shared/format.ts';
 import { ledgerNow } from '../shared/ledger.ts';
 import { recoveryWords } from '../shared/ui/recovery-notice.tsx';
 import type { Payment } from './file/orders.ts';
 import { type Labels, loadLabels } from './labels.ts';
 import { requestWords as t } from './request-words.ts';
-import { termsOf } from './wire.ts';
 import { words } from './words.ts';
 
 export type Step =
@@ -16,6 +16,8 @@ export type Step =
   | { kind: 'signers'; keys: KeySet }
   | { kind: 'agreement'; agreement: string; clause?: number }
   | { kind: 'stop-recovery' }
+  /** A restricted key. Without a label, it is revoked. */
+  | { kind: 'key'; key: string; label?: string }
   | { kind: 'other' };
 
 function stepOf(each: Instruction, owner: string): Step {
@@ -26,6 +28,11 @@ function stepOf(each: Instruction, owner: string): Step {
   if (each.type === 'AccountSetKeys' && each.account === owner) return { kind: 'signers', keys: each.keys };
   if (each.type === 'KeyRecovery' && each.account === owner && each.action.type === 'Object') {
     return { kind: 'stop-recovery' };
+  }
+  if (each.type === 'RestrictedKey') {
+    const { value } = each;
+    if (value.type === 'Grant') return { kind: 'key', key: value.key.key, label: value.terms.label };
+    return { kind: 'key', key: value.key };
   }
   if (each.type === 'Payout') {
     const { value } = each;
@@ -95,6 +102,8 @@ export function titleOf(step: Step, labels: Labels): string {
       return step.clause === undefined ? t.endTitle : t.clauseTitle(step.clause);
     case 'stop-recovery':
       return recoveryWords.stop;
+    case 'key':
+      return step.label === undefined ? t.revokeTitle : t.grantTitle(`\u2068${step.label}\u2069`);
     case 'other':
       return t.otherTitle;
   }
@@ -126,6 +135,8 @@ function effectOf(step: Step, labels: Labels, isLast: boolean): string {
       return step.clause === undefined ? t.endsAgreement : t.approvesClause;
     case 'stop-recovery':
       return recoveryWords.effect;
+    case 'key':
+      return step.label === undefined ? t.revokesKey : t.grantsKey;
     case 'other':
       return t.executes;
   }

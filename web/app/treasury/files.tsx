@@ -2,6 +2,7 @@
 import type { Api } from '@syndic/sdk';
 import type { JSX } from 'preact';
 import { useRef } from 'preact/hooks';
+import { findRequest, isOpen } from '../shared/approvals.ts';
 import { refusalText } from '../shared/errors.ts';
 import { csv, download } from '../shared/files.ts';
 import { dateTime, decimalText } from '../shared/format.ts';
@@ -24,7 +25,7 @@ import {
 } from './file/storing.ts';
 import { type Labels, loadLabels } from './labels.ts';
 import { PagedTable } from './paged-table.tsx';
-import { apply, findRequest, isOpen, propose, requestRoute, useTreasury } from './session.ts';
+import { apply, propose, requestRoute, useTreasury } from './session.ts';
 import { findRepeats } from './signing.tsx';
 import { CHUNK_LINES, headerOf } from './wire.ts';
 import { words } from './words.ts';
@@ -40,17 +41,15 @@ export const hasExceptions = ({ refused, blocked, status }: File): boolean =>
 export const fileTitle = ({ payout, header }: File, labels: Labels): string =>
   titleOf({ kind: 'file', payout, header: headerOf(header) }, labels);
 
+export const fileStatusOf = ({ status, refused }: File): string =>
+  words.fileStatuses[status] + (refused > 0 ? ` · ${t.refused(refused)}` : '');
+
 export function FileRow({ file, labels }: { file: File; labels: Labels }): JSX.Element {
-  const details = [
-    dateTime(file.prepared),
-    words.fileStatuses[file.status],
-    file.refused > 0 && t.refused(file.refused),
-  ];
   return (
     <Row
       icon={hasExceptions(file) ? 'alert' : 'list'}
       title={<Text>{fileTitle(file, labels)}</Text>}
-      detail={details.filter(Boolean).join(' · ')}
+      detail={`${dateTime(file.prepared)} · ${fileStatusOf(file)}`}
       href={`#/file/${file.payout}`}
     />
   );

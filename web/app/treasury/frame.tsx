@@ -17,10 +17,11 @@ import { RequestScreen } from './request.tsx';
 import { loadSession, type Question, SCOPE, TreasuryContext } from './session.ts';
 import { Waiting } from './sign-in.tsx';
 import { Signers } from './signers.tsx';
+import { StatementScreen } from './statement.tsx';
 import { Upload } from './upload.tsx';
 import { words } from './words.ts';
 
-type Tab = 'inbox' | 'pay' | 'files' | 'signers';
+type Tab = 'inbox' | 'pay' | 'files' | 'statement' | 'signers';
 
 const SCREENS = new Map<string, [Tab, (argument: string) => JSX.Element]>([
   ['request', ['inbox', (reference) => <RequestScreen key={reference} reference={reference} />]],
@@ -29,6 +30,7 @@ const SCREENS = new Map<string, [Tab, (argument: string) => JSX.Element]>([
   ['files', ['files', () => <Files />]],
   ['upload', ['files', () => <Upload />]],
   ['file', ['files', (id) => <FileScreen key={id} id={id} />]],
+  ['statement', ['statement', () => <StatementScreen />]],
   ['signers', ['signers', () => <Signers />]],
 ]);
 
@@ -102,6 +104,7 @@ export function Frame({ account, identity: { signer }, actions }: FrameProps): J
     { id: 'inbox', label: words.inbox, icon: 'check' },
     { id: 'pay', label: words.pay, icon: 'send' },
     { id: 'files', label: words.files, icon: 'list' },
+    { id: 'statement', label: words.statement, icon: 'history' },
     { id: 'signers', label: words.signers, icon: 'users' },
   ] as const;
   const close = (isDone: boolean): void => {

@@ -2,6 +2,7 @@
 import type { Api } from '@syndic/sdk';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
+import { isOpen } from '../shared/approvals.ts';
 import { date, money } from '../shared/format.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
@@ -15,7 +16,7 @@ import { FileRow, fileAssets, hasExceptions } from './files.tsx';
 import { keyName, type Labels } from './labels.ts';
 import { requestWords } from './request-words.ts';
 import { statusOf } from './request.tsx';
-import { collect, isOpen, requestRoute, type Session, useTreasury } from './session.ts';
+import { collect, requestRoute, type Session, useTreasury } from './session.ts';
 import { words } from './words.ts';
 
 const t = defineMessages(
@@ -78,18 +79,17 @@ async function loadInbox(session: Session, isEnded: boolean) {
   }
   const steps = requests.flatMap((each) => each.steps);
   return {
-    requests,
+    requests: requests.map((each) => ({ ...each, status: statusOf(each, session.details.threshold, files) })),
     agreements: agreements.filter(({ status }) => (status === 'draft' || status === 'active') !== isEnded),
     files: troubled,
     labels: await labelsFor(steps, fileAssets(troubled)),
   };
 }
 
-function RequestRow({ described, labels }: { described: Described; labels: Labels }): JSX.Element {
+function RequestRow({ described, labels }: { described: Described & { status: string }; labels: Labels }): JSX.Element {
   const treasury = useTreasury();
-  const { request, steps } = described;
+  const { request, steps, status } = described;
   const signers = request.approved_by.map((key) => keyName(treasury, key)).join(', ');
-  const status = statusOf(described, treasury.details.threshold);
   const details = [requestWords.kinds[kindOf(steps)], date(request.submitted), status, signers && t.signedBy(signers)];
   return (
     <Row

@@ -1,6 +1,7 @@
 // How amounts, accounts and keys are written.
 import { isNotFound } from '../shared/errors.ts';
 import { money, type Unit, type Whole } from '../shared/format.ts';
+import { accountText } from '../shared/internal-accounts.ts';
 import { unitOf } from '../shared/ledger.ts';
 import { shopNames } from '../shared/shops.ts';
 import { shortKey } from '../wallet/agreement-signing.ts';
@@ -33,7 +34,8 @@ export async function loadLabels(assets: readonly string[], accounts: readonly s
     money: (amount, asset) => money(amount, unit(asset)),
     totals: (totals) => totals.map(([asset, amount]) => money(amount, unit(asset))).join(' + '),
     // The isolates keep a right-to-left name from reordering the amount and the account.
-    party: (account) => (shops.has(account) ? `\u2068${shops.get(account) ?? ''}\u2069 (${account})` : account),
+    party: (account) =>
+      shops.has(account) ? `\u2068${shops.get(account) ?? ''}\u2069 (${account})` : accountText(account),
     decimals: (asset) => unit(asset).decimals,
   };
 }

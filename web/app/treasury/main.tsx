@@ -8,11 +8,11 @@ import { mount } from '../shared/mount.tsx';
 import { store } from '../shared/store.ts';
 import { Button, ConfirmSheet, ErrorNotice, Loading, Page } from '../shared/ui/index.ts';
 import { Frame } from './frame.tsx';
+import { LOGIN } from './session.ts';
 import { type Login, SignIn, Unlock } from './sign-in.tsx';
 import { words } from './words.ts';
 import './treasury.css';
 
-const LOGIN = 'treasury.login';
 /** A key with a PIN locks after the page was hidden for this long, in milliseconds. */
 const LOCK_AFTER = 5 * 60_000;
 

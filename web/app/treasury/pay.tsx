@@ -8,6 +8,7 @@ import { useAction } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { asStop, checkSimilar, UncheckedError } from '../shared/similar.ts';
 import { Button, Empty, ErrorNotice, Field, Form, Notice, Select, Text } from '../shared/ui/index.ts';
+import { optionOf } from '../wallet/assets.ts';
 import { fileWords } from './file-words.ts';
 import { openPayees } from './file/storing.ts';
 import { loadLabels } from './labels.ts';
@@ -113,7 +114,7 @@ export function Pay(): JSX.Element {
     value: draft[name],
     onValue: (value: string) => setDraft((old) => ({ ...old, [name]: value })),
   });
-  const assets = balances.map(({ asset }) => ({ value: asset, label: asset }));
+  const assets = balances.map(optionOf);
   return (
     <Form onSubmit={next.run}>
       <h2>{t.title}</h2>

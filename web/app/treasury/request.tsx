@@ -1,18 +1,21 @@
 // One approval request: what it does, who has signed, and the buttons to sign or reject it.
 import type { Api } from '@syndic/sdk';
 import type { JSX } from 'preact';
+import { findRequest, isOpen } from '../shared/approvals.ts';
 import { refusalText, UserError } from '../shared/errors.ts';
 import { dateTime } from '../shared/format.ts';
 import { useAction, useLoad } from '../shared/hooks.ts';
+import { ProposedInstructions } from '../shared/sentences/proposed.tsx';
 import { Badge, Button, ErrorNotice, type Fact, Facts, Loaded, Loading, Notice, Text } from '../shared/ui/index.ts';
 import { awaits, consequenceOf, describe, type Described, kindOf, labelsFor } from './describe.ts';
-import { progressOf, type Step, titleOf } from './describe.ts';
+import { progressOf, releasedBy, type Step, titleOf } from './describe.ts';
 import { type Payment, paymentOfLine } from './file/orders.ts';
-import { checkedLines, loadFile } from './file/storing.ts';
+import { checkedLines, listFiles, loadFile } from './file/storing.ts';
+import { fileStatusOf } from './files.tsx';
 import { keyName, type Labels } from './labels.ts';
 import { PagedTable } from './paged-table.tsx';
 import { requestWords as t } from './request-words.ts';
-import { findRequest, isOpen, type Session, useTreasury } from './session.ts';
+import { type Session, useTreasury } from './session.ts';
 import { isLastSigner, rejectionQuestion, signingQuestion } from './signing.tsx';
 import { words } from './words.ts';
 
@@ -22,14 +25,21 @@ export function RequestScreen({ reference }: { reference: string }): JSX.Element
     const request = await findRequest(treasury, reference);
     if (!request) throw new UserError(t.notFound);
     const described = describe(request);
-    return { described, labels: await labelsFor(described.steps) };
+    const files =
+      request.status === 'executed' && releasedBy(described.steps).length > 0 ? await listFiles(treasury) : [];
+    return { described, files, labels: await labelsFor(described.steps) };
   };
   const loaded = useLoad(load, [reference, treasury.round], { every: 1500 });
   return <Loaded of={loaded}>{(data) => <Request {...data} />}</Loaded>;
 }
 
-export function statusOf({ request, steps }: Described, threshold: number): string {
+/** Executing a file's request only releases the file, which can still become void, so its own status counts. */
+export function statusOf({ request, steps }: Described, threshold: number, files: Api['StoredFile'][]): string {
   if (request.status === 'pending') return progressOf(request, threshold);
+  const released = releasedBy(steps).map((id) => files.find(({ payout }) => payout === id));
+  if (request.status === 'executed' && released.length > 0) {
+    return [...new Set(released.map((file) => (file ? fileStatusOf(file) : t.released)))].join('; ');
+  }
   return request.status === 'executed' && kindOf(steps) === 'payment' ? t.paid : t.statuses[request.status];
 }
 
@@ -127,7 +137,13 @@ function Lines({ lines, labels }: { lines: readonly Payment[]; labels: Labels })
   );
 }
 
-function Request({ described, labels }: { described: Described; labels: Labels }): JSX.Element {
+interface RequestProps {
+  described: Described;
+  labels: Labels;
+  files: Api['StoredFile'][];
+}
+
+function Request({ described, labels, files }: RequestProps): JSX.Element {
   const treasury = useTreasury();
   const { request, steps } = described;
   const { ask, signer, weight, details } = treasury;
@@ -138,20 +154,26 @@ function Request({ described, labels }: { described: Described; labels: Labels }
     ask(await signingQuestion(treasury, described, labels, [...single, ...fileLines]));
   });
   const { data: fileLines } = lines;
+  const isDone = request.status === 'executed' && releasedBy(steps).length === 0;
   const mustSign = awaits(request, signer.publicKey);
   return (
     <>
       <div class="spread">
         <h2>{t.kinds[kindOf(steps)]}</h2>
         <span role="status">
-          <Badge tone={request.status === 'executed' ? 'success' : isOpen(request) ? 'info' : undefined}>
-            {statusOf(described, details.threshold)}
+          <Badge tone={isDone ? 'success' : isOpen(request) ? 'info' : undefined}>
+            {statusOf(described, details.threshold, files)}
           </Badge>
         </span>
       </div>
       {steps.map((step, place) => (
         <StepCard key={place} step={step} labels={labels} isPending={isPending} />
       ))}
+      {steps.some(({ kind }) => kind === 'key') && (
+        <section class="card stack">
+          <ProposedInstructions request={request} client={treasury.client} />
+        </section>
+      )}
       {steps.some(({ kind }) => kind === 'other') && (
         <Notice tone="warning">
           <p>{t.untranslated}</p>

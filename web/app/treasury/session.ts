@@ -2,19 +2,19 @@
 import { type Api, approvalTerms, type Client, type Instruction, type Signer, submitForApproval } from '@syndic/sdk';
 import { type ComponentChildren, createContext } from 'preact';
 import { useContext } from 'preact/hooks';
+import { LIFETIME, referenceFor } from '../shared/approvals.ts';
 import { errorCode } from '../shared/errors.ts';
-import { isCurrency } from '../shared/format.ts';
-import { ledgerNow } from '../shared/ledger.ts';
+import { isCurrency, type Unit } from '../shared/format.ts';
+import { ledgerNow, withUnits } from '../shared/ledger.ts';
 import { submitNow } from '../shared/once.ts';
 import { store } from '../shared/store.ts';
 import type { Fact } from '../shared/ui/index.ts';
 import { loadRecoveryTerms, type OpenRecovery, openRecovery } from '../shared/ui/recovery-notice.tsx';
-import { fingerprint } from './wire.ts';
 
 export const SCOPE = 'treasury';
+/** Where the store has the account that is signed in, and the place of its key. */
+export const LOGIN = 'treasury.login';
 export const DAY = 86_400_000;
-/** How long a request waits for its signatures. */
-export const LIFETIME = 14 * DAY;
 
 export interface Session {
   account: string;
@@ -28,7 +28,7 @@ export interface Session {
   isKnown: boolean;
   recovery: OpenRecovery | undefined;
   /** Currencies first. */
-  balances: Api['Balance'][];
+  balances: (Api['Balance'] & Unit)[];
   /** The names that this browser has for keys. They never leave it. */
   names: Record<string, string>;
 }
@@ -76,7 +76,8 @@ export const nameKey = (key: string, name: string): Promise<unknown> =>
 
 export async function loadSession(client: Client, account: string, signer: Signer): Promise<Session> {
   const details = await client.get('/v1/accounts/{account}', { path: { account } });
-  const balances = await collect(client.list('/v1/accounts/{account}/balances', 'balances', { path: { account } }));
+  const held = await collect(client.list('/v1/accounts/{account}/balances', 'balances', { path: { account } }));
+  const balances = await withUnits(held);
   balances.sort((left, right) => Number(isCurrency(right.asset)) - Number(isCurrency(left.asset)));
   const weight = details.keys.find(({ key }) => key === signer.publicKey)?.weight ?? 0;
   const names = (await store.get<Record<string, string>>(NAMES)) ?? {};
@@ -104,11 +105,6 @@ export function apply({ account, signer }: Session, change: Change): Promise<Api
   return submitNow({ scope: SCOPE, id: `${account}:${signer.publicKey}:${change.id}`, since: change.since, build });
 }
 
-export const isOpen = ({ status }: Api['ApprovalRequest']): boolean => status === 'pending' || status === 'approved';
-
-export const findRequest = ({ client, account }: Session, reference: string) =>
-  client.find('/v1/approval', { query: { owner: account, reference } });
-
 export interface Proposal extends Omit<Change, 'id'> {
   reference: string;
   expires: bigint;
@@ -124,23 +120,12 @@ export async function submitRequest(session: Session, proposal: Proposal): Promi
   });
 }
 
-const asJson = (value: unknown): string =>
-  JSON.stringify(value, (_, each: unknown) => (typeof each === 'bigint' ? String(each) : each));
-
-/**
- * Submits instructions for approval, and returns the request's reference. The reference follows from the instructions,
- * so officers who enter the same thing at the same time get one request.
- */
+/** Submits instructions for approval, and returns the request's reference. */
 export async function propose(session: Session, kind: string, change: Omit<Change, 'id'>): Promise<string> {
-  const name = `${kind}-${fingerprint(asJson(change.instructions), 16)}`;
-  for (let attempt = 1; ; attempt++) {
-    const reference = attempt === 1 ? name : `${name}:${attempt}`;
-    const earlier = await findRequest(session, reference);
-    if (earlier && !isOpen(earlier)) continue;
-    const expires = BigInt(Math.round(ledgerNow()) + LIFETIME);
-    if (!earlier) await submitRequest(session, { ...change, reference, expires });
-    return reference;
-  }
+  const { reference, open } = await referenceFor(session, kind, change.instructions);
+  const expires = BigInt(Math.round(ledgerNow()) + LIFETIME);
+  if (!open) await submitRequest(session, { ...change, reference, expires });
+  return reference;
 }
 
 export const requestRoute = (reference: string): string => `request/${encodeURIComponent(reference)}`;

@@ -1,6 +1,6 @@
 // How a new officer hands a public key to a signer. A mistyped key could lock the account, so the code has check
 // digits.
-import { fingerprint } from './wire.ts';
+import { fingerprint } from '../shared/approvals.ts';
 
 /** The check digits also cover the account, so that a code for another account is refused. */
 export const signerCode = (account: string, key: string): string => `${key}/${fingerprint(`${account} ${key}`, 8)}`;

@@ -1,5 +1,6 @@
 // The confirmations for signing and for rejecting a request.
 import { type Api, approve, type Instruction, rejectApproval } from '@syndic/sdk';
+import { findRequest, termsOf } from '../shared/approvals.ts';
 import { errorCode, UserError } from '../shared/errors.ts';
 import { asStop, type Check, type CheckOptions, checkPayments, otherOf } from '../shared/similar.ts';
 import { type Fact, Notice, Text, toast } from '../shared/ui/index.ts';
@@ -8,9 +9,8 @@ import { intendedOf, type Payment, totalsOf } from './file/orders.ts';
 import { cancellation, loadFile } from './file/storing.ts';
 import type { Labels } from './labels.ts';
 import { requestWords as t } from './request-words.ts';
-import { apply, findRequest, type Question, type Session } from './session.ts';
+import { apply, type Question, type Session } from './session.ts';
 import { voidedNotice } from './voided.tsx';
-import { termsOf } from './wire.ts';
 import { words } from './words.ts';
 
 export const isLastSigner = ({ weight }: Session, request: Api['ApprovalRequest']): boolean =>

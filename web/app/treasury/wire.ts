@@ -1,15 +1,9 @@
-// The wire values behind approval requests and stored files. The page shows only what it decoded from the signed bytes.
-import type { Api, ApprovalsTerms, PayoutHeader, PayoutLine } from '@syndic/sdk';
-import { encode, fromHex, hash, toHex } from '@syndic/sdk';
+// The wire values behind stored files. The page shows only what it decoded from the signed bytes.
+import type { Api, PayoutHeader, PayoutLine } from '@syndic/sdk';
+import { encode, fromHex } from '@syndic/sdk';
 import { text } from '../../../sdk/typescript/src/codec.ts';
 
 export { CHUNK_LINES, payoutTree, slices } from '../../../sdk/typescript/src/tasks/payout-tree.ts';
-
-export const termsOf = ({ terms }: Api['ApprovalRequest']): ApprovalsTerms => ({
-  ...terms,
-  instructions: fromHex(terms.instructions),
-  expires: BigInt(terms.expires),
-});
 
 export const headerOf = (json: Api['PayoutHeader']): PayoutHeader => ({
   payer: json.payer,
@@ -32,10 +26,6 @@ export const lineOf = (json: Api['PayoutLine']): PayoutLine => ({
   endToEndId: json.end_to_end_id,
   remittance: json.remittance,
 });
-
-/** A short name for some content, the same on every device. */
-export const fingerprint = (content: string, digits: number): string =>
-  toHex(hash('syndic 2026 treasury fingerprint v1', new TextEncoder().encode(content))).slice(0, digits);
 
 /** Whether the ledger takes a text in a field of this many bytes. */
 export function fits(value: string, bytes: number): boolean {

@@ -6,6 +6,7 @@ import { dateTime } from '../shared/format.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { common, defineMessages } from '../shared/i18n.ts';
 import { instructionsOf } from '../shared/instructions.ts';
+import { accountText, isCashAccount } from '../shared/internal-accounts.ts';
 import { cached } from '../shared/ledger.ts';
 import { isAt, otherBanks } from '../shared/other-banks.ts';
 import { shopNames } from '../shared/shops.ts';
@@ -46,6 +47,8 @@ const titles = defineMessages<Record<string, [credit: string, debit: string]>>(
     'gift-claim': ['Gift received', 'Your gift was claimed'],
     'voucher-accept': ['Voucher payment', 'Voucher redeemed'],
     'voucher-reverse': ['Purchase returned', 'Purchase returned'],
+    'card-pay': ['Gift card payment', 'Gift card payment'],
+    'card-refund': ['Refund to gift card', 'Refund to gift card'],
     offer: ['Swap', 'Swap'],
     auction: ['Auction', 'Auction'],
     'direct-debit': ['Direct debit', 'Direct debit'],
@@ -53,7 +56,7 @@ const titles = defineMessages<Record<string, [credit: string, debit: string]>>(
     'standing-order': ['Standing order', 'Standing order'],
     return: ['Refund', 'Refund'],
     refund: ['Refund', 'Refund'],
-    issuance: ['Top-up', 'Paid out'],
+    issuance: ['Top-up', 'Pay-out'],
     issued: ['Received from the issuer', 'Returned to the issuer'],
     agreement: ['Agreement', 'Agreement'],
     entitlement: ['Coupon or principal', 'Coupon or principal'],
@@ -65,6 +68,8 @@ const titles = defineMessages<Record<string, [credit: string, debit: string]>>(
     'gift-claim': ['领取红包/转赠', '好友已领取'],
     'voucher-accept': ['核销收款', '卡券核销'],
     'voucher-reverse': ['退货退券', '退货退券'],
+    'card-pay': ['礼品卡消费', '礼品卡消费'],
+    'card-refund': ['退款至礼品卡', '退款至礼品卡'],
     offer: ['交换', '交换'],
     auction: ['拍卖', '拍卖'],
     'direct-debit': ['代扣收款', '自动扣款'],
@@ -106,7 +111,9 @@ function instructionOf(client: Client, payment: string): Promise<Instruction> {
 async function describe(client: Client, booking: Api['Booking']): Promise<Entry> {
   const isGeneral = booking.kind === 'other' || booking.kind === 'transfer';
   const instruction = isGeneral ? await instructionOf(client, booking.payment) : undefined;
-  return { booking, sum: await loadSum(booking), kind: instruction?.kind ?? booking.kind, gift: instruction?.gift };
+  const isPayOut = isGeneral && instruction?.kind !== 'transfer' && payeeOf(booking).some(isCashAccount);
+  const kind = isPayOut ? 'issuance' : (instruction?.kind ?? booking.kind);
+  return { booking, sum: await loadSum(booking), kind, gift: instruction?.gift };
 }
 
 /** The account that a debit paid, or none. */
@@ -177,7 +184,7 @@ function BookingRow({ entry, banks, onClick }: { entry: Entry; banks: string[]; 
   const { booking, sum } = entry;
   const payee = payeeOf(booking).find((account) => isAt(banks, account));
   const subject = sum.of.voucher ? sum.of.name : booking.remittance;
-  const about = [entry.shop, subject].filter(Boolean).join(' · ') || booking.counterparty;
+  const about = [entry.shop, subject].filter(Boolean).join(' · ') || accountText(booking.counterparty ?? '');
   return (
     <Row
       title={titleOf(entry)}
@@ -217,7 +224,7 @@ function Details({ entry, onClose }: { entry: Entry; onClose: () => void }): JSX
           items={[
             [words.time, dateTime(booking.time)],
             entry.shop !== undefined && [words.shop, <Text key="shop">{entry.shop}</Text>],
-            counterparty !== undefined && [t.otherAccount, counterparty],
+            counterparty !== undefined && [t.otherAccount, accountText(counterparty)],
             remittance !== undefined && [words.note, <Text key="note">{remittance}</Text>],
             reference !== undefined && [words.reference, <Text key="reference">{reference}</Text>],
             [t.balance, shortSumText({ amount: BigInt(booking.balance), of: sum.of })],

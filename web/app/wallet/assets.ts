@@ -1,6 +1,6 @@
 // What the wallet knows about assets and balances, and how it writes an amount of any kind of asset.
 import type { Api, Client } from '@syndic/sdk';
-import { count, isCurrency, money, type Unit, unitName } from '../shared/format.ts';
+import { assetText, count, isCurrency, loadedUnits, money, type Unit, unitName } from '../shared/format.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { ledger } from '../shared/ledger.ts';
 import { loadVoucher, type VoucherInfo } from '../shared/voucher.ts';
@@ -33,6 +33,7 @@ export async function loadAsset(asset: string): Promise<Asset> {
   const { name, decimals, kind } = await ledger.get('/v1/assets/{asset}', { path: { asset } });
   const loaded = { asset, name, decimals, kind, voucher: kind === 'voucher' ? await loadVoucher(asset) : undefined };
   assets.set(asset, loaded);
+  loadedUnits.set(asset, loaded);
   return loaded;
 }
 
@@ -50,11 +51,11 @@ function rankOf({ asset, kind }: Ranked): number {
 
 const currenciesFirst = (left: Ranked, right: Ranked): number => rankOf(left) - rankOf(right);
 
-/** How an asset appears in a choice. */
-export const optionOf = (of: Pick<Asset, 'asset' | 'name'>) => ({
-  value: of.asset,
-  label: `${unitName(of)} (${of.asset})`,
-});
+/** How an asset appears in a choice. A voucher shows its code only to tell it from another of the same name. */
+export function optionOf(of: Omit<Unit, 'decimals'>, _: number, all: readonly { name?: string }[]) {
+  const isClear = assetText(of) !== of.asset && all.filter(({ name }) => name === of.name).length === 1;
+  return { value: of.asset, label: isClear ? assetText(of) : `${unitName(of)} (${of.asset})` };
+}
 
 /** The account's holdings, currencies first. */
 export async function loadHoldings(client: Client, account: string): Promise<Holding[]> {
@@ -102,7 +103,9 @@ export function shortSumText({ amount, of }: Sum): string {
   return isCounted(of) ? t.pieces(count(amount)) : money(amount, of.voucher?.currency ?? of);
 }
 
-export const sumsText = (sums: Sum[]): string => sums.map(sumText).join(' + ');
+/** For trades. Points keep their code there, because another shop can issue points of the same name. */
+export const sumsText = (sums: Sum[]): string =>
+  sums.map((sum) => sumText(sum) + (sum.of.kind === 'points' ? ` (${sum.of.asset})` : '')).join(' + ');
 
 export const legOf = ({ amount, of }: Sum): { asset: string; amount: bigint } => ({ asset: of.asset, amount });
 

@@ -8,7 +8,7 @@ import { ledger, ledgerNow, pageUrl } from '../shared/ledger.ts';
 import { Button, Facts, Form, Loaded, Notice, Text } from '../shared/ui/index.ts';
 import { Party } from '../shared/ui/party.tsx';
 import { ShareLink } from '../shared/ui/qr.tsx';
-import { availableOf, loadSum, type Sum, sumText } from './assets.ts';
+import { availableOf, loadSum, type Sum, sumsText, sumText } from './assets.ts';
 import { useWallet } from './context.ts';
 import { expiresBy, ExpiryNotice, expiryWords, requireUnexpired } from './expiry.tsx';
 import { AmountField, readAmount, useInput } from './fields.tsx';
@@ -131,7 +131,7 @@ function Auction(props: Described): JSX.Element {
       <div class="card">
         <Facts
           items={[
-            [t.lot, <Text key="lot">{sumText(lot)}</Text>],
+            [t.lot, <Text key="lot">{sumsText([lot])}</Text>],
             [t.kind, auctionKinds[kind]],
             [t.seller, isOwn ? words.you : <Party key="seller" account={auction.from} />],
             auction.note !== undefined && [words.note, <Text key="note">{auction.note}</Text>],
@@ -195,7 +195,7 @@ function OpenBidding({ auction, lot, least }: Described): JSX.Element {
       confirm: isDutch ? t.buyNow : t.placeBid,
       facts: [
         [t.seller, <Party key="seller" account={auction.from} />],
-        [t.lot, <Text key="lot">{sumText(lot)}</Text>],
+        [t.lot, <Text key="lot">{sumsText([lot])}</Text>],
         isDutch && [words.youPay, price],
       ],
       details: (

@@ -1,16 +1,24 @@
 // What became of an account's top-ups and pay-outs, in the wallet and at the merchant desk.
 import type { Api } from '@syndic/sdk';
 import type { JSX } from 'preact';
+import { loadBank, shortReference } from '../shared/bank.ts';
 import { dateTime } from '../shared/format.ts';
 import { useAction, useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { Button, ErrorNotice, Notice, Row, Text } from '../shared/ui/index.ts';
+import { ledger } from '../shared/ledger.ts';
+import { Button, CopyButton, ErrorNotice, Facts, Loaded, Notice, Row, Text } from '../shared/ui/index.ts';
 import { type Sum, sumText } from './assets.ts';
 import { declineReasons, requestStatuses } from './bank-words.ts';
 import { type CashLine, type CashRequests, followSent, type Reader } from './cash-requests.ts';
+import { words } from './words.ts';
 
 const t = defineMessages(
   {
+    payNow: 'Pay your bank, unless you already have',
+    where: 'Where',
+    branch: (bank: string) => `A branch of ${bank}`,
+    quote: 'Reference to quote',
+    copy: 'Copy the reference',
     requests: 'Your requests',
     unclaimed: 'Reserved, but the bank has no open request for it',
     reserved: 'Reserved for a pay-out',
@@ -23,6 +31,11 @@ const t = defineMessages(
     'pay-out': 'The bank no longer has one of your pay-out requests',
   },
   {
+    payNow: '如尚未付款，请向银行付款',
+    where: '付款至',
+    branch: (bank) => `${bank}的任一网点`,
+    quote: '付款时请注明',
+    copy: '复制编号',
     requests: '申请记录',
     unclaimed: '已冻结，但银行没有对应的待处理申请',
     reserved: '已为提现冻结',
@@ -42,7 +55,28 @@ function detailOf({ status, reason, lacksDestination, time, reference }: CashLin
     lacksDestination && t.lacksDestination,
     status === 'lost' && t.lost,
   ];
-  return [dateTime(time), reference, ...advice].filter(Boolean).join(' · ');
+  return [dateTime(time), reference && shortReference(reference), ...advice].filter(Boolean).join(' · ');
+}
+
+function HowToPay({ sum, reference = '' }: CashLine): JSX.Element {
+  const where = useLoad(() => Promise.all([ledger.find('/v1/bank/top-up-instructions'), loadBank()]), []);
+  return (
+    <Loaded of={where}>
+      {([instructions, bank]) => (
+        <section class="card stack">
+          <h2>{t.payNow}</h2>
+          <Facts
+            items={[
+              [words.amount, sumText(sum)],
+              [t.where, <Text key="where">{instructions?.text ?? t.branch(bank.name)}</Text>],
+              [t.quote, shortReference(reference)],
+            ]}
+          />
+          <CopyButton text={shortReference(reference)} label={t.copy} />
+        </section>
+      )}
+    </Loaded>
+  );
 }
 
 interface Props extends CashRequests {
@@ -60,6 +94,8 @@ export function CashList(props: Props): JSX.Element {
     <>
       <ErrorNotice error={dismiss.error ?? sendError} />
       {records !== 'complete' && <Notice tone="warning">{t[records]}</Notice>}
+      {props.kind === 'top-up' &&
+        lines.map((line) => line.status === 'pending' && <HowToPay key={line.id} {...line} />)}
       {lines.length + unclaimed.length > 0 && (
         <>
           <h2>{t.requests}</h2>

@@ -178,6 +178,7 @@ export interface CashLine {
 }
 
 export interface CashRequests {
+  kind: CashKind;
   /** Newest first. */
   lines: CashLine[];
   records: 'complete' | 'partial' | 'unavailable';
@@ -192,7 +193,7 @@ interface Amount {
   amount?: string;
 }
 
-async function loadLines(reader: Reader, kind: CashKind): Promise<Omit<CashRequests, 'unclaimed'>> {
+async function loadLines(reader: Reader, kind: CashKind): Promise<Omit<CashRequests, 'kind' | 'unclaimed'>> {
   let sendError: unknown;
   const report = (error: unknown) => void (sendError = error);
   await sendUnsent(reader).catch(report);
@@ -226,7 +227,7 @@ async function loadLines(reader: Reader, kind: CashKind): Promise<Omit<CashReque
 }
 
 export async function loadCashRequests(reader: Reader, kind: CashKind, cashAccount: string): Promise<CashRequests> {
-  const loaded: CashRequests = { lines: [], records: 'unavailable', unclaimed: [] };
+  const loaded: CashRequests = { kind, lines: [], records: 'unavailable', unclaimed: [] };
   try {
     Object.assign(loaded, await loadLines(reader, kind));
   } catch (error) {

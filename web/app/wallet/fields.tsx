@@ -88,7 +88,7 @@ export function AmountField({ input, of, label, available, isFixed }: AmountProp
     <Field
       label={label ?? (isCounted(of) ? words.quantity : words.amount)}
       hint={available === undefined ? undefined : t.available(shortSumText({ amount: available, of }))}
-      suffix={isCounted(of) ? undefined : (of.voucher?.currency ?? of).asset}
+      suffix={isCounted(of) || of.kind === 'points' ? undefined : (of.voucher?.currency ?? of).asset}
       inputMode={of.decimals === 0 ? 'numeric' : 'decimal'}
       readOnly={isFixed}
       autocomplete="off"

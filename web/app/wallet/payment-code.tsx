@@ -5,7 +5,7 @@ import { dateTime, decimalText } from '../shared/format.ts';
 import { useLoad, useNow, useObservable } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { chainId, isConnected, ledgerNow } from '../shared/ledger.ts';
-import { derivePaymentCode, grantPaymentCode, revokePaymentCode } from '../shared/payment-code.ts';
+import { derivePaymentCode, grantPaymentCode, revokePaymentCode, typedForm } from '../shared/payment-code.ts';
 import { store } from '../shared/store.ts';
 import { Button, Empty, Facts, Form, Loaded, Notice, ResultScreen, Text } from '../shared/ui/index.ts';
 import { QrCode } from '../shared/ui/qr.tsx';
@@ -27,6 +27,7 @@ const t = defineMessages(
     show: 'Show the code',
     pays: (limit: string) => `Pays once, up to ${limit}. Above that, you confirm here.`,
     left: (time: string) => `Valid for ${time}`,
+    long: 'Long form, for older tills',
     private: 'Anyone who has this code can take that payment. Show it only to the cashier.',
     cancel: 'Cancel the code',
     ended: 'This code is no longer valid',
@@ -45,6 +46,7 @@ const t = defineMessages(
     show: '出示付款码',
     pays: (limit) => `仅可支付一次，${limit} 以内免确认，超出时需在此确认。`,
     left: (time) => `剩余有效时间 ${time}`,
+    long: '完整付款码（旧版收银台使用）',
     private: '凭此码即可扣款，请只向收银员出示，不要截图发给他人。',
     cancel: '作废付款码',
     ended: '付款码已失效',
@@ -205,7 +207,7 @@ function Code({ text, limit, seconds }: { text: string; limit: Sum; seconds: num
       <section class="card stack center">
         <QrCode text={text} label={words.paymentCode} />
         <p class="wallet-payment-code mono" data-testid="payment-code">
-          {text}
+          {typedForm({ text })}
         </p>
         <p>{t.pays(sumText(limit))}</p>
         <p role="timer" class="wallet-timer">
@@ -213,6 +215,10 @@ function Code({ text, limit, seconds }: { text: string; limit: Sum; seconds: num
         </p>
       </section>
       <p class="muted small center">{t.private}</p>
+      <details class="muted small center">
+        <summary>{t.long}</summary>
+        <p class="wallet-payment-code mono">{text}</p>
+      </details>
     </>
   );
 }

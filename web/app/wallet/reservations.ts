@@ -1,5 +1,7 @@
 // What the account has reserved or takes part in, with the details that the wallet shows.
 import type { Api, Client } from '@syndic/sdk';
+import { shortReference } from '../shared/bank.ts';
+import { accountText, isCashAccount } from '../shared/internal-accounts.ts';
 import { shopName } from '../shared/shops.ts';
 import { loadSum, type Sum } from './assets.ts';
 
@@ -51,7 +53,8 @@ async function loadHolds(client: Client, payer: string): Promise<Reservation[]> 
     const { status, asset, expires: until, payee, reference } = hold;
     if (status !== 'open' || asset === undefined || until === undefined) continue;
     const sums = [await loadSum({ asset, amount: hold.remaining })];
-    const note = [(await shopName(payee)) ?? payee, hold.remittance || reference].join(' · ');
+    const about = isCashAccount(payee) ? shortReference(reference) : hold.remittance || reference;
+    const note = [(await shopName(payee)) ?? accountText(payee), about].join(' · ');
     holds.push({ kind: 'hold', id: `${payee} ${reference}`, until, isOwn: true, sums, note });
   }
   return holds;

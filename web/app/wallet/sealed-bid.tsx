@@ -7,7 +7,7 @@ import { useAction } from '../shared/hooks.ts';
 import { pageUrl } from '../shared/ledger.ts';
 import { toHex } from '../shared/secrets.ts';
 import { Button, ErrorNotice, Form, Notice, Text } from '../shared/ui/index.ts';
-import { availableOf, sumText } from './assets.ts';
+import { availableOf, sumsText, sumText } from './assets.ts';
 import type { Described } from './auction.tsx';
 import { revealWindowText, bidWords as t } from './bid-words.ts';
 import { calendarFile } from './calendar.ts';
@@ -90,7 +90,7 @@ function SealForm({ auction, lot, least, hasDeposit }: Described & { hasDeposit:
       title: t.confirmTitle,
       confirm: t.confirm,
       facts: [
-        [t.lot, <Text key="lot">{sumText(lot)}</Text>],
+        [t.lot, <Text key="lot">{sumsText([lot])}</Text>],
         [t.deposit, sumText(deposit)],
       ],
       details: (

@@ -1,10 +1,11 @@
 // Account statements: for each asset, opening balance + credits - debits = closing balance.
 import type { Api, Client } from '@syndic/sdk';
 import { UserError } from '../../shared/errors.ts';
-import { csv } from '../../shared/files.ts';
+import { csv, download } from '../../shared/files.ts';
 import { decimalText, type Unit } from '../../shared/format.ts';
 import { defineMessages } from '../../shared/i18n.ts';
 import { unitOf } from '../../shared/ledger.ts';
+import { statementWords } from '../statement-words.ts';
 import { collect } from './cache.ts';
 
 const t = defineMessages(
@@ -53,6 +54,26 @@ export function dayText(date: Date): string {
 export function startOfDay(day: string, later = 0): number {
   const date = new Date(`${day}T00:00:00`);
   return date.setDate(date.getDate() + later);
+}
+
+function isDay(text: string): boolean {
+  return /^\d{4}-\d\d-\d\d$/.test(text) && dayText(new Date(startOfDay(text))) === text;
+}
+
+export function faultsOf({ first, last }: Period): Record<keyof Period, string | undefined> {
+  const order = isDay(first) && last < first ? statementWords.reversed : undefined;
+  return { first: isDay(first) ? undefined : statementWords.noDay, last: isDay(last) ? order : statementWords.noDay };
+}
+
+export function isValid(period: Period): boolean {
+  return Object.values(faultsOf(period)).every((fault) => fault === undefined);
+}
+
+/** Reads `FIRST..LAST`. The default is the current month. */
+export function periodOf(text: string | undefined, now: number): Period {
+  const today = dayText(new Date(now));
+  const [first = '', last = ''] = text?.split('..') ?? [`${today.slice(0, 8)}01`, today];
+  return { first, last };
 }
 
 function balanceBefore({ balance, amount, direction }: Api['Booking']): bigint {
@@ -138,11 +159,12 @@ function bookingRow(booking: Api['Booking'], decimals: number): CsvRow {
 }
 
 /** Each asset's bookings stand between a row of the kind `opening-balance` and one of the kind `closing-balance`. */
-export function statementCsv({ account, period, sections }: Statement): string {
+export function downloadStatement({ account, period, sections }: Statement): void {
   const rows = sections.flatMap(({ unit: { asset, decimals }, opening, closing, bookings }): CsvRow[] => [
     { date: period.first, account, asset, kind: 'opening-balance', balance: decimalText(opening, decimals) },
     ...bookings.map((booking) => bookingRow(booking, decimals)),
     { date: period.last, account, asset, kind: 'closing-balance', balance: decimalText(closing, decimals) },
   ]);
-  return csv([[...COLUMNS], ...rows.map((row) => COLUMNS.map((column) => row[column] ?? ''))]);
+  const text = csv([[...COLUMNS], ...rows.map((row) => COLUMNS.map((column) => row[column] ?? ''))]);
+  download(`${account}-${period.first}-${period.last}.csv`, text, 'text/csv');
 }

@@ -248,7 +248,7 @@ export function AssetTable({ items }: { items: Api['Asset'][] }): VNode {
       items={items}
       empty={t.noAssets}
       columns={[
-        { head: w.asset, cell: ({ asset }) => <AssetLink asset={asset} /> },
+        { head: w.asset, cell: ({ asset }) => <AssetLink asset={asset} isBare /> },
         { head: w.name, cell: (asset) => <Text>{unitName(asset)}</Text> },
         { head: w.kind, cell: assetKind },
         { head: w.issuer, cell: ({ issuer }) => <InstitutionLink code={issuer} /> },

@@ -1,9 +1,10 @@
 // Single values: links, amounts, times and states.
 import type { Api } from '@syndic/sdk';
 import type { ComponentChildren, VNode } from 'preact';
-import { count, money, relativeTime, type Unit } from '../../shared/format.ts';
+import { assetText, count, money, relativeTime, type Unit } from '../../shared/format.ts';
 import { useLoad, useNow } from '../../shared/hooks.ts';
 import { locale } from '../../shared/i18n.ts';
+import { internalName } from '../../shared/internal-accounts.ts';
 import { unitOf } from '../../shared/ledger.ts';
 import { Badge, CopyButton, Text } from '../../shared/ui/index.ts';
 import { accountLabel, institutionName } from '../data/names.ts';
@@ -30,10 +31,13 @@ export function TransactionLink({ id }: { id: string }): VNode {
   );
 }
 
-export function AssetLink({ asset }: { asset: string }): VNode {
+/** `isBare` shows the code, for a place that has the name already. */
+export function AssetLink({ asset, isBare = false }: { asset: string; isBare?: boolean }): VNode {
+  const { client } = useSession();
+  const unit = useLoad(async () => (isBare ? undefined : unitOf(asset, client)), [asset, client, isBare]).data;
   return (
-    <a class="unbroken" href={`#asset/${asset}`}>
-      {asset}
+    <a class="unbroken" href={`#asset/${asset}`} title={asset}>
+      {unit ? assetText(unit) : asset}
     </a>
   );
 }
@@ -63,6 +67,9 @@ export function AccountLink({ account, isBare = false }: { account: string; isBa
     async () => (isCovered && !isBare ? accountLabel(session.client, account) : undefined),
     [session.client, account, isCovered, isBare],
   );
+  const internal = internalName(account);
+  if (internal)
+    return <span title={account}>{isCovered ? <a href={`#account/${account}`}>{internal}</a> : internal}</span>;
   if (!isCovered) return <span class="mono account">{account}</span>;
   return (
     <Named

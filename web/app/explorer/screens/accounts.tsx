@@ -1,6 +1,6 @@
 import type { Api } from '@syndic/sdk';
 import type { ComponentChildren, VNode } from 'preact';
-import { count, dateTime, money } from '../../shared/format.ts';
+import { count, dateTime } from '../../shared/format.ts';
 import { useLoad } from '../../shared/hooks.ts';
 import { defineMessages } from '../../shared/i18n.ts';
 import { Badge, Notice, Text } from '../../shared/ui/index.ts';
@@ -124,9 +124,9 @@ function Balances({ account, balances }: { account: string; balances: Api['Balan
           {
             head: w.available,
             isNumber: true,
-            cell: (each) => <span class="money">{money(each.available, each)}</span>,
+            cell: (each) => <Amount units={each.available} asset={each.asset} />,
           },
-          { head: w.reserved, isNumber: true, cell: (each) => money(each.held, each) },
+          { head: w.reserved, isNumber: true, cell: (each) => <Amount units={each.held} asset={each.asset} /> },
           {
             head: w.proof,
             isNumber: true,

@@ -120,11 +120,15 @@ export function Vouchers(): VNode {
               items={items}
               empty={t.noVouchers}
               columns={[
-                { head: w.asset, cell: ({ asset }) => <AssetLink asset={asset} /> },
+                { head: w.asset, cell: ({ asset }) => <AssetLink asset={asset} isBare /> },
                 { head: w.name, cell: ({ name }) => <Text>{name}</Text> },
                 { head: t.value, cell: (voucher) => voucherValue(voucher) },
                 { head: t.validUntil, cell: ({ terms }) => date(terms.until) },
-                { head: w.supply, isNumber: true, cell: (voucher) => money(voucher.supply, voucher) },
+                {
+                  head: w.supply,
+                  isNumber: true,
+                  cell: (voucher) => money(voucher.supply, { ...voucher, kind: 'voucher' }),
+                },
                 hasTotals && {
                   head: t.redeemed,
                   isNumber: true,

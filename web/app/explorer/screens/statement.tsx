@@ -1,18 +1,19 @@
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { download } from '../../shared/files.ts';
 import { count, date, dateTime, money, unitName } from '../../shared/format.ts';
 import { useLoad } from '../../shared/hooks.ts';
-import { common, defineMessages } from '../../shared/i18n.ts';
+import { common } from '../../shared/i18n.ts';
 import { Button, Field, Form, Notice, Stat, Text } from '../../shared/ui/index.ts';
 import { accountLabel } from '../data/names.ts';
 import {
-  dayText,
+  downloadStatement,
+  faultsOf,
+  isValid,
   loadStatement,
   type Period,
+  periodOf,
   startOfDay,
   type Statement,
-  statementCsv,
   type StatementSection,
 } from '../data/statement.ts';
 import { kindName } from '../../shared/sentences/kinds.ts';
@@ -22,79 +23,11 @@ import { Table } from '../parts/table.tsx';
 import { AccountLink, Money, TransactionLink } from '../parts/values.tsx';
 import { subjectAndCursor } from '../route.ts';
 import { useSession } from '../session.ts';
+import { statementWords as t } from '../statement-words.ts';
 import { w } from '../words.ts';
-
-const t = defineMessages(
-  {
-    title: 'Account statement',
-    first: 'First day',
-    last: 'Last day',
-    show: 'Show statement',
-    csv: 'Download CSV',
-    period: 'Period',
-    zone: 'Time zone',
-    created: 'Created',
-    network: 'Network',
-    opening: 'Opening balance',
-    credits: 'Credits',
-    debits: 'Debits',
-    closing: 'Closing balance',
-    noDay: 'Enter a date.',
-    reversed: 'The last day must not be before the first day.',
-    noBookings: 'No bookings in this period.',
-    empty: 'The account had no balance and no bookings in this period.',
-    running: 'The period is not over, so more bookings may follow.',
-    reserved: 'Balances include reserved funds.',
-    shortened: (shown: string, all: string) => `Showing ${shown} of ${all} bookings.`,
-    showAll: 'Show all',
-  },
-  {
-    title: '账户对账单',
-    first: '开始日期',
-    last: '结束日期',
-    show: '查询',
-    csv: '下载 CSV',
-    period: '账单周期',
-    zone: '时区',
-    created: '生成时间',
-    network: '网络',
-    opening: '期初余额',
-    credits: '收入合计',
-    debits: '支出合计',
-    closing: '期末余额',
-    noDay: '请选择日期。',
-    reversed: '结束日期不能早于开始日期。',
-    noBookings: '本期无交易。',
-    empty: '该账户本期无余额，也无交易。',
-    running: '本期尚未结束，之后可能还有新的交易。',
-    reserved: '余额含预留金额。',
-    shortened: (shown, all) => `共 ${all} 笔，当前显示前 ${shown} 笔。`,
-    showAll: '显示全部',
-  },
-);
 
 /** The bookings of an asset that the screen shows at first. The CSV file and the printout have all of them. */
 const PREVIEW = 50;
-
-function isDay(text: string): boolean {
-  return /^\d{4}-\d\d-\d\d$/.test(text) && dayText(new Date(startOfDay(text))) === text;
-}
-
-function faultsOf({ first, last }: Period): Record<keyof Period, string | undefined> {
-  const order = isDay(first) && last < first ? t.reversed : undefined;
-  return { first: isDay(first) ? undefined : t.noDay, last: isDay(last) ? order : t.noDay };
-}
-
-function isValid(period: Period): boolean {
-  return Object.values(faultsOf(period)).every((fault) => fault === undefined);
-}
-
-/** Reads `FIRST..LAST`. The default is the current month. */
-function periodOf(text: string | undefined, now: number): Period {
-  const today = dayText(new Date(now));
-  const [first = '', last = ''] = text?.split('..') ?? [`${today.slice(0, 8)}01`, today];
-  return { first, last };
-}
 
 function PeriodForm({ account, period }: { account: string; period: Period }): VNode {
   const [draft, setDraft] = useState(period);
@@ -215,8 +148,6 @@ function Sheets({ statement, label, created }: { statement: Statement; label?: s
     setIsComplete(true);
     setPrints(prints + 1);
   };
-  const save = (): void =>
-    download(`${account}-${period.first}-${period.last}.csv`, statementCsv(statement), 'text/csv');
   return (
     <>
       <Panel>
@@ -234,7 +165,7 @@ function Sheets({ statement, label, created }: { statement: Statement; label?: s
           {t.reserved} {created < startOfDay(period.last, 1) && t.running}
         </p>
         <div class="row no-print">
-          <Button kind="secondary" icon="download" onClick={save}>
+          <Button kind="secondary" icon="download" onClick={() => downloadStatement(statement)}>
             {t.csv}
           </Button>
           <Button kind="secondary" icon="print" onClick={print}>

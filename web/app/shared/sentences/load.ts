@@ -18,7 +18,7 @@ export async function loadSentence(given: Described, partsOf: PartsOf, client: C
   const json = await withAsset(given, client);
   const units = new Map<string, Unit>();
   for (const part of partsOf(json)) {
-    if (typeof part === 'string' || !('amount' in part) || part.asset === undefined) continue;
+    if (typeof part === 'string' || !('asset' in part) || part.asset === undefined) continue;
     try {
       units.set(part.asset, await unitOf(part.asset, client));
     } catch (error) {

@@ -1,6 +1,6 @@
 // The parts of a sentence, and the formats that make them from the fields of an instruction or event.
 import type { Api } from '@syndic/sdk';
-import { count, dateTime, decimalText, money, type Unit } from '../format.ts';
+import { assetText, count, dateTime, decimalText, money, type Unit } from '../format.ts';
 import { defineMessages, locale } from '../i18n.ts';
 import { refusalText } from '../refusals.ts';
 import { changeText } from './changes.ts';
@@ -12,8 +12,8 @@ export type Part =
   | { account: string }
   /** The asset is absent if the instruction does not name it and the ledger no longer knows it. */
   | { amount: string; asset: string | undefined }
-  /** Text from a user. */
-  | { text: string };
+  /** Text from a user, or the code of an asset, which its name may replace. */
+  | { text: string; asset?: string };
 
 const t = defineMessages(
   {
@@ -73,6 +73,8 @@ export function durationText(milliseconds: string | number): string {
 export function amountText(amount: string, asset: string | undefined, unit: Unit | undefined): string {
   return unit === undefined ? t.minorUnits(count(amount), asset) : money(amount, unit);
 }
+
+export const namedText = (text: string, unit: Unit | undefined): string => (unit ? assetText(unit) : text);
 
 export const percentText = (basisPoints: string | number): string =>
   `${decimalText(basisPoints, 2).replace(/\.?0*$/, '')}%`;

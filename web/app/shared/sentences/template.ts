@@ -44,7 +44,10 @@ export function readPlaceholder(placeholder: string): { format: string; path: st
 function fill(placeholder: string, json: Described): Part[] {
   const { format, path, assetPath = 'asset' } = readPlaceholder(placeholder);
   const value = valueAt(json, path);
-  return isAbsent(value) ? [] : (FORMATS[format]?.(value, scalar(valueAt(json, assetPath))) ?? []);
+  if (isAbsent(value)) return [];
+  const isNamed = /^(asset|voucher)$/.test(placeholder) && json.kind !== 'asset-create';
+  if (isNamed) return [{ text: scalar(value), asset: scalar(value) }];
+  return FORMATS[format]?.(value, scalar(valueAt(json, assetPath))) ?? [];
 }
 
 /** Stands for a field that has no value although the sentence needs one. */

@@ -1,7 +1,8 @@
 // Sentences as plain text, for titles and files.
 import type { Client } from '@syndic/sdk';
+import { accountText } from '../internal-accounts.ts';
 import { loadSentence, type PartsOf } from './load.ts';
-import { amountText } from './parts.ts';
+import { amountText, namedText } from './parts.ts';
 import { type Described, eventParts, instructionParts } from './template.ts';
 
 type NameOf = (account: string) => string;
@@ -13,9 +14,9 @@ async function textOf(given: Described, partsOf: PartsOf, client: Client, nameOf
   const { json, units } = await loadSentence(given, partsOf, client);
   const texts = partsOf(json).map((part) => {
     if (typeof part === 'string') return part;
-    if ('text' in part) return isolated(part.text);
+    if ('text' in part) return part.asset ? namedText(part.text, units.get(part.asset)) : isolated(part.text);
     if ('amount' in part) return amountText(part.amount, part.asset, units.get(part.asset ?? ''));
-    return nameOf === undefined ? part.account : isolated(nameOf(part.account));
+    return nameOf === undefined ? accountText(part.account) : isolated(nameOf(part.account));
   });
   return texts.join('');
 }

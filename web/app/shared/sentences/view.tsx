@@ -2,9 +2,10 @@
 import type { Client } from '@syndic/sdk';
 import { type ComponentChildren, Fragment, type VNode } from 'preact';
 import { useLoad } from '../hooks.ts';
+import { accountText } from '../internal-accounts.ts';
 import { Text } from '../ui/content.tsx';
 import { loadSentence, type PartsOf } from './load.ts';
-import { amountText, type Part } from './parts.ts';
+import { amountText, namedText, type Part } from './parts.ts';
 import { type Described, eventParts, instructionParts } from './template.ts';
 
 interface Props {
@@ -23,8 +24,9 @@ export function Sentence({ json, partsOf, client, account }: SentenceProps): VNo
   const { data, loading } = useLoad(() => loadSentence(json, partsOf, client), [JSON.stringify(json), client]);
   const show = (part: Part): ComponentChildren => {
     if (typeof part === 'string') return part;
-    if ('text' in part) return <Text>{part.text}</Text>;
-    if ('account' in part) return account && part.account.includes('-') ? account(part.account) : part.account;
+    if ('text' in part) return <Text>{namedText(part.text, data?.units.get(part.asset ?? ''))}</Text>;
+    if ('account' in part)
+      return account && part.account.includes('-') ? account(part.account) : accountText(part.account);
     return loading ? '…' : amountText(part.amount, part.asset, data?.units.get(part.asset ?? ''));
   };
   return (

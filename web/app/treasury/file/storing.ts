@@ -10,12 +10,13 @@ import {
   randomBytes,
   rejectApproval,
 } from '@syndic/sdk';
+import { fingerprint, LIFETIME } from '../../shared/approvals.ts';
 import { RefusalError, UserError } from '../../shared/errors.ts';
 import { ledger, ledgerNow } from '../../shared/ledger.ts';
 import { isAt, otherBanks } from '../../shared/other-banks.ts';
 import { describe, releasedBy } from '../describe.ts';
-import { apply, collect, DAY, LIFETIME, type Session, submitRequest } from '../session.ts';
-import { CHUNK_LINES, fingerprint, headerOf, lineOf, payoutTree, slices } from '../wire.ts';
+import { apply, collect, DAY, type Session, submitRequest } from '../session.ts';
+import { CHUNK_LINES, headerOf, lineOf, payoutTree, slices } from '../wire.ts';
 import { type Order, payoutLine, totalsOf } from './orders.ts';
 import { faults } from './words.ts';
 
