@@ -324,7 +324,7 @@ browserTest(
     const tillKey = ['read,refund,request,redeem,reverse', '20000 EUR'];
     assert.deepEqual(await restrictedKeys(shop.account), [tillKey]);
     await press(page, 'Change');
-    await fill(page, 'Sales per day of Gift card (BAKERY3)', '300');
+    await fill(page, 'Sales per day of Gift card', '300');
     await review(page, 'desk-change-till');
     await press(page, 'Save');
     await shows(page, 'refunds up to €200.00 a day · gift cards up to €300.00 a day');
@@ -412,5 +412,5 @@ browserTest('refunds a payment, and lets a bookkeeper export CSV without formula
   assert.ok(activity.includes(`,已核销,${name},1,${customer.account},${shop.account},'${sale},12.00,5.00,EUR\r\n`));
   await press(books, '交易明细');
   await shows(books, '本店核销自家券');
-  assert.match(await downloaded(books, '导出 CSV'), /,退款,.*,2\.00,EUR\r\n/);
+  assert.match(await downloaded(books, '导出 CSV'), /,退款,.*,2\.00,EUR,-2\.00,0\.00,-2\.00,\r\n/);
 });

@@ -17,6 +17,7 @@ import { TEMPLATE_ICONS, templateExamples, templateNames, TEMPLATES } from './te
 
 const t = defineMessages(
   {
+    joint: 'This shop needs several signatures. You can propose tills and staff here, but not change campaigns.',
     readOnly: 'This key can view and export, but cannot change anything.',
     payments: 'See all payments',
     create: 'New campaign',
@@ -29,6 +30,7 @@ const t = defineMessages(
     export: 'Export CSV',
   },
   {
+    joint: '本店须多人签署。您可以在此提议添加收银台和员工，但不能修改营销活动。',
     readOnly: '当前密钥只能查看和导出，不能修改。',
     payments: '查看收支',
     create: '新建活动',
@@ -82,7 +84,7 @@ export function Dashboard({ shop, portfolio, refresh, go }: Desk) {
   const charted = campaigns.filter((campaign) => campaign.kind === 'coupon' && !hasEnded(campaign)).slice(0, 8);
   return (
     <div class="stack">
-      {!shop.isOwner && <Notice>{t.readOnly}</Notice>}
+      {!shop.isOwner && <Notice>{shop.isSigner ? t.joint : t.readOnly}</Notice>}
       <KeyFileReminder />
       <Balance currencies={currencies} balances={portfolio.balances}>
         <Button kind="secondary" small icon="list" onClick={() => go('sales')}>

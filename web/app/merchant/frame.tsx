@@ -5,7 +5,7 @@ import type { Pairing } from '../cashier/pairing.ts';
 import { useLoad, useRoute } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { acknowledge, unfinished } from '../shared/once.ts';
-import { Button, ErrorNotice, Loading, Notice, Page, TabBar, Text, toast } from '../shared/ui/index.ts';
+import { Button, ErrorNotice, Loading, Notice, Page, Row, TabBar, Text, toast } from '../shared/ui/index.ts';
 import { AccountNotice } from './bank-notices.tsx';
 import { CampaignScreen } from './campaign.tsx';
 import { loadPortfolio } from './campaigns.ts';
@@ -13,8 +13,10 @@ import { Cash, cashNames } from './cash.tsx';
 import { Dashboard } from './dashboard.tsx';
 import type { Desk } from './desk.ts';
 import { NewCampaign } from './new-campaign.tsx';
+import { Proposals } from './proposals.tsx';
 import { Recovery } from './recovery.tsx';
 import { Sales } from './sales.tsx';
+import { SCREENS } from './screens.ts';
 import { openShop } from './session.ts';
 import { LinkScreen, SheetScreen } from './share.tsx';
 import { Staff } from './staff.tsx';
@@ -26,6 +28,8 @@ export const frameText = defineMessages(
     sections: 'Sections',
     campaigns: 'Campaigns',
     sales: 'Sales',
+    getPaid: 'Get paid',
+    more: 'More',
     staff: 'Tills and staff',
     signOut: 'Sign out',
     signOutText: 'The key is deleted from this device. To sign in again, you need the key file or the staff link.',
@@ -38,6 +42,8 @@ export const frameText = defineMessages(
     sections: '功能',
     campaigns: '营销活动',
     sales: '交易明细',
+    getPaid: '收款',
+    more: '更多',
     staff: '收银台与员工',
     signOut: '退出登录',
     signOutText: '密钥将从本设备删除。再次登录需要密钥文件或员工链接。',
@@ -49,16 +55,34 @@ export const frameText = defineMessages(
 const t = frameText;
 
 interface Screen {
+  tab?: 'sales' | 'get-paid' | 'staff' | 'more';
   title?: string;
   /** The route to which the back button leads. */
   back?: string;
   content: ComponentChildren;
 }
 
+function Menu({ tab }: { tab: Screen['tab'] }) {
+  return (
+    <ul class="list">
+      {SCREENS.filter((each) => each.tab === tab).map(({ route, icon, title, hint }) => (
+        <Row key={route} icon={icon} title={title()} detail={hint()} href={`#/${route}`} />
+      ))}
+    </ul>
+  );
+}
+
 function screenOf(route: string, desk: Desk): Screen {
-  const [section, name, series, serials = ''] = route.split('/');
-  if (section === 'sales') return { content: <Sales {...desk} /> };
-  if (section === 'staff') return { content: <Staff {...desk} /> };
+  const [section, ...path] = route.split('/');
+  const [name, series, serials = ''] = path;
+  if (section === 'sales') return { tab: section, content: <Sales {...desk} /> };
+  if (section === 'staff') return { tab: section, content: <Staff {...desk} /> };
+  if (section === 'get-paid' || section === 'more') return { tab: section, content: <Menu tab={section} /> };
+  const listed = SCREENS.find((each) => each.route === section);
+  if (listed) {
+    const { tab, title, View } = listed;
+    return { tab, title: title(), back: path.length > 0 ? section : tab, content: <View {...desk} path={path} /> };
+  }
   if ((section === 'top-up' || section === 'pay-out') && desk.shop.isOwner) {
     return { title: cashNames[section], back: '', content: <Cash key={section} {...desk} kind={section} /> };
   }
@@ -148,11 +172,13 @@ function LoadedFrame({ credentials, onSignOut, hasFailed }: Props & { hasFailed:
   // A failed refresh must not look like a failed change: the poll reports it, and tries again.
   const refresh = (): Promise<void> => loadDesk(credentials).then(setRefreshed, polled.reload);
   const { shop, portfolio } = data;
-  const { title, back, content } = screenOf(route, { shop, portfolio, refresh, go });
+  const { tab, title, back, content } = screenOf(route, { shop, portfolio, refresh, go });
   const tabs = [
     { id: 'campaigns', label: t.campaigns, icon: 'tag' },
     { id: 'sales', label: t.sales, icon: 'list' },
+    { id: 'get-paid', label: t.getPaid, icon: 'qr' },
     { id: 'staff', label: t.staff, icon: 'users' },
+    { id: 'more', label: t.more, icon: 'more' },
   ] as const;
   return (
     <Page
@@ -167,19 +193,13 @@ function LoadedFrame({ credentials, onSignOut, hasFailed }: Props & { hasFailed:
           </Button>
         )
       }
-      nav={
-        <TabBar
-          label={t.sections}
-          items={tabs}
-          current={route === 'sales' || route === 'staff' ? route : 'campaigns'}
-          onSelect={(id) => go(id)}
-        />
-      }
+      nav={<TabBar label={t.sections} items={tabs} current={tab ?? 'campaigns'} onSelect={(id) => go(id)} />}
     >
       {hasFailed && route === firstRoute.current && <Notice tone="warning">{t.failed}</Notice>}
       <ErrorNotice error={polled.error} onRetry={polled.reload} />
       <AccountNotice shop={shop} />
       <Recovery shop={shop} refresh={refresh} />
+      {shop.isSigner && shop.keys.length > 1 && <Proposals shop={shop} refresh={refresh} />}
       {content}
     </Page>
   );

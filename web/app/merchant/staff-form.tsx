@@ -5,26 +5,42 @@ import { DAY } from '../cashier/takings.ts';
 import type { DailyLimit } from '../cashier/till-keys.ts';
 import { UserError } from '../shared/errors.ts';
 import { decimalText, type Unit } from '../shared/format.ts';
-import { useAction } from '../shared/hooks.ts';
+import { useAction, useLoad } from '../shared/hooks.ts';
 import { common, defineMessages } from '../shared/i18n.ts';
-import { ledgerNow } from '../shared/ledger.ts';
+import { ledger, ledgerNow } from '../shared/ledger.ts';
 import { publicKeyOf } from '../shared/secrets.ts';
 import { Button, ErrorNotice, Field, Form, Select, Sheet, Text } from '../shared/ui/index.ts';
 import { hasEnded, type Portfolio, quantityUnit } from './campaigns.ts';
 import { FieldErrors, readAmount, readName } from './inputs.ts';
-import { apply, type Shop } from './session.ts';
-import { grantInstructions, loadMembers, type Member, type Role, roleNames, ROLES, seedOf } from './staff-keys.ts';
+import { proposalsAbout } from './proposals.tsx';
+import { applyOrPropose, type Shop } from './session.ts';
+import {
+  grantInstructions,
+  isServer,
+  loadMembers,
+  type Member,
+  type Role,
+  roleNames,
+  ROLES,
+  seedOf,
+} from './staff-keys.ts';
 
 const roleHints = defineMessages(
   {
     till: 'Redeems vouchers, receives payments, voids sales, takes returns and closes the day.',
     cashier: 'Redeems vouchers, receives payments and closes the day. It cannot undo a redemption or a payment.',
     bookkeeper: 'Opens this desk to view and export, without links or any changes.',
+    online: 'A key file for your web shop’s server. It requests payments, reads their outcome and refunds them.',
+    holds: 'A key file for a server that requests, captures and releases holds. It cannot spend your money.',
+    subscriptions: 'A key file for a server that requests mandates and collects under them. It cannot refund.',
   },
   {
     till: '可核销、收款、作废订单、退货和日结。',
     cashier: '可核销、收款和日结，不能撤销核销或退款。',
     bookkeeper: '可登录商家后台查看和导出数据，看不到领取链接，也不能修改。',
+    online: '供网店服务器使用的密钥文件，可发起收款、查询结果和退款。',
+    holds: '供服务器使用的密钥文件，可发起、完成和撤销预授权，不能动用您的资金。',
+    subscriptions: '供服务器使用的密钥文件，可发起代扣签约并扣款，不能退款。',
   },
 );
 
@@ -38,14 +54,19 @@ export const staffText = defineMessages(
     validity: 'Valid for',
     days: (days: number) => (days === 1 ? '1 day' : `${days} days`),
     refunds: (currency: string) => `Refunds per day (${currency})`,
-    refundsHint: 'The till can send this much back to customers who paid from a wallet.',
+    refundsHint: 'It can send this much back to customers who paid from a wallet.',
     cards: (card: string) => `Sales per day of ${card}`,
     cardsHint: 'The till can issue gift cards of this total value from your stock.',
+    collections: (currency: string) => `Collections per day (${currency})`,
+    collectionsHint: 'It can collect this much from all subscribers together.',
+    createFile: 'Add and show the key file',
+    propose: 'Propose to the other signers',
+    waiting: 'Another change to this key awaits a signature. Sign or reject that first.',
     notAllowed: 'Not allowed',
     tooMany: 'A till can have limits for at most 8 currencies and 8 gift cards.',
     revoked: 'This till has been revoked.',
     create: 'Add and show the pairing code',
-    resets: 'The till stays paired. Saving restarts today’s count towards its limits.',
+    resets: 'The key stays the same. Saving restarts today’s count towards its limits.',
   },
   {
     add: '添加收银台或员工',
@@ -56,9 +77,14 @@ export const staffText = defineMessages(
     validity: '有效期',
     days: (days) => `${days} 天`,
     refunds: (currency) => `每日退款限额（${currency}）`,
-    refundsHint: '收银台可在限额内，把卡包支付的款项退还给顾客。',
+    refundsHint: '可在限额内，把卡包支付的款项退还给顾客。',
     cards: (card) => `${card}每日售卡限额`,
     cardsHint: '收银台可在限额内，从库存中售出礼品卡。',
+    collections: (currency) => `每日扣款限额（${currency}）`,
+    collectionsHint: '每日向所有订阅用户扣款的合计上限。',
+    createFile: '添加并获取密钥文件',
+    propose: '提交给其他签署人',
+    waiting: '该密钥还有一项变更待签署，请先签署或驳回。',
     notAllowed: '不允许',
     tooMany: '每个收银台最多为 8 个币种和 8 种礼品卡设置限额。',
     revoked: '该收银台已停用。',
@@ -72,7 +98,7 @@ const LIMITS_MAX = 8;
 const SUGGESTED_REFUNDS = '200';
 
 interface LimitField {
-  kind: 'refunds' | 'cards';
+  kind: 'refunds' | 'collections' | 'cards';
   asset: string;
   name: string;
   unit: Unit;
@@ -80,40 +106,51 @@ interface LimitField {
 }
 
 /** The limits that a till can have, with its present ones or the suggested ones. */
-function limitFields({ currencies, campaigns }: Portfolio, member: Member | undefined): LimitField[] {
+function limitFields({ currencies, campaigns }: Portfolio, role: Role, member: Member | undefined): LimitField[] {
   const present = (key: Api['RestrictedKey'] | undefined, { asset, decimals }: Unit): string => {
     const limit = key?.terms.daily_limits?.find((each) => each.asset === asset);
     return limit ? decimalText(limit.amount, decimals) : '';
   };
   const refunds = currencies.map((unit, index): LimitField => {
     const initial = !member && index === 0 ? SUGGESTED_REFUNDS : present(member?.key, unit);
-    return { kind: 'refunds', asset: unit.asset, name: unit.asset, unit, initial };
+    return {
+      kind: role === 'subscriptions' ? 'collections' : 'refunds',
+      asset: unit.asset,
+      name: unit.asset,
+      unit,
+      initial,
+    };
   });
   const cards = campaigns
     .filter((campaign) => campaign.kind === 'card' && !hasEnded(campaign))
     .map((card): LimitField => {
-      const [name, initial] = [`${card.name} (${card.asset})`, present(member?.cardKey, card)];
+      const isAmbiguous = campaigns.some((other) => other !== card && other.name === card.name);
+      const [name, initial] = [
+        isAmbiguous ? `${card.name} (${card.asset})` : card.name,
+        present(member?.cardKey, card),
+      ];
       return { kind: 'cards', asset: card.asset, name, unit: quantityUnit(card), initial };
     });
   return [...refunds, ...cards];
 }
 
 const appliesTo = (role: Role, { kind }: LimitField): boolean =>
-  role === 'till' || (role === 'cashier' && kind === 'cards');
+  role === 'till' || (kind === 'cards' ? role === 'cashier' : role === 'online' || role === 'subscriptions');
 
 function readLimits(fields: LimitField[], textOf: (field: LimitField) => string, errors: FieldErrors<string>) {
-  const limits: Record<LimitField['kind'], DailyLimit[]> = { refunds: [], cards: [] };
+  const limits: Record<LimitField['kind'], DailyLimit[]> = { refunds: [], collections: [], cards: [] };
   for (const field of fields.filter((each) => !/^[0.]*$/.test(textOf(each).trim()))) {
     errors.read(field.asset, () => {
       if (limits[field.kind].length === LIMITS_MAX) throw new UserError(t.tooMany);
       limits[field.kind].push({ asset: field.asset, amount: readAmount(textOf(field), field.unit.decimals) });
     });
   }
-  return { refundLimits: limits.refunds, cardLimits: limits.cards };
+  return { moneyLimits: [...limits.refunds, ...limits.collections], cardLimits: limits.cards };
 }
 
-/** A grant from a stale screen must not bring back a till that another device has revoked. */
+/** A grant from a stale screen must not bring back a till that another device has revoked, or proposed to. */
 async function checkNotRevoked(shop: Shop, key: string): Promise<void> {
+  if ((await proposalsAbout(shop, key)).length > 0) throw new UserError(t.waiting);
   if (!(await loadMembers(shop)).some((member) => member.key.key === key)) throw new UserError(t.revoked);
 }
 
@@ -129,11 +166,13 @@ interface Props {
 
 export function MemberSheet({ shop, portfolio, member, number, onSaved, onClose }: Props) {
   const [{ since, opened }] = useState(() => ({ since: Date.now(), opened: ledgerNow() }));
-  const [name, setName] = useState(() => t.suggestedName(number));
+  const [typedName, setName] = useState<string>();
   const [role, setRole] = useState<Role>(member?.role ?? 'till');
   const [days, setDays] = useState('365');
   const [typed, setTyped] = useState<Record<string, string>>({});
-  const fields = limitFields(portfolio, member).filter((field) => appliesTo(role, field));
+  const name = typedName ?? (isServer(role) ? roleNames[role] : t.suggestedName(number));
+  const protocol = useLoad(async () => (await ledger.status()).protocol.in_force, []).data ?? 0;
+  const fields = limitFields(portfolio, role, member).filter((field) => appliesTo(role, field));
   const textOf = ({ asset, initial }: LimitField): string => typed[asset] ?? initial;
   const errors = new FieldErrors<string>();
   const label = member ? (member.key.terms.label ?? '') : errors.read('name', () => readName(name));
@@ -143,16 +182,19 @@ export function MemberSheet({ shop, portfolio, member, number, onSaved, onClose 
     if (label === undefined || !errors.isEmpty) return;
     const until = BigInt(member?.key.terms.until ?? opened + Number(days) * DAY);
     const key = publicKeyOf(seedOf(shop, label, until));
-    await apply(shop, {
+    const outcome = await applyOrPropose(shop, {
       id: `grant:${key}:${role}:${fields.map(textOf).join()}`,
       since,
       route: 'staff',
       check: member ? () => checkNotRevoked(shop, key) : undefined,
       instructions: grantInstructions(shop, { role, label, until, ...limits }, member),
     });
-    onSaved(key);
+    if (outcome === 'applied') onSaved(key);
+    else onClose();
   });
-  const roles: readonly Role[] = member ? ['till', 'cashier'] : ROLES;
+  const changeable: Role[] = isServer(role) ? [role] : ['till', 'cashier'];
+  const roles = member ? changeable : ROLES.filter((each) => each !== 'subscriptions' || protocol >= 5);
+  const verb = member ? common.save : isServer(role) ? t.createFile : t.create;
   return (
     <Sheet title={member ? <Text>{label}</Text> : t.add} onClose={onClose}>
       <Form onSubmit={() => save.run()}>
@@ -168,7 +210,7 @@ export function MemberSheet({ shop, portfolio, member, number, onSaved, onClose 
           <Field
             key={field.asset}
             label={t[field.kind](field.name)}
-            hint={field.kind === 'refunds' ? t.refundsHint : t.cardsHint}
+            hint={t[`${field.kind}Hint`]}
             error={errors.of[field.asset]}
             inputMode="decimal"
             placeholder={t.notAllowed}
@@ -189,7 +231,7 @@ export function MemberSheet({ shop, portfolio, member, number, onSaved, onClose 
         )}
         <ErrorNotice error={save.error} />
         <Button type="submit" kind="primary" block busy={save.busy}>
-          {member ? common.save : t.create}
+          {shop.isOwner ? verb : t.propose}
         </Button>
       </Form>
     </Sheet>

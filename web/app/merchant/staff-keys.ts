@@ -1,5 +1,5 @@
 // The roles of tills and staff, and the restricted keys that stand for them.
-import { type Api, grantRestrictedKey, type Instruction, revokeRestrictedKey } from '@syndic/sdk';
+import { type Api, grantRestrictedKey, type Instruction, type Permission, revokeRestrictedKey } from '@syndic/sdk';
 import { pairingUrl } from '../cashier/pairing.ts';
 import { collect } from '../cashier/takings.ts';
 import { cardKeyFor, type DailyLimit, isTillKey, tillGrants } from '../cashier/till-keys.ts';
@@ -7,13 +7,42 @@ import { defineMessages } from '../shared/i18n.ts';
 import { publicKeyOf } from '../shared/secrets.ts';
 import type { Shop } from './session.ts';
 
-export const ROLES = ['till', 'cashier', 'bookkeeper'] as const;
+export const ROLES = ['till', 'cashier', 'bookkeeper', 'online', 'holds', 'subscriptions'] as const;
 export type Role = (typeof ROLES)[number];
 
 export const roleNames = defineMessages(
-  { till: 'Till with returns', cashier: 'Till without returns', bookkeeper: 'Bookkeeper' },
-  { till: '收银台（可退货）', cashier: '收银台（不可退货）', bookkeeper: '财务' },
+  {
+    till: 'Till with returns',
+    cashier: 'Till without returns',
+    bookkeeper: 'Bookkeeper',
+    online: 'Online shop',
+    holds: 'Online shop: holds',
+    subscriptions: 'Online shop: subscriptions',
+  },
+  {
+    till: '收银台（可退货）',
+    cashier: '收银台（不可退货）',
+    bookkeeper: '财务',
+    online: '网店',
+    holds: '网店（预授权）',
+    subscriptions: '网店（订阅扣款）',
+  },
 );
+
+/**
+ * The roles other than tills. A key's daily limit serves all its permissions, so each job of a server has its own key:
+ * with a limit for refunds, `Hold` could reserve the shop's money for anyone.
+ */
+const PERMISSIONS: Partial<Record<Role, Permission[]>> = {
+  bookkeeper: ['Read'],
+  online: ['Read', 'Refund', 'Request'],
+  holds: ['Read', 'Hold', 'Request'],
+  subscriptions: ['Read', 'Request', 'Collect'],
+};
+
+/** A server gets a key file instead of a pairing link. */
+export const isServer = (role: Role | undefined): boolean =>
+  role === 'online' || role === 'holds' || role === 'subscriptions';
 
 type Key = Api['RestrictedKey'];
 
@@ -32,7 +61,8 @@ export interface MemberTerms {
   role: Role;
   label: string;
   until: bigint;
-  refundLimits: DailyLimit[];
+  /** For refunds, or for the collections of a subscriptions key. */
+  moneyLimits: DailyLimit[];
   cardLimits: DailyLimit[];
 }
 
@@ -40,11 +70,12 @@ export interface MemberTerms {
 export const seedOf = (shop: Shop, label: string, until: bigint | string): Uint8Array =>
   shop.derive('staff key', String(until), label);
 
-export const permissionsOf = (key: Key): string[] => key.all_permissions ?? key.terms.permissions;
+export const permissionsOf = (key: Key): string[] => key.permissions_v5 ?? key.all_permissions ?? key.terms.permissions;
 
 function roleOf(key: Key): Role | undefined {
   const permissions = permissionsOf(key);
-  if (permissions.join() === 'read') return 'bookkeeper';
+  const fixed = ROLES.find((role) => PERMISSIONS[role]?.join().toLowerCase() === permissions.join());
+  if (fixed) return fixed === 'holds' && key.terms.daily_limits?.length ? undefined : fixed;
   if (!isTillKey(key) || !permissions.includes('read') || !permissions.includes('request')) return undefined;
   return permissions.includes('reverse') ? 'till' : 'cashier';
 }
@@ -67,12 +98,21 @@ export function pairingLinkOf({ account }: Shop, { role, seed }: Member): string
 
 /** Adds a member, or replaces the terms of `before`, which has the same name and expiry. */
 export function grantInstructions(shop: Shop, terms: MemberTerms, before?: Member): Instruction[] {
-  const { role, label, until, refundLimits, cardLimits } = terms;
+  const { role, label, until, moneyLimits, cardLimits } = terms;
   const [owner, seed] = [shop.account, seedOf(shop, label, until)];
-  if (role === 'bookkeeper') {
-    return [grantRestrictedKey({ owner, key: publicKeyOf(seed), permissions: ['Read'], until, label })];
+  const permissions = PERMISSIONS[role];
+  if (permissions) {
+    return [grantRestrictedKey({ owner, key: publicKeyOf(seed), permissions, dailyLimits: moneyLimits, until, label })];
   }
-  const grants = tillGrants({ owner, seed, label, until, canReturn: role === 'till', refundLimits, cardLimits });
+  const grants = tillGrants({
+    owner,
+    seed,
+    label,
+    until,
+    canReturn: role === 'till',
+    refundLimits: moneyLimits,
+    cardLimits,
+  });
   if (!before?.cardKey || cardLimits.length > 0) return grants;
   return [...grants, revokeRestrictedKey({ owner, key: before.cardKey.key })];
 }

@@ -1,17 +1,28 @@
 // Tills and staff: named restricted keys with a role, daily limits and an expiry.
 import type { Api } from '@syndic/sdk';
 import { useState } from 'preact/hooks';
+import { download } from '../shared/files.ts';
 import { date, money, type Unit } from '../shared/format.ts';
 import { useAction, useLoad } from '../shared/hooks.ts';
-import { defineMessages } from '../shared/i18n.ts';
+import { common, defineMessages } from '../shared/i18n.ts';
+import { writeKeyFile } from '../shared/keyfile.ts';
 import { ledgerNow } from '../shared/ledger.ts';
 import { Badge, Button, ConfirmSheet, Empty, Loaded, Notice, Row, Sheet, Text, toast } from '../shared/ui/index.ts';
 import { ShareLink } from '../shared/ui/qr.tsx';
 import { type Portfolio, quantityUnit } from './campaigns.ts';
 import type { Desk } from './desk.ts';
-import { apply, type Shop } from './session.ts';
+import { answerProposal, proposalsAbout } from './proposals.tsx';
+import { applyOrPropose, type Shop } from './session.ts';
 import { MemberSheet, staffText } from './staff-form.tsx';
-import { loadMembers, type Member, pairingLinkOf, permissionsOf, revokeInstructions, roleNames } from './staff-keys.ts';
+import {
+  isServer,
+  loadMembers,
+  type Member,
+  pairingLinkOf,
+  permissionsOf,
+  revokeInstructions,
+  roleNames,
+} from './staff-keys.ts';
 
 const t = defineMessages(
   {
@@ -24,6 +35,13 @@ const t = defineMessages(
     refunds: (limit: string) => `refunds up to ${limit} a day`,
     cards: (limit: string) => `gift cards up to ${limit} a day`,
     custom: (permissions: string) => `Other permissions: ${permissions}`,
+    collects: (limit: string) => `collects up to ${limit} a day`,
+    joint: 'Another signer must approve each change. The signer who proposed a key then gets its pairing code here.',
+    keyFile: 'Key file',
+    keyFileHow: 'Put this file on your shop’s server. The SDKs and the command line read it as it is.',
+    keyFileWarning:
+      'Anyone with this file has this role until you revoke it. Keep it out of web pages and source control.',
+    stillWorks: 'The key keeps working until another signer has approved this.',
     expired: 'Expired',
     change: 'Change',
     changed: 'Saved',
@@ -43,6 +61,12 @@ const t = defineMessages(
     refunds: (limit) => `每日可退款 ${limit}`,
     cards: (limit) => `每日可售卡 ${limit}`,
     custom: (permissions) => `其他权限：${permissions}`,
+    collects: (limit) => `每日可扣款 ${limit}`,
+    joint: '每项变更都须其他签署人签署。生效后，提议人可在此获取绑定码。',
+    keyFile: '密钥文件',
+    keyFileHow: '请把此文件放到网店的服务器上，SDK 和命令行可直接读取。',
+    keyFileWarning: '停用之前，拿到此文件的人都拥有该角色的权限。请勿放入网页或代码仓库。',
+    stillWorks: '其他签署人签署之前，该密钥仍然有效。',
     expired: '已过期',
     change: '修改',
     changed: '已保存',
@@ -84,7 +108,8 @@ function MemberRow({ shop, portfolio, member, onOpen }: RowProps) {
   const isExpired = Number(terms.until) <= ledgerNow();
   const canPair = !isExpired && pairingLinkOf(shop, member) !== undefined;
   const [refunds, cards] = [limitsText(member.key, portfolio), limitsText(member.cardKey, portfolio)];
-  const limits = member.role ? [refunds && t.refunds(refunds), cards && t.cards(cards)] : [];
+  const moneyText = member.role === 'subscriptions' ? t.collects : t.refunds;
+  const limits = member.role ? [refunds && moneyText(refunds), cards && t.cards(cards)] : [];
   return (
     <Row
       title={<Text>{nameOf(member)}</Text>}
@@ -92,16 +117,21 @@ function MemberRow({ shop, portfolio, member, onOpen }: RowProps) {
     >
       {isExpired && <Badge tone="warning">{t.expired}</Badge>}
       {canPair && (
-        <Button kind="secondary" small icon="qr" onClick={() => onOpen({ name: 'pair', key })}>
-          {t.pair}
+        <Button
+          kind="secondary"
+          small
+          icon={isServer(member.role) ? 'key' : 'qr'}
+          onClick={() => onOpen({ name: 'pair', key })}
+        >
+          {isServer(member.role) ? t.keyFile : t.pair}
         </Button>
       )}
-      {canPair && shop.isOwner && member.role !== 'bookkeeper' && (
+      {canPair && member.role !== 'bookkeeper' && member.role !== 'holds' && (
         <Button kind="quiet" small onClick={() => onOpen({ name: 'change', key })}>
           {t.change}
         </Button>
       )}
-      {shop.isOwner && (
+      {shop.isSigner && (
         <Button kind="quiet" small onClick={() => onOpen({ name: 'revoke', key })}>
           {t.revoke}
         </Button>
@@ -114,6 +144,27 @@ interface SheetProps {
   shop: Shop;
   member: Member;
   onClose: () => void;
+}
+
+function KeyFileSheet({ shop, member, onClose }: SheetProps) {
+  const save = useAction(async () => {
+    if (member.seed) download(`${shop.account}-${member.role}.key`, await writeKeyFile(member.seed));
+  });
+  return (
+    <Sheet title={t.keyFile} onClose={onClose}>
+      <p class="center">
+        <strong>
+          <Text>{nameOf(member)}</Text>
+        </strong>{' '}
+        · {shop.account}
+      </p>
+      <p class="center muted">{t.keyFileHow}</p>
+      <Button icon="download" block onClick={() => save.run()}>
+        {common.download}
+      </Button>
+      <Notice tone="warning">{t.keyFileWarning}</Notice>
+    </Sheet>
+  );
 }
 
 function PairingSheet({ shop, member, onClose }: SheetProps) {
@@ -139,9 +190,13 @@ function RevokeSheet({ shop, member, onClose }: SheetProps) {
     // Another device may have given the till a gift card key since the list was loaded.
     const current = (await loadMembers(shop)).find(({ key }) => key.key === member.key.key) ?? member;
     const instructions = revokeInstructions(shop, current);
-    await apply(shop, { id: `revoke:${member.key.key}`, since: Date.now(), route: 'staff', instructions });
+    // A change that is approved after the revocation would bring the key back.
+    for (const proposal of await proposalsAbout(shop, member.key.key)) {
+      if (proposal.steps.some((step) => 'label' in step)) await answerProposal(shop, proposal, 'reject');
+    }
+    const change = { id: `revoke:${member.key.key}`, since: Date.now(), route: 'staff', instructions };
+    if ((await applyOrPropose(shop, change)) === 'applied') toast(t.revoked);
     onClose();
-    toast(t.revoked);
   });
   return (
     <ConfirmSheet
@@ -150,22 +205,23 @@ function RevokeSheet({ shop, member, onClose }: SheetProps) {
         [staffText.name, <Text key="name">{nameOf(member)}</Text>],
         [staffText.role, roleText(member)],
       ]}
-      confirm={t.revoke}
+      confirm={shop.isOwner ? t.revoke : staffText.propose}
       danger
       busy={revoke.busy}
       error={revoke.error}
       onConfirm={() => revoke.run()}
       onClose={onClose}
     >
-      <p>{t.revokeText}</p>
+      <p>{shop.isOwner ? t.revokeText : t.stillWorks}</p>
     </ConfirmSheet>
   );
 }
 
 export function Staff({ shop, portfolio }: Desk) {
-  const members = useLoad(() => loadMembers(shop), [shop.account]);
+  const members = useLoad(() => loadMembers(shop), [shop.account], { every: shop.keys.length > 1 ? 2000 : undefined });
   const [dialog, setDialog] = useState<Dialog>();
   const member = members.data?.find(({ key }) => key.key === dialog?.key);
+  const Handover = isServer(member?.role) ? KeyFileSheet : PairingSheet;
   const show = (next?: Dialog): void => {
     setDialog(next);
     members.reload();
@@ -177,7 +233,8 @@ export function Staff({ shop, portfolio }: Desk) {
   return (
     <div class="stack">
       <p class="muted">{t.intro}</p>
-      {shop.isOwner && (
+      {shop.isSigner && !shop.isOwner && <p class="muted">{t.joint}</p>}
+      {shop.isSigner && (
         <div class="row">
           <Button kind="primary" icon="plus" onClick={() => setDialog({ name: 'add' })}>
             {staffText.add}
@@ -188,7 +245,7 @@ export function Staff({ shop, portfolio }: Desk) {
         {(all) =>
           all.length === 0 ? (
             <Empty icon="users" title={t.none}>
-              {t.noneHint}
+              {shop.isSigner && t.noneHint}
             </Empty>
           ) : (
             <ul class="list desk-list">
@@ -211,7 +268,7 @@ export function Staff({ shop, portfolio }: Desk) {
           onClose={() => show()}
         />
       )}
-      {dialog?.name === 'pair' && member && <PairingSheet shop={shop} member={member} onClose={() => show()} />}
+      {dialog?.name === 'pair' && member && <Handover shop={shop} member={member} onClose={() => show()} />}
       {dialog?.name === 'revoke' && member && <RevokeSheet shop={shop} member={member} onClose={() => show()} />}
     </div>
   );
