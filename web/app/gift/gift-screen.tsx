@@ -26,10 +26,10 @@ type Claiming = Action<[typedAccount?: string]>;
 
 const canUseWallet = ({ gift, accounts }: GiftView): boolean => accounts.length > 0 || gift.accounts_sponsored > 0;
 
-function Voucher({ view: { gift, voucher, share, state }, from }: { view: GiftView; from: string }) {
+function Voucher({ view: { gift, voucher, card, share, state }, from }: { view: GiftView; from: string }) {
   if (!voucher) return null;
   const equalShare = gift.is_random && gift.shares > 1 ? undefined : BigInt(gift.amount) / BigInt(gift.shares);
-  const units = share?.amount ?? equalShare;
+  const units = share?.amount ?? (card && card.status !== 'active' ? 0 : equalShare);
   const stamps: Partial<Record<string, string>> = { paused: t.pausedStamp, empty: t.emptyStamp, over: t.overStamp };
   return (
     <>
@@ -45,7 +45,7 @@ function Voucher({ view: { gift, voucher, share, state }, from }: { view: GiftVi
             </strong>
             {t.fromAfter}
           </p>
-          {gift.note && (
+          {gift.note && !card && (
             <p class="gift-note">
               <Text>{gift.note}</Text>
             </p>
@@ -103,6 +103,7 @@ function Offer({ path, view, claiming }: { path: string; view: GiftView; claimin
   const {
     gift,
     voucher,
+    card,
     accounts: [account],
   } = view;
   const [isTyping, setTyping] = useState(false);
@@ -112,17 +113,18 @@ function Offer({ path, view, claiming }: { path: string; view: GiftView; claimin
   };
   return (
     <>
+      {card && <Notice>{t.cardUse}</Notice>}
       {!isTyping && <ErrorNotice error={claiming.error} />}
       {!canUseWallet(view) && <Notice>{t.notSponsored}</Notice>}
       {voucher && canUseWallet(view) && (
         <Button class="gift-claim" block busy={claiming.busy} onClick={() => claiming.run()}>
-          {t.claim}
+          {card ? t.cardMove : t.claim}
         </Button>
       )}
       <div class="muted small center">
         <p>
           {gift.shares > 1 && `${t.left(gift.shares_left, gift.shares)} · `}
-          {t.claimBy(dateTime(gift.until))}
+          {card ? t.cardMoveEffect : t.claimBy(dateTime(gift.until))}
         </p>
         {canUseWallet(view) && <p>{account ? t.intoWallet(account) : t.intoNew}</p>}
       </div>
@@ -166,7 +168,7 @@ export function GiftScreen(props: { secret: Uint8Array; sender: string; view: Gi
   // The button stays busy until the claimed share can be shown.
   const [claimed, setClaimed] = useState<GiftView | null>(null);
   const view = props.view.share ? props.view : (claimed ?? props.view);
-  const { gift, state, share } = view;
+  const { gift, card, state, share } = view;
   // A link cannot rename an account that has a name on the ledger, such as a shop's.
   const from = gift.from_label || sender || shortAccount(gift.from);
   const claiming: Claiming = useAction(async (typed?: string) => {
@@ -191,16 +193,17 @@ export function GiftScreen(props: { secret: Uint8Array; sender: string; view: Gi
       {share && <Received view={view} account={share.by} />}
       {state === 'own' && <Notice>{t.own}</Notice>}
       {state === 'paused' && <Notice tone="warning">{t.paused}</Notice>}
-      {state === 'empty' && <Notice tone="warning">{t.empty(gift.shares)}</Notice>}
-      {state === 'over' && <Notice tone="warning">{t.over}</Notice>}
+      {card && (state === 'empty' || state === 'over') && <Notice tone="warning">{t.cardOver(card.status)}</Notice>}
+      {!card && state === 'empty' && <Notice tone="warning">{t.empty(gift.shares)}</Notice>}
+      {!card && state === 'over' && <Notice tone="warning">{t.over}</Notice>}
       {(state === 'open' || state === 'own' || state === 'paused') && (
         <div class="gift-forward stack">
           {state === 'open' && <p class="muted small center">{t.forward}</p>}
           {isChatBrowser() && <p class="muted small center">{t.chatForward}</p>}
-          <ShareButtons url={giftUrl(secret, sender)} title={title} text={gift.note} />
+          <ShareButtons url={giftUrl(secret, sender)} title={title} text={card ? undefined : gift.note} />
         </div>
       )}
-      {gift.claimed.length > 0 && (gift.shares > 1 || !share) && <Claims view={view} />}
+      {!card && gift.claimed.length > 0 && (gift.shares > 1 || !share) && <Claims view={view} />}
     </>
   );
 }

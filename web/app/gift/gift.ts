@@ -1,5 +1,6 @@
 // Reads and claims a gift. The ledger gives an account only one share, so repeating a claim is always safe.
 import { type Api, derivedAccount, parseAccount, singleKey } from '@syndic/sdk';
+import { type Card, findCard } from '../shared/cards.ts';
 import { CodedError, RefusalError, UserError } from '../shared/errors.ts';
 import { addAccount, ensureKey, loadKey } from '../shared/keystore.ts';
 import { chainId, ledger, ledgerNow } from '../shared/ledger.ts';
@@ -14,6 +15,8 @@ export interface GiftView {
   gift: Api['Gift'];
   state: GiftState;
   voucher?: VoucherInfo;
+  /** Present for a printed gift card, which also pays without being claimed. */
+  card?: Card;
   /** The share that this browser claimed. */
   share?: Api['ClaimedShare'];
   /** The accounts of this browser's wallet. */
@@ -29,7 +32,7 @@ const typedAccountName = (gift: string): string => `syndic.gift.${gift}`;
 function rememberTypedAccount(gift: string, account: string): void {
   typedAccounts.set(gift, account);
   try {
-    localStorage.setItem(typedAccountName(gift), account);
+    local.set(typedAccountName(gift), account);
   } catch {
     // After a reload, the share is then listed without being marked as the visitor's.
   }
@@ -61,7 +64,8 @@ export async function loadGift(secret: Uint8Array): Promise<GiftView | null> {
   const [voucher, accounts] = await Promise.all([loadVoucher(gift.asset), walletAccounts(gift)]);
   const typed = typedAccounts.get(key) ?? local.get(typedAccountName(key));
   const share = gift.claimed.find(({ by }) => by === typed || accounts.includes(by));
-  const view = { gift, voucher, share, accounts };
+  const found = voucher && voucher.terms.worth === undefined ? await findCard(key) : undefined;
+  const view = { gift, voucher, card: found?.is_link ? undefined : found, share, accounts };
   return { ...view, state: stateOf(view) };
 }
 

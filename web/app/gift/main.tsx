@@ -1,4 +1,5 @@
 import { useState } from 'preact/hooks';
+import { readCardCode } from '../shared/cards.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { giftSuffix } from '../shared/ledger.ts';
 import { type LinkFault, readGiftLink, readGiftSender } from '../shared/links.ts';
@@ -26,7 +27,7 @@ function BadLink({ title, reason, onLink }: { title: string; reason: string; onL
         </Empty>
       </div>
       <Form class="card" onSubmit={() => onLink(pasted)}>
-        <Field label={t.paste} multiline value={pasted} onValue={setPasted} />
+        <Field label={t.paste} hint={t.cardCode} multiline value={pasted} onValue={setPasted} />
         <Button type="submit" disabled={!pasted.trim()}>
           {t.openLink}
         </Button>
@@ -53,7 +54,8 @@ function Gift({ secret, sender, onLink }: { secret: Uint8Array; sender: string; 
 
 function App() {
   const [link, open] = useGiftLink();
-  const read = readGiftLink(link);
+  const typed = readCardCode(link);
+  const read = typed ? { secret: typed } : readGiftLink(link);
   return (
     <Page title={t.title}>
       {'secret' in read ? (

@@ -1,11 +1,12 @@
 // What happened in a campaign, event by event.
-import { loadBookings, loadRedemptions } from '../cashier/takings.ts';
+import { collect, loadBookings, loadRedemptions } from '../cashier/takings.ts';
 import type { Campaign } from './campaigns.ts';
+import { cardsOf } from './card-actions.ts';
 import type { Shop } from './session.ts';
 
 export interface Activity {
   /** `returned` is a redemption that was later reversed. */
-  kind: 'issued' | 'claimed' | 'redeemed' | 'returned';
+  kind: 'issued' | 'sold' | 'claimed' | 'redeemed' | 'returned';
   time: number;
   /** In the campaign's units. */
   units: bigint;
@@ -20,9 +21,10 @@ export interface Activity {
 /** Newest first. */
 export async function loadActivity(shop: Shop, campaign: Campaign, from?: number): Promise<Activity[]> {
   const filter = { asset: campaign.asset, from };
-  const [bookings, redemptions] = await Promise.all([
+  const [bookings, redemptions, cards] = await Promise.all([
     loadBookings(shop, filter),
     campaign.voucher ? loadRedemptions(shop, filter) : [],
+    campaign.kind === 'card' ? collect(cardsOf(shop, { ...filter, from: from?.toString() })) : [],
   ]);
   const booked = bookings.flatMap(({ kind, direction, time, amount, counterparty, end_to_end_id }): Activity[] => {
     const event = { time: Number(time), units: BigInt(amount), customer: counterparty };
@@ -34,11 +36,14 @@ export async function loadActivity(shop: Shop, campaign: Campaign, from?: number
     kind: status === 'redeemed' ? 'redeemed' : 'returned',
     time: Number(at),
     units: campaign.kind === 'card' ? BigInt(paid) : 1n,
-    customer: holder,
+    customer: holder === shop.account ? undefined : holder,
     shop: merchant,
     sale,
     bill: spend,
     discount: paid,
   }));
-  return [...booked, ...redeemed].sort((left, right) => right.time - left.time);
+  const sold = cards
+    .filter(({ till, replaces }) => till && !replaces)
+    .map(({ created, amount, sale }): Activity => ({ kind: 'sold', time: Number(created), units: BigInt(amount), sale }));
+  return [...booked, ...sold, ...redeemed].sort((left, right) => right.time - left.time);
 }

@@ -32,6 +32,8 @@ import { apply } from './session.ts';
 const t = defineMessages(
   {
     newLink: 'New link',
+    cards: 'Sold cards',
+    onCards: 'On paper cards and links',
     print: 'Print codes',
     topUp: 'Top up',
     pause: 'Pause',
@@ -60,6 +62,8 @@ const t = defineMessages(
   },
   {
     newLink: '生成领取链接',
+    cards: '已售礼品卡',
+    onCards: '纸质卡与链接余额',
     print: '打印纸质券',
     topUp: '追加库存',
     pause: '暂停发放',
@@ -216,7 +220,7 @@ export function CampaignScreen(props: CampaignProps) {
   const save = useAction(async () => exportActivity(campaign, await loadActivity(shop, campaign)));
 
   const canChange = shop.isOwner && !hasEnded(campaign);
-  // A pause would also stop the buyer of a gift card from claiming it.
+  // A pause would also stop the cards that were sold as links.
   const canToggle = canChange && (isPaused || campaign.kind !== 'card');
   const canTopUp = canChange && shop.prefix !== undefined && asset.startsWith(shop.prefix);
   const usual = issues.data?.[0] && shareOf(issues.data[0].gift);
@@ -231,6 +235,11 @@ export function CampaignScreen(props: CampaignProps) {
         <div class="stack">
           <CustomerCard name={campaign.name} shop={shop.name} voucher={voucher} each={usual} />
           <div class="desk-actions">
+            {campaign.kind === 'card' && (
+              <Button icon="card" onClick={() => props.go('cards')}>
+                {t.cards}
+              </Button>
+            )}
             {canChange && (
               <Button kind={linkKind} icon="link" onClick={() => setSheet('link')}>
                 {t.newLink}
@@ -264,9 +273,15 @@ export function CampaignScreen(props: CampaignProps) {
         <div class="stack">
           <div class="card desk-stats">
             {([...FUNNEL, 'stock', 'offered'] as const).map((figure) => (
-              <Stat key={figure} label={figures[figure]} value={quantityText(campaign, campaign[figure])} />
+              <Stat
+                key={figure}
+                label={figure === 'offered' && campaign.kind === 'card' ? t.onCards : figures[figure]}
+                value={quantityText(campaign, campaign[figure])}
+              />
             ))}
-            {voucher && <Stat label={figures.discounts} value={money(campaign.discounts, voucher.currency)} />}
+            {voucher && campaign.kind !== 'card' && (
+              <Stat label={figures.discounts} value={money(campaign.discounts, voucher.currency)} />
+            )}
           </div>
           <BudgetMeter campaign={campaign} />
           <Button kind="quiet" icon="download" busy={save.busy} onClick={() => save.run()}>

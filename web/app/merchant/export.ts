@@ -23,6 +23,11 @@ const t = defineMessages(
     discount: 'Discount',
     amount: 'Amount',
     currency: 'Currency',
+    gross: 'Gross',
+    fee: 'Fee',
+    net: 'Net',
+    till: 'Till',
+    sold: 'Card sold',
     returned: 'Redeemed, then returned',
   },
   {
@@ -40,12 +45,17 @@ const t = defineMessages(
     discount: '优惠金额',
     amount: '金额',
     currency: '币种',
+    gross: '销售额',
+    fee: '手续费',
+    net: '净额',
+    till: '收银台',
+    sold: '售卡',
     returned: '核销后退券',
   },
 );
 
 /** Local time in the form that spreadsheets read as a date in every locale: 2027-01-31 18:05:00. */
-function timestamp(time: number | string): string {
+export function timestamp(time: number | string): string {
   const offset = new Date(Number(time)).getTimezoneOffset() * 60_000;
   return new Date(Number(time) - offset).toISOString().slice(0, 19).replace('T', ' ');
 }
@@ -53,7 +63,7 @@ function timestamp(time: number | string): string {
 const decimal = (units: bigint | string | undefined, unit: Unit | undefined): string =>
   units === undefined || !unit ? '' : decimalText(units, unit.decimals);
 
-function save(name: string, rows: string[][]): void {
+export function save(name: string, rows: string[][]): void {
   download(`${name}-${timestamp(ledgerNow()).slice(0, 10)}.csv`, csv(rows), 'text/csv');
 }
 
@@ -79,7 +89,7 @@ export function exportActivity(campaign: Campaign, activity: Activity[]): void {
     [t.time, t.event, t.name, t.quantity, t.customer, t.shop, t.sale, t.bill, t.discount, t.currency],
     ...activity.map(({ time, kind, units, customer = '', shop = '', sale = '', bill, discount }) => [
       timestamp(time),
-      kind === 'returned' ? t.returned : figures[kind],
+      kind === 'returned' || kind === 'sold' ? t[kind] : figures[kind],
       campaign.name,
       decimal(units, quantityUnit(campaign)),
       customer,
@@ -102,12 +112,17 @@ export interface SaleLine {
   bill?: string;
   amount: string;
   unit: Unit;
+  /** What it adds to sales: negative for a refund, and absent for anything else. */
+  gross?: bigint;
+  /** Negative for a credit, and absent if it is unknown. */
+  fee?: bigint;
+  till?: string;
 }
 
 export function exportSales(lines: SaleLine[]): void {
   save('sales', [
-    [t.time, t.event, t.name, t.customer, t.shop, t.sale, t.bill, t.amount, t.currency],
-    ...lines.map(({ time, event, name = '', customer = '', shop, sale = '', bill, amount, unit }) => [
+    [t.time, t.event, t.name, t.customer, t.shop, t.sale, t.bill, t.amount, t.currency, t.gross, t.fee, t.net, t.till],
+    ...lines.map(({ time, event, name = '', customer = '', shop, sale = '', bill, amount, unit, gross, fee, till = '' }) => [
       timestamp(time),
       event,
       name,
@@ -117,6 +132,10 @@ export function exportSales(lines: SaleLine[]): void {
       decimal(bill, unit),
       decimal(amount, unit),
       unit.asset,
+      decimal(gross, unit),
+      decimal(fee, unit),
+      decimal(gross === undefined || fee === undefined ? undefined : gross - fee, unit),
+      till,
     ]),
   ]);
 }

@@ -1,4 +1,4 @@
-// Unclaimed gift cards that this key did not make. A sold card's secret includes a random number that never leaves the
+// Links to gift cards that this key did not make. A sold card's secret includes a random number that never leaves the
 // till's browser, so an earlier key of the shop cannot claim it. But that key could give its own link the note of a
 // sold card, so the owner sees each one and can end it.
 import type { Api } from '@syndic/sdk';
@@ -13,11 +13,12 @@ import { type Issue, otherGifts, recoverableOf, shareOf, takeBack } from './link
 
 const t = defineMessages(
   {
-    show: 'Show sold cards and other keys’ links',
-    title: 'Sold cards and other keys’ links',
+    show: 'Show other keys’ links',
+    title: 'Other keys’ links',
     advice:
       'A lost key can still claim the links that it made, and may have marked some as sold. If you lost a key, end ' +
       'those links, and compare the sold cards with your tills’ receipts. If you lost a till’s device, replace its cards.',
+    none: 'There are none.',
     sold: 'Marked as sold',
     link: 'Link of another key',
     endLinks: 'End links of other keys',
@@ -27,10 +28,11 @@ const t = defineMessages(
     ends: 'Nobody can claim these afterwards. If a customer has paid for one, give them a new link or their money.',
   },
   {
-    show: '查看已售礼品卡和其他密钥的链接',
-    title: '已售礼品卡和其他密钥的链接',
+    show: '查看其他密钥的链接',
+    title: '其他密钥的链接',
     advice:
       '丢失的密钥仍可领取它生成的链接，也可能把链接标为已售。如密钥丢失，请作废这些链接，并对照收银小票核对已售礼品卡。如收银设备丢失，请换发它售出的礼品卡。',
+    none: '没有此类链接。',
     sold: '标为已售',
     link: '其他密钥生成的链接',
     endLinks: '作废其他密钥生成的链接',
@@ -75,6 +77,7 @@ export function OtherCards({ shop, campaign, refresh, issues }: Desk & { campaig
     <>
       <h3>{t.title}</h3>
       <p class="muted">{t.advice}</p>
+      {gifts.length === 0 && <p>{t.none}</p>}
       <ul class="list desk-list">
         {gifts.map((each) => (
           <Row

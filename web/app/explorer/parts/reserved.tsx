@@ -18,7 +18,7 @@ const t = defineMessages(
   {
     title: 'What is reserved',
     purpose: 'Reserved for',
-    'gift-return': 'Unclaimed gift',
+    'gift-return': 'Unclaimed gift or gift card',
     'voucher-withdraw': 'Presented voucher',
     'offer-return': 'Swap offer',
     'auction-settle': 'Auction lot or bid',
@@ -30,7 +30,7 @@ const t = defineMessages(
   {
     title: '预留明细',
     purpose: '用途',
-    'gift-return': '待领取的红包或赠礼',
+    'gift-return': '待领取的红包、赠礼或礼品卡',
     'voucher-withdraw': '已出示的券码',
     'offer-return': '互换挂单',
     'auction-settle': '拍品或竞拍出价',

@@ -24,6 +24,12 @@ const ofPayment: Lookup = async (client, field) => {
   return postings.find(({ instruction }) => instruction === Number(index))?.asset;
 };
 
+const ofCode: Lookup = async (client, field) =>
+  (await client.get('/v1/shown/{code}', { path: { code: field('code') } })).terms.currency;
+
+const ofCard: Lookup = async (client, field) =>
+  (await client.get('/v1/cards/{card}', { path: { card: field('card') } })).currency;
+
 export const LOOKUPS: Record<string, Lookup | undefined> = {
   'hold-increase': ofHold,
   'hold-capture': ofHold,
@@ -38,8 +44,11 @@ export const LOOKUPS: Record<string, Lookup | undefined> = {
     (await client.get('/v1/requests/{request}', { path: { request: field('request') } })).asset,
   'offer-take': async (client, field) =>
     (await client.get('/v1/offers/{offer}', { path: { offer: field('offer') } })).want[0]?.asset,
-  'voucher-accept': async (client, field) =>
-    (await client.get('/v1/shown/{code}', { path: { code: field('code') } })).terms.currency,
+  'voucher-accept': ofCode,
+  'card-refund': ofCode,
+  'card-pay': ofCard,
+  'card-cancel': ofCard,
+  'card-reissue': ofCard,
   'distribution-limit': async (client, field) =>
     (await client.get('/v1/distributions', { query: { asset: field('asset') } })).terms.currency,
   'fx-pay': (_client, field) => Promise.resolve(field(`route.${Number(field('route.length')) - 1}.asset`)),

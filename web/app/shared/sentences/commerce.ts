@@ -46,6 +46,30 @@ export const COMMERCE: Templates = {
   ],
   'voucher-reverse': ['Reverse the redemption of voucher code {id code}', '撤销券码 {id code} 的核销'],
   'voucher-withdraw': ['Withdraw voucher code {id code}', '收回券码 {id code}'],
+  'card-issue': [
+    '{@from} issues gift card {id card} with {money amount}[, sale {text sale}]',
+    '{@from} 发行礼品卡 {id card}，面值 {money amount}[，销售单号{text sale}]',
+  ],
+  'card-pay': [
+    'Gift card {id card} pays {money amount unit} to {@by}[, sale {text sale}]',
+    '礼品卡 {id card} 向 {@by} 支付 {money amount unit}[，销售单号{text sale}]',
+  ],
+  'card-refund': [
+    'Refund {money amount unit} of gift card payment {id code}',
+    '退还礼品卡消费 {id code} 中的 {money amount unit}',
+  ],
+  'card-cancel': [
+    'Cancel gift card {id card}, which has {money left unit} left',
+    '作废礼品卡 {id card}，余额 {money left unit}',
+  ],
+  'card-reissue': [
+    'Move {money left unit} from gift card {id card} to its replacement {id replacement}',
+    '将礼品卡 {id card} 的余额 {money left unit} 转入新卡 {id replacement}',
+  ],
+  'card-convert': [
+    'Turn gift {id card} of {money amount} from {@from} into a gift card',
+    '将 {@from} 的赠礼 {id card}（{money amount}）转为礼品卡',
+  ],
   'offer-create': [
     '{@from} offers {legs give} for {legs want}[ to {@to}] until {time time_until}[: {text note}]',
     '{@from} 挂单以 {legs give} 换取 {legs want}[，仅限 {@to}]，{time time_until} 截止[，备注{text note}]',
