@@ -20,7 +20,7 @@ import {
   transfer,
 } from './harness/index.ts';
 import { button, enterCode, fill, press, review, shows, SUBMISSIONS } from './shop-steps.ts';
-import { addTill, count, findSale, paymentCodes, recordsOf, saleNumber, sell, setUp } from './till-steps.ts';
+import { addCard, addTill, count, findSale, paymentCodes, recordsOf, saleNumber, sell, setUp } from './till-steps.ts';
 
 browserTest('a payment code pays once, needs a confirmation above its limit, and is refunded', async ({ open }) => {
   const { shop, customer, card, link } = await setUp();
@@ -121,13 +121,19 @@ browserTest('a voucher that is returned or removed during its sale leaves the bi
   await press(page, 'Remove');
   await shows(page, 'Charge €80.00');
 
-  // The same return is made under this till's own Returns.
+  // The same return is made under this till's own Returns, in two parts.
   await enterCode(page, (await present(customer, card, 2000n)).shortCode);
   await shows(page, 'Accepted', 'Still due €60.00');
   const number = await saleNumber(page);
   await press(page, 'Add another voucher');
   await findSale(page, number);
-  for (const name of ['Return', 'Confirm the return', 'Done', 'Sale']) await press(page, name);
+  await press(page, 'Refund');
+  await fill(page, 'Amount to refund', '7.50');
+  for (const name of ['Confirm the refund', 'Done', 'Sale']) await press(page, name);
+  await shows(page, 'The bill has changed', 'Charge €67.50');
+  assert.equal(await balanceOf(customer.account, card), 3250n);
+  await findSale(page, number);
+  for (const name of ['Refund', 'Confirm the refund', 'Done', 'Sale']) await press(page, name);
   await shows(page, 'The bill has changed', 'Charge €80.00');
 
   await enterCode(page, (await present(customer, card, 1000n)).shortCode);
@@ -176,7 +182,7 @@ browserTest('sells a gift card, prints its receipt, and closes the day by till a
   await button(page, 'Add to the bill').dblclick();
   await shows(page, 'Gift card: Birthday card €25.00', 'Still due €29.00');
   await press(page, 'Paid in cash');
-  await shows(page, 'Paid €29.00', 'Add it to a wallet');
+  await shows(page, 'Paid €29.00', 'Show it at the till');
   const cashSale = await saleNumber(page);
   await review(page, 'till-card-sold');
   assert.equal(await balanceOf(shop.account, card), 97_500n);
@@ -232,7 +238,7 @@ browserTest('sells a gift card, prints its receipt, and closes the day by till a
   await press(page, 'Close');
   await findSale(page, cashSale);
   await press(page, 'Refund');
-  await shows(page, 'was claimed, so at most €4.00');
+  await shows(page, 'was used or paid out, so at most €4.00');
   await fill(page, 'Amount to refund', '4');
   await button(page, 'Confirm the refund').dblclick();
   await shows(page, 'Refund recorded €4.00');
@@ -242,10 +248,7 @@ browserTest('sells a gift card, prints its receipt, and closes the day by till a
   // The desk finds a sale's cards on the ledger: it cancels an open one, and does not refund a claimed one.
   const codes = await paymentCodes(customer);
   const sellCard = async (code: string): Promise<void> => {
-    await press(page, 'Sell a gift card');
-    await fill(page, 'Value', '10');
-    await press(page, 'Add to the bill');
-    await shows(page, 'Still due €10.00');
+    await addCard(page, '10');
     await enterCode(page, code);
     await shows(page, 'Paid €10.00');
   };
@@ -253,7 +256,7 @@ browserTest('sells a gift card, prints its receipt, and closes the day by till a
   await sellCard(codes[0].text);
   const { page: desk } = await open('merchant#/sales', { identity: shop });
   await button(desk, 'Refund').first().click();
-  await shows(desk, 'cancels the sale’s unclaimed gift cards, worth €10.00');
+  await shows(desk, 'cancels the sale’s unused gift cards, worth €10.00');
   await press(desk, 'Confirm the refund');
   await shows(desk, 'Refunded €10.00');
   assert.equal(await balanceOf(shop.account, card), 97_500n);
@@ -264,11 +267,11 @@ browserTest('sells a gift card, prints its receipt, and closes the day by till a
   await send([{ type: 'GiftClaim', gift: soldKey.publicKey, to }], [soldKey]);
   await desk.reload();
   await button(desk, 'Refund').first().click();
-  await shows(desk, 'was claimed, so at most €0.00');
+  await shows(desk, 'was used or paid out, so at most €0.00');
 
   const stored = (await recordsOf(shop)).map(({ body }) => body).join();
   assert.ok(stored.includes(giftKey.publicKey));
-  assert.doesNotMatch(stored, /"(nonce|secret)":"[^"]/);
+  assert.doesNotMatch(stored, /"(nonce|secret|code)":"[^"]/);
 
   // Neither of the till's keys can give the shop's money away.
   const money: Instruction = {
@@ -376,7 +379,9 @@ browserTest('a sale that reaches the bank during a close is reported once, and o
   for (const name of ['Close', 'Former tills']) await press(page, name);
   await shows(page, 'Cash (1) €4.00', number);
   await review(page, 'till-former');
-  await button(page, /Day report of till/).first().click();
+  await button(page, /Day report of till/)
+    .first()
+    .click();
   await shows(page, 'Cash (2) €9.00');
 });
 

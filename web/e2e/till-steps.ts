@@ -43,7 +43,8 @@ export async function paymentCodes({ seed, account, signer }: Holder) {
   return codes;
 }
 
-export const recordsOf = async ({ account }: Holder) => (await api.get('/v1/till-records', { query: { account } })).records;
+export const recordsOf = async ({ account }: Holder) =>
+  (await api.get('/v1/till-records', { query: { account } })).records;
 
 export const saleNumber = (page: Page): Promise<string> => page.locator('.sale-number').innerText();
 
@@ -67,4 +68,11 @@ export async function count(page: Page, expected: string): Promise<void> {
   for (const name of ['Today', 'Close the day']) await press(page, name);
   await shows(page, `Cash expected €${expected}.00`);
   await fill(page, 'Cash counted', expected);
+}
+
+export async function addCard(page: Page, value: string): Promise<void> {
+  await press(page, 'Sell a gift card');
+  await fill(page, 'Value', value);
+  await press(page, 'Add to the bill');
+  await shows(page, `Birthday card €${value}.00`, 'Still due');
 }

@@ -49,7 +49,7 @@ browserTest('splits a bill among four tenders after one discount, and gives chan
   await shows(page, 'Change for cash: €7.50');
   await review(page, 'till-split');
   await press(page, 'Paid in cash');
-  await shows(page, 'Paid €47.50', 'Change €7.50');
+  await shows(page, 'Paid €60.00', 'Change €7.50');
   await review(page, 'till-change');
   assert.deepEqual([await balanceOf(shop.account), await balanceOf(customer.account, card)], [2000n, 7750n]);
 
@@ -65,7 +65,7 @@ browserTest('splits a bill among four tenders after one discount, and gives chan
   assert.deepEqual([await balanceOf(shop.account), await balanceOf(customer.account, card)], [0n, 9000n]);
 });
 
-browserTest('refuses a barcode, questions a large amount, and sells for cash after an offline reload', async ({ open }) => {
+browserTest('refuses a barcode, questions a large amount, and sells after an offline reload', async ({ open }) => {
   const { shop, key, link } = await setUp();
   const { page, setOffline } = await open(link, { listener: 'loopback', serviceWorker: true });
   for (const scanned of ['4006381333931', '00000017', '2.5096385074']) {

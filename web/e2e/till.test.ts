@@ -94,7 +94,7 @@ browserTest(
     assert.equal(decode(payload)['54']?.data, '12.00');
     const request = readPaymentCode(payload, { chain: network.chain })?.request ?? assert.fail('no request');
     await send([{ type: 'RequestPay', request, by: customer.account, amount: 1200n }], [customer.signer]);
-    await shows(page, 'Paid €12.00', customer.account);
+    await shows(page, 'Paid €15.00', 'Wallet €12.00', customer.account);
     await review(page, 'till-paid');
     assert.equal(await balanceOf(shop.account), 1200n);
     await press(page, 'Next sale');
@@ -267,14 +267,14 @@ browserTest("takes a payment in the shop's points, and starts the next sale in i
   await press(page, 'Change');
   await page.getByLabel('Currency or points').selectOption(asset);
   await fill(page, 'Bill total', '60');
-  await press(page, `Charge 60 ${asset} by QR code`);
+  await press(page, 'Charge 60 “Beans” by QR code');
   await shows(page, 'Waiting for the payment');
   const { requests } = await api.get('/v1/requests', { query: { account: shop.account } });
   await send(
     [{ type: 'RequestPay', request: requests[0]?.request ?? '', by: customer.account, amount: 60n }],
     [customer.signer],
   );
-  await shows(page, `Paid 60 ${asset}`);
+  await shows(page, 'Paid 60 “Beans”');
   await press(page, 'Next sale');
   await shows(page, `Bill total ${network.currency}`);
 });

@@ -1,5 +1,5 @@
 // The bill's two amounts: its total, and what the customer gives with the next tender.
-import { decimalText, money } from '../shared/format.ts';
+import { assetText, decimalText, money } from '../shared/format.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { Field } from '../shared/ui/index.ts';
 import { type AmountFault, amountFault, type AmountName } from './amounts.ts';
@@ -10,7 +10,8 @@ const t = defineMessages(
   {
     total: (example: string) => `Enter the bill total before discounts, such as ${example}.`,
     tendered: (example: string) => `Enter an amount such as ${example}, or leave this empty.`,
-    barcode: 'This looks like a product’s barcode. Enter the amount; if it has eight digits or more, add a decimal point.',
+    barcode:
+      'This looks like a product’s barcode. Enter the amount; if it has eight digits or more, add a decimal point.',
     given: 'Amount given',
     hint: 'Optional. Enter more to give change, or less to split the bill.',
     change: (amount: string) => `Change for cash: ${amount}`,
@@ -42,7 +43,7 @@ interface AmountProps {
 }
 
 export function AmountField({ name, sale, fault, onValue, onEnter }: AmountProps) {
-  const { asset, decimals } = sale.unit;
+  const { decimals } = sale.unit;
   const isTotal = name === 'total';
   const enter = (event: KeyboardEvent): void => {
     if (event.key !== 'Enter') return;
@@ -58,7 +59,7 @@ export function AmountField({ name, sale, fault, onValue, onEnter }: AmountProps
         name={name}
         inputMode="decimal"
         placeholder={decimalText(isTotal || amountFault(sale) ? 0n : dueOf(sale), decimals)}
-        suffix={asset}
+        suffix={assetText(sale.unit)}
         value={sale[name] ?? ''}
         error={fault?.name === name && (fault.reason === 'barcode' ? t.barcode : t[name](example))}
         onKeyDown={enter}

@@ -37,7 +37,9 @@ export async function doubtfulAmount(till: Till, sale: Sale): Promise<bigint | u
   if (amount < LARGE * 10n ** BigInt(sale.unit.decimals) || amount <= BigInt(sale.confirmed ?? 0)) return undefined;
   const isUsual = (await loadRecords(till)).some(
     ({ sale: earlier, voidedAt }) =>
-      voidedAt === undefined && earlier.unit.asset === sale.unit.asset && amount <= TIMES_LARGEST_SALE * totalOf(earlier),
+      voidedAt === undefined &&
+      earlier.unit.asset === sale.unit.asset &&
+      amount <= TIMES_LARGEST_SALE * totalOf(earlier),
   );
   return isUsual ? undefined : amount;
 }

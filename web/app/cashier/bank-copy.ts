@@ -73,7 +73,7 @@ const changesOf = ({ refunds, voidedAt, cancelledCards = {} }: SaleRecord): numb
 /** A step can contain a voucher's redemption secret, and a nonce gives a sold card to any holder of the pairing link. */
 const withoutSecrets = (sale: Sale): Sale => ({
   ...sale,
-  cards: sale.cards.map((card) => ({ ...card, nonce: '' })),
+  cards: sale.cards.map((card) => ({ ...card, nonce: undefined })),
   step: { name: sale.step.name === 'paid' ? 'paid' : 'bill' },
 });
 

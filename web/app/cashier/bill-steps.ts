@@ -1,12 +1,13 @@
 // Takes the cashier's next step from the bill, after checking its amounts, its number and its lines on the ledger.
 import { useState } from 'preact/hooks';
+import { readCardSecret } from '../shared/cards.ts';
 import { UserError } from '../shared/errors.ts';
 import { useAction } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { chainId, ledgerNow } from '../shared/ledger.ts';
 import { isPaymentCode, readPaymentCode } from '../shared/payment-code.ts';
 import { readRedemptionCode } from '../shared/redemption-code.ts';
-import { toHex } from '../shared/secrets.ts';
+import { publicKeyOf, randomSeed, toHex } from '../shared/secrets.ts';
 import { type AmountFault, amountFault, type AmountName, doubtfulAmount } from './amounts.ts';
 import { atStep, byteLength, dueOf, type Sale, SALE_NUMBER_BYTES_MAX, type Step } from './sale.ts';
 import type { Till } from './session.ts';
@@ -46,6 +47,8 @@ async function stepOfCode(sale: Sale, text: string): Promise<Step> {
   if (dueOf(sale) <= 0n) throw new UserError(t.nothingDue);
   const chain = await chainId();
   if (isPaymentCode(text)) return { name: 'collecting', code: readPaymentCode(text, chain).text, attempt: Date.now() };
+  const card = readCardSecret(text);
+  if (card) return { name: 'redeeming', secret: toHex(card), purchase: publicKeyOf(randomSeed()) };
   return { name: 'redeeming', secret: toHex(readRedemptionCode(text, chain)) };
 }
 

@@ -1,14 +1,17 @@
 // The till's home screen: the bill total, its lines so far, and the ways to finish the sale.
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { money } from '../shared/format.ts';
+import { readCardSecret } from '../shared/cards.ts';
+import { assetText, money, unitName } from '../shared/format.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { isPaymentCode } from '../shared/payment-code.ts';
+import { publicKeyOf } from '../shared/secrets.ts';
 import { Button, ConfirmSheet, ErrorNotice, Field, Form, Notice, Select, Sheet, Text } from '../shared/ui/index.ts';
 import { Scanner } from '../shared/ui/scanner.tsx';
 import { AmountField } from './amount-field.tsx';
 import type { AmountName } from './amounts.ts';
 import { useSteps } from './bill-steps.ts';
+import { BalanceSheet } from './card-balance.tsx';
 import { splitScan, useKeyboardScanner } from './keyboard-scanner.ts';
 import { Lines, type Removal, RemoveSheet } from './lines.tsx';
 import { chargeOf, dueOf, isStarted, isTotalFixed, newSale, type Sale, type SoldCard, type Step } from './sale.ts';
@@ -24,7 +27,7 @@ const t = defineMessages(
     question: 'Is this amount right?',
     unusual: 'It is unusually large for this till. Check the decimal point.',
     confirm: 'Yes, continue',
-    code: 'Voucher code or payment code',
+    code: 'Voucher, gift card or payment code',
     codeHint: 'Use a scanner, or type the code under the customer’s QR code. A payment code is charged at once.',
     redeem: 'Redeem',
     take: (amount: string) => `Take ${amount} with this code`,
@@ -43,7 +46,7 @@ const t = defineMessages(
     question: '金额是否正确？',
     unusual: '该金额远高于本收银台的日常金额，请核对小数点。',
     confirm: '金额无误，继续',
-    code: '券码或付款码',
+    code: '券码、礼品卡卡密或付款码',
     codeHint: '用扫码枪扫描，或输入顾客二维码下方的编码。扫描付款码将立即扣款。',
     redeem: '核销',
     take: (amount) => `付款码收款 ${amount}`,
@@ -72,7 +75,7 @@ interface BillProps extends SaleProps {
   setCode: (code: string) => void;
 }
 
-type OpenSheet = 'camera' | 'card' | 'void' | Removal;
+type OpenSheet = 'camera' | 'card' | 'void' | { balanceOf: string } | Removal;
 
 export function Bill(props: BillProps) {
   const { till, sale, units, advance, edit, code, setCode } = props;
@@ -93,8 +96,11 @@ export function Bill(props: BillProps) {
   useLedgerChanges(props, sheet !== undefined || question !== undefined);
 
   const scanned = (text: string, next = sale): void => {
+    const asked = next.total.trim() === '' && readCardSecret(text);
+    // A card that stayed in the field could pay the next customer's bill.
+    setCode(asked ? '' : text);
+    if (asked) return setSheet({ balanceOf: publicKeyOf(asked) });
     setSheet(undefined);
-    setCode(text);
     steps.submitCode(next, text, () => setCode(''));
   };
   useKeyboardScanner((text) => {
@@ -104,8 +110,8 @@ export function Bill(props: BillProps) {
     const scan = splitScan(text);
     const next = { ...sale, [name]: scan?.before ?? text };
     edit(next);
-    // A payment code that was scanned earlier could be another customer's, so it needs its own Enter.
-    if (scan || (code && !isPaymentCode(code))) scanned(scan?.code ?? code, next);
+    // A payment code or gift card that was scanned earlier could be another customer's, so it needs its own Enter.
+    if (scan || (code && !isPaymentCode(code) && !readCardSecret(code))) scanned(scan?.code ?? code, next);
     else if (!steps.isFaulty(next)) focus('code');
   };
   const type = (change: () => void): void => {
@@ -259,6 +265,7 @@ function BillSheet({ till, sale, advance, sheet, setSheet, onScan, begin }: Bill
     const next = (): void => void advance(newSale(till, sale.currency)).then(close);
     return <VoidSale till={till} sale={sale} onClose={close} onVoided={next} />;
   }
+  if ('balanceOf' in sheet) return <BalanceSheet cardKey={sheet.balanceOf} onClose={close} />;
   return <RemoveSheet till={till} sale={sale} advance={advance} removal={sheet} onClose={close} />;
 }
 
@@ -295,7 +302,10 @@ function SaleDetails({ sale, units, edit }: Pick<BillProps, 'sale' | 'units' | '
         <Select
           label={t.unit}
           value={sale.unit.asset}
-          options={units.map(({ asset, name }) => ({ value: asset, label: `${name ?? ''} (${asset})` }))}
+          options={units.map((unit) => ({
+            value: unit.asset,
+            label: unit.isPoints ? assetText(unit) : `${unitName(unit)} (${unit.asset})`,
+          }))}
           onValue={(asset) => {
             const unit = units.find((each) => each.asset === asset);
             if (unit) edit({ ...sale, unit, currency: unit.isPoints ? sale.currency : unit });

@@ -6,7 +6,7 @@ import { isOffline } from '../shared/errors.ts';
 import { decimalText, money, time } from '../shared/format.ts';
 import { useAction, useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { ledger, ledgerNow } from '../shared/ledger.ts';
+import { ledgerNow } from '../shared/ledger.ts';
 import { ownNetwork } from '../shared/network.ts';
 import { acknowledge, submitOnce } from '../shared/once.ts';
 import { Button, ErrorNotice, Icon, Notice, ResultScreen } from '../shared/ui/index.ts';
@@ -51,18 +51,9 @@ const t = defineMessages(
 const VALID_FOR = 10 * 60 * 1000;
 const CONFIRM_WITHIN = 3 * 60 * 1000;
 
-/** The node ends a request by its own clock, but a block that it has yet to execute may contain the payment. */
-async function loadRequest(request: string): Promise<Api['PaymentRequest']> {
-  const read = (client = ledger) => client.get('/v1/requests/{request}', { path: { request } });
-  const state = await read();
-  if (state.status !== 'over') return state;
-  const { node_time, block_time, height } = await ledger.status();
-  const isCancelled = Number(node_time) < Number(state.until);
-  if (!isCancelled && Number(block_time) < Number(state.until)) return { ...state, status: 'open' };
-  // Behind a balancer, each of these answers may come from another node.
-  ledger.requireHeight(height);
-  return read(ledger.currentOnly());
-}
+/** The node tells only the shop who paid, so the read is signed. */
+const loadOutcome = ({ client }: Till, request: string): Promise<Api['Checkout']> =>
+  client.get('/v1/checkouts/{request}', { path: { request } });
 
 function requestFor(till: Till, sale: Sale, holder: CodeHolder | undefined): Instruction {
   const { asset } = sale.unit;
@@ -72,11 +63,11 @@ function requestFor(till: Till, sale: Sale, holder: CodeHolder | undefined): Ins
   return { ...terms, from: holder.account, reference: holder.reference, note: sale.number, until };
 }
 
-const afterPayment = (till: Till, sale: Sale, request: Api['PaymentRequest']): Promise<Sale> =>
+const afterPayment = (till: Till, sale: Sale, request: Api['Checkout']): Promise<Sale> =>
   withWalletPayment(till, sale, {
     amount: request.amount ?? '0',
-    at: Number(request.paid_at),
-    payer: request.paid_by,
+    at: Number(request.done_at),
+    payer: request.payer,
     reference: request.reference,
   });
 
@@ -109,8 +100,8 @@ export function Waiting({ till, sale, advance, request, holder }: ChargeProps & 
   const network = useLoad(ownNetwork, []);
   const watched = useLoad(
     async () => {
-      const state = await loadRequest(request);
-      if (state.status === 'paid') await advance(await afterPayment(till, sale, state));
+      const state = await loadOutcome(till, request);
+      if (state.status === 'done') await advance(await afterPayment(till, sale, state));
       return state;
     },
     [request],
@@ -126,13 +117,13 @@ export function Waiting({ till, sale, advance, request, holder }: ChargeProps & 
     await acknowledge('cashier', id);
     if (outcome.state === 'applied') return advance(atBill(sale));
     // The customer may have paid just before the cancellation.
-    const state = await loadRequest(request);
+    const state = await loadOutcome(till, request);
     if (state.status === 'open') throw outcome.error;
-    await advance(state.status === 'paid' ? await afterPayment(till, sale, state) : atBill(sale));
+    await advance(state.status === 'done' ? await afterPayment(till, sale, state) : atBill(sale));
   });
 
-  if (watched.data?.status === 'over' && !cancel.busy) {
-    const isStopped = ledgerNow() < Number(watched.data.until);
+  const isStopped = watched.data?.status === 'cancelled';
+  if ((isStopped || watched.data?.status === 'expired') && !cancel.busy) {
     return <Expired till={till} sale={sale} advance={advance} holder={holder} isStopped={isStopped} />;
   }
   const until = watched.data && time(watched.data.until);

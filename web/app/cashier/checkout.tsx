@@ -19,7 +19,8 @@ const t = defineMessages(
   {
     noCurrency: 'This ledger has no currency yet',
     elsewhere: 'The sale was continued or finished in another tab. This is the current sale.',
-    dropped: 'The sale was continued or finished in another tab. Nothing that you just entered was charged or redeemed.',
+    dropped:
+      'The sale was continued or finished in another tab. Nothing that you just entered was charged or redeemed.',
   },
   {
     noCurrency: '账本上还没有任何币种',

@@ -7,6 +7,10 @@ export const loadAssets = (): Promise<Api['Asset'][]> => collect(ledger.list('/v
 
 export const loadVouchers = (): Promise<Api['Voucher'][]> => collect(ledger.list('/v1/vouchers', 'vouchers', {}));
 
+/** The vouchers that store a balance. */
+export const loadCardAssets = async (): Promise<string[]> =>
+  (await loadVouchers()).filter(({ terms }) => terms.worth === undefined).map(({ asset }) => asset);
+
 export const loadBalances = ({ account, client }: Reader): Promise<Api['Balance'][]> =>
   collect(client.list('/v1/accounts/{account}/balances', 'balances', { path: { account } }));
 

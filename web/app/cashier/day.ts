@@ -4,17 +4,17 @@
 import type { Unit } from '../shared/format.ts';
 import { cached, ledger, ledgerNow } from '../shared/ledger.ts';
 import { downloadAll, restore } from './bank-copy.ts';
-import { loadVouchers } from './currencies.ts';
-import { journalStart, loadCloses, loadRecords, noteCancelledCard, type SaleRecord } from './journal.ts';
+import { loadCardAssets } from './currencies.ts';
+import { journalStart, loadCloses, loadRecords, type SaleRecord } from './journal.ts';
 import { tagIn } from './sale.ts';
 import { loadKeys, type Till } from './session.ts';
-import { loadCard } from './standing.ts';
 import {
   isReceived,
   isRefund,
   loadBookings,
   loadRedemptions,
   type Payment,
+  type Reader,
   saleNumberOf,
   startOfDay,
   sum,
@@ -103,14 +103,18 @@ export function journalEntries(tag: string, record: SaleRecord): Entry[] {
     ...sale.payments.flatMap(({ tender, amount }): Entry[] =>
       tender === 'wallet' ? [] : [{ ...common, kind: tender, amount, at }],
     ),
-    ...refunds.map(
-      (each, index): Entry => ({ ...later(`r${index}`, each.at), kind: `${each.tender}Refund`, amount: each.amount }),
-    ),
+    ...refunds.map((each, index): Entry => ({
+      ...later(`r${index}`, each.at),
+      kind: `${each.tender}Refund`,
+      amount: each.amount,
+    })),
     ...cards.map(({ amount }): Entry => ({ ...common, kind: 'card', amount, at })),
     ...(voidedAt === undefined ? [] : [{ ...later('v', voidedAt), kind: 'void', amount: '0' } satisfies Entry]),
     ...cards.flatMap(({ gift, amount }, index): Entry[] => {
       const cancelledAt = cancelledCards?.[gift] ?? voidedAt;
-      return cancelledAt === undefined ? [] : [{ ...later(`c${index}`, cancelledAt), kind: 'card', amount: `-${amount}` }];
+      return cancelledAt === undefined
+        ? []
+        : [{ ...later(`c${index}`, cancelledAt), kind: 'card', amount: `-${amount}` }];
     }),
   ].map((entry) => ({ ...entry, at: Math.max(entry.at, reportedAt) }));
 }
@@ -118,7 +122,9 @@ export function journalEntries(tag: string, record: SaleRecord): Entry[] {
 /** The journal's entries that none of these closes has counted. Closes from before the journal's start are gone. */
 export function unreported(entries: Entry[], closes: Close[]): Entry[] {
   const counted = new Set(closes.flatMap(({ events }) => events?.split(' ') ?? []));
-  const ends = closes.map(({ events, until }) => Math.min(until.journal, events === undefined ? Infinity : journalStart()));
+  const ends = closes.map(({ events, until }) =>
+    Math.min(until.journal, events === undefined ? Infinity : journalStart()),
+  );
   const from = Math.max(0, ...ends);
   return entries.filter(({ at, event = '' }) => at >= from && !counted.has(event));
 }
@@ -130,22 +136,24 @@ export function eventsOf(entries: Entry[]): string | undefined {
 
 const signingTills = new Map<string, Promise<string>>();
 
-/** The tag of the till that signed a transaction, or none for the shop's other keys. An unknown key was revoked. */
-const signingTill = (till: Till, transaction: string): Promise<string> =>
+/** The tag of the till that signed a transaction, or none for other keys. An unknown key was revoked. */
+export const signingTill = (till: Reader, transaction: string, tills: string[]): Promise<string> =>
   cached(signingTills, transaction, async () => {
     const { account, client } = till;
     const signers = (await client.find('/v1/transactions/{transaction}', { path: { transaction } }))?.content?.signers;
-    const known = signers?.find((key) => key === till.signer.publicKey || till.otherTills.includes(key));
+    const known = signers?.find((key) => tills.includes(key));
     if (known) return tagOf(known);
-    const [shop, keys] = await Promise.all([client.get('/v1/accounts/{account}', { path: { account } }), loadKeys(till)]);
+    const [shop, keys] = await Promise.all([
+      client.get('/v1/accounts/{account}', { path: { account } }),
+      loadKeys(till),
+    ]);
     const others = [...shop.keys, ...keys.filter((key) => !isTillKey(key))];
     return tagOf(signers?.find((signer) => !others.some(({ key }) => key === signer)) ?? '');
   });
 
 async function ledgerEntries(till: Till, records: SaleRecord[], from: number): Promise<Entry[]> {
   const [redemptions, bookings] = await Promise.all([loadRedemptions(till, { from }), loadBookings(till, { from })]);
-  const vouchers = redemptions.length > 0 ? await loadVouchers() : [];
-  const isCard = (asset: string): boolean => vouchers.some((each) => each.asset === asset && !each.terms.worth);
+  const cardAssets = redemptions.length > 0 ? await loadCardAssets() : [];
   const numbers = new Map<string, string>();
   for (const { sale } of records) {
     numbers.set(sale.number, sale.number);
@@ -158,34 +166,23 @@ async function ledgerEntries(till: Till, records: SaleRecord[], from: number): P
     return { tag: tagFor(number), kind, unit, amount, at: Number(time), number, id: returns ?? payment };
   };
   const refunds: Entry[] = [];
+  const tills = [till.signer.publicKey, ...till.otherTills];
   for (const refund of bookings.filter(isRefund)) {
-    refunds.push({ ...ofBooking('walletRefund', refund), tag: await signingTill(till, refund.payment.slice(0, 64)) });
+    refunds.push({
+      ...ofBooking('walletRefund', refund),
+      tag: await signingTill(till, refund.payment.slice(0, 64), tills),
+    });
   }
   return [
     ...redemptions
       .filter(({ merchant }) => merchant === till.account)
       .map(({ sale: number, status, asset, unit, paid: amount, at, name, code: id }): Entry => {
-        const kind = status !== 'redeemed' ? 'voucherReturned' : isCard(asset) ? 'cardSpent' : 'voucher';
+        const kind = status !== 'redeemed' ? 'voucherReturned' : cardAssets.includes(asset) ? 'cardSpent' : 'voucher';
         return { tag: tagFor(number), kind, unit, amount, at: Number(at), number, name, id };
       }),
     ...bookings.filter(isReceived).map((each) => ofBooking('wallet', each)),
     ...refunds,
   ];
-}
-
-/** A refund at any till or in the desk may have cancelled a card that this device sold. */
-async function withCancelledCards(till: Till, record: SaleRecord, booked: Entry[], at: number): Promise<SaleRecord> {
-  const { sale, refunds, voidedAt, cancelledCards } = record;
-  const isRefunded =
-    refunds.length > 0 || booked.some(({ kind, number }) => kind === 'walletRefund' && number === sale.number);
-  if (!isRefunded || voidedAt !== undefined) return record;
-  let current = record;
-  for (const card of sale.cards.filter(({ gift }) => cancelledCards?.[gift] === undefined)) {
-    const { status, until } = await loadCard(card);
-    const isCancelled = status === 'returned' && at < Number(until);
-    if (isCancelled) current = await noteCancelledCard(till.account, current, card.gift, at);
-  }
-  return current;
 }
 
 /** With `closes`, the period has all of the journal's entries that they lack, however early. */
@@ -199,8 +196,7 @@ async function loadPeriod(till: Till, startOf: (records: SaleRecord[]) => Bounda
   const from = startOf(records);
   const until = { journal: Math.max(end.journal, from.journal + 1), ledger: Math.max(end.ledger, from.ledger) };
   const booked = await ledgerEntries(till, records, from.ledger);
-  const current = await Promise.all(records.map((record) => withCancelledCards(till, record, booked, end.journal - 1)));
-  const journal = current.flatMap((record) => journalEntries(till.tag, record)).filter(({ at }) => at < until.journal);
+  const journal = records.flatMap((record) => journalEntries(till.tag, record)).filter(({ at }) => at < until.journal);
   const entries = [
     ...(closes ? unreported(journal, closes) : journal.filter(({ at }) => at >= from.journal)),
     ...booked.filter(({ at }) => at >= from.ledger && at < until.ledger),

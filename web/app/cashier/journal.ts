@@ -3,7 +3,7 @@ import { ledgerNow } from '../shared/ledger.ts';
 import { Observable } from '../shared/observable.ts';
 import { store } from '../shared/store.ts';
 import type { Close } from './day.ts';
-import type { Sale, Tender } from './sale.ts';
+import { type Sale, type Tender, totalOf } from './sale.ts';
 import type { Till } from './session.ts';
 import { DAY, sum } from './takings.ts';
 
@@ -32,7 +32,7 @@ export interface SaleRecord {
   at: number;
   refunds: CounterRefund[];
   voidedAt?: number;
-  /** When this device learned that a refund had cancelled a sold card, by the card's gift. */
+  /** When a refund or void at this till cancelled a sold card, by the card's key. */
   cancelledCards?: Record<string, number>;
   /** Moves the sale to a later report, past another browser's close that does not list what it counted. */
   reportedAt?: number;
@@ -64,7 +64,12 @@ export async function loadRecords(till: Till): Promise<SaleRecord[]> {
   return kept.sort((left, right) => right.at - left.at);
 }
 
-export const newRecord = (sale: Sale): SaleRecord => ({ sale, at: ledgerNow(), refunds: [] });
+/** Leaves out the codes of sold cards, and those that a scanner may have typed into an amount. */
+export function newRecord(sale: Sale): SaleRecord {
+  const cards = sale.cards.map((card) => ({ ...card, code: undefined }));
+  const total = totalOf(sale) > 0n ? sale.total : '';
+  return { sale: { ...sale, cards, total, tendered: undefined }, at: ledgerNow(), refunds: [] };
+}
 
 /** Records a sale once it is paid. Further calls change nothing. */
 export async function recordIfPaid(account: string, sale: Sale): Promise<void> {
@@ -73,10 +78,18 @@ export async function recordIfPaid(account: string, sale: Sale): Promise<void> {
   if (!sent) journalChanged();
 }
 
-export const noteCancelledCard = (account: string, seen: SaleRecord, gift: string, at: number): Promise<SaleRecord> =>
-  changeRecord(account, seen.sale.id, (old = seen) =>
-    old.voidedAt === undefined ? { ...old, cancelledCards: { [gift]: at, ...old.cancelledCards } } : old,
-  );
+export async function noteCancelledCards(till: Till, keys: string[]): Promise<void> {
+  for (const record of keys.length > 0 ? await loadRecords(till) : []) {
+    const own = record.sale.cards.filter(({ gift }) => keys.includes(gift));
+    if (own.length === 0) continue;
+    const added = Object.fromEntries(own.map(({ gift }) => [gift, ledgerNow()]));
+    await changeRecord(till.account, record.sale.id, (old = record) => ({
+      ...old,
+      cancelledCards: { ...added, ...old.cancelledCards },
+    }));
+    journalChanged();
+  }
+}
 
 const totalWith = (entries: { tender: Tender; amount: string }[], tender: CounterTender): bigint =>
   sum(entries.filter((each) => each.tender === tender).map(({ amount }) => amount));

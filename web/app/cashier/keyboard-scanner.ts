@@ -1,12 +1,12 @@
-// A keyboard scanner types a voucher code or a payment code, and Enter, wherever the focus happens to be.
+// A keyboard scanner types a code or a gift card's link, and Enter, wherever the focus happens to be.
 import { useEffect, useRef } from 'preact/hooks';
 
-/** Longer than either kind of code. */
-const TYPED_MAX = 80;
+/** Longer than any of them. */
+const TYPED_MAX = 1000;
 
 /** Separates a scanned code from what the cashier had typed before it. */
 export function splitScan(text: string): { before: string; code: string } | undefined {
-  const [, before, code] = /^(.*)([0-9a-f]{64}|PAY:[0-9a-z-]+:[0-9a-z-]{14})$/i.exec(text.trim()) ?? [];
+  const [, before, code] = /^(.*?)(https?:\/\/\S+|[0-9a-f]{64}|PAY:[0-9a-z-]+:[0-9a-z-]{14})$/i.exec(text.trim()) ?? [];
   return code ? { before: before ?? '', code } : undefined;
 }
 

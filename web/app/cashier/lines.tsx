@@ -1,8 +1,10 @@
 // The lines of the open sale, ending in the amount still due, and the confirmation before lines are removed.
+import { UserError } from '../shared/errors.ts';
 import { money } from '../shared/format.ts';
 import { useAction } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { ConfirmSheet, IconButton, Notice, Sheet, Text } from '../shared/ui/index.ts';
+import { isEnded, loadCard } from './card-standing.ts';
 import { type AppliedVoucher, dueOf, keptOf, type Sale, type SalePayment, type SoldCard, totalOf } from './sale.ts';
 import { currentSale } from './standing.ts';
 import type { SaleProps } from './tenders.tsx';
@@ -22,6 +24,7 @@ const t = defineMessages(
     payment: 'The amount is due again. If you took it, hand it back or refund it on the card terminal.',
     card: 'The gift card goes back to the shop’s stock.',
     edit: 'Discounts depend on the total. These vouchers go back to the customer now, who can show them again.',
+    used: 'This gift card was already used, so it must be paid for.',
     confirm: 'Remove',
     confirmEdit: 'Give back and edit',
     notAllowed:
@@ -39,6 +42,7 @@ const t = defineMessages(
     payment: '本单需补付这部分金额。如已收款，请退还现金或在刷卡机上退款。',
     card: '礼品卡将退回本店库存。',
     edit: '优惠按消费金额计算。以下卡券将立即退回顾客卡包，修改后请顾客重新出示。',
+    used: '该礼品卡已被使用，须照常收款。',
     confirm: '确认移除',
     confirmEdit: '退券并修改',
     notAllowed: '本收银台没有退券权限。请在可退货的收银台退券，本单会自动更新。',
@@ -149,7 +153,9 @@ export function RemoveSheet({ till, sale, advance, removal, onClose }: RemovePro
   const confirm = useAction(async () => {
     const codes = vouchers.map(({ code }) => code);
     await reverse(till, codes);
-    await undo(till, { vouchers: [], cards, refunds: [] });
+    const sold = await Promise.all(cards.map((card) => loadCard(till, card)));
+    if (sold.some(({ status }) => status === 'used')) throw new UserError(t.used);
+    await undo(till, { vouchers: [], cards: sold.filter((card) => !isEnded(card)), refunds: [] });
     const rest = {
       ...sale,
       vouchers: sale.vouchers.filter(({ code }) => !codes.includes(code)),

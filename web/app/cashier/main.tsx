@@ -8,7 +8,7 @@ import { ledgerNow } from '../shared/ledger.ts';
 import { onFragment } from '../shared/links.ts';
 import { mount } from '../shared/mount.tsx';
 import { keepForOffline } from '../shared/offline.ts';
-import { acknowledge, unfinished } from '../shared/once.ts';
+import { unfinished } from '../shared/once.ts';
 import { ConfirmSheet, IconButton, Loaded, Notice, Page, TabBar, Text } from '../shared/ui/index.ts';
 import { Checkout } from './checkout.tsx';
 import { CopyNotice } from './copy-notice.tsx';
@@ -18,6 +18,7 @@ import { Returns } from './returns.tsx';
 import { loadSession, type Till } from './session.ts';
 import { DAY } from './takings.ts';
 import { Today } from './today.tsx';
+import { conclude, type UndoNote } from './undo.ts';
 import './till.css';
 
 const t = defineMessages(
@@ -52,10 +53,10 @@ const t = defineMessages(
 );
 
 /** Completes what a reload interrupted. The sale in progress collects the outcome of its own payment or request. */
-async function finishSubmissions(): Promise<void> {
-  for (const { id, outcome } of await unfinished('cashier')) {
-    await outcome;
-    if (!id.startsWith('charge:')) await acknowledge('cashier', id);
+async function finishSubmissions(till: Till): Promise<void> {
+  for (const { id, outcome } of await unfinished<UndoNote>('cashier')) {
+    const result = await outcome;
+    if (!id.startsWith('charge:')) await conclude(till, result);
   }
 }
 
@@ -70,7 +71,7 @@ function decoded(text: string): string {
 function PairedTill({ till, recheck }: { till: Till; recheck: () => void }) {
   const [route, go] = useRoute();
   const [isAboutOpen, setAboutOpen] = useState(false);
-  const resumed = useLoad(finishSubmissions, []);
+  const resumed = useLoad(() => finishSubmissions(till), []);
   const unpair = useAction(async () => {
     await forgetAllKeys('cashier');
     recheck();

@@ -3,16 +3,29 @@ import { useState } from 'preact/hooks';
 import { dateTime, money } from '../shared/format.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { Button, ErrorNotice, Facts, ResultScreen, Text } from '../shared/ui/index.ts';
-import { CardCodes, cardLinks, laterRows, loadFinished, ReceiptSheet } from './receipt.tsx';
+import { Button, ErrorNotice, Facts, Notice, ResultScreen, Text } from '../shared/ui/index.ts';
+import { CardCodes, cardLinks, laterRows, loadFinished, ReceiptSheet, voucherRows } from './receipt.tsx';
 import { keptOf, newSale, paidOf } from './sale.ts';
+import { sum } from './takings.ts';
 import type { SaleProps } from './tenders.tsx';
 import { VoidSale } from './void.tsx';
 import { tenderNames, words } from './words.ts';
 
 const t = defineMessages(
-  { paid: 'Paid', undone: 'Paid, and since changed', payer: 'Paid by', when: 'When' },
-  { paid: '收款成功', undone: '收款后有退货或退款', payer: '付款账户', when: '付款时间' },
+  {
+    paid: 'Paid',
+    undone: 'Paid, and since changed',
+    payer: 'Paid by',
+    when: 'When',
+    printNow: 'Print the receipt now. The till forgets the card’s code with the next sale.',
+  },
+  {
+    paid: '收款成功',
+    undone: '收款后有退货或退款',
+    payer: '付款账户',
+    when: '付款时间',
+    printNow: '请立即打印小票。开始下一单后，收银台不再保留卡密。',
+  },
 );
 
 export function Paid({ till, sale, advance }: SaleProps) {
@@ -26,12 +39,23 @@ export function Paid({ till, sale, advance }: SaleProps) {
   const later = finished.data ? laterRows(finished.data) : [];
   const change = sale.payments.find((payment) => payment.change)?.change;
   const isUndone = later.length > 0;
+  const hasCodes = sale.cards.some(({ code }) => code);
+  // The second tap of a double tap on the tender must not discard a card's code.
+  const finish = ({ detail }: MouseEvent): void => {
+    if (detail < 2) next();
+  };
+  const receipt = (
+    <Button kind={hasCodes ? 'primary' : 'secondary'} icon="print" block onClick={() => setSheet('receipt')}>
+      {words.receipt}
+    </Button>
+  );
+  const byCard = sum(sale.vouchers.filter(({ isStoredValue }) => isStoredValue).map(({ paid }) => paid));
   return (
     <ResultScreen
       tone={isUndone ? 'warning' : 'success'}
       solid
       title={isUndone ? t.undone : t.paid}
-      amount={money(paidOf(sale), sale.unit)}
+      amount={money(paidOf(sale) + byCard, sale.unit)}
     >
       {change && (
         <p class="amount center">
@@ -40,7 +64,7 @@ export function Paid({ till, sale, advance }: SaleProps) {
       )}
       <Facts
         items={[
-          ...sale.vouchers.map(({ code, name, paid }) => [<Text key={code}>{name}</Text>, `−${money(paid, sale.unit)}`]),
+          ...voucherRows(sale).map(([label, value]) => [<Text key={label}>{label}</Text>, value]),
           ...sale.payments.flatMap((payment) => [
             [tenderNames[payment.tender], money(keptOf(payment), sale.unit)],
             payment.payer && [t.payer, payment.payer],
@@ -57,12 +81,12 @@ export function Paid({ till, sale, advance }: SaleProps) {
       />
       {finished.data && <CardCodes links={cardLinks(till, sale, finished.data.standing.cards)} />}
       <ErrorNotice error={finished.error} onRetry={finished.reload} />
-      <Button kind="primary" block onClick={next}>
+      {hasCodes && <Notice tone="warning">{t.printNow}</Notice>}
+      {hasCodes && receipt}
+      <Button kind={hasCodes ? 'secondary' : 'primary'} block onClick={finish}>
         {words.nextSale}
       </Button>
-      <Button kind="secondary" icon="print" block onClick={() => setSheet('receipt')}>
-        {words.receipt}
-      </Button>
+      {!hasCodes && receipt}
       {till.canReverse && (
         <Button kind="quiet" icon="undo" block onClick={() => setSheet('void')}>
           {words.voidSale}

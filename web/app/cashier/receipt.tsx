@@ -1,16 +1,18 @@
-// The receipt of a finished sale, with everything that was returned or refunded since, and the links of its gift cards.
-import { dateTime, money } from '../shared/format.ts';
+// The receipt of a finished sale, with everything that was returned or refunded since, and the codes of its gift cards.
+import { cardSecretOf } from '../shared/cards.ts';
+import { date, dateTime, money } from '../shared/format.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { giftUrl } from '../shared/ledger.ts';
 import { publicKeyOf } from '../shared/secrets.ts';
 import { Loaded, Sheet, Text } from '../shared/ui/index.ts';
 import { QrCode } from '../shared/ui/qr.tsx';
+import { type CardStanding, isEnded, isLink } from './card-standing.ts';
 import { loadRecord, newRecord, type SaleRecord } from './journal.ts';
 import { PrintablePaper, type Slip } from './paper.tsx';
 import { type Sale, totalOf } from './sale.ts';
 import type { Till } from './session.ts';
-import { type CardStanding, loadStanding, type Standing } from './standing.ts';
+import { loadStanding, type Standing } from './standing.ts';
 import { tenderNames, words } from './words.ts';
 
 const t = defineMessages(
@@ -20,9 +22,11 @@ const t = defineMessages(
     payments: 'Paid',
     later: 'Returned or refunded',
     voucherBack: 'returned',
-    cardBack: 'not claimed, and no longer valid',
+    cardBack: 'no longer valid',
     refund: (tender: string) => `Refund: ${tender}`,
     code: 'Gift card QR code',
+    card: (amount: string, until: string) =>
+      `Gift card of ${amount}, valid until ${until}. Show it at the till. Anyone with this code can spend it.`,
     claim: (amount: string, until: string) =>
       `Gift card of ${amount}. Add it to a wallet by ${until}. Anyone with this code or link can take it.`,
   },
@@ -32,10 +36,12 @@ const t = defineMessages(
     payments: '实收',
     later: '退货与退款',
     voucherBack: '已退券',
-    cardBack: '未领取，已失效',
+    cardBack: '已失效',
     refund: (tender) => `退款：${tender}`,
     code: '礼品卡二维码',
-    claim: (amount, until) => `${amount} 礼品卡，请在 ${until} 前领取到卡包。任何人凭此二维码或链接均可领取，请妥善保管。`,
+    card: (amount, until) => `${amount} 礼品卡，有效期至 ${until}。结账时出示即可。任何人凭此码均可消费，请妥善保管。`,
+    claim: (amount, until) =>
+      `${amount} 礼品卡，请在 ${until} 前领取到卡包。任何人凭此二维码或链接均可领取，请妥善保管。`,
   },
 );
 
@@ -51,6 +57,12 @@ export async function loadFinished(till: Till, sale: Sale): Promise<FinishedSale
 
 type Rows = Slip['sections'][number]['rows'];
 
+export const voucherRows = ({ vouchers, unit }: Sale): Rows =>
+  vouchers.flatMap(({ name, paid, rest }) => [
+    [name, `−${money(paid, unit)}`] as const,
+    ...(rest === undefined ? [] : [[words.rest, money(rest, unit)] as const]),
+  ]);
+
 /** What was undone after the sale. */
 export function laterRows({ record, standing }: FinishedSale): Rows {
   const { unit } = record.sale;
@@ -58,12 +70,15 @@ export function laterRows({ record, standing }: FinishedSale): Rows {
     ...standing.payments.flatMap((each) =>
       each ? [{ tender: 'wallet' as const, amount: BigInt(each.payment.amount) - each.left }] : [],
     ),
+    ...standing.vouchers.flatMap(({ status, paid, left }) =>
+      status === 'returned' ? [] : [{ tender: 'card' as const, amount: BigInt(paid) - BigInt(left) }],
+    ),
     ...record.refunds.map(({ tender, amount }) => ({ tender, amount: BigInt(amount) })),
   ];
   const isReturned = ({ status }: { status: string }): boolean => status === 'returned';
   return [
     ...standing.vouchers.filter(isReturned).map(({ name }) => [name, t.voucherBack] as const),
-    ...standing.cards.filter(isReturned).map(({ name }) => [words.card(name), t.cardBack] as const),
+    ...standing.cards.filter(isEnded).map(({ name }) => [words.card(name), t.cardBack] as const),
     ...refunds
       .filter(({ amount }) => amount > 0n)
       .map(({ tender, amount }) => [t.refund(tenderNames[tender]), `−${money(amount, unit)}`] as const),
@@ -74,23 +89,29 @@ export function laterRows({ record, standing }: FinishedSale): Rows {
 interface CardLink {
   url: string;
   text: string;
+  /** What a cashier can type instead. */
+  code?: string;
 }
 
-/** The cards that can still be claimed. A till that was paired again cannot derive the links of its earlier key. */
+/** The unused cards whose secrets this browser still has. */
 export function cardLinks(till: Till, sale: Sale, cards: CardStanding[]): CardLink[] {
-  return cards.flatMap(({ status, nonce, gift, amount, until = '0' }) => {
-    const secret = till.cardSecret(nonce);
-    if (status !== 'open' || publicKeyOf(secret) !== gift) return [];
-    return [{ url: giftUrl(secret), text: t.claim(money(amount, sale.unit), dateTime(until)) }];
+  return cards.flatMap((card): CardLink[] => {
+    const { status, code, nonce = '', current, gift, amount, until = '0' } = card;
+    const secret = code ? cardSecretOf(code) : till.cardSecret(nonce);
+    if (status !== 'unused' || publicKeyOf(secret) !== (current?.card ?? gift)) return [];
+    const [url, value] = [giftUrl(secret), money(amount, sale.unit)];
+    if (isLink(card)) return [{ url, text: t.claim(value, dateTime(until)) }];
+    return [{ url, code, text: t.card(value, date(BigInt(until) - 1n)) }];
   });
 }
 
 export function CardCodes({ links }: { links: CardLink[] }) {
   return (
     <>
-      {links.map(({ url, text }) => (
+      {links.map(({ url, text, code }) => (
         <div key={url} class="stack center till-card-code">
           <QrCode text={url} label={t.code} />
+          {code && <p class="mono">{code}</p>}
           <p class="small">
             <Text>{text}</Text>
           </p>
@@ -115,7 +136,7 @@ function slipOf(till: Till, finished: FinishedSale, links: CardLink[]): Slip {
       rows: [
         ...(totalOf(sale) > 0n ? [[words.total, money(totalOf(sale), unit)] as const] : []),
         ...sale.cards.map(({ name, amount }) => [words.card(name), money(amount, unit)] as const),
-        ...sale.vouchers.map(({ name, paid }) => [name, `−${money(paid, unit)}`] as const),
+        ...voucherRows(sale),
       ],
     },
     {
@@ -130,7 +151,7 @@ function slipOf(till: Till, finished: FinishedSale, links: CardLink[]): Slip {
   return {
     title: till.shop,
     sections: sections.filter(({ rows }) => rows.length > 0),
-    footer: links.map(({ text, url }) => `${text}\n${url}`),
+    footer: links.map(({ text, code, url }) => [text, code, url].filter(Boolean).join('\n')),
   };
 }
 

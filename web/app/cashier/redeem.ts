@@ -1,15 +1,27 @@
 // Redeems a code for a sale. Repeating a call gives the same result and never redeems twice.
 import type { Api } from '@syndic/sdk';
+import { type Card, findCard, payByCard } from '../shared/cards.ts';
 import { RefusalError } from '../shared/errors.ts';
 import { ledger, ledgerNow } from '../shared/ledger.ts';
 import { acknowledge, submitOnce } from '../shared/once.ts';
 import { fromHex, signerOf } from '../shared/secrets.ts';
-import { cardChargeOf, discountOf, type RedeemingStep, type Refusal, type Sale, totalOf } from './sale.ts';
+import { hasPrintedCards } from './card-standing.ts';
+import {
+  cardChargeOf,
+  type CardFault,
+  discountOf,
+  loadSale,
+  type RedeemingStep,
+  type Refusal,
+  type Sale,
+  totalOf,
+} from './sale.ts';
 import type { Till } from './session.ts';
+import { smaller } from './takings.ts';
 
 type Shown = Api['ShownVoucher'];
 
-function shopName(shown: Shown, account = ''): string {
+function shopName(shown: Pick<Shown, 'shops'>, account = ''): string {
   return shown.shops?.find((shop) => shop.account === account)?.label ?? account;
 }
 
@@ -27,7 +39,6 @@ function reductionOf(sale: Sale, { terms }: Shown): { gives: string; full: strin
 
 /** The refusals that the till can explain better than their codes do, because it has the values at hand. */
 function refusalOf(till: Till, sale: Sale, shown: Shown): Refusal | undefined {
-  const { terms } = shown;
   if (shown.status === 'redeemed') {
     if (sale.vouchers.some(({ code }) => code === shown.code)) return { reason: 'in-this-sale' };
     return {
@@ -38,6 +49,11 @@ function refusalOf(till: Till, sale: Sale, shown: Shown): Refusal | undefined {
     };
   }
   if (shown.status !== 'open' || Number(shown.until) <= ledgerNow()) return { reason: 'code-expired' };
+  return refusalByTerms(till, sale, shown);
+}
+
+function refusalByTerms(till: Till, sale: Sale, shown: Pick<Shown, 'terms' | 'shops'>): Refusal | undefined {
+  const { terms } = shown;
   if (!terms.redeemers.includes(till.account)) {
     return { reason: 'other-shop', shops: terms.redeemers.map((account) => shopName(shown, account)) };
   }
@@ -52,7 +68,12 @@ function refuse(till: Till, sale: Sale, shown: Shown | undefined): Sale | undefi
   return refusal && { ...sale, step: { name: 'refused', refusal, voucher: shown?.name } };
 }
 
-function accept(till: Till, sale: Sale, shown: Shown | undefined): Sale | undefined {
+const refusalFrom = (error: unknown): Refusal =>
+  error instanceof RefusalError
+    ? { reason: 'ledger', code: error.refusal.code, message: error.refusal.message }
+    : { reason: 'not-sent' };
+
+function accept(till: Till, sale: Sale, shown: Shown | undefined, rest?: string): Sale | undefined {
   if (shown?.status !== 'redeemed' || shown.redeemed_by !== till.account || shown.sale !== sale.number)
     return undefined;
   const fund = shown.terms.fund === till.account ? undefined : shopName(shown, shown.terms.fund);
@@ -61,6 +82,7 @@ function accept(till: Till, sale: Sale, shown: Shown | undefined): Sale | undefi
     name: shown.name ?? shown.asset,
     paid: shown.paid ?? '0',
     fund,
+    rest,
     isStoredValue: shown.terms.worth === undefined,
     reducedBy: reductionOf(sale, shown) && sale.vouchers.map(({ code }) => code),
   };
@@ -71,7 +93,9 @@ function accept(till: Till, sale: Sale, shown: Shown | undefined): Sale | undefi
  * Returns the sale at its next step. The first call only checks the code and records that it was open, which later
  * tells this till's own redemption from a reuse. The second call redeems it.
  */
-export async function redeem(till: Till, sale: Sale, { secret, wasOpen, agreed }: RedeemingStep): Promise<Sale> {
+export async function redeem(till: Till, sale: Sale, step: RedeemingStep): Promise<Sale> {
+  const { secret, purchase, wasOpen, agreed } = step;
+  if (purchase) return redeemCard(till, sale, step, purchase);
   const codeSigner = await signerOf(fromHex(secret));
   const code = codeSigner.publicKey;
   const look = () => ledger.find('/v1/shown/{code}', { path: { code } });
@@ -81,7 +105,8 @@ export async function redeem(till: Till, sale: Sale, { secret, wasOpen, agreed }
   if (known) return known;
   if (!wasOpen) {
     const reduction = before && reductionOf(sale, before);
-    if (!reduction || reduction.gives === agreed) return { ...sale, step: { name: 'redeeming', secret, wasOpen: true } };
+    if (!reduction || reduction.gives === agreed)
+      return { ...sale, step: { name: 'redeeming', secret, wasOpen: true } };
     const refusal: Refusal = { reason: 'reduced', ...reduction, secret };
     return { ...sale, step: { name: 'refused', refusal, voucher: before.name } };
   }
@@ -100,10 +125,43 @@ export async function redeem(till: Till, sale: Sale, { secret, wasOpen, agreed }
   // The ledger's record decides, whatever became of this submission: another till may have been faster.
   const shown = await look();
   await acknowledge('cashier', id);
-  const refusal: Refusal =
-    error instanceof RefusalError
-      ? { reason: 'ledger', code: error.refusal.code, message: error.refusal.message }
-      : { reason: 'not-sent' };
-  const failed: Sale = { ...sale, step: { name: 'refused', refusal, voucher: shown?.name } };
+  const failed: Sale = { ...sale, step: { name: 'refused', refusal: refusalFrom(error), voucher: shown?.name } };
   return accept(till, sale, shown) ?? refuse(till, sale, shown) ?? failed;
+}
+
+export function faultOf(card: Card | undefined): CardFault | undefined {
+  if (card?.status !== 'active') return `card-${card?.status ?? 'unknown'}`;
+  return card.left === '0' ? 'card-empty' : undefined;
+}
+
+async function cardRefusal(till: Till, sale: Sale, card: Card | undefined): Promise<Refusal | undefined> {
+  const reason = faultOf(card);
+  if (reason || !card) return reason && { reason };
+  if (card.is_link && !(await hasPrintedCards())) return { reason: 'card-needs-wallet' };
+  return refusalByTerms(till, sale, await ledger.get('/v1/vouchers/{asset}', { path: { asset: card.asset } }));
+}
+
+/** The same two calls for a printed card. It pays what it can, and keeps the rest. */
+async function redeemCard(till: Till, sale: Sale, step: RedeemingStep, code: string): Promise<Sale> {
+  const cardSigner = await signerOf(fromHex(step.secret));
+  const before = await findCard(cardSigner.publicKey);
+  const refused = (refusal: Refusal): Sale => ({ ...sale, step: { name: 'refused', refusal, voucher: before?.name } });
+  if (!step.wasOpen) {
+    const refusal = await cardRefusal(till, sale, before);
+    return refusal ? refused(refusal) : { ...sale, step: { ...step, wasOpen: true } };
+  }
+  // Another tab may have seen this payment refused, and the customer may since have paid in another way.
+  if ((await loadSale(till.account))?.revision !== sale.revision) return sale;
+  const read = () => ledger.get('/v1/cards/{card}', { path: { card: cardSigner.publicKey } });
+  const build = async () => {
+    const card = before ?? (await read());
+    const amount = smaller(BigInt(card.left), cardChargeOf(sale));
+    const instructions = payByCard(card, { code, by: till.account, amount, spend: totalOf(sale), sale: sale.number });
+    return { instructions, signers: [till.signer, cardSigner] };
+  };
+  const id = `redeem:${code}`;
+  const { error } = await submitOnce({ scope: 'cashier', id, since: 0, build });
+  const [shown, after] = await Promise.all([ledger.currentOnly().find('/v1/shown/{code}', { path: { code } }), read()]);
+  await acknowledge('cashier', id);
+  return accept(till, sale, shown, after.left) ?? refused((await cardRefusal(till, sale, after)) ?? refusalFrom(error));
 }

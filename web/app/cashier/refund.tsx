@@ -1,6 +1,6 @@
 // Refunds all or part of one payment, always with the tender and to the payer that made it.
 import { useState } from 'preact/hooks';
-import { decimalText, money, parseAmount, type Unit } from '../shared/format.ts';
+import { assetText, decimalText, money, parseAmount, type Unit } from '../shared/format.ts';
 import { useAction, useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { isAt, otherBanks } from '../shared/other-banks.ts';
@@ -8,13 +8,13 @@ import { SimilarPaymentError } from '../shared/similar.ts';
 import { ConfirmSheet, type Fact, Field, Notice, ResultScreen, Text } from '../shared/ui/index.ts';
 import { SimilarQuestion } from '../shared/ui/similar-question.tsx';
 import { amend } from './bank-copy.ts';
+import { canCancel, type CardStanding } from './card-standing.ts';
 import { counterRest, type CounterTender, type SaleRecord } from './journal.ts';
-import type { SoldCard } from './sale.ts';
 import type { Till } from './session.ts';
-import { type CardCover, loadCardCover, planCards } from './sold-cards.ts';
+import { type CardCover, coverOf, loadCardCover, NO_CARDS, planCards } from './sold-cards.ts';
 import { loadStanding, type Refundable } from './standing.ts';
-import { saleNumberOf, sum } from './takings.ts';
-import { undo } from './undo.ts';
+import { type Redemption, saleNumberOf } from './takings.ts';
+import { refundToCard, undo } from './undo.ts';
 import { tenderNames, words } from './words.ts';
 
 const t = defineMessages(
@@ -28,7 +28,8 @@ const t = defineMessages(
     wallet: 'The money leaves the shop’s account at once. Hand out no cash.',
     cash: 'Hand this amount back in cash.',
     terminal: 'Make this refund on the card terminal. The till only records it.',
-    noCards: 'This refund must cancel a gift card, which this till may not do. Use a till that sells gift cards.',
+    card: 'The amount goes back to the customer’s gift card. Hand out no cash.',
+    noCards: 'This refund must cancel a gift card, which this till may not do. Use its own till, or the desk.',
     refunded: 'Refunded',
     sent: 'Refund sent',
     recorded: 'Refund recorded',
@@ -43,16 +44,24 @@ const t = defineMessages(
     wallet: '款项立即从本店账户原路退回，无需退还现金。',
     cash: '请以现金退还这笔款项。',
     terminal: '请在刷卡机上完成退款，收银台仅作记录。',
-    noCards: '本次退款需同时作废礼品卡，而本收银台没有礼品卡权限。请使用可出售礼品卡的收银台。',
+    card: '款项退回顾客的礼品卡，无需退还现金。',
+    noCards: '本次退款需同时作废礼品卡，而本收银台无权作废。请在售卡的收银台或商家后台办理。',
     refunded: '退款成功',
     sent: '退款已发出',
     recorded: '退款已登记',
   },
 );
 
-export type RefundTarget = ({ tender: 'wallet' } & Refundable) | { tender: CounterTender; record: SaleRecord };
+export type RefundTarget =
+  | ({ tender: 'wallet' } & Refundable)
+  | { tender: 'card'; redemption: Redemption }
+  | { tender: CounterTender; record: SaleRecord };
 
 function describe(target: RefundTarget): { left: bigint; unit: Unit; number?: string; payer?: string } {
+  if (target.tender === 'card') {
+    const { paid, unit, sale } = target.redemption;
+    return { left: BigInt(paid), unit, number: sale };
+  }
   if (target.tender !== 'wallet') {
     const { unit, number } = target.record.sale;
     return { left: counterRest(target.record, target.tender), unit, number };
@@ -61,16 +70,11 @@ function describe(target: RefundTarget): { left: bigint; unit: Unit; number?: st
   return { left, unit: payment.unit, number: saleNumberOf(payment), payer: payment.counterparty };
 }
 
-/** A wallet refund does not count on the sale's cash, which another browser could be handing back. */
-const loadCover = (till: Till, target: RefundTarget): Promise<CardCover> =>
-  target.tender === 'wallet' ? loadCardCover(till, target.payment) : coverOf(till, target.record);
-
-async function coverOf(till: Till, record: SaleRecord): Promise<CardCover> {
-  if (record.sale.cards.length === 0) return { cards: [], paid: 0n, left: 0n };
-  const { cards, payments } = await loadStanding(till, record.sale);
-  const atCounter = counterRest(record, 'cash') + counterRest(record, 'terminal');
-  const left = atCounter + sum(payments.map((each) => each?.left ?? 0n));
-  return { cards, paid: sum(record.sale.payments.map(({ amount }) => amount)), left };
+async function loadCover(till: Till, target: RefundTarget): Promise<CardCover> {
+  if (target.tender === 'wallet') return loadCardCover(till, target.payment);
+  // A gift card never pays for another one.
+  if (target.tender === 'card' || target.record.sale.cards.length === 0) return NO_CARDS;
+  return coverOf(target.record, await loadStanding(till, target.record.sale));
 }
 
 type Outcome = 'recorded' | 'sent' | 'refunded';
@@ -79,9 +83,13 @@ async function refund(
   till: Till,
   target: RefundTarget,
   amount: bigint,
-  cards: SoldCard[],
+  cards: CardStanding[],
   accepted?: string,
 ): Promise<Outcome> {
+  if (target.tender === 'card') {
+    await refundToCard(till, target.redemption, amount);
+    return 'refunded';
+  }
   if (target.tender !== 'wallet') {
     const onLedger = () => undo(till, { vouchers: [], cards, refunds: [] });
     await amend(till, target.record, [{ tender: target.tender, amount }], { onLedger });
@@ -101,11 +109,11 @@ export function RefundSheet({ till, target, onClose }: { till: Till; target: Ref
   const amount = parseAmount(text, unit.decimals) ?? 0n;
   const isValid = amount > 0n && amount <= left;
   const cover = useLoad(() => loadCover(till, target), []);
-  const cards = cover.data && isValid ? planCards(cover.data, amount, unit) : undefined;
-  const obstacle = cards?.notice && !till.cardSigner ? t.noCards : cards?.obstacle;
+  const cards = cover.data && isValid ? planCards(cover.data, amount, unit, left) : undefined;
+  const obstacle = cards?.cancel.some((card) => !canCancel(till, card)) ? t.noCards : cards?.obstacle;
   const confirm = useAction(async () => {
     if (!isValid || obstacle) return;
-    const plan = cards ?? planCards(await loadCover(till, target), amount, unit);
+    const plan = cards ?? planCards(await loadCover(till, target), amount, unit, left);
     // Nothing happens to a card before the sheet has said so.
     if (!cards && (plan.obstacle || plan.cancel.length > 0)) return cover.reload();
     setResult({ outcome: await refund(till, target, amount, plan.cancel, accepted), amount });
@@ -139,7 +147,7 @@ export function RefundSheet({ till, target, onClose }: { till: Till; target: Ref
       <Field
         label={t.amount}
         inputMode="decimal"
-        suffix={unit.asset}
+        suffix={assetText(unit)}
         readOnly={confirm.busy}
         error={isValid ? obstacle : t.range(money(left, unit))}
         value={text}

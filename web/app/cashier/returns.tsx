@@ -17,6 +17,8 @@ import {
   Row,
   Text,
 } from '../shared/ui/index.ts';
+import { hasPrintedCards } from './card-standing.ts';
+import { loadCardAssets } from './currencies.ts';
 import { type FoundSale, findSale, isSaleNumber } from './find-sale.ts';
 import { COUNTER_TENDERS, counterPaid, counterRest, type SaleRecord } from './journal.ts';
 import { ReceiptSheet } from './receipt.tsx';
@@ -44,7 +46,7 @@ const t = defineMessages(
     refund: 'Refund',
     refunded: (amount: string) => `${amount} refunded`,
     refundHint: 'This till may not refund wallet payments. Refund them in the merchant desk, under “Sales”.',
-    soldCards: 'This sale includes a gift card. Refunding its price cancels it, and is refused once it is claimed.',
+    soldCards: 'This sale includes a gift card. Refunding its price cancels it, and is refused once it is used.',
     confirmTitle: 'Give the vouchers back?',
     explain: 'The customer can use the vouchers again. Refund only what the customer paid on top of them.',
     confirm: 'Confirm the return',
@@ -67,7 +69,7 @@ const t = defineMessages(
     refund: '退款',
     refunded: (amount) => `已退款 ${amount}`,
     refundHint: '本收银台没有退款权限，请在商家后台的“交易明细”中退款。',
-    soldCards: '本单含礼品卡。退还礼品卡的款项时将同时作废礼品卡；已领取的礼品卡不能退款。',
+    soldCards: '本单含礼品卡。退还礼品卡的款项时将同时作废礼品卡；已使用的礼品卡不能退款。',
     confirmTitle: '撤销核销并退券？',
     explain: '卡券将退回顾客卡包，可再次使用。退款时只需退还顾客实付的部分。',
     confirm: '确认退券',
@@ -116,11 +118,22 @@ interface PartProps {
   onTask: (task: Task) => void;
 }
 
+/** `cardAssets` are the vouchers that take partial refunds. */
+type SaleInParts = FoundSale & { cardAssets: string[] };
+
+async function loadParts(till: Till, number: string): Promise<SaleInParts> {
+  const sale = await findSale(till, number);
+  return {
+    ...sale,
+    cardAssets: sale.redemptions.length > 0 && (await hasPrintedCards()) ? await loadCardAssets() : [],
+  };
+}
+
 function SaleToReturn({ till, number }: { till: Till; number: string }) {
   const [task, setTask] = useState<Task>();
   const [round, setRound] = useState(0);
   // Each task begins from a fresh reading, so nothing is offered on the amounts from before the last one.
-  const found = useLoad(() => findSale(till, number), [number, round]);
+  const found = useLoad(() => loadParts(till, number), [number, round]);
   const close = (): void => {
     setTask(undefined);
     setRound(round + 1);
@@ -136,8 +149,8 @@ function SaleToReturn({ till, number }: { till: Till; number: string }) {
   );
 }
 
-function SaleParts({ till, sale, onTask }: PartProps & { sale: FoundSale }) {
-  const { number, redemptions, payments, records } = sale;
+function SaleParts({ till, sale, onTask }: PartProps & { sale: SaleInParts }) {
+  const { number, redemptions, payments, records, cardAssets } = sale;
   if (redemptions.length + payments.length + records.length === 0) {
     return (
       <Empty icon="search" title={t.none}>
@@ -155,9 +168,13 @@ function SaleParts({ till, sale, onTask }: PartProps & { sale: FoundSale }) {
         </h2>
       )}
       <ul class="list">
-        {redemptions.map((each) => (
-          <VoucherRow key={each.code} till={till} redemption={each} onTask={onTask} />
-        ))}
+        {redemptions.map((each) =>
+          cardAssets.includes(each.asset) && (isReturnable(each) || each.status === 'reversed') ? (
+            <CardRow key={each.code} till={till} redemption={each} records={records} onTask={onTask} />
+          ) : (
+            <VoucherRow key={each.code} till={till} redemption={each} onTask={onTask} />
+          ),
+        )}
         {payments.map((each) => (
           <WalletRow key={each.payment.payment} till={till} refundable={each} onTask={onTask} />
         ))}
@@ -206,7 +223,7 @@ interface PaymentRowProps {
 
 function PaymentRow({ title, detail, amount, left, unit, onRefund }: PaymentRowProps) {
   return (
-    <Row title={title} detail={detail} value={money(amount, unit)}>
+    <Row title={<Text>{title}</Text>} detail={detail} value={money(amount, unit)}>
       {left < amount && <Badge>{t.refunded(money(amount - left, unit))}</Badge>}
       {left > 0n && onRefund && (
         <Button kind="secondary" small onClick={onRefund}>
@@ -214,6 +231,22 @@ function PaymentRow({ title, detail, amount, left, unit, onRefund }: PaymentRowP
         </Button>
       )}
     </Row>
+  );
+}
+
+/** The ledger has only what refunds have left of the payment. The till that made the sale knows the rest. */
+function CardRow({ till, redemption, records, onTask }: PartProps & { redemption: Redemption; records: SaleRecord[] }) {
+  const { code, name, at, paid, unit, status } = redemption;
+  const sold = records.flatMap(({ sale }) => sale.vouchers).find((voucher) => voucher.code === code);
+  return (
+    <PaymentRow
+      title={name}
+      detail={dateTime(at)}
+      amount={BigInt(sold?.paid ?? paid)}
+      left={status === 'redeemed' ? BigInt(paid) : 0n}
+      unit={unit}
+      onRefund={till.canReverse ? () => onTask({ kind: 'refund', target: { tender: 'card', redemption } }) : undefined}
+    />
   );
 }
 

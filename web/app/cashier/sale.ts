@@ -15,18 +15,22 @@ export interface AppliedVoucher {
   /** The shop that reimburses the discount, unless the voucher is this shop's own. */
   fund?: string;
   isStoredValue?: boolean;
+  /** What the payment left on a printed card. */
+  rest?: string;
   /** The codes of the earlier vouchers because of which this discount gave less than its value. */
   reducedBy?: string[];
 }
 
-/** A gift card on the bill. The ledger reserves it as a gift, whose link the customer gets after paying. */
+/** A gift card on the bill. The ledger reserves its value under a key, whose code the customer gets after paying. */
 export interface SoldCard {
   asset: string;
   name: string;
   amount: string;
-  /** With the till's key, this derives the link's secret. */
-  nonce: string;
-  /** The gift's public key. */
+  /** The random secret. Only the sale in progress has it, and no record. */
+  code?: string;
+  /** In sales of release 0.3.0, this and the till's key derive the secret. */
+  nonce?: string;
+  /** The card's public key. */
   gift: string;
 }
 
@@ -47,9 +51,12 @@ export interface SalePayment {
   change?: string;
 }
 
+export type CardFault = `card-${'unknown' | 'empty' | 'moved' | 'cancelled' | 'replaced' | 'expired' | 'needs-wallet'}`;
+
 /** Why a voucher was refused. It holds values, not text, so that it can be shown in either language. */
 export type Refusal =
   | { reason: 'unknown-code' | 'code-expired' | 'in-this-sale' | 'not-sent' | 'partly-paid' | 'only-cards-due' }
+  | { reason: CardFault }
   | { reason: 'reused'; shop: string; at: string; sale?: string }
   | { reason: 'other-shop'; shops: string[] }
   | { reason: 'reduced'; gives: string; full: string; secret: string }
@@ -60,6 +67,8 @@ export type Refusal =
 export interface RedeemingStep {
   name: 'redeeming';
   secret: string;
+  /** For a printed card: the new code that names this payment, and that the ledger accepts once. */
+  purchase?: string;
   wasOpen?: boolean;
   /** The discount below the voucher's value that the cashier agreed to. */
   agreed?: string;

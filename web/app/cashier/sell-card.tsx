@@ -20,7 +20,7 @@ const t = defineMessages(
     value: 'Value',
     validity: (from: string, until: string) => `Valid from ${from} to ${until}.`,
     range: (most: string) => `Enter a value of at most ${most}.`,
-    explain: 'The customer gets the card’s QR code after paying. Vouchers cannot pay for a gift card.',
+    explain: 'The customer gets the card’s code after paying. Vouchers cannot pay for a gift card.',
     add: 'Add to the bill',
     issuing: 'Reserving the gift card…',
     failed: 'The gift card was not added',
@@ -46,7 +46,7 @@ interface SellProps {
   onAdd: (card: SoldCard) => void;
 }
 
-function CardForm({ till, sale, offers, onAdd }: SellProps & { offers: CardOffer[] }) {
+function CardForm({ sale, offers, onAdd }: SellProps & { offers: CardOffer[] }) {
   const [asset, setAsset] = useState('');
   const [text, setText] = useState('');
   const [isTried, setTried] = useState(false);
@@ -61,7 +61,7 @@ function CardForm({ till, sale, offers, onAdd }: SellProps & { offers: CardOffer
   const amount = parseAmount(text, sale.unit.decimals) ?? 0n;
   const isValid = amount > 0n && amount <= offer.most;
   return (
-    <Form onSubmit={() => (isValid ? onAdd(newCard(till, offer, amount)) : setTried(true))}>
+    <Form onSubmit={() => (isValid ? onAdd(newCard(offer, amount)) : setTried(true))}>
       <Select
         label={t.card}
         hint={t.validity(date(offer.from), date(BigInt(offer.until) - 1n))}

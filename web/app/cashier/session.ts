@@ -37,13 +37,13 @@ export interface Till extends Reader {
   canCharge: boolean;
   /** The assets in which the till may refund a wallet payment. */
   refundAssets: string[];
-  /** Signs the gifts as which gift cards are sold. Absent if the till may not sell them. */
+  /** Issues and cancels gift cards. Absent if the till may not sell them. */
   cardSigner?: Signer;
   /** Marks this till's sale numbers. */
   tag: string;
   /** The keys of the shop's other tills that are still valid. */
   otherTills: string[];
-  /** The secret of a sold card's link, which therefore need not be stored. */
+  /** The secret of a link that release 0.3.0 sold from this browser. */
   cardSecret: (nonce: string) => Uint8Array;
 }
 
@@ -156,7 +156,8 @@ export async function replaceShopKey(): Promise<void> {
 export type SaleUnit = Unit & { isPoints: boolean };
 
 /** What a sale can be priced in: the currencies, the most likely one first, and then the shop's own points. */
-export const loadUnits = (till: Reader): Promise<SaleUnit[]> => remembered(`units:${till.account}`, () => readUnits(till));
+export const loadUnits = (till: Reader): Promise<SaleUnit[]> =>
+  remembered(`units:${till.account}`, () => readUnits(till));
 
 async function readUnits(till: Reader): Promise<SaleUnit[]> {
   const { account, client } = till;
@@ -168,5 +169,5 @@ async function readUnits(till: Reader): Promise<SaleUnit[]> {
   ]);
   const points = pointsOf(assets, parseAccount(account).institution, grant?.asset_prefix);
   const all = [...currenciesOf(account, assets, vouchers, balances), ...points];
-  return all.map(({ asset, decimals, name, kind }) => ({ asset, decimals, name, isPoints: kind === 'points' }));
+  return all.map(({ asset, decimals, name, kind }) => ({ asset, decimals, name, kind, isPoints: kind === 'points' }));
 }

@@ -1,124 +1,129 @@
-// Ties sold gift cards to their sale on the ledger, so that no refund, at a till or in the desk, leaves one unpaid.
-import type { Api } from '@syndic/sdk';
-import { UserError } from '../shared/errors.ts';
+// Ties sold gift cards to their sale, so that no refund, at a till or in the desk, leaves one unpaid or pays it twice.
 import { money, type Unit } from '../shared/format.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { instructionsOf } from '../shared/instructions.ts';
-import { ledger } from '../shared/ledger.ts';
+import { cardsOfSale, type CardStanding, loadCard, mayReplaceLink, suitsPrintedCards } from './card-standing.ts';
 import { loadVouchers } from './currencies.ts';
-import type { SoldCard } from './sale.ts';
-import { type CardStanding, loadCard, refundableOf } from './standing.ts';
-import { collect, DAY, isReceived, loadBookings, type Payment, type Reader, saleNumberOf, sum } from './takings.ts';
+import { COUNTER_TENDERS, counterRest, type SaleRecord } from './journal.ts';
+import { type SoldCard, tagIn } from './sale.ts';
+import { readCardNote, unlistedLinks } from './sold-links.ts';
+import { type Refundable, refundableOf, type Standing } from './standing.ts';
+import { DAY, isReceived, loadBookings, type Payment, type Reader, saleNumberOf, sum } from './takings.ts';
 
 const t = defineMessages(
   {
-    unchecked: 'Nothing was refunded: this service cannot tell whether a gift card of this sale was claimed.',
-    claimed: (most: string) => `A gift card of this sale was claimed, so at most ${most} can be refunded.`,
+    used: (most: string) => `A gift card of this sale was used or paid out, so at most ${most} can be refunded.`,
     partly: (most: string, all: string) =>
       `This sale paid for a gift card. Refund at most ${most}, or exactly ${all}, which cancels the card.`,
-    split: 'This sale’s gift card was also paid in another way. Void the sale at the till that made it.',
-    cancels: (value: string) => `This refund cancels the sale’s unclaimed gift cards, worth ${value}.`,
+    split: (most: string) =>
+      `This sale paid for a gift card in several parts. Refund at most ${most} here, or void the sale at its till.`,
+    cancels: (value: string) => `This refund cancels the sale’s unused gift cards, worth ${value}.`,
   },
   {
-    unchecked: '本次未退款：该服务无法核对本单的礼品卡是否已被领取。',
-    claimed: (most) => `本单的礼品卡已被领取，最多可退 ${most}。`,
+    used: (most) => `本单的礼品卡已使用或已退款，最多可退 ${most}。`,
     partly: (most, all) => `本单含礼品卡。最多可退 ${most}；或退款 ${all}，同时作废礼品卡。`,
-    split: '本单的礼品卡还使用了其他支付方式，请在原收银台作废本单。',
-    cancels: (value) => `本次退款将同时作废本单未领取的礼品卡，价值 ${value}。`,
+    split: (most) => `本单含礼品卡，且为组合支付。这一笔最多可退 ${most}；也可在原收银台作废本单。`,
+    cancels: (value) => `本次退款将同时作废本单未使用的礼品卡，价值 ${value}。`,
   },
 );
 
-const READS_AT_ONCE = 20;
-/** A block's time can be behind the till's clock. */
+/** A link's note has the till's time, which can be ahead of the block's. */
 const CLOCK_MARGIN = 10 * 60_000;
 
-/** The note of a sold card's gift. It includes the time, because a typed sale number can be used again. */
-export const cardNote = (number: string, now: number): string =>
-  `${number} · ${new Date(now).toISOString().slice(0, 16).replace('T', ' ')} UTC`;
-
-function isOfSale({ note = '' }: Api['Gift'], number: string, paidAt: number): boolean {
-  const [, noted, day, time] = /^(.*) · (\S+) (\S+) UTC$/.exec(note) ?? [];
-  const age = paidAt - Date.parse(`${day}T${time}Z`);
-  return noted === number && age > -CLOCK_MARGIN && age < DAY;
-}
-
-async function readEach<T, R>(items: T[], read: (item: T) => Promise<R>): Promise<R[]> {
-  const results: R[] = [];
-  for (let start = 0; start < items.length; start += READS_AT_ONCE) {
-    results.push(...(await Promise.all(items.slice(start, start + READS_AT_ONCE).map(read))));
-  }
-  return results;
-}
-
-async function giftsClaimedBy({ client }: Reader, { payment }: Payment): Promise<string[]> {
-  const path = { transaction: payment.slice(0, 64) };
-  const { content } = await client.get('/v1/transactions/{transaction}', { path });
-  if (!content) throw new UserError(t.unchecked);
-  const instructions = instructionsOf<{ kind: string; gift?: string }>(content);
-  return instructions.flatMap(({ kind, gift }) => (kind === 'gift-claim' && gift ? [gift] : []));
-}
-
-/** Open gifts are read before claims, so that a card that is claimed in between is still found. */
 async function findCards(shop: Reader, number: string, payment: Payment): Promise<SoldCard[]> {
-  const { account, client } = shop;
-  const from = Number(payment.time);
-  const assets = (await loadVouchers())
-    .filter(({ terms }) => terms.worth === undefined && terms.fund === account && terms.currency === payment.asset)
-    .map(({ asset }) => asset);
-  if (assets.length === 0) return [];
-  const reservations = await collect(client.list('/v1/reservations', 'reservations', { query: { account } }));
-  const open = reservations.flatMap(({ release }) => (release.kind === 'gift-return' && release.gift) || []);
-  const bookings = (await readEach(assets, (asset) => loadBookings(shop, { asset, from }))).flat();
-  const debits = bookings.filter(({ direction, kind }) => direction === 'debit' && kind !== 'transfer');
-  const keys = new Set([...open, ...(await readEach(debits, (debit) => giftsClaimedBy(shop, debit))).flat()]);
-  const gifts = await readEach([...keys], (gift) => ledger.find('/v1/gifts/{gift}', { path: { gift } }));
-  return gifts.flatMap((each) =>
-    each?.from === account && assets.includes(each.asset) && isOfSale(each, number, from)
-      ? [{ asset: each.asset, name: each.asset_name, amount: each.amount, gift: each.gift, nonce: '' }]
-      : [],
+  const vouchers = (await loadVouchers()).filter(
+    ({ terms }) => terms.worth === undefined && terms.fund === shop.account && terms.currency === payment.asset,
   );
+  if (vouchers.length === 0) return [];
+  const paidAt = Number(payment.time);
+  // A typed sale number can be used again after a day.
+  const from = tagIn(number) ? 0 : paidAt - DAY;
+  const isOfSale = (created: number): boolean => created >= from && created < paidAt + CLOCK_MARGIN;
+  const listed = (await cardsOfSale(shop, number, from)).filter(
+    (card) =>
+      card.currency === payment.asset && !card.replaces && (isOfSale(Number(card.created)) || mayReplaceLink(card)),
+  );
+  const cards = new Map(listed.map(({ card: gift, asset, name, amount }) => [gift, { gift, asset, name, amount }]));
+  const asLinks = listed.some(({ till }) => till)
+    ? vouchers.filter(({ terms }) => !suitsPrintedCards(terms))
+    : vouchers;
+  for (const { gift, asset, asset_name: name, amount, note } of await unlistedLinks(shop, asLinks, paidAt)) {
+    const { sale, created } = readCardNote(note);
+    if (sale === number && isOfSale(created)) cards.set(gift, { gift, asset, name, amount });
+  }
+  return [...cards.values()];
 }
 
 /** A sale's gift cards, and the money that pays for them. */
 export interface CardCover {
-  cards: CardStanding[];
+  unused: CardStanding[];
+  /** The value that customers have had from the other cards, for which the shop keeps the money. */
+  kept: bigint;
   paid: bigint;
   /** `paid`, less the refunds so far. */
   left: bigint;
 }
 
-/** What the ledger alone knows about the sale of a wallet payment. */
-export async function loadCardCover(shop: Reader, payment: Payment): Promise<CardCover> {
-  const number = saleNumberOf(payment);
-  const cards = number === undefined ? [] : await findCards(shop, number, payment);
-  if (cards.length === 0) return { cards: [], paid: 0n, left: 0n };
-  const time = Number(payment.time);
-  const bookings = await loadBookings(shop, { asset: payment.asset, from: time - DAY });
-  const payments = bookings.filter(
-    (each) => isReceived(each) && saleNumberOf(each) === number && Number(each.time) < time + DAY,
-  );
-  return {
-    cards: await Promise.all(cards.map(loadCard)),
-    paid: sum(payments.map(({ amount }) => amount)),
-    left: sum(payments.map((each) => refundableOf(each, bookings).left)),
-  };
-}
+export const NO_CARDS: CardCover = { unused: [], kept: 0n, paid: 0n, left: 0n };
 
 const valueOf = (cards: SoldCard[]): bigint => sum(cards.map(({ amount }) => amount));
 
-/** The cards that a refund must cancel in its transaction, or why the amount cannot be refunded. */
+/** A card that was cancelled without a refund of its sale counts as paid out, as the desk does in cash. */
+function divide(cards: CardStanding[], payments: Refundable[], isRefunded: (card: CardStanding) => boolean) {
+  const refundTimes = payments.flatMap(({ refundedAt = [] }) => refundedAt);
+  const keptOf = (card: CardStanding): bigint => {
+    const { status, current, amount } = card;
+    if (status === 'unused' || status === 'lapsed') return 0n;
+    if (status !== 'cancelled' || !current) return BigInt(amount);
+    // The ledger does not record when a link was cancelled.
+    const hasRefund = refundTimes.some((time) => current.is_link || time === current.ended);
+    return BigInt(amount) - (hasRefund || isRefunded(card) ? BigInt(current.left) : 0n);
+  };
+  return { unused: cards.filter(({ status }) => status === 'unused'), kept: sum(cards.map(keptOf)) };
+}
+
+/** For a wallet refund. It does not count on the sale's cash, which a till could be handing back. */
+export async function loadCardCover(shop: Reader, payment: Payment): Promise<CardCover> {
+  const number = saleNumberOf(payment);
+  const sold = number === undefined ? [] : await findCards(shop, number, payment);
+  if (sold.length === 0) return NO_CARDS;
+  const time = Number(payment.time);
+  const cards = await Promise.all(sold.map((card) => loadCard(shop, card)));
+  const bookings = await loadBookings(shop, { asset: payment.asset, from: time - DAY });
+  const payments = bookings
+    .filter((each) => isReceived(each) && saleNumberOf(each) === number && Number(each.time) < time + DAY)
+    .map((each) => refundableOf(each, bookings));
+  const wasRemovedFromBill = ({ current }: CardStanding): boolean => Number(current?.ended) < time;
+  return {
+    ...divide(cards, payments, wasRemovedFromBill),
+    paid: sum(payments.map((each) => each.payment.amount)),
+    left: sum(payments.map(({ left }) => left)),
+  };
+}
+
+/** For the till that made the sale, which also knows what was paid at the counter. */
+export function coverOf(record: SaleRecord, standing: Standing): CardCover {
+  const { sale, cancelledCards = {} } = record;
+  const payments = standing.payments.flatMap((each) => each ?? []);
+  return {
+    ...divide(standing.cards, payments, ({ gift }) => sale.step.name !== 'paid' || gift in cancelledCards),
+    paid: sum(sale.payments.map(({ amount }) => amount)),
+    left: sum([...COUNTER_TENDERS.map((tender) => counterRest(record, tender)), ...payments.map(({ left }) => left)]),
+  };
+}
+
+/** The cards that a refund must cancel in its transaction, or why it cannot be made. `most` is its payment's rest. */
 export function planCards(
-  { cards, paid, left }: CardCover,
+  { unused, kept, paid, left }: CardCover,
   amount: bigint,
   unit: Unit,
-): { cancel: SoldCard[]; notice?: string; obstacle?: string } {
-  const open = cards.filter(({ status }) => status === 'open');
-  const claimed = valueOf(cards.filter(({ status }) => status === 'claimed' || status === 'unknown'));
-  const all = left - claimed;
-  const free = all - valueOf(open);
-  if (amount <= free || (open.length === 0 && claimed === 0n)) return { cancel: [] };
-  const text = (most: bigint): string => money(most > 0n ? most : 0n, unit);
-  if (paid < claimed + valueOf(open)) return { cancel: [], obstacle: t.split };
-  if (amount === all) return { cancel: open, notice: t.cancels(text(valueOf(open))) };
-  return { cancel: [], obstacle: amount > all ? t.claimed(text(all)) : t.partly(text(free), text(all)) };
+  most = left,
+): { cancel: CardStanding[]; notice?: string; obstacle?: string } {
+  const all = left - kept;
+  const free = all - valueOf(unused);
+  if (amount <= free || (unused.length === 0 && kept === 0n)) return { cancel: [] };
+  const text = (value: bigint): string => money(value > 0n ? value : 0n, unit);
+  if (kept > 0n && amount > all) return { cancel: [], obstacle: t.used(text(all)) };
+  if (paid < kept + valueOf(unused) || all > most) return { cancel: [], obstacle: t.split(text(free)) };
+  if (amount === all) return { cancel: unused, notice: t.cancels(text(valueOf(unused))) };
+  return { cancel: [], obstacle: t.partly(text(free), text(all)) };
 }

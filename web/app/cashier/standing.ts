@@ -3,7 +3,8 @@ import { UserError } from '../shared/errors.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { ledger, ledgerNow } from '../shared/ledger.ts';
 import { unfinished } from '../shared/once.ts';
-import { type AppliedVoucher, atBill, type Sale, type SalePayment, type SoldCard, withPayment } from './sale.ts';
+import { type CardStanding, isEnded, loadCard } from './card-standing.ts';
+import { type AppliedVoucher, atBill, type Sale, type SalePayment, withPayment } from './sale.ts';
 import { isRefund, loadBookings, type Payment, type Reader, sum } from './takings.ts';
 
 const t = defineMessages(
@@ -19,12 +20,12 @@ export interface Refundable {
   sequence: number;
   /** The ids of the refunds so far. */
   counted: string[];
+  /** The times of their blocks. */
+  refundedAt?: string[];
 }
 
-export type VoucherStanding = AppliedVoucher & { status: 'returnable' | 'final' | 'returned' };
-
-/** `unknown` means that the ledger has forgotten the gift, some time after its deadline. */
-export type CardStanding = SoldCard & { status: 'open' | 'claimed' | 'returned' | 'unknown'; until?: string };
+/** `left` is `paid`, less the partial refunds to a gift card. */
+export type VoucherStanding = AppliedVoucher & { status: 'returnable' | 'final' | 'returned'; left: string };
 
 export interface Standing {
   vouchers: VoucherStanding[];
@@ -36,7 +37,8 @@ export interface Standing {
 export function refundableOf(payment: Payment, bookings: Payment[]): Refundable {
   const earlier = bookings.filter((each) => isRefund(each) && each.returns === payment.payment);
   const left = BigInt(payment.amount) - sum(earlier.map(({ amount }) => amount));
-  return { payment, left, sequence: earlier.length + 1, counted: earlier.map((each) => each.payment) };
+  const [counted, refundedAt] = [earlier.map((each) => each.payment), earlier.map(({ time }) => time)];
+  return { payment, left, sequence: earlier.length + 1, counted, refundedAt };
 }
 
 async function loadPayment(till: Reader, sale: Sale, paid: SalePayment): Promise<Refundable | undefined> {
@@ -53,23 +55,16 @@ async function loadPayment(till: Reader, sale: Sale, paid: SalePayment): Promise
 
 async function loadVoucher(voucher: AppliedVoucher): Promise<VoucherStanding> {
   const shown = await ledger.find('/v1/shown/{code}', { path: { code: voucher.code } });
-  if (!shown) return { ...voucher, status: 'final' };
-  if (shown.status !== 'redeemed') return { ...voucher, status: 'returned' };
+  if (!shown) return { ...voucher, status: 'final', left: voucher.paid };
+  if (shown.status !== 'redeemed') return { ...voucher, status: 'returned', left: '0' };
   const until = Number(shown.redeemed_at) + Number(shown.terms.reversible);
-  return { ...voucher, status: until > ledgerNow() ? 'returnable' : 'final' };
-}
-
-export async function loadCard(card: SoldCard): Promise<CardStanding> {
-  const gift = await ledger.find('/v1/gifts/{gift}', { path: { gift: card.gift } });
-  if (!gift) return { ...card, status: 'unknown' };
-  const status = gift.claimed.length > 0 ? 'claimed' : gift.status === 'open' ? 'open' : 'returned';
-  return { ...card, status, until: gift.until };
+  return { ...voucher, status: until > ledgerNow() ? 'returnable' : 'final', left: shown.paid ?? voucher.paid };
 }
 
 export async function loadStanding(till: Reader, sale: Sale): Promise<Standing> {
   const [vouchers, cards, payments] = await Promise.all([
     Promise.all(sale.vouchers.map(loadVoucher)),
-    Promise.all(sale.cards.map(loadCard)),
+    Promise.all(sale.cards.map((card) => loadCard(till, card))),
     Promise.all(sale.payments.map((paid) => loadPayment(till, sale, paid))),
   ]);
   return { vouchers, cards, payments };
@@ -83,14 +78,18 @@ export async function currentSale(till: Reader, sale: Sale): Promise<Sale> {
   // A return that a reload or another tab left on its way could otherwise arrive after the check.
   for (const { outcome } of await unfinished('cashier')) await outcome;
   const standing = await loadStanding(till, sale);
-  const vouchers = sale.vouchers.filter((_, index) => standing.vouchers[index]?.status !== 'returned');
-  const cards = sale.cards.filter((_, index) => standing.cards[index]?.status !== 'returned');
+  const vouchers = sale.vouchers.flatMap((voucher, index) => {
+    const { status, left = voucher.paid } = standing.vouchers[index] ?? {};
+    if (status === 'returned') return [];
+    return [left === voucher.paid ? voucher : { ...voucher, paid: left, rest: undefined }];
+  });
+  const cards = sale.cards.filter(({ gift }) => !standing.cards.some((card) => card.gift === gift && isEnded(card)));
   const payments = sale.payments.map((paid, index) => {
     const refunded = String(BigInt(paid.amount) - (standing.payments[index]?.left ?? BigInt(paid.amount)));
     return refunded === (paid.refunded ?? '0') ? paid : { ...paid, refunded };
   });
   const isSame =
-    vouchers.length === sale.vouchers.length &&
+    sale.vouchers.every((voucher, index) => voucher === vouchers[index]) &&
     cards.length === sale.cards.length &&
     payments.every((paid, index) => paid === sale.payments[index]);
   return isSame ? sale : { ...atBill(sale), vouchers, cards, payments, isChanged: true };

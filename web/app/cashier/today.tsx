@@ -43,7 +43,9 @@ const REPORTS_AT_FIRST = 3;
 function Totals({ entries, unit }: { entries: Entry[]; unit: Unit | undefined }) {
   const stat = (label: string, kinds: Kind[], count: (count: number) => string) => {
     const chosen = entries.filter(({ kind }) => kinds.includes(kind));
-    return <Stat label={label} value={totalsText(chosen, ({ amount }) => amount, unit)} detail={count(chosen.length)} />;
+    return (
+      <Stat label={label} value={totalsText(chosen, ({ amount }) => amount, unit)} detail={count(chosen.length)} />
+    );
   };
   return (
     <div class="card till-totals">

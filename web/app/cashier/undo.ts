@@ -3,36 +3,48 @@ import type { Instruction } from '@syndic/sdk';
 import { errorCode, UserError } from '../shared/errors.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { ledger } from '../shared/ledger.ts';
-import { acknowledge, submitNow, submitOnce } from '../shared/once.ts';
+import { acknowledge, type Outcome, type Submission, submitOnce } from '../shared/once.ts';
 import { checkSimilar } from '../shared/similar.ts';
 import { amend } from './bank-copy.ts';
-import { COUNTER_TENDERS, counterRest, type CounterTender, type SaleRecord } from './journal.ts';
+import { canCancel, cancellation, type CardStanding } from './card-standing.ts';
+import { COUNTER_TENDERS, counterRest, type CounterTender, noteCancelledCards, type SaleRecord } from './journal.ts';
 import { refundInstruction } from './refund-instruction.ts';
-import type { AppliedVoucher, SoldCard } from './sale.ts';
+import type { AppliedVoucher } from './sale.ts';
 import type { Till } from './session.ts';
+import { coverOf } from './sold-cards.ts';
 import { loadStanding, type Refundable } from './standing.ts';
+import type { Redemption } from './takings.ts';
 
 const t = defineMessages(
   {
     short: 'Nothing was changed: the shop’s account has too little money for this.',
     refunded: 'Nothing was changed: this payment was just refunded elsewhere. Close this and open the sale again.',
-    card: 'Nothing was changed: a gift card of this sale was just claimed or cancelled. Open the sale again.',
+    card: 'Nothing was changed: a gift card of this sale was just used or refunded. Open the sale again.',
+    ended: 'Nothing was changed: the gift card was cancelled or has expired. Ask the shop’s owner how to refund it.',
     limit: 'Nothing was changed: this is more than the till may refund today. Refund it in the merchant desk.',
   },
   {
     short: '本店账户余额不足，本次操作未执行。',
     refunded: '这笔款项刚刚已在别处退款，本次操作未执行。请关闭后重新打开订单。',
-    card: '本单的礼品卡刚刚已被领取或作废，本次操作未执行。请重新打开订单。',
+    card: '本单的礼品卡刚刚已被使用或退款，本次操作未执行。请重新打开订单。',
+    ended: '礼品卡已作废或已过期，本次操作未执行。请向店主确认退款方式。',
     limit: '已超出本收银台今日的退款限额，本次操作未执行。请在商家后台退款。',
   },
 );
 
-const REFUNDED_ELSEWHERE = ['return_repeated', 'return_sequence', 'return_exceeds_payment', 'already_returned'];
+const REFUNDED_ELSEWHERE = [
+  'return_repeated',
+  'return_sequence',
+  'return_exceeds_payment',
+  'already_returned',
+  'not_redeemed',
+];
 
 function explained(error: unknown): unknown {
   const code = errorCode(error);
   if (code === 'short') return new UserError(t.short);
-  if (code === 'gift_over') return new UserError(t.card);
+  if (code === 'card_ended') return new UserError(t.ended);
+  if (code === 'gift_over' || code === 'card_changed') return new UserError(t.card);
   if (code === 'key_daily_limit') return new UserError(t.limit);
   return REFUNDED_ELSEWHERE.includes(code ?? '') ? new UserError(t.refunded) : error;
 }
@@ -59,7 +71,7 @@ export async function reverse(till: Till, codes: string[]): Promise<string[]> {
 
 export interface Undo {
   vouchers: AppliedVoucher[];
-  cards: SoldCard[];
+  cards: CardStanding[];
   refunds: (Refundable & { amount: bigint })[];
 }
 
@@ -82,7 +94,7 @@ export async function undo(till: Till, { vouchers, cards, refunds }: Undo, accep
     await checkSimilar(till.client, pays, accepted);
     const instructions = [
       ...vouchers.map(({ code }): Instruction => ({ type: 'VoucherReverse', code })),
-      ...cards.map(({ gift }): Instruction => ({ type: 'GiftReturn', gift })),
+      ...cards.map(cancellation),
       ...refunds.map((refund) => refundInstruction(till.account, refund)),
     ];
     const signers = [
@@ -91,12 +103,30 @@ export async function undo(till: Till, { vouchers, cards, refunds }: Undo, accep
     ];
     return { instructions, signers };
   };
-  await submitNow({ scope: 'cashier', id: `undo:${parts.join()}`, build }).catch((error: unknown) => {
-    throw explained(error);
-  });
+  await apply(till, `undo:${parts.join()}`, build, { cancels: cards.map(({ gift }) => gift) });
 }
 
-export type Obstacle = 'voided' | 'no-returns' | 'no-refunds' | 'no-cards' | 'card-claimed';
+/** Refunds a part of a payment to its gift card. The ledger refuses it if `paid` has changed, so it happens once. */
+export function refundToCard(till: Till, { code, paid }: Redemption, amount: bigint): Promise<void> {
+  const refund: Instruction = { type: 'Card', value: { type: 'Refund', code, amount, paid: BigInt(paid) } };
+  return apply(till, `undo:${code}:${paid}:${amount}`, () => ({ instructions: [refund], signers: [till.signer] }));
+}
+
+export type UndoNote = { cancels: string[] } | undefined;
+
+async function apply(till: Till, id: string, build: Submission['build'], note?: UndoNote): Promise<void> {
+  const outcome = await submitOnce<UndoNote>({ scope: 'cashier', id, note, build });
+  await conclude(till, outcome);
+  if (outcome.state !== 'applied') throw explained(outcome.error);
+}
+
+/** Records the cards that a submission cancelled, also after a reload: the cash for them may still be owed. */
+export async function conclude(till: Till, { id, state, note }: Outcome<UndoNote>): Promise<void> {
+  if (state === 'applied') await noteCancelledCards(till, note?.cancels ?? []);
+  await acknowledge('cashier', id);
+}
+
+export type Obstacle = 'voided' | 'no-returns' | 'no-refunds' | 'no-cards' | 'card-used';
 
 export interface VoidPlan extends Undo {
   record: SaleRecord;
@@ -112,7 +142,7 @@ export async function planVoid(till: Till, record: SaleRecord): Promise<VoidPlan
   const standing = await loadStanding(till, record.sale);
   const redeemed = standing.vouchers.filter(({ status }) => status !== 'returned');
   const vouchers = redeemed.filter(({ status }) => till.canReverse && status === 'returnable');
-  const cards = standing.cards.filter(({ status }) => status === 'open');
+  const { unused: cards, kept } = coverOf(record, standing);
   const refunds = standing.payments.flatMap((each) => (each && each.left > 0n ? [{ ...each, amount: each.left }] : []));
   const counter = COUNTER_TENDERS.flatMap((tender) => {
     const amount = counterRest(record, tender);
@@ -121,9 +151,9 @@ export async function planVoid(till: Till, record: SaleRecord): Promise<VoidPlan
   const obstacles: [Obstacle, boolean][] = [
     ['voided', record.voidedAt !== undefined],
     ['no-returns', record.sale.step.name === 'paid' && !till.canReverse],
-    ['card-claimed', standing.cards.some(({ status }) => status === 'claimed' || status === 'unknown')],
+    ['card-used', kept > 0n],
     ['no-refunds', refunds.some(({ payment }) => !till.refundAssets.includes(payment.asset))],
-    ['no-cards', cards.length > 0 && !till.cardSigner],
+    ['no-cards', !cards.every((card) => canCancel(till, card))],
   ];
   const keptVouchers = redeemed.filter((voucher) => !vouchers.includes(voucher));
   return { record, vouchers, keptVouchers, cards, refunds, counter, obstacle: obstacles.find(([, is]) => is)?.[0] };

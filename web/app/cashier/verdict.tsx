@@ -5,12 +5,14 @@ import { useAction, useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { ledgerNow } from '../shared/ledger.ts';
 import { Button, ErrorNotice, Facts, ResultScreen, Text } from '../shared/ui/index.ts';
+import { cardFaults } from './card-balance.tsx';
 import { Lines } from './lines.tsx';
 import { redeem } from './redeem.ts';
 import {
   type AppliedVoucher,
   atBill,
   atStep,
+  type CardFault,
   dueOf,
   isStarted,
   newSale,
@@ -21,6 +23,7 @@ import {
 } from './sale.ts';
 import { ifUnchanged } from './standing.ts';
 import { type SaleProps, Tenders } from './tenders.tsx';
+import { words } from './words.ts';
 
 const t = defineMessages(
   {
@@ -123,6 +126,7 @@ export function Accepted({ till, sale, advance, voucher }: SaleProps & { voucher
   return (
     <ResultScreen tone="success" solid title={t.accepted} amount={`−${money(voucher.paid, sale.unit)}`}>
       <Lines sale={sale} />
+      {voucher.rest !== undefined && <Facts items={[[words.rest, money(voucher.rest, sale.unit)]]} />}
       <p class="muted small">
         {t.sale}{' '}
         <span class="mono sale-number">
@@ -153,6 +157,8 @@ export function Accepted({ till, sale, advance, voucher }: SaleProps & { voucher
   );
 }
 
+const isCardFault = (reason: string): reason is CardFault => reason.startsWith('card-');
+
 function reasonText(refusal: Refusal, sale: Sale): string {
   switch (refusal.reason) {
     case 'minimum':
@@ -166,7 +172,7 @@ function reasonText(refusal: Refusal, sale: Sale): string {
       if (refusal.code === 'budget_spent') return t.budget;
       return refusal.code === 'short' ? t.short : refusalText(refusal);
     default:
-      return t[refusal.reason];
+      return isCardFault(refusal.reason) ? cardFaults[refusal.reason] : t[refusal.reason];
   }
 }
 
@@ -179,7 +185,7 @@ export function Refused({ till, sale, advance, refusal, voucher }: SaleProps & {
   return (
     <ResultScreen tone="danger" solid title={t.refused}>
       <p class="verdict-reason">{reasonText(refusal, sale)}</p>
-      {refusal.reason !== 'in-this-sale' && <p>{t.noDiscount}</p>}
+      {refusal.reason !== 'in-this-sale' && !isCardFault(refusal.reason) && <p>{t.noDiscount}</p>}
       {reduced && <p>{sale.vouchers.some(({ isStoredValue }) => isStoredValue) ? t.reorder : t.keep}</p>}
       <Facts
         items={[

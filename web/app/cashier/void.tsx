@@ -32,14 +32,14 @@ const t = defineMessages(
     'no-returns': 'This till may not void a finished sale. It needs the role “Till with returns”.',
     'no-refunds':
       'This till may not refund wallet payments. Refund the payment in the merchant desk, then void the sale.',
-    'no-cards': 'This till may no longer handle gift cards. Allow it again in the merchant desk, then void the sale.',
-    'card-claimed': 'A gift card of this sale may already be in a customer’s wallet, so the sale cannot be voided.',
+    'no-cards': 'This till may not cancel this sale’s gift card. Refund the card in the merchant desk.',
+    'card-used': 'A gift card of this sale was used, moved to a wallet or paid out, so the sale cannot be voided.',
   },
   {
     title: '作废这笔订单？',
     confirm: '确认作废',
     done: '订单已作废',
-    voucher: '退回顾客卡包',
+    voucher: '退回顾客',
     card: '作废礼品卡',
     refund: (account) => `退款至 ${account}`,
     cash: '应退现金',
@@ -50,8 +50,8 @@ const t = defineMessages(
     voided: '该订单已作废，请勿重复退款。',
     'no-returns': '本收银台没有退货权限，不能作废已完成的订单。',
     'no-refunds': '本收银台没有退款权限。请先在商家后台退款，再作废订单。',
-    'no-cards': '本收银台已无礼品卡权限。请先在商家后台重新开通，再作废订单。',
-    'card-claimed': '本单的礼品卡可能已被顾客领取，订单无法作废。',
+    'no-cards': '本收银台无权作废本单的礼品卡，请在商家后台办理退卡。',
+    'card-used': '本单的礼品卡已使用、已存入卡包或已退款，订单无法作废。',
   },
 );
 

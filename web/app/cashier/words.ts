@@ -2,8 +2,8 @@
 import { defineMessages } from '../shared/i18n.ts';
 
 export const tenderNames = defineMessages(
-  { wallet: 'Wallet', cash: 'Cash', terminal: 'Card terminal' },
-  { wallet: '卡包支付', cash: '现金', terminal: '刷卡' },
+  { wallet: 'Wallet', cash: 'Cash', terminal: 'Card terminal', card: 'Gift card' },
+  { wallet: '卡包支付', cash: '现金', terminal: '刷卡', card: '礼品卡' },
 );
 
 export const words = defineMessages(
@@ -11,6 +11,7 @@ export const words = defineMessages(
     sale: 'Sale',
     total: 'Bill total',
     change: 'Change',
+    rest: 'Left on the card',
     receipt: 'Receipt',
     voidSale: 'Void sale',
     voided: 'Voided',
@@ -23,6 +24,7 @@ export const words = defineMessages(
     sale: '单号',
     total: '消费金额',
     change: '找零',
+    rest: '卡内余额',
     receipt: '小票',
     voidSale: '作废本单',
     voided: '已作废',

@@ -1,5 +1,6 @@
 // The dialog that refunds all or part of a payment that the shop received.
 import { useState } from 'preact/hooks';
+import { cancellation } from '../cashier/card-standing.ts';
 import { refundInstruction } from '../cashier/refund-instruction.ts';
 import { loadCardCover, planCards } from '../cashier/sold-cards.ts';
 import { saleNumberOf } from '../cashier/takings.ts';
@@ -80,7 +81,7 @@ export function RefundSheet({ shop, refundable, onClose }: Props) {
       route: 'sales',
       check: () => checkSimilar(shop.client, [pays], accepted),
       instructions: [
-        ...cancel.map(({ gift }) => ({ type: 'GiftReturn', gift }) as const),
+        ...cancel.map(cancellation),
         refundInstruction(shop.account, { payment, sequence, amount }),
       ],
     });

@@ -1,0 +1,62 @@
+// What has become of a sold gift card. Before protocol 5, and for a voucher with limits, the card is a gift link.
+import type { Api, Instruction } from '@syndic/sdk';
+import { cancelCard, type Card, findCard } from '../shared/cards.ts';
+import { ledger } from '../shared/ledger.ts';
+import type { SoldCard } from './sale.ts';
+import type { Till } from './session.ts';
+import { collect, type Reader } from './takings.ts';
+
+export const hasPrintedCards = async (): Promise<boolean> => (await ledger.status()).protocol.in_force >= 5;
+
+export const suitsPrintedCards = ({ per_holder, passes }: Api['VoucherTerms']): boolean =>
+  per_holder === undefined && passes === undefined;
+
+export interface CardStanding extends SoldCard {
+  /** `used` includes a card that is partly spent or in a wallet. The ledger has forgotten an `unknown` one. */
+  status: 'unused' | 'used' | 'cancelled' | 'lapsed' | 'unknown';
+  /** The card, or its newest replacement. Absent for the link of a voucher with limits. */
+  current?: Card;
+  until?: string;
+}
+
+export const cardsOfSale = ({ account, client }: Reader, sale: string, from: number): Promise<Card[]> =>
+  collect(client.list('/v1/cards', 'cards', { query: { account, sale, from: String(from) } }));
+
+/** The desk replaces a link by a card that only its sale number ties to the link. */
+export const mayReplaceLink = ({ till, is_link, replaces }: Card): boolean => !till && !is_link && !replaces;
+
+async function newestOf(shop: Reader, card: Card): Promise<Card> {
+  if (card.replaced_by) return ledger.get('/v1/cards/{card}', { path: { card: card.replaced_by } });
+  if (!card.is_link || !card.sale || card.status === 'active' || card.status === 'moved') return card;
+  const later = await cardsOfSale(shop, card.sale, Number(card.created));
+  const replacement = later.find((each) => mayReplaceLink(each) && each.amount === card.amount);
+  return replacement ? newestOf(shop, replacement) : card;
+}
+
+function statusOf({ status, amount, left }: Card): CardStanding['status'] {
+  if (status === 'cancelled') return status;
+  if (left !== amount) return 'used';
+  return status === 'active' ? 'unused' : status === 'expired' ? 'lapsed' : 'used';
+}
+
+export async function loadCard(shop: Reader, sold: SoldCard): Promise<CardStanding> {
+  const card = await findCard(sold.gift);
+  if (card) {
+    const current = await newestOf(shop, card);
+    return { ...sold, status: statusOf(current), current, until: current.until };
+  }
+  const gift = await ledger.find('/v1/gifts/{gift}', { path: { gift: sold.gift } });
+  if (!gift) return { ...sold, status: 'unknown' };
+  const status = gift.claimed.length > 0 ? 'used' : gift.status === 'open' ? 'unused' : 'lapsed';
+  return { ...sold, status, until: gift.until };
+}
+
+export const isEnded = ({ status }: CardStanding): boolean => status === 'cancelled' || status === 'lapsed';
+export const isLink = ({ current }: CardStanding): boolean => current?.is_link ?? true;
+
+/** The ledger refuses it if the card was used after it was read. */
+export const cancellation = ({ current, gift }: CardStanding): Instruction =>
+  current ? cancelCard(current) : { type: 'GiftReturn', gift };
+
+export const canCancel = ({ cardSigner }: Till, card: CardStanding): boolean =>
+  cardSigner !== undefined && (isLink(card) || card.current?.till === cardSigner.publicKey);
