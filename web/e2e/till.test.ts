@@ -264,7 +264,7 @@ browserTest("takes a payment in the shop's points, and starts the next sale in i
     [shop.signer],
   );
   const { page } = await openTill(open, shop, { desktop: true });
-  await press(page, 'Change');
+  await press(page, 'Edit');
   await page.getByLabel('Currency or points').selectOption(asset);
   await fill(page, 'Bill total', '60');
   await press(page, 'Charge 60 “Beans” by QR code');

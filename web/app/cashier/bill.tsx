@@ -37,7 +37,7 @@ const t = defineMessages(
     changed: 'The bill has changed, because part of it was returned or refunded. Check the amount that is still due.',
     reduced: (name: string) =>
       `${name} was reduced by a line that has left the bill. Remove it and scan it again for its full value.`,
-    change: 'Change',
+    change: 'Edit',
     number: 'Sale number',
     numberHint: 'Returns are found by this number. You can use the number on your own receipt.',
     unit: 'Currency or points',
