@@ -1,5 +1,7 @@
 // A period's lines for the Sales screen: every redemption, and every credit and debit of the shop's money.
 import {
+  collect,
+  isReceived,
   isRefund,
   isSalePayment,
   loadBookings,
@@ -10,13 +12,16 @@ import {
   startOfDay,
   sum,
 } from '../cashier/takings.ts';
+import { isCashAccount } from '../shared/internal-accounts.ts';
 import type { Portfolio } from './campaigns.ts';
 import type { SaleLine } from './export.ts';
+import { type Fees, loadFees } from './fee-reads.ts';
 import type { Shop } from './session.ts';
+import type { CounterKind } from './till-lines.ts';
 
-type RedemptionKind = 'own' | 'atPartner' | 'forPartner' | 'returned';
-type BookingKind = 'payment' | 'received' | 'deposit' | 'refunded' | 'paid';
-export type LineKind = RedemptionKind | BookingKind;
+type RedemptionKind = 'own' | 'cardSpent' | 'atPartner' | 'forPartner' | 'returned';
+type BookingKind = 'payment' | 'received' | 'deposit' | 'refunded' | 'takenBack' | 'paid' | 'feeDebit' | 'feeCredit';
+export type LineKind = RedemptionKind | BookingKind | CounterKind;
 
 export interface Refundable {
   payment: Payment;
@@ -26,7 +31,7 @@ export interface Refundable {
   counted: string[];
 }
 
-export interface Line extends Omit<SaleLine, 'event'> {
+export interface Line extends Omit<SaleLine, 'event' | 'till'> {
   key: string;
   kind: LineKind;
   /** Absent if the shop's balance did not change. */
@@ -34,70 +39,120 @@ export interface Line extends Omit<SaleLine, 'event'> {
   /** The payer's own text. */
   message?: string;
   refundable?: Refundable;
+  transaction?: string;
+  /** The tag of the till that recorded it at the bank. */
+  tag?: string;
 }
 
-function bookingKindOf(booking: Payment): BookingKind {
-  if (booking.direction === 'debit') return isRefund(booking) ? 'refunded' : 'paid';
-  if (isSalePayment(booking)) return 'payment';
-  return booking.kind === 'issuance' ? 'deposit' : 'received';
+function bookingKindOf(booking: Payment, fees: Fees | undefined): BookingKind {
+  const { kind, direction, counterparty = '' } = booking;
+  if (fees?.offers.some(({ fee_account }) => fee_account === counterparty)) {
+    return direction === 'debit' ? 'feeDebit' : 'feeCredit';
+  }
+  if (direction === 'debit') return isRefund(booking) ? 'refunded' : kind === 'direct-debit-refund' ? 'takenBack' : 'paid';
+  if (kind === 'issuance' || isCashAccount(counterparty)) return 'deposit';
+  return isSalePayment(booking) ? 'payment' : 'received';
 }
 
 function refundableOf(payment: Payment, refunds: Payment[]): Refundable | undefined {
-  if (payment.direction !== 'credit' || payment.kind !== 'transfer' || !payment.counterparty) return undefined;
   const earlier = refunds.filter(({ returns }) => returns === payment.payment);
   const left = BigInt(payment.amount) - sum(earlier.map(({ amount }) => amount));
   const counted = earlier.map((each) => each.payment);
   return left > 0n ? { payment, left, sequence: earlier.length + 1, counted } : undefined;
 }
 
-function redemptionLine(redemption: Redemption, account: string, ownAssets: string[]): Line {
+function redemptionLine(redemption: Redemption, account: string, ownAssets: string[], cards: string[]): Line {
   const { code, status, at, name, holder, merchant, asset, sale, spend, paid, unit } = redemption;
-  const line = { key: code, time: Number(at), name, customer: holder, shop: merchant, sale, bill: spend, unit };
+  // A paper card's holder is the shop that issued it.
+  const customer = holder === account ? undefined : holder;
+  const line = { key: code, time: Number(at), name, customer, shop: merchant, sale, bill: spend, unit };
   if (status === 'reversed') return { ...line, amount: paid, kind: 'returned' };
   if (merchant !== account) return { ...line, amount: paid, kind: 'atPartner', direction: 'debit' };
-  if (ownAssets.includes(asset)) return { ...line, amount: paid, kind: 'own' };
+  if (ownAssets.includes(asset)) return { ...line, amount: paid, kind: cards.includes(asset) ? 'cardSpent' : 'own' };
   return { ...line, amount: paid, kind: 'forPartner', direction: 'credit' };
 }
 
-/** A redemption between partners is also a booking. Each such line replaces one booking, so none counts twice. */
+function grouped<T>(items: T[], nameOf: (item: T) => string): Map<string, T[]> {
+  const groups = new Map<string, T[]>();
+  for (const item of items) groups.set(nameOf(item), [...(groups.get(nameOf(item)) ?? []), item]);
+  return groups;
+}
+
+/**
+ * A redemption between partners is also a booking. Each such line replaces one booking, so none counts twice. It takes the
+ * booking's amount: a partial refund lowers the redemption, but is a booking of its own.
+ */
 function withoutReimbursements(bookings: Payment[], redemptions: Line[]): Payment[] {
-  const open = new Map<string, number>();
-  for (const { direction, time, amount, unit } of redemptions) {
-    const name = [direction, time, amount, unit.asset].join();
-    if (direction) open.set(name, (open.get(name) ?? 0) + 1);
+  const others = bookings.filter(({ kind }) => kind === 'other' || kind === 'unknown');
+  const groups = grouped(others, ({ direction, time, asset }) => [direction, time, asset].join());
+  const replaced = new Set<Payment>();
+  for (const line of redemptions) {
+    const open = groups.get([line.direction, line.time, line.unit.asset].join())?.filter((each) => !replaced.has(each));
+    const booking = open?.find(({ amount }) => amount === line.amount) ?? open?.find((each) => each.end_to_end_id === line.sale);
+    if (!booking) continue;
+    replaced.add(booking);
+    line.amount = booking.amount;
   }
-  return bookings.filter(({ kind, direction, time, amount, asset }) => {
-    const name = [direction, time, amount, asset].join();
-    const count = kind === 'other' || kind === 'unknown' ? (open.get(name) ?? 0) : 0;
-    if (count > 0) open.set(name, count - 1);
-    return count === 0;
+  return bookings.filter((booking) => !replaced.has(booking));
+}
+
+const instructionOf = (paymentId: string): string => paymentId.replace(/\.\d+$/, '');
+
+/** The instructions that captured a hold. Bookings have no kind for them, but the payment record has. */
+async function loadCaptures({ account, client }: Shop, bookings: Payment[]): Promise<Set<string>> {
+  const oldest = bookings.filter(({ kind, direction }) => kind === 'other' && direction === 'credit').pop();
+  if (!oldest) return new Set();
+  const query = { account, from: oldest.time, limit: 1000 };
+  const payments = await collect(client.list('/v1/payments', 'payments', { query }));
+  const captures = payments.filter(({ kind, beneficiary }) => kind === 'hold' && beneficiary === account);
+  return new Set(captures.map(({ id }) => instructionOf(id)));
+}
+
+async function bookingLines(shop: Shop, bookings: Payment[], fees: Fees | undefined): Promise<Line[]> {
+  const captures = await loadCaptures(shop, bookings);
+  const returns = bookings.filter(({ direction, returns }) => direction === 'debit' && returns !== undefined);
+  // Parts of one split that have the same amount have the same fee.
+  const feeOf = new Map(fees?.lines.map(({ payment, amount, fee }) => [`${instructionOf(payment)}:${amount}`, fee]));
+  return bookings.map((booking, index): Line => {
+    const { payment, direction, amount, unit, remittance } = booking;
+    const [kind, sale] = [bookingKindOf(booking, fees), saleNumberOf(booking)];
+    const isPayment = isReceived(booking) || captures.has(payment);
+    const isSale = isPayment && (kind === 'payment' || kind === 'received');
+    const sign = isSale ? 1n : kind === 'refunded' || kind === 'takenBack' ? -1n : undefined;
+    const isWithBank = kind === 'feeDebit' || kind === 'feeCredit' || kind === 'deposit';
+    const billed = isWithBank ? /^fees-\w+-(.+)$/.exec(booking.run ?? '')?.[1] : undefined;
+    return {
+      // One instruction can make several bookings. Counting from the oldest keeps the keys when new ones arrive.
+      key: `${payment}:${bookings.length - index}`,
+      kind,
+      direction,
+      transaction: payment.slice(0, 64),
+      time: Number(booking.time),
+      customer: isWithBank ? undefined : booking.counterparty,
+      shop: shop.account,
+      sale,
+      message: billed ?? (remittance === sale ? undefined : remittance),
+      amount,
+      unit,
+      gross: sign && sign * BigInt(amount),
+      fee: fees && sign && sign * BigInt(feeOf.get(`${payment}:${amount}`) ?? 0),
+      refundable: isSale ? refundableOf(booking, returns) : undefined,
+    };
   });
 }
 
-/** Newest first. */
-export async function loadLines(shop: Shop, { campaigns, currencies }: Portfolio, days: number): Promise<Line[]> {
+/** `fees` is absent if the node cannot calculate them. */
+export async function loadLines(shop: Shop, { campaigns, currencies }: Portfolio, days: number) {
   const from = startOfDay(days - 1);
   const [redemptions, bookings] = await Promise.all([loadRedemptions(shop, { from }), loadBookings(shop, { from })]);
+  // Afterwards, so that every booking has its fee.
+  const fees = await loadFees(shop, from).catch(() => undefined);
   const ownAssets = campaigns.map(({ asset }) => asset);
-  const redeemed = redemptions.map((redemption) => redemptionLine(redemption, shop.account, ownAssets));
+  const cards = campaigns.filter(({ kind }) => kind === 'card').map(({ asset }) => asset);
+  const redeemed = redemptions.map((redemption) => redemptionLine(redemption, shop.account, ownAssets, cards));
   // Points that were spent at the till are listed too, so that they can be refunded.
   const listed = bookings.filter(
     (booking) => currencies.some(({ asset }) => asset === booking.asset) || isSalePayment(booking) || isRefund(booking),
   );
-  const refunds = listed.filter(isRefund);
-  const booked = withoutReimbursements(listed, redeemed).map((booking, index): Line => ({
-    // One instruction can make several bookings. Counting from the oldest keeps the keys when new ones arrive.
-    key: `${booking.payment}:${listed.length - index}`,
-    kind: bookingKindOf(booking),
-    direction: booking.direction,
-    time: Number(booking.time),
-    customer: booking.counterparty,
-    shop: shop.account,
-    sale: saleNumberOf(booking),
-    message: booking.remittance === saleNumberOf(booking) ? undefined : booking.remittance,
-    amount: booking.amount,
-    unit: booking.unit,
-    refundable: refundableOf(booking, refunds),
-  }));
-  return [...redeemed, ...booked].sort((left, right) => right.time - left.time);
+  return { lines: [...redeemed, ...(await bookingLines(shop, withoutReimbursements(listed, redeemed), fees))], fees };
 }

@@ -3,15 +3,20 @@ import { useState } from 'preact/hooks';
 import { loadBalances } from '../cashier/currencies.ts';
 import { totalsText } from '../cashier/takings.ts';
 import { dateTime, money, shortAccount } from '../shared/format.ts';
-import { useLoad } from '../shared/hooks.ts';
-import { common, defineMessages } from '../shared/i18n.ts';
+import { useAction, useLoad } from '../shared/hooks.ts';
+import { common, defineMessages, language } from '../shared/i18n.ts';
+import { internalName } from '../shared/internal-accounts.ts';
 import { shopNames } from '../shared/shops.ts';
-import { Button, Empty, Field, Loaded, Row, Segmented, Stat, Text } from '../shared/ui/index.ts';
+import { Button, Empty, ErrorNotice, Field, Loaded, Loading, Notice, Row, Segmented, Stat, Text } from '../shared/ui/index.ts';
 import { Balance } from './balance.tsx';
 import type { Desk } from './desk.ts';
 import { exportSales } from './export.ts';
+import { FeeNotices } from './fee-bills.tsx';
 import { RefundSheet } from './refund.tsx';
 import { type Line, type LineKind, loadLines, type Refundable } from './sale-lines.ts';
+import { SalesSummary } from './sales-summary.tsx';
+import type { Shop } from './session.ts';
+import { tillNames, useCounterLines } from './till-lines.ts';
 
 const kindNames = defineMessages<Record<LineKind, string>>(
   {
@@ -24,6 +29,16 @@ const kindNames = defineMessages<Record<LineKind, string>>(
     deposit: 'Top-up by the bank',
     refunded: 'Refund',
     paid: 'Payment made',
+    takenBack: 'Direct debit taken back',
+    feeDebit: 'Fees collected by the bank',
+    feeCredit: 'Fees credited by the bank',
+    cash: 'Paid in cash',
+    cashRefund: 'Cash refund',
+    terminal: 'Paid by card terminal',
+    terminalRefund: 'Card terminal refund',
+    card: 'Gift card sales',
+    cardCancelled: 'Gift cards cancelled',
+    cardSpent: 'Paid by gift card',
   },
   {
     own: '本店核销自家券',
@@ -35,6 +50,16 @@ const kindNames = defineMessages<Record<LineKind, string>>(
     deposit: '银行充值',
     refunded: '退款',
     paid: '付款',
+    takenBack: '代扣被撤回',
+    feeDebit: '银行扣收手续费',
+    feeCredit: '银行退还手续费',
+    cash: '现金收款',
+    cashRefund: '现金退款',
+    terminal: '刷卡收款',
+    terminalRefund: '刷卡退款',
+    card: '售出礼品卡',
+    cardCancelled: '作废礼品卡',
+    cardSpent: '礼品卡支付',
   },
 );
 
@@ -48,6 +73,10 @@ const t = defineMessages(
     export: 'Export CSV',
     none: 'No sales or payments in this period',
     refund: 'Refund',
+    fee: (fee: string, net: string) => `Fee ${fee} · Net ${net}`,
+    feeCredit: (fee: string) => `Fee credit ${fee}`,
+    counting: 'Money in and out are those of your account. A gift card counts towards sales when it is sold, not when it is spent.',
+    partial: 'Some cash, card terminal and gift card sales may be missing: this service cannot read all the tills’ records.',
   },
   {
     period: '时间范围',
@@ -58,26 +87,33 @@ const t = defineMessages(
     export: '导出 CSV',
     none: '这段时间没有交易',
     refund: '退款',
+    fee: (fee, net) => `手续费 ${fee} · 净额 ${net}`,
+    feeCredit: (fee) => `退还手续费 ${fee}`,
+    counting: '收入和支出指店铺账户的资金变动。礼品卡在售出时计入销售额，消费时不再重复计入。',
+    partial: '该服务无法读取全部收银记录，部分现金、刷卡和礼品卡销售可能未计入。',
   },
 );
 
 const PAGE_SIZE = 50;
-const VOUCHER_KINDS = ['own', 'atPartner', 'forPartner'] as const;
+const TOTALLED = ['cash', 'terminal', 'card', 'cardSpent', 'own', 'atPartner', 'forPartner'] as const;
 const SIGNS = { credit: '+', debit: '−' } as const;
 
 function Totals({ lines, unit }: { lines: Line[]; unit: Line['unit'] | undefined }) {
   const total = (isCounted: (line: Line) => boolean): string =>
     totalsText(lines.filter(isCounted), ({ amount }) => amount, unit);
-  const kinds = VOUCHER_KINDS.filter((kind) => lines.some((line) => line.kind === kind));
+  const kinds = TOTALLED.filter((kind) => lines.some((line) => line.kind === kind));
   return (
-    <div class="card desk-stats desk-stats-wide">
-      {(['credit', 'debit'] as const).map((direction) => (
-        <Stat key={direction} label={t[direction]} value={total((line) => line.direction === direction)} />
-      ))}
-      {kinds.map((kind) => (
-        <Stat key={kind} label={kindNames[kind]} value={total((line) => line.kind === kind)} />
-      ))}
-    </div>
+    <section class="card stack">
+      <div class="desk-stats desk-stats-wide">
+        {(['credit', 'debit'] as const).map((direction) => (
+          <Stat key={direction} label={t[direction]} value={total((line) => line.direction === direction)} />
+        ))}
+        {kinds.map((kind) => (
+          <Stat key={kind} label={kindNames[kind]} value={total((line) => line.kind === kind)} />
+        ))}
+      </div>
+      <p class="muted small">{t.counting}</p>
+    </section>
   );
 }
 
@@ -85,11 +121,20 @@ const partyOf = ({ kind, shop, customer = '' }: Line): string => (kind === 'atPa
 
 type OnRefund = ((refundable: Refundable) => void) | undefined;
 
-function LineRow({ line, shopName, onRefund }: { line: Line; shopName: string | undefined; onRefund: OnRefund }) {
-  const { kind, name, direction, customer, refundable } = line;
-  const amount = (direction ? SIGNS[direction] : '') + money(line.amount, line.unit);
-  const known = [name ? kindNames[kind] : customer && shortAccount(customer), dateTime(line.time)].filter(Boolean);
-  const typed = [shopName, line.sale, line.message].filter(Boolean);
+interface RowProps {
+  line: Line;
+  shopName: string | undefined;
+  till: string | undefined;
+  onRefund: OnRefund;
+}
+
+function LineRow({ line, shopName, till, onRefund }: RowProps) {
+  const { kind, name, customer, refundable, unit, gross = 0n, fee = 0n } = line;
+  const direction = gross === 0n ? line.direction : gross > 0n ? 'credit' : 'debit';
+  const amount = (direction ? SIGNS[direction] : '') + money(line.amount, unit);
+  const party = customer && (internalName(customer) ?? shortAccount(customer));
+  const known = [name ? kindNames[kind] : party, dateTime(line.time)].filter(Boolean);
+  const typed = [shopName, till, line.sale, line.message].filter(Boolean);
   return (
     <Row
       title={<Text>{name ?? kindNames[kind]}</Text>}
@@ -102,6 +147,9 @@ function LineRow({ line, shopName, onRefund }: { line: Line; shopName: string | 
               <Text>{text}</Text>
             </span>
           ))}
+          {fee !== 0n && <br />}
+          {fee > 0n && t.fee(money(fee, unit), money(gross - fee, unit))}
+          {fee < 0n && t.feeCredit(money(-fee, unit))}
         </>
       }
       value={kind === 'returned' ? <s>{amount}</s> : amount}
@@ -115,7 +163,7 @@ function LineRow({ line, shopName, onRefund }: { line: Line; shopName: string | 
   );
 }
 
-function LineList({ lines, onRefund }: { lines: Line[]; onRefund: OnRefund }) {
+function LineList({ shop, lines, onRefund }: { shop: Shop; lines: Line[]; onRefund: OnRefund }) {
   const [search, setSearch] = useState('');
   const [limit, setLimit] = useState(PAGE_SIZE);
   const wanted = search.trim().toUpperCase();
@@ -125,13 +173,23 @@ function LineList({ lines, onRefund }: { lines: Line[]; onRefund: OnRefund }) {
   const shown = found.slice(0, limit);
   const parties = [...new Set(shown.map(partyOf))].filter(Boolean);
   const names = useLoad(() => shopNames(parties), [parties.join()]).data;
-  const save = (): void => exportSales(found.map((line) => ({ ...line, event: kindNames[line.kind] })));
+  const tills = useLoad(() => tillNames(shop, shown), [shown.map(({ key }) => key).join(), language()]).data;
+  const save = useAction(async () => {
+    const all = await tillNames(shop, found);
+    exportSales(found.map((line) => ({ ...line, event: kindNames[line.kind], till: all.get(line.key) })));
+  });
   return (
     <section class="card stack">
       <Field label={t.search} value={search} onValue={setSearch} />
       <ul class="list desk-list">
         {shown.map((line) => (
-          <LineRow key={line.key} line={line} shopName={names?.get(partyOf(line))} onRefund={onRefund} />
+          <LineRow
+            key={line.key}
+            line={line}
+            shopName={names?.get(partyOf(line))}
+            till={tills?.get(line.key)}
+            onRefund={onRefund}
+          />
         ))}
       </ul>
       {found.length > limit && (
@@ -139,7 +197,8 @@ function LineList({ lines, onRefund }: { lines: Line[]; onRefund: OnRefund }) {
           {common.more}
         </Button>
       )}
-      <Button kind="secondary" icon="download" onClick={save}>
+      <ErrorNotice error={save.error} />
+      <Button kind="secondary" icon="download" busy={save.busy} onClick={() => save.run()}>
         {t.export}
       </Button>
     </section>
@@ -152,6 +211,7 @@ export function Sales({ shop, portfolio, refresh }: Desk) {
   const loaded = useLoad(() => Promise.all([loadLines(shop, portfolio, days), loadBalances(shop)]), [days], {
     every: days <= 7 ? 10_000 : 60_000,
   });
+  const counter = useCounterLines(shop, portfolio.currencies, days);
   const closeRefund = (): void => {
     setRefundable(undefined);
     loaded.reload();
@@ -167,16 +227,25 @@ export function Sales({ shop, portfolio, refresh }: Desk) {
         onSelect={(id) => setDays(Number(id))}
       />
       <Loaded of={loaded}>
-        {([lines]) =>
-          lines.length === 0 ? (
-            <Empty icon="list" title={t.none} />
-          ) : (
+        {([{ lines: booked, fees }]) => {
+          if (counter.loading) return <Loading />;
+          const lines = [...booked, ...counter.lines].sort((left, right) => right.time - left.time);
+          return (
             <>
-              <Totals lines={lines} unit={portfolio.currencies[0]} />
-              <LineList lines={lines} onRefund={shop.isOwner ? setRefundable : undefined} />
+              <FeeNotices fees={fees} />
+              {!counter.isComplete && <Notice tone="warning">{t.partial}</Notice>}
+              {lines.length === 0 ? (
+                <Empty icon="list" title={t.none} />
+              ) : (
+                <>
+                  <SalesSummary lines={lines} currencies={portfolio.currencies} days={days} areFeesKnown={!!fees} />
+                  <Totals lines={lines} unit={portfolio.currencies[0]} />
+                  <LineList shop={shop} lines={lines} onRefund={shop.isOwner ? setRefundable : undefined} />
+                </>
+              )}
             </>
-          )
-        }
+          );
+        }}
       </Loaded>
       {refundable && <RefundSheet shop={shop} refundable={refundable} onClose={closeRefund} />}
     </div>

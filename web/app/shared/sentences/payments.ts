@@ -59,6 +59,12 @@ export const PAYMENTS: Templates = {
     '{@by} 为收款单 {id request} 支付 {money amount unit}',
   ],
   'request-cancel': ['Cancel request {id request}', '取消收款单 {id request}'],
+  'checkout-offer': [
+    '{@payee} makes that request a checkout[ for a hold of {duration hold_for}]' +
+      '[ for a direct debit {word mandate_period}][, leading back to {text return_url}]',
+    '{@payee} 将该收款单设为在线收款[，预授权 {duration hold_for}][，{word mandate_period}自动扣款][，完成后返回{text return_url}]',
+  ],
+  'checkout-accept': ['{@by} accepts checkout {id request}', '{@by} 接受收款单 {id request}'],
   'payment-return-send': [
     '{@original.payee} returns {money amount original.asset} of payment {id original.payment} to ' +
       '{@original.payer}[: {text reason}]',
@@ -109,9 +115,9 @@ export const PAYMENTS: Templates = {
   ],
   'mandate-grant': [
     '{@payer} lets {@creditor} collect up to {money limits.each terms.asset} at a time under mandate ' +
-      '{text reference}[, until {time terms.until}]',
+      '{text reference}[, until {time terms.until}][, for {text terms.purpose}]',
     '{@payer} 签约代扣协议{text reference}，允许 {@creditor} 每笔至多扣款 {money limits.each terms.asset}[，' +
-      '{time terms.until} 到期]',
+      '{time terms.until} 到期][，用途：{text terms.purpose}]',
   ],
   'mandate-amend': [
     '{@creditor} may now collect up to {money limits.each unit} at a time from {@payer} under mandate ' +
