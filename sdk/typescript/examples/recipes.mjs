@@ -64,6 +64,42 @@ const limits = { maxAmount: '30.00', maxPerMonth: '60.00' };
 await report('grantMandate', client.grantMandate({ ...gym, ...limits, signers: aliceKey, idempotencyKey: 'gym-7' }));
 await report('collect', client.collect({ ...gym, amount: '29.90', signers: shopKey, idempotencyKey: 'gym-7-01' }));
 
+// End a mandate as its payer, and read it.
+const membership = { payer: alice, creditor: shop, reference: 'gym-7' };
+await report('revokeMandate', client.revokeMandate({ ...membership, signers: aliceKey, idempotencyKey: 'gym-7-end' }));
+console.log('getMandate', (await client.getMandate(membership)).status);
+
+// Collect for a sub-merchant, and end the mandate as its creditor.
+const market = { payer: alice, creditor: shop, reference: 'market' };
+const sellers = { ...market, asset, maxAmount: '50.00', payees: [bob, carol] };
+await report('grantMandate', client.grantMandate({ ...sellers, signers: aliceKey, idempotencyKey: 'market' }));
+const platform = { ...market, signers: shopKey };
+await report('collect', client.collect({ ...platform, payee: bob, asset, amount: '8.00', idempotencyKey: 'market-1' }));
+await report('surrenderMandate', client.surrenderMandate({ ...platform, idempotencyKey: 'market-end' }));
+
+// Split an order between a seller and the platform.
+const parts = [
+  { payee: bob, amount: '19.00' },
+  { payee: shop, amount: '1.00' },
+];
+const basket = { payer: alice, asset, parts, endToEndId: 'order-42' };
+await report('split', client.split({ ...basket, signers: aliceKey, idempotencyKey: 'order-42' }));
+
+// Ask for a payment. Store `request` with the order, and send the customer to `link`.
+const checkout = { payee: shop, asset, amount: '25.00', returnUrl: 'https://shop.example/thanks', signers: shopKey };
+const numbered = (reference) => ({ ...checkout, reference, idempotencyKey: reference });
+const { request, link } = await report('requestPayment', client.requestPayment(numbered('order-43')));
+console.log('link', link);
+
+// Cancel it, and read its outcome. Fulfil an order only if the status is `done`.
+const cancellation = { payee: shop, request, signers: shopKey, idempotencyKey: 'cancel-43' };
+await report('cancelRequest', client.cancelRequest(cancellation));
+console.log('requestOutcome', (await client.requestOutcome({ request })).status);
+
+// Ask for a hold, and for a mandate. Their outcomes name the `payer` for `capture` and `collect`.
+await report('requestHold', client.requestHold({ ...numbered('room-14'), holdFor: { days: 3 } }));
+await report('requestMandate', client.requestMandate({ ...numbered('box-5'), period: 'week' }));
+
 // Issue a voucher, present it and redeem it.
 const voucher = 'SPRING5';
 const terms = { issuer: 'AB', voucher, name: 'Spring', currency: asset, value: '5.00', fund: shop, merchants: [shop] };

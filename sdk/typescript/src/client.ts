@@ -1,6 +1,7 @@
 import { parseAccount } from './account-id.js';
 import type { Api, GetArguments, GetPath, GetResult, ListItem, ListName, Values } from './api.js';
 import { type PostBody, type PostOptions, type PostPath, type PostResult, routeOf } from './api.js';
+import type { Deadline } from './deadline.js';
 import { ConnectionError, ProblemError } from './errors.js';
 import { type EventOptions, EventStream } from './events.js';
 import { CURSOR_PARAMETERS } from './generated/pagination.js';
@@ -42,6 +43,8 @@ export class Client {
   protected transport: Transport;
   /** Whether reads fail if no node is current, as those of tasks do. */
   protected requiresCurrent = false;
+  /** That of the task for which this client reads. */
+  protected taskDeadline: Deadline | undefined;
   /** A closure keeps the token out of logs. Unlike a private field, it also works behind a `Proxy`. */
   private readonly readOptions: () => ClientOptions;
 
@@ -215,9 +218,11 @@ export class Client {
 
   private readFromNodes<T>(call: Call): Promise<T> {
     const { transport } = this;
-    const request = (node: string, stale: Call['stale']): Promise<T> => transport.request(node, { ...call, stale });
+    const cutoff = this.taskDeadline?.cutoff();
+    const request = (node: string, stale: Call['stale']): Promise<T> =>
+      transport.request(node, { ...call, stale, cutoff });
     return this.requiresCurrent && !isTimeless(call.route)
-      ? transport.retry((node) => request(node, 'reject'), call.signal)
-      : transport.preferCurrent(request, call.signal);
+      ? transport.retry((node) => request(node, 'reject'), call.signal, cutoff)
+      : transport.preferCurrent(request, call.signal, cutoff);
   }
 }

@@ -19,7 +19,7 @@ export function tlsFetch(tls: TlsOptions): Fetch {
   return (url, init) => {
     if (!url.startsWith('https:')) return fetch(url, init);
     return new Promise((resolve, reject) => {
-      const headers = Object.fromEntries(new Headers(init.headers));
+      const headers = { 'user-agent': 'syndic-sdk-typescript', ...Object.fromEntries(new Headers(init.headers)) };
       const outgoing = request(url, { agent, method: init.method, headers, signal: init.signal ?? undefined });
       outgoing.on('error', reject);
       outgoing.on('response', (incoming) => {

@@ -1,7 +1,10 @@
 import type { Api } from './api.js';
 import { Client } from './client.js';
+import { Deadline } from './deadline.js';
 import type { Signer } from './signer.js';
 import { type AccountEvents, type AccountStatement, followAccount, statement } from './tasks/bookings.js';
+import * as checkout from './tasks/checkout.js';
+import * as mandates from './tasks/mandates.js';
 import { type PayeeCheck, confirmPayee } from './tasks/other-banks.js';
 import * as payments from './tasks/payments.js';
 import { payOut } from './tasks/payout.js';
@@ -27,6 +30,11 @@ export class TaskClient extends Client {
   /** Pays an exact amount once. For a customer of another bank, it waits until the payment is settled or returned. */
   pay(request: requests.PayRequest): Promise<TaskResult> {
     return payments.pay(this.ledger(), request);
+  }
+
+  /** Pays several payees, all or none. The payer signs. */
+  split(request: requests.SplitRequest): Promise<TaskResult> {
+    return payments.split(this.ledger(), request);
   }
 
   /** Pays each line of a list once. Calling it again pays only the lines that are still unpaid. */
@@ -61,12 +69,52 @@ export class TaskClient extends Client {
 
   /** Allows a creditor to collect direct debits. The payer signs. */
   grantMandate(request: requests.GrantMandateRequest): Promise<TaskResult> {
-    return payments.grantMandate(this.ledger(), request);
+    return mandates.grantMandate(this.ledger(), request);
   }
 
   /** Collects a direct debit once. The creditor signs. */
   collect(request: requests.CollectRequest): Promise<TaskResult> {
-    return payments.collect(this.ledger(), request);
+    return mandates.collect(this.ledger(), request);
+  }
+
+  /** Ends a mandate. The payer signs. */
+  revokeMandate(request: requests.EndMandateRequest): Promise<TaskResult> {
+    return mandates.revokeMandate(this.ledger(), request);
+  }
+
+  /** Ends a mandate. The creditor signs. */
+  surrenderMandate(request: requests.EndMandateRequest): Promise<TaskResult> {
+    return mandates.surrenderMandate(this.ledger(), request);
+  }
+
+  /** The state and limits of a mandate, if there is one. */
+  getMandate(request: requests.GetMandateRequest): Promise<mandates.MandateInfo | undefined> {
+    return mandates.getMandate(this.ledger(), request);
+  }
+
+  /** Asks for a payment, and returns the link for the customer. The payee signs. */
+  requestPayment(request: requests.RequestPaymentRequest): Promise<checkout.RequestResult> {
+    return checkout.requestPayment(this.ledger(), request);
+  }
+
+  /** Like `requestPayment`, for a hold with the same reference. */
+  requestHold(request: requests.RequestHoldRequest): Promise<checkout.RequestResult> {
+    return checkout.requestHold(this.ledger(), request);
+  }
+
+  /** Like `requestPayment`, for a mandate with the same reference. Accepting it pays nothing. */
+  requestMandate(request: requests.RequestMandateRequest): Promise<checkout.RequestResult> {
+    return checkout.requestMandate(this.ledger(), request);
+  }
+
+  /** What became of a request. Fulfil an order only if its status is `done`. */
+  requestOutcome(request: requests.RequestOutcomeRequest): Promise<checkout.RequestOutcome> {
+    return checkout.requestOutcome(this.ledger(), request);
+  }
+
+  /** Ends an open request. The payee signs. */
+  cancelRequest(request: requests.CancelRequestRequest): Promise<TaskResult> {
+    return checkout.cancelRequest(this.ledger(), request);
   }
 
   /** Returns a part or all of a payment. Its payee signs. */
@@ -104,6 +152,8 @@ export class TaskClient extends Client {
     const client = new TaskClient(this.options);
     client.transport = this.transport;
     client.requiresCurrent = true;
-    return { client, transport: this.transport, chain, signsReads: readAs !== undefined && !token };
+    const deadline = new Deadline();
+    client.taskDeadline = deadline;
+    return { client, transport: this.transport, chain, deadline, signsReads: readAs !== undefined && !token };
   }
 }

@@ -1,6 +1,7 @@
 /** Requests to a list of nodes: credentials, time-outs, failover, and the nodes' clocks. */
 
 import type { Api } from './api.js';
+import type { Cutoff } from './deadline.js';
 import { ConnectionError, ProblemError, messageOf } from './errors.js';
 import { BODY_BYTES_MAX, ERROR_BYTES_MAX, readJson } from './responses.js';
 import { type Reader, signedReadHeader } from './signed-read.js';
@@ -34,6 +35,7 @@ export interface Call {
   requireCurrent?: boolean;
   /** How long the node was asked to wait, in milliseconds. */
   wait?: number;
+  cutoff?: Cutoff | undefined;
   /** Says why a response does not answer this request. */
   mismatch?: (body: Partial<Record<string, unknown>>) => string | undefined;
   signal?: AbortSignal | undefined;
@@ -128,8 +130,13 @@ export class Transport {
     if (height > this.minHeight) this.minHeight = height;
   }
 
-  async status(node: string, signal?: AbortSignal, stale?: Call['stale']): Promise<[Api['Status'], NodeInfo]> {
-    const status = await this.request<Api['Status']>(node, { route: '/v1/status', signal, stale });
+  async status(
+    node: string,
+    signal?: AbortSignal,
+    stale?: Call['stale'],
+    cutoff?: Cutoff,
+  ): Promise<[Api['Status'], NodeInfo]> {
+    const status = await this.request<Api['Status']>(node, { route: '/v1/status', signal, stale, cutoff });
     const received = Date.now();
     const clockOffset = Number(status.node_time) - received;
     if (!Number.isSafeInteger(clockOffset)) throw new ConnectionError(node, 'this is not a Syndic node');
@@ -165,9 +172,11 @@ export class Transport {
 
   /** Sends a request to one node, and returns its JSON. */
   async request<T>(node: string, call: Call): Promise<T> {
+    const { wait = 0, cutoff } = call;
+    const limit = Math.min(this.timeout + wait, cutoff?.share(node, this.nodes.length, wait) ?? Infinity);
     const watchdog = new Watchdog(call.signal);
     try {
-      return await watchdog.limit(this.timeout + (call.wait ?? 0), async () => {
+      return await watchdog.limit(limit, async () => {
         const response = await this.open(node, call, watchdog.signal);
         const body: unknown = await readJson(response, BODY_BYTES_MAX).catch((error: unknown) => {
           throw connectionError(node, error, watchdog.signal);
@@ -197,9 +206,13 @@ export class Transport {
   }
 
   /** Like `retry`, but settles for a stale answer once every node has failed to give a current one. */
-  preferCurrent<T>(operation: (node: string, stale: Call['stale']) => Promise<T>, signal?: AbortSignal): Promise<T> {
+  preferCurrent<T>(
+    operation: (node: string, stale: Call['stale']) => Promise<T>,
+    signal?: AbortSignal,
+    cutoff?: Cutoff,
+  ): Promise<T> {
     const failures = new Map<string, unknown>();
-    return this.retry(async (node) => {
+    const attempt = async (node: string): Promise<T> => {
       if (this.nodes.length === 1) return operation(node, 'report');
       try {
         return await operation(node, 'reject');
@@ -211,11 +224,12 @@ export class Transport {
         if (!fallback || failures.size < this.nodes.length) throw error;
         return operation(fallback[0], 'report');
       }
-    }, signal);
+    };
+    return this.retry(attempt, signal, cutoff);
   }
 
   /** Repeats an operation that is safe to repeat, on each node in turn. */
-  async retry<T>(operation: (node: string) => Promise<T>, signal?: AbortSignal): Promise<T> {
+  async retry<T>(operation: (node: string) => Promise<T>, signal?: AbortSignal, cutoff?: Cutoff): Promise<T> {
     const started = performance.now();
     for (let attempts = 1; ; attempts++) {
       const node = this.node;
@@ -230,6 +244,7 @@ export class Transport {
         const isBusy = error instanceof ProblemError && error.status === 429;
         const pause = Math.max(backoff(rounds - 1), isBusy ? error.retryAfter : 0);
         if (performance.now() + pause - started > this.timeout || (rounds >= ROUNDS && !isBusy)) throw error;
+        if (cutoff && pause >= cutoff.left()) throw error;
         await sleep(pause, signal);
       }
     }

@@ -84,7 +84,7 @@ const camelCase = (name: string): string => name.replace(/_(.)/g, (_, letter: st
 
 function argumentsOf(fields: object): object {
   const convert = (name: string, value: unknown): unknown => {
-    if (name === 'valid_for' || name === 'timeout') return { milliseconds: value };
+    if (['valid_for', 'hold_for', 'timeout'].includes(name)) return { milliseconds: value };
     if (name === 'since' || name === 'until') return new Date(Number(value));
     return name === 'lines' ? (value as object[]).map(argumentsOf) : value;
   };
@@ -93,6 +93,10 @@ function argumentsOf(fields: object): object {
 }
 
 const describeEntry = ({ transaction, amount, balance }: sdk.Entry): object => ({ transaction, amount, balance });
+
+function describeAction({ kind, payer, payee, reference, request }: sdk.Api['AccountAction']): object {
+  return { kind, payer, payee, reference, request };
+}
 
 function describeResult({ outcome, transaction, code, detailsKnown }: sdk.TaskResult): object {
   return { outcome, transaction, code, details_known: detailsKnown };
@@ -108,10 +112,22 @@ async function runTask(step: TaskStep): Promise<object> {
   if (step.task === 'follow_account') {
     const { count, ...options } = request as sdk.FollowAccountRequest & { count: number };
     const events = [];
-    for await (const { cursor, transaction, entries } of client.followAccount(options)) {
-      if (events.push({ cursor, transaction, entries: entries.map(describeEntry) }) === count) break;
+    for await (const { cursor, transaction, entries, actions = [] } of client.followAccount(options)) {
+      events.push({ cursor, transaction, entries: entries.map(describeEntry), actions: actions.map(describeAction) });
+      if (events.length === count) break;
     }
     return { events };
+  }
+  if (step.task === 'get_mandate') {
+    const { status, asset, maxAmount, maxPerMonth, payees } = (await client.getMandate(
+      request as sdk.GetMandateRequest,
+    )) ?? { status: null };
+    return { status, asset, max_amount: maxAmount, max_per_month: maxPerMonth, payees };
+  }
+  if (step.task === 'request_outcome') {
+    const outcome = await client.requestOutcome(request as sdk.RequestOutcomeRequest);
+    const { status, kind, amount, reference, payer, payment } = outcome;
+    return { status, kind, amount, reference, payer, payment };
   }
   const signers = await Promise.all((step.key_files ?? []).map((file) => loadKeyFile(file)));
   if (step.task === 'pay_out') {
@@ -119,8 +135,11 @@ async function runTask(step: TaskStep): Promise<object> {
     return { outcome, lines: lines.map((line) => ({ id: line.id, ...describeResult(line) })) };
   }
   // The remaining tasks differ only in their requests, which they check themselves.
-  const result = await client[camelCase(step.task) as 'pay']({ ...(request as sdk.PayRequest), signers });
-  return { ...describeResult(result), differs: result.differs };
+  const result = await client[camelCase(step.task) as 'requestHold']({
+    ...(request as sdk.RequestHoldRequest),
+    signers,
+  });
+  return { ...describeResult(result), differs: result.differs, request: result.request, link: result.link };
 }
 
 function verify(proof: Uint8Array | sdk.Api['ProofDocument'], anchorFile: string): object {

@@ -133,3 +133,29 @@ test('a client that signs its reads keeps the tasks', async () => {
   const { client } = scriptedClient(applied);
   assert.equal((await client.readAs(ALICE, signers).pay(payment)).outcome, 'done');
 });
+
+test('a request is done only with its link, and an offer needs protocol 5', async () => {
+  const order = { payee: BOB, reference: 'O-1', asset: 'DEM', amount: '9', signers, idempotencyKey: 'O-1' };
+  for (const [answer, message] of [
+    [problem(404, 'not-found'), /0\.3\.0 or older/],
+    [{ request: `${FIRST}:2` }, /another request/],
+  ] as const) {
+    const { client, submitted } = scriptedClient((request) => (request.id ? applied(request) : answer));
+    await assert.rejects(client.requestHold(order), /needs protocol 5/);
+    const result = await client.requestPayment(order);
+    assert.deepEqual([result.outcome, result.link, submitted.length], ['unknown', undefined, 1]);
+    assert.match(result.message, message);
+  }
+});
+
+test("the timeout ends a task's reads, and keeps time for each node", { timeout: 60_000 }, async () => {
+  const asked = new Set<string>();
+  const silent: sdk.Fetch = (url, { signal }) => {
+    asked.add(new URL(url).origin);
+    return new Promise((_, reject) => signal?.addEventListener('abort', reject));
+  };
+  const nodes = ['http://one.test', 'http://two.test'];
+  const client = new sdk.TaskClient({ nodes, fetch: silent, timeout: 100_000 });
+  await assert.rejects(client.pay({ ...payment, timeout: { milliseconds: 1 } }), /timed out/);
+  assert.deepEqual([...asked], nodes);
+});

@@ -45,6 +45,8 @@ export interface AccountEvent {
   height: string;
   time: Date;
   entries: Entry[];
+  /** What happened, such as `mandate-grant`. The client always sets it; a node of 0.3.0 gives only each `kind`. */
+  actions?: readonly Api['AccountAction'][];
 }
 
 export interface AccountEvents extends AsyncIterable<AccountEvent> {
@@ -124,14 +126,15 @@ export function followAccount(ledger: Ledger, request: FollowAccountRequest): Ac
         details: true,
         signal,
       })) {
-        const { cursor, transaction, height, bookings = [] } = event;
+        const { cursor, transaction, height, bookings = [], kinds = [] } = event;
         if (event.kind !== 'transaction' || event.state !== 'applied' || !transaction) continue;
         const entries = [];
         for (const booking of bookings) {
           if (booking.account === account)
             entries.push(entryOf(booking, await decimalsOf(ledger, booking.asset, signal)));
         }
-        yield { cursor, transaction, height, time: new Date(Number(event.time)), entries };
+        const actions = event.actions ?? kinds.filter((kind) => kind !== 'idempotency-key').map((kind) => ({ kind }));
+        yield { cursor, transaction, height, time: new Date(Number(event.time)), entries, actions };
       }
     } catch (error) {
       if (!signal.aborted) throw error;

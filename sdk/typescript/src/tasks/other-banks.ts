@@ -11,7 +11,7 @@ import { slices } from './payout-tree.js';
 import type { ConfirmPayeeRequest } from './requests.js';
 import { TaskResult } from './result.js';
 import type { Ledger, Task } from './task.js';
-import { checkFields, millisecondsOf, optional } from './values.js';
+import { checkFields, optional, timeoutOf } from './values.js';
 
 export const PAYMENTS_MAX = 1000;
 /** The longest that one request asks the gateway to wait, in milliseconds. */
@@ -55,10 +55,15 @@ export async function proxiesOf(
 
 export async function confirmPayee(ledger: Ledger, request: ConfirmPayeeRequest): Promise<PayeeCheck> {
   checkFields('confirmPayee', request, 'payer payee name? timeout? signal?');
+  ledger.deadline.start(timeoutOf(request));
+  return askGateway(ledger, request);
+}
+
+async function askGateway(ledger: Ledger, request: ConfirmPayeeRequest): Promise<PayeeCheck> {
   const { client, transport, signsReads } = ledger;
   const { payer, payee, signal } = request;
   const name = optional(request.name);
-  const deadline = performance.now() + millisecondsOf('timeout', request.timeout ?? { seconds: 30 });
+  const deadline = performance.now() + ledger.deadline.left();
   for (const account of [payer, payee]) parseAccount(account);
   for (;;) {
     const query = { payer, payee, wait: waitUntil(deadline), ...(name === undefined ? {} : { name }) };
@@ -82,8 +87,8 @@ export async function confirmPayee(ledger: Ledger, request: ConfirmPayeeRequest)
 }
 
 /** Opens a proxy account, within the task's timeout. */
-export const openPayee = ({ ledger, timeout, signal }: Task, payer: string, payee: string): Promise<PayeeCheck> =>
-  confirmPayee(ledger, { payer, payee, timeout: { milliseconds: timeout }, signal });
+export const openPayee = ({ ledger, signal }: Task, payer: string, payee: string): Promise<PayeeCheck> =>
+  askGateway(ledger, { payer, payee, signal });
 
 /** The states of those payments that the gateway knows. */
 async function statesOf(task: Task, payments: string[], deadline: number): Promise<Api['OutboundPayment'][]> {
@@ -130,7 +135,7 @@ export async function awaitDeliveries(task: Task, deliveries: readonly Delivery[
   const named = deliveries.filter(({ payment }) => payment !== undefined);
   const unnamed = deliveries.filter(({ payment }) => payment === undefined);
   leave(unnamed, 'the node does not name the payment');
-  let deadline = performance.now() + task.timeout;
+  let deadline = performance.now() + task.ledger.deadline.left();
   let failure: string | undefined;
   for (const some of slices(named, PAYMENTS_MAX)) {
     let pending: readonly Delivery[] = some;
@@ -143,7 +148,7 @@ export async function awaitDeliveries(task: Task, deliveries: readonly Delivery[
         if (!isTransient(error) || performance.now() >= deadline) failure = messageOf(error);
       }
       throwIfAborted(task.signal);
-      if (pending.length < count) deadline = performance.now() + task.timeout;
+      if (pending.length < count) deadline = performance.now() + task.ledger.deadline.left();
       else if (failure !== undefined || performance.now() >= deadline) break;
       else await sleep(PAUSE, task.signal);
     }

@@ -1,20 +1,17 @@
-/** The tasks for accounts, payments, holds and mandates. */
+/** The tasks for accounts, payments and holds. */
 
 import { parseAccount } from '../account-id.js';
 import { invalid } from '../codec.js';
-import type { HoldAction, Instruction, MandateLimit } from '../generated/types.js';
+import type { HoldAction, Instruction } from '../generated/types.js';
 import { singleKey } from '../identifiers.js';
-import { grantMandate as grant, mandateInstruction, transfer } from '../instructions.js';
-import { collectionOrder } from './earlier.js';
+import { transfer } from '../instructions.js';
 import { delivered, lacksAccount, openPayee, proxiesOf } from './other-banks.js';
 import type * as requests from './requests.js';
 import { TaskResult } from './result.js';
 import { type Ledger, Task } from './task.js';
-import { millisecondsOf, optional } from './values.js';
+import { checkFields, millisecondsOf, optional } from './values.js';
 
-const NEVER = 0xffff_ffff_ffff_ffffn;
-/** 1,096 days, the 36 months after which an unused SEPA mandate lapses. */
-const DORMANT_AFTER = 94_694_400_000n;
+const PARTS_MAX = 32;
 
 export const referencesOf = (fields: requests.PaymentReferences): requests.PaymentReferences => ({
   remittance: optional(fields.remittance),
@@ -46,6 +43,23 @@ export async function pay(ledger: Ledger, request: requests.PayRequest): Promise
   }
   // The transfer follows the claim of the key.
   return delivered(task, result, 1, payee);
+}
+
+export async function split(ledger: Ledger, request: requests.SplitRequest): Promise<TaskResult> {
+  const task = new Task(ledger, 'split', request, 'payer asset parts remittance? endToEndId?');
+  const { payer, asset, parts } = request;
+  const count = Array.isArray(request.parts) ? parts.length : 0;
+  if (count < 1 || count > PARTS_MAX) invalid(`parts: expected a list of 1 to ${PARTS_MAX} parts`);
+  const transfers = new Map<string, Instruction>();
+  for (const [index, part] of parts.entries()) {
+    checkFields(`parts[${index}]`, part, 'payee amount');
+    if (transfers.has(part.payee)) invalid(`parts: the payee ${part.payee} occurs twice`);
+    const amount = await task.units(`parts[${index}]`, part.amount, asset);
+    transfers.set(part.payee, transfer({ from: payer, to: part.payee, asset, amount, ...referencesOf(request) }));
+  }
+  const [proxy] = await proxiesOf(ledger.client, payer, [...transfers.keys()], request.signal);
+  if (proxy) invalid(`parts: ${proxy} is at another bank, which could return its part alone: use pay or payOut`);
+  return task.claim(payer, ...transfers.values());
 }
 
 const onHold = ({ payer, payee, reference }: requests.ReleaseRequest, action: HoldAction): Instruction => ({
@@ -89,31 +103,4 @@ export async function release(ledger: Ledger, request: requests.ReleaseRequest):
   return found.status === 'fenced'
     ? new TaskResult(outcome, { transaction, height, code: 'no_hold', message })
     : result;
-}
-
-export async function grantMandate(ledger: Ledger, request: requests.GrantMandateRequest): Promise<TaskResult> {
-  const names = 'payer creditor reference asset maxAmount maxPerMonth? validFor? purpose?';
-  const task = new Task(ledger, 'grantMandate', request, names);
-  const { payer, creditor, reference, asset, maxPerMonth, purpose = '' } = request;
-  const validFor = request.validFor === undefined ? undefined : BigInt(millisecondsOf('validFor', request.validFor));
-  const each = await task.units('maxAmount', request.maxAmount, asset);
-  const periodic: MandateLimit[] = [];
-  if (maxPerMonth !== undefined) {
-    periodic.push({ period: 'Month', isAnchored: false, amount: await task.units('maxPerMonth', maxPerMonth, asset) });
-  }
-  const rules = { utcOffset: 0, notice: 0n, interval: 0n, dormantAfter: DORMANT_AFTER, kycLevel: 0 };
-  return task.claimWithFingerprint(payer, ({ now, start }) => {
-    const until = validFor === undefined ? NEVER : now + validFor;
-    const terms = { asset, payees: [], purpose, scheme: 'Core', from: start, until, ...rules } as const;
-    return [grant({ payer, creditor, reference }, terms, { each, periodic })];
-  });
-}
-
-export async function collect(ledger: Ledger, request: requests.CollectRequest): Promise<TaskResult> {
-  const task = new Task(ledger, 'collect', request, 'payer creditor reference asset amount remittance? endToEndId?');
-  const { payer, creditor, reference, asset } = request;
-  const amount = await task.units('amount', request.amount, asset);
-  const order = await collectionOrder(task, creditor, request.idempotencyKey);
-  const action = { type: 'Collect', payee: creditor, asset, amount, order, ...referencesOf(request) } as const;
-  return (await task.submit(() => [mandateInstruction({ payer, creditor, reference }, action)]))[0];
 }

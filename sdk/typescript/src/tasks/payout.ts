@@ -249,6 +249,7 @@ async function deliver(task: Task, lines: readonly Line[]): Promise<void> {
 
 export async function payOut(ledger: Ledger, request: PayOutRequest): Promise<PayoutResult> {
   const task = new Task(ledger, 'payOut', request, 'payer asset lines');
+  ledger.deadline.isPerStep = true;
   const { signal } = request;
   const count = Array.isArray(request.lines) ? request.lines.length : 0;
   if (count < 1 || count > LINES_MAX) invalid(`lines: expected a list of 1 to ${LINES_MAX} lines`);

@@ -1,5 +1,6 @@
 /** The arguments of the tasks. docs/integrate/tasks.md describes them. Amounts are decimals such as `'12.50'`. */
 
+import type { Api } from '../api.js';
 import type { Signer } from '../signer.js';
 
 /** The sum of its parts, and at least one millisecond. A day has 24 hours. */
@@ -15,7 +16,7 @@ export interface TaskOptions {
   signers: Signer | readonly Signer[];
   /** Names this request for ever, in 1 to 64 bytes. Take it from your own records, such as an invoice number. */
   idempotencyKey: string;
-  /** How long to wait for each transaction before the outcome is `unknown`. The default is 30 seconds. */
+  /** Limits the whole task but for its signers; in `payOut`, each step. The default is 30 seconds. */
   timeout?: Duration | undefined;
   /** Aborting rejects with the signal's reason. Treat that like the outcome `unknown`. */
   signal?: AbortSignal | undefined;
@@ -37,6 +38,18 @@ export interface PayRequest extends TaskOptions, PaymentReferences {
   payee: string;
   asset: string;
   amount: string;
+}
+
+export interface SplitShare {
+  payee: string;
+  amount: string;
+}
+
+export interface SplitRequest extends TaskOptions, PaymentReferences {
+  payer: string;
+  asset: string;
+  /** 1 to 32 parts, each to another payee. */
+  parts: readonly SplitShare[];
 }
 
 export interface ConfirmPayeeRequest extends Pick<TaskOptions, 'timeout' | 'signal'> {
@@ -74,6 +87,8 @@ export interface GrantMandateRequest extends TaskOptions {
   /** The default is no end. */
   validFor?: Duration | undefined;
   purpose?: string | undefined;
+  /** The sub-merchants for which the creditor collects. */
+  payees?: readonly string[] | undefined;
 }
 
 export interface CollectRequest extends TaskOptions, PaymentReferences {
@@ -82,6 +97,48 @@ export interface CollectRequest extends TaskOptions, PaymentReferences {
   reference: string;
   asset: string;
   amount: string;
+  /** One of the mandate's `payees`. The default is the creditor. */
+  payee?: string | undefined;
+}
+
+export interface GetMandateRequest extends Pick<TaskOptions, 'signal'> {
+  payer: string;
+  creditor: string;
+  reference: string;
+}
+
+export interface EndMandateRequest extends GetMandateRequest, TaskOptions {}
+
+export interface RequestPaymentRequest extends TaskOptions {
+  payee: string;
+  /** The order number, in 1 to 36 bytes. */
+  reference: string;
+  asset: string;
+  amount: string;
+  note?: string | undefined;
+  /** Where the customer goes afterwards. It is on the ledger, so it must hold no secret. */
+  returnUrl?: string | undefined;
+  /** The default is 30 minutes. */
+  validFor?: Duration | undefined;
+}
+
+export interface RequestHoldRequest extends RequestPaymentRequest {
+  /** How long the hold lasts after the request's deadline. The default is 7 days. */
+  holdFor?: Duration | undefined;
+}
+
+export interface RequestMandateRequest extends RequestPaymentRequest {
+  /** `amount` is the limit of each such period. The default is `month`. */
+  period?: Api['PeriodText'] | undefined;
+}
+
+export interface RequestOutcomeRequest extends Pick<TaskOptions, 'signal'> {
+  /** The `request` of a `RequestResult`. */
+  request: string;
+}
+
+export interface CancelRequestRequest extends RequestOutcomeRequest, TaskOptions {
+  payee: string;
 }
 
 export interface ReturnPaymentRequest extends TaskOptions {

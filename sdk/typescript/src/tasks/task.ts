@@ -7,6 +7,7 @@ import type { Api } from '../api.js';
 import { utf8 } from '../bytes.js';
 import type { Client } from '../client.js';
 import { invalid, list, text, tuple } from '../codec.js';
+import type { Deadline } from '../deadline.js';
 import { ConnectionError, ProblemError } from '../errors.js';
 import * as codecs from '../generated/codecs.js';
 import type { Instruction } from '../generated/types.js';
@@ -16,10 +17,10 @@ import type { Signer } from '../signer.js';
 import { Submission } from '../submission.js';
 import { Watchdog, throwIfAborted } from '../timing.js';
 import { signTransaction } from '../transaction.js';
-import type { Transport } from '../transport.js';
+import type { Call, Transport } from '../transport.js';
 import type { TaskOptions } from './requests.js';
 import { TaskResult, resultOf } from './result.js';
-import { checkFields, checkName, millisecondsOf, unitsOf } from './values.js';
+import { checkFields, checkName, timeoutOf, unitsOf } from './values.js';
 
 export const NAME_CONTEXT = 'syndic 2026 name v1';
 
@@ -29,11 +30,13 @@ const GRACE = 1000;
 /** Longer timers fire at once. */
 const TIMER_MAX = 2 ** 31 - 1;
 
-/** What a client lends to its tasks. */
+/** What a client lends to one call of a task. */
 export interface Ledger {
   client: Client;
   transport: Transport;
   chain: string | undefined;
+  /** It also limits the reads of `client`. */
+  deadline: Deadline;
   /** Whether the client signs its reads instead of sending a token. */
   signsReads: boolean;
 }
@@ -65,8 +68,6 @@ export const shortKey = (key: string): string =>
 export class Task {
   readonly signers: Signer[];
   readonly ledger: Ledger;
-  /** In milliseconds. */
-  readonly timeout: number;
   readonly signal: AbortSignal | undefined;
   private readonly key: string;
 
@@ -80,7 +81,7 @@ export class Task {
     if (this.signers.length === 0 || !this.signers.every((each: Partial<Signer> | null) => each?.sign)) {
       invalid('signers: expected a signer or a list of signers');
     }
-    this.timeout = millisecondsOf('timeout', request.timeout ?? { seconds: 30 });
+    ledger.deadline.start(timeoutOf(request));
     this.signal = request.signal;
   }
 
@@ -89,8 +90,8 @@ export class Task {
   }
 
   /** For instructions that are equal in every call. The ledger compares a repeat by them. */
-  async claim(by: string, instruction: Instruction): Promise<TaskResult> {
-    return (await this.submit(() => [idempotencyKey({ by, key: this.key }), instruction]))[0];
+  async claim(by: string, ...instructions: Instruction[]): Promise<TaskResult> {
+    return (await this.submit(() => [idempotencyKey({ by, key: this.key }), ...instructions]))[0];
   }
 
   /** For instructions that contain the time. A second key, the request's fingerprint, identifies a repeat. */
@@ -109,22 +110,21 @@ export class Task {
     build: (clock: Clock) => Instruction[],
     hasFingerprint = false,
   ): Promise<[TaskResult, Api['TransactionStatus']?]> {
-    const { transport } = this.ledger;
+    const { transport, deadline } = this.ledger;
     const status = await this.status();
     const start = BigInt(status.block_time);
     const now = BigInt(Math.max(Number(status.node_time), Number(start)));
     const instructions = build({ now, start, protocol: status.protocol.in_force });
-    const signed = await signTransaction(
-      { chain: status.chain, validUntil: now + VALID_FOR, instructions },
-      this.signers,
-    );
+    const draft = { chain: status.chain, validUntil: now + VALID_FOR, instructions };
+    const signed = await deadline.excluding(() => signTransaction(draft, this.signers));
+    const patience = deadline.left();
     const watchdog = new Watchdog(this.signal);
-    const submission = new Submission(transport, signed, { patience: this.timeout, signal: watchdog.signal }, false);
+    const submission = new Submission(transport, signed, { patience, signal: watchdog.signal }, false);
     try {
-      const outcome = await watchdog.limit(Math.min(this.timeout + GRACE, TIMER_MAX), () => submission.run());
+      const outcome = await watchdog.limit(Math.min(patience + GRACE, TIMER_MAX), () => submission.run());
       if (outcome.state === 'unknown') {
         throwIfAborted(this.signal);
-        if (watchdog.signal.aborted) outcome.reason = `no outcome within ${this.timeout} ms`;
+        if (watchdog.signal.aborted) outcome.reason = 'no outcome within the timeout';
       }
       const result = resultOf(outcome, submission.height, hasFingerprint);
       return outcome.state === 'applied' && !outcome.isRepeat ? [result, outcome.status] : [result];
@@ -139,11 +139,13 @@ export class Task {
   }
 
   private status(): Promise<Api['Status']> {
-    const { transport, chain } = this.ledger;
-    return transport.preferCurrent(async (node, stale) => {
-      const [status] = await transport.status(node, this.signal, stale);
+    const { transport, chain, deadline } = this.ledger;
+    const cutoff = deadline.cutoff();
+    const read = async (node: string, stale: Call['stale']): Promise<Api['Status']> => {
+      const [status] = await transport.status(node, this.signal, stale, cutoff);
       if (status.chain === (chain ?? status.chain)) return status;
       throw new ConnectionError(node, `it serves another chain, ${status.chain}`, false);
-    }, this.signal);
+    };
+    return transport.preferCurrent(read, this.signal, cutoff);
   }
 }

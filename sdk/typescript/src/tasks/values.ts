@@ -41,6 +41,9 @@ export function millisecondsOf(place: string, duration: Duration): number {
     : invalid(`${place}: expected a duration of at least 1 ms, such as { minutes: 5 }`);
 }
 
+export const timeoutOf = ({ timeout }: { timeout?: Duration | undefined }): number =>
+  millisecondsOf('timeout', timeout ?? { seconds: 30 });
+
 /** Converts a positive decimal to the asset's smallest unit, without rounding. */
 export function unitsOf(place: string, amount: unknown, decimals: number): bigint {
   if (typeof amount !== 'string' || !/^\d+(\.\d+)?$/.test(amount) || !/[1-9]/.test(amount)) {

@@ -46,7 +46,8 @@ test('the recipes do everything once', TIMEOUT, async (context) => {
   context.after(() => network.close());
   const recipes = (): Promise<string> => run('node', 'recipes.mjs', network.url, join(network.directory, 'keys'));
   const first = await recipes();
-  assert.equal(first.match(/ done$/gm)?.length, 13, first);
+  assert.equal(first.match(/ done$/gm)?.length, 22, first);
+  assert.match(first, /^getMandate revoked$[^]*\/checkout#pay=[^]*^requestOutcome cancelled$/m);
   assert.match(first, /^followAccount 12\.50$/m);
   assert.equal(await recipes(), first.replace(/ done$/gm, ' already_done'));
 });

@@ -81,6 +81,32 @@ test('following an account survives a cut, and can be closed while it waits', TI
   assert.deepEqual(amounts, ['1000.00', '-3.00']);
 });
 
+test('a restricted key takes a payment, refunds a part, collects and pays out', TIMEOUT, async () => {
+  const [customer, shop, signers] = [await newPayer(), await newPayer(), await sdk.generateSigner()];
+  const grant = sdk.grantRestrictedKey({
+    owner: shop.payer,
+    key: signers.publicKey,
+    permissions: ['Request', 'Refund', 'Collect', 'Payout'],
+    dailyLimits: [{ asset, amount: 5000n }],
+    until: BigInt((await client.now()) + 86_400_000),
+  });
+  assert.equal((await client.send([grant], [shop.signers])).state, 'applied');
+  const server = { payee: shop.payer, signers };
+  const order = { ...server, reference: 'O-1', asset, amount: '30', returnUrl: 'https://shop.example/' };
+  const { request } = (await client.requestPayment({ ...order, idempotencyKey: 'O-1' })).requireDone();
+  assert.equal((await client.requestOutcome({ request })).status, 'open');
+  await client.send([{ type: 'RequestPay', request, by: customer.payer, amount: 3000n }], [customer.signers]);
+  const { status, payer, amount, payment = '' } = await client.requestOutcome({ request });
+  assert.deepEqual([status, payer, amount], ['done', customer.payer, '30.00']);
+  (await client.returnPayment({ ...server, payment, amount: '4', idempotencyKey: 'refund' })).requireDone();
+
+  const mandate = { ...customer, creditor: shop.payer, reference: 'club' };
+  (await client.grantMandate({ ...mandate, maxAmount: '10' })).requireDone();
+  (await client.collect({ ...mandate, amount: '10', signers })).requireDone();
+  (await client.payOut({ ...shop, signers, lines: [{ id: '1', payee, amount: '20' }] })).requireDone();
+  assert.equal(await closing(shop.payer), '1016.00');
+});
+
 test('after a timeout and a jump of the clock, the same call pays once, and a hold is a repeat', TIMEOUT, async () => {
   const payment = { ...(await newPayer()), payee, amount: '10' };
   const hold = { ...payment, reference: 'room', idempotencyKey: 'room' };
