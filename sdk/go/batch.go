@@ -33,7 +33,7 @@ type batchItem struct {
 // SubmitBatch submits any number of transactions, up to 1,000 in a request, with the guarantees of [Client.Submit].
 // They are independent: each has its own result, at the same index, and they may be executed in any order.
 func (c *Client) SubmitBatch(ctx context.Context, transactions []*Transaction) []Result {
-	ctx, cancel := withDefaultTimeout(ctx)
+	ctx, cancel := withDefaultTimeout(ctx, DefaultTimeout)
 	defer cancel()
 	results := make([]Result, len(transactions))
 	var pending []*batchItem

@@ -55,10 +55,24 @@ type Event struct {
 	Kinds    []string       `json:"kinds"`
 	Bookings []Booking      `json:"bookings"`
 	Events   []ReceiptEvent `json:"events"`
+	// Actions is set in the stream of one account.
+	Actions []AccountAction `json:"actions"`
 
 	// The fields of a block event.
 	Block            wire.Digest `json:"block"`
 	TransactionCount int         `json:"transactions"`
+}
+
+// AccountAction says what an instruction did. Fields that do not apply are empty.
+type AccountAction struct {
+	// Kind is that of the instruction, such as "mandate-grant".
+	Kind        string          `json:"kind"`
+	Description string          `json:"description,omitzero"`
+	Payer       *wire.AccountID `json:"payer,omitzero"`
+	// Payee is the creditor for a mandate.
+	Payee     *wire.AccountID `json:"payee,omitzero"`
+	Reference string          `json:"reference,omitzero"`
+	Request   *PaymentID      `json:"request,omitzero"`
 }
 
 // EventQuery selects events. The zero value selects all transactions and blocks from now on.

@@ -36,7 +36,7 @@ func (c *Client) Execute(ctx context.Context, signer Signer, instructions ...wir
 // outcome has that State. After any other error the State is empty, and no node has queued the transaction. If
 // every node lacks the blocks that may contain it, Submit stops early with ErrUnknown and [ErrHistoryMissing].
 func (c *Client) Submit(ctx context.Context, t *Transaction) (Outcome, error) {
-	ctx, cancel := withDefaultTimeout(ctx)
+	ctx, cancel := withDefaultTimeout(ctx, DefaultTimeout)
 	defer cancel()
 	retry, lackHistory := retrier{client: c}, map[*node]bool{}
 	for {

@@ -12,9 +12,6 @@ import (
 	"syndic.local/sdk/wire"
 )
 
-// DefaultTaskTimeout limits each transaction of a task whose context has no deadline.
-const DefaultTaskTimeout = 30 * time.Second
-
 const (
 	maxKeySize      = 64
 	maxShortKeySize = 35
@@ -47,8 +44,6 @@ func (c *Client) attempt(ctx context.Context, t task) (TaskResult, Outcome, erro
 	if err := checkAuthority(t.signers, t.key); err != nil {
 		return TaskResult{}, Outcome{}, err
 	}
-	ctx, cancel := withTaskTimeout(ctx)
-	defer cancel()
 	at, err := c.readTime(ctx)
 	if err != nil {
 		return TaskResult{}, Outcome{}, err
@@ -58,10 +53,12 @@ func (c *Client) attempt(ctx context.Context, t task) (TaskResult, Outcome, erro
 		return TaskResult{}, Outcome{}, err
 	}
 	draft := Draft{Instructions: instructions, ValidUntil: at.after(DefaultValidity).Time()}
-	transaction, err := c.Sign(ctx, draft, t.signers...)
+	transaction, err := c.signUntimed(ctx, draft, t.signers)
 	if err != nil {
 		return TaskResult{}, Outcome{}, err
 	}
+	ctx, cancel := withTaskTimeout(ctx)
+	defer cancel()
 	outcome, err := c.Submit(ctx, transaction)
 	result, err := resultOf(outcome, err, t.identity != nil)
 	return result, outcome, err
@@ -131,10 +128,10 @@ func checkAccount(field string, account wire.AccountID) error {
 	return nil
 }
 
-// checkValidity refuses a duration that is too short to be meant, such as a bare number of seconds.
-func checkValidity(duration time.Duration) error {
+// checkDuration refuses a duration that is too short to be meant, such as a bare number of seconds.
+func checkDuration(field string, duration time.Duration) error {
 	if duration != 0 && duration < time.Millisecond {
-		return fmt.Errorf("invalid ValidFor %s: expected at least 1ms, such as 10 * time.Minute", duration)
+		return fmt.Errorf("invalid %s %s: expected at least 1ms, such as 10 * time.Minute", field, duration)
 	}
 	return nil
 }

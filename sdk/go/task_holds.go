@@ -30,9 +30,9 @@ type HoldRequest struct {
 
 // Hold reserves an amount until the payee captures or releases it, or it expires. The payer signs.
 func (c *Client) Hold(ctx context.Context, r HoldRequest) (TaskResult, error) {
-	ctx = requireCurrent(ctx)
+	ctx = startTask(ctx)
 	hold, err := holdID(r.Payer, r.Payee, r.Reference)
-	if err := cmp.Or(err, checkValidity(r.ValidFor)); err != nil {
+	if err := cmp.Or(err, checkDuration("ValidFor", r.ValidFor)); err != nil {
 		return TaskResult{}, err
 	}
 	amount, err := c.amountOf(ctx, "Amount", r.Amount, r.Asset)
@@ -59,7 +59,7 @@ type CaptureRequest struct {
 
 // Capture pays an amount from a hold, and releases the rest. The payee signs.
 func (c *Client) Capture(ctx context.Context, r CaptureRequest) (TaskResult, error) {
-	ctx = requireCurrent(ctx)
+	ctx = startTask(ctx)
 	hold, err := holdID(r.Payer, r.Payee, r.Reference)
 	if err != nil {
 		return TaskResult{}, err
@@ -89,7 +89,7 @@ type ReleaseRequest struct {
 
 // Release ends a hold without a payment. The payee signs. If there was none, the result has the Code "no_hold".
 func (c *Client) Release(ctx context.Context, r ReleaseRequest) (TaskResult, error) {
-	ctx = requireCurrent(ctx)
+	ctx = startTask(ctx)
 	hold, err := holdID(r.Payer, r.Payee, r.Reference)
 	if err != nil {
 		return TaskResult{}, err

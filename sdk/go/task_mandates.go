@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"math"
+	"net/url"
 	"time"
 
 	"syndic.local/sdk/wire"
@@ -24,6 +25,8 @@ type GrantMandateRequest struct {
 	ValidFor time.Duration
 	// Purpose is optional.
 	Purpose string
+	// Payees is optional, and lists the sub-merchants for which the creditor collects.
+	Payees []wire.AccountID
 	// IdempotencyKey names this request, in 1 to 64 bytes. Take it from your own records, and repeat it on a retry.
 	IdempotencyKey string
 	Signers        []Signer
@@ -31,8 +34,8 @@ type GrantMandateRequest struct {
 
 // GrantMandate allows a creditor to collect direct debits. The payer signs.
 func (c *Client) GrantMandate(ctx context.Context, r GrantMandateRequest) (TaskResult, error) {
-	ctx = requireCurrent(ctx)
-	err := cmp.Or(checkAccount("Payer", r.Payer), checkAccount("Creditor", r.Creditor), checkValidity(r.ValidFor))
+	ctx = startTask(ctx)
+	err := cmp.Or(checkAccount("Payer", r.Payer), checkAccount("Creditor", r.Creditor), checkDuration("ValidFor", r.ValidFor))
 	if err != nil {
 		return TaskResult{}, err
 	}
@@ -49,7 +52,7 @@ func (c *Client) GrantMandate(ctx context.Context, r GrantMandateRequest) (TaskR
 	}
 	build := func(at ledgerTime) []wire.Instruction {
 		terms := wire.MandateTerms{
-			Asset: r.Asset, Purpose: r.Purpose, Scheme: wire.MandateSchemeCore,
+			Asset: r.Asset, Payees: r.Payees, Purpose: r.Purpose, Scheme: wire.MandateSchemeCore,
 			From: at.start, Until: math.MaxUint64, DormantAfter: uint64(dormantAfter.Milliseconds()),
 		}
 		if r.ValidFor != 0 {
@@ -63,6 +66,8 @@ func (c *Client) GrantMandate(ctx context.Context, r GrantMandateRequest) (TaskR
 // CollectRequest is the argument of [Client.Collect].
 type CollectRequest struct {
 	Payer, Creditor wire.AccountID
+	// Payee is one of the mandate's Payees. The default is the creditor.
+	Payee wire.AccountID
 	// Reference is that of the mandate.
 	Reference string
 	Asset     wire.Asset
@@ -77,7 +82,7 @@ type CollectRequest struct {
 
 // Collect makes a direct debit under a mandate. The creditor signs.
 func (c *Client) Collect(ctx context.Context, r CollectRequest) (TaskResult, error) {
-	ctx = requireCurrent(ctx)
+	ctx = startTask(ctx)
 	if err := cmp.Or(checkAuthority(r.Signers, r.IdempotencyKey), checkAccount("Payer", r.Payer), checkAccount("Creditor", r.Creditor)); err != nil {
 		return TaskResult{}, err
 	}
@@ -91,14 +96,124 @@ func (c *Client) Collect(ctx context.Context, r CollectRequest) (TaskResult, err
 	}
 	build := func(ledgerTime) []wire.Instruction {
 		return onMandate(r.Payer, r.Creditor, r.Reference, wire.MandateActionCollect{
-			Payee: r.Creditor, Asset: r.Asset, Amount: amount, Order: order,
+			Payee: cmp.Or(r.Payee, r.Creditor), Asset: r.Asset, Amount: amount, Order: order,
 			EndToEndID: optional(r.EndToEndID), Remittance: optional(r.Remittance),
 		})
 	}
 	return c.run(ctx, task{signers: r.Signers, key: r.IdempotencyKey, build: build})
 }
 
+// EndMandateRequest is the argument of [Client.RevokeMandate] and [Client.SurrenderMandate].
+type EndMandateRequest struct {
+	Payer, Creditor wire.AccountID
+	Reference       string
+	// IdempotencyKey names this request, in 1 to 64 bytes. Take it from your own records, and repeat it on a retry.
+	IdempotencyKey string
+	Signers        []Signer
+}
+
+// RevokeMandate ends a mandate. The payer signs.
+func (c *Client) RevokeMandate(ctx context.Context, r EndMandateRequest) (TaskResult, error) {
+	return c.endMandate(ctx, r, r.Payer, wire.MandateActionRevoke{})
+}
+
+// SurrenderMandate ends a mandate. The creditor signs.
+func (c *Client) SurrenderMandate(ctx context.Context, r EndMandateRequest) (TaskResult, error) {
+	return c.endMandate(ctx, r, r.Creditor, wire.MandateActionSurrender{})
+}
+
+func (c *Client) endMandate(ctx context.Context, r EndMandateRequest, by wire.AccountID, action wire.MandateAction) (TaskResult, error) {
+	if err := cmp.Or(checkAccount("Payer", r.Payer), checkAccount("Creditor", r.Creditor)); err != nil {
+		return TaskResult{}, err
+	}
+	build := func(ledgerTime) []wire.Instruction { return onMandate(r.Payer, r.Creditor, r.Reference, action) }
+	return c.run(startTask(ctx), task{r.Signers, r.IdempotencyKey, wire.ActorAccount(by), build, nil})
+}
+
 func onMandate(payer, creditor wire.AccountID, reference string, action wire.MandateAction) []wire.Instruction {
 	id := wire.MandateID{Payer: payer, Creditor: creditor, Reference: reference}
 	return only(wire.InstructionMandate{Value: wire.MandateInstructionMandate{MandateID: id, Action: action}})
+}
+
+// GetMandateRequest is the argument of [Client.GetMandate].
+type GetMandateRequest struct {
+	Payer, Creditor wire.AccountID
+	Reference       string
+}
+
+// MandateInfo is the state of a mandate. A field that the mandate does not have has its zero value.
+type MandateInfo struct {
+	// Status is "active", "paused", "revoked", "expired", "dormant" or "used".
+	Status string
+	Asset  wire.Asset
+	// MaxAmount limits each collection, and MaxPerMonth each calendar month. Both are exact decimals.
+	MaxAmount, MaxPerMonth string
+	Payees                 []wire.AccountID
+	Purpose                string
+	Until, LastCollected   time.Time
+}
+
+type mandateRecord struct {
+	GetMandateRequest
+	Status        string
+	Each          wire.Amount
+	LastCollected wire.Timestamp `json:"last_collected"`
+	Terms         struct {
+		Asset   wire.Asset
+		Payees  []wire.AccountID
+		Purpose string
+		Until   wire.Timestamp
+	}
+	Usage []struct {
+		Limit struct {
+			Period     string
+			IsAnchored bool `json:"is_anchored"`
+			Amount     *wire.Amount
+		}
+	}
+}
+
+// GetMandate returns a mandate, or nil if there is none.
+func (c *Client) GetMandate(ctx context.Context, r GetMandateRequest) (*MandateInfo, error) {
+	ctx = requireCurrent(ctx)
+	if err := cmp.Or(checkAccount("Payer", r.Payer), checkAccount("Creditor", r.Creditor)); err != nil {
+		return nil, err
+	}
+	type page struct {
+		paging
+		Mandates []mandateRecord
+	}
+	query := url.Values{"payer": {r.Payer.String()}, "creditor": {r.Creditor.String()}, "reference": {r.Reference}}
+	open := func(p page) ([]mandateRecord, error) { return p.Mandates, nil }
+	for found, err := range paginate(ctx, c, "/v1/mandates", query, anyAnswer[page], open) {
+		if err := cmp.Or(err, checkSubject("mandate", found.GetMandateRequest, r)); err != nil {
+			return nil, err
+		}
+		return c.mandateInfo(ctx, found)
+	}
+	return nil, nil
+}
+
+func (c *Client) mandateInfo(ctx context.Context, m mandateRecord) (*MandateInfo, error) {
+	decimals, err := c.decimalsOf(ctx, m.Terms.Asset)
+	if err != nil {
+		return nil, err
+	}
+	info := &MandateInfo{
+		Status: m.Status, Asset: m.Terms.Asset, MaxAmount: m.Each.Decimal(decimals), Payees: m.Terms.Payees,
+		Purpose: m.Terms.Purpose, Until: optionalTime(m.Terms.Until), LastCollected: optionalTime(m.LastCollected),
+	}
+	for _, usage := range m.Usage {
+		if limit := usage.Limit; limit.Period == "month" && !limit.IsAnchored && limit.Amount != nil {
+			info.MaxPerMonth = cmp.Or(info.MaxPerMonth, limit.Amount.Decimal(decimals))
+		}
+	}
+	return info, nil
+}
+
+func optionalTime(t wire.Timestamp) time.Time {
+	if t == 0 {
+		return time.Time{}
+	}
+	return t.Time()
 }

@@ -100,14 +100,11 @@ func post[T any](ctx context.Context, c *Client, path string, body any, check fu
 		var zero T
 		return zero, err
 	}
-	return read(ctx, c, request{path: path, body: encoded, contentType: "application/json", isRead: true}, check)
-}
-
-func withTaskTimeout(ctx context.Context) (context.Context, context.CancelFunc) {
-	if _, ok := ctx.Deadline(); ok {
-		return context.WithCancel(ctx)
-	}
-	return context.WithTimeout(ctx, DefaultTaskTimeout)
+	fields, _ := body.(map[string]any)
+	wait, _ := fields["wait"].(int64)
+	return read(ctx, c, request{
+		path: path, body: encoded, contentType: "application/json", isRead: true, wait: time.Duration(wait) * time.Millisecond,
+	}, check)
 }
 
 // pauseForGateway returns false if the context has ended.
@@ -183,8 +180,8 @@ func (c *Client) delivered(ctx context.Context, result TaskResult, instruction u
 	return result, result.RequireDone()
 }
 
-// awaitDeliveries changes the result of each payment that is not settled. Without a deadline, it waits until
-// [DefaultTaskTimeout] passes without another payment ending.
+// awaitDeliveries changes the result of each payment that is not settled. For a payout, each payment that ends
+// restarts the default timeout.
 func (c *Client) awaitDeliveries(ctx context.Context, deliveries []delivery) {
 	var failure error
 	for pending := range slices.Chunk(deliveries, maxPaymentsPerQuery) {

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"net/url"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -27,7 +28,7 @@ type OpenAccountRequest struct {
 
 // OpenAccount opens an account. The operator of its institution signs. See [TaskResult] for the results of all tasks.
 func (c *Client) OpenAccount(ctx context.Context, r OpenAccountRequest) (TaskResult, error) {
-	ctx = requireCurrent(ctx)
+	ctx = startTask(ctx)
 	if err := checkAccount("Account", r.Account); err != nil {
 		return TaskResult{}, err
 	}
@@ -57,7 +58,7 @@ type PayRequest struct {
 // Pay transfers an amount. The payer signs. For a customer of another bank, it waits until the payment is settled or
 // returned.
 func (c *Client) Pay(ctx context.Context, r PayRequest) (TaskResult, error) {
-	ctx = requireCurrent(ctx)
+	ctx = startTask(ctx)
 	if err := cmp.Or(checkAccount("Payer", r.Payer), checkAccount("Payee", r.Payee)); err != nil {
 		return TaskResult{}, err
 	}
@@ -89,6 +90,62 @@ func (c *Client) Pay(ctx context.Context, r PayRequest) (TaskResult, error) {
 	return c.delivered(ctx, result, 1, r.Payee)
 }
 
+const maxSplitParts = 32
+
+// SplitPart is the share of one payee.
+type SplitPart struct {
+	Payee wire.AccountID
+	// Amount is an exact decimal, such as "12.50".
+	Amount string
+}
+
+// SplitRequest is the argument of [Client.Split].
+type SplitRequest struct {
+	Payer wire.AccountID
+	Asset wire.Asset
+	// Parts has 1 to 32 entries, each with another payee.
+	Parts []SplitPart
+	// Remittance and EndToEndID are optional, and go with every part.
+	Remittance, EndToEndID string
+	// IdempotencyKey names this request, in 1 to 64 bytes. Take it from your own records, and repeat it on a retry.
+	IdempotencyKey string
+	Signers        []Signer
+}
+
+// Split pays several payees, all or none. The payer signs.
+func (c *Client) Split(ctx context.Context, r SplitRequest) (TaskResult, error) {
+	ctx = startTask(ctx)
+	if err := checkAccount("Payer", r.Payer); err != nil {
+		return TaskResult{}, err
+	}
+	if len(r.Parts) == 0 || len(r.Parts) > maxSplitParts {
+		return TaskResult{}, fmt.Errorf("the split has %d parts, but 1 to %d are accepted", len(r.Parts), maxSplitParts)
+	}
+	var payees []wire.AccountID
+	var transfers []wire.Instruction
+	for i, part := range r.Parts {
+		amount, err := c.amountOf(ctx, "Amount", part.Amount, r.Asset)
+		if slices.Contains(payees, part.Payee) {
+			err = fmt.Errorf("an earlier part also pays %s", part.Payee)
+		}
+		if err := cmp.Or(err, checkAccount("Payee", part.Payee)); err != nil {
+			return TaskResult{}, fmt.Errorf("part %d: %w", i+1, err)
+		}
+		transfer := Transfer(r.Payer, part.Payee, r.Asset, amount)
+		transfer.Remittance, transfer.EndToEndID = optional(r.Remittance), optional(r.EndToEndID)
+		payees, transfers = append(payees, part.Payee), append(transfers, transfer)
+	}
+	banks, err := c.otherBanksFor(ctx, r.Payer, payees...)
+	if err != nil {
+		return TaskResult{}, err
+	}
+	if i := slices.IndexFunc(payees, banks.has); i >= 0 {
+		return TaskResult{}, fmt.Errorf("%s is at another bank, which could return its part alone: use Pay or PayOut", payees[i])
+	}
+	build := func(ledgerTime) []wire.Instruction { return transfers }
+	return c.run(ctx, task{r.Signers, r.IdempotencyKey, wire.ActorAccount(r.Payer), build, nil})
+}
+
 // ReturnPaymentRequest is the argument of [Client.ReturnPayment].
 type ReturnPaymentRequest struct {
 	// Payee is the account that received the payment.
@@ -109,7 +166,7 @@ const maxReturns = 100
 
 // ReturnPayment gives a payment back, in full or in part. The payee signs.
 func (c *Client) ReturnPayment(ctx context.Context, r ReturnPaymentRequest) (TaskResult, error) {
-	ctx = requireCurrent(ctx)
+	ctx = startTask(ctx)
 	if err := checkAccount("Payee", r.Payee); err != nil {
 		return TaskResult{}, err
 	}

@@ -89,7 +89,8 @@ type payoutItem struct {
 // PayOut pays a list, line by line. The payer signs. Calling it again pays only the lines that are still unpaid. The
 // errors are those of a [TaskResult].
 func (c *Client) PayOut(ctx context.Context, r PayOutRequest) (PayoutResult, error) {
-	ctx = requireCurrent(ctx)
+	ctx = startTask(ctx)
+	timerOf(ctx).isPerStep = true
 	result := PayoutResult{Lines: make([]PayoutLineResult, len(r.Lines))}
 	items, err := c.payoutItems(ctx, r, result.Lines)
 	var banks otherBanks

@@ -123,6 +123,8 @@ type AccountEvent struct {
 	Time        time.Time
 	// Entries is empty if the transaction moved none of the account's money, as for a hold.
 	Entries []Entry
+	// Actions says what happened. A node of release 0.3.0 gives only each Kind.
+	Actions []AccountAction
 }
 
 // FollowAccount iterates over the applied transactions of an account, in order and each once, and waits for new ones.
@@ -150,6 +152,13 @@ func (c *Client) FollowAccount(ctx context.Context, r FollowAccountRequest) iter
 
 func (c *Client) accountEventOf(ctx context.Context, event Event, account wire.AccountID) (AccountEvent, error) {
 	converted := AccountEvent{Cursor: event.Cursor, Transaction: event.Transaction, Height: event.Height, Time: event.Time.Time()}
+	if converted.Actions = event.Actions; event.Actions == nil {
+		for _, kind := range event.Kinds {
+			if kind != "idempotency-key" {
+				converted.Actions = append(converted.Actions, AccountAction{Kind: kind})
+			}
+		}
+	}
 	// The asset may be new, and another node may answer for it.
 	c.RequireHeight(event.Height)
 	for _, booking := range event.Bookings {

@@ -39,7 +39,7 @@ const callAgain = "call again with the same idempotency key and arguments"
 // A task's error is nil only if the result [TaskResult.IsDone]. With any other Outcome it is a [*TaskError]. After all
 // other errors the Outcome is empty, and the call has sent nothing that can be applied.
 //
-// The context limits a task. Without a deadline, each of its transactions has [DefaultTaskTimeout]. If the context ends
+// The context limits a task. Without a deadline, it has [DefaultTaskTimeout]. If the context ends
 // after a submission, the outcome is [TaskUnknown], and the error also wraps the context's.
 type TaskResult struct {
 	Outcome TaskOutcome

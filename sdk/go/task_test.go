@@ -187,3 +187,24 @@ func TestAStatementWithoutEntriesHasTheEarlierBalance(t *testing.T) {
 		t.Errorf("got error %v", err)
 	}
 }
+
+func TestARequestIsDoneOnlyWithItsLink(t *testing.T) {
+	order := CheckoutRequest{Payee: bob, Reference: "O-1", Asset: "DEM", Amount: "9", IdempotencyKey: "k", Signers: []Signer{testKey}}
+	client := clientOf(scripted(t, dem, statusAt(testNow), statusAt(testNow), receipt(nil, appliedFields), problem(404, ProblemNotFound)))
+	if _, err := client.RequestHold(t.Context(), order, 0); !strings.Contains(fmt.Sprint(err), "needs protocol 5") {
+		t.Errorf("a hold on protocol 4: got error %v", err)
+	}
+	result, err := client.RequestPayment(t.Context(), order)
+	if !errors.Is(err, ErrUnknown) || result.Link != "" || !strings.Contains(result.Message, "0.3.0 or older") {
+		t.Errorf("got %v, %v", result, err)
+	}
+}
+
+func TestTheDefaultTimeoutEndsReadsAndKeepsTimeForEachNode(t *testing.T) {
+	silent := func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() }
+	ctx := startTask(t.Context())
+	timerOf(ctx).end = time.Now()
+	if _, err := clientOf(scripted(t, silent), scripted(t, silent)).decimalsOf(ctx, "DEM"); !errors.Is(err, context.DeadlineExceeded) {
+		t.Errorf("got error %v", err)
+	}
+}

@@ -41,9 +41,9 @@ type IssueVoucherRequest struct {
 
 // IssueVoucher creates a kind of voucher, and issues a number of them. The issuer's operator and the fund sign.
 func (c *Client) IssueVoucher(ctx context.Context, r IssueVoucherRequest) (TaskResult, error) {
-	ctx = requireCurrent(ctx)
+	ctx = startTask(ctx)
 	holder := cmp.Or(r.Holder, r.Fund)
-	if err := cmp.Or(checkAccount("Fund", r.Fund), checkAccount("Holder", holder), checkValidity(r.ValidFor)); err != nil {
+	if err := cmp.Or(checkAccount("Fund", r.Fund), checkAccount("Holder", holder), checkDuration("ValidFor", r.ValidFor)); err != nil {
 		return TaskResult{}, err
 	}
 	if r.Count < 1 {
@@ -117,9 +117,9 @@ func (r PresentVoucherRequest) LogValue() slog.Value { return slog.StringValue(f
 
 // PresentVoucher lets a merchant that knows the code redeem one of the holder's vouchers. The holder signs.
 func (c *Client) PresentVoucher(ctx context.Context, r PresentVoucherRequest) (TaskResult, error) {
-	ctx = requireCurrent(ctx)
+	ctx = startTask(ctx)
 	key, err := voucherKey(r.Code)
-	if err := cmp.Or(err, checkAccount("Holder", r.Holder), checkValidity(r.ValidFor)); err != nil {
+	if err := cmp.Or(err, checkAccount("Holder", r.Holder), checkDuration("ValidFor", r.ValidFor)); err != nil {
 		return TaskResult{}, err
 	}
 	build := func(at ledgerTime) []wire.Instruction {
@@ -155,7 +155,7 @@ func (r RedeemVoucherRequest) LogValue() slog.Value { return slog.StringValue(fm
 
 // RedeemVoucher pays the value of a presented voucher to a merchant. The merchant signs.
 func (c *Client) RedeemVoucher(ctx context.Context, r RedeemVoucherRequest) (TaskResult, error) {
-	ctx = requireCurrent(ctx)
+	ctx = startTask(ctx)
 	key, err := voucherKey(r.Code)
 	if err := cmp.Or(err, checkAccount("Merchant", r.Merchant), checkAuthority(r.Signers, r.IdempotencyKey)); err != nil {
 		return TaskResult{}, err

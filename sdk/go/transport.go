@@ -40,6 +40,8 @@ type request struct {
 	stale  stalePolicy
 	// requiresCurrent asks the node to answer only if it is current.
 	requiresCurrent bool
+	// wait is how long a read asks the node to wait.
+	wait time.Duration
 }
 
 // open sends a request to one node, and returns the response if its status is 2xx.
@@ -180,7 +182,7 @@ func Get[T any](ctx context.Context, c *Client, path string, query url.Values) (
 // read sends a request until a node gives an answer that passes the check, or rejects the request.
 func read[T any](ctx context.Context, c *Client, r request, check func(T) error) (T, error) {
 	var zero T
-	ctx, cancel := withDefaultTimeout(ctx)
+	ctx, cancel := withReadTimeout(ctx)
 	defer cancel()
 	retry, failed, mayBeStale := retrier{client: c}, failedNodes{}, allowsStale(ctx, r.path)
 	for {
@@ -188,7 +190,7 @@ func read[T any](ctx context.Context, c *Client, r request, check func(T) error)
 		if r.stale = rejectStale; mayBeStale && len(c.nodes) == 1 {
 			r.stale = reportStale
 		}
-		answer, err := call[T](ctx, c, n, r, answerTimeout)
+		answer, err := call[T](ctx, c, n, r, shareOfNode(ctx, r.wait, retry.failures+1 < len(c.nodes)))
 		if mayBeStale && err != nil && !isFinal(err) {
 			if fallback := failed.fallback(c.nodes, n, err); fallback != nil {
 				r.stale = reportStale
@@ -253,11 +255,11 @@ func (r *retrier) after(ctx context.Context, n *node, err error) bool {
 	}
 }
 
-func withDefaultTimeout(ctx context.Context) (context.Context, context.CancelFunc) {
+func withDefaultTimeout(ctx context.Context, timeout time.Duration) (context.Context, context.CancelFunc) {
 	if _, ok := ctx.Deadline(); ok {
 		return context.WithCancel(ctx)
 	}
-	return context.WithTimeout(ctx, DefaultTimeout)
+	return context.WithTimeout(ctx, timeout)
 }
 
 // withContextError lets errors.Is find the end of the context in the last failure of a call.

@@ -55,7 +55,8 @@ func run(ctx context.Context, node, directory string, out io.Writer) error {
 	}
 	for _, recipe := range []func(context.Context) error{
 		r.openAccount, r.payAndReturn, r.payOut, r.holdAndCapture, r.holdAndRelease, r.directDebit, r.issueVoucher,
-		r.redeemVoucher, r.statement, r.follow,
+		r.redeemVoucher, r.endMandate, r.subMerchant, r.split, r.requestAndCancel, r.requestHoldAndMandate,
+		r.statement, r.follow,
 	} {
 		if err := recipe(ctx); err != nil {
 			return err
@@ -147,6 +148,81 @@ func (r recipes) directDebit(ctx context.Context) error {
 		Payer: alice, Creditor: shop, Reference: "CLUB-7", Asset: "DEM", Amount: "35.00",
 		IdempotencyKey: "CLUB-7-2027-01", Signers: []syndic.Signer{r.shopKey},
 	}))
+}
+
+func (r recipes) endMandate(ctx context.Context) error {
+	if err := r.report(r.client.RevokeMandate(ctx, syndic.EndMandateRequest{
+		Payer: alice, Creditor: shop, Reference: "CLUB-7", IdempotencyKey: "end-CLUB-7", Signers: []syndic.Signer{r.aliceKey},
+	})); err != nil {
+		return err
+	}
+	mandate, err := r.client.GetMandate(ctx, syndic.GetMandateRequest{Payer: alice, Creditor: shop, Reference: "CLUB-7"})
+	if mandate != nil {
+		fmt.Fprintln(r.out, "the mandate is", mandate.Status)
+	}
+	return err
+}
+
+// subMerchant collects for a seller, and then gives the mandate up.
+func (r recipes) subMerchant(ctx context.Context) error {
+	if err := r.report(r.client.GrantMandate(ctx, syndic.GrantMandateRequest{
+		Payer: alice, Creditor: shop, Reference: "MARKET", Asset: "DEM", MaxAmount: "50.00", Payees: []wire.AccountID{bob, carol},
+		IdempotencyKey: "mandate-MARKET", Signers: []syndic.Signer{r.aliceKey},
+	})); err != nil {
+		return err
+	}
+	if err := r.report(r.client.Collect(ctx, syndic.CollectRequest{
+		Payer: alice, Creditor: shop, Reference: "MARKET", Payee: bob, Asset: "DEM", Amount: "8.00",
+		IdempotencyKey: "order-41", Signers: []syndic.Signer{r.shopKey},
+	})); err != nil {
+		return err
+	}
+	return r.report(r.client.SurrenderMandate(ctx, syndic.EndMandateRequest{
+		Payer: alice, Creditor: shop, Reference: "MARKET", IdempotencyKey: "end-MARKET", Signers: []syndic.Signer{r.shopKey},
+	}))
+}
+
+func (r recipes) split(ctx context.Context) error {
+	return r.report(r.client.Split(ctx, syndic.SplitRequest{
+		Payer: alice, Asset: "DEM", Parts: []syndic.SplitPart{{Payee: bob, Amount: "19.00"}, {Payee: shop, Amount: "1.00"}},
+		EndToEndID: "order-42", IdempotencyKey: "order-42", Signers: []syndic.Signer{r.aliceKey},
+	}))
+}
+
+func (r recipes) checkout(order string) syndic.CheckoutRequest {
+	return syndic.CheckoutRequest{
+		Payee: shop, Reference: order, Asset: "DEM", Amount: "25.00", ReturnURL: "https://shop.example/thanks",
+		IdempotencyKey: order, Signers: []syndic.Signer{r.shopKey},
+	}
+}
+
+// requestAndCancel asks for a payment. A shop stores the Request, and fulfils the order only if its status is done.
+func (r recipes) requestAndCancel(ctx context.Context) error {
+	asked, err := r.client.RequestPayment(ctx, r.checkout("order-43"))
+	if err != nil {
+		return err
+	}
+	fmt.Fprintln(r.out, asked.Outcome, "send the customer to", asked.Link)
+	if err := r.report(r.client.CancelRequest(ctx, syndic.CancelRequestRequest{
+		Payee: shop, Request: asked.Request, IdempotencyKey: "cancel-order-43", Signers: []syndic.Signer{r.shopKey},
+	})); err != nil {
+		return err
+	}
+	outcome, err := r.client.RequestOutcome(ctx, asked.Request)
+	if err == nil {
+		fmt.Fprintln(r.out, "the request is", outcome.Status)
+	}
+	return err
+}
+
+// requestHoldAndMandate makes requests whose outcomes name the Payer for Capture and Collect.
+func (r recipes) requestHoldAndMandate(ctx context.Context) error {
+	hold, err := r.client.RequestHold(ctx, r.checkout("room-14"), 72*time.Hour)
+	if err := r.report(hold.TaskResult, err); err != nil {
+		return err
+	}
+	mandate, err := r.client.RequestMandate(ctx, r.checkout("box-5"), "week")
+	return r.report(mandate.TaskResult, err)
 }
 
 func (r recipes) issueVoucher(ctx context.Context) error {

@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"fmt"
 	"time"
 
 	syndic "syndic.local/sdk"
@@ -30,6 +29,12 @@ type taskArguments struct {
 	Label, Remittance, Reference, Purpose, Payment, Reason, Name, Code, Sale string
 	EndToEndID                                                               string `json:"end_to_end_id"`
 	ReasonCode                                                               string `json:"reason_code"`
+
+	Request, Note, Period string
+	ReturnURL             string `json:"return_url"`
+	HoldFor               int64  `json:"hold_for"`
+	Payees                []wire.AccountID
+	Parts                 []syndic.SplitPart
 
 	Lines []struct {
 		ID         string
@@ -59,12 +64,21 @@ func (s step) task(ctx context.Context, client *syndic.Client) (observation, err
 	switch s.Task {
 	case "pay_out":
 		return s.Args.payOut(ctx, client, signers)
+	case "request_payment", "request_hold", "request_mandate":
+		return s.Args.request(ctx, client, s.Task, signers)
+	case "request_outcome":
+		return s.Args.requestOutcome(ctx, client)
+	case "get_mandate":
+		return s.Args.getMandate(ctx, client)
 	case "statement":
 		return s.Args.statement(ctx, client)
 	case "follow_account":
 		return s.Args.follow(ctx, client)
 	}
-	result, err := s.Args.change(ctx, client, s.Task, signers)
+	return observeResult(s.Args.change(ctx, client, s.Task, signers))
+}
+
+func observeResult(result syndic.TaskResult, err error) (observation, error) {
 	if result.Outcome == "" {
 		return nil, err
 	}
@@ -102,12 +116,12 @@ func (a taskArguments) change(
 		})
 	case "grant_mandate":
 		return client.GrantMandate(ctx, syndic.GrantMandateRequest{
-			Payer: a.Payer, Creditor: a.Creditor, Reference: a.Reference, Asset: a.Asset, MaxAmount: a.MaxAmount,
+			Payer: a.Payer, Creditor: a.Creditor, Reference: a.Reference, Asset: a.Asset, MaxAmount: a.MaxAmount, Payees: a.Payees,
 			MaxPerMonth: a.MaxPerMonth, ValidFor: validFor, Purpose: a.Purpose, IdempotencyKey: a.Key, Signers: signers,
 		})
 	case "collect":
 		return client.Collect(ctx, syndic.CollectRequest{
-			Payer: a.Payer, Creditor: a.Creditor, Reference: a.Reference, Asset: a.Asset, Amount: a.Amount,
+			Payer: a.Payer, Creditor: a.Creditor, Payee: a.Payee, Reference: a.Reference, Asset: a.Asset, Amount: a.Amount,
 			Remittance: a.Remittance, EndToEndID: a.EndToEndID, IdempotencyKey: a.Key, Signers: signers,
 		})
 	case "return_payment":
@@ -130,7 +144,7 @@ func (a taskArguments) change(
 			Merchant: a.Merchant, Code: a.Code, Purchase: a.Purchase, Sale: a.Sale, IdempotencyKey: a.Key, Signers: signers,
 		})
 	}
-	return syndic.TaskResult{}, fmt.Errorf("unknown task %q", task)
+	return a.changeForShop(ctx, client, task, signers)
 }
 
 func (a taskArguments) payOut(ctx context.Context, client *syndic.Client, signers []syndic.Signer) (observation, error) {
@@ -171,6 +185,7 @@ func (a taskArguments) follow(ctx context.Context, client *syndic.Client) (obser
 		}
 		events = append(events, observation{
 			"cursor": event.Cursor, "transaction": event.Transaction, "entries": describeEntries(event.Entries),
+			"actions": describeActions(event.Actions),
 		})
 		if len(events) >= a.Count {
 			break

@@ -1,0 +1,197 @@
+package syndic
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"net/http"
+	"time"
+
+	"syndic.local/sdk/wire"
+)
+
+const (
+	maxReferenceSize = 36
+	checkoutProtocol = 5
+)
+
+var periods = map[string]wire.Period{
+	"day": wire.PeriodDay, "week": wire.PeriodWeek, "fortnight": wire.PeriodFortnight, "month": wire.PeriodMonth,
+	"quarter": wire.PeriodQuarter, "half-year": wire.PeriodHalfYear, "year": wire.PeriodYear,
+}
+
+// CheckoutRequest is the argument of [Client.RequestPayment], [Client.RequestHold] and [Client.RequestMandate].
+type CheckoutRequest struct {
+	Payee wire.AccountID
+	// Reference is the order number, in 1 to 36 bytes. It also names the hold or the mandate.
+	Reference string
+	Asset     wire.Asset
+	// Amount is an exact decimal, such as "12.50".
+	Amount string
+	// Note and ReturnURL, where the customer goes afterwards, are optional. Both are on the ledger.
+	Note, ReturnURL string
+	// ValidFor is 30 minutes by default.
+	ValidFor time.Duration
+	// IdempotencyKey names this request, in 1 to 64 bytes. Take it from your own records, and repeat it on a retry.
+	IdempotencyKey string
+	Signers        []Signer
+}
+
+// RequestResult is done once the request exists, and then has Request and Link. [Client.RequestOutcome] says whether the
+// customer has paid.
+type RequestResult struct {
+	TaskResult
+	Request PaymentID
+	// Link is the page to which you send the customer.
+	Link string
+}
+
+// RequestPayment asks for a payment. The payee signs.
+func (c *Client) RequestPayment(ctx context.Context, r CheckoutRequest) (RequestResult, error) {
+	return c.createRequest(ctx, r, wire.CheckoutKindPayment{})
+}
+
+// RequestHold asks for a hold that lasts for holdFor after the request's deadline, or for 7 days if that is 0.
+func (c *Client) RequestHold(ctx context.Context, r CheckoutRequest, holdFor time.Duration) (RequestResult, error) {
+	if err := checkDuration("holdFor", holdFor); err != nil {
+		return RequestResult{}, err
+	}
+	return c.createRequest(ctx, r, wire.CheckoutKindHold{Lasts: uint64(cmp.Or(holdFor, 7*day).Milliseconds())})
+}
+
+// RequestMandate asks for a mandate of at most the amount in each period, such as "week". The default is "month".
+func (c *Client) RequestMandate(ctx context.Context, r CheckoutRequest, period string) (RequestResult, error) {
+	length, ok := periods[cmp.Or(period, "month")]
+	if !ok {
+		return RequestResult{}, fmt.Errorf("invalid period %q: expected day, week, fortnight, month, quarter, half-year or year", period)
+	}
+	return c.createRequest(ctx, r, wire.CheckoutKindMandate{Period: length})
+}
+
+func (c *Client) createRequest(ctx context.Context, r CheckoutRequest, kind wire.CheckoutKind) (RequestResult, error) {
+	ctx = startTask(ctx)
+	err := cmp.Or(
+		checkAccount("Payee", r.Payee), checkName("Reference", r.Reference, maxReferenceSize), checkDuration("ValidFor", r.ValidFor))
+	if err != nil {
+		return RequestResult{}, err
+	}
+	amount, err := c.amountOf(ctx, "Amount", r.Amount, r.Asset)
+	if err != nil {
+		return RequestResult{}, err
+	}
+	var offer []wire.Instruction
+	if kind != (wire.CheckoutKindPayment{}) || r.ReturnURL != "" {
+		if at, err := c.readTime(ctx); err != nil {
+			return RequestResult{}, err
+		} else if at.protocol < checkoutProtocol {
+			return RequestResult{}, fmt.Errorf("a return URL, a hold or a mandate needs protocol 5, but the network has %d", at.protocol)
+		}
+		offer = only(wire.InstructionCheckout{Value: wire.CheckoutInstructionOffer{Payee: r.Payee, Kind: kind, ReturnUrl: r.ReturnURL}})
+	}
+	once := uint32(1)
+	build := func(at ledgerTime) []wire.Instruction {
+		return append(only(wire.InstructionRequestCreate{
+			To: r.Payee, Asset: r.Asset, Amount: &amount, Times: &once, Until: at.after(cmp.Or(r.ValidFor, 30*time.Minute)),
+			Reference: r.Reference, Note: r.Note,
+		}), offer...)
+	}
+	result, err := c.run(ctx, task{r.Signers, r.IdempotencyKey, wire.ActorAccount(r.Payee), build, build})
+	if err != nil {
+		return RequestResult{TaskResult: result}, err
+	}
+	return c.withLink(ctx, result)
+}
+
+type checkoutRecord struct {
+	Request                        PaymentID
+	Status                         RequestStatus
+	Kind, Reference, Link, Payment string
+	To                             wire.AccountID
+	Payer                          *wire.AccountID
+	Asset                          wire.Asset
+	Decimals                       uint8
+	Amount                         *wire.Amount
+	Until                          wire.Timestamp
+}
+
+func (c *Client) withLink(ctx context.Context, result TaskResult) (RequestResult, error) {
+	found, err := checkoutRecord{}, errUnidentified
+	if id := result.Transaction; id != nil {
+		found, err = read(ctx, c, request{path: "/v1/checkouts/" + id.String()}, func(r checkoutRecord) error {
+			return checkSubject("transaction", r.Request.Transaction, *id)
+		})
+	}
+	if err == nil {
+		return RequestResult{result, found.Request, cmp.Or(found.Link, c.node().url+"/checkout#pay="+found.Request.String())}, nil
+	}
+	if problem := asProblem(err); problem != nil && problem.Status == http.StatusNotFound {
+		err = fmt.Errorf("%w; a node of release 0.3.0 or older has no checkout", err)
+	}
+	unread := unknown("", fmt.Errorf("the request exists, but its link cannot be read: %w", err))
+	unread.Transaction = result.Transaction
+	return RequestResult{TaskResult: unread}, unread.RequireDone()
+}
+
+// RequestStatus is the state of a request.
+type RequestStatus string
+
+// The states of a request. All but RequestOpen are final.
+const (
+	RequestOpen      RequestStatus = "open"
+	RequestDone      RequestStatus = "done"
+	RequestExpired   RequestStatus = "expired"
+	RequestCancelled RequestStatus = "cancelled"
+)
+
+// RequestOutcome is what became of a request. Texts that it does not have are empty.
+type RequestOutcome struct {
+	Request PaymentID
+	Status  RequestStatus
+	// Kind is "payment", "hold" or "mandate".
+	Kind              string
+	Payee             wire.AccountID
+	Asset             wire.Asset
+	Amount, Reference string
+	Until             time.Time
+	Payer             *wire.AccountID
+	// Payment is for [Client.ReturnPayment]. A node that lacks its block does not name it.
+	Payment string
+}
+
+// RequestOutcome reads a request. Fulfil an order only if the Status is [RequestDone].
+func (c *Client) RequestOutcome(ctx context.Context, id PaymentID) (RequestOutcome, error) {
+	found, err := read(requireCurrent(ctx), c, request{path: "/v1/checkouts/" + id.String()}, func(r checkoutRecord) error {
+		return checkSubject("request", r.Request, id)
+	})
+	if err != nil {
+		return RequestOutcome{}, err
+	}
+	outcome := RequestOutcome{
+		Request: id, Status: found.Status, Kind: found.Kind, Payee: found.To, Asset: found.Asset,
+		Reference: found.Reference, Until: found.Until.Time(), Payer: found.Payer, Payment: found.Payment,
+	}
+	if found.Amount != nil {
+		outcome.Amount = found.Amount.Decimal(found.Decimals)
+	}
+	return outcome, nil
+}
+
+// CancelRequestRequest is the argument of [Client.CancelRequest].
+type CancelRequestRequest struct {
+	Payee   wire.AccountID
+	Request PaymentID
+	// IdempotencyKey names this request, in 1 to 64 bytes. Take it from your own records, and repeat it on a retry.
+	IdempotencyKey string
+	Signers        []Signer
+}
+
+// CancelRequest ends an open request. The payee signs.
+func (c *Client) CancelRequest(ctx context.Context, r CancelRequestRequest) (TaskResult, error) {
+	if err := checkAccount("Payee", r.Payee); err != nil {
+		return TaskResult{}, err
+	}
+	build := func(ledgerTime) []wire.Instruction {
+		return only(wire.InstructionRequestCancel{Request: wire.PaymentID(r.Request)})
+	}
+	return c.run(startTask(ctx), task{r.Signers, r.IdempotencyKey, wire.ActorAccount(r.Payee), build, nil})
+}
