@@ -4,12 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.function.Function;
 import org.syndic.api.Booking;
 import org.syndic.api.Event;
 import org.syndic.api.TransactionState;
+import org.syndic.task.AccountAction;
 import org.syndic.task.AccountEvent;
 import org.syndic.task.Entry;
 import org.syndic.wire.AccountId;
@@ -27,7 +29,7 @@ public final class AccountStream implements Iterable<AccountEvent>, AutoCloseabl
     /** The event that an iterator has announced, but not yet returned. */
     private Optional<AccountEvent> ahead = Optional.empty();
 
-    record Details(List<Booking> bookings) { }
+    record Details(List<Booking> bookings, List<String> kinds, List<AccountAction> actions) { }
 
     AccountStream(TaskContext context, AccountId account, String after) {
         this.context = context;
@@ -86,8 +88,13 @@ public final class AccountStream implements Iterable<AccountEvent>, AutoCloseabl
         if (!(event instanceof Event.Transaction each) || each.state() != TransactionState.APPLIED) {
             return Optional.empty();
         }
-        List<Entry> entries = Json.convert(json, Details.class).bookings().stream()
+        Details details = Json.convert(json, Details.class);
+        List<Entry> entries = details.bookings().stream()
                 .filter(booking -> booking.account().equals(account)).map(context::entry).toList();
-        return Optional.of(new AccountEvent(each.cursor(), each.transaction(), each.height(), each.time(), entries));
+        List<AccountAction> actions = json.has("actions") ? details.actions() : details.kinds().stream()
+                .filter(kind -> !"idempotency-key".equals(kind))
+                .map(kind -> Json.convert(Json.of(Map.of("kind", kind)), AccountAction.class)).toList();
+        return Optional.of(
+                new AccountEvent(each.cursor(), each.transaction(), each.height(), each.time(), entries, actions));
     }
 }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,12 +17,13 @@ import org.syndic.api.Hold;
 import org.syndic.api.PaymentCheck;
 import org.syndic.api.Status;
 import org.syndic.api.TransactionStatus;
-import org.syndic.proof.ProofException;
-import org.syndic.proof.Proofs;
 import org.syndic.proof.Proven;
 import org.syndic.proof.Validators;
+import org.syndic.task.MandateInfo;
 import org.syndic.task.PayeeCheck;
 import org.syndic.task.PayoutResult;
+import org.syndic.task.RequestOutcome;
+import org.syndic.task.RequestResult;
 import org.syndic.task.Statement;
 import org.syndic.task.TaskResult;
 import org.syndic.wire.AccountId;
@@ -54,7 +54,7 @@ public final class Client {
         this(transport, new NodeClock(transport, chain), chain != null);
     }
 
-    private Client(Transport transport, NodeClock clock, boolean signsOffline) {
+    Client(Transport transport, NodeClock clock, boolean signsOffline) {
         this.transport = transport;
         this.clock = clock;
         this.signsOffline = signsOffline;
@@ -81,6 +81,11 @@ public final class Client {
 
     /** Pays an amount. For a customer of another bank, it waits until the payment is settled or returned. */
     public TaskResult pay(PayRequest request) {
+        return request.run(request.start(tasks));
+    }
+
+    /** Pays several payees, all or none. */
+    public TaskResult split(SplitRequest request) {
         return request.run(request.start(tasks));
     }
 
@@ -128,6 +133,57 @@ public final class Client {
 
     /** Collects a direct debit under a mandate. */
     public TaskResult collect(CollectRequest request) {
+        return request.run(request.start(tasks));
+    }
+
+    /** Ends a mandate. The payer signs. */
+    public TaskResult revokeMandate(EndMandateRequest request) {
+        return request.run(request.start(tasks), new Wire.MandateAction.Revoke());
+    }
+
+    /** Ends a mandate. The creditor signs. */
+    public TaskResult surrenderMandate(EndMandateRequest request) {
+        return request.run(request.start(tasks), new Wire.MandateAction.Surrender());
+    }
+
+    /** Returns the state and limits of a mandate, if there is one. */
+    public Optional<MandateInfo> getMandate(AccountId payer, AccountId creditor, String reference) {
+        return MandateRecord.find(tasks, new Wire.MandateId(payer, creditor, reference));
+    }
+
+    /** Asks for a payment, and returns the link for the customer. */
+    public RequestResult requestPayment(CheckoutRequest request) {
+        return request.run(request.start(tasks), new Wire.CheckoutKind.Payment());
+    }
+
+    /** Asks for a hold that lasts for 7 days after the request's deadline. */
+    public RequestResult requestHold(CheckoutRequest request) {
+        return requestHold(request, Duration.ofDays(7));
+    }
+
+    /** Asks for a hold that lasts so long after the request's deadline. */
+    public RequestResult requestHold(CheckoutRequest request, Duration holdFor) {
+        var kind = new Wire.CheckoutKind.Hold(Arguments.duration("holdFor", holdFor).toMillis());
+        return request.run(request.start(tasks), kind);
+    }
+
+    /** Asks for a mandate of at most the amount in each month. Accepting it pays nothing. */
+    public RequestResult requestMandate(CheckoutRequest request) {
+        return requestMandate(request, Wire.Period.MONTH);
+    }
+
+    /** Asks for a mandate of at most the amount in each such period. */
+    public RequestResult requestMandate(CheckoutRequest request, Wire.Period period) {
+        return request.run(request.start(tasks), new Wire.CheckoutKind.Mandate(period));
+    }
+
+    /** Returns what became of a request. Fulfil an order only if its status is {@code DONE}. */
+    public RequestOutcome requestOutcome(String request) {
+        return Checkouts.outcome(tasks.transport(), request);
+    }
+
+    /** Ends an open request. */
+    public TaskResult cancelRequest(CancelRequestRequest request) {
         return request.run(request.start(tasks));
     }
 
@@ -299,35 +355,17 @@ public final class Client {
 
     /** Fetches the proof of a balance and verifies it, so that the node need not be trusted. */
     public Proven.Balance proveBalance(AccountId account, AssetCode asset, Validators trusted) {
-        Proven proven = prove(Request.get("/v1/proofs/balance").with("account", account).with("asset", asset), trusted);
-        if (proven instanceof Proven.Balance balance
-                && balance.account().equals(account) && balance.asset().equals(asset)) {
-            return balance;
-        }
-        throw new ProofException("the proof is not about the requested balance");
+        return new ProofReader(transport).proveBalance(account, asset, trusted);
     }
 
     /** Fetches the proof of a transaction's receipt and verifies it, so that the node need not be trusted. */
     public Proven.Receipt proveReceipt(Digest transaction, Validators trusted) {
-        Proven proven = prove(Request.get("/v1/proofs/receipt").with("transaction", transaction), trusted);
-        if (proven instanceof Proven.Receipt receipt && receipt.transaction().equals(transaction)) {
-            return receipt;
-        }
-        throw new ProofException("the proof is not about the requested transaction");
+        return new ProofReader(transport).proveReceipt(transaction, trusted);
     }
 
     /** Follows and verifies the changes of the validator set, and returns the latest set that a node can prove. */
     public Validators follow(Validators trusted) {
-        Validators latest = trusted;
-        while (true) {
-            JsonNode steps = get("/v1/proofs/steps", Map.of("since", latest.epoch())).path("steps");
-            if (steps.isEmpty()) {
-                return latest;
-            }
-            for (JsonNode step : steps) {
-                latest = latest.follow(Wire.EpochStep.CODEC.decode(HexFormat.of().parseHex(step.asText())));
-            }
-        }
+        return new ProofReader(transport).follow(trusted);
     }
 
     /** Reads any other route of the HTTP API, such as {@code /v1/mandates}, with the same failover and credentials. */
@@ -349,10 +387,6 @@ public final class Client {
             clock.invalidate();
         }
         return outcomes;
-    }
-
-    private Proven prove(Request request, Validators trusted) {
-        return Proofs.verify(transport.read(request.with("since", trusted.epoch()), JsonNode::toString), trusted);
     }
 
     private <T> T read(Request request, Class<T> type, Map<String, ?> subject) {

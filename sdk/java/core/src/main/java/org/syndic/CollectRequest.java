@@ -13,6 +13,7 @@ import org.syndic.wire.Wire;
 public final class CollectRequest extends TaskRequest<CollectRequest> {
     private AccountId payer;
     private AccountId creditor;
+    private AccountId payee;
     private String reference;
     private AssetCode asset;
     private BigDecimal amount;
@@ -81,12 +82,23 @@ public final class CollectRequest extends TaskRequest<CollectRequest> {
         return this;
     }
 
+    /** Sets one of the mandate's payees. The default is the creditor. */
+    public CollectRequest payee(AccountId value) {
+        payee = Arguments.required("payee", value);
+        return this;
+    }
+
+    /** Is like {@link #payee(AccountId)}. */
+    public CollectRequest payee(String text) {
+        return payee(AccountId.parse(text));
+    }
+
     TaskResult run(Task task) {
         var id = new Wire.MandateId(Arguments.required("payer", payer), Arguments.required("creditor", creditor),
                 Arguments.required("reference", reference));
         Amount collected = task.amount("amount", amount, Arguments.required("asset", asset));
-        var collect = new Wire.MandateAction.Collect(new Wire.MandateCollect(
-                creditor, asset, collected, EarlierPayments.collectionOrder(task, creditor), endToEndId, remittance));
+        var collect = new Wire.MandateAction.Collect(new Wire.MandateCollect(payee == null ? creditor : payee,
+                asset, collected, EarlierPayments.collectionOrder(task, creditor), endToEndId, remittance));
         var instruction = new Wire.Instruction.Mandate(new Wire.MandateInstruction.Mandate(id, collect));
         return TaskResults.of(task.submit((now, start) -> List.of(instruction)), false);
     }

@@ -47,7 +47,7 @@ public final class ConfirmPayeeRequest {
     }
 
     PayeeCheck run(TaskContext context) {
-        return new OtherBanks(context.transport(), timeout)
+        return new OtherBanks(context.transport().within(new TaskTimer(timeout, false)))
                 .confirm(Arguments.required("payer", payer), Arguments.required("payee", payee), name);
     }
 }

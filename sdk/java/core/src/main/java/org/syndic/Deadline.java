@@ -5,7 +5,7 @@ import java.time.Duration;
 /** A point in time on the monotonic clock. */
 final class Deadline {
     /** Longer timeouts are shortened to this, so that nanoseconds cannot overflow. */
-    private static final Duration LONGEST = Duration.ofDays(36_500);
+    static final Duration LONGEST = Duration.ofDays(36_500);
 
     private final long end;
 

@@ -3,6 +3,7 @@ package org.syndic;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.syndic.task.TaskResult;
@@ -23,6 +24,7 @@ public final class GrantMandateRequest extends TaskRequest<GrantMandateRequest> 
     private BigDecimal maxAmount;
     private BigDecimal maxPerMonth;
     private Duration validFor;
+    private List<AccountId> payees = List.of();
     private Optional<String> purpose = Optional.empty();
 
     /** Required. Sets the account that pays. */
@@ -98,6 +100,17 @@ public final class GrantMandateRequest extends TaskRequest<GrantMandateRequest> 
         return this;
     }
 
+    /** Sets the sub-merchants for which the creditor collects. */
+    public GrantMandateRequest payees(List<AccountId> value) {
+        payees = List.copyOf(Arguments.required("payees", value));
+        return this;
+    }
+
+    /** Is like {@link #payees(List)}. */
+    public GrantMandateRequest payees(String... texts) {
+        return payees(Arrays.stream(texts).map(AccountId::parse).toList());
+    }
+
     TaskResult run(Task task) {
         var id = new Wire.MandateId(Arguments.required("payer", payer), Arguments.required("creditor", creditor),
                 Arguments.required("reference", reference));
@@ -107,7 +120,7 @@ public final class GrantMandateRequest extends TaskRequest<GrantMandateRequest> 
         var limits = new Wire.MandateLimits(each, monthly.stream().toList());
         return task.runTimed(new Wire.Actor.Account(payer), (now, start) -> {
             Instant until = validFor == null ? Unsigned.toInstant(-1) : now.plus(validFor);
-            var terms = new Wire.MandateTerms(asset, List.of(), purpose.orElse(""), Wire.MandateScheme.CORE, start,
+            var terms = new Wire.MandateTerms(asset, payees, purpose.orElse(""), Wire.MandateScheme.CORE, start,
                     until, (short) 0, 0, 0, DORMANT_AFTER.toMillis(), 0);
             var grant = new Wire.MandateAction.Grant(terms, limits);
             return List.of(new Wire.Instruction.Mandate(new Wire.MandateInstruction.Mandate(id, grant)));

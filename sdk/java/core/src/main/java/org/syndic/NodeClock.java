@@ -39,7 +39,11 @@ final class NodeClock {
 
     /** Asks a node of the client's chain. */
     Reading read() {
-        return transport.read(STATUS, this::take);
+        return read(transport);
+    }
+
+    Reading read(Transport view) {
+        return view.read(STATUS, this::take);
     }
 
     /** Extrapolates from the latest reading. After the first reading, this works even if no node responds. */

@@ -20,7 +20,7 @@ import org.syndic.wire.Digest;
 import org.syndic.wire.Wire;
 
 /** Payments from a private ledger to customers of other banks. Such a payment is done only once it is settled. */
-record OtherBanks(Transport transport, Duration timeout) {
+record OtherBanks(Transport transport) {
     private static final int PAYMENTS_PER_REQUEST = 1000;
     private static final Duration WAIT_MAX = Duration.ofSeconds(5);
     private static final String UNIDENTIFIED = "the node does not name the transaction that paid";
@@ -53,7 +53,7 @@ record OtherBanks(Transport transport, Duration timeout) {
 
     /** Opens a proxy account, and with a name waits for the answer of the payee's bank. */
     PayeeCheck confirm(AccountId payer, AccountId payee, Optional<String> name) {
-        Deadline deadline = new Deadline(timeout);
+        Deadline deadline = new Deadline(transport.timer().left());
         for (Backoff backoff = new Backoff(200, 200);; backoff.pause(deadline)) {
             ObjectNode body = waiting(deadline).put("payer", payer.toString()).put("payee", payee.toString());
             name.ifPresent(text -> body.put("name", text));
@@ -127,18 +127,18 @@ record OtherBanks(Transport transport, Duration timeout) {
         }
     }
 
-    /** Waits until each payment has ended, or the timeout passes without one more ending. It does not throw. */
+    /** Waits until all have ended or the timeout passes, which in a payout each end restarts. It does not throw. */
     private Map<String, TaskResult> await(Map<String, Debit> debits) {
         Map<String, TaskResult> ended = new HashMap<>();
         String reason = "the payee's bank has not answered yet";
-        Deadline deadline = new Deadline(timeout);
+        Deadline deadline = new Deadline(transport.timer().left());
         try {
             for (List<String> part : parts(debits.keySet().stream().sorted().toList())) {
                 List<String> pending = new ArrayList<>(part);
                 while (!pending.isEmpty()) {
                     query(pending, deadline).forEach(answer -> take(answer, debits.get(answer.payment()), ended));
                     if (pending.removeIf(ended::containsKey)) {
-                        deadline = new Deadline(timeout);
+                        deadline = new Deadline(transport.timer().left());
                     } else if (deadline.hasPassed()) {
                         break;
                     } else {

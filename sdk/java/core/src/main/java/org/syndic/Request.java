@@ -3,26 +3,28 @@ package org.syndic;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Map;
 
-/** An HTTP request without its node. It is a POST if it has a body. */
-record Request(String target, String contentType, byte[] body) {
+/** An HTTP request without its node. It is a POST if it has a body. A read may ask the node to wait. */
+record Request(String target, String contentType, byte[] body, Duration waitTime) {
     static Request get(String path) {
-        return new Request(path, "", new byte[0]);
+        return new Request(path, "", new byte[0], Duration.ZERO);
     }
 
     static Request post(String path, byte[] body) {
-        return new Request(path, "application/octet-stream", body);
+        return new Request(path, "application/octet-stream", body, Duration.ZERO);
     }
 
     static Request post(String path, JsonNode body) {
-        return new Request(path, "application/json", body.toString().getBytes(StandardCharsets.UTF_8));
+        return new Request(path, "application/json", body.toString().getBytes(StandardCharsets.UTF_8),
+                Duration.ofMillis(body.path("wait").asLong()));
     }
 
     /** Adds a query parameter. */
     Request with(String name, Object value) {
         String pair = escape(name) + "=" + escape(value.toString());
-        return new Request(target + (target.contains("?") ? "&" : "?") + pair, contentType, body);
+        return new Request(target + (target.contains("?") ? "&" : "?") + pair, contentType, body, waitTime);
     }
 
     Request with(Map<String, ?> parameters) {

@@ -87,8 +87,7 @@ public final class ReturnPaymentRequest extends TaskRequest<ReturnPaymentRequest
                 found.amount(), found.time(), found.endToEndId()
                         .filter(own -> own.getBytes(StandardCharsets.UTF_8).length <= END_TO_END_ID_BYTES_MAX));
         Amount stated = amount == null ? Amount.ZERO : task.amount("amount", amount, found.asset());
-        boolean namesPart = found.isRepeat() && id.group(3) != null
-                && task.context().clock().read().protocol().filter(protocol -> protocol.inForce() >= 4).isPresent();
+        boolean namesPart = found.isRepeat() && id.group(3) != null && task.protocol() >= 4;
         BiFunction<Amount, Integer, List<Wire.Instruction>> instructions = (returned, sequence) -> {
             Wire.PaymentReturnAction action = namesPart
                     ? new Wire.PaymentReturnAction.ReturnPart(Integer.parseInt(id.group(3)), returned, sequence)

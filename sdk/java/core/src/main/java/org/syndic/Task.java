@@ -2,7 +2,6 @@ package org.syndic;
 
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +18,7 @@ import org.syndic.wire.Wire;
  * One call of a task: it claims the idempotency key, signs with the node's time, and submits. It throws only if it has
  * sent nothing that can be applied.
  */
-record Task(TaskContext context, String key, List<Signer> signers, Duration timeout) {
+record Task(TaskContext context, String key, List<Signer> signers) {
     private static final int RUN_BYTES_MAX = 35;
 
     /** Instructions that depend on the time. {@code start} is the time of the latest block. */
@@ -35,11 +34,16 @@ record Task(TaskContext context, String key, List<Signer> signers, Duration time
     }
 
     Task withSigner(Signer signer) {
-        return new Task(context, key, Stream.concat(signers.stream(), Stream.of(signer)).toList(), timeout);
+        return new Task(context, key, Stream.concat(signers.stream(), Stream.of(signer)).toList());
     }
 
     OtherBanks otherBanks() {
-        return new OtherBanks(context.transport(), timeout);
+        return new OtherBanks(context.transport());
+    }
+
+    /** Asks for the protocol version in force. */
+    int protocol() {
+        return context.clock().read(context.transport()).protocol().map(NodeClock.Protocol::inForce).orElse(1);
     }
 
     Amount amount(String name, BigDecimal value, AssetCode asset) {
@@ -52,9 +56,10 @@ record Task(TaskContext context, String key, List<Signer> signers, Duration time
         }
     }
 
-    /** Runs an instruction that is the same in every call, so that the ledger itself recognizes a repeat. */
-    TaskResult run(Wire.Actor owner, Wire.Instruction instruction) {
-        return TaskResults.of(submit((now, start) -> List.of(claim(owner, key), instruction)), false);
+    /** Runs instructions that are the same in every call, so that the ledger itself recognizes a repeat. */
+    TaskResult run(Wire.Actor owner, Wire.Instruction... instructions) {
+        var all = Stream.concat(Stream.of(claim(owner, key)), Stream.of(instructions)).toList();
+        return TaskResults.of(submit((now, start) -> all), false);
     }
 
     /** Runs instructions that contain the time. A second key, the fingerprint, stands for the request without it. */
@@ -75,11 +80,12 @@ record Task(TaskContext context, String key, List<Signer> signers, Duration time
 
     /** Signs and submits one transaction, without a claim. */
     Outcome submit(Timed instructions) {
-        NodeClock.Reading status = context.clock().read();
-        Wire.SignedTransaction signed = Transactions.sign(status.chain(),
+        NodeClock.Reading status = context.clock().read(context.transport());
+        TaskTimer timer = context.transport().timer();
+        Wire.SignedTransaction signed = timer.excluding(() -> Transactions.sign(status.chain(),
                 status.now().plus(Transactions.DEFAULT_VALIDITY), instructions.at(status.now(), status.blockTime()),
-                signers);
-        Outcome outcome = new Submitter(context.transport(), timeout).submitOrUnknown(signed);
+                signers));
+        Outcome outcome = new Submitter(context.transport(), timer.left()).submitOrUnknown(signed);
         if (outcome instanceof Outcome.Rejected rejected && Set.of(401, 403).contains(rejected.problem().status())) {
             throw new ProblemException(rejected.problem());
         }

@@ -14,12 +14,23 @@ final class TaskContext {
     private final Transport transport;
     private final NodeClock clock;
     /** The decimals of an asset never change. */
-    private final Map<AssetCode, Integer> decimals = new ConcurrentHashMap<>();
+    private final Map<AssetCode, Integer> decimals;
 
     TaskContext(Client client, Transport transport, NodeClock clock) {
+        this(client, transport, clock, new ConcurrentHashMap<>());
+    }
+
+    private TaskContext(Client client, Transport transport, NodeClock clock, Map<AssetCode, Integer> decimals) {
         this.client = client;
         this.transport = transport;
         this.clock = clock;
+        this.decimals = decimals;
+    }
+
+    /** Returns the context of one call, which only the calling thread uses. */
+    TaskContext within(TaskTimer timer) {
+        Transport view = transport.within(timer);
+        return new TaskContext(new Client(view, clock, false), view, clock, decimals);
     }
 
     Client client() {

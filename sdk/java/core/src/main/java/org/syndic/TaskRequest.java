@@ -39,15 +39,16 @@ public abstract class TaskRequest<R extends TaskRequest<R>> {
         return self();
     }
 
-    /** Sets how long to wait for the outcome of each transaction. The default is 30 seconds. */
+    /** Limits the whole task but for its signers; in a payout, each step. The default is 30 seconds. */
     public R timeout(Duration limit) {
         timeout = Arguments.duration("timeout", limit);
         return self();
     }
 
     Task start(TaskContext context) {
-        return new Task(context, Arguments.required("idempotencyKey", idempotencyKey),
-                Arguments.required("signers", signers), timeout);
+        var timer = new TaskTimer(timeout, this instanceof PayOutRequest);
+        return new Task(context.within(timer), Arguments.required("idempotencyKey", idempotencyKey),
+                Arguments.required("signers", signers));
     }
 
     @SuppressWarnings("unchecked") // Only this package has subclasses, and each names itself as R.

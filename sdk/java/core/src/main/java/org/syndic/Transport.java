@@ -39,6 +39,7 @@ final class Transport {
     private final AtomicLong minHeight;
     private final BiConsumer<String, String> onStale;
     private final boolean requiresCurrent;
+    private final TaskTimer timer;
 
     /** What a request does with a stale answer. */
     enum Stale {
@@ -66,9 +67,10 @@ final class Transport {
         this.minHeight = new AtomicLong();
         this.onStale = onStale;
         this.requiresCurrent = false;
+        this.timer = TaskTimer.UNLIMITED;
     }
 
-    private Transport(Transport shared) {
+    private Transport(Transport shared, TaskTimer timer) {
         this.http = shared.http;
         this.nodes = shared.nodes;
         this.timeout = shared.timeout;
@@ -76,11 +78,25 @@ final class Transport {
         this.minHeight = shared.minHeight;
         this.onStale = shared.onStale;
         this.requiresCurrent = true;
+        this.timer = timer;
     }
 
     /** Returns a view for tasks, whose reads fail if no node is current. */
     Transport requiringCurrent() {
-        return requiresCurrent ? this : new Transport(this);
+        return requiresCurrent ? this : within(timer);
+    }
+
+    /** Returns such a view for one call of a task, whose timeout ends the reads. */
+    Transport within(TaskTimer limit) {
+        return new Transport(this, limit);
+    }
+
+    TaskTimer timer() {
+        return timer;
+    }
+
+    String currentUrl() {
+        return nodes.get(current()).url();
     }
 
     int nodeCount() {
@@ -109,8 +125,9 @@ final class Transport {
 
     /** Sends a request that changes nothing. It tries each node, and goes round again while responses are lost. */
     <T> T read(Request request, Function<JsonNode, T> convert) {
+        Deadline cutoff = timer.cutoff();
         // Each node gets one full timeout, and one node gets a second.
-        Deadline deadline = new Deadline(timeout.multipliedBy(nodes.size() + 1));
+        Deadline deadline = new Deadline(cutoff.left(timeout.multipliedBy(nodes.size() + 1)));
         Backoff backoff = new Backoff(20, 500);
         boolean allowsStale = !requiresCurrent || TIMELESS.matcher(request.target()).matches();
         Stale policy = allowsStale && nodes.size() == 1 ? Stale.REPORT : Stale.REJECT;
@@ -121,8 +138,10 @@ final class Transport {
             boolean isBusy = false;
             int fallback = -1;
             for (int tried = 0; tried < nodes.size(); tried++) {
+                boolean hasUntried = round == 1 && tried + 1 < nodes.size();
+                Duration share = hasUntried ? cutoff.left().plus(request.waitTime()).dividedBy(2) : timeout;
                 try {
-                    return convert.apply(call(node, request, timeout, policy));
+                    return convert.apply(call(node, request, cutoff.left(Deadline.min(timeout, share)), policy));
                 } catch (UnreachableException e) {
                     failure = failure == null ? e : failure;
                 } catch (NoResponseException e) {
@@ -143,7 +162,7 @@ final class Transport {
             }
             // A busy node may well be current.
             if (allowsStale && fallback >= 0 && !isBusy) {
-                return convert.apply(call(fallback, request, timeout, Stale.REPORT));
+                return convert.apply(call(fallback, request, cutoff.left(timeout), Stale.REPORT));
             }
             if (!mayRecover || round == READ_ROUNDS_MAX || deadline.hasPassed()) {
                 throw failure;
@@ -193,7 +212,7 @@ final class Transport {
 
     /** Throws if the node is not current. Nodes of 0.3.0 mark neither their errors nor a stream that is open. */
     void checkCurrent(int node) {
-        call(node, Request.get("/v1/status"), timeout, Stale.PROBE);
+        call(node, Request.get("/v1/status"), timer.cutoff().left(timeout), Stale.PROBE);
     }
 
     private void checkStaleness(int node, Request request, HttpResponse<?> response, Stale policy) {

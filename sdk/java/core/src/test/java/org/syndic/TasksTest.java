@@ -5,7 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.math.BigDecimal;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.syndic.task.AccountEvent;
 import org.syndic.task.Entry;
+import org.syndic.task.RequestResult;
 import org.syndic.task.Statement;
 import org.syndic.task.TaskException;
 import org.syndic.task.TaskOutcome;
@@ -58,10 +62,32 @@ class TasksTest {
     }
 
     @Test
+    void aRequestIsDoneOnlyWithItsLinkAndAnOfferNeedsProtocol5() {
+        var order = new CheckoutRequest().payee(PAYEE).reference("O-1").asset("DEM").amount("9")
+                .idempotencyKey("O-1").signers(SIGNER);
+        node.reply(200, Replies.asset("DEM", 2)).reply(200, Replies.STATUS);
+        assertThrows(IllegalArgumentException.class, () -> client.requestHold(order));
+        node.reply(200, Replies.STATUS).applied("").problem(404, "not-found");
+        RequestResult asked = client.requestPayment(order);
+        assertEquals(TaskOutcome.UNKNOWN, asked.result().outcome());
+        assertTrue(asked.link().isEmpty() && asked.result().message().contains("0.3.0 or older"));
+    }
+
+    @Test
+    void theTimeoutEndsTheReadAtASilentNodeInTimeForTheNext() throws IOException {
+        node.problem(403, "not-allowed");
+        try (var silent = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+            Client patient = Client.builder().nodes(List.of("http://127.0.0.1:" + silent.getLocalPort(), node.url()))
+                    .requestTimeout(Duration.ofHours(1)).build();
+            assertThrows(ProblemException.class, () -> patient.hold(hold().timeout(Duration.ofSeconds(4))));
+        }
+    }
+
+    @Test
     void aLongKeyHasTheSharedShortForm() {
         assertEquals("9c2815b3ccba36daaacfcd2c0a1d5e7f",
-                new Task(null, "123e4567-e89b-12d3-a456-426614174000", List.of(), Duration.ZERO).shortKey());
-        assertEquals("k".repeat(35), new Task(null, "k".repeat(35), List.of(), Duration.ZERO).shortKey());
+                new Task(null, "123e4567-e89b-12d3-a456-426614174000", List.of()).shortKey());
+        assertEquals("k".repeat(35), new Task(null, "k".repeat(35), List.of()).shortKey());
     }
 
     @Test

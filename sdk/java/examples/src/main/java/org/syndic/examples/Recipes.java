@@ -1,14 +1,18 @@
 package org.syndic.examples;
 
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.syndic.AccountStream;
+import org.syndic.CancelRequestRequest;
 import org.syndic.CaptureRequest;
+import org.syndic.CheckoutRequest;
 import org.syndic.Client;
 import org.syndic.CollectRequest;
+import org.syndic.EndMandateRequest;
 import org.syndic.GrantMandateRequest;
 import org.syndic.HoldRequest;
 import org.syndic.IssueVoucherRequest;
@@ -21,15 +25,20 @@ import org.syndic.RedeemVoucherRequest;
 import org.syndic.ReleaseRequest;
 import org.syndic.ReturnPaymentRequest;
 import org.syndic.Signer;
+import org.syndic.SplitRequest;
 import org.syndic.StatementRequest;
 import org.syndic.task.AccountEvent;
+import org.syndic.task.MandateInfo;
 import org.syndic.task.PayoutResult;
+import org.syndic.task.RequestOutcome;
+import org.syndic.task.RequestResult;
 import org.syndic.task.Statement;
 import org.syndic.task.TaskResult;
 import org.syndic.task.VoucherCodes;
 import org.syndic.wire.AccountId;
 import org.syndic.wire.Digest;
 import org.syndic.wire.PublicKey;
+import org.syndic.wire.Wire;
 
 /** One recipe for each task. Each is safe to run twice, because its idempotency key comes from a business record. */
 public record Recipes(Client client, AccountId customer, Signer customerKey, AccountId shop, Signer shopKey) {
@@ -81,6 +90,58 @@ public record Recipes(Client client, AccountId customer, Signer customerKey, Acc
             System.err.println("collected earlier, but this node cannot compare the amount: check the statement");
         }
         return result;
+    }
+
+    /** Ends that mandate as its payer, and reads it. */
+    public MandateInfo revokeMandate() {
+        client.revokeMandate(new EndMandateRequest().payer(customer).creditor(shop).reference("club")
+                .idempotencyKey("end-club").signers(customerKey)).requireDone();
+        return client.getMandate(customer, shop, "club").orElseThrow();
+    }
+
+    /** Collects for a sub-merchant, and then ends the mandate as its creditor. */
+    public TaskResult collectFor(AccountId seller) {
+        client.grantMandate(new GrantMandateRequest().payer(customer).creditor(shop).reference("market").asset("DEM")
+                .maxAmount("50.00").payees(List.of(seller)).idempotencyKey("market").signers(customerKey))
+                .requireDone();
+        client.collect(new CollectRequest().payer(customer).creditor(shop).reference("market").payee(seller)
+                .asset("DEM").amount("8.00").idempotencyKey("order-41").signers(shopKey)).requireDone();
+        return client.surrenderMandate(new EndMandateRequest().payer(customer).creditor(shop).reference("market")
+                .idempotencyKey("end-market").signers(shopKey)).requireDone();
+    }
+
+    /** Splits an order between a seller and the platform. */
+    public TaskResult split(AccountId seller) {
+        return client.split(new SplitRequest().payer(customer).asset("DEM").endToEndId("order-42")
+                .part(seller, new BigDecimal("19.00")).part(shop, new BigDecimal("1.00"))
+                .idempotencyKey("order-42").signers(customerKey)).requireDone();
+    }
+
+    /** Asks for a payment. Store the request with the order, and send the customer to the link. */
+    public RequestResult requestPayment() {
+        return client.requestPayment(checkout("order-43")).requireDone();
+    }
+
+    /** Asks for a hold. The request's outcome names the payer for {@code capture}. */
+    public RequestResult requestHold() {
+        return client.requestHold(checkout("room-14"), Duration.ofDays(3)).requireDone();
+    }
+
+    /** Asks for a mandate. The request's outcome names the payer for {@code collect}. */
+    public RequestResult requestMandate() {
+        return client.requestMandate(checkout("box-5"), Wire.Period.WEEK).requireDone();
+    }
+
+    private CheckoutRequest checkout(String order) {
+        return new CheckoutRequest().payee(shop).reference(order).asset("DEM").amount("25.00")
+                .returnUrl("https://shop.example/thanks").idempotencyKey(order).signers(shopKey);
+    }
+
+    /** Cancels a request. The customer may have paid first, so only the outcome says what to do with the order. */
+    public RequestOutcome cancel(String request) {
+        client.cancelRequest(new CancelRequestRequest().payee(shop).request(request)
+                .idempotencyKey("cancel-order-43").signers(shopKey));
+        return client.requestOutcome(request);
     }
 
     /** Returns part of a payment that the shop has received. */

@@ -16,6 +16,8 @@ import org.syndic.Signer;
 import org.syndic.junit.TestAccount;
 import org.syndic.junit.TestNetwork;
 import org.syndic.task.Entry;
+import org.syndic.task.RequestOutcome;
+import org.syndic.task.RequestResult;
 import org.syndic.task.Statement;
 import org.syndic.task.TaskOutcome;
 import org.syndic.task.TaskResult;
@@ -49,12 +51,20 @@ class RecipesNetworkTest {
             assertEquals(expected, recipes.returnPayment(paid.transaction().orElseThrow()).outcome());
             assertEquals(expected, recipes.issueVoucher(operator, fund.id(), fund.signer()).outcome());
             assertEquals(expected, recipes.presentAndRedeem(code).outcome());
+            assertEquals("revoked", recipes.revokeMandate().status());
+            assertEquals(expected, recipes.collectFor(fund.id()).outcome());
+            assertEquals(expected, recipes.split(fund.id()).outcome());
+            RequestResult asked = recipes.requestPayment();
+            assertEquals(expected, asked.result().outcome());
+            assertEquals(RequestOutcome.Status.CANCELLED, recipes.cancel(asked.request().orElseThrow()).status());
+            assertEquals(expected, recipes.requestHold().result().outcome());
+            assertEquals(expected, recipes.requestMandate().result().outcome());
         }
 
         Statement statement = recipes.statement(Instant.EPOCH);
-        assertEquals(List.of("12.50", "-1.20", "-0.80", "7.00", "35.00", "-2.50", "5.00"),
+        assertEquals(List.of("12.50", "-1.20", "-0.80", "7.00", "35.00", "-2.50", "5.00", "1.00"),
                 statement.entries().stream().map(entry -> entry.amount().toString()).toList());
-        assertEquals(new BigDecimal("55.00"), statement.closing());
+        assertEquals(new BigDecimal("56.00"), statement.closing());
 
         List<Entry> followed = new ArrayList<>();
         recipes.follow(Optional.empty(), event -> {

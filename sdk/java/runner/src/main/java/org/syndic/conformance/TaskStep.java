@@ -4,13 +4,19 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import org.syndic.AccountStream;
+import org.syndic.CancelRequestRequest;
 import org.syndic.CaptureRequest;
+import org.syndic.CheckoutRequest;
 import org.syndic.Client;
 import org.syndic.CollectRequest;
+import org.syndic.EndMandateRequest;
 import org.syndic.GrantMandateRequest;
 import org.syndic.HoldRequest;
 import org.syndic.IssueVoucherRequest;
@@ -24,13 +30,17 @@ import org.syndic.RedeemVoucherRequest;
 import org.syndic.ReleaseRequest;
 import org.syndic.ReturnPaymentRequest;
 import org.syndic.Signer;
+import org.syndic.SplitRequest;
 import org.syndic.StatementRequest;
 import org.syndic.TaskRequest;
 import org.syndic.task.AccountEvent;
 import org.syndic.task.Entry;
 import org.syndic.task.PayoutResult;
+import org.syndic.task.RequestOutcome;
+import org.syndic.task.RequestResult;
 import org.syndic.task.Statement;
 import org.syndic.task.TaskResult;
+import org.syndic.wire.Wire;
 
 /** Performs a step of the kind {@code task}. */
 final class TaskStep {
@@ -69,6 +79,15 @@ final class TaskStep {
             case "issue_voucher" -> describe(client.issueVoucher(issueVoucher()), out);
             case "present_voucher" -> describe(client.presentVoucher(presentVoucher()), out);
             case "redeem_voucher" -> describe(client.redeemVoucher(redeemVoucher()), out);
+            case "split" -> describe(client.split(split()), out);
+            case "revoke_mandate" -> describe(client.revokeMandate(endMandate()), out);
+            case "surrender_mandate" -> describe(client.surrenderMandate(endMandate()), out);
+            case "get_mandate" -> getMandate(out.putNull("status"));
+            case "request_payment" -> describe(client.requestPayment(checkout()), out);
+            case "request_hold" -> describe(requestHold(), out);
+            case "request_mandate" -> describe(requestMandate(), out);
+            case "request_outcome" -> requestOutcome(out);
+            case "cancel_request" -> describe(client.cancelRequest(cancelRequest()), out);
             case "pay_out" -> payOut(out);
             case "statement" -> statement(out);
             case "follow_account" -> follow(out.putArray("events"));
@@ -133,12 +152,16 @@ final class TaskStep {
         args.ifText("max_amount", request::maxAmount);
         args.ifText("max_per_month", request::maxPerMonth);
         args.ifText("purpose", request::purpose);
+        if (args.has("payees")) {
+            request.payees(args.texts("payees").toArray(String[]::new));
+        }
         args.ifDuration("valid_for", request::validFor);
         return request;
     }
 
     private CollectRequest collect() {
         var request = common(new CollectRequest());
+        args.ifText("payee", request::payee);
         args.ifText("payer", request::payer);
         args.ifText("creditor", request::creditor);
         args.ifText("reference", request::reference);
@@ -191,6 +214,73 @@ final class TaskStep {
         return request;
     }
 
+    private SplitRequest split() {
+        var request = common(new SplitRequest());
+        args.ifText("payer", request::payer);
+        args.ifText("asset", request::asset);
+        args.ifText("remittance", request::remittance);
+        args.ifText("end_to_end_id", request::endToEndId);
+        args.children("parts").forEach(part -> request.part(part.text("payee"), part.text("amount")));
+        return request;
+    }
+
+    private EndMandateRequest endMandate() {
+        var request = common(new EndMandateRequest());
+        args.ifText("payer", request::payer);
+        args.ifText("creditor", request::creditor);
+        args.ifText("reference", request::reference);
+        return request;
+    }
+
+    private CancelRequestRequest cancelRequest() {
+        var request = common(new CancelRequestRequest());
+        args.ifText("payee", request::payee);
+        args.ifText("request", request::request);
+        return request;
+    }
+
+    private CheckoutRequest checkout() {
+        var request = common(new CheckoutRequest());
+        args.ifText("payee", request::payee);
+        args.ifText("reference", request::reference);
+        args.ifText("asset", request::asset);
+        args.ifText("amount", request::amount);
+        args.ifText("note", request::note);
+        args.ifText("return_url", request::returnUrl);
+        args.ifDuration("valid_for", request::validFor);
+        return request;
+    }
+
+    private RequestResult requestHold() {
+        return args.has("hold_for")
+                ? client.requestHold(checkout(), Duration.ofMillis(Long.parseLong(args.text("hold_for"))))
+                : client.requestHold(checkout());
+    }
+
+    private RequestResult requestMandate() {
+        if (!args.has("period")) {
+            return client.requestMandate(checkout());
+        }
+        String period = args.text("period").toUpperCase(Locale.ROOT).replace('-', '_');
+        return client.requestMandate(checkout(), Wire.Period.valueOf(period));
+    }
+
+    private void requestOutcome(ObjectNode out) {
+        RequestOutcome found = client.requestOutcome(args.text("request"));
+        out.put("status", found.status().name().toLowerCase(Locale.ROOT)).put("kind", found.kind())
+                .put("amount", text(found.amount())).put("reference", text(found.reference()))
+                .put("payer", text(found.payer())).put("payment", text(found.payment()));
+    }
+
+    private void getMandate(ObjectNode out) {
+        client.getMandate(args.account("payer"), args.account("creditor"), args.text("reference")).ifPresent(found -> {
+            ArrayNode payees = out.put("status", found.status()).put("asset", found.asset().toString())
+                    .put("max_amount", found.maxAmount().toPlainString())
+                    .put("max_per_month", text(found.maxPerMonth())).putArray("payees");
+            found.payees().forEach(payee -> payees.add(payee.toString()));
+        });
+    }
+
     private void payOut(ObjectNode out) {
         var request = common(new PayOutRequest()).payer(args.text("payer")).asset(args.text("asset"));
         PayoutResult result = client.payOut(request.lines(args.children("lines").stream().map(fields -> {
@@ -224,8 +314,13 @@ final class TaskStep {
             Iterator<AccountEvent> events = stream.iterator();
             while (out.size() < args.number("count")) {
                 AccountEvent event = events.next();
-                describe(event.entries(), out.addObject().put("cursor", event.cursor())
-                        .put("transaction", event.transaction().toString()).putArray("entries"));
+                ObjectNode described = out.addObject().put("cursor", event.cursor())
+                        .put("transaction", event.transaction().toString());
+                describe(event.entries(), described.putArray("entries"));
+                ArrayNode actions = described.putArray("actions");
+                event.actions().forEach(action -> actions.addObject().put("kind", action.kind())
+                        .put("payer", text(action.payer())).put("payee", text(action.payee()))
+                        .put("reference", text(action.reference())).put("request", text(action.request())));
             }
         }
     }
@@ -234,6 +329,14 @@ final class TaskStep {
         args.ifText("idempotency_key", request::idempotencyKey);
         args.ifDuration("timeout", request::timeout);
         return request.signers(signers);
+    }
+
+    private static String text(Optional<?> value) {
+        return value.map(Object::toString).orElse(null);
+    }
+
+    private static void describe(RequestResult asked, ObjectNode out) {
+        describe(asked.result(), out).put("request", text(asked.request())).put("link", text(asked.link()));
     }
 
     private static ObjectNode describe(TaskResult result, ObjectNode out) {
