@@ -113,6 +113,44 @@ def grant_and_collect() -> None:
     report("collect", collected)
 
 
+def end_mandate() -> None:
+    # A creditor calls `surrender_mandate` instead.
+    revoked = client.revoke_mandate(
+        payer=alice, creditor=shop, reference="GYM-7", signers=keys[alice], idempotency_key="gym-7-end"
+    )
+    report("revoke_mandate", revoked)
+    mandate = client.get_mandate(payer=alice, creditor=shop, reference="GYM-7")
+    assert mandate is not None
+    assert mandate.status == "revoked"
+
+
+def checkout() -> None:
+    # `request_hold` and `request_mandate` take the same arguments.
+    asked = client.request_payment(
+        payee=shop,
+        reference="order-9",
+        asset="DEM",
+        amount="19.90",
+        return_url="https://shop.example/orders/9",
+        signers=keys[shop],
+        idempotency_key="order-9",
+    )
+    report("request_payment", asked)
+    assert asked.request is not None
+    # Send the customer to `asked.link`, and fulfil the order once its status is "done". This customer never comes.
+    cancelled = client.cancel_request(payee=shop, request=asked.request, signers=keys[shop], idempotency_key="cancel-9")
+    report("cancel_request", cancelled)
+    assert client.request_outcome(request=asked.request).status == "cancelled"
+
+
+def split() -> None:
+    parts = [syndic.SplitPart(payee=alice, amount="12.00"), syndic.SplitPart(payee=carol, amount="6.00")]
+    result = client.split(
+        payer=shop, asset="DEM", parts=parts, end_to_end_id="order-7", signers=keys[shop], idempotency_key="split-7"
+    )
+    report("split", result)
+
+
 def issue_and_redeem() -> None:
     issued = client.issue_voucher(
         issuer="AB",
@@ -164,6 +202,9 @@ with client:
     hold_and_capture()
     hold_and_release()
     grant_and_collect()
+    end_mandate()
+    checkout()
+    split()
     issue_and_redeem()
     statement()
     follow_account()

@@ -113,12 +113,14 @@ def prove(client: Client, step: Json) -> Json:
 
 def task_arguments(step: Json) -> Json:
     arguments = {name: value for name, value in step["args"].items() if value is not None}
-    for name in arguments.keys() & {"valid_for", "timeout"}:
+    for name in arguments.keys() & {"valid_for", "hold_for", "timeout"}:
         arguments[name] = timedelta(milliseconds=arguments[name])
     for name in arguments.keys() & {"since", "until"}:
         arguments[name] = datetime.fromtimestamp(0, timezone.utc) + timedelta(milliseconds=int(arguments[name]))
     if "lines" in arguments:
         arguments["lines"] = [syndic.PayoutLine(**line) for line in arguments["lines"]]
+    if "parts" in arguments:
+        arguments["parts"] = [syndic.SplitPart(**part) for part in arguments["parts"]]
     if step.get("key_files"):
         arguments["signers"] = [syndic.Key.load(path) for path in step["key_files"]]
     return arguments
@@ -139,6 +141,7 @@ def follow_account(client: Client, count: int, **arguments: Any) -> Json:
     with client.follow_account(**arguments) as stream:
         listed = [
             {"cursor": each.cursor, "transaction": each.transaction, "entries": describe_entries(each.entries)}
+            | {"actions": [vars(action) for action in each.actions]}
             for each in islice(stream, count)
         ]
     return {"events": listed}
@@ -156,7 +159,7 @@ def task(client: Client, step: Json) -> Json:
         return balances | {"entries": describe_entries(result.entries)}
     if isinstance(result, syndic.PayoutResult):
         return {"outcome": result.outcome, "lines": [{"id": each.id} | describe_result(each) for each in result.lines]}
-    return describe_result(result) | {"differs": result.differs}
+    return {"status": None} if result is None else dict(vars(result))
 
 
 OPERATIONS: dict[str, Callable[[Client, Json], Json]] = {
@@ -178,7 +181,7 @@ def observe(step: Json) -> Json:
 
 def main(setup: Path) -> None:
     for step in json.loads(setup.read_bytes())["steps"]:
-        print(json.dumps({"name": step["name"]} | observe(step)), flush=True)
+        print(json.dumps({"name": step["name"]} | observe(step), default=str), flush=True)
 
 
 if __name__ == "__main__":

@@ -25,7 +25,7 @@ def test_the_recipes_can_be_run_twice_and_a_payout_pays_what_is_missing(syndic_n
     network, client = syndic_network, syndic_network.client()
     for outcome in ("done", "already_done"):
         *tasks, statement, followed = run_recipes(network)
-        assert [each[1] for each in tasks] == [outcome] * 13
+        assert [each[1] for each in tasks] == [outcome] * 17
         assert (statement[1], followed[1]) == ("1002115.00", "-5.00")
 
     payer, payee = network.new_account(), network.new_account(balances={})

@@ -1,5 +1,7 @@
 """The arguments of tasks, their vectors, and outcomes that a healthy node cannot be made to give."""
 
+import socket
+import time
 from datetime import datetime, timedelta
 from decimal import Decimal
 from typing import Any
@@ -139,3 +141,37 @@ def test_a_payout_pays_no_line_that_a_person_has_decided_on(node: ScriptedNode, 
     node.responses += [STATUS, executed(), STATUS, executed()]
     result = client.pay_out(lines=LINES[:4], **PAYER)
     assert [each.outcome for each in result.lines] == ["already_done", "unknown", "refused", "done"]
+
+
+def test_a_silent_node_leaves_time_for_the_next(node: ScriptedNode) -> None:
+    node.responses = [ASSET, STATUS, executed()]
+    with (
+        socket.create_server(("127.0.0.1", 0)) as silent,
+        Client([f"http://127.0.0.1:{silent.getsockname()[1]}", node.url]) as client,
+    ):
+        assert client.hold(reference="R-7", timeout=timedelta(seconds=2), **PAYMENT).outcome == "done"
+
+
+def test_a_list_may_take_longer_than_its_timeout(node: ScriptedNode) -> None:
+    def slow_token(_: str) -> str:
+        time.sleep(0.4)
+        return "token"
+
+    missing = problem(404, "not-found")
+    node.responses = [ASSET, missing, missing, *[STATUS, executed()] * 3]
+    with Client(node.url, token=slow_token) as client:
+        assert client.pay_out(lines=LINES, timeout=timedelta(milliseconds=1), **PAYER).outcome == "done"
+
+
+def test_a_request_that_cannot_be_read_has_an_unknown_outcome(node: ScriptedNode, client: Client) -> None:
+    node.responses = [ASSET, STATUS, executed(), problem(404, "not-found"), STATUS]
+    result = client.request_payment(reference="7", **{name: each for name, each in PAYMENT.items() if name != "payer"})
+    assert (result.outcome, result.link) == ("unknown", None)
+    assert "0.3.0" in result.message
+
+
+def test_a_final_refusal_gives_no_advice_and_a_client_prints_no_token(node: ScriptedNode) -> None:
+    node.responses = [ASSET, STATUS, refusal("hold_expired")]
+    with Client(node.url, token="hunter2") as client:
+        assert "again" not in client.hold(reference="R-7", **PAYMENT).message
+        assert "hunter2" not in f"{client!r} {vars(client)}"

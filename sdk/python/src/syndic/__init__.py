@@ -19,6 +19,7 @@ from syndic.events import AsyncStream, EventStream, Stream
 from syndic.instructions import idempotency_key, transfer
 from syndic.keys import Key, Signer
 from syndic.models import (
+    AccountAction,
     Asset,
     Balance,
     BlockEvent,
@@ -37,9 +38,13 @@ from syndic.tasks import (
     AccountEvent,
     Entry,
     LineResult,
+    MandateInfo,
     PayeeCheck,
     PayoutLine,
     PayoutResult,
+    RequestOutcome,
+    RequestResult,
+    SplitPart,
     Statement,
     TaskError,
     TaskOutcome,
@@ -49,6 +54,7 @@ from syndic.tasks import (
 from syndic.transactions import build_transaction, sign_transaction, transaction_id
 
 __all__ = [
+    "AccountAction",
     "AccountEvent",
     "AccountId",
     "ApiError",
@@ -72,6 +78,7 @@ __all__ = [
     "Key",
     "KeyFileError",
     "LineResult",
+    "MandateInfo",
     "NodeError",
     "Outcome",
     "PayeeCheck",
@@ -84,8 +91,11 @@ __all__ = [
     "PublicKey",
     "Refusal",
     "Refused",
+    "RequestOutcome",
+    "RequestResult",
     "Signer",
     "SigningError",
+    "SplitPart",
     "Statement",
     "Status",
     "Stream",

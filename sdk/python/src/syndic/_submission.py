@@ -9,6 +9,7 @@ from functools import partial
 from typing import Any
 
 from syndic import _json, wire
+from syndic._deadline import GRACE
 from syndic._transport import Node, Transport, pauses
 from syndic.errors import ApiError, NodeError
 from syndic.models import Problem
@@ -17,8 +18,6 @@ from syndic.transactions import transaction_id
 
 #: The longest that a node is asked to wait for an outcome, in seconds.
 WAIT_MAX = 10.0
-#: How much longer than that it may take to respond.
-GRACE = 2.0
 BATCH_TRANSACTIONS_MAX = 1000
 BATCH_BYTES_MAX = 1024 * 1024
 #: Problem codes with which a node turns a transaction away without queuing it.

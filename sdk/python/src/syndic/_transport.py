@@ -12,7 +12,7 @@ from typing import Any, TypeVar
 
 import httpx
 
-from syndic import _json
+from syndic import _deadline, _json
 from syndic._io import Io
 from syndic._staleness import OnStale, Policy, StaleError, is_timeless, reports_expiry, stale_error, stale_reason
 from syndic.errors import ApiError, NodeError
@@ -179,15 +179,14 @@ class Transport:
 
     async def check_current(self, node: Node) -> None:
         """Raises if the node is not current. Nodes of 0.3.0 mark neither their errors nor a stream that is open."""
+        timeout = min(self._timeout, _deadline.left() + _deadline.GRACE)
         try:
-            response = await self.open(
-                node, "/v1/status", {}, None, self._timeout, stale="reject", require_current=True
-            )
+            response = await self.open(node, "/v1/status", {}, None, timeout, stale="reject", require_current=True)
         except StaleError as error:
             error.has_answer = False
             raise
         with node_errors(node):
-            await self._body(response, RESPONSE_BYTES_MAX, self._timeout)
+            await self._body(response, RESPONSE_BYTES_MAX, timeout)
 
     async def _body(self, response: httpx.Response, limit: int, timeout: float) -> bytearray:
         content, read, deadline = bytearray(), self.io.chunks(response), time.monotonic() + timeout
@@ -247,13 +246,20 @@ class Transport:
         failed: dict[Node, bool] = {}
         backoff = pauses(0.02, 0.5)
         deadline = time.monotonic() + wait + self._timeout
+        end = time.monotonic() + _deadline.left(_deadline.GRACE)
         attempts, unreachable = 0, set()
         while True:
             fallback = next(filter(failed.get, failed), None) if len(failed) == len(self.nodes) else None
             node = fallback or self.current
             stale: Policy = "report" if fallback or (allow_stale and len(self.nodes) == 1) else "reject"
+            if (left := end - time.monotonic()) <= 0:
+                raise NodeError(node.url, "no answer within the task's timeout", was_sent=attempts > 0)
+            # A silent node must leave time for the others.
+            share = (left + wait) / 2 if attempts + 1 < len(self.nodes) else left
             try:
-                return await self.call(node, path, query, body, wait + self._timeout, convert, stale=stale)
+                return await self.call(
+                    node, path, query, body, min(wait + self._timeout, left, share), convert, stale=stale
+                )
             except (NodeError, ApiError) as error:
                 attempts += 1
                 if isinstance(error, ApiError) and error.code not in TRANSIENT_CODES:
@@ -266,13 +272,16 @@ class Transport:
                     failed[node] = isinstance(error, StaleError) and error.has_answer
                     if len(failed) == len(self.nodes) and any(failed.values()):
                         continue
-                # Every node gets one attempt, however long that takes.
+                # Every node gets one attempt, unless a task runs out of time.
                 if attempts < len(self.nodes):
                     continue
                 retries = attempts - len(self.nodes)
                 if retries >= READ_RETRIES or len(unreachable) == len(self.nodes) or time.monotonic() > deadline:
                     raise
-                await self.io.sleep(max(next(backoff), error.retry_after if isinstance(error, ApiError) else 0))
+                pause = max(next(backoff), error.retry_after if isinstance(error, ApiError) else 0)
+                if time.monotonic() + pause >= end:
+                    raise
+                await self.io.sleep(pause)
 
 
 def require_subject(what: str, found: object, requested: object) -> None:

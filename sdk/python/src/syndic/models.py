@@ -140,6 +140,21 @@ class BlockEvent:
 
 
 @dataclass(frozen=True, kw_only=True)
+class AccountAction:
+    """An instruction that concerns an account, with the names of its subject."""
+
+    #: The instruction's kind, such as `mandate-grant`, `hold-release` or `request-pay`.
+    kind: str
+    description: str | None = None
+    payer: AccountId | None = None
+    #: For a mandate, its creditor.
+    payee: AccountId | None = None
+    #: The reference of a hold, a mandate or a request, or the end-to-end id of a payment.
+    reference: str | None = None
+    request: str | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
 class TransactionEvent:
     cursor: str
     height: int
@@ -151,6 +166,8 @@ class TransactionEvent:
     events: tuple[dict[str, Any], ...] = ()
     #: Only in a stream that asks for details, as `follow_account` does.
     bookings: tuple[Booking, ...] = ()
+    kinds: tuple[str, ...] = ()
+    actions: tuple[AccountAction, ...] | None = None
 
 
 Event = BlockEvent | TransactionEvent

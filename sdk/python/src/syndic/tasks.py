@@ -9,6 +9,7 @@ from typing import Literal
 
 from syndic._identifiers import AccountId
 from syndic.errors import SyndicError
+from syndic.models import AccountAction
 
 
 class TaskOutcome(str, enum.Enum):
@@ -70,6 +71,58 @@ class TaskResult:
         if not self.is_done:
             raise TaskError(f"{self.outcome}: {self.message}", self)
         return self
+
+
+@dataclass(frozen=True, kw_only=True)
+class RequestResult(TaskResult):
+    """Done means that the request exists, not that it is paid. Only then are both fields set."""
+
+    #: The id for `request_outcome`.
+    request: str | None = None
+    #: The page for the customer.
+    link: str | None = None
+
+    def require_done(self) -> "RequestResult":
+        super().require_done()
+        return self
+
+
+@dataclass(frozen=True, kw_only=True)
+class RequestOutcome:
+    request: str
+    #: `open`, or finally `done`, `expired` or `cancelled`.
+    status: str
+    #: `payment`, `hold` or `mandate`.
+    kind: str
+    payee: AccountId
+    asset: str
+    amount: Decimal | None
+    reference: str | None
+    until: datetime
+    #: The customer, if the credential may read either party.
+    payer: AccountId | None
+    #: The id for `return_payment`, if the node also has the payment's block.
+    payment: str | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class MandateInfo:
+    #: `active`, `paused`, `revoked`, `expired`, `dormant` or `used`.
+    status: str
+    asset: str
+    max_amount: Decimal
+    max_per_month: Decimal | None
+    #: The sub-merchants; empty if only the creditor is paid.
+    payees: tuple[AccountId, ...]
+    purpose: str | None
+    until: datetime | None
+    last_collected: datetime | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class SplitPart:
+    payee: AccountId | str
+    amount: str | Decimal
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -167,6 +220,8 @@ class AccountEvent:
     height: int
     time: datetime
     entries: tuple[Entry, ...]
+    #: What happened. A node of release 0.3.0 or older gives only the kinds.
+    actions: tuple[AccountAction, ...] = ()
 
 
 def new_voucher_code() -> str:

@@ -1,10 +1,12 @@
 """One call of a task: claims its idempotency key, submits, and interprets the outcome."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Coroutine, Sequence
 from dataclasses import replace
 from datetime import timedelta
+from functools import wraps
+from typing import Any, ParamSpec, TypeVar
 
-from syndic import instructions, wire
+from syndic import _deadline, instructions, wire
 from syndic._identifiers import AccountId
 from syndic._session import Moment, Session
 from syndic._submission import Pending, Submission
@@ -14,9 +16,29 @@ from syndic.outcomes import Applied, Expired, Outcome, Refused, Unknown
 from syndic.tasks import TaskOutcome, TaskResult
 from syndic.transactions import DEFAULT_VALIDITY_MS
 
+T = TypeVar("T")
+P = ParamSpec("P")
 Build = Callable[[Moment], Sequence[wire.Instruction]]
 
+TIMEOUT = timedelta(seconds=30)
 CALL_AGAIN = "call again with the same idempotency key and arguments"
+
+
+def timed(task: Callable[P, Coroutine[Any, Any, T]]) -> Callable[P, Coroutine[Any, Any, T]]:
+    """Makes all steps of a task share its argument `timeout`."""
+
+    @wraps(task)
+    async def run(*arguments: P.args, **options: P.kwargs) -> T:
+        timeout: Any = options.get("timeout", TIMEOUT)
+        with _deadline.within(values.milliseconds("timeout", timeout) / 1000, each_step=False):
+            return await task(*arguments, **options)
+
+    return run
+
+
+class TaskGroup(Session):
+    async def _units(self, name: str, amount: values.Amount, asset: str) -> int:
+        return values.units(name, amount, await self._decimals_of(asset))
 
 
 class Call:
@@ -24,13 +46,19 @@ class Call:
         self.session = session
         self.signers = values.signer_list(signers)
         self.key = values.identifier("idempotency_key", key, values.KEY_BYTES_MAX)
-        self.timeout = values.milliseconds("timeout", timeout) / 1000
+        self._timeout = values.milliseconds("timeout", timeout) / 1000
+
+    @property
+    def timeout(self) -> float:
+        """The seconds that the next step may take."""
+        return min(self._timeout, _deadline.left())
 
     async def submit(self, build: Build) -> Outcome:
         """Raises only if nothing was sent that can be applied."""
         session = self.session
         moment = await session._moment()
-        signed = await session.sign(build(moment), self.signers, valid_until=moment.now + DEFAULT_VALIDITY_MS)
+        with _deadline.stopped():
+            signed = await session.sign(build(moment), self.signers, valid_until=moment.now + DEFAULT_VALIDITY_MS)
         pending = Pending(signed)
         try:
             await Submission(session._transport, [pending], self.timeout).run(as_batch=False)
@@ -42,9 +70,9 @@ class Call:
         session._note(pending.outcome)
         return pending.outcome
 
-    async def perform(self, by: AccountId | str, instruction: wire.Instruction) -> TaskResult:
-        """For an instruction that is the same in every call, so that the ledger recognises a repeat."""
-        return result_of(await self.submit(lambda _: [instructions.idempotency_key(by, self.key), instruction]))
+    async def perform(self, by: AccountId | str, *fixed: wire.Instruction) -> TaskResult:
+        """For instructions that are the same in every call, so that the ledger recognises a repeat."""
+        return result_of(await self.submit(lambda _: [instructions.idempotency_key(by, self.key), *fixed]))
 
     async def perform_varying(self, by: AccountId | str, build: Build, request: Build | None = None) -> TaskResult:
         """For instructions that differ between calls. A second claim stands for the request, without its times.

@@ -3,32 +3,26 @@
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
-from decimal import Decimal
 from typing import Any
 
-from syndic import codec, wire
+from syndic import _deadline, codec, wire
 from syndic._identifiers import AccountId, PublicKey
-from syndic._session import Moment, Session
+from syndic._session import Moment
 from syndic._tasks import earlier, other_banks, returns, values
-from syndic._tasks.call import Call, result_of
+from syndic._tasks.call import TIMEOUT, Call, timed
+from syndic._tasks.checkout import CheckoutTasks
+from syndic._tasks.mandates import MandateTasks
 from syndic._tasks.payout import Payout
+from syndic._tasks.values import Account, Amount, Signers
 from syndic._transport import require_subject
 from syndic.amounts import from_minor_units
 from syndic.errors import IncompleteHistoryError
 from syndic.events import AsyncStream
 from syndic.instructions import transfer
-from syndic.keys import Signer
-from syndic.models import Event, TransactionEvent
-from syndic.tasks import AccountEvent, PayeeCheck, PayoutLine, PayoutResult, Statement, TaskResult
+from syndic.models import AccountAction, Event, TransactionEvent
+from syndic.tasks import AccountEvent, PayeeCheck, PayoutLine, PayoutResult, SplitPart, Statement, TaskResult
 
-Account = AccountId | str
-Amount = str | Decimal
-Signers = Signer | Sequence[Signer]
-
-TIMEOUT = timedelta(seconds=30)
-FOREVER = (1 << 64) - 1
-#: SEPA's 36 months.
-MANDATE_DORMANT_AFTER_MS = 1096 * 24 * 60 * 60 * 1000
+PARTS_MAX = 32
 NO_HOLD = (
     "no hold had this reference, so nothing was released, and none can be made with it: "
     "if you expected one, correct the reference and use a new idempotency key"
@@ -43,17 +37,10 @@ def _hold(hold: wire.HoldId, action: wire.HoldAction) -> wire.Instruction:
     return wire.InstructionHold(wire.HoldInstruction(hold=hold, action=action))
 
 
-def _mandate(payer: Account, creditor: Account, reference: str, action: wire.MandateAction) -> wire.Instruction:
-    mandate = wire.MandateId(payer=AccountId.parse(payer), creditor=AccountId.parse(creditor), reference=reference)
-    return wire.InstructionMandate(wire.MandateInstructionMandate(mandate_id=mandate, action=action))
-
-
-class Tasks(Session):
+class Tasks(CheckoutTasks, MandateTasks):
     """A task that changes the ledger raises an exception only if it has sent nothing that can be applied."""
 
-    async def _units(self, name: str, amount: Amount, asset: str) -> int:
-        return values.units(name, amount, await self._decimals_of(asset))
-
+    @timed
     async def open_account(
         self,
         *,
@@ -72,6 +59,7 @@ class Tasks(Session):
         opening = wire.InstructionAccountOpen(account=opened, keys=keys, label=label or "")
         return await call.perform(opened.institution, opening)
 
+    @timed
     async def pay(
         self,
         *,
@@ -103,6 +91,39 @@ class Tasks(Session):
         # The transfer follows the claim of the key.
         return await other_banks.delivered(call, result, 1, creditor)
 
+    @timed
+    async def split(
+        self,
+        *,
+        payer: Account,
+        asset: str,
+        parts: Iterable[SplitPart],
+        signers: Signers,
+        idempotency_key: str,
+        remittance: str | None = None,
+        end_to_end_id: str | None = None,
+        timeout: timedelta = TIMEOUT,
+    ) -> TaskResult:
+        """Pays up to 32 payees, all or none. Each part is a payment of its own, which its payee can return."""
+        call = Call(self, signers, idempotency_key, timeout)
+        debtor = AccountId.parse(payer)
+        transfers: dict[AccountId, wire.Instruction] = {}
+        for index, part in enumerate(parts):
+            if not isinstance(part, SplitPart):
+                raise TypeError(f"parts[{index}] must be a SplitPart, not {type(part).__name__}")
+            if (payee := AccountId.parse(part.payee)) in transfers:
+                raise ValueError(f"parts: {payee} has two parts: add them up")
+            units = await self._units(f"parts[{index}].amount", part.amount, asset)
+            transfers[payee] = transfer(
+                debtor, payee, asset, units, remittance=remittance or None, end_to_end_id=end_to_end_id or None
+            )
+        if not 1 <= len(transfers) <= PARTS_MAX:
+            raise ValueError(f"parts: expected 1 to {PARTS_MAX}, got {len(transfers)}")
+        if await other_banks.proxies(self, debtor, transfers):
+            raise ValueError("parts: a payee is at another bank, which may return its part: use pay_out")
+        return await call.perform(debtor, *transfers.values())
+
+    @timed
     async def confirm_payee(
         self, *, payer: Account, payee: Account, name: str | None = None, timeout: timedelta = TIMEOUT
     ) -> PayeeCheck:
@@ -128,8 +149,10 @@ class Tasks(Session):
     ) -> PayoutResult:
         """Pays up to 10,000 lines, each once. Calling again pays the lines that are still unpaid."""
         call = Call(self, signers, idempotency_key, timeout)
-        return await Payout(call, AccountId.parse(payer), asset, await self._decimals_of(asset), lines).run()
+        with _deadline.within(call.timeout, each_step=True):
+            return await Payout(call, AccountId.parse(payer), asset, await self._decimals_of(asset), lines).run()
 
+    @timed
     async def hold(
         self,
         *,
@@ -162,6 +185,7 @@ class Tasks(Session):
 
         return await call.perform_varying(hold.payer, build)
 
+    @timed
     async def capture(
         self,
         *,
@@ -188,6 +212,7 @@ class Tasks(Session):
         action = wire.HoldActionCapture(sequence=1, amount=await self._units("amount", amount, asset), is_final=True)
         return await call.perform(hold.payee, _hold(hold, action))
 
+    @timed
     async def release(
         self,
         *,
@@ -210,75 +235,7 @@ class Tasks(Session):
             return replace(result, details_known=False)
         return replace(result, code="no_hold", message=NO_HOLD) if is_fence else result
 
-    async def grant_mandate(
-        self,
-        *,
-        payer: Account,
-        creditor: Account,
-        reference: str,
-        asset: str,
-        max_amount: Amount,
-        signers: Signers,
-        idempotency_key: str,
-        max_per_month: Amount | None = None,
-        valid_for: timedelta | None = None,
-        purpose: str | None = None,
-        timeout: timedelta = TIMEOUT,
-    ) -> TaskResult:
-        """Lets the creditor collect up to `max_amount` at a time. The payer signs."""
-        call = Call(self, signers, idempotency_key, timeout)
-        duration = None if valid_for is None else values.milliseconds("valid_for", valid_for)
-        periodic = []
-        if max_per_month is not None:
-            monthly = await self._units("max_per_month", max_per_month, asset)
-            periodic.append(wire.MandateLimit(period=wire.Period.MONTH, is_anchored=False, amount=monthly))
-        limits = wire.MandateLimits(each=await self._units("max_amount", max_amount, asset), periodic=periodic)
-
-        def build(moment: Moment) -> list[wire.Instruction]:
-            terms = wire.MandateTerms(
-                asset=asset,
-                payees=[],
-                purpose=purpose or "",
-                scheme=wire.MandateScheme.CORE,
-                from_=moment.start,
-                until=FOREVER if duration is None else moment.now + duration,
-                utc_offset=0,
-                notice=0,
-                interval=0,
-                dormant_after=MANDATE_DORMANT_AFTER_MS,
-                kyc_level=0,
-            )
-            return [_mandate(payer, creditor, reference, wire.MandateActionGrant(terms=terms, limits=limits))]
-
-        return await call.perform_varying(AccountId.parse(payer), build)
-
-    async def collect(
-        self,
-        *,
-        payer: Account,
-        creditor: Account,
-        reference: str,
-        asset: str,
-        amount: Amount,
-        signers: Signers,
-        idempotency_key: str,
-        remittance: str | None = None,
-        end_to_end_id: str | None = None,
-        timeout: timedelta = TIMEOUT,
-    ) -> TaskResult:
-        """Collects a direct debit under a mandate. The creditor signs."""
-        call = Call(self, signers, idempotency_key, timeout)
-        debit = wire.MandateCollect(
-            payee=AccountId.parse(creditor),
-            asset=asset,
-            amount=await self._units("amount", amount, asset),
-            order=await earlier.collection_order(self, AccountId.parse(creditor), call.key),
-            end_to_end_id=end_to_end_id or None,
-            remittance=remittance or None,
-        )
-        collection = _mandate(payer, creditor, reference, wire.MandateActionCollect(debit))
-        return result_of(await call.submit(lambda _: [collection]))
-
+    @timed
     async def return_payment(
         self,
         *,
@@ -297,6 +254,7 @@ class Tasks(Session):
             call, AccountId.parse(payee), payment, amount, reason_code or "", reason or ""
         )
 
+    @timed
     async def issue_voucher(
         self,
         *,
@@ -351,6 +309,7 @@ class Tasks(Session):
 
         return await call.perform_varying(issuer, build)
 
+    @timed
     async def present_voucher(
         self,
         *,
@@ -373,6 +332,7 @@ class Tasks(Session):
 
         return await call.perform_varying(owner, build)
 
+    @timed
     async def redeem_voucher(
         self,
         *,
@@ -440,12 +400,14 @@ class Tasks(Session):
             if not isinstance(event, TransactionEvent) or event.state != "applied":
                 return None
             own = [each for each in event.bookings if each.account == owner]
+            kinds = (AccountAction(kind=kind) for kind in event.kinds if kind != "idempotency-key")
             return AccountEvent(
                 cursor=event.cursor,
                 transaction=event.transaction,
                 height=event.height,
                 time=values.time_of(event.time),
                 entries=tuple([values.entry(each, await self._decimals_of(each.asset)) for each in own]),
+                actions=tuple(kinds) if event.actions is None else event.actions,
             )
 
         query = {"account": owner, "details": True}

@@ -7,16 +7,22 @@ from decimal import Decimal
 
 from syndic import codec, wire
 from syndic._crypto import digest
+from syndic._identifiers import AccountId
 from syndic.amounts import from_minor_units, to_minor_units
 from syndic.keys import Key, Signer
 from syndic.models import Booking
 from syndic.tasks import Entry
+
+Account = AccountId | str
+Amount = str | Decimal
+Signers = Signer | Sequence[Signer]
 
 KEY_BYTES_MAX = 64
 #: The longest run label of an order key.
 RUN_BYTES_MAX = 35
 _EPOCH = datetime(1970, 1, 1, tzinfo=timezone.utc)
 _MILLISECOND = timedelta(milliseconds=1)
+_LATEST = (datetime.max.replace(tzinfo=timezone.utc) - _EPOCH) // _MILLISECOND
 _TEXT = codec.Text(KEY_BYTES_MAX)
 
 
@@ -52,6 +58,11 @@ def timestamp(name: str, time: datetime) -> int:
 
 def time_of(milliseconds: int) -> datetime:
     return _EPOCH + milliseconds * _MILLISECOND
+
+
+def deadline_of(milliseconds: int) -> datetime:
+    """The ledger takes deadlines beyond the year 9999, which `datetime` does not."""
+    return time_of(min(milliseconds, _LATEST))
 
 
 def identifier(name: str, text: str, limit: int) -> str:
