@@ -50,9 +50,20 @@ def wait_until(condition: Callable[[], bool], what: str) -> None:
 class Api:
     """A node's HTTP API on loopback."""
 
-    def __init__(self, open_port: int) -> None:
+    def __init__(self, binaries: Path, open_port: int) -> None:
+        self.binaries = binaries
         self.open_port = open_port
         self.open_url = f"http://127.0.0.1:{open_port}"
+
+    def cli(self, *arguments: str) -> str:
+        return self._run("syndic", f"--node={self.open_url}", *arguments)
+
+    def _run(self, program: str, *arguments: str) -> str:
+        command = [str(self.binaries / program), *arguments]
+        result = subprocess.run(command, capture_output=True, text=True, env=clean_environment(), check=False)
+        if result.returncode != 0:
+            raise ScenarioError(f"{' '.join(command)} failed:\n{result.stderr}")
+        return result.stdout.strip()
 
     def _connect(self) -> "closing[http.client.HTTPConnection]":
         return closing(http.client.HTTPConnection("127.0.0.1", self.open_port, timeout=PATIENCE_SECONDS))
@@ -115,8 +126,7 @@ class Network(Api):
     """Four nodes. The first serves a second API with TLS, which needs a credential."""
 
     def __init__(self, binaries: Path, directory: Path, base_port: int) -> None:
-        super().__init__(base_port + 100)
-        self.binaries = binaries
+        super().__init__(binaries, base_port + 100)
         self.directory = directory
         self.base_port = base_port
         self.tls_port = base_port + 150
@@ -150,18 +160,8 @@ class Network(Api):
     def _testnet(self, *arguments: str) -> None:
         self.cli("testnet", *arguments, f"--dir={self.directory}")
 
-    def cli(self, *arguments: str) -> str:
-        return self._run("syndic", f"--node={self.open_url}", *arguments)
-
     def administer(self, *arguments: str) -> str:
         return self._run("syndic-node", *arguments, f"--config={self.config}")
-
-    def _run(self, program: str, *arguments: str) -> str:
-        command = [str(self.binaries / program), *arguments]
-        result = subprocess.run(command, capture_output=True, text=True, env=clean_environment(), check=False)
-        if result.returncode != 0:
-            raise ScenarioError(f"{' '.join(command)} failed:\n{result.stderr}")
-        return result.stdout.strip()
 
     def operator_key(self, institution: str) -> Path:
         return self.directory / "keys" / f"{institution}.key"
@@ -170,8 +170,8 @@ class Network(Api):
 class DevNetwork(Api):
     """A `syndic-node dev` process."""
 
-    def __init__(self, description: Json) -> None:
-        super().__init__(int(description["url"].rpartition(":")[2]))
+    def __init__(self, binaries: Path, description: Json) -> None:
+        super().__init__(binaries, int(description["url"].rpartition(":")[2]))
         self.accounts: dict[str, Json] = description["accounts"]
         self.institutions: dict[str, Json] = description["institutions"]
 
@@ -184,6 +184,6 @@ def dev_network(binaries: Path, protocol: int | None = None) -> Iterator[DevNetw
             line = process.stdout.readline() if process.stdout else b""
             if not line:
                 raise ScenarioError(f"{' '.join(command)} did not start")
-            yield DevNetwork(json.loads(line))
+            yield DevNetwork(binaries, json.loads(line))
         finally:
             process.terminate()

@@ -1,16 +1,18 @@
 """The scenario of the tasks: each has its effect exactly once, wherever the application is killed."""
 
 import subprocess
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from decimal import Decimal
 from pathlib import Path
 
-from expectations import Present, matches
-from interception import Point, intercepting
-from network import PATIENCE_SECONDS, DevNetwork, Json, ScenarioError, account_id, clean_environment, dev_network
+from expectations import Present
+from interception import intercepting
+from network import PATIENCE_SECONDS, DevNetwork, Json, account_id, clean_environment, dev_network
 from runner import Runner
+from shop import Shop
+from task_steps import ASSET, TWO_SUBMISSIONS, Steps, Task
 
-ASSET, VOUCHER = "DEM", "FIVEOFF"
+VOUCHER = "FIVEOFF"
 SAVER, MISSING = account_id("AB", 7001), account_id("AB", 7002)
 CODE = "5e" * 32
 #: A key that is too long for an order id, and the order id that stands for it.
@@ -20,46 +22,16 @@ PAYOUT_LINES = 70
 #: What the steps add to each account, in hundredths.
 CHANGES = {"alice": -4750, "bob": 2200, "carol": 100, "shop": 1200}
 
-ONE_SUBMISSION: tuple[Point, ...] = (("before", 1), ("after", 1))
-TWO_SUBMISSIONS: tuple[Point, ...] = (*ONE_SUBMISSION, ("before", 2), ("after", 2))
-
-
-@dataclass(frozen=True)
-class Task:
-    name: str
-    task: str
-    key_files: list[str]
-    args: Json
-    #: Where the application is killed, one run after the other.
-    kills: tuple[Point, ...] = ONE_SUBMISSION
-
-    def step(self, url: str) -> Json:
-        fields = {"name": self.name, "op": "task", "client": {"nodes": [url]}, "task": self.task, "args": self.args}
-        return fields | ({"key_files": self.key_files} if self.key_files else {})
-
-    def again(self, name: str, **args: object) -> "Task":
-        return replace(self, name=f"{self.name}-{name}", args=self.args | args)
-
-    def ends(self, outcome: str) -> "tuple[Task, Json]":
-        """The task with the observation of a success."""
-        result = {"outcome": outcome, "transaction": Present(), "details_known": True}
-        if self.task == "pay_out":
-            return self, {"outcome": outcome, "lines": [result | {"id": line["id"]} for line in self.args["lines"]]}
-        return self, result
-
 
 def decimal(hundredths: int) -> str:
     return str(Decimal(hundredths).scaleb(-2))
 
 
-class Scenario:
+class Scenario(Steps):
     """The tasks on one network."""
 
     def __init__(self, runner: Runner, network: DevNetwork, label: str) -> None:
-        self.runner, self.network, self.label = runner, network, label
-        self.failures: list[str] = []
-        self.accounts = {name: str(each["account"]) for name, each in network.accounts.items()}
-        self.keys = {name: str(each["key_file"]) for name, each in (network.accounts | network.institutions).items()}
+        super().__init__(runner, network, label)
         alice, bob, carol = (self.accounts[name] for name in ("alice", "bob", "carol"))
         transfer = {"kind": "transfer", "from": alice, "to": bob, "asset": ASSET, "amount": "2000"}
         self.tasks = self._tasks(network.apply([transfer], [Path(self.keys["alice"])])["id"])
@@ -68,9 +40,6 @@ class Scenario:
             self._task(name, "pay", "alice", payer=alice, payee=carol, asset=ASSET, amount=amount)
             for name, amount in (("late", "1"), ("slow", "2.000"))
         )
-
-    def _task(self, label: str, task: str, signers: str, /, **args: object) -> Task:
-        return Task(label, task, [self.keys[each] for each in signers.split()], {"idempotency_key": label} | args)
 
     def _tasks(self, payment: str) -> dict[str, Task]:
         alice, bob, carol, shop = (self.accounts[name] for name in ("alice", "bob", "carol", "shop"))
@@ -156,15 +125,6 @@ class Scenario:
             ),
         ]
 
-    def _compare(self, name: str, pattern: object, found: object) -> None:
-        if not matches(pattern, found):
-            self.failures.append(f"{self.label}, {name}: expected {str(pattern)[:600]}, got {str(found)[:600]}")
-
-    def expect(self, cases: list[tuple[Task, Json]], log: str, url: str | None = None) -> None:
-        observed = self.runner.observe([task.step(url or self.network.open_url) for task, _ in cases], log)
-        for task, pattern in cases:
-            self._compare(task.name, pattern, observed.get(task.name))
-
     def lose_outcomes(self) -> None:
         """One payment expires and another stays unknown. From here on, the runner's clock is two days slow."""
         network = self.network
@@ -175,18 +135,6 @@ class Scenario:
         network.request("/dev/blocks/pause", {})
         self.expect([(self.slow.again("briefly", timeout=3000), {"outcome": "unknown"})], "unknown")
         network.request("/dev/blocks/resume", {})
-
-    def kill_each_task(self) -> None:
-        def kill() -> bool:
-            self.runner.kill()
-            return False
-
-        for task in self.tasks.values():
-            for number, point in enumerate(task.kills):
-                with intercepting(self.network, point, kill) as url:
-                    observed = self.runner.observe([task.step(url)], f"{task.name}-{number}")
-                if not self.runner.was_killed:
-                    raise ScenarioError(f"{task.name} ended without submission {point[1]}: {str(observed)[:600]}")
 
     def finish(self, cases: list[tuple[Task, Json]]) -> list[str]:
         """Runs the cases, repeats every task, makes the mistakes and the reads, and checks the ledger."""
@@ -291,9 +239,12 @@ def check(runner: Runner, binaries: Path) -> list[str]:
     with dev_network(binaries) as network:
         killed = Scenario(runner, network, "with kills")
         killed.lose_outcomes()
-        killed.kill_each_task()
+        killed.kill_each(killed.tasks.values())
         failures = killed.finish([killed.late.ends("done")])
     with dev_network(binaries, protocol=3) as network:
         plain = Scenario(runner, network, "protocol 3")
         failures += plain.finish([task.ends("done") for task in (*plain.tasks.values(), plain.late, plain.slow)])
+        failures += Shop(runner, network, "shop on protocol 3").check_without_offers()
+    with dev_network(binaries) as network:
+        failures += Shop(runner, network, "shop").check()
     return failures + (check_rust_recipes(binaries) if runner.language == "rust" else [])
