@@ -61,8 +61,8 @@ async function revocationPlan(staff: Staff, { entry: { key }, owners }: Member):
   return { ...byTwo(`revoke:${key}`, approvals), warning: isCashFrozen ? t.cashFrozen : cash && t.both };
 }
 
-function DailyLimit({ entry: { is_capped: isCapped, terms } }: { entry: Api['RestrictedKey'] }) {
-  if (!isCapped) return <Badge tone="warning">{t.unlimited}</Badge>;
+function DailyLimit({ entry: { permissions_v5, terms } }: { entry: Api['RestrictedKey'] }) {
+  if (!permissions_v5?.includes('capped')) return <Badge tone="warning">{t.unlimited}</Badge>;
   const limits = terms.daily_limits?.map(({ asset, amount }, index) => (
     <span key={asset}>
       {index > 0 && ', '}

@@ -46,6 +46,8 @@ export const PERMISSIONS: Vocabulary = {
   teller: ['teller', '柜员'],
   officer: ['officer', '复核主管'],
   capped: ['within daily limits', '受每日限额约束'],
+  collect: ['collect direct debits', '代扣收款'],
+  payout: ['pay out lists', '批量付款'],
 };
 
 /** The states of holds, mandates, agreements, contracts, payouts, approval requests and bundles. */
