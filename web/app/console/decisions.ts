@@ -13,6 +13,7 @@ import {
   grantToKey,
   revokeKey,
   revokes,
+  sponsorship,
 } from './grants.ts';
 import {
   byTwo,
@@ -52,9 +53,6 @@ const t = defineMessages(
     keepsName: '该账户已存在。顾客看到的是账户现有的名称，而不是申请中的名称。',
   },
 );
-
-/** With fewer sponsored accounts left than the floor, a shop's approval raises the number to the target. */
-const SPONSORED = { floor: 100, target: 1000 };
 
 function cashOf({ account, asset, amount }: BankRequest): Cash {
   if (asset === undefined || amount === undefined) throw new UserError(t.incomplete);
@@ -187,10 +185,8 @@ async function approveShop(staff: Staff, request: BankRequest): Promise<Plan> {
     ...open,
     ...replaced,
     toAccount ? grantToAccount(account, terms) : grantToKey(staff, key, terms),
+    ...sponsorship(owner, campaigns.accounts_sponsored),
   ];
-  if (campaigns.accounts_sponsored < SPONSORED.floor) {
-    instructions.push({ type: 'Sponsor', by: owner, accounts: SPONSORED.target });
-  }
   const isStandard = open.length > 0 && !held && replaced.length === 0 && assetPrefix === standard;
   if (isStandard) return { id: `approve:${request.reference}`, instructions, warning };
   return { ...(await forApproval(staff, request, instructions)), warning };

@@ -4,6 +4,7 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import { errorText } from '../shared/errors.ts';
 import { useLoad, useRoute } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
+import { profile } from '../shared/profile.ts';
 import { acknowledge, unfinished } from '../shared/once.ts';
 import { ErrorNotice, IconButton, Loaded, Notice, Page, TabBar, Text, toast } from '../shared/ui/index.ts';
 import { AccountScreen } from './account.tsx';
@@ -125,7 +126,7 @@ export function Frame({ error, onLock }: { error: unknown; onLock: () => void })
         </>
       }
       onBack={back === undefined ? undefined : () => go(back)}
-      actions={<IconButton icon="lock" label={t.lock} onClick={onLock} />}
+      actions={!profile && <IconButton icon="lock" label={t.lock} onClick={onLock} />}
       nav={<TabBar label={t.sections} items={tabs} current={current} onSelect={(id) => go(id)} />}
     >
       <ErrorNotice error={error} />

@@ -26,7 +26,7 @@ export const grantToAccount = (account: string, terms: Terms): sdk.Instruction =
   value: { type: 'Grant', account, ...terms },
 });
 
-export const grantToKey = ({ bank }: Staff, key: string, { name, ...terms }: Terms): sdk.Instruction =>
+export const grantToKey = ({ bank }: Pick<Staff, 'bank'>, key: string, { name, ...terms }: Terms): sdk.Instruction =>
   sdk.grantRestrictedKey({
     owner: bank.institution,
     key,
@@ -34,6 +34,12 @@ export const grantToKey = ({ bank }: Staff, key: string, { name, ...terms }: Ter
     label: grantLabel(name),
     ...terms,
   });
+
+/** With fewer sponsored accounts left than the floor, a shop's approval raises the number to the target. */
+const SPONSORED = { floor: 100, target: 1000 };
+
+export const sponsorship = (by: string, left: number): sdk.Instruction[] =>
+  left < SPONSORED.floor ? [{ type: 'Sponsor', by, accounts: SPONSORED.target }] : [];
 
 export const revokeKey = ({ bank }: Staff, key: string): sdk.Instruction =>
   sdk.revokeRestrictedKey({ owner: bank.institution, key });

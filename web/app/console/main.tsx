@@ -1,8 +1,9 @@
 // The bank's console, served at /console.
 import { useEffect, useState } from 'preact/hooks';
 import { useLoad } from '../shared/hooks.ts';
-import { type Identity, loadKey } from '../shared/keystore.ts';
+import { type Identity, loadKey, unlockKey } from '../shared/keystore.ts';
 import { mount } from '../shared/mount.tsx';
+import { profile } from '../shared/profile.ts';
 import { Loaded, Page } from '../shared/ui/index.ts';
 import { Frame } from './frame.tsx';
 import { openSession, StaffContext } from './session.ts';
@@ -54,7 +55,12 @@ function Unlocked({ identity: { signer }, onLock }: { identity: Identity; onLock
 }
 
 function Locked({ onUnlocked }: { onUnlocked: (identity: Identity) => void }) {
-  const stored = useLoad(() => loadKey('console'), []);
+  const stored = useLoad(async () => {
+    const key = await loadKey('console');
+    // The officers of a test network's start page have no PIN.
+    if (profile && key && !key.hasPin) onUnlocked(await unlockKey('console'));
+    return key;
+  }, []);
   return (
     <Page title={w.title}>
       <Loaded of={stored}>

@@ -4,7 +4,9 @@ import { UserError } from '../shared/errors.ts';
 import { useAction } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { ensureKey, forgetAllKeys, type Identity, setPin, unlockKey } from '../shared/keystore.ts';
+import { nodeUrl } from '../shared/ledger.ts';
 import { shellWord } from '../shared/shell-word.ts';
+import { startWords, useTestNetwork } from '../shared/test-network.ts';
 import {
   Button,
   ConfirmSheet,
@@ -24,6 +26,8 @@ const t = defineMessages(
   {
     create: 'Create my key',
     intro: 'This page is for the bank’s staff. Your key stays in this browser, and a PIN protects it.',
+    ready: 'This test network has two officers ready for you:',
+    keyPath: 'The operator replaces operator.key with the path of the bank’s operator key file.',
     pin: 'PIN',
     rule: 'Use 6 to 12 digits.',
     repeat: 'Repeat the PIN',
@@ -53,6 +57,8 @@ const t = defineMessages(
   {
     create: '创建我的密钥',
     intro: '本页面仅供银行员工使用。密钥只保存在本浏览器中，并由解锁密码保护。',
+    ready: '这个测试网络已备好两位主管：',
+    keyPath: '运维管理员需把 operator.key 换成本行操作员密钥文件的路径。',
     pin: '解锁密码',
     rule: '请使用 6 到 12 位数字。',
     repeat: '再次输入',
@@ -86,6 +92,7 @@ interface Props {
 export function CreateKey({ onUnlocked }: Props) {
   const [pin, setText] = useState('');
   const [repeated, setRepeated] = useState('');
+  const testNetwork = useTestNetwork();
   const create = useAction(async () => {
     const digits = pin.normalize('NFKC');
     if (!/^\d{6,12}$/.test(digits)) throw new UserError(t.rule);
@@ -99,6 +106,11 @@ export function CreateKey({ onUnlocked }: Props) {
   return (
     <section class="card stack">
       <p>{t.intro}</p>
+      {testNetwork && (
+        <Notice>
+          {t.ready} <a href="/start">{startWords.title}</a>
+        </Notice>
+      )}
       <Form onSubmit={() => create.run()}>
         <Field label={t.pin} hint={t.rule} {...PIN_FIELD} value={pin} onValue={setText} />
         <Field label={t.repeat} {...PIN_FIELD} value={repeated} onValue={setRepeated} />
@@ -148,7 +160,9 @@ export function Unlock({ onUnlocked, onForgotten }: Props & { onForgotten: () =>
 
 export function Enrol({ session, publicKey }: { session: Session; publicKey: string }) {
   const { bank, protocol, earlier } = session;
-  const [role, setRole] = useState<Role>(earlier?.role ?? 'teller');
+  const testNetwork = useTestNetwork();
+  const [chosenRole, setRole] = useState(earlier?.role);
+  const role: Role = chosenRole ?? (testNetwork ? 'officer' : 'teller');
   const [typed, setTyped] = useState(earlier?.label ?? '');
   const [limitText, setLimitText] = useState(earlier?.limits.join('\n') ?? '');
   const hasLimits = role === 'officer' && protocol >= 5;
@@ -156,7 +170,8 @@ export function Enrol({ session, publicKey }: { session: Session; publicKey: str
   const isValid = limits.every((line) => /^\d+(\.\d+)? [A-Z][A-Z0-9]+$/.test(line));
   const label = typed.trim() || w[role];
   const words = ['syndic', 'staff', 'add', bank.institution, publicKey, '--role', role, '--label', label];
-  words.push(...limits.flatMap((limit) => ['--daily-limit', limit]), '--key', 'operator.key');
+  words.push(...limits.flatMap((limit) => ['--daily-limit', limit]));
+  words.push('--key', ...(testNetwork ? [testNetwork.operator_key_path, '--node', nodeUrl] : ['operator.key']));
   const command = words.map(shellWord).join(' ');
   const roles = (['teller', 'officer'] as const).map((value) => ({ value, label: w[value] }));
   return (
@@ -177,6 +192,7 @@ export function Enrol({ session, publicKey }: { session: Session; publicKey: str
       {hasLimits && limits.length === 0 && <Notice tone="warning">{t.unlimited}</Notice>}
       <Facts items={[[w.key, <span class="mono">{shortKey(publicKey)}</span>]]} />
       {isValid && <code class="console-command">{command}</code>}
+      {isValid && !testNetwork && <p class="muted small">{t.keyPath}</p>}
       {isValid && <CopyButton text={command} label={t.copy} />}
       <Notice>{t.waiting}</Notice>
     </Section>

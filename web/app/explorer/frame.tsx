@@ -4,6 +4,7 @@ import { useContext, useEffect, useLayoutEffect, useRef, useState } from 'preact
 import { useObservable } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { isConnected } from '../shared/ledger.ts';
+import { startWords, useTestNetwork } from '../shared/test-network.ts';
 import { Button, Icon, LanguageSwitch } from '../shared/ui/index.ts';
 import { SyncBadge } from './parts/health.tsx';
 import { MENU, PLACES } from './places.ts';
@@ -20,6 +21,8 @@ const t = defineMessages(
     skip: 'Skip to content',
     signOut: 'Sign out',
     otherPages: 'Other pages',
+    treasury: 'Treasury',
+    console: 'Bank console',
     reader: 'Reader',
     auditor: 'Auditor',
     submitter: 'Submitter',
@@ -35,6 +38,8 @@ const t = defineMessages(
     skip: '跳到正文',
     signOut: '退出登录',
     otherPages: '其他页面',
+    treasury: '企业财务',
+    console: '银行工作台',
     reader: '只读',
     auditor: '审计员',
     submitter: '交易提交',
@@ -157,13 +162,22 @@ export function Frame({ route: { place, argument }, onSignOut, children }: Frame
       <Menu place={place} />
       <main ref={main}>{children}</main>
       <footer class="no-print small">
-        <nav aria-label={t.otherPages}>
-          <a href="wallet">{w.wallet}</a> <a href="cashier">{w.till}</a> <a href="merchant">{w.desk}</a>
-        </nav>
+        <OtherPages />
         {session?.credential !== undefined && (
           <span class="credential muted">{credentialText(session.credential)}</span>
         )}
       </footer>
     </div>
+  );
+}
+
+function OtherPages(): VNode {
+  const testNetwork = useTestNetwork();
+  return (
+    <nav aria-label={t.otherPages}>
+      {testNetwork && <a href="/start">{startWords.title}</a>} <a href="wallet">{w.wallet}</a>{' '}
+      <a href="cashier">{w.till}</a> <a href="merchant">{w.desk}</a> <a href="treasury">{t.treasury}</a>{' '}
+      <a href="console">{t.console}</a>
+    </nav>
   );
 }

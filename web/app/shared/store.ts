@@ -1,5 +1,6 @@
 // Durable storage that all tabs share: IndexedDB, or localStorage in a browser without it.
 import { defineMessages } from './i18n.ts';
+import { storagePrefix } from './profile.ts';
 import { UserError } from './user-error.ts';
 
 const t = defineMessages(
@@ -14,7 +15,7 @@ const HAS_DATABASE = 'syndic.has-database';
 /** The key store moves these values into the database itself, because it encrypts them on the way. */
 const KEYRING_PREFIX = 'keys.';
 /** Counts the writes that were made without IndexedDB. */
-const REVISION = 'syndic.store-revision';
+const REVISION = `${storagePrefix}syndic.store-revision`;
 /** How long a tab announces a write, in milliseconds. Other tabs wait no longer than this for it to arrive. */
 const ANNOUNCED_FOR = 30_000;
 
@@ -22,7 +23,7 @@ let opening: Promise<IDBDatabase | undefined> | undefined;
 
 function connect(): Promise<IDBDatabase> {
   return new Promise((resolve, reject) => {
-    const request = indexedDB.open('syndic', 1);
+    const request = indexedDB.open(`${storagePrefix}syndic`, 1);
     request.onupgradeneeded = () => request.result.createObjectStore(TABLE);
     request.onsuccess = () => {
       // Safari closes the connection of a page that stays in the background.
@@ -53,7 +54,7 @@ async function openDatabase(): Promise<IDBDatabase | undefined> {
   const db = await connect().catch(() => undefined);
   if (!db) return undefined;
   try {
-    localStorage.setItem(HAS_DATABASE, 'true');
+    local.set(HAS_DATABASE, 'true');
   } catch {
     // Where localStorage is blocked or full, nothing can fall back to it either.
   }
@@ -85,20 +86,23 @@ function transact<T>(db: IDBDatabase, mode: IDBTransactionMode, work: (table: ID
 export const local = {
   get(key: string): string | undefined {
     try {
-      return localStorage.getItem(key) ?? undefined;
+      return localStorage.getItem(storagePrefix + key) ?? undefined;
     } catch {
       return undefined;
     }
   },
+  /** Throws where it is blocked or full. */
+  set: (key: string, value: string): void => localStorage.setItem(storagePrefix + key, value),
   keys(): string[] {
     try {
-      return Object.keys(localStorage).sort();
+      const own = Object.keys(localStorage).filter((key) => key.startsWith(storagePrefix));
+      return own.map((key) => key.slice(storagePrefix.length)).sort();
     } catch {
       return [];
     }
   },
   remove(key: string): void {
-    if (local.get(key) !== undefined) localStorage.removeItem(key);
+    if (local.get(key) !== undefined) localStorage.removeItem(storagePrefix + key);
   },
 };
 
@@ -111,7 +115,7 @@ export const fallback = {
   set(key: string, value: unknown): void {
     const text = JSON.stringify(value);
     try {
-      localStorage.setItem(FALLBACK_PREFIX + key, text);
+      local.set(FALLBACK_PREFIX + key, text);
     } catch {
       throw new UserError(t.blocked);
     }
@@ -127,7 +131,7 @@ export const fallback = {
 export async function withLock<T>(name: string, work: () => Promise<T> | T): Promise<T> {
   const locks = navigator.locks as LockManager | undefined;
   if (!locks) return work();
-  return await locks.request(`syndic.${name}`, work);
+  return await locks.request(`${storagePrefix}syndic.${name}`, work);
 }
 
 const localRevision = (): number => Number(local.get(REVISION)) || 0;
@@ -142,7 +146,7 @@ async function announcedRevision(locks: LockManager): Promise<number> {
 /** Counts a write, and resolves once all tabs can see the new count as the name of a lock. */
 function announceRevision(locks: LockManager): Promise<void> {
   const revision = localRevision() + 1;
-  localStorage.setItem(REVISION, String(revision));
+  local.set(REVISION, String(revision));
   return new Promise((resolve, reject) => {
     const hold = (): Promise<void> => {
       resolve();

@@ -8,7 +8,7 @@ export const nicknameOf = (account: string): string => local.get(nameOf(account)
 /** An empty nickname removes it. */
 export function saveNickname(account: string, nickname: string): void {
   try {
-    if (nickname) localStorage.setItem(nameOf(account), nickname);
+    if (nickname) local.set(nameOf(account), nickname);
     else local.remove(nameOf(account));
   } catch {
     // Links then show the account number.

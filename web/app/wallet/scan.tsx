@@ -1,8 +1,9 @@
 // Scan to pay: reads a payment code or a link with the camera, or as pasted text.
 import type { JSX } from 'preact';
+import { readCardCode } from '../shared/cards.ts';
 import { errorText } from '../shared/errors.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { giftUrl } from '../shared/ledger.ts';
+import { giftSuffix } from '../shared/ledger.ts';
 import { readGiftLink, readGiftSender } from '../shared/links.ts';
 import { Button, Field, Form, Notice } from '../shared/ui/index.ts';
 import { Scanner } from '../shared/ui/scanner.tsx';
@@ -37,11 +38,13 @@ export function Scan(): JSX.Element {
   const open = (text: string) => {
     try {
       const route = routeOfText(text.trim());
+      const card = readCardCode(text);
       const gift = !route && /\/gift\b/i.test(text) ? readGiftLink(text) : undefined;
       // A gift opens on this network's own page, never at an address that the code names.
-      if (gift && 'secret' in gift) location.assign(giftUrl(gift.secret, readGiftSender(text)));
+      if (gift && 'secret' in gift) location.assign(`gift${giftSuffix(gift.secret, readGiftSender(text))}`);
       else if (gift) go(`damaged/${gift.length}`);
       else if (route) go(route, { replace: true });
+      else if (card) location.assign(`gift${giftSuffix(card)}`);
       else pasted.fail(t.unknown);
     } catch (error) {
       pasted.fail(errorText(error));

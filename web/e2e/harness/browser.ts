@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
-import { delimiter, join } from 'node:path';
+import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { toHex } from '@syndic/sdk';
-import { type Browser, type BrowserContext, chromium, type Page } from 'playwright-core';
+import type { Browser, BrowserContext, Page } from 'playwright-core';
 import encodeQR from 'qr';
 import { removeMouse } from './actions.ts';
+import { launchChromium } from './chromium.ts';
 import { describeDevice, watch } from './diagnosis.ts';
 import {
   type CameraWindow,
@@ -55,47 +56,9 @@ export interface Device {
 
 export type Open = (pathOrUrl: string, options?: OpenOptions) => Promise<Device>;
 
-function chromiumPath(): string {
-  const directories = process.env.PATH?.split(delimiter) ?? [];
-  const candidates = ['chromium', 'chromium-browser'].flatMap((name) => directories.map((path) => join(path, name)));
-  return process.env.CHROMIUM ?? candidates.find(existsSync) ?? assert.fail('install Chromium, or set CHROMIUM');
-}
-
-const DISABLED_FEATURES = [
-  // Each context would load the address bar's pop-ups in another renderer, which takes about a CPU-second.
-  'WebUIOmniboxPopup',
-  'WebUIOmniboxAimPopup',
-  'WebUIOmniboxFullPopup',
-  // Playwright disables these, but Chromium reads only the last list.
-  'AvoidUnnecessaryBeforeUnloadCheckSync',
-  'DestroyProfileOnBrowserClose',
-  'HttpsUpgrades',
-  'HttpsFirstBalancedModeAutoEnable',
-  'LensOverlay',
-  'MediaRouter',
-  'PaintHolding',
-  'SuppressFullscreenFromUnfocusedView',
-  'ThirdPartyStoragePartitioning',
-  'AvoidCorsURLLoaderRestartOnRedirect',
-  'OptimizationHints',
-  'NetworkTimeServiceQuerying',
-  'AimEnabled',
-  'PreconnectToSearch',
-];
-
 let launching: Promise<Browser> | undefined;
 
-const browser = (): Promise<Browser> =>
-  (launching ??= chromium.launch({
-    executablePath: chromiumPath(),
-    args: [
-      '--disable-gpu',
-      '--disable-quic',
-      '--disable-background-networking',
-      '--disable-component-update',
-      `--disable-features=${DISABLED_FEATURES.join(',')}`,
-    ],
-  }));
+const browser = (): Promise<Browser> => (launching ??= launchChromium());
 
 after(async () => (await launching)?.close());
 
@@ -105,7 +68,7 @@ async function servePages(context: BrowserContext, directory: string): Promise<v
     (await fetch(`${network.loopbackUrl}/${page}`)).headers.get('content-security-policy') ?? '';
   const [usual, treasury] = await Promise.all([policyOf('gift'), policyOf('treasury')]);
   const pattern =
-    /^https?:\/\/[^/]+(?:\/ledger)?\/(|gift|wallet|cashier|merchant|console|treasury|service-worker\.js|pages\/[\w.-]+)(?:[?#].*)?$/;
+    /^https?:\/\/[^/]+(?:\/ledger|\/start\/[\w-]+)?\/(|gift|wallet|cashier|merchant|checkout|console|start|treasury|service-worker\.js|pages\/[\w.-]+)(?:[?#].*)?$/;
   await context.route(pattern, async (route) => {
     const name = pattern.exec(route.request().url())?.[1] || 'explorer';
     const path = join(directory, name.includes('.') ? name : `${name}.html`);

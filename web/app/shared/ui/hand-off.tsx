@@ -38,7 +38,7 @@ async function loadBanks() {
 
 function remember(institution: string): void {
   try {
-    localStorage.setItem(CHOICE, institution);
+    local.set(CHOICE, institution);
   } catch {
     // The visitor then chooses again next time.
   }

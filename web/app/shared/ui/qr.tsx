@@ -1,6 +1,7 @@
 import { useMemo } from 'preact/hooks';
 import encodeQR from 'qr';
 import { defineMessages } from '../i18n.ts';
+import { OpenAs } from './open-as.tsx';
 import { ShareButtons, type Shared } from './share.tsx';
 
 const t = defineMessages({ link: 'Link', code: 'QR code of the link' }, { link: '链接', code: '链接二维码' });
@@ -23,6 +24,7 @@ export function QrCode({ text, label }: { text: string; label: string }) {
 export function ShareLink(shared: Shared) {
   return (
     <div class="stack">
+      <OpenAs url={shared.url} />
       <QrCode text={shared.url} label={t.code} />
       <div class="input">
         <input

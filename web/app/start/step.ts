@@ -1,0 +1,20 @@
+import type { Instruction, Signer } from '@syndic/sdk';
+import { RefusalError, UserError } from '../shared/errors.ts';
+import { ledger } from '../shared/ledger.ts';
+import { t } from './words.ts';
+
+export async function send(instructions: Instruction[], signer: Signer): Promise<void> {
+  const outcome = await ledger.send(instructions, [signer]);
+  if (outcome.state === 'refused') throw new RefusalError(outcome.refusal);
+  if (outcome.state !== 'applied') throw new UserError(t.unconfirmed);
+}
+
+/** Creates something that the ledger accepts only once. Another browser may be doing the same. */
+export async function ensure(find: () => Promise<unknown>, create: () => Promise<void>): Promise<void> {
+  if (await find()) return;
+  try {
+    await create();
+  } catch (error) {
+    if (!(await find())) throw error;
+  }
+}

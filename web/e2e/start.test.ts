@@ -1,0 +1,134 @@
+// The start page. Each test has a `syndic-node dev` of its own.
+import assert from 'node:assert/strict';
+import { execFile } from 'node:child_process';
+import { promisify } from 'node:util';
+import { generateSigner, toHex } from '@syndic/sdk';
+import type { Locator, Page } from 'playwright-core';
+import { type DevNode, startDevNode } from './harness/dev-node.ts';
+import { browserTest, checkScreen, network, type Open } from './harness/index.ts';
+import { button, enterCode, fill, press, shows } from './shop-steps.ts';
+import { CHINESE, ENGLISH } from './story-words.ts';
+
+function startTest(
+  name: string,
+  body: (open: Open, start: (...options: string[]) => Promise<DevNode>) => Promise<void>,
+) {
+  browserTest(name, async ({ open }) => {
+    let node: DevNode | undefined;
+    // A further network replaces the first on its port.
+    const start = async (...options: string[]) => {
+      await node?.stop();
+      const port = node ? new URL(node.url).port : String(Number(process.env.SYNDIC_BASE_PORT) + 40 || 0);
+      return (node = await startDevNode(network.programs, '--port', port, ...options));
+    };
+    await body(open, start).finally(() => node?.stop());
+  });
+}
+
+const link = (page: Page, name: string | RegExp): Locator => page.getByRole('link', { name });
+
+async function newTab(control: Locator): Promise<Page> {
+  const [tab] = await Promise.all([control.page().context().waitForEvent('page'), control.click()]);
+  return tab;
+}
+
+async function roleShows(start: Page, role: string, ...texts: string[]): Promise<void> {
+  const tab = await newTab(link(start, new RegExp(`^${role}`)));
+  await tab.waitForURL((url) => /\/start\/.*\/(?!start)/.test(url.pathname));
+  await shows(tab, ...texts);
+  await tab.close();
+}
+
+for (const words of [
+  { ...ENGLISH, begin: 'Forward a voucher', asFriend: 'Open as the friend', till: 'Open the till' },
+  { ...CHINESE, begin: '转赠代金券', asFriend: '以好友身份打开', till: '打开收银台' },
+]) {
+  startTest(`ten clicks lead from the printed address to a redeemed gift (${words.language})`, async (open, start) => {
+    const node = await start();
+    const { page, context } = await open(node.startPage, {
+      language: words.language,
+      desktop: true,
+      initScript: () => addEventListener('pointerdown', () => console.info('click'), true),
+    });
+    let clicks = 0;
+    context.on('console', (message) => (clicks += Number(message.text() === 'click')));
+    await shows(page, words.begin);
+    await checkScreen(page, `start-${words.language}`);
+
+    const customer = await newTab(link(page, words.begin));
+    await press(customer, words.review);
+    await press(customer, words.makeGift);
+    await shows(customer, words.asFriend);
+    await checkScreen(customer, `start-gift-${words.language}`);
+    const friend = await newTab(link(customer, words.asFriend));
+    await press(friend, words.claim);
+    await link(friend, words.toWallet).click();
+    await press(friend, words.present);
+    const code = await friend.getByTestId('short-code').innerText();
+    // Going back to the first tab is a click that no page sees.
+    clicks++;
+    const till = await newTab(link(page, words.till));
+    await till.locator('[name=total]:focus').pressSequentially('12.80');
+    await till.locator('[name=code]').click();
+    await enterCode(till, code);
+    await shows(till, words.accepted);
+    assert.equal(clicks, 10);
+    const { vouchers } = await node.api.get('/v1/vouchers');
+    assert.deepEqual(vouchers.map(({ paid }) => paid).sort(), ['0', '500']);
+    await shows(friend, words.shop, '12.80');
+  });
+}
+
+startTest('roles are made once, leave own keys alone, and outlast the clock and the network', async (open, start) => {
+  const node = await start();
+  const supply = async () => BigInt((await node.api.get('/v1/assets/{asset}', { path: { asset: 'DEM' } })).supply);
+  assert.equal(await supply(), 400_000_000n);
+  const identity = { account: 'AB11-1001', seed: (await generateSigner()).seed };
+  const [{ page }, other] = await Promise.all([open(node.startPage, { identity }), open(node.startPage)]);
+  for (const each of [page, other.page]) {
+    await shows(each, 'Open a role');
+    assert.equal(await each.getByText('could not be set up').count(), 0);
+  }
+  await other.context.close();
+  await checkScreen(page, 'start-phone');
+  await roleShows(page, 'Customer', 'Mia', '500.00', 'Coffee voucher');
+  await roleShows(page, 'Shop owner', 'Corner Café', 'Coffee voucher', 'Gift card');
+  await roleShows(page, 'Till', 'Bill total');
+  await roleShows(page, 'Treasurer 2', 'Harbour Trading', '50,000.00');
+  assert.equal(await page.evaluate(() => localStorage.getItem('syndic.key')), toHex(identity.seed));
+
+  await node.control('clock/advance', { by: '800d' });
+  await roleShows(page, 'Till', 'Bill total');
+  await roleShows(page, 'Bank officer 1', 'Approvals');
+  await page.reload();
+  const old = await newTab(link(page, 'Forward a voucher'));
+  await button(old, 'Continue').waitFor();
+  assert.equal(await supply(), 405_150_000n);
+  assert.equal((await node.api.balance('AB11-1001', 'DEM')).available, 100_000_000n);
+  const { offers } = await node.api.get('/v1/fee-tariffs', { query: { account: 'AB83-3003' } });
+  assert.equal(offers.length, 1);
+
+  await start('--protocol', '4');
+  await old.reload({ waitUntil: 'commit' });
+  await roleShows(old, 'Customer', 'Mia', '500.00', 'Coffee voucher');
+});
+
+startTest(
+  'the explorer leads to the start page and the console, whose command works as printed',
+  async (open, start) => {
+    const { page } = await open((await start()).url, { desktop: true });
+    await link(page, 'Start page').waitFor();
+    await checkScreen(page, 'start-explorer');
+    await link(page, 'Bank console').click();
+    await fill(page, 'PIN', '123456');
+    await fill(page, 'Repeat the PIN', '123456');
+    await shows(page, 'two officers ready');
+    await press(page, 'Create my key');
+    await shows(page, '--role officer');
+    await checkScreen(page, 'start-console');
+    const command = await page.locator('.console-command').innerText();
+    await promisify(execFile)('/bin/sh', ['-c', command], { env: { PATH: network.programs } });
+    await shows(page, 'Approvals');
+    assert.equal((await fetch(`${network.loopbackUrl}/start`)).status, 404);
+  },
+);
