@@ -1,0 +1,77 @@
+"""The shop's products, and its orders in SQLite."""
+
+import os
+import sqlite3
+from collections.abc import Iterator
+from contextlib import closing, contextmanager
+from dataclasses import dataclass
+from pathlib import Path
+
+
+@dataclass(frozen=True)
+class Product:
+    name: str
+    description: str
+    price: str
+    is_weekly: bool = False
+
+
+PRODUCTS = {
+    "sencha": Product("Sencha", "100 g of steamed green tea, fresh and grassy.", "12.50"),
+    "puer": Product("Aged pu'er", "A pressed cake of 357 g, stored for ten years.", "89.90"),
+    "box": Product("Tasting box", "Three new teas. Cancel in your wallet at any time.", "9.00", is_weekly=True),
+}
+
+
+@dataclass(frozen=True)
+class Order:
+    """A row of `orders`; schema.sql explains the columns."""
+
+    id: str
+    customer: str
+    name: str
+    amount: str
+    is_weekly: bool
+    status: str
+    request: str
+    link: str
+    payer: str
+    shipped: int
+    due: int
+
+
+@contextmanager
+def transaction() -> Iterator[sqlite3.Connection]:
+    with closing(sqlite3.connect(os.environ.get("SHOP_DATABASE", "shop.sqlite"), timeout=30)) as database, database:
+        database.row_factory = sqlite3.Row
+        yield database
+
+
+def run(statement: str, *values: object) -> list[sqlite3.Row]:
+    with transaction() as database:
+        return database.execute(statement, values).fetchall()
+
+
+def create_tables() -> None:
+    with transaction() as database:
+        database.executescript(Path(__file__).with_name("schema.sql").read_text())
+
+
+def place(order_id: str, customer: str, product: Product) -> None:
+    statement = "INSERT OR IGNORE INTO orders (id, customer, name, amount, is_weekly) VALUES (?, ?, ?, ?, ?)"
+    run(statement, order_id, customer, product.name, product.price, product.is_weekly)
+
+
+def find(order_id: str) -> Order | None:
+    return next((Order(**dict(row)) for row in run("SELECT * FROM orders WHERE id = ?", order_id)), None)
+
+
+def change(order: Order, *, ship_for: str | None = None, **columns: object) -> None:
+    """Does nothing if another thread or process has moved the order on, so each payment is shipped once."""
+    columns["shipped"] = order.shipped + (ship_for is not None)
+    assignments = ", ".join(f"{name} = ?" for name in columns)
+    statement = f"UPDATE orders SET {assignments} WHERE id = ? AND status = ? AND shipped = ?"
+    with transaction() as database:
+        is_first = database.execute(statement, (*columns.values(), order.id, order.status, order.shipped)).rowcount
+        if is_first and ship_for:
+            database.execute("INSERT INTO shipments (order_id, payment) VALUES (?, ?)", (order.id, ship_for))

@@ -1,0 +1,100 @@
+"""All of the shop's calls to the ledger. Each idempotency key follows from an order, so any step can be repeated."""
+
+import logging
+import os
+from functools import partial
+
+import syndic
+
+import orders
+from orders import Order
+
+ACCOUNT = os.environ["SHOP_ACCOUNT"]
+ASSET = os.environ.get("SHOP_ASSET", "DEM")
+URL = os.environ.get("SHOP_URL", "http://127.0.0.1:5000")
+DAY_MILLISECONDS = 86_400_000
+
+log = logging.getLogger(__name__)
+key = syndic.Key.load(os.environ["SHOP_KEY"])
+subscription_key = syndic.Key.load(os.environ["SHOP_SUBSCRIPTION_KEY"])
+client = syndic.Client(
+    os.environ.get("SYNDIC_NODE", "http://127.0.0.1:7100").split(","),
+    token=os.environ.get("SYNDIC_TOKEN"),
+    ca=os.environ.get("SYNDIC_CA"),
+)
+
+
+def advance(order_id: str) -> None:
+    """Takes an order as far as the ledger allows. After an error, a later call continues."""
+    for status, step in (("new", request), ("open", read_outcome), ("subscribed", collect)):
+        order = orders.find(order_id)
+        if order and order.status == status:
+            try:
+                step(order)
+            except syndic.SyndicError as error:
+                log.warning("order %s: %s", order_id, error)
+
+
+def sweep() -> None:
+    """Covers lost webhooks, and what has none: expiries and renewals."""
+    for row in orders.run("SELECT id FROM orders WHERE status IN ('new', 'open', 'subscribed')"):
+        advance(row["id"])
+
+
+def request(order: Order) -> None:
+    task = partial(client.request_mandate, period="week") if order.is_weekly else partial(client.request_payment)
+    result = task(
+        payee=ACCOUNT,
+        reference=order.id,
+        asset=ASSET,
+        amount=order.amount,
+        note=order.name,
+        return_url=f"{URL}/orders/{order.id}",
+        signers=key,
+        idempotency_key=f"order-{order.id}",
+    )
+    result.require_done()
+    orders.change(order, status="open", request=result.request, link=result.link)
+
+
+def read_outcome(order: Order) -> None:
+    outcome = client.request_outcome(request=order.request)
+    if outcome.status != "done":
+        orders.change(order, status=outcome.status)
+    elif order.is_weekly and outcome.payer:
+        orders.change(order, status="subscribed", payer=str(outcome.payer))
+    elif outcome.payment:
+        orders.change(order, status="paid", ship_for=outcome.payment)
+    else:
+        log.error("order %s is paid, but the node lacks its block or the token does not cover %s", order.id, ACCOUNT)
+
+
+def collect(order: Order) -> None:
+    """A mandate pays nothing by itself. Each box ships once its price is collected."""
+    now = int(client.get("/v1/status")["node_time"])
+    if now < order.due:
+        return
+    result = client.collect(
+        payer=order.payer,
+        creditor=ACCOUNT,
+        reference=order.id,
+        asset=ASSET,
+        amount=order.amount,
+        end_to_end_id=f"{order.id}-{order.shipped + 1}",
+        signers=subscription_key,
+        idempotency_key=f"box-{order.id}-{order.shipped + 1}",
+    )
+    if result.code == "mandate_revoked":
+        orders.change(order, status="cancelled")
+        return
+    if result.outcome is syndic.TaskOutcome.REFUSED:
+        orders.change(order, due=now + DAY_MILLISECONDS)
+    result.require_done()
+    orders.change(order, due=now + 7 * DAY_MILLISECONDS, ship_for=result.transaction)
+
+
+def refund(order_id: str, payment: str, amount: str, credit_note: str) -> None:
+    client.return_payment(
+        payee=ACCOUNT, payment=payment, amount=amount, signers=key, idempotency_key=f"refund-{credit_note}"
+    ).require_done()
+    orders.run("INSERT OR IGNORE INTO refunds VALUES (?, ?, ?)", credit_note, order_id, amount)

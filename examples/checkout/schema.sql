@@ -1,0 +1,26 @@
+CREATE TABLE IF NOT EXISTS orders (
+    id        TEXT PRIMARY KEY,            -- Also the reference on the ledger, so it is no secret.
+    customer  TEXT NOT NULL,               -- From the session cookie.
+    name      TEXT NOT NULL,               -- Copied from the product: a repeated task needs the same arguments.
+    amount    TEXT NOT NULL,
+    is_weekly INTEGER NOT NULL,
+    status    TEXT NOT NULL DEFAULT 'new', -- Then open, and then paid, subscribed, expired or cancelled.
+    request   TEXT NOT NULL DEFAULT '',
+    link      TEXT NOT NULL DEFAULT '',
+    payer     TEXT NOT NULL DEFAULT '',
+    shipped   INTEGER NOT NULL DEFAULT 0,
+    due       INTEGER NOT NULL DEFAULT 0   -- A subscription's next collection, in milliseconds of the node's clock.
+);
+
+-- The warehouse's work list.
+CREATE TABLE IF NOT EXISTS shipments (
+    id       INTEGER PRIMARY KEY,
+    order_id TEXT NOT NULL REFERENCES orders,
+    payment  TEXT NOT NULL
+);
+
+CREATE TABLE IF NOT EXISTS refunds (
+    credit_note TEXT PRIMARY KEY,
+    order_id    TEXT NOT NULL REFERENCES orders,
+    amount      TEXT NOT NULL
+);
