@@ -114,14 +114,15 @@ pub(crate) struct Balance {
 }
 
 impl Balance {
-    async fn read(&self, client: &Client, book: &AssetBook) -> Result<(PublicKey, Amount), Failure> {
+    async fn read(&self, client: &Client, book: &AssetBook) -> Result<(PublicKey, Amount, AssetBook), Failure> {
         let card = fetch(client, &self.card).await?;
         if card.is_link {
             return Err(
                 Failure::usage("this card is still a gift link; nothing was sent").hint("use `syndic gift cancel`")
             );
         }
-        Ok((card.card.0, book.amount(&self.left, card.currency.0.as_str())?))
+        let currency = card.currency.0.as_str();
+        Ok((card.card.0, book.amount(&self.left, currency)?, book.paying_in(currency)))
     }
 }
 
@@ -151,16 +152,27 @@ pub(crate) async fn run(global: &GlobalArguments, command: &CardCommand) -> Resu
             let code: PublicKey = parse("the code", code)?;
             let currency = client.shown(&code).await?.terms.currency;
             let (amount, paid) = (book.amount(amount, &currency)?, book.amount(of, &currency)?);
-            act(global, client, signing, book, vec![Instruction::Refund { code, amount, paid }.into()]).await
+            act(
+                global,
+                client,
+                signing,
+                &book.paying_in(&currency),
+                vec![Instruction::Refund { code, amount, paid }.into()],
+            )
+            .await
         }
         CardCommand::Cancel(balance) => {
-            let (card, left) = balance.read(client, book).await?;
-            act(global, client, &balance.signing, book, vec![Instruction::Cancel { card, left }.into()]).await
+            let (card, left, book) = balance.read(client, book).await?;
+            act(global, client, &balance.signing, &book, vec![Instruction::Cancel { card, left }.into()]).await
         }
         CardCommand::Reissue(balance) => {
-            let (card, left) = balance.read(client, book).await?;
-            make(global, client, book, &balance.signing, |replacement| Instruction::Reissue { card, left, replacement })
-                .await
+            let (card, left, book) = balance.read(client, book).await?;
+            make(global, client, &book, &balance.signing, |replacement| Instruction::Reissue {
+                card,
+                left,
+                replacement,
+            })
+            .await
         }
         CardCommand::Convert { link } => {
             let (secret, gift) = (secret_of(link)?, fetch(client, link).await?);
@@ -222,7 +234,7 @@ async fn pay(global: &GlobalArguments, client: &Client, book: &AssetBook, pay: &
     keys.push(secret.into());
     let code = code.to_string();
     let signed = Signed { signing: &signing, keys, secret: Some(Secret::VoucherCode(&code)) };
-    act_signed(global, client, &signed, book, vec![instruction.into()]).await?;
+    act_signed(global, client, &signed, &book.paying_in(card.currency.0.as_str()), vec![instruction.into()]).await?;
     if !global.json {
         output::note(format_args!("code:  {code}"));
     }

@@ -27,7 +27,7 @@ fn a_card_pays_is_replaced_and_moves_into_an_account_and_a_link_becomes_a_card()
     let card = link("card issue 50 CARD --from $A --sale 7 $SHOP");
     let paid = json(&format!("card pay '{card}' 30 --by $A --sale 8 $SHOP"));
     let refund = format!("card refund {} 4 --of 30 $SHOP", text(&paid, "code"));
-    json(&refund);
+    assert!(run(&refund).done().out.contains("refund 4.00 DEM"));
     assert!(run(&refund).err.contains("now 26.00 DEM"));
     assert_eq!(listed(), ["7 2400 active", "6 2000 active"]);
 
