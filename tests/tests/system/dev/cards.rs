@@ -22,11 +22,11 @@ fn a_card_pays_is_replaced_and_moves_into_an_account_and_a_link_becomes_a_card()
     json(
         "voucher create CARD --name Card --issuer AB --balance DEM --fund $A --redeemers $A --for 900d --reversible 1d $SHOP $BANK",
     );
-    json("asset mint 100 CARD --to $A $BANK");
+    json("asset mint CARD 100 --to $A $BANK");
     let old = link("gift create 20 CARD --from $A --note '6 · 2026-12-01 10:00 UTC' $SHOP");
     let card = link("card issue 50 CARD --from $A --sale 7 $SHOP");
     let paid = json(&format!("card pay '{card}' 30 --by $A --sale 8 $SHOP"));
-    let refund = format!("card refund {} 4 --of 30 $SHOP", text(&paid, "code"));
+    let refund = format!("card refund {} 4 --of 30 $SHOP", text(&paid, "voucher_code"));
     assert!(run(&refund).done().out.contains("refund 4.00 DEM"));
     assert!(run(&refund).err.contains("now 26.00 DEM"));
     assert_eq!(listed(), ["7 2400 active", "6 2000 active"]);
