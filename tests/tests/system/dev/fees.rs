@@ -133,7 +133,7 @@ fn a_restricted_key_bills_a_change_of_tariff_and_credits_refunds_under_the_old_o
     bank.check("$D1 --collect $ALICE", true, &["100-0 settled", "120-33 settled"]);
     bank.run("syndic mandate revoke fees-EUR-3 $MANDATE $BOB; sell free 11");
     bank.office.advance_days(1);
-    bank.refund(&first, "60");
+    bank.refund(&first, "60 --sequence 2");
     bank.office.advance_days(1);
     for _ in 0..2 {
         bank.check("$D3 --collect $ALICE --csv fees.csv", true, &["0-67 settled"]);
