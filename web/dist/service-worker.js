@@ -1,11 +1,13 @@
-const FILES = ["wallet","pages/icon.svg","pages/wallet-3PWVZCGG.js","pages/wallet-7OZVW5T5.js","pages/wallet-AGSLISNJ.js","pages/wallet-EJ3GXGP6.js","pages/wallet-JCXG6FZM.js","pages/wallet-TMW6KCUW.js","pages/wallet-WEQX4WUM.js","pages/wallet.css","pages/wallet.js"];
-const VERSION = '7807fdfb811dec976294f5889b5e64e2ea9be2360d715cd8f0beeb30f8eb722f';
-// Lets the wallet open without a connection. The build puts `FILES` and `VERSION` in front of this text.
+const PAGES = {"cashier":["cashier","pages/cashier-GNI6F5JD.js","pages/cashier-PJUYBLQZ.js","pages/cashier.css","pages/cashier.js","pages/icon.svg"],"wallet":["wallet","pages/icon.svg","pages/wallet-3PWVZCGG.js","pages/wallet-7OZVW5T5.js","pages/wallet-AGSLISNJ.js","pages/wallet-EJ3GXGP6.js","pages/wallet-JCXG6FZM.js","pages/wallet-TMW6KCUW.js","pages/wallet-WEQX4WUM.js","pages/wallet.css","pages/wallet.js"]};
+const VERSION = '1ab22f2384e27a4fe198277c15c9488cdbc984176075e13ecc2f14274973be5b';
+// Lets the wallet and the till open without a connection. The build puts `PAGES` and `VERSION` in front of this text.
 // The network always comes first, and answers of the API are never cached.
-/* global FILES, VERSION, self, caches, fetch, setTimeout */
+/* global PAGES, VERSION, self, caches, fetch, setTimeout */
 
+const PAGE = self.registration.scope.split('/').pop();
+const FILES = PAGES[PAGE];
 /** Listeners under different path prefixes share an origin, and with it the caches. */
-const FAMILY = `syndic ${self.location.pathname} `;
+const FAMILY = `${PAGE === 'wallet' ? 'syndic' : `syndic-${PAGE}`} ${self.location.pathname} `;
 const CACHE = FAMILY + VERSION;
 /** A connection can be too weak to fail. */
 const PATIENCE_MILLISECONDS = 4000;

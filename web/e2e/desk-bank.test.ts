@@ -86,7 +86,7 @@ browserTest('signs up despite a lost answer and a decline, and keeps the only co
   );
   await next.evaluate((hash) => void (location.hash = hash), `#/campaign/${asset}`);
   await next.reload();
-  await press(next, 'Show sold cards and other keys’ links');
+  await press(next, 'Show other keys’ links');
   await shows(next, 'Marked as sold · €1.00', '7 · 2026-05-01');
   await review(next, 'desk-other-cards');
   await press(next, 'End links of other keys');
@@ -97,7 +97,7 @@ browserTest('signs up despite a lost answer and a decline, and keeps the only co
   // No till sold that card: the other key only gave it such a note.
   await next.getByRole('dialog').waitFor({ state: 'detached' });
   await next.reload();
-  await press(next, 'Show sold cards and other keys’ links');
+  await press(next, 'Show other keys’ links');
   await next.locator('li', { hasText: 'Marked as sold' }).getByRole('button').click();
   await next.getByRole('dialog').getByRole('button', { name: 'Take back' }).click();
   await eventually(async () => assert.equal(await isOpen(sold?.key), false));
