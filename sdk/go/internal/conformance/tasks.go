@@ -50,7 +50,8 @@ type taskArguments struct {
 func (s step) task(ctx context.Context, client *syndic.Client) (observation, error) {
 	if s.Args.Timeout > 0 {
 		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeout(ctx, time.Duration(s.Args.Timeout)*time.Millisecond)
+		// A context's deadline is strict, so it includes the two seconds that a task's reads have after the timeout.
+		ctx, cancel = context.WithTimeout(ctx, time.Duration(s.Args.Timeout)*time.Millisecond+2*time.Second)
 		defer cancel()
 	}
 	var signers []syndic.Signer
