@@ -14,6 +14,7 @@ use syndic_types::codec::List;
 use syndic_types::codec::{self, Decode, ENCODED_BYTES_MAX, Encode, encode};
 use syndic_types::epoch::{EpochStep, EpochTerms};
 use syndic_types::evidence::{Accusation, Evidence};
+use syndic_types::families::governance::Change;
 use syndic_types::families::restricted_key;
 use syndic_types::genesis::{ChainId, Genesis};
 use syndic_types::hash::Digest;
@@ -154,7 +155,18 @@ fn fixed(name: &str) -> Vec<Vec<u8>> {
     }
 }
 
-/// An instruction is shown as fields, and read back from them as it was; but keys that nobody can use are not read.
+/// Why the ledger would refuse the parameters of a proposal.
+fn parameter_fault(instruction: &Instruction) -> Option<String> {
+    let Instruction::Propose { changes, .. } = instruction else { return None };
+    changes.iter().find_map(|change| match change {
+        Change::SetParameters(to) | Change::UpdateParameters { to, .. } => {
+            to.check().err().map(|fault| fault.to_string())
+        }
+        _ => None,
+    })
+}
+
+/// An instruction is shown as fields, and read back from them as it was, unless its keys or parameters are invalid.
 fn instruction_fields(bytes: &[u8]) -> bool {
     let Ok(instruction) = codec::decode::<Instruction>(bytes, TRANSACTION_BYTES_MAX) else { return false };
     let text = serde_json::to_string(&InstructionFields::from(&instruction)).unwrap_or_default();
@@ -163,7 +175,12 @@ fn instruction_fields(bytes: &[u8]) -> bool {
         Ok(Ok(read)) => assert_eq!(read, with_sorted_terms(instruction), "it is shown as {text}"),
         Ok(Err(error)) => {
             let is_of_operator = error.field() == "changes" && error.to_string().contains("operator: ");
-            assert!(error.field() == "keys" || is_of_operator, "{instruction:?} is shown as {text}: {error}");
+            let is_of_parameters =
+                parameter_fault(&instruction).is_some_and(|fault| error.to_string().ends_with(&fault));
+            assert!(
+                error.field() == "keys" || is_of_operator || is_of_parameters,
+                "{instruction:?} is shown as {text}: {error}"
+            );
         }
         Err(error) => panic!("{instruction:?} is shown as {text}: {error}"),
     }
