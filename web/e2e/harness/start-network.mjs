@@ -11,7 +11,9 @@ import { promisify } from 'node:util';
 
 const INSTITUTIONS = ['AB', 'CD', 'EF', 'GH'];
 const START_TIMEOUT = 120_000;
+const { SYNDIC_PROTOCOL } = process.env;
 const GENESIS = `name = "Example consortium"
+${SYNDIC_PROTOCOL ? `parameters.protocol = ${SYNDIC_PROTOCOL}` : ''}
 [[assets]]
 asset = "EUR"
 issuer = "AB"
