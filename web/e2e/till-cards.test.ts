@@ -71,7 +71,8 @@ browserTest('a printed card outlives its browser, pays without a phone, and is p
   await press(page, 'Void sale');
   await shows(page, 'cannot be voided');
   for (const name of ['Close', 'Today', 'Close the day']) await press(page, name);
-  await shows(page, 'Cash (1) €100.00', 'Paid by gift card (1) €65.00', 'Gift cards sold (1) €100.00');
+  await shows(page, 'Cash (1) €100.00', 'Gift cards sold (1) €100.00');
+  await shows(page, 'Paid by gift card (2) €115.00 Refunds to gift cards (2) −€50.00');
 
   const browsers = await Promise.all([lost, till].map(({ context }) => context.storageState({ indexedDB: true })));
   for (const stored of [await recordsOf(shop), ...browsers].map((each) => JSON.stringify(each))) {

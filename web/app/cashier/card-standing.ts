@@ -2,6 +2,7 @@
 import type { Api, Instruction } from '@syndic/sdk';
 import { cancelCard, type Card, findCard } from '../shared/cards.ts';
 import { ledger } from '../shared/ledger.ts';
+import { loadCardHistory } from './card-history.ts';
 import type { SoldCard } from './sale.ts';
 import type { Till } from './session.ts';
 import { collect, type Reader } from './takings.ts';
@@ -22,15 +23,18 @@ export interface CardStanding extends SoldCard {
 export const cardsOfSale = ({ account, client }: Reader, sale: string, from: number): Promise<Card[]> =>
   collect(client.list('/v1/cards', 'cards', { query: { account, sale, from: String(from) } }));
 
-/** The desk replaces a link by a card that only its sale number ties to the link. */
-export const mayReplaceLink = ({ till, is_link, replaces }: Card): boolean => !till && !is_link && !replaces;
-
 async function newestOf(shop: Reader, card: Card): Promise<Card> {
-  if (card.replaced_by) return ledger.get('/v1/cards/{card}', { path: { card: card.replaced_by } });
-  if (!card.is_link || !card.sale || card.status === 'active' || card.status === 'moved') return card;
-  const later = await cardsOfSale(shop, card.sale, Number(card.created));
-  const replacement = later.find((each) => mayReplaceLink(each) && each.amount === card.amount);
-  return replacement ? newestOf(shop, replacement) : card;
+  const read = (key: string): Promise<Card> => ledger.get('/v1/cards/{card}', { path: { card: key } });
+  if (card.replaced_by) return read(card.replaced_by);
+  if (!card.is_link || card.status === 'active' || card.status === 'moved') return card;
+  // A link's state does not say when it ended, and after its deadline not even how.
+  const { cancellations, lacksContent, missingThrough } = await loadCardHistory(shop, Number(card.created));
+  const ending = cancellations.find((each) => each.card === card.card);
+  if (ending?.replacement) return newestOf(shop, await read(ending.replacement));
+  const mayBePaidOut = ending
+    ? ending.isForCash || Number(ending.time) < Number(card.until)
+    : lacksContent || missingThrough !== undefined;
+  return mayBePaidOut ? { ...card, status: 'cancelled', ended: ending?.time } : card;
 }
 
 function statusOf({ status, amount, left }: Card): CardStanding['status'] {

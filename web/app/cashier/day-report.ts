@@ -13,7 +13,9 @@ export const kindNames = defineMessages<Record<Kind, string>>(
     terminalRefund: 'Card terminal refunds',
     wallet: 'Wallet payments',
     walletRefund: 'Wallet refunds',
+    deskRefund: 'Cash for cancelled gift cards',
     cardSpent: 'Paid by gift card',
+    cardRefund: 'Refunds to gift cards',
     voucher: 'Voucher discounts',
     voucherReturned: 'Vouchers redeemed and returned',
     card: 'Gift cards sold',
@@ -26,7 +28,9 @@ export const kindNames = defineMessages<Record<Kind, string>>(
     terminalRefund: '刷卡退款',
     wallet: '卡包收款',
     walletRefund: '卡包退款',
+    deskRefund: '退卡退现金',
     cardSpent: '礼品卡支付',
+    cardRefund: '退回礼品卡',
     voucher: '卡券优惠',
     voucherReturned: '核销后退券',
     card: '售出礼品卡',
@@ -75,7 +79,8 @@ export const unitsOf = (totals: { unit: Unit }[]): Unit[] => [
   ...new Map(totals.map(({ unit }) => [unit.asset, unit])).values(),
 ];
 
-const signed = ({ kind, amount }: Total): bigint => (signOf(kind) < 0n ? -BigInt(amount) : BigInt(amount));
+const signed = ({ kind, amount }: Total): bigint =>
+  signOf(kind) < 0n || kind === 'cardRefund' ? -BigInt(amount) : BigInt(amount);
 
 export const signedMoney = (amount: bigint, unit: Unit): string =>
   amount < 0n ? `−${money(-amount, unit)}` : money(amount, unit);

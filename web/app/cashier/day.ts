@@ -4,6 +4,7 @@
 import type { Unit } from '../shared/format.ts';
 import { cached, ledger, ledgerNow } from '../shared/ledger.ts';
 import { downloadAll, restore } from './bank-copy.ts';
+import { loadCardRefunds } from './card-refunds.ts';
 import { loadCardAssets } from './currencies.ts';
 import { journalStart, loadCloses, loadRecords, type SaleRecord } from './journal.ts';
 import { tagIn } from './sale.ts';
@@ -28,7 +29,9 @@ export const KINDS = [
   'terminalRefund',
   'wallet',
   'walletRefund',
+  'deskRefund',
   'cardSpent',
+  'cardRefund',
   'voucher',
   'voucherReturned',
   'card',
@@ -173,12 +176,18 @@ async function ledgerEntries(till: Till, records: SaleRecord[], from: number): P
       tag: await signingTill(till, refund.payment.slice(0, 64), tills),
     });
   }
+  const cards = await loadCardRefunds(till, from);
+  for (const { kind, transaction, unit, amount, time: at, sale: number, id } of cards.refunds) {
+    const tag = kind === 'cardRefund' ? await signingTill(till, transaction, tills) : '';
+    refunds.push({ tag, kind, unit, amount, at, number, id });
+  }
   return [
     ...redemptions
       .filter(({ merchant }) => merchant === till.account)
-      .map(({ sale: number, status, asset, unit, paid: amount, at, name, code: id }): Entry => {
-        const kind = status !== 'redeemed' ? 'voucherReturned' : cardAssets.includes(asset) ? 'cardSpent' : 'voucher';
-        return { tag: tagFor(number), kind, unit, amount, at: Number(at), number, name, id };
+      .map((redemption): Entry => {
+        const { sale: number, status, asset, unit, at, name, code: id } = redemption;
+        const kind = cardAssets.includes(asset) ? 'cardSpent' : status === 'redeemed' ? 'voucher' : 'voucherReturned';
+        return { tag: tagFor(number), kind, unit, amount: cards.spentOf(redemption), at: Number(at), number, name, id };
       }),
     ...bookings.filter(isReceived).map((each) => ofBooking('wallet', each)),
     ...refunds,
@@ -242,6 +251,7 @@ const SIGNS: Partial<Record<Kind, bigint>> = {
   terminalRefund: -1n,
   wallet: 1n,
   walletRefund: -1n,
+  deskRefund: -1n,
 };
 
 /** 1 for money received, -1 for a refund, and 0 for what is only noted, such as a discount. */

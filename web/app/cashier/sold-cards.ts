@@ -1,7 +1,7 @@
 // Ties sold gift cards to their sale, so that no refund, at a till or in the desk, leaves one unpaid or pays it twice.
 import { money, type Unit } from '../shared/format.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { cardsOfSale, type CardStanding, loadCard, mayReplaceLink, suitsPrintedCards } from './card-standing.ts';
+import { cardsOfSale, type CardStanding, loadCard } from './card-standing.ts';
 import { loadVouchers } from './currencies.ts';
 import { COUNTER_TENDERS, counterRest, type SaleRecord } from './journal.ts';
 import { type SoldCard, tagIn } from './sale.ts';
@@ -39,14 +39,10 @@ async function findCards(shop: Reader, number: string, payment: Payment): Promis
   const from = tagIn(number) ? 0 : paidAt - DAY;
   const isOfSale = (created: number): boolean => created >= from && created < paidAt + CLOCK_MARGIN;
   const listed = (await cardsOfSale(shop, number, from)).filter(
-    (card) =>
-      card.currency === payment.asset && !card.replaces && (isOfSale(Number(card.created)) || mayReplaceLink(card)),
+    (card) => card.currency === payment.asset && !card.replaces && isOfSale(Number(card.created)),
   );
   const cards = new Map(listed.map(({ card: gift, asset, name, amount }) => [gift, { gift, asset, name, amount }]));
-  const asLinks = listed.some(({ till }) => till)
-    ? vouchers.filter(({ terms }) => !suitsPrintedCards(terms))
-    : vouchers;
-  for (const { gift, asset, asset_name: name, amount, note } of await unlistedLinks(shop, asLinks, paidAt)) {
+  for (const { gift, asset, asset_name: name, amount, note } of await unlistedLinks(shop, vouchers, payment)) {
     const { sale, created } = readCardNote(note);
     if (sale === number && isOfSale(created)) cards.set(gift, { gift, asset, name, amount });
   }
@@ -74,8 +70,7 @@ function divide(cards: CardStanding[], payments: Refundable[], isRefunded: (card
     const { status, current, amount } = card;
     if (status === 'unused' || status === 'lapsed') return 0n;
     if (status !== 'cancelled' || !current) return BigInt(amount);
-    // The ledger does not record when a link was cancelled.
-    const hasRefund = refundTimes.some((time) => current.is_link || time === current.ended);
+    const hasRefund = refundTimes.some((time) => time === current.ended);
     return BigInt(amount) - (hasRefund || isRefunded(card) ? BigInt(current.left) : 0n);
   };
   return { unused: cards.filter(({ status }) => status === 'unused'), kept: sum(cards.map(keptOf)) };
@@ -87,7 +82,9 @@ export async function loadCardCover(shop: Reader, payment: Payment): Promise<Car
   const sold = number === undefined ? [] : await findCards(shop, number, payment);
   if (sold.length === 0) return NO_CARDS;
   const time = Number(payment.time);
-  const cards = await Promise.all(sold.map((card) => loadCard(shop, card)));
+  const found = await Promise.all(sold.map((card) => loadCard(shop, card)));
+  // A link and its replacement are one card.
+  const cards = [...new Map(found.map((card) => [card.current?.card ?? card.gift, card])).values()];
   const bookings = await loadBookings(shop, { asset: payment.asset, from: time - DAY });
   const payments = bookings
     .filter((each) => isReceived(each) && saleNumberOf(each) === number && Number(each.time) < time + DAY)

@@ -1,15 +1,18 @@
-// Finds a sale's gift links that the node does not list: claimed ones, and those with limits.
+// Finds a sale's gift links that the node does not list: claimed and cancelled ones, and those with limits.
 import type { Api } from '@syndic/sdk';
 import { UserError } from '../shared/errors.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { instructionsOf } from '../shared/instructions.ts';
 import { ledger } from '../shared/ledger.ts';
+import { loadCardHistory } from './card-history.ts';
 import { suitsPrintedCards } from './card-standing.ts';
 import { collect, loadBookings, type Payment, type Reader } from './takings.ts';
 
 const t = defineMessages(
-  { unchecked: 'Nothing was refunded: this service cannot tell whether a gift card of this sale was claimed.' },
-  { unchecked: '本次未退款：该服务无法核对本单的礼品卡是否已被领取。' },
+  {
+    unchecked: 'Nothing was refunded: this service cannot tell whether a gift card of this sale was used or paid out.',
+  },
+  { unchecked: '本次未退款：该服务无法核对本单的礼品卡是否已使用或已退款。' },
 );
 
 const READS_AT_ONCE = 20;
@@ -39,9 +42,10 @@ async function giftsClaimedBy({ client }: Reader, { payment }: Payment): Promise
   return instructions.flatMap(({ kind, gift }) => (kind === 'gift-claim' && gift ? [gift] : []));
 }
 
-/** Open gifts are read before claims, so that a card that is claimed in between is still found. */
-export async function unlistedLinks(shop: Reader, vouchers: Api['Voucher'][], from: number): Promise<Api['Gift'][]> {
+/** Open gifts are read first, so that a card that ends in between is still found. */
+export async function unlistedLinks(shop: Reader, vouchers: Api['Voucher'][], paid: Payment): Promise<Api['Gift'][]> {
   const { account, client } = shop;
+  const from = Number(paid.time);
   const assets = vouchers.map(({ asset }) => asset);
   const reservations = vouchers.every(({ terms }) => suitsPrintedCards(terms))
     ? []
@@ -50,7 +54,10 @@ export async function unlistedLinks(shop: Reader, vouchers: Api['Voucher'][], fr
   const debits = (await readEach(assets, (asset) => loadBookings(shop, { asset, from })))
     .flat()
     .filter(({ direction, kind, counterparty }) => direction === 'debit' && kind !== 'transfer' && counterparty);
-  const keys = new Set([...open, ...(await readEach(debits, (debit) => giftsClaimedBy(shop, debit))).flat()]);
+  const { cancellations, lacksContent, missingThrough } = await loadCardHistory(shop, from);
+  if (lacksContent || Number(missingThrough) >= Number(paid.height)) throw new UserError(t.unchecked);
+  const ended = cancellations.map(({ card }) => card);
+  const keys = new Set([...open, ...ended, ...(await readEach(debits, (debit) => giftsClaimedBy(shop, debit))).flat()]);
   const gifts = await readEach([...keys], (gift) => ledger.find('/v1/gifts/{gift}', { path: { gift } }));
   return gifts.flatMap((each) => (each?.from === account && assets.includes(each.asset) ? [each] : []));
 }

@@ -53,7 +53,7 @@ function Totals({ entries, unit }: { entries: Entry[]; unit: Unit | undefined })
       {stat(kindNames.cash, ['cash'], t.payments)}
       {stat(kindNames.terminal, ['terminal'], t.payments)}
       {stat(kindNames.cardSpent, ['cardSpent'], t.payments)}
-      {stat(t.refunded, ['walletRefund', 'cashRefund', 'terminalRefund'], t.payments)}
+      {stat(t.refunded, ['walletRefund', 'cashRefund', 'terminalRefund', 'cardRefund', 'deskRefund'], t.payments)}
       {stat(kindNames.voucher, ['voucher'], t.vouchers)}
       {stat(kindNames.voucherReturned, ['voucherReturned'], t.vouchers)}
     </div>

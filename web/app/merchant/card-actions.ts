@@ -1,5 +1,6 @@
 // Reads the shop's gift cards, and refunds or replaces one.
-import type { Instruction } from '@syndic/sdk';
+import { idempotencyKey, type Instruction } from '@syndic/sdk';
+import { cashKeyOf } from '../cashier/card-history.ts';
 import { refundInstruction } from '../cashier/refund-instruction.ts';
 import { byteLength, SALE_NUMBER_BYTES_MAX } from '../cashier/sale.ts';
 import { type Refundable, refundableOf } from '../cashier/standing.ts';
@@ -41,14 +42,15 @@ export async function findPurchase(shop: Shop, card: Card): Promise<Refundable |
   return found.left >= BigInt(card.left) ? found : undefined;
 }
 
-/** Cancels a card. With `purchase`, the same transaction returns its balance to the buyer. */
-export function refundCard(shop: Shop, card: Card, purchase?: Refundable) {
+/** Cancels a card. The same transaction returns its balance to the buyer of `purchase`, or notes that cash was paid. */
+export function refundCard(shop: Shop, card: Card, purchase: Refundable | undefined, isForCash: boolean) {
+  const note = isForCash && !purchase ? [idempotencyKey({ by: shop.account, key: cashKeyOf(card.card) })] : [];
   const refund = purchase ? [refundInstruction(shop.account, { ...purchase, amount: BigInt(card.left) })] : [];
   return applyOrPropose(shop, {
     id: `cancel-card:${card.card}:${card.left}:${purchase?.payment.payment ?? 'cash'}`,
     since: Date.now(),
     route: cardRoute(card.card),
-    instructions: [cancelCard(card), ...refund],
+    instructions: [...note, cancelCard(card), ...refund],
   });
 }
 

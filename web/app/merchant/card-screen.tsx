@@ -1,5 +1,6 @@
 // One gift card: its facts, its refund, and its replacement with the new card to print.
 import { useState } from 'preact/hooks';
+import { hasPrintedCards } from '../cashier/card-standing.ts';
 import { type Card, cardSecretOf, findCard } from '../shared/cards.ts';
 import { dateTime } from '../shared/format.ts';
 import { useAction, useLoad } from '../shared/hooks.ts';
@@ -24,6 +25,7 @@ const t = defineMessages(
     refundTitle: 'Cancel this card?',
     refundText: 'The card stops working, and its balance returns to your stock.',
     toBuyer: 'Refund to the wallet that bought it',
+    inCash: 'Count it as a cash refund in Sales',
     buyer: 'Bought by',
     byHand: 'No money moves on the ledger. Pay the customer yourself, after the card is cancelled.',
     refunded: (amount: string) => `The card is cancelled, and ${amount} went back to the buyer’s wallet.`,
@@ -46,6 +48,7 @@ const t = defineMessages(
     refundTitle: '作废这张礼品卡？',
     refundText: '该卡将失效，余额退回库存。',
     toBuyer: '原路退回购卡人的钱包',
+    inCash: '在交易明细中记为现金退款',
     buyer: '购卡人',
     byHand: '账本上不会转账。请在作废成功后自行向顾客退款。',
     refunded: (amount) => `该卡已作废，${amount} 已退回购卡人的钱包。`,
@@ -69,10 +72,11 @@ interface SheetProps {
 function RefundSheet({ shop, card, onClose, onDone }: SheetProps & { onDone: (how: 'refunded' | 'handOver') => void }) {
   const found = useLoad(() => findPurchase(shop, card), []);
   const [isToBuyer, setToBuyer] = useState(true);
+  const [isForCash, setForCash] = useState(true);
   const purchase = isToBuyer ? found.data : undefined;
   const refund = useAction(async () => {
     if (found.loading) return;
-    if ((await refundCard(shop, card, purchase)) === 'applied') onDone(purchase ? 'refunded' : 'handOver');
+    if ((await refundCard(shop, card, purchase, isForCash)) === 'applied') onDone(purchase ? 'refunded' : 'handOver');
     onClose();
   });
   return (
@@ -90,6 +94,7 @@ function RefundSheet({ shop, card, onClose, onDone }: SheetProps & { onDone: (ho
       <p>{t.refundText}</p>
       {found.data && <Checkbox label={t.toBuyer} checked={isToBuyer} onValue={setToBuyer} />}
       {!purchase && !found.loading && <Notice>{t.byHand}</Notice>}
+      {!purchase && !found.loading && <Checkbox label={t.inCash} checked={isForCash} onValue={setForCash} />}
     </ConfirmSheet>
   );
 }
@@ -179,6 +184,7 @@ function CardFacts({ card, till }: { card: Card; till: string }) {
 
 export function CardScreen({ shop, go, cardKey }: Desk & { cardKey: string }) {
   const loaded = useLoad(() => Promise.all([findCard(cardKey), loadTillNames(shop)]), [], { every: 5000 });
+  const canReplace = useLoad(hasPrintedCards, []).data !== false;
   // A sheet keeps the balance that it opened with, so that the ledger refuses it after a purchase.
   const [sheet, setSheet] = useState<{ kind: 'refund' | 'replace'; card: Card }>();
   const [done, setDone] = useState<{ how: 'refunded' | 'handOver'; left: string }>();
@@ -197,9 +203,11 @@ export function CardScreen({ shop, go, cardKey }: Desk & { cardKey: string }) {
               <CardFacts card={card} till={tillOf(card)} />
               {shop.isSigner && card.status === 'active' && (
                 <div class="row">
-                  <Button kind="secondary" icon="refresh" onClick={() => setSheet({ kind: 'replace', card })}>
-                    {t.replace}
-                  </Button>
+                  {canReplace && (
+                    <Button kind="secondary" icon="refresh" onClick={() => setSheet({ kind: 'replace', card })}>
+                      {t.replace}
+                    </Button>
+                  )}
                   {card.left !== '0' && (
                     <Button kind="secondary" icon="undo" onClick={() => setSheet({ kind: 'refund', card })}>
                       {t.refund}

@@ -1,4 +1,6 @@
 // A period's lines for the Sales screen: every redemption, and every credit and debit of the shop's money.
+import { type CardRefund, loadCardRefunds } from '../cashier/card-refunds.ts';
+import { tagIn } from '../cashier/sale.ts';
 import {
   collect,
   isReceived,
@@ -12,8 +14,10 @@ import {
   startOfDay,
   sum,
 } from '../cashier/takings.ts';
+import type { Card } from '../shared/cards.ts';
 import { isCashAccount } from '../shared/internal-accounts.ts';
 import type { Portfolio } from './campaigns.ts';
+import { cardsOf } from './card-actions.ts';
 import type { SaleLine } from './export.ts';
 import { type Fees, loadFees } from './fee-reads.ts';
 import type { Shop } from './session.ts';
@@ -21,7 +25,7 @@ import type { CounterKind } from './till-lines.ts';
 
 type RedemptionKind = 'own' | 'cardSpent' | 'atPartner' | 'forPartner' | 'returned';
 type BookingKind = 'payment' | 'received' | 'deposit' | 'refunded' | 'takenBack' | 'paid' | 'feeDebit' | 'feeCredit';
-export type LineKind = RedemptionKind | BookingKind | CounterKind;
+export type LineKind = RedemptionKind | BookingKind | CounterKind | CardRefund['kind'] | 'unrecorded';
 
 export interface Refundable {
   payment: Payment;
@@ -49,7 +53,8 @@ function bookingKindOf(booking: Payment, fees: Fees | undefined): BookingKind {
   if (fees?.offers.some(({ fee_account }) => fee_account === counterparty)) {
     return direction === 'debit' ? 'feeDebit' : 'feeCredit';
   }
-  if (direction === 'debit') return isRefund(booking) ? 'refunded' : kind === 'direct-debit-refund' ? 'takenBack' : 'paid';
+  if (direction === 'debit')
+    return isRefund(booking) ? 'refunded' : kind === 'direct-debit-refund' ? 'takenBack' : 'paid';
   if (kind === 'issuance' || isCashAccount(counterparty)) return 'deposit';
   return isSalePayment(booking) ? 'payment' : 'received';
 }
@@ -61,14 +66,14 @@ function refundableOf(payment: Payment, refunds: Payment[]): Refundable | undefi
   return left > 0n ? { payment, left, sequence: earlier.length + 1, counted } : undefined;
 }
 
-function redemptionLine(redemption: Redemption, account: string, ownAssets: string[], cards: string[]): Line {
+function redemptionLine(redemption: Redemption, account: string, ownAssets: string[]): Line {
   const { code, status, at, name, holder, merchant, asset, sale, spend, paid, unit } = redemption;
   // A paper card's holder is the shop that issued it.
   const customer = holder === account ? undefined : holder;
   const line = { key: code, time: Number(at), name, customer, shop: merchant, sale, bill: spend, unit };
   if (status === 'reversed') return { ...line, amount: paid, kind: 'returned' };
   if (merchant !== account) return { ...line, amount: paid, kind: 'atPartner', direction: 'debit' };
-  if (ownAssets.includes(asset)) return { ...line, amount: paid, kind: cards.includes(asset) ? 'cardSpent' : 'own' };
+  if (ownAssets.includes(asset)) return { ...line, amount: paid, kind: 'own' };
   return { ...line, amount: paid, kind: 'forPartner', direction: 'credit' };
 }
 
@@ -88,7 +93,8 @@ function withoutReimbursements(bookings: Payment[], redemptions: Line[]): Paymen
   const replaced = new Set<Payment>();
   for (const line of redemptions) {
     const open = groups.get([line.direction, line.time, line.unit.asset].join())?.filter((each) => !replaced.has(each));
-    const booking = open?.find(({ amount }) => amount === line.amount) ?? open?.find((each) => each.end_to_end_id === line.sale);
+    const booking =
+      open?.find(({ amount }) => amount === line.amount) ?? open?.find((each) => each.end_to_end_id === line.sale);
     if (!booking) continue;
     replaced.add(booking);
     line.amount = booking.amount;
@@ -141,6 +147,31 @@ async function bookingLines(shop: Shop, bookings: Payment[], fees: Fees | undefi
   });
 }
 
+function refundLine(shop: string, { kind, id, ...refund }: CardRefund, index: number): Line {
+  const line = { ...refund, key: `${refund.transaction}:${id}:${index}`, kind, shop };
+  // A card counts towards sales when it is sold, so a refund to it does not lower them.
+  return kind === 'cardRefund' ? line : { ...line, tag: '', gross: -BigInt(refund.amount), fee: 0n };
+}
+
+/** The cards that tills issued, except those taken back whole, as from an open bill. Only a till's record has the tender. */
+function issuedLines(cards: Card[], refunds: CardRefund[]): Line[] {
+  return cards.flatMap((card): Line[] => {
+    const { card: key, status, amount, left, sale = '', from: shop, currency: asset, decimals } = card;
+    const isFromTill = card.till !== undefined || (card.is_link && tagIn(sale) !== undefined);
+    const isTakenBack = status === 'cancelled' && left === amount && !refunds.some(({ id }) => id === key);
+    if (!isFromTill || isTakenBack || card.replaces) return [];
+    const time = Number(card.created);
+    return [{ key, kind: 'unrecorded', time, shop, sale, tag: tagIn(sale), amount, unit: { asset, decimals } }];
+  });
+}
+
+/** Adds the tills' records, which take the place of the ledger's lines for the cards that they name. Newest first. */
+export function withCounterLines(booked: Line[], counter: Line[]): Line[] {
+  const recorded = new Set(counter.filter(({ kind }) => kind === 'card').map(({ sale }) => sale));
+  const others = booked.filter(({ kind, sale }) => kind !== 'unrecorded' || !recorded.has(sale));
+  return [...others, ...counter].sort((left, right) => right.time - left.time);
+}
+
 /** `fees` is absent if the node cannot calculate them. */
 export async function loadLines(shop: Shop, { campaigns, currencies }: Portfolio, days: number) {
   const from = startOfDay(days - 1);
@@ -149,10 +180,20 @@ export async function loadLines(shop: Shop, { campaigns, currencies }: Portfolio
   const fees = await loadFees(shop, from).catch(() => undefined);
   const ownAssets = campaigns.map(({ asset }) => asset);
   const cards = campaigns.filter(({ kind }) => kind === 'card').map(({ asset }) => asset);
-  const redeemed = redemptions.map((redemption) => redemptionLine(redemption, shop.account, ownAssets, cards));
+  const own = cards.length > 0 ? await loadCardRefunds(shop, from) : undefined;
+  // A refund to a partner's card is a booking.
+  const refunds = own?.refunds.filter(({ asset }) => cards.includes(asset)) ?? [];
+  const issued = own ? issuedLines(await collect(cardsOf(shop, { from: String(from) })), refunds) : [];
+  const cardLines = [...issued, ...refunds.map((refund, index) => refundLine(shop.account, refund, index))];
+  const redeemed = redemptions.map((redemption): Line => {
+    const line = redemptionLine(redemption, shop.account, ownAssets);
+    const isOwnCard = redemption.merchant === shop.account && cards.includes(redemption.asset);
+    return own && isOwnCard ? { ...line, kind: 'cardSpent', amount: own.spentOf(redemption) } : line;
+  });
   // Points that were spent at the till are listed too, so that they can be refunded.
   const listed = bookings.filter(
     (booking) => currencies.some(({ asset }) => asset === booking.asset) || isSalePayment(booking) || isRefund(booking),
   );
-  return { lines: [...redeemed, ...(await bookingLines(shop, withoutReimbursements(listed, redeemed), fees))], fees };
+  const booked = await bookingLines(shop, withoutReimbursements(listed, redeemed), fees);
+  return { lines: [...redeemed, ...cardLines, ...booked], fees };
 }

@@ -7,13 +7,25 @@ import { useAction, useLoad } from '../shared/hooks.ts';
 import { common, defineMessages, language } from '../shared/i18n.ts';
 import { internalName } from '../shared/internal-accounts.ts';
 import { shopNames } from '../shared/shops.ts';
-import { Button, Empty, ErrorNotice, Field, Loaded, Loading, Notice, Row, Segmented, Stat, Text } from '../shared/ui/index.ts';
+import {
+  Button,
+  Empty,
+  ErrorNotice,
+  Field,
+  Loaded,
+  Loading,
+  Notice,
+  Row,
+  Segmented,
+  Stat,
+  Text,
+} from '../shared/ui/index.ts';
 import { Balance } from './balance.tsx';
 import type { Desk } from './desk.ts';
 import { exportSales } from './export.ts';
 import { FeeNotices } from './fee-bills.tsx';
 import { RefundSheet } from './refund.tsx';
-import { type Line, type LineKind, loadLines, type Refundable } from './sale-lines.ts';
+import { type Line, type LineKind, loadLines, type Refundable, withCounterLines } from './sale-lines.ts';
 import { SalesSummary } from './sales-summary.tsx';
 import type { Shop } from './session.ts';
 import { tillNames, useCounterLines } from './till-lines.ts';
@@ -39,6 +51,9 @@ const kindNames = defineMessages<Record<LineKind, string>>(
     card: 'Gift card sales',
     cardCancelled: 'Gift cards cancelled',
     cardSpent: 'Paid by gift card',
+    cardRefund: 'Refunds to gift cards',
+    deskRefund: 'Cash for a cancelled gift card',
+    unrecorded: 'Gift cards without a till record',
   },
   {
     own: '本店核销自家券',
@@ -60,6 +75,9 @@ const kindNames = defineMessages<Record<LineKind, string>>(
     card: '售出礼品卡',
     cardCancelled: '作废礼品卡',
     cardSpent: '礼品卡支付',
+    cardRefund: '退回礼品卡',
+    deskRefund: '退卡退现金',
+    unrecorded: '缺少收银记录的礼品卡',
   },
 );
 
@@ -75,8 +93,12 @@ const t = defineMessages(
     refund: 'Refund',
     fee: (fee: string, net: string) => `Fee ${fee} · Net ${net}`,
     feeCredit: (fee: string) => `Fee credit ${fee}`,
-    counting: 'Money in and out are those of your account. A gift card counts towards sales when it is sold, not when it is spent.',
-    partial: 'Some cash, card terminal and gift card sales may be missing: this service cannot read all the tills’ records.',
+    counting:
+      'Money in and out are those of your account. A gift card counts towards sales when it is sold, not when it is spent.',
+    unrecorded:
+      'A card has no till record while its sale is open or has not reached the bank. Gross sales lack the cash for it.',
+    partial:
+      'Some cash, card terminal and gift card sales may be missing: this service cannot read all the tills’ records.',
   },
   {
     period: '时间范围',
@@ -90,12 +112,23 @@ const t = defineMessages(
     fee: (fee, net) => `手续费 ${fee} · 净额 ${net}`,
     feeCredit: (fee) => `退还手续费 ${fee}`,
     counting: '收入和支出指店铺账户的资金变动。礼品卡在售出时计入销售额，消费时不再重复计入。',
+    unrecorded: '订单未结或尚未上传到银行时，礼品卡缺少收银记录，其现金收款未计入销售额。',
     partial: '该服务无法读取全部收银记录，部分现金、刷卡和礼品卡销售可能未计入。',
   },
 );
 
 const PAGE_SIZE = 50;
-const TOTALLED = ['cash', 'terminal', 'card', 'cardSpent', 'own', 'atPartner', 'forPartner'] as const;
+const TOTALLED = [
+  'cash',
+  'terminal',
+  'card',
+  'unrecorded',
+  'cardSpent',
+  'cardRefund',
+  'own',
+  'atPartner',
+  'forPartner',
+] as const;
 const SIGNS = { credit: '+', debit: '−' } as const;
 
 function Totals({ lines, unit }: { lines: Line[]; unit: Line['unit'] | undefined }) {
@@ -113,6 +146,7 @@ function Totals({ lines, unit }: { lines: Line[]; unit: Line['unit'] | undefined
         ))}
       </div>
       <p class="muted small">{t.counting}</p>
+      {kinds.includes('unrecorded') && <p class="muted small">{t.unrecorded}</p>}
     </section>
   );
 }
@@ -229,7 +263,7 @@ export function Sales({ shop, portfolio, refresh }: Desk) {
       <Loaded of={loaded}>
         {([{ lines: booked, fees }]) => {
           if (counter.loading) return <Loading />;
-          const lines = [...booked, ...counter.lines].sort((left, right) => right.time - left.time);
+          const lines = withCounterLines(booked, counter.lines);
           return (
             <>
               <FeeNotices fees={fees} />

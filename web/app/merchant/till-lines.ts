@@ -46,7 +46,9 @@ function readRecord({ account, till, id, body }: Api['TillRecord'], currencies: 
 
 async function loadSales(shop: Shop, currencies: Unit[], from: number) {
   const { records, isPartial } = await loadTillRecords(shop, from);
-  const sales = records.filter(({ kind }) => kind === 'sale').map((each) => [each.id, readRecord(each, currencies)] as const);
+  const sales = records
+    .filter(({ kind }) => kind === 'sale')
+    .map((each) => [each.id, readRecord(each, currencies)] as const);
   return { sales, isComplete: !isPartial && sales.every(([, lines]) => lines) };
 }
 
@@ -74,10 +76,14 @@ export function useCounterLines(shop: Shop, currencies: Unit[], days: number) {
 /** The name of each line's till, by the line's key. A refund belongs to the till that signed it, not the one that sold. */
 export async function tillNames(shop: Shop, lines: Line[]): Promise<Map<string, string>> {
   const tills = (await loadKeys(shop)).filter(isTillKey);
-  const [keys, labels] = [tills.map(({ key }) => key), new Map(tills.map(({ key, terms }) => [tagOf(key), terms.label]))];
+  const [keys, labels] = [
+    tills.map(({ key }) => key),
+    new Map(tills.map(({ key, terms }) => [tagOf(key), terms.label])),
+  ];
   const names = new Map<string, string>();
   for (const { key, kind, tag, sale = '', transaction } of lines) {
-    const own = kind === 'refunded' && transaction ? await signingTill(shop, transaction, keys) : tag;
+    const own =
+      (kind === 'refunded' || kind === 'cardRefund') && transaction ? await signingTill(shop, transaction, keys) : tag;
     // A payer can write any sale number, and a partner's tills have tags too.
     const name = own === undefined ? labels.get(tagIn(sale) ?? '') : own && (labels.get(own) ?? t.till(own));
     if (name && kind !== 'returned') names.set(key, name);
