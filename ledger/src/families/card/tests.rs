@@ -3,7 +3,7 @@
 use super::checks::cards_go_on;
 use crate::families::restricted_key;
 use crate::testing::families::card::verbs;
-use crate::testing::{Script, World, account, after, amount, asset, invariant_holds, key};
+use crate::testing::{Script, World, account, after, amount, asset, check_recorded, invariant_holds, key};
 use syndic_types::codec::{self, Version};
 use syndic_types::families::card::{Ending, Key, LISTED_TAG, Paper, State};
 use syndic_types::receipt::Outcome;
@@ -164,4 +164,18 @@ fn a_shops_list_begins_with_the_newest_card() {
     let keys =
         ["1d", "256", "1", "0"].map(|time| codec::encode(&Paper { created: after(time), ..paper() }.listed(key(time))));
     assert!(keys.is_sorted() && keys[0].starts_with(&codec::encode(&(LISTED_TAG, account("C")))));
+}
+
+#[test]
+fn the_effects_are_the_recorded_ones() {
+    let page = include_str!("../../../../docs/reference/ledger/effect-digests.md");
+    let card = format!(
+        "{SHOP} | card code1 issue C 50 | card code1 pay B 30 of 60 x | card code1 reissue 20 second \
+         | card x refund 4 of 30 | card second cancel 24"
+    );
+    let link = format!(
+        "{SHOP} | give C 50 TEA for 1 until 60000 | by B,link card link convert C 50; card link pay B 30 of 30 x \
+         | claim A | reverse x"
+    );
+    check_recorded(SCRIPT, page, &[("gift card", &card), ("converted gift link", &link)]);
 }

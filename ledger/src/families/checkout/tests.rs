@@ -1,6 +1,6 @@
 //! Tests of checkouts.
 
-use crate::testing::Script;
+use crate::testing::{Script, check_recorded};
 use syndic_types::state::{StateKey, StateValue};
 
 const SCRIPT: Script = Script::of(5);
@@ -69,4 +69,17 @@ fn a_checkout_is_audited_and_then_deleted_with_its_request() {
         let (_, state) = SCRIPT.history(&format!("{program} | at +3600000 pay A B 1 CZK"));
         assert!(!state.keys().any(|key| matches!(key, StateKey::Checkout(_) | StateKey::Request(_))));
     }
+}
+
+#[test]
+fn the_effects_are_the_recorded_ones() {
+    let page = include_str!("../../../../docs/reference/ledger/effect-digests.md");
+    let payment = format!("{ASK}; checkout A payment https://shop.example | answer B 5");
+    let hold = format!("{ASK}; checkout A 9000 | offered 9000 B; check-out B");
+    let mandate = format!("{ASK}; checkout A month | offered month B; check-out B");
+    check_recorded(
+        SCRIPT,
+        page,
+        &[("checkout payment", &payment), ("checkout hold", &hold), ("checkout mandate", &mandate)],
+    );
 }
