@@ -1,7 +1,7 @@
 //! What every command is given: which nodes, and how to answer.
 
 use crate::connection::Connection;
-use crate::terminal::failure::Failure;
+use crate::terminal::failure::{Failure, OLD_NODE_HINT};
 use crate::terminal::output;
 use clap::Args;
 use serde::Serialize;
@@ -223,11 +223,14 @@ pub(crate) async fn has_protocol_4(client: &Client) -> Result<bool, Failure> {
 
 /// Stops a command that needs protocol 5 before it is in force. Nodes of earlier releases would only call it malformed.
 pub(crate) async fn require_protocol_5(client: &Client, what: &str) -> Result<(), Failure> {
-    if client.status().await?.protocol.in_force >= 5 {
+    let protocol = client.status().await?.protocol;
+    if protocol.in_force >= 5 {
         return Ok(());
     }
-    Err(Failure::usage(format!("{what} needs protocol 5, which is not in force on this network; nothing was sent"))
-        .code("protocol_not_active"))
+    let failure =
+        Failure::usage(format!("{what} needs protocol 5, which is not in force on this network; nothing was sent"))
+            .code("protocol_not_active");
+    Err(if protocol.known < 5 { failure.hint(OLD_NODE_HINT) } else { failure })
 }
 
 /// The failure of an option that the network does not have yet.

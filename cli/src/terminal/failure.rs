@@ -12,6 +12,10 @@ use syndic_client::submission::SubmitError;
 /// What to know before giving a paid order another id.
 pub(crate) const NEW_ID_HINT: &str = "using a new order id would make a second payment";
 
+/// What to do about a node that lacks a route or a protocol version.
+pub(crate) const OLD_NODE_HINT: &str =
+    "the node is too old for this command; upgrade it, or choose another with --node";
+
 /// The name of the refusal that a signature is missing.
 const UNAUTHORISED: &str = "unauthorised";
 
@@ -219,6 +223,9 @@ impl From<ClientError> for Failure {
             }
             ClientError::Answer { .. } => Self::new(Exit::Unreachable, text)
                 .hint("check the URL: the server may not be a Syndic node, or may run an incompatible version"),
+ClientError::Problem(problem) if problem.detail.starts_with("unknown path /v1/") => {
+Self::usage(text).hint(OLD_NODE_HINT).code(problem.code.code())
+}
             ClientError::Problem(problem) => {
                 let exit = match problem.code {
                     ProblemKind::TryLater | ProblemKind::NotReady | ProblemKind::Failed => Exit::Unknown,
@@ -274,6 +281,17 @@ mod tests {
     use super::*;
     use syndic_client::api::problem::Problem;
     use syndic_client::api::transaction::Refusal;
+
+    #[test]
+    fn only_a_missing_route_means_an_old_node() {
+        let hint = |detail: &str| {
+            Failure::from(ClientError::Problem(Box::new(Problem::new(ProblemKind::NotFound, detail)))).hint
+        };
+        assert_eq!(hint("unknown path /v1/fee-tariffs").as_deref(), Some(OLD_NODE_HINT));
+        for detail in ["unknown path /wallet/v1/status", "there is no account AB11-1001"] {
+            assert_ne!(hint(detail).as_deref(), Some(OLD_NODE_HINT));
+        }
+    }
 
     #[test]
     fn a_refusal_says_what_helps_and_never_to_pay_a_paid_order_anew() {
