@@ -3,7 +3,7 @@
 mod offer;
 mod tariff;
 
-pub use offer::{MANDATE_PREFIX, OFFERS_MAX, Offer, bill_order, read_bill_order};
+pub use offer::{MANDATE_PREFIX, OFFERS_MAX, Offer, SET_OFF_PREFIX, bill_order, read_bill_order};
 pub use tariff::{FeeTariff, credit};
 
 use crate::instruction::InstructionFields;
@@ -41,6 +41,8 @@ pub struct FeeOffer {
     pub asset: AssetText,
     /// The bank's account that collects.
     pub fee_account: AccountText,
+    /// The closed accounts that collected before it.
+    pub former_accounts: Vec<AccountText>,
     /// The offered tariff.
     pub tariff: FeeTariff,
     /// The most that the bank can collect in a calendar month.
@@ -51,13 +53,22 @@ pub struct FeeOffer {
     pub accepted: Option<FeeTariff>,
     /// Whether the shop's only mandate is for this offer, and the bank can collect under it.
     pub is_accepted: bool,
-    /// The references of the shop's fee mandates that have not ended.
-    pub mandates: Vec<IdText>,
+    /// The shop's fee mandates that have not ended.
+    pub mandates: Vec<FeeMandate>,
     /// The number of the shop's next mandate.
     pub next_mandate: u32,
     /// The instructions with which the shop accepts the offer and ends its other mandates. Empty if it has accepted, or while
     /// the fee account does not have the bank's operator keys.
     pub accept: Vec<InstructionFields>,
+}
+
+/// A shop's mandate for fees.
+#[json]
+pub struct FeeMandate {
+    /// The fee account, or a former one.
+    pub creditor: AccountText,
+    /// Its reference.
+    pub reference: IdText,
 }
 
 /// Which fees to list.
@@ -135,6 +146,8 @@ pub struct FeeBill {
     pub collected: Option<Whole>,
     /// What the bank paid the shop for the day.
     pub credited: Option<Whole>,
+    /// If one credit settled it together with other bills, the last day of those.
+    pub set_off: Option<String>,
     /// The transaction that paid the bill.
     pub transaction: Option<DigestText>,
 }

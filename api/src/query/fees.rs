@@ -3,6 +3,7 @@
 //! - a payment has the tariff that was in force at the time of its block;
 //! - whether a bill is paid is read from the history, which outlasts its order key;
 //! - bills are paid in order, so arrears begin after the last paid one;
+//! - a set-off pays the balance of several bills under the key of the last;
 //! - a day of which this node may lack anything is an error, never a smaller bill.
 
 mod lines;
@@ -12,11 +13,13 @@ pub(super) mod terms;
 
 use self::lines::Itemiser;
 use self::tariffs::Tariffs;
-use self::terms::{BillPayment, bill_term};
+use self::terms::{BillPayment, bill_term, set_off_term};
 use super::Api;
 use super::bookings::BookingReader;
 use super::search::reversed_term;
+use super::tracking::Place;
 use crate::server::error::Failure;
+use std::collections::BTreeSet;
 use syndic_api_schema::fees::{FeeBill, FeeBillStatus, FeeLine, FeePage, FeesQuery};
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::text::DigestText;
@@ -89,11 +92,12 @@ impl Api {
             return Ok(page);
         }
         tariffs.check_known(self, first)?;
+        let set_offs = self.set_offs(&tariffs)?;
         for _ in 0..DAYS_MAX {
             if !is_wanted(cursor.day) || !self.itemise_day(&tariffs, &mut itemiser, &mut cursor, &mut page.lines)? {
                 break;
             }
-            page.bills.extend(self.fee_bill(&tariffs, &cursor)?);
+            page.bills.extend(self.fee_bill(&tariffs, &cursor, &set_offs)?);
             cursor = Cursor { day: cursor.day + 1, ..Cursor::default() };
         }
         // Pruning may have taken blocks meanwhile.
@@ -135,7 +139,12 @@ impl Api {
         Ok(places.len() < READ_MAX)
     }
 
-    fn fee_bill(&self, tariffs: &Tariffs, cursor: &Cursor) -> Result<Option<FeeBill>, Failure> {
+    fn fee_bill(
+        &self,
+        tariffs: &Tariffs,
+        cursor: &Cursor,
+        set_offs: &[BillPayment],
+    ) -> Result<Option<FeeBill>, Failure> {
         let (day, payments) = (cursor.day, self.bill_payments(tariffs, Some(cursor.day))?);
         if cursor.sums == [0; 4] && payments.is_empty() {
             return Ok(None);
@@ -145,6 +154,7 @@ impl Api {
             amounts.reduce(u64::saturating_add).map(Whole)
         };
         let [gross, fees, refunds, credits] = cursor.sums.map(Whole);
+        let set_off = set_offs.iter().find(|each| each.since.is_some_and(|since| (since..=each.day).contains(&day)));
         let mut bill = FeeBill {
             date: date_of(day),
             from: Whole(tariffs.start_of(day).get()),
@@ -156,9 +166,13 @@ impl Api {
             fault: tariffs.fault_on(day),
             collected: paid(false),
             credited: paid(true),
-            transaction: payments.first().map(|payment| DigestText(payment.transaction.0)),
+            set_off: set_off.map(|payment| date_of(payment.day)),
+            transaction: payments.first().or(set_off).map(|payment| DigestText(payment.transaction.0)),
         };
-        if tariffs.start_of(day + 1) <= tariffs.now {
+        if let Some(set_off) = set_off {
+            let is_paid_once = payments.iter().all(|each| each.transaction == set_off.transaction);
+            bill.status = if is_paid_once { FeeBillStatus::Settled } else { FeeBillStatus::Differs };
+        } else if tariffs.start_of(day + 1) <= tariffs.now {
             bill.status = match (bill.paid() == bill.owed(), payments.is_empty()) {
                 (true, _) => FeeBillStatus::Settled,
                 (false, true) => FeeBillStatus::Due,
@@ -170,12 +184,27 @@ impl Api {
 
     /// The payments of a day's bill; without a day, those of the last block that paid any bill.
     fn bill_payments(&self, tariffs: &Tariffs, day: Option<u64>) -> Result<Vec<BillPayment>, Failure> {
-        let (parties, limit) = (tariffs.parties(), day.map_or(1, |_| BILL_PAYMENTS_MAX));
+        let limit = day.map_or(1, |_| BILL_PAYMENTS_MAX);
+        let mut found = self.bill_payments_at(tariffs, tariffs.places(|parties| bill_term(parties, day), limit)?)?;
+        found.retain(|each| day.is_none_or(|day| day == each.day));
+        Ok(found)
+    }
+
+    fn set_offs(&self, tariffs: &Tariffs) -> Result<Vec<BillPayment>, Failure> {
+        let places = tariffs.places(set_off_term, READ_MAX)?;
+        if places.len() >= READ_MAX {
+            return Err(Failure::malformed(format!("the bills of {} have too many set-offs", tariffs.shop)));
+        }
+        self.bill_payments_at(tariffs, places)
+    }
+
+    /// Newest first.
+    fn bill_payments_at(&self, tariffs: &Tariffs, places: BTreeSet<Place>) -> Result<Vec<BillPayment>, Failure> {
         let (mut reader, mut found) = (BookingReader::new(self), Vec::new());
-        for place in tariffs.index.find(bill_term(parties, day), tariffs.heights.clone(), true, limit)? {
+        for place in places.into_iter().rev() {
             found.extend(reader.any_at(place, BillPayment::all_of)?.flatten().ok_or_else(tariffs::no_content)?);
         }
-        found.retain(|each: &BillPayment| each.parties == parties && day.is_none_or(|day| day == each.day));
+        found.retain(|each: &BillPayment| tariffs.parties().any(|parties| parties == each.parties));
         Ok(found)
     }
 }

@@ -3,7 +3,7 @@
 use super::bank::has_operator_keys;
 use super::openapi::Problems;
 use crate::query::Api;
-use crate::query::fees::offers::{Published, end_of, mandates_of, offers_of, tariff_of};
+use crate::query::fees::offers::{Published, end_of, fee_accounts, mandates_of, offers_of, tariff_of};
 use crate::query::ledger_view::LedgerView;
 use crate::server::error::{Failure, unreadable};
 use crate::server::extract::Arguments;
@@ -11,7 +11,9 @@ use axum::Json;
 use axum::extract::State;
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use syndic_api_schema::fees::{FEE_TARIFFS, FEES, FeeOffer, FeeOffers, FeePage, FeeTariffsQuery, FeesQuery};
+use syndic_api_schema::fees::{
+    FEE_TARIFFS, FEES, FeeMandate, FeeOffer, FeeOffers, FeePage, FeeTariffsQuery, FeesQuery,
+};
 use syndic_api_schema::instruction::{InstructionFields, parse_actor};
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::text::{AccountText, AssetText, IdText};
@@ -59,9 +61,11 @@ fn offered(
     Published { offer, tariff, .. }: &Published,
     shop: Option<AccountId>,
 ) -> Result<FeeOffer, Failure> {
+    let accounts = fee_accounts(all, offer.asset);
     let mut json = FeeOffer {
         asset: AssetText(offer.asset),
         fee_account: AccountText(offer.account),
+        former_accounts: accounts.iter().copied().filter(|each| *each != offer.account).map(AccountText).collect(),
         tariff: tariff.clone(),
         monthly_limit: Whole(offer.monthly_limit.get()),
         utc_offset: offer.utc_offset,
@@ -72,15 +76,22 @@ fn offered(
         accept: Vec::new(),
     };
     let Some(shop) = shop.filter(|shop| *shop != offer.account) else { return Ok(json) };
-    let (now, mut mandates) = (view.snapshot.head().timestamp, mandates_of(&view.snapshot, shop, offer.account)?);
+    let (now, mut mandates) = (view.snapshot.head().timestamp, mandates_of(&view.snapshot, shop, &accounts)?);
     mandates.retain(|each| each.terms.asset == offer.asset);
     let number = |each: &Mandate| each.id.reference.as_str().rsplit_once('-')?.1.parse::<u32>().ok()?.checked_add(1);
     json.next_mandate = mandates.iter().filter_map(number).max().unwrap_or(1);
     mandates.retain(|each| now < end_of(each));
-    json.mandates = mandates.iter().map(|each| IdText(each.id.reference.clone())).collect();
+    json.mandates = mandates
+        .iter()
+        .map(|each| FeeMandate {
+            creditor: AccountText(each.id.creditor),
+            reference: IdText(each.id.reference.clone()),
+        })
+        .collect();
     if let [only] = mandates.as_slice() {
         json.accepted = tariff_of(all, &only.terms, only.granted);
         json.is_accepted = json.accepted.as_ref() == Some(tariff)
+            && only.id.creditor == offer.account
             && only.each == offer.monthly_limit
             && only.meters.iter().map(|meter| meter.limit).eq([offer.limit()])
             && only.status == Status::Active

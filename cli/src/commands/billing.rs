@@ -152,6 +152,9 @@ impl Billing {
                     .hint(format!("run this again after {end}, or preview without --collect"))
                     .code("day_unfinished"));
             }
+            if self.collect {
+                tariffs::require_active(client, offer.fee_account.0).await?;
+            }
             for shop in self.shops(client, offer).await? {
                 let query = FeesQuery {
                     account: AccountText(shop),
@@ -172,10 +175,13 @@ impl Billing {
         if let Some(shop) = self.shop {
             return Ok(BTreeSet::from([shop]));
         }
-        let query =
-            MandatesQuery { payer: None, creditor: Some(offer.fee_account.clone()), reference: None, after: None };
-        let all: MandatePage = client.pages(MANDATES, &query).all().await?;
-        let own = all.mandates.iter().filter(|mandate| {
+        let mut mandates = Vec::new();
+        for creditor in offer.former_accounts.iter().chain([&offer.fee_account]) {
+            let query = MandatesQuery { payer: None, creditor: Some(creditor.clone()), reference: None, after: None };
+            let all: MandatePage = client.pages(MANDATES, &query).all().await?;
+            mandates.extend(all.mandates);
+        }
+        let own = mandates.iter().filter(|mandate| {
             mandate.terms.asset == offer.asset
                 && mandate.payer.0.institution == offer.fee_account.0.institution
                 && mandate.reference.0.as_str().starts_with(MANDATE_PREFIX)

@@ -1,5 +1,6 @@
 //! How fees appear on the ledger: an offer is two records of the bank, its acceptance a mandate, and a bill an order key.
 
+use super::FeeMandate;
 use crate::families::mandate::DORMANT_AFTER_DEFAULT;
 use crate::text::IdText;
 use syndic_types::account::AccountId;
@@ -13,6 +14,8 @@ use syndic_types::numbers::{Amount, Timestamp};
 
 /// How the reference of a fee mandate begins.
 pub const MANDATE_PREFIX: &str = "fees-";
+/// How the end-to-end id of a credit begins that also settles earlier bills. The first day of those follows.
+pub const SET_OFF_PREFIX: &str = "fees-since-";
 /// The most offers that a bank can make.
 pub const OFFERS_MAX: u32 = 1_000;
 
@@ -94,15 +97,21 @@ impl Offer {
 
     /// The instructions with which a shop accepts it in place of other mandates. Two devices choose the same number, so the
     /// ledger refuses the second grant.
-    pub fn accept(&self, shop: AccountId, number: u32, replaced: &[IdText]) -> Option<Vec<Instruction>> {
+    pub fn accept(&self, shop: AccountId, number: u32, replaced: &[FeeMandate]) -> Option<Vec<Instruction>> {
         let limits = Limits { each: self.monthly_limit, periodic: List::try_from(vec![self.limit()]).ok()? };
         let new = IdText(format!("{MANDATE_PREFIX}{}-{number}", self.asset).parse().ok()?);
-        let instruction = |reference: &IdText, action: Action| -> Instruction {
-            let id = MandateId { payer: shop, creditor: self.account, reference: reference.0.clone() };
+        let instruction = |creditor: AccountId, reference: &IdText, action: Action| -> Instruction {
+            let id = MandateId { payer: shop, creditor, reference: reference.0.clone() };
             mandate::Instruction::Mandate(id, action).into()
         };
-        let grant = instruction(&new, Action::Grant(self.terms()?, limits));
-        Some(replaced.iter().map(|old| instruction(old, Action::Revoke)).chain([grant]).collect())
+        let grant = instruction(self.account, &new, Action::Grant(self.terms()?, limits));
+        Some(
+            replaced
+                .iter()
+                .map(|old| instruction(old.creditor.0, &old.reference, Action::Revoke))
+                .chain([grant])
+                .collect(),
+        )
     }
 }
 

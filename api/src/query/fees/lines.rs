@@ -83,7 +83,7 @@ impl<'a> Itemiser<'a> {
     }
 
     fn read(&mut self, place: Place) -> Result<Option<Content>, Failure> {
-        let (shop, _, asset) = self.tariffs.parties();
+        let (shop, asset) = (self.tariffs.shop, self.tariffs.first.asset);
         self.reads += 1;
         let content = self.reader.at(
             place,
@@ -100,11 +100,13 @@ impl<'a> Itemiser<'a> {
     /// None unless the payment is a sale under a mandate.
     fn fee(&self, payment: &Payment, time: Timestamp) -> Result<Option<u64>, Failure> {
         use PaymentKind::{DirectDebit, Hold, Request, Split, Transfer};
-        let (shop, fee_account, asset) = self.tariffs.parties();
+        let (shop, asset) = (self.tariffs.shop, self.tariffs.first.asset);
         let is_sale = matches!(payment.kind, Transfer | Split | Request | Hold | DirectDebit)
             && (payment.beneficiary, payment.asset) == (Some(shop), asset)
             && self.tariffs.apply_at(time);
-        let Some(payer) = payment.originator.filter(|payer| is_sale && *payer != fee_account) else { return Ok(None) };
+        let Some(payer) = payment.originator.filter(|payer| is_sale && !self.tariffs.accounts.contains(payer)) else {
+            return Ok(None);
+        };
         let is_from_bank = payer.institution == shop.institution
             && self.api.shared.store.with_state(|all| syndic_ledger::is_banks_own(all, payer)).map_err(unreadable)?;
         Ok((!is_from_bank).then(|| self.tariffs.at(time).map_or(0, |tariff| tariff.fee(payment.amount.get()))))

@@ -2,14 +2,16 @@
 
 use super::terms::is_for_fees;
 use crate::server::error::Failure;
+use std::collections::BTreeSet;
 use syndic_api_schema::fees::{FeeTariff, OFFERS_MAX, Offer};
 use syndic_storage::{StatePrefix, StateSnapshot};
 use syndic_types::account::AccountId;
+use syndic_types::asset::AssetCode;
 use syndic_types::families::mandate::{Mandate, State, Status, Terms};
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::Actor;
 use syndic_types::numbers::Timestamp;
-use syndic_types::state::{KeyPrefix, StateKey, StateValue};
+use syndic_types::state::{AccountStatus, KeyPrefix, StateKey, StateValue};
 
 /// The most mandates of a shop, and the most transactions about its fee mandates, that are read.
 pub(super) const MANDATES_MAX: usize = 1_000;
@@ -25,8 +27,8 @@ pub(crate) struct Published {
 
 /// A bank's valid offers, oldest first, and the number of its next one.
 ///
-/// The first offer in an asset fixes the fee account and the offset. Another account would have other order keys, and another
-/// offset other days, so that a payment could be billed twice.
+/// The first offer in an asset fixes the offset, and the fee account until that is closed. A second open account would have
+/// other order keys, and another offset other days, so that a payment could be billed twice.
 pub(crate) fn offers_of(snapshot: &StateSnapshot<'_>, bank: InstitutionCode) -> Result<(Vec<Published>, u32), Failure> {
     let mut all: Vec<Published> = Vec::new();
     for number in 0..OFFERS_MAX {
@@ -40,13 +42,27 @@ pub(crate) fn offers_of(snapshot: &StateSnapshot<'_>, bank: InstitutionCode) -> 
         let Some(StateValue::Asset(asset)) = snapshot.get(&StateKey::Asset(offer.asset))? else { continue };
         let first = all.iter().map(|each| &each.offer).find(|first| first.asset == offer.asset);
         if offer.account.institution == bank
-            && first.is_none_or(|first| (first.account, first.utc_offset) == (offer.account, offer.utc_offset))
+            && first.is_none_or(|first| first.utc_offset == offer.utc_offset)
+            && may_collect(snapshot, &fee_accounts(&all, offer.asset), offer.account)?
             && let Some(tariff) = FeeTariff::read(&offer.tariff, offer.asset, asset.decimals)
         {
             all.push(Published { offer, tariff, time: text.recorded.max(terms.recorded) });
         }
     }
     Ok((all, OFFERS_MAX))
+}
+
+/// The fee accounts in an asset, oldest first. All but the last are closed.
+pub(crate) fn fee_accounts(offers: &[Published], asset: AssetCode) -> Vec<AccountId> {
+    let mut seen = BTreeSet::new();
+    let own = offers.iter().filter(|each| each.offer.asset == asset);
+    own.map(|each| each.offer.account).filter(|account| seen.insert(*account)).collect()
+}
+
+fn may_collect(snapshot: &StateSnapshot<'_>, earlier: &[AccountId], account: AccountId) -> Result<bool, Failure> {
+    let Some(last) = earlier.last().filter(|_| !earlier.contains(&account)) else { return Ok(true) };
+    let found = snapshot.get(&StateKey::Account(*last))?;
+    Ok(matches!(found, Some(StateValue::Account(state)) if state.status == AccountStatus::Closed))
 }
 
 /// The tariff of a mandate, if the bank had offered its terms when it was granted. A shop cannot write its own.
@@ -61,7 +77,7 @@ pub(crate) fn tariff_of(offers: &[Published], terms: &Terms, granted: Timestamp)
 pub(crate) fn mandates_of(
     snapshot: &StateSnapshot<'_>,
     shop: AccountId,
-    fee_account: AccountId,
+    creditors: &[AccountId],
 ) -> Result<Vec<Mandate>, Failure> {
     let (prefix, mut found) = (KeyPrefix::Mandate.then(&MANDATES_TAG).then(&shop), Vec::new());
     for (read, entry) in snapshot.scan(StatePrefix::Of(prefix), None)?.enumerate() {
@@ -70,7 +86,7 @@ pub(crate) fn mandates_of(
         }
         if let StateValue::Mandate(state) = entry?.1
             && let State::Mandate(mandate) = *state
-            && mandate.id.creditor == fee_account
+            && creditors.contains(&mandate.id.creditor)
             && is_for_fees(&mandate.id)
         {
             found.push(*mandate);

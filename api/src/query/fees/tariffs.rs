@@ -2,18 +2,22 @@
 //! whose grant was pruned.
 
 use super::date_of;
-use super::offers::{MANDATES_MAX, Published, end_of, mandates_of, offers_of, tariff_of, too_many_mandates};
+use super::offers::{
+    MANDATES_MAX, Published, end_of, fee_accounts, mandates_of, offers_of, tariff_of, too_many_mandates,
+};
 use super::terms::{Parties, is_for_fees, mandate_term};
 use crate::query::Api;
 use crate::query::bookings::BookingReader;
 use crate::query::search::lacking_term;
+use crate::query::tracking::Place;
 use crate::server::error::Failure;
+use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::Arc;
 use syndic_api_schema::coverage::MISSING_HISTORY_HINT;
 use syndic_api_schema::fees::{FeeFault, FeeTariff, Offer};
 use syndic_api_schema::text::IdText;
-use syndic_storage::SearchIndex;
+use syndic_storage::{SearchIndex, Term};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::calendar::DAY;
@@ -39,8 +43,10 @@ impl Span {
 /// A shop's tariffs in one asset, as of one block.
 pub(super) struct Tariffs {
     pub(super) shop: AccountId,
-    /// The bank's first offer, which fixes the fee account and the billing days.
+    /// The bank's first offer, which fixes the billing days.
     pub(super) first: Offer,
+    /// The fee accounts, oldest first.
+    pub(super) accounts: Vec<AccountId>,
     pub(super) offered: Timestamp,
     pub(super) now: Timestamp,
     /// This node's blocks since the first offer, and an index that has them.
@@ -68,13 +74,23 @@ impl Tariffs {
         if heights.is_empty() {
             return Err(no_content());
         }
-        let spans = mandates_of(&snapshot, shop, first.offer.account)?
+        let accounts = fee_accounts(&offers, asset);
+        let spans = mandates_of(&snapshot, shop, &accounts)?
             .iter()
             .map(|each| Span::new(&offers, &each.id, &each.terms, each.granted..end_of(each)))
             .collect();
         let index = api.indexed(&heights)?;
-        let mut tariffs =
-            Self { shop, first: first.offer.clone(), offered: first.time, now, heights, index, spans, gap: None };
+        let mut tariffs = Self {
+            shop,
+            first: first.offer.clone(),
+            accounts,
+            offered: first.time,
+            now,
+            heights,
+            index,
+            spans,
+            gap: None,
+        };
         tariffs.add_history(api, &offers)?;
         tariffs.spans.retain(|span| span.asset == asset && !span.time.is_empty());
         tariffs.spans.sort_by_key(|span| span.time.start);
@@ -86,8 +102,7 @@ impl Tariffs {
         if let Some(&(height, _)) = self.index.find(lacking_term(), self.heights.clone(), true, 1)?.first() {
             self.gap = Some(reader.block(height)?.block.timestamp);
         }
-        let term = mandate_term(self.shop, self.first.account);
-        let places = self.index.find(term, self.heights.clone(), false, MANDATES_MAX + 1)?;
+        let places = self.places(|(shop, account, _)| mandate_term(shop, account), MANDATES_MAX + 1)?;
         if places.len() > MANDATES_MAX {
             return Err(too_many_mandates(self.shop));
         }
@@ -97,7 +112,8 @@ impl Tariffs {
             for instruction in &instructions {
                 if let Instruction::Mandate(own) = instruction
                     && let mandate::Instruction::Mandate(id, action) = &**own
-                    && (id.payer, id.creditor) == (self.shop, self.first.account)
+                    && id.payer == self.shop
+                    && self.accounts.contains(&id.creditor)
                     && is_for_fees(id)
                 {
                     self.replay(offers, id, action, time);
@@ -118,8 +134,18 @@ impl Tariffs {
         }
     }
 
-    pub(super) const fn parties(&self) -> Parties {
-        (self.shop, self.first.account, self.first.asset)
+    /// The shop and the asset, with each fee account.
+    pub(super) fn parties(&self) -> impl Iterator<Item = Parties> {
+        self.accounts.iter().map(|account| (self.shop, *account, self.first.asset))
+    }
+
+    /// The newest transactions with the term of each fee account.
+    pub(super) fn places(&self, term_of: impl Fn(Parties) -> Term, limit: usize) -> Result<BTreeSet<Place>, Failure> {
+        let mut places = BTreeSet::new();
+        for parties in self.parties() {
+            places.extend(self.index.find(term_of(parties), self.heights.clone(), true, limit)?);
+        }
+        Ok(places)
     }
 
     /// The earliest time at which the shop had a mandate, or may have had one.
@@ -175,9 +201,9 @@ impl Tariffs {
         span.tariff.as_ref().filter(|_| self.fault_on(self.day_of(time)).is_none())
     }
 
-    /// The newest readable mandate that has not ended.
+    /// The newest readable mandate that has not ended, if the present fee account has it.
     pub(super) fn mandate(&self) -> Option<IdText> {
         let span = self.spans.iter().rfind(|span| span.tariff.is_some() && self.now < span.time.end)?;
-        Some(IdText(span.id.reference.clone()))
+        (self.accounts.last() == Some(&span.id.creditor)).then(|| IdText(span.id.reference.clone()))
     }
 }

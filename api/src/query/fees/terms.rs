@@ -3,7 +3,7 @@
 use crate::query::bookings::Posted;
 use crate::query::incidents::creditor_of;
 use crate::query::search::term;
-use syndic_api_schema::fees::{MANDATE_PREFIX, read_bill_order};
+use syndic_api_schema::fees::{MANDATE_PREFIX, SET_OFF_PREFIX, read_bill_order};
 use syndic_storage::Term;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
@@ -21,6 +21,8 @@ pub(super) type Parties = (AccountId, AccountId, AssetCode);
 pub(super) struct BillPayment {
     pub(super) parties: Parties,
     pub(super) day: u64,
+    /// For a set-off, the first day that it settles.
+    pub(super) since: Option<u64>,
     pub(super) is_credit: bool,
     pub(super) amount: u64,
     pub(super) transaction: TransactionId,
@@ -41,9 +43,12 @@ impl BillPayment {
             _ => return None,
         };
         let date = read_bill_order(payment.references.order.as_ref()?, shop, payment.asset)?;
+        let since =
+            payment.references.end_to_end_id.as_deref().and_then(|id| parse_utc(id.strip_prefix(SET_OFF_PREFIX)?));
         Some(Self {
             parties: (shop, bank, payment.asset),
             day: parse_utc(date)?.get() / DAY,
+            since: since.filter(|_| shop == payee).map(|time| time.get() / DAY),
             is_credit: shop == payee,
             amount: payment.amount.get(),
             transaction: id.transaction,
@@ -56,6 +61,11 @@ pub(super) fn bill_term(parties: Parties, day: Option<u64>) -> Term {
     term((40u8, parties, day))
 }
 
+/// The transactions that settle several bills with one credit.
+pub(super) fn set_off_term(parties: Parties) -> Term {
+    term((42u8, parties))
+}
+
 /// The transactions that grant or end a fee mandate.
 pub(super) fn mandate_term(shop: AccountId, fee_account: AccountId) -> Term {
     term((41u8, shop, fee_account))
@@ -65,8 +75,10 @@ pub(super) fn is_for_fees(id: &MandateId) -> bool {
     id.reference.as_str().starts_with(MANDATE_PREFIX)
 }
 
-pub(crate) fn of_payment(posted: &Posted<'_>, payment: &Payment) -> Option<[Term; 2]> {
-    BillPayment::of(posted, payment).map(|paid| [None, Some(paid.day)].map(|day| bill_term(paid.parties, day)))
+pub(crate) fn of_payment(posted: &Posted<'_>, payment: &Payment) -> Option<Vec<Term>> {
+    let paid = BillPayment::of(posted, payment)?;
+    let terms = [None, Some(paid.day)].map(|day| bill_term(paid.parties, day));
+    Some(terms.into_iter().chain(paid.since.map(|_| set_off_term(paid.parties))).collect())
 }
 
 pub(crate) fn of_mandates(receipt: &Receipt) -> impl Iterator<Item = Term> + '_ {

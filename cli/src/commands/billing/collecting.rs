@@ -1,16 +1,16 @@
 //! Paying a shop's bills, oldest first, up to the first that fails.
 //!
 //! The order matters twice: the node looks for arrears only after the last paid bill, and the bank must not credit a fee that
-//! the shop has not paid.
+//! the shop has not paid. Once later credits exceed the unpaid bills, the bank sets those off and pays the balance.
 
 use super::report::Bill;
 use super::{Shop, fees_of};
 use crate::clock::valid_for;
 use crate::signing::signing_key::SigningKey;
 use crate::submission::acting::parse;
-use crate::terminal::failure::Failure;
+use crate::terminal::failure::{Exit, Failure};
 use std::time::Duration;
-use syndic_client::api::fees::{FeeBillStatus, FeesQuery, bill_order};
+use syndic_client::api::fees::{FeeBillStatus, FeesQuery, SET_OFF_PREFIX, bill_order};
 use syndic_client::api::number::Whole;
 use syndic_client::api::refusal::ORDER_REPEATED;
 use syndic_client::api::text::{DigestText, IdText};
@@ -20,6 +20,7 @@ use syndic_client::submission::fresh_reference;
 use syndic_client::tasks::keys;
 use syndic_types::account::AccountId;
 use syndic_types::families::mandate::{self, Action, Collect, MandateId};
+use syndic_types::hash::Digest;
 use syndic_types::instruction::{Instruction, Transfer, TransferAmount};
 use syndic_types::numbers::Amount;
 
@@ -31,23 +32,58 @@ pub(super) struct Collector<'a> {
     pub(super) timeout: Duration,
 }
 
+/// What a shop owes for a bill and the unpaid ones before it.
+struct Balance {
+    owed: i128,
+    /// The first day of those.
+    since: Option<String>,
+}
+
 impl Collector<'_> {
     pub(super) async fn collect(&self, shop: &mut Shop) {
         let Shop { fee_account, mandate, bills } = shop;
-        let mut unpaid: Option<String> = None;
+        let mut unpaid: Vec<&mut Bill> = Vec::new();
+        // After an unknown outcome, a bill may be paid after all.
+        let mut is_certain = true;
         for bill in bills.iter_mut().filter(|bill| bill.day.status == FeeBillStatus::Due) {
-            if let Some(date) = &unpaid {
-                bill.fail(Failure::usage(format!("the bill of {date} must be paid first")).code("earlier_bill_due"));
-            } else if let Err(failure) = Box::pin(self.pay(*fee_account, mandate.as_ref(), bill)).await {
-                unpaid = Some(bill.day.date.clone());
-                bill.fail(failure);
+            let owed = bill.day.owed() + unpaid.iter().map(|each| each.day.owed()).sum::<i128>();
+            let outcome = match unpaid.first().map(|first| first.day.date.clone()) {
+                Some(date) if owed >= 0 || bill.day.owed() > 0 || !is_certain => {
+                    Err(Failure::usage(format!("the bill of {date} must be paid first")).code("earlier_bill_due"))
+                }
+                since => Box::pin(self.pay(*fee_account, mandate.as_ref(), bill, &Balance { owed, since })).await,
+            };
+            match outcome {
+                Ok(Some(transaction)) => {
+                    let set_off = (!unpaid.is_empty()).then(|| bill.day.date.clone());
+                    for each in std::mem::take(&mut unpaid).into_iter().chain([bill]) {
+                        each.settle(DigestText(transaction), set_off.clone());
+                    }
+                }
+                Ok(None) if unpaid.is_empty() && bill.day.set_off.is_none() => {}
+                // Another run has settled more than this bill.
+                Ok(None) => return,
+                Err(failure) => {
+                    is_certain &=
+                        matches!(failure.exit, Exit::Usage | Exit::Refused) && !failure.has_code(ORDER_REPEATED);
+                    bill.fail(failure);
+                    unpaid.push(bill);
+                }
             }
         }
     }
 
-    async fn pay(&self, fee_account: AccountId, mandate: Option<&IdText>, bill: &mut Bill) -> Result<(), Failure> {
-        let amount = bill.day.fees.0.abs_diff(bill.day.credits.0);
-        let instructions = vec![instruction(fee_account, mandate, bill, Amount::new(amount))?];
+    /// Returns the transaction, unless another run has paid the bill.
+    async fn pay(
+        &self,
+        fee_account: AccountId,
+        mandate: Option<&IdText>,
+        bill: &mut Bill,
+        balance: &Balance,
+    ) -> Result<Option<Digest>, Failure> {
+        let amount = u64::try_from(balance.owed.unsigned_abs()).map_err(Failure::usage)?;
+        let instructions =
+            vec![instruction(fee_account, mandate, bill, Amount::new(amount), balance.since.as_deref())?];
         let signers: Vec<&dyn Signer> = self.keys.iter().map(|key| key as &dyn Signer).collect();
         let until = valid_for(VALIDITY);
         let signed = self.client.build_and_sign(instructions, &signers, fresh_reference(until), until).await?;
@@ -55,9 +91,7 @@ impl Collector<'_> {
             Ok(_) => {
                 let paid = if bill.day.owed() > 0 { &mut bill.day.collected } else { &mut bill.day.credited };
                 *paid = Some(Whole(amount));
-                bill.day.transaction = Some(DigestText(signed.content.id().0));
-                bill.day.status = FeeBillStatus::Settled;
-                bill.is_new = true;
+                Ok(Some(signed.content.id().0))
             }
             // Another run was faster, or the key was used for something else. The node tells which.
             Err(failure) if failure.has_code(ORDER_REPEATED) => {
@@ -71,14 +105,20 @@ impl Collector<'_> {
                 };
                 let again = fees_of(self.client, query, false).await?.bills.pop();
                 bill.day = again.filter(|day| day.transaction.is_some()).ok_or(failure)?;
+                Ok(None)
             }
-            Err(failure) => return Err(failure),
+            Err(failure) => Err(failure),
         }
-        Ok(())
     }
 }
 
-fn instruction(bank: AccountId, mandate: Option<&IdText>, bill: &Bill, amount: Amount) -> Result<Instruction, Failure> {
+fn instruction(
+    bank: AccountId,
+    mandate: Option<&IdText>,
+    bill: &Bill,
+    amount: Amount,
+    since: Option<&str>,
+) -> Result<Instruction, Failure> {
     let (shop, asset, date) = (bill.shop.0, bill.asset.0, &bill.day.date);
     let order = bill_order(shop, asset, date).ok_or_else(|| Failure::usage(format!("{date} is no billing day")))?;
     if bill.day.owed() < 0 {
@@ -88,7 +128,7 @@ fn instruction(bank: AccountId, mandate: Option<&IdText>, bill: &Bill, amount: A
             asset,
             amount: TransferAmount::Exact(amount),
             order: Some(order),
-            end_to_end_id: None,
+            end_to_end_id: since.map(|date| parse("end-to-end id", &format!("{SET_OFF_PREFIX}{date}"))).transpose()?,
             remittance: Some(parse("remittance", &format!("Fee credit {date}"))?),
             refundable_until: None,
         }));

@@ -7,7 +7,7 @@ use crate::terminal::showing::{table, text};
 use serde::Serialize;
 use std::io::{self, Write};
 use syndic_client::api::fees::{FeeBill, FeeBillStatus, FeeFault, FeeLine};
-use syndic_client::api::text::{AccountText, AssetText};
+use syndic_client::api::text::{AccountText, AssetText, DigestText};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::numbers::{Amount, Timestamp};
@@ -39,7 +39,7 @@ pub(super) struct Bill {
     #[serde(flatten)]
     pub(super) day: FeeBill,
     /// Whether this run paid it.
-    pub(super) is_new: bool,
+    is_new: bool,
     /// Why this run did not.
     #[serde(skip_serializing_if = "Option::is_none")]
     reason: Option<String>,
@@ -57,7 +57,16 @@ impl Bill {
 
     pub(super) fn fail(&mut self, failure: Failure) {
         self.code = if failure.exit == Exit::Unknown { Some(UNKNOWN.to_owned()) } else { failure.code };
-        self.reason = Some(failure.error);
+        let is_key = matches!(self.code.as_deref(), Some("unauthorised" | "key_expired"));
+        let hint = if is_key { "; use the fee account's present keys, or grant the restricted key again" } else { "" };
+        self.reason = Some(format!("{}{hint}", failure.error));
+    }
+
+    /// Notes that this run paid it.
+    pub(super) fn settle(&mut self, transaction: DigestText, set_off: Option<String>) {
+        (self.day.status, self.day.transaction, self.day.set_off) =
+            (FeeBillStatus::Settled, Some(transaction), set_off);
+        (self.is_new, self.reason, self.code) = (true, None, None);
     }
 
     fn is_unknown(&self) -> bool {
@@ -77,6 +86,7 @@ impl Bill {
             FeeBillStatus::Due => "due",
             FeeBillStatus::Differs => "differs",
             FeeBillStatus::Settled if self.day.transaction.is_none() => "nothing due",
+            FeeBillStatus::Settled if self.day.set_off.is_some() => "set off",
             FeeBillStatus::Settled if !self.is_new => "already paid",
             FeeBillStatus::Settled if self.day.owed() < 0 => "credited",
             FeeBillStatus::Settled => "collected",
@@ -85,6 +95,9 @@ impl Bill {
 
     fn notes(&self, book: &AssetBook) -> Vec<String> {
         let differs = (self.day.status == FeeBillStatus::Differs).then(|| {
+            if let Some(date) = &self.day.set_off {
+                return format!("it was paid, and also set off with the bill of {date}; return that payment");
+            }
             let [paid, owed] = [self.day.paid(), self.day.owed()].map(|units| self.money(book, units));
             format!("{paid} was paid, but the bill is now {owed}; settle the difference with a transfer")
         });
@@ -95,7 +108,11 @@ impl Bill {
             };
             format!("no fees, because {cause}; the shop must accept the tariff again")
         });
-        let notes = [differs, fault, self.reason.clone()].into_iter().flatten();
+        let balance = self.day.credited.filter(|_| self.day.set_off.is_some() && differs.is_none());
+        let set_off = balance.map(|units| {
+            format!("credited {} after setting off the unpaid bills", self.money(book, i128::from(units.0)))
+        });
+        let notes = [differs, fault, set_off, self.reason.clone()].into_iter().flatten();
         notes.map(|note| format!("{} {}: {note}", self.shop.0, self.day.date)).collect()
     }
 }

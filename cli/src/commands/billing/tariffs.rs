@@ -7,6 +7,7 @@ use crate::submission::acting::{SigningArguments, act, act_for_id};
 use crate::terminal::failure::Failure;
 use crate::terminal::output;
 use clap::{Args, Subcommand};
+use syndic_client::api::account::AccountStatus;
 use syndic_client::api::fees::{FEE_TARIFFS, FeeOffer, FeeOffers, FeeTariff, FeeTariffsQuery, OFFERS_MAX, Offer};
 use syndic_client::client::Client;
 use syndic_types::account::AccountId;
@@ -14,6 +15,10 @@ use syndic_types::asset::AssetCode;
 use syndic_types::families::staff::is_internal;
 use syndic_types::instruction::Instruction;
 use syndic_types::numbers::Amount;
+
+const KEYS_HINT: &str = "a fee account is an ordinary account with exactly the bank's operator keys and threshold. After \
+                         those change, the bank runs `syndic account set-keys` on it, or `syndic key-recovery start` \
+                         if the old keys are lost";
 
 /// The commands.
 #[derive(Debug, Subcommand)]
@@ -28,7 +33,7 @@ pub(crate) enum TariffCommand {
 pub(crate) struct NewOffer {
     /// Asset code
     asset: AssetCode,
-    /// Fee account, which has the bank's operator keys. The first offer in an asset fixes it
+    /// Fee account, which has the bank's operator keys. To change it, close it first
     #[arg(long, value_name = "ACCOUNT")]
     account: AccountId,
     /// Percentage of each payment, such as 0.6
@@ -63,10 +68,19 @@ pub(crate) struct Accept {
 
 /// The offers of a bank, or those to one of its accounts.
 pub(super) async fn offers(client: &Client, account: String) -> Result<FeeOffers, Failure> {
-    client.fetch(FEE_TARIFFS, &FeeTariffsQuery { account }).await.map_err(|error| {
-        Failure::from(error)
-            .hint_for("not-found", "check the account; billing also needs a node newer than release 0.3.0")
-    })
+    Ok(client.fetch::<FeeOffers>(FEE_TARIFFS, &FeeTariffsQuery { account }).await?)
+}
+
+/// Fails if the fee account is frozen or closed.
+pub(super) async fn require_active(client: &Client, account: AccountId) -> Result<(), Failure> {
+    let (state, remedy) = match client.account(&account.to_string()).await?.status {
+        AccountStatus::Active => return Ok(()),
+        AccountStatus::Frozen => ("frozen", "run `syndic account unfreeze`"),
+        AccountStatus::Closed => ("closed", "open another, and name it in `syndic billing offer`"),
+    };
+    Err(Failure::usage(format!("the fee account {account} is {state}; nothing was sent"))
+        .hint(format!("the bank must {remedy}; unpaid bills wait until then"))
+        .code(format!("account_{state}")))
 }
 
 fn offer_of(json: &FeeOffer) -> Offer {
@@ -112,20 +126,25 @@ impl NewOffer {
         let tariff = FeeTariff::new(rate, &self.fixed, self.max.as_deref(), asset, decimals).map_err(Failure::usage)?;
         let known = offers(client, account.to_string()).await?;
         if !known.has_operator_keys || is_internal(account) {
-            return Err(Failure::usage(format!("{account} cannot be the fee account")).hint(
-                "open an account for fees with exactly the bank's operator keys and threshold, with `syndic account open`",
-            ));
+            require_active(client, account).await?;
+            return Err(Failure::usage(format!("{account} cannot be the fee account")).hint(KEYS_HINT));
         }
         let last = known.offers.iter().find(|each| each.asset.0 == asset).map(offer_of);
+        if let Some(old) = last.as_ref().map(|last| last.account).filter(|old| *old != account)
+            && client.account(&old.to_string()).await?.status != AccountStatus::Closed
+        {
+            return Err(Failure::usage(format!("the fee account cannot change while {old} is open"))
+                .hint(format!("use --account {old}, or empty it and run `syndic account close`")));
+        }
         let given = self.timezone.as_ref().map(|zone| zone.offset(now().get()));
         let utc_offset = given.or(last.as_ref().map(|last| last.utc_offset)).unwrap_or(0);
         let monthly_limit = book.amount(&self.limit, asset.as_str())?;
         let offer = Offer { account, asset, tariff: tariff.text, monthly_limit, utc_offset };
         let instructions = match last {
             Some(last) if last == offer => Vec::new(),
-            Some(last) if (last.account, last.utc_offset) != (account, utc_offset) => {
-                return Err(Failure::usage("the fee account and the time zone cannot change after the first offer")
-                    .hint(format!("use --account {} without --timezone", last.account)));
+            Some(last) if last.utc_offset != utc_offset => {
+                return Err(Failure::usage("the time zone cannot change after the first offer")
+                    .hint("run the command without --timezone"));
             }
             _ => offer.publish(known.next_offer).ok_or_else(|| {
                 Failure::usage(format!(
@@ -149,7 +168,8 @@ impl Accept {
             return Ok((offer, Vec::new()));
         }
         if json.accept.is_empty() {
-            return Err(none().hint(format!("the fee account {} must have the bank's operator keys", offer.account)));
+            require_active(client, offer.account).await?;
+            return Err(none().hint(KEYS_HINT));
         }
         let instructions = offer.accept(shop, json.next_mandate, &json.mandates).ok_or_else(none)?;
         Ok((offer, instructions))

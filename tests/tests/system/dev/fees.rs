@@ -170,6 +170,66 @@ fn arrears_are_listed_and_retried_and_no_unpaid_fee_is_credited() {
 }
 
 #[test]
+fn a_credit_that_exceeds_the_arrears_is_paid_once_less_those() {
+    let bank = Bank::open();
+    bank.run("sell first 190");
+    bank.office.advance_days(1);
+    bank.check("$D0 --collect $CD", true, &["200-0 settled"]);
+    bank.run("sell second 20; syndic mandate revoke fees-EUR-1 $MANDATE $BOB");
+    bank.office.advance_days(1);
+    bank.refund(&bank.office.payment("first"), "190");
+    bank.office.advance_days(1);
+    let (collect, settled) = ("$D2 --since $D1 --collect $CD", ["30-0 settled", "0-200 settled"]);
+    bank.check(collect, true, &settled);
+    bank.run("$ACCEPT $SHOP");
+    bank.check(collect, true, &settled);
+    assert_eq!(bank.earned(), 30);
+}
+
+#[test]
+fn billing_goes_on_after_the_fee_account_is_frozen_and_after_it_is_closed() {
+    let bank = Bank::open();
+    let new = AccountId { institution: "CD".parse().unwrap(), number: 6901_u64.into() }.to_string();
+    let offer = format!("syndic billing offer EUR --account {new} --rate 2 --limit 10 $CD");
+    bank.run(&format!("syndic account open {new} --holder $(cat net/keys/CD.public) $CD"));
+    bank.refused(&offer, "syndic account close");
+    bank.run("sell first 90; syndic account freeze $FEES $CD");
+    bank.office.advance_days(1);
+    bank.refused("syndic billing $D0 --bank CD --collect $CD", "syndic account unfreeze");
+    bank.run("syndic account unfreeze $FEES $CD");
+    bank.check("$D0 --collect $CD", true, &["100-0 settled"]);
+    bank.run("syndic transfer 1 EUR --from $FEES --to $OTHER $CD; syndic account close $FEES $CD; sell second 40");
+    bank.office.advance_days(1);
+    bank.refused("syndic billing $D1 --bank CD --collect $CD", "open another");
+    bank.run(&offer);
+    bank.check("$D1 --collect $CD", false, &["50-0 due no_mandate"]);
+    bank.run("$ACCEPT $SHOP; sell third 30");
+    bank.refund(&bank.office.payment("first"), "9");
+    bank.office.advance_days(1);
+    bank.check("$D2 --since $D0 --collect $CD", true, &["100-0 settled", "50-0 settled", "60-10 settled"]);
+    assert_eq!(bank.office.available(&new), 100);
+}
+
+#[test]
+fn billing_and_offers_go_on_with_new_operator_keys() {
+    let bank = Bank::open();
+    bank.run(
+        "sell first 90
+         syndic proposal create --by CD --operator-key CD=$(cat net/keys/alice.public) $CD
+         for bank in AB EF; do syndic proposal vote 1 --approve --by $bank --key net/keys/$bank.key; done",
+    );
+    bank.office.advance_days(1);
+    let offer = "syndic billing offer EUR --account $FEES --rate 2 --limit 10 $ALICE";
+    bank.refused(offer, "syndic account set-keys");
+    bank.refused("$ACCEPT $OTHER", "syndic account set-keys");
+    bank.refused("syndic billing $D0 --bank CD --collect $ALICE", "present keys");
+    bank.run(&format!(
+        "syndic account set-keys $FEES --holder $(cat net/keys/alice.public) $CD; {offer}; $ACCEPT $OTHER"
+    ));
+    bank.check("$D0 --collect $ALICE", true, &["100-0 settled"]);
+}
+
+#[test]
 fn a_doubtful_tariff_collects_nothing_and_a_wrongly_paid_bill_is_reported() {
     let bank = Bank::open();
     bank.refused("$OFFER --rate 100.5", "from 0 to 100");
