@@ -216,7 +216,7 @@ fn billing_and_offers_go_on_with_new_operator_keys() {
     bank.run(
         "sell first 90
          syndic proposal create --by CD --operator-key CD=$(cat net/keys/alice.public) $CD
-         for bank in AB EF; do syndic proposal vote 1 --approve --by $bank --key net/keys/$bank.key; done",
+         for bank in AB EF; do syndic proposal vote 1 --approve --force --by $bank --key net/keys/$bank.key; done",
     );
     bank.office.advance_days(1);
     let offer = "syndic billing offer EUR --account $FEES --rate 2 --limit 10 $ALICE";
