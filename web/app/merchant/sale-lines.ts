@@ -50,7 +50,7 @@ export interface Line extends Omit<SaleLine, 'event' | 'till'> {
 
 function bookingKindOf(booking: Payment, fees: Fees | undefined): BookingKind {
   const { kind, direction, counterparty = '' } = booking;
-  if (fees?.offers.some(({ fee_account }) => fee_account === counterparty)) {
+  if (fees?.offers.some((offer) => [offer.fee_account, ...offer.former_accounts].includes(counterparty))) {
     return direction === 'debit' ? 'feeDebit' : 'feeCredit';
   }
   if (direction === 'debit')
