@@ -5915,6 +5915,8 @@ export interface components {
             gross: components["schemas"]["Whole"];
             /** @description The sum of the refunds. */
             refunds: components["schemas"]["Whole"];
+            /** @description If one credit settled it together with other bills, the last day of those. */
+            set_off?: string;
             /** @description The status. */
             status: components["schemas"]["FeeBillStatus"];
             /** @description The transaction that paid the bill. */
@@ -5949,6 +5951,13 @@ export interface components {
             /** @description The time of its block. */
             time: components["schemas"]["Whole"];
         };
+        /** @description A shop's mandate for fees. */
+        FeeMandate: {
+            /** @description The fee account, or a former one. */
+            creditor: components["schemas"]["AccountText"];
+            /** @description Its reference. */
+            reference: components["schemas"]["IdText"];
+        };
         /** @description A bank's newest tariff in one asset, and what a shop has accepted. */
         FeeOffer: {
             /**
@@ -5962,10 +5971,12 @@ export interface components {
             asset: components["schemas"]["AssetText"];
             /** @description The bank's account that collects. */
             fee_account: components["schemas"]["AccountText"];
+            /** @description The closed accounts that collected before it. */
+            former_accounts: components["schemas"]["AccountText"][];
             /** @description Whether the shop's only mandate is for this offer, and the bank can collect under it. */
             is_accepted: boolean;
-            /** @description The references of the shop's fee mandates that have not ended. */
-            mandates: components["schemas"]["IdText"][];
+            /** @description The shop's fee mandates that have not ended. */
+            mandates: components["schemas"]["FeeMandate"][];
             /** @description The most that the bank can collect in a calendar month. */
             monthly_limit: components["schemas"]["Whole"];
             /**
