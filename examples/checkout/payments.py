@@ -2,6 +2,7 @@
 
 import logging
 import os
+from datetime import datetime, timezone
 from functools import partial
 
 import syndic
@@ -69,10 +70,24 @@ def read_outcome(order: Order) -> None:
         log.error("order %s is paid, but the node lacks its block or the token does not cover %s", order.id, ACCOUNT)
 
 
+def was_taken_back(order: Order) -> bool:
+    """Whether the customer has reclaimed a box's price since the last attempt to collect. The mandate survives that."""
+    since = datetime.fromtimestamp((order.due - 8 * DAY_MILLISECONDS) // 1000, timezone.utc)
+    paid = {row["payment"] for row in orders.run("SELECT payment FROM shipments WHERE order_id = ?", order.id)}
+    return any(
+        entry.kind == "direct-debit-refund" and (entry.returns or "").partition(":")[0] in paid
+        for entry in client.statement(account=ACCOUNT, asset=ASSET, since=since).entries
+    )
+
+
 def collect(order: Order) -> None:
     """A mandate pays nothing by itself. Each box ships once its price is collected."""
     now = int(client.get("/v1/status")["node_time"])
     if now < order.due:
+        return
+    if order.shipped and was_taken_back(order):
+        log.warning("order %s: the customer took a payment back", order.id)
+        orders.change(order, status="cancelled")
         return
     result = client.collect(
         payer=order.payer,

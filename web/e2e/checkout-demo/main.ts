@@ -37,13 +37,26 @@ async function play(stage: Stage, browser: Browser) {
   await stage.advanceTo(morning + 16 * DAY);
   await ben.visit(subscription, 'was cancelled');
 
-  const counts = await checkShipments(stage, [...paid, subscription], unpaid);
+  say('Another subscriber takes the first payment back, and gets no second box.');
+  const cai = await newCustomer(stage, browser);
+  const reclaimed = await cai.order('Tasting box');
+  await cai.review('Subscribe');
+  await cai.press('Subscribe now');
+  await cai.follow('Back to');
+  await cai.sees('You are subscribed');
+  const box = (await stage.shipments()).find(({ order_id }) => order_id === reclaimed);
+  const parties = `--payer ${cai.account} --creditor ${SHOP}`;
+  await stage.syndic(`mandate refund ${reclaimed} ${box?.payment} ${parties} --key`, cai.keyFile);
+  await stage.advanceTo(morning + 24 * DAY);
+  await cai.visit(reclaimed, 'was cancelled');
+
+  const counts = await checkShipments(stage, [...paid, subscription, reclaimed], unpaid);
   // It fails unless the ledger is sound.
   await stage.syndic('audit');
   say(`\n${counts.paid} payments were each fulfilled once, and ${counts.unpaid} unpaid orders were not.`);
   say(`The shop was killed ${stage.kills} times, and got ${repeated} webhooks more than once.`);
   say(`The fees of ${fees.collected} DEM are as calculated, and the ledger is sound.`);
-  const events = { subscriptions: 1, refunds: 1, shop_kills: stage.kills, webhooks_repeated: repeated };
+  const events = { subscriptions: 2, refunds: 1, shop_kills: stage.kills, webhooks_repeated: repeated };
   return { ...counts, ...events, fees, is_sound: true };
 }
 
