@@ -125,6 +125,19 @@ class Scenario(Steps):
             ),
         ]
 
+    def read_genesis_balances(self) -> None:
+        """Periods with no booking in or before them. So far Carol has none, and Bob has one of 20.00."""
+        cases: list[tuple[Task, Json]] = []
+        for name, holder, period, change in (
+            ("unused", "carol", {}, 0),
+            ("unused-later", "carol", {"since": str(4 * 10**12)}, 0),
+            ("before-use", "bob", {"since": "1000", "until": "2000"}, 2000),
+        ):
+            balance = decimal(self.before[holder] - change)
+            task = Task(name, "statement", [], {"account": self.accounts[holder], "asset": ASSET, **period})
+            cases.append((task, {"opening": balance, "closing": balance, "entries": []}))
+        self.expect(cases, "genesis-balances")
+
     def lose_outcomes(self) -> None:
         """One payment expires and another stays unknown. From here on, the runner's clock is two days slow."""
         network = self.network
@@ -243,6 +256,7 @@ def check(runner: Runner, binaries: Path) -> list[str]:
         failures = killed.finish([killed.late.ends("done")])
     with dev_network(binaries, protocol=3) as network:
         plain = Scenario(runner, network, "protocol 3")
+        plain.read_genesis_balances()
         failures += plain.finish([task.ends("done") for task in (*plain.tasks.values(), plain.late, plain.slow)])
         failures += Shop(runner, network, "shop on protocol 3").check_without_offers()
     with dev_network(binaries) as network:

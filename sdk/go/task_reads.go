@@ -76,14 +76,12 @@ func (c *Client) Statement(ctx context.Context, r StatementRequest) (Statement, 
 		if err != nil {
 			return Statement{}, err
 		}
-		if entries == nil && booking.Direction == Debit {
-			opening = booking.Balance + booking.Amount
-		} else if entries == nil {
-			opening = booking.Balance - booking.Amount
+		if entries == nil {
+			opening = booking.previousBalance()
 		}
 		entries, closing = append(entries, entryOf(booking, decimals)), booking.Balance
 	}
-	if entries == nil && !r.Since.IsZero() {
+	if entries == nil {
 		if opening, err = c.balanceBefore(ctx, r.Account, r.Asset, r.Since); err != nil {
 			return Statement{}, err
 		}
@@ -95,6 +93,9 @@ func (c *Client) Statement(ctx context.Context, r StatementRequest) (Statement, 
 func (c *Client) balanceBefore(
 	ctx context.Context, account wire.AccountID, asset wire.Asset, moment time.Time,
 ) (wire.Amount, error) {
+	if moment.IsZero() {
+		return c.initialBalance(ctx, account, asset)
+	}
 	var missing error
 	open := func(p bookingsPage) ([]Booking, error) {
 		missing = cmp.Or(missing, p.missingHistory("bookings"))
@@ -104,7 +105,30 @@ func (c *Client) balanceBefore(
 	for booking, err := range paginate(ctx, c, "/v1/bookings", q.values(), q.check, open) {
 		return booking.Balance, err
 	}
-	return 0, missing
+	if missing != nil {
+		return 0, missing
+	}
+	return c.initialBalance(ctx, account, asset)
+}
+
+// initialBalance returns the balance from the genesis, which has no booking.
+func (c *Client) initialBalance(ctx context.Context, account wire.AccountID, asset wire.Asset) (wire.Amount, error) {
+	// Read first: if no booking is found afterwards, it has never changed.
+	current, err := c.Balance(ctx, account, asset)
+	if err != nil {
+		return 0, err
+	}
+	for first, err := range c.Bookings(ctx, BookingQuery{Account: account, Asset: asset, PageSize: 1}) {
+		return first.previousBalance(), err
+	}
+	return current.Available + current.Held, nil
+}
+
+func (b Booking) previousBalance() wire.Amount {
+	if b.Direction == Debit {
+		return b.Balance + b.Amount
+	}
+	return b.Balance - b.Amount
 }
 
 // FollowAccountRequest is the argument of [Client.FollowAccount].

@@ -71,11 +71,23 @@ function timeOf(place: string, time: Date | undefined): string | undefined {
   return milliseconds >= 0 ? String(milliseconds) : invalid(`${place}: expected a Date in or after 1970`);
 }
 
-async function balanceBefore(
-  ledger: Ledger,
-  { account, asset, signal }: StatementRequest,
-  until: string,
-): Promise<bigint> {
+/** The balance from the genesis, which has no booking. */
+async function initialBalance(ledger: Ledger, { account, asset, signal }: StatementRequest): Promise<bigint> {
+  // Read first: if no booking is found afterwards, it has never changed.
+  let current = 0n;
+  const balances = ledger.client.list('/v1/accounts/{account}/balances', 'balances', { path: { account }, signal });
+  for await (const each of balances) {
+    if (each.asset === asset) current = BigInt(each.available) + BigInt(each.held);
+  }
+  for await (const page of pages(ledger, '/v1/bookings', { account, asset, limit: 1 }, signal)) {
+    if (page.missing_through !== undefined) throw new MissingHistoryError(page.missing_through);
+    if (page.bookings[0]) return BigInt(page.bookings[0].balance) - signedAmount(page.bookings[0]);
+  }
+  return current;
+}
+
+async function balanceBefore(ledger: Ledger, request: StatementRequest, until: string): Promise<bigint> {
+  const { account, asset, signal } = request;
   let missing;
   for await (const page of pages(
     ledger,
@@ -87,7 +99,7 @@ async function balanceBefore(
     missing ??= page.missing_through;
   }
   if (missing !== undefined) throw new MissingHistoryError(missing);
-  return 0n;
+  return initialBalance(ledger, request);
 }
 
 export async function statement(ledger: Ledger, request: StatementRequest): Promise<AccountStatement> {
@@ -107,7 +119,8 @@ export async function statement(ledger: Ledger, request: StatementRequest): Prom
     }
   }
   const opening = formatAmount(
-    balance ?? (from === undefined ? 0n : await balanceBefore(ledger, request, from)),
+    balance ??
+      (from === undefined ? await initialBalance(ledger, request) : await balanceBefore(ledger, request, from)),
     decimals,
   );
   return { account, asset, opening, closing: entries[entries.length - 1]?.balance ?? opening, entries };

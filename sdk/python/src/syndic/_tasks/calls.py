@@ -373,8 +373,10 @@ class Tasks(CheckoutTasks, MandateTasks):
         bookings = [each async for each in self._bookings(query, allow_gaps=False)]
         if bookings:
             opening, closing = bookings[0].balance - values.signed_units(bookings[0]), bookings[-1].balance
+        elif start:
+            opening = closing = await self._balance_before(owner, asset, start)
         else:
-            opening = closing = await self._balance_before(owner, asset, start) if start else 0
+            opening = closing = await self._initial_balance(owner, asset)
         return Statement(
             account=owner,
             asset=asset,
@@ -390,7 +392,15 @@ class Tasks(CheckoutTasks, MandateTasks):
             return booking.balance
         if earlier.missing_through is not None:
             raise IncompleteHistoryError(earlier.missing_through)
-        return 0
+        return await self._initial_balance(account, asset)
+
+    async def _initial_balance(self, account: AccountId, asset: str) -> int:
+        """The balance from the genesis, which has no booking."""
+        # Read first: if no booking is found afterwards, it has never changed.
+        current = await self.balance(account, asset)
+        async for first in self._bookings({"account": account, "asset": asset, "limit": 1}, allow_gaps=False):
+            return first.balance - values.signed_units(first)
+        return current.available + current.held
 
     def follow_account(self, *, account: Account, after: str | None = None) -> AsyncStream[AccountEvent]:
         """Streams the account's applied transactions after the cursor `after`, or from the start of the chain."""

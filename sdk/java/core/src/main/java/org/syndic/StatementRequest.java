@@ -6,7 +6,6 @@ import java.util.List;
 import org.syndic.task.Entry;
 import org.syndic.task.Statement;
 import org.syndic.wire.AccountId;
-import org.syndic.wire.Amount;
 import org.syndic.wire.AssetCode;
 
 /** The arguments of {@link Client#statement}. Each method changes the request and returns it. */
@@ -56,17 +55,27 @@ public final class StatementRequest {
         }
         BookingQuery all = BookingQuery.of(Arguments.required("account", account))
                 .asset(Arguments.required("asset", asset));
-        BigDecimal zero = Amount.ZERO.toDecimal(context.decimals(asset));
+        int decimals = context.decimals(asset);
         BookingQuery period = since == null ? all : all.from(since);
         period = until == null ? period : period.until(until);
         List<Entry> entries = context.client().bookings(period.pageSize(1000)).stream().map(context::entry).toList();
         if (entries.isEmpty()) {
-            BigDecimal balance = since == null ? zero : context.client()
+            BigDecimal balance = since == null ? initialBalance(context, all, decimals) : context.client()
                     .bookings(all.until(since).newestFirst().pageSize(1)).find(booking -> true)
-                    .map(booking -> context.entry(booking).balance()).orElse(zero);
+                    .map(booking -> context.entry(booking).balance())
+                    .orElseGet(() -> initialBalance(context, all, decimals));
             return new Statement(account, asset, balance, balance, entries);
         }
         BigDecimal opening = entries.get(0).balance().subtract(entries.get(0).amount());
         return new Statement(account, asset, opening, entries.get(entries.size() - 1).balance(), entries);
+    }
+
+    /** Returns the balance from the genesis, which has no booking. */
+    private BigDecimal initialBalance(TaskContext context, BookingQuery all, int decimals) {
+        // Read first: if no booking is found afterwards, it has never changed.
+        var current = context.client().balance(account, asset);
+        return context.client().bookings(all.pageSize(1)).stream().findFirst().map(context::entry)
+                .map(first -> first.balance().subtract(first.amount()))
+                .orElseGet(() -> current.available().toDecimal(decimals).add(current.held().toDecimal(decimals)));
     }
 }
