@@ -1,9 +1,11 @@
 //! The fees that a bank charges its shops: offers, itemised payments and daily bills. Internal to Syndic's crates.
 
 mod offer;
+mod settlement;
 mod tariff;
 
 pub use offer::{MANDATE_PREFIX, OFFERS_MAX, Offer, SET_OFF_PREFIX, bill_order, read_bill_order};
+pub use settlement::FeeSettlement;
 pub use tariff::{FeeTariff, credit};
 
 use crate::instruction::InstructionFields;
@@ -146,7 +148,11 @@ pub struct FeeBill {
     pub collected: Option<Whole>,
     /// What the bank paid the shop for the day.
     pub credited: Option<Whole>,
-    /// If one credit settled it together with other bills, the last day of those.
+    /// What the bank has returned of `collected`.
+    pub returned: Option<Whole>,
+    /// Set if the bank has settled the bill manually.
+    pub manual: Option<FeeSettlement>,
+    /// If one payment settled it together with other bills, the last day of those.
     pub set_off: Option<String>,
     /// The transaction that paid the bill.
     pub transaction: Option<DigestText>,
@@ -173,7 +179,7 @@ pub enum FeeBillStatus {
     Open,
     /// It is not paid.
     Due,
-    /// It is paid, or it is zero.
+    /// It is paid, written off or zero.
     Settled,
     /// It was paid with another amount than is now calculated.
     Differs,

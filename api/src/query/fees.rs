@@ -10,6 +10,7 @@ mod lines;
 pub(crate) mod offers;
 mod tariffs;
 pub(super) mod terms;
+mod waivers;
 
 use self::lines::Itemiser;
 use self::tariffs::Tariffs;
@@ -154,7 +155,9 @@ impl Api {
             amounts.reduce(u64::saturating_add).map(Whole)
         };
         let [gross, fees, refunds, credits] = cursor.sums.map(Whole);
-        let set_off = set_offs.iter().find(|each| each.since.is_some_and(|since| (since..=each.day).contains(&day)));
+        let manual = waivers::settlement(self, tariffs, day)?;
+        let returned = waivers::returned(self, tariffs, &payments)?;
+        let set_off = set_offs.iter().find(|each| manual.is_none() && each.sets_off(day));
         let mut bill = FeeBill {
             date: date_of(day),
             from: Whole(tariffs.start_of(day).get()),
@@ -166,11 +169,14 @@ impl Api {
             fault: tariffs.fault_on(day),
             collected: paid(false),
             credited: paid(true),
+            returned: (returned > 0).then_some(Whole(returned)),
+            manual,
             set_off: set_off.map(|payment| date_of(payment.day)),
-            transaction: payments.first().or(set_off).map(|payment| DigestText(payment.transaction.0)),
+            transaction: payments.first().or(set_off).map(|payment| DigestText(payment.id.transaction.0)),
         };
-        if let Some(set_off) = set_off {
-            let is_paid_once = payments.iter().all(|each| each.transaction == set_off.transaction);
+        if manual.is_some() || set_off.is_some() {
+            let is_paid_once = bill.paid() == i128::from(returned)
+                || set_off.is_some_and(|set_off| payments.iter().all(|each| each.id == set_off.id));
             bill.status = if is_paid_once { FeeBillStatus::Settled } else { FeeBillStatus::Differs };
         } else if tariffs.start_of(day + 1) <= tariffs.now {
             bill.status = match (bill.paid() == bill.owed(), payments.is_empty()) {

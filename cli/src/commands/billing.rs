@@ -2,6 +2,7 @@
 
 mod collecting;
 mod report;
+mod settling;
 mod tariffs;
 
 use crate::back_office::bookings::Export;
@@ -14,16 +15,18 @@ use clap::Args;
 use collecting::Collector;
 use futures::StreamExt;
 use jiff::civil::Date;
-use report::{Bill, Report, ShopError};
+use report::{Bill, Report, ShopError, Unbilled};
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::time::Duration;
+use syndic_client::api::account::AccountStatus;
 use syndic_client::api::families::mandate::{MANDATES, MandatePage, MandatesQuery};
-use syndic_client::api::fees::{FEES, FeeOffer, FeePage, FeesQuery, MANDATE_PREFIX};
+use syndic_client::api::fees::{FEES, FeeBill, FeeBillStatus, FeeOffer, FeePage, FeesQuery, MANDATE_PREFIX};
 use syndic_client::api::number::Whole;
-use syndic_client::api::text::{AccountText, IdText};
+use syndic_client::api::text::{AccountText, AssetText, IdText};
 use syndic_client::client::Client;
 use syndic_types::account::AccountId;
+use syndic_types::asset::AssetCode;
 use syndic_types::calendar::DAY;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::numbers::Timestamp;
@@ -93,10 +96,11 @@ impl Billing {
         let keys = if self.collect { key_file::load_all(&self.key)? } else { Vec::new() };
         let mut export = self.csv.as_deref().map(|path| Export::begin(Some(path), false)).transpose()?;
         let mut written = export.as_mut().map_or(Ok(()), |export| report::write_headings(export.writer()));
-        let (mut shops, mut errors) = (Vec::new(), Vec::new());
+        let (mut shops, mut errors, mut without_mandate) = (Vec::new(), Vec::new(), Vec::new());
         for (fee_account, query) in queries {
             let (shop, asset) = (query.account.clone(), query.asset.clone());
-            let fees = match fees_of(client, query, export.is_some()).await {
+            let from = query.from.unwrap_or_default().0;
+            let mut fees = match fees_of(client, query, export.is_some()).await {
                 Ok(fees) => fees,
                 Err(failure) if failure.exit == Exit::Usage => {
                     errors.push(ShopError { shop, asset, error: failure.error, hint: failure.hint });
@@ -104,7 +108,16 @@ impl Billing {
                 }
                 Err(failure) => return Err(failure),
             };
-            let name = client.account(&shop.0.to_string()).await?.label;
+            // A bill that was settled manually can follow the last paid one, but is not in arrears.
+            fees.bills
+                .retain(|bill| bill.from.0 >= from || bill.manual.is_none() || bill.status != FeeBillStatus::Settled);
+            let dates: BTreeSet<&String> = fees.bills.iter().map(|bill| &bill.date).collect();
+            fees.lines.retain(|line| dates.contains(&line.date));
+            let account = client.account(&shop.0.to_string()).await?;
+            let name = account.label;
+            if fees.mandate.is_none() && account.status != AccountStatus::Closed {
+                without_mandate.push(Unbilled { shop: shop.clone(), name: name.clone(), asset: asset.clone() });
+            }
             if let Some(export) = &mut export {
                 let money = (asset.0, book.decimals(asset.0.as_str())?);
                 written = written
@@ -120,7 +133,7 @@ impl Billing {
             futures::stream::iter(work).buffer_unordered(SHOPS_AT_ONCE).count().await;
         }
         let bills = shops.into_iter().flat_map(|shop| shop.bills).collect();
-        let report = Report { date: date.to_string(), bills, errors };
+        let report = Report { date: date.to_string(), bills, errors, without_mandate };
         global.answer(&report, || report.text(book, self.collect));
         report.exit(self.collect).map_or(Ok(()), |exit| Err(Failure::reported(exit)))
     }
@@ -193,6 +206,19 @@ impl Billing {
 fn start_of(date: Date, offer: &FeeOffer) -> Result<u64, Failure> {
     let midnight = parse_utc(&date.to_string()).ok_or_else(|| Failure::usage(format!("{date} is before 1970")))?;
     Ok(midnight.get().saturating_add_signed(i64::from(offer.utc_offset) * -60_000))
+}
+
+/// The bill of the day that begins at `from`.
+async fn bill_of(client: &Client, shop: AccountId, asset: AssetCode, from: u64) -> Result<Option<FeeBill>, Failure> {
+    let query = FeesQuery {
+        account: AccountText(shop),
+        asset: AssetText(asset),
+        from: Some(Whole(from)),
+        until: Some(Whole(from.saturating_add(1))),
+        arrears: None,
+        after: None,
+    };
+    Ok(fees_of(client, query, false).await?.bills.pop())
 }
 
 /// All pages of a query as one.

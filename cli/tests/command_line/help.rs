@@ -83,6 +83,7 @@ const COMMANDS: &[&str] = &[
     "billing",
     "billing offer",
     "billing accept",
+    "billing settle",
     "proof line",
     "restricted-key",
     "restricted-key grant",

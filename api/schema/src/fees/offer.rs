@@ -14,7 +14,7 @@ use syndic_types::numbers::{Amount, Timestamp};
 
 /// How the reference of a fee mandate begins.
 pub const MANDATE_PREFIX: &str = "fees-";
-/// How the end-to-end id of a credit begins that also settles earlier bills. The first day of those follows.
+/// How the end-to-end id of a payment begins that also settles earlier bills. The first day of those follows.
 pub const SET_OFF_PREFIX: &str = "fees-since-";
 /// The most offers that a bank can make.
 pub const OFFERS_MAX: u32 = 1_000;

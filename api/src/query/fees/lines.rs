@@ -4,6 +4,7 @@
 
 use super::date_of;
 use super::tariffs::{Tariffs, no_content};
+use super::waivers::{Charged, charged};
 use crate::query::Api;
 use crate::query::bookings::BookingReader;
 use crate::query::incidents::Reversal;
@@ -44,6 +45,8 @@ pub(super) struct Itemiser<'a> {
     tariffs: &'a Tariffs,
     reader: BookingReader<'a>,
     credits: BTreeMap<TransactionId, Credits>,
+    /// By the day of the sale.
+    charged: BTreeMap<u64, Charged>,
     /// How many transactions it has read.
     pub(super) reads: usize,
     /// The day of the oldest refunded sale. The lines are right only if the history is complete from then on.
@@ -52,7 +55,15 @@ pub(super) struct Itemiser<'a> {
 
 impl<'a> Itemiser<'a> {
     pub(super) const fn new(api: &'a Api, tariffs: &'a Tariffs) -> Self {
-        Self { api, tariffs, reader: BookingReader::new(api), credits: BTreeMap::new(), reads: 0, oldest_day: u64::MAX }
+        Self {
+            api,
+            tariffs,
+            reader: BookingReader::new(api),
+            credits: BTreeMap::new(),
+            charged: BTreeMap::new(),
+            reads: 0,
+            oldest_day: u64::MAX,
+        }
     }
 
     /// The lines of one transaction.
@@ -63,7 +74,7 @@ impl<'a> Itemiser<'a> {
             let refund = refunds.iter().find(|refund| refund.by == Some(payment.id));
             let (sold, fee, returns) = if let Some(refund) = refund {
                 let Some(Credit { sale, sold, fee }) = self.credit_for(refund, payment.id)? else { continue };
-                (sold, fee, Some(sale.to_string()))
+                (sold, self.share(sold, time)?.of(fee), Some(sale.to_string()))
             } else {
                 let Some(fee) = self.fee(&payment, time)? else { continue };
                 (time, fee, None)
@@ -80,6 +91,19 @@ impl<'a> Itemiser<'a> {
             });
         }
         Ok(lines)
+    }
+
+    /// The share of a credit that is due. On the day of the sale, the credit is part of the waived bill.
+    fn share(&mut self, sold: Timestamp, refunded: Timestamp) -> Result<Charged, Failure> {
+        let day = self.tariffs.day_of(sold);
+        if day == self.tariffs.day_of(refunded) {
+            return Ok(Charged::ALL);
+        }
+        if let Some(known) = self.charged.get(&day) {
+            return Ok(*known);
+        }
+        let share = charged(self.api, self.tariffs, day)?;
+        Ok(*self.charged.entry(day).or_insert(share))
     }
 
     fn read(&mut self, place: Place) -> Result<Option<Content>, Failure> {
@@ -137,11 +161,7 @@ impl<'a> Itemiser<'a> {
         let (tariffs, mut credits) = (self.tariffs, Credits::new());
         let Some(Content { time: sold, payments, .. }) = self.read(place)? else { return Ok(credits) };
         self.needs_history_from(sold);
-        let mut places =
-            tariffs.index.find(reversal_term(transaction), tariffs.heights.clone(), false, REVERSALS_MAX)?;
-        if places.len() >= REVERSALS_MAX {
-            return Err(Failure::malformed(format!("transaction {transaction} has too many refunds and recalls")));
-        }
+        let mut places = reversals_of(tariffs, transaction)?;
         places.retain(|later| *later > place);
         let mut returned: BTreeMap<PaymentRecordId, u64> = BTreeMap::new();
         for later in places {
@@ -159,6 +179,15 @@ impl<'a> Itemiser<'a> {
         }
         Ok(credits)
     }
+}
+
+/// The transactions that return or recall a payment of this one, oldest first.
+pub(super) fn reversals_of(tariffs: &Tariffs, transaction: TransactionId) -> Result<Vec<Place>, Failure> {
+    let places = tariffs.index.find(reversal_term(transaction), tariffs.heights.clone(), false, REVERSALS_MAX)?;
+    if places.len() >= REVERSALS_MAX {
+        return Err(Failure::malformed(format!("transaction {transaction} has too many refunds and recalls")));
+    }
+    Ok(places)
 }
 
 fn gives_back(refund: &Reversal, sale: &Payment) -> bool {

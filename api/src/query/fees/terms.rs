@@ -9,10 +9,10 @@ use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::calendar::DAY;
 use syndic_types::families::mandate::{Change, Event, MandateId};
+use syndic_types::instruction::PaymentId;
 use syndic_types::payment_record::{Payment, PaymentKind};
 use syndic_types::receipt::{EventKind, Receipt};
 use syndic_types::time_text::parse_utc;
-use syndic_types::transaction::TransactionId;
 
 /// The shop, the fee account and the asset.
 pub(super) type Parties = (AccountId, AccountId, AssetCode);
@@ -25,13 +25,17 @@ pub(super) struct BillPayment {
     pub(super) since: Option<u64>,
     pub(super) is_credit: bool,
     pub(super) amount: u64,
-    pub(super) transaction: TransactionId,
+    pub(super) id: PaymentId,
 }
 
 impl BillPayment {
     /// Those of a transaction; none if this node lacks its content.
     pub(super) fn all_of(posted: &Posted<'_>) -> Option<Vec<Self>> {
         Some(posted.payments()?.iter().filter_map(|payment| Self::of(posted, payment)).collect())
+    }
+
+    pub(super) fn sets_off(&self, day: u64) -> bool {
+        self.since.is_some_and(|since| (since..=self.day).contains(&day))
     }
 
     fn of(posted: &Posted<'_>, payment: &Payment) -> Option<Self> {
@@ -48,10 +52,10 @@ impl BillPayment {
         Some(Self {
             parties: (shop, bank, payment.asset),
             day: parse_utc(date)?.get() / DAY,
-            since: since.filter(|_| shop == payee).map(|time| time.get() / DAY),
+            since: since.map(|time| time.get() / DAY),
             is_credit: shop == payee,
             amount: payment.amount.get(),
-            transaction: id.transaction,
+            id,
         })
     }
 }
@@ -61,7 +65,7 @@ pub(super) fn bill_term(parties: Parties, day: Option<u64>) -> Term {
     term((40u8, parties, day))
 }
 
-/// The transactions that settle several bills with one credit.
+/// The transactions that settle several bills with one payment.
 pub(super) fn set_off_term(parties: Parties) -> Term {
     term((42u8, parties))
 }

@@ -1,16 +1,16 @@
 //! Paying a shop's bills, oldest first, up to the first that fails.
 //!
 //! The order matters twice: the node looks for arrears only after the last paid bill, and the bank must not credit a fee that
-//! the shop has not paid. Once later credits exceed the unpaid bills, the bank sets those off and pays the balance.
+//! the shop has not paid. Once a later bill outweighs the unpaid ones, they are set off, and only the balance is paid.
 
 use super::report::Bill;
-use super::{Shop, fees_of};
+use super::{Shop, bill_of};
 use crate::clock::valid_for;
 use crate::signing::signing_key::SigningKey;
 use crate::submission::acting::parse;
 use crate::terminal::failure::{Exit, Failure};
 use std::time::Duration;
-use syndic_client::api::fees::{FeeBillStatus, FeesQuery, SET_OFF_PREFIX, bill_order};
+use syndic_client::api::fees::{FeeBillStatus, SET_OFF_PREFIX, bill_order};
 use syndic_client::api::number::Whole;
 use syndic_client::api::refusal::ORDER_REPEATED;
 use syndic_client::api::text::{DigestText, IdText};
@@ -47,8 +47,9 @@ impl Collector<'_> {
         let mut is_certain = true;
         for bill in bills.iter_mut().filter(|bill| bill.day.status == FeeBillStatus::Due) {
             let owed = bill.day.owed() + unpaid.iter().map(|each| each.day.owed()).sum::<i128>();
+            let outweighs = if bill.day.owed() < 0 { owed < 0 } else { (1..=bill.day.owed()).contains(&owed) };
             let outcome = match unpaid.first().map(|first| first.day.date.clone()) {
-                Some(date) if owed >= 0 || bill.day.owed() > 0 || !is_certain => {
+                Some(date) if !outweighs || !is_certain => {
                     Err(Failure::usage(format!("the bill of {date} must be paid first")).code("earlier_bill_due"))
                 }
                 since => Box::pin(self.pay(*fee_account, mandate.as_ref(), bill, &Balance { owed, since })).await,
@@ -95,15 +96,7 @@ impl Collector<'_> {
             }
             // Another run was faster, or the key was used for something else. The node tells which.
             Err(failure) if failure.has_code(ORDER_REPEATED) => {
-                let query = FeesQuery {
-                    account: bill.shop.clone(),
-                    asset: bill.asset.clone(),
-                    from: Some(bill.day.from),
-                    until: Some(Whole(bill.day.from.0.saturating_add(1))),
-                    arrears: None,
-                    after: None,
-                };
-                let again = fees_of(self.client, query, false).await?.bills.pop();
+                let again = bill_of(self.client, bill.shop.0, bill.asset.0, bill.day.from.0).await?;
                 bill.day = again.filter(|day| day.transaction.is_some()).ok_or(failure)?;
                 Ok(None)
             }
@@ -121,6 +114,7 @@ fn instruction(
 ) -> Result<Instruction, Failure> {
     let (shop, asset, date) = (bill.shop.0, bill.asset.0, &bill.day.date);
     let order = bill_order(shop, asset, date).ok_or_else(|| Failure::usage(format!("{date} is no billing day")))?;
+    let end_to_end_id = since.map(|date| parse("end-to-end id", &format!("{SET_OFF_PREFIX}{date}"))).transpose()?;
     if bill.day.owed() < 0 {
         return Ok(Instruction::Transfer(Transfer {
             from: bank,
@@ -128,7 +122,7 @@ fn instruction(
             asset,
             amount: TransferAmount::Exact(amount),
             order: Some(order),
-            end_to_end_id: since.map(|date| parse("end-to-end id", &format!("{SET_OFF_PREFIX}{date}"))).transpose()?,
+            end_to_end_id,
             remittance: Some(parse("remittance", &format!("Fee credit {date}"))?),
             refundable_until: None,
         }));
@@ -136,6 +130,6 @@ fn instruction(
     let ended = || Failure::usage("the shop has no mandate: it must accept the tariff again").code("no_mandate");
     let id = MandateId { payer: shop, creditor: bank, reference: mandate.ok_or_else(ended)?.0.clone() };
     let remittance = Some(parse("remittance", &format!("Fees {date}"))?);
-    let collect = Collect { payee: bank, asset, amount, order, end_to_end_id: None, remittance };
+    let collect = Collect { payee: bank, asset, amount, order, end_to_end_id, remittance };
     Ok(mandate::Instruction::Mandate(id, Action::Collect(collect)).into())
 }

@@ -18,6 +18,15 @@ pub(super) struct Report {
     pub(super) date: String,
     pub(super) bills: Vec<Bill>,
     pub(super) errors: Vec<ShopError>,
+    pub(super) without_mandate: Vec<Unbilled>,
+}
+
+/// An open shop from which the bank cannot collect.
+#[derive(Serialize)]
+pub(super) struct Unbilled {
+    pub(super) shop: AccountText,
+    pub(super) name: String,
+    pub(super) asset: AssetText,
 }
 
 /// A shop whose fees the node cannot calculate.
@@ -57,8 +66,17 @@ impl Bill {
 
     pub(super) fn fail(&mut self, failure: Failure) {
         self.code = if failure.exit == Exit::Unknown { Some(UNKNOWN.to_owned()) } else { failure.code };
-        let is_key = matches!(self.code.as_deref(), Some("unauthorised" | "key_expired"));
-        let hint = if is_key { "; use the fee account's present keys, or grant the restricted key again" } else { "" };
+        let hint = match self.code.as_deref() {
+            Some("unauthorised" | "key_expired") => {
+                "; use the fee account's present keys, or grant the restricted key again"
+            }
+            Some("mandate_collection_limit") => {
+                "; no run can collect it until the shop accepts an offer with a higher --limit"
+            }
+            Some("mandate_period_limit") => "; it waits for the next month, or for a higher limit",
+            Some("short") if self.day.owed() < 0 => "; fund the fee account",
+            _ => "",
+        };
         self.reason = Some(format!("{}{hint}", failure.error));
     }
 
@@ -79,6 +97,10 @@ impl Bill {
     }
 
     fn status(&self, date: &str) -> &'static str {
+        if let (FeeBillStatus::Settled, Some(manual)) = (self.day.status, self.day.manual) {
+            return manual.topic();
+        }
+        let returned = self.day.returned.map(|units| i128::from(units.0));
         match self.day.status {
             FeeBillStatus::Open => "day not ended",
             FeeBillStatus::Due if self.is_unknown() => "unknown",
@@ -87,6 +109,8 @@ impl Bill {
             FeeBillStatus::Differs => "differs",
             FeeBillStatus::Settled if self.day.transaction.is_none() => "nothing due",
             FeeBillStatus::Settled if self.day.set_off.is_some() => "set off",
+            FeeBillStatus::Settled if returned >= Some(self.day.paid()) => "waived",
+            FeeBillStatus::Settled if returned.is_some() => "partly waived",
             FeeBillStatus::Settled if !self.is_new => "already paid",
             FeeBillStatus::Settled if self.day.owed() < 0 => "credited",
             FeeBillStatus::Settled => "collected",
@@ -95,6 +119,9 @@ impl Bill {
 
     fn notes(&self, book: &AssetBook) -> Vec<String> {
         let differs = (self.day.status == FeeBillStatus::Differs).then(|| {
+            if let Some(manual) = self.day.manual {
+                return format!("it was paid, and also {}; return that payment", manual.topic());
+            }
             if let Some(date) = &self.day.set_off {
                 return format!("it was paid, and also set off with the bill of {date}; return that payment");
             }
@@ -108,11 +135,14 @@ impl Bill {
             };
             format!("no fees, because {cause}; the shop must accept the tariff again")
         });
-        let balance = self.day.credited.filter(|_| self.day.set_off.is_some() && differs.is_none());
-        let set_off = balance.map(|units| {
-            format!("credited {} after setting off the unpaid bills", self.money(book, i128::from(units.0)))
+        let balance = self.day.paid();
+        let set_off = (self.day.set_off.as_ref() == Some(&self.day.date) && differs.is_none()).then(|| {
+            let verb = if balance < 0 { "credited" } else { "collected" };
+            format!("{verb} {} after setting off the unpaid bills", self.money(book, balance.abs()))
         });
-        let notes = [differs, fault, set_off, self.reason.clone()].into_iter().flatten();
+        let returned =
+            self.day.returned.map(|units| format!("the bank returned {}", self.money(book, i128::from(units.0))));
+        let notes = [differs, fault, set_off, returned, self.reason.clone()].into_iter().flatten();
         notes.map(|note| format!("{} {}: {note}", self.shop.0, self.day.date)).collect()
     }
 }
@@ -151,12 +181,15 @@ impl Report {
             lines.push(format!("no bills for {}, and no arrears", self.date));
         } else if self.is_any_due() {
             let next = if has_collected {
-                "the next run tries the unpaid bills again"
+                "each run retries unpaid bills; `syndic billing settle` records one as paid or written off"
             } else {
                 "preview: add --collect to collect"
             };
             lines.push(next.to_owned());
         }
+        lines.extend(self.without_mandate.iter().map(|Unbilled { shop, name, asset }| {
+            format!("{} {name} has no fee mandate in {}; sales without a tariff are free", shop.0, asset.0)
+        }));
         lines.join("\n")
     }
 }

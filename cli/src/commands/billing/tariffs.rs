@@ -1,5 +1,6 @@
 //! `syndic billing offer` and `syndic billing accept`.
 
+use super::settling::Settle;
 use crate::back_office::bookings::Zone;
 use crate::clock::now;
 use crate::context::{AssetBook, GlobalArguments, amount_text};
@@ -27,6 +28,8 @@ pub(crate) enum TariffCommand {
     Offer(Box<NewOffer>),
     /// Accept the bank's offer, in place of the present tariff; the shop signs
     Accept(Box<Accept>),
+    /// Record that a due bill was paid in another way, or write it off. This is final; the fee account signs
+    Settle(Box<Settle>),
 }
 
 #[derive(Debug, Args)]
@@ -98,6 +101,7 @@ impl TariffCommand {
         let (signing, done, (offer, instructions)) = match self {
             Self::Offer(command) => (&command.signing, "offered", command.plan(client, book).await?),
             Self::Accept(command) => (&command.signing, "accepted", command.plan(client).await?),
+            Self::Settle(command) => return Box::pin(command.run(global, client, book)).await,
         };
         let limit = book.text(offer.monthly_limit.get(), offer.asset.as_str());
         let terms = format!("{} per payment; at most {limit} a month", offer.tariff);
@@ -170,6 +174,9 @@ impl Accept {
         if json.accept.is_empty() {
             require_active(client, offer.account).await?;
             return Err(none().hint(KEYS_HINT));
+        }
+        if json.next_mandate > 1 {
+            output::note(format_args!("note:  the monthly limit starts again: earlier debits do not count"));
         }
         let instructions = offer.accept(shop, json.next_mandate, &json.mandates).ok_or_else(none)?;
         Ok((offer, instructions))

@@ -230,6 +230,70 @@ fn billing_and_offers_go_on_with_new_operator_keys() {
 }
 
 #[test]
+fn a_waived_fee_is_not_credited_again() {
+    let bank = Bank::open();
+    bank.run("sell first 190");
+    bank.office.advance_days(1);
+    let report = bank.run("syndic billing $D0 --bank CD --collect $CD --json");
+    let report: serde_json::Value = serde_json::from_str(&report).unwrap();
+    let waive = format!("syndic return {}:0", text(&report["bills"][0], "transaction"));
+    assert!(bank.run(&format!("{waive} 0.50 $CD; syndic billing $D0 --bank CD")).contains("partly waived"));
+    bank.refund(&bank.office.payment("first"), "190");
+    bank.office.advance_days(1);
+    bank.check("$D1", true, &["0-150 due"]);
+    bank.run(&format!("{waive} 1.50 --sequence 2 $CD"));
+    bank.check("$D1 --since $D0 --collect $CD", true, &["200-0 settled", "0-0 settled"]);
+}
+
+#[test]
+fn a_bill_above_the_limit_that_was_paid_separately_is_not_collected_and_blocks_nothing() {
+    let bank = Bank::open();
+    assert!(bank.run("$OFFER --rate 10; $ACCEPT $SHOP 2>&1; sell large 150").contains("limit starts again"));
+    let settle = "syndic billing settle EUR $D0 --shop $SHOP $CD";
+    bank.refused(&format!("{settle} --paid"), "no bill");
+    bank.office.advance_days(1);
+    bank.run("sell small 10");
+    bank.office.advance_days(1);
+    bank.refused("syndic billing $D1 --bank CD --collect $CD", "higher --limit");
+    assert_eq!(bank.run(&format!("{settle} --paid; {settle} --paid")).matches("already").count(), 1);
+    bank.refused(&format!("{settle} --write-off"), "no bill");
+    bank.check("$D1 --collect $CD", true, &["100-0 settled"]);
+    assert_eq!(bank.earned(), 100);
+    bank.refund(&bank.office.payment("large"), "15");
+    bank.check("$D2", true, &["0-150 open"]);
+}
+
+#[test]
+fn a_write_off_ends_the_arrears_and_their_credits() {
+    let bank = Bank::open();
+    bank.run("sell first 90; syndic mandate revoke fees-EUR-1 $MANDATE $BOB");
+    bank.office.advance_days(1);
+    bank.refund(&bank.office.payment("first"), "45");
+    bank.office.advance_days(1);
+    assert!(bank.run("syndic billing $D1 --bank CD").contains("has no fee mandate"));
+    bank.refused("syndic billing settle EUR $D1 --shop $SHOP --write-off $CD", "the bank owes");
+    bank.run("syndic billing settle EUR $D0 --shop $SHOP --write-off $CD; $ACCEPT $SHOP");
+    bank.check("$D1 --since $D0 --collect $CD", true, &["100-0 settled", "0-0 settled"]);
+    assert_eq!(bank.earned(), 0);
+}
+
+#[test]
+fn a_credit_that_the_fee_account_cannot_pay_is_deducted_from_a_later_bill() {
+    let bank = Bank::open();
+    bank.run("sell first 40");
+    bank.office.advance_days(1);
+    bank.run("syndic billing $D0 --bank CD --collect $CD; syndic transfer 0.50 EUR --from $FEES --to $OTHER $CD");
+    bank.refund(&bank.office.payment("first"), "40");
+    bank.office.advance_days(1);
+    bank.run("sell second 190");
+    bank.office.advance_days(1);
+    for _ in 0..2 {
+        bank.check("$D2 --since $D1 --collect $CD", true, &["0-50 settled", "200-0 settled"]);
+    }
+    assert_eq!(bank.earned(), 150);
+}
+
+#[test]
 fn a_doubtful_tariff_collects_nothing_and_a_wrongly_paid_bill_is_reported() {
     let bank = Bank::open();
     bank.refused("$OFFER --rate 100.5", "from 0 to 100");

@@ -1,0 +1,72 @@
+//! `syndic billing settle`.
+
+use super::tariffs::offers;
+use super::{bill_of, start_of};
+use crate::back_office::calendar::date;
+use crate::context::{AssetBook, GlobalArguments};
+use crate::submission::acting::{SigningArguments, act, act_for_id, parse};
+use crate::terminal::failure::Failure;
+use clap::Args;
+use jiff::civil::Date;
+use syndic_client::api::fees::{FeeBillStatus, FeeSettlement};
+use syndic_client::client::Client;
+use syndic_types::account::AccountId;
+use syndic_types::asset::AssetCode;
+use syndic_types::instruction::{Actor, Instruction};
+use syndic_types::numbers::Timestamp;
+
+#[derive(Debug, Args)]
+pub(crate) struct Settle {
+    /// Asset code
+    asset: AssetCode,
+    /// Billing day, such as 2027-01-31
+    #[arg(value_parser = date)]
+    date: Date,
+    /// The shop's account
+    #[arg(long, value_name = "ACCOUNT")]
+    shop: AccountId,
+    /// The bill was paid in another way, such as by transfer
+    #[arg(long, required_unless_present = "write_off", conflicts_with = "write_off")]
+    paid: bool,
+    /// The bank gives up the bill. Refunds of that day's sales then credit no fees
+    #[arg(long)]
+    write_off: bool,
+    #[command(flatten)]
+    signing: SigningArguments,
+}
+
+impl Settle {
+    pub(super) async fn run(&self, global: &GlobalArguments, client: &Client, book: &AssetBook) -> Result<(), Failure> {
+        let (shop, asset, date) = (self.shop, self.asset, self.date);
+        let manual = if self.paid && !self.write_off { FeeSettlement::Paid } else { FeeSettlement::WrittenOff };
+        let none = || Failure::usage(format!("{shop} has no bill in {asset} that is due for {date}"));
+        let known = offers(client, shop.to_string()).await?;
+        let offer = known.offers.iter().find(|each| each.asset.0 == asset).ok_or_else(none)?;
+        let bill = bill_of(client, shop, asset, start_of(date, offer)?).await?.ok_or_else(none)?;
+        let transaction = if bill.manual == Some(manual) {
+            None
+        } else if bill.status != FeeBillStatus::Due {
+            return Err(none().hint(format!("see `syndic billing {date} --shop {shop}`")));
+        } else if self.write_off && bill.owed() < 0 {
+            return Err(Failure::usage(format!("the bank owes the bill of {date}, and cannot write it off")));
+        } else {
+            let instructions = vec![Instruction::RecordPut {
+                by: Actor::Account(offer.fee_account.0),
+                document: FeeSettlement::document(shop, asset, Timestamp::new(bill.from.0)),
+                topic: parse("topic", manual.topic())?,
+                supersedes: None,
+            }];
+            // The ledger refuses a second record for the bill.
+            let signing = SigningArguments { is_idempotent: true, ..self.signing.clone() };
+            if signing.is_deferred() {
+                return act(global, client, &signing, book, instructions).await;
+            }
+            Some(act_for_id(&global.quiet(), client, &signing, book, instructions).await?)
+        };
+        let amount = book.text(bill.fees.0.abs_diff(bill.credits.0), asset.as_str());
+        let already = if transaction.is_none() { "already " } else { "" };
+        let answer = serde_json::json!({ "state": manual, "transaction": transaction });
+        global.answer_done(&answer, || format!("{already}{}: {amount}, the bill of {shop} for {date}", manual.topic()));
+        Ok(())
+    }
+}
