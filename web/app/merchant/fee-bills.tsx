@@ -20,6 +20,9 @@ const t = defineMessages(
     sales: (gross: string) => `Sales ${gross}`,
     credits: (refunds: string, credits: string) => `${credits} credited for refunds of ${refunds}`,
     paid: (amount: string) => `${amount} was paid. Ask your bank about the difference.`,
+    returned: (amount: string) => `Your bank returned ${amount}.`,
+    writtenOff: 'Your bank waived this bill.',
+    paidSeparately: 'Paid separately.',
     overlapping: 'No fees: two tariffs applied at once.',
     unreadable: 'No fees: the mandate stated no tariff of your bank.',
     arrears: (amount: string, since: string) =>
@@ -39,6 +42,9 @@ const t = defineMessages(
     sales: (gross) => `销售额 ${gross}`,
     credits: (refunds, credits) => `退款 ${refunds}，退还手续费 ${credits}`,
     paid: (amount) => `实付 ${amount}，差额请咨询银行。`,
+    returned: (amount) => `银行已退回 ${amount}。`,
+    writtenOff: '银行已免除此账单。',
+    paidSeparately: '已另行支付。',
     overlapping: '两份费率同时生效，当日不计费。',
     unreadable: '代扣协议中不是银行提供的费率，当日不计费。',
     arrears: (amount, since) => `自 ${since} 起未付手续费 ${amount}。余额充足且代扣协议有效时，银行将在下次结算时扣收。`,
@@ -88,6 +94,8 @@ function BillRow({ bill }: { bill: Bill }) {
     refunds !== '0' && t.credits(money(refunds, unit), money(credits, unit)),
     status === 'differs' && t.paid(money(BigInt(collected) - BigInt(credited), unit)),
     fault && t[fault],
+    bill.returned && t.returned(money(bill.returned, unit)),
+    bill.manual && (bill.manual === 'paid' ? t.paidSeparately : t.writtenOff),
   ];
   const title = (
     <>

@@ -33,6 +33,7 @@ export const feeText = defineMessages(
     question: 'Accept this tariff?',
     consent: 'Your bank may then collect fees by direct debit, up to the monthly limit. You cannot take a debit back.',
     from: 'The tariff applies to new payments. Unpaid earlier fees stay as they are, and are collected too.',
+    restarts: 'The monthly limit starts again: fees already collected this month do not count towards it.',
     done: 'Tariff accepted',
   },
   {
@@ -54,6 +55,7 @@ export const feeText = defineMessages(
     question: '接受此费率？',
     consent: '银行可在每月上限内代扣手续费，扣款后您无法自行撤回。',
     from: '此费率适用于今后的收款。此前未付的手续费金额不变，将一并扣收。',
+    restarts: '每月扣款上限将重新计算，本月已扣的手续费不计入。',
     done: '已接受费率',
   },
 );
@@ -90,6 +92,7 @@ function AcceptSheet({ shop, offer, onClose }: { shop: Shop; offer: Offer; onClo
       onClose={onClose}
     >
       <p>{t.consent}</p>
+      {offer.next_mandate > 1 && <p>{t.restarts}</p>}
       <p class="muted">{t.from}</p>
     </ConfirmSheet>
   );
