@@ -208,17 +208,23 @@ fn start_of(date: Date, offer: &FeeOffer) -> Result<u64, Failure> {
     Ok(midnight.get().saturating_add_signed(i64::from(offer.utc_offset) * -60_000))
 }
 
-/// The bill of the day that begins at `from`.
-async fn bill_of(client: &Client, shop: AccountId, asset: AssetCode, from: u64) -> Result<Option<FeeBill>, Failure> {
+/// The bill of the day that begins at `from`, optionally after the arrears.
+async fn bills_of(
+    client: &Client,
+    shop: AccountId,
+    asset: AssetCode,
+    from: u64,
+    arrears: bool,
+) -> Result<Vec<FeeBill>, Failure> {
     let query = FeesQuery {
         account: AccountText(shop),
         asset: AssetText(asset),
         from: Some(Whole(from)),
         until: Some(Whole(from.saturating_add(1))),
-        arrears: None,
+        arrears: Some(arrears),
         after: None,
     };
-    Ok(fees_of(client, query, false).await?.bills.pop())
+    Ok(fees_of(client, query, false).await?.bills)
 }
 
 /// All pages of a query as one.

@@ -2,14 +2,18 @@
 //!
 //! The order matters twice: the node looks for arrears only after the last paid bill, and the bank must not credit a fee that
 //! the shop has not paid. Once a later bill outweighs the unpaid ones, they are set off, and only the balance is paid.
+//!
+//! Every settlement begins at the oldest due bill and claims its idempotency key, so the ledger applies only one of two that
+//! overlap. Order keys cannot ensure that: collections and transfers have separate ones.
 
 use super::report::Bill;
-use super::{Shop, bill_of};
+use super::{Shop, bills_of};
 use crate::clock::valid_for;
 use crate::signing::signing_key::SigningKey;
 use crate::submission::acting::parse;
 use crate::terminal::failure::{Exit, Failure};
 use std::time::Duration;
+use syndic_client::api::families::idempotency::{CONFLICT, REPEATED};
 use syndic_client::api::fees::{FeeBillStatus, SET_OFF_PREFIX, bill_order};
 use syndic_client::api::number::Whole;
 use syndic_client::api::refusal::ORDER_REPEATED;
@@ -19,9 +23,11 @@ use syndic_client::signer::Signer;
 use syndic_client::submission::fresh_reference;
 use syndic_client::tasks::keys;
 use syndic_types::account::AccountId;
+use syndic_types::asset::AssetCode;
+use syndic_types::families::idempotency;
 use syndic_types::families::mandate::{self, Action, Collect, MandateId};
 use syndic_types::hash::Digest;
-use syndic_types::instruction::{Instruction, Transfer, TransferAmount};
+use syndic_types::instruction::{Actor, Instruction, Transfer, TransferAmount};
 use syndic_types::numbers::Amount;
 
 const VALIDITY: Duration = Duration::from_secs(300);
@@ -65,8 +71,7 @@ impl Collector<'_> {
                 // Another run has settled more than this bill.
                 Ok(None) => return,
                 Err(failure) => {
-                    is_certain &=
-                        matches!(failure.exit, Exit::Usage | Exit::Refused) && !failure.has_code(ORDER_REPEATED);
+                    is_certain &= matches!(failure.exit, Exit::Usage | Exit::Refused) && !is_key_used(&failure);
                     bill.fail(failure);
                     unpaid.push(bill);
                 }
@@ -83,8 +88,9 @@ impl Collector<'_> {
         balance: &Balance,
     ) -> Result<Option<Digest>, Failure> {
         let amount = u64::try_from(balance.owed.unsigned_abs()).map_err(Failure::usage)?;
+        let oldest = claim(fee_account, bill.shop.0, bill.asset.0, balance.since.as_ref().unwrap_or(&bill.day.date))?;
         let instructions =
-            vec![instruction(fee_account, mandate, bill, Amount::new(amount), balance.since.as_deref())?];
+            vec![instruction(fee_account, mandate, bill, Amount::new(amount), balance.since.as_deref())?, oldest];
         let signers: Vec<&dyn Signer> = self.keys.iter().map(|key| key as &dyn Signer).collect();
         let until = valid_for(VALIDITY);
         let signed = self.client.build_and_sign(instructions, &signers, fresh_reference(until), until).await?;
@@ -95,14 +101,24 @@ impl Collector<'_> {
                 Ok(Some(signed.content.id().0))
             }
             // Another run was faster, or the key was used for something else. The node tells which.
-            Err(failure) if failure.has_code(ORDER_REPEATED) => {
-                let again = bill_of(self.client, bill.shop.0, bill.asset.0, bill.day.from.0).await?;
-                bill.day = again.filter(|day| day.transaction.is_some()).ok_or(failure)?;
+            Err(failure) if is_key_used(&failure) => {
+                let again = bills_of(self.client, bill.shop.0, bill.asset.0, bill.day.from.0, false).await?.pop();
+                bill.day = again.filter(|day| day.transaction.is_some() || day.manual.is_some()).ok_or(failure)?;
                 Ok(None)
             }
             Err(failure) => Err(failure),
         }
     }
+}
+
+fn is_key_used(failure: &Failure) -> bool {
+    [ORDER_REPEATED, REPEATED, CONFLICT].into_iter().any(|code| failure.has_code(code))
+}
+
+/// Claims the idempotency key of a bill.
+pub(super) fn claim(bank: AccountId, shop: AccountId, asset: AssetCode, date: &str) -> Result<Instruction, Failure> {
+    let key = parse("idempotency key", &format!("fees-{asset}-{date}-{shop}"))?;
+    Ok(idempotency::Instruction::Claim { by: Actor::Account(bank), key }.into())
 }
 
 fn instruction(

@@ -1,7 +1,8 @@
 //! `syndic billing settle`.
 
+use super::collecting::claim;
 use super::tariffs::offers;
-use super::{bill_of, start_of};
+use super::{bills_of, start_of};
 use crate::back_office::calendar::date;
 use crate::context::{AssetBook, GlobalArguments};
 use crate::submission::acting::{SigningArguments, act, act_for_id, parse};
@@ -42,21 +43,28 @@ impl Settle {
         let none = || Failure::usage(format!("{shop} has no bill in {asset} that is due for {date}"));
         let known = offers(client, shop.to_string()).await?;
         let offer = known.offers.iter().find(|each| each.asset.0 == asset).ok_or_else(none)?;
-        let bill = bill_of(client, shop, asset, start_of(date, offer)?).await?.ok_or_else(none)?;
+        let from = start_of(date, offer)?;
+        let mut bills = bills_of(client, shop, asset, from, true).await?;
+        let bill = bills.pop().filter(|last| last.from.0 == from).ok_or_else(none)?;
         let transaction = if bill.manual == Some(manual) {
             None
         } else if bill.status != FeeBillStatus::Due {
             return Err(none().hint(format!("see `syndic billing {date} --shop {shop}`")));
         } else if self.write_off && bill.owed() < 0 {
             return Err(Failure::usage(format!("the bank owes the bill of {date}, and cannot write it off")));
+        } else if let Some(earlier) = bills.iter().find(|each| each.status == FeeBillStatus::Due) {
+            return Err(
+                Failure::usage(format!("the bill of {} must be settled first", earlier.date)).code("earlier_bill_due")
+            );
         } else {
-            let instructions = vec![Instruction::RecordPut {
+            let record = Instruction::RecordPut {
                 by: Actor::Account(offer.fee_account.0),
                 document: FeeSettlement::document(shop, asset, Timestamp::new(bill.from.0)),
                 topic: parse("topic", manual.topic())?,
                 supersedes: None,
-            }];
-            // The ledger refuses a second record for the bill.
+            };
+            let instructions = vec![record, claim(offer.fee_account.0, shop, asset, &bill.date)?];
+            // The ledger refuses a second settlement of the bill.
             let signing = SigningArguments { is_idempotent: true, ..self.signing.clone() };
             if signing.is_deferred() {
                 return act(global, client, &signing, book, instructions).await;

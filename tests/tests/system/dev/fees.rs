@@ -183,6 +183,12 @@ fn a_credit_that_exceeds_the_arrears_is_paid_once_less_those() {
     bank.check(collect, true, &settled);
     bank.run("$ACCEPT $SHOP");
     bank.check(collect, true, &settled);
+    // What a concurrent run sends if it read the first bill before the set-off.
+    bank.refused(
+        "syndic mandate collect fees-EUR-2 0.30 $MANDATE --run fees-EUR-$D1 --order $SHOP $CD \
+         --idempotency-key $FEES/fees-EUR-$D1-$SHOP",
+        "already used this idempotency key",
+    );
     assert_eq!(bank.earned(), 30);
 }
 
@@ -255,6 +261,7 @@ fn a_bill_above_the_limit_that_was_paid_separately_is_not_collected_and_blocks_n
     bank.run("sell small 10");
     bank.office.advance_days(1);
     bank.refused("syndic billing $D1 --bank CD --collect $CD", "higher --limit");
+    bank.refused("syndic billing settle EUR $D1 --shop $SHOP --paid $CD", "settled first");
     assert_eq!(bank.run(&format!("{settle} --paid; {settle} --paid")).matches("already").count(), 1);
     bank.refused(&format!("{settle} --write-off"), "no bill");
     bank.check("$D1 --collect $CD", true, &["100-0 settled"]);
