@@ -245,7 +245,7 @@ impl Client {
                 balance_before(first).ok_or_else(|| self.unreadable("a booking's balance is impossible"))?
             }
             (None, Some(since)) => self.balance_at(account, asset, since).await?,
-            (None, None) => 0,
+            (None, None) => self.initial_balance(account, asset).await?,
         };
         let closing = bookings.last().map_or(opening, |last| last.balance.0);
         let [opening, closing] = [opening, closing].map(|units| Amount::new(units).to_decimal(decimals));
@@ -269,7 +269,30 @@ impl Client {
             }
             missing = missing.or(page.missing_through);
         }
-        missing.map_or(Ok(0), |Whole(through)| Err(TaskError::MissingHistory { through }))
+        match missing {
+            Some(Whole(through)) => Err(TaskError::MissingHistory { through }),
+            None => self.initial_balance(account, asset).await,
+        }
+    }
+
+    /// The balance from the genesis, which has no booking.
+    async fn initial_balance(&self, account: AccountId, asset: AssetCode) -> Result<u64, TaskError> {
+        // Read first: if no booking is found afterwards, it has never changed.
+        let balances = self.balances(&account.to_string()).await?.balances;
+        let query = BookingsQuery { limit: Some(1), ..bookings_of(account, asset) };
+        let mut pages = self.pages::<BookingPage>(BOOKINGS, &query);
+        while let Some(page) = pages.next().await? {
+            if let Some(Whole(through)) = page.missing_through {
+                return Err(TaskError::MissingHistory { through });
+            }
+            self.check_bookings(account, asset, &page.bookings)?;
+            if let Some(first) = page.bookings.first() {
+                return balance_before(first)
+                    .ok_or_else(|| self.unreadable("a booking's balance is impossible").into());
+            }
+        }
+        let current = balances.iter().find(|balance| balance.asset == asset.as_str());
+        Ok(current.map_or(0, |balance| balance.available.0.saturating_add(balance.held.0)))
     }
 
     fn check_bookings(&self, account: AccountId, asset: AssetCode, bookings: &[Booking]) -> Result<(), ClientError> {
