@@ -234,7 +234,7 @@ async fn seal(global: &GlobalArguments, client: &Client, book: &AssetBook, bid: 
     let instruction = Instruction::AuctionSeal { auction: id, by, seal: types::sealed(&id, &by, amount, &salt) };
     let signed = Signed { signing, keys, secret: Some(Secret::Salt(&written)) };
     let outcome = act_signed(global, client, &signed, book, vec![instruction]).await;
-    if !global.json && may_take_effect(&outcome) {
+    if !global.json && may_take_effect(signing, &outcome) {
         output::note(format_args!(
             "salt:  {written}\nnote:  reveal your bid during the reveal period, or you forfeit the deposit:\n       \
              syndic auction reveal {} {} --by {by} --salt {written} --key FILE",

@@ -9,7 +9,7 @@ use crate::terminal::failure::Failure;
 use crate::terminal::output;
 use crate::terminal::showing::{table, text};
 use clap::{Args, Subcommand};
-use syndic_client::api::families::card::{CARD, CARDS, Card, CardPage, CardsQuery};
+use syndic_client::api::families::card::{CARD, CARDS, Card, CardPage, CardStatus, CardsQuery};
 use syndic_client::client::Client;
 use syndic_client::time_text::utc;
 use syndic_types::account::AccountId;
@@ -135,7 +135,11 @@ pub(crate) async fn run(global: &GlobalArguments, command: &CardCommand) -> Resu
             let (amount, sale) = (book.amount(amount, asset.as_str())?, parse("--sale", sale)?);
             let till = till.as_ref().map(|key| parse::<PublicKey>("--till", key)).transpose()?;
             let issue = |card| Instruction::Issue { card, from: *from, asset: *asset, amount, sale, till };
-            make(global, client, book, signing, issue).await
+            let hint =
+                "a restricted key needs the permission `gift`, and its public key as --till (see `syndic keys show`)";
+            make(global, client, book, signing, issue)
+                .await
+                .map_err(|failure| failure.hint_for("key_not_permitted", hint))
         }
         CardCommand::Show { card } => {
             let card = fetch(client, card).await?;
@@ -163,7 +167,12 @@ pub(crate) async fn run(global: &GlobalArguments, command: &CardCommand) -> Resu
         }
         CardCommand::Cancel(balance) => {
             let (card, left, book) = balance.read(client, book).await?;
-            act(global, client, &balance.signing, &book, vec![Instruction::Cancel { card, left }.into()]).await
+            let mut signed = Signed { signing: &balance.signing, keys: balance.signing.keys()?, secret: None };
+            // With the card's signature, a till can cancel a card that it did not sell.
+            if let (Ok(secret), None) = (secret_of(&balance.card), &balance.signing.for_approval) {
+                signed.keys.push(secret.into());
+            }
+            act_signed(global, client, &signed, &book, vec![Instruction::Cancel { card, left }.into()]).await.map(drop)
         }
         CardCommand::Reissue(balance) => {
             let (card, left, book) = balance.read(client, book).await?;
@@ -207,7 +216,7 @@ async fn make(
     let signed = Signed { signing: &signing, keys, secret: Some(Secret::Link(&link)) };
     let instructions = vec![instruction(SecretKey::from_seed(&seed).public()).into()];
     let outcome = act_signed(global, client, &signed, book, instructions).await;
-    if !global.json && may_take_effect(&outcome) {
+    if !global.json && may_take_effect(&signing, &outcome) {
         output::note(format_args!("link:  {link}"));
     }
     outcome.map(drop)
@@ -248,7 +257,7 @@ fn describe(cards: &[Card], book: &AssetBook) -> String {
             card.card.0.to_string(),
             card.sale.clone().unwrap_or_default(),
             book.text(card.amount.0, card.currency.0.as_str()),
-            book.text(card.left.0, card.currency.0.as_str()),
+            book.text(if card.status == CardStatus::Active { card.left.0 } else { 0 }, card.currency.0.as_str()),
             format!("{:?}", card.status).to_lowercase(),
             utc(Timestamp::new(card.until.0)),
         ]);

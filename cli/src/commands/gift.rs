@@ -165,7 +165,7 @@ async fn make(global: &GlobalArguments, client: &Client, create: &Create) -> Res
     let link = format!("{pages}/gift#{}", hex::encode(seed));
     let signed = Signed { signing: &signing, keys, secret: Some(Secret::Link(&link)) };
     let outcome = act_signed(global, client, &signed, &book, vec![Instruction::GiftCreate(Box::new(gift))]).await;
-    if !global.json && may_take_effect(&outcome) {
+    if !global.json && may_take_effect(&signing, &outcome) {
         output::note(format_args!("link:  {link}"));
     }
     outcome?;

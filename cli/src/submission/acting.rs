@@ -254,8 +254,12 @@ pub(super) fn ordered(instruction: &Instruction) -> Option<&Transfer> {
 }
 
 /// Whether a command's transaction was executed or still can be, so that its secret is worth showing.
-pub(crate) fn may_take_effect(outcome: &Result<String, Failure>) -> bool {
-    outcome.as_ref().err().is_none_or(|failure| matches!(failure.exit, Exit::Deferred | Exit::Unknown))
+///
+/// Under an idempotency key, a queued attempt with another secret may win, so the secret waits for the outcome.
+pub(crate) fn may_take_effect(signing: &SigningArguments, outcome: &Result<String, Failure>) -> bool {
+    outcome.as_ref().err().is_none_or(|failure| {
+        failure.exit == Exit::Deferred || (failure.exit == Exit::Unknown && signing.idempotency_key.is_none())
+    })
 }
 
 /// Said before anything is sent, also to programs: one that is killed while it waits has nothing else to repeat by.
@@ -401,6 +405,14 @@ mod tests {
         assert_eq!(reference(&signing(Some(hex::encode(of_last_month)))).unwrap(), of_last_month);
         let made = fix_reference(&signing(None)).unwrap();
         assert!(!made.is_repeat() && fix_reference(&signing(made.reference)).unwrap().is_repeat());
+    }
+
+    #[test]
+    fn a_secret_under_an_idempotency_key_is_shown_only_with_its_outcome() {
+        let keyed = SigningArguments { idempotency_key: idempotency_key("AB11-1001/k").ok(), ..signing(None) };
+        let unknown = Err(Failure::reported(Exit::Unknown));
+        assert!(may_take_effect(&signing(None), &unknown) && !may_take_effect(&keyed, &unknown));
+        assert!(may_take_effect(&keyed, &Ok(String::new())));
     }
 
     #[test]

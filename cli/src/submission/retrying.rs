@@ -1,8 +1,10 @@
 //! What the ledger knows about the idempotency key or the order key of a command that may have run before.
 
 use crate::submission::acting::{SigningArguments, parse};
-use crate::terminal::failure::Failure;
+use crate::terminal::failure::{Failure, Unsaid};
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
+use syndic_client::api::families::idempotency::CONFLICT;
 use syndic_client::client::Client;
 use syndic_client::submission::valid_until_of;
 use syndic_client::tasks::keys;
@@ -12,13 +14,24 @@ use syndic_types::hash::parse_hex;
 use syndic_types::instruction::Instruction;
 use syndic_types::transaction::TransactionId;
 
+/// Whether this process has found its idempotency key free.
+static WAS_FREE: AtomicBool = AtomicBool::new(false);
+
+/// Whether another transaction used the idempotency key while the command ran. It may be an earlier attempt with other
+/// secrets, times or amounts. Only a second run, which takes those from that transaction, can tell a repeat from a conflict.
+pub(crate) fn was_overtaken(failure: &Failure) -> bool {
+    failure.has_code(CONFLICT) && failure.unsaid == Unsaid::Everything && WAS_FREE.load(Ordering::Relaxed)
+}
+
 /// The transaction that has used the command's idempotency key, as far as the node can tell.
 pub(crate) async fn first_use(
     client: &Client,
     claim: Option<&idempotency::Instruction>,
 ) -> Result<Option<TransactionId>, Failure> {
     let Some(claim) = claim else { return Ok(None) };
-    Ok(keys::first_use(client, claim).await?)
+    let first = keys::first_use(client, claim).await?;
+    WAS_FREE.fetch_or(first.is_none(), Ordering::Relaxed);
+    Ok(first)
 }
 
 /// The instructions of a transaction; none if the node no longer has them.

@@ -238,8 +238,14 @@ fn meanings(instructions: &[Instruction], status: &TransactionStatus, assets: &A
         }
         _ => None,
     };
-    let all = instructions.iter().enumerate();
-    all.map(|(place, instruction)| assets.describe(exact(place, instruction).as_ref().unwrap_or(instruction))).collect()
+    // The node knows the asset of an amount that the instruction states without one.
+    let content = status.content.as_ref().filter(|_| keys::instructions_in(status) == instructions);
+    let describe = |(place, instruction): (usize, &Instruction)| {
+        let own = assets.describe(exact(place, instruction).as_ref().unwrap_or(instruction));
+        let lacks_asset = own.contains(" minor units") && !matches!(instruction, Instruction::Transfer(_));
+        content.filter(|_| lacks_asset).and_then(|content| content.meaning.get(place)).cloned().unwrap_or(own)
+    };
+    instructions.iter().enumerate().map(describe).collect()
 }
 
 fn sentence(meanings: &[String], status: &TransactionStatus, milliseconds: u64) -> String {

@@ -145,7 +145,7 @@ pub(crate) fn create(
     write_new(path, &file).map_err(|error| {
         Failure::usage(format!("{}: {error}", path.display())).hint("a transaction file is never overwritten")
     })?;
-    let summary = Summary { secret, ..Summary::of(path, &file, &assets.paying_in("")) };
+    let summary = Summary { secret, ..Summary::of(path, &file, assets) };
     global.answer(&summary, || {
         let code =
             if let Some(Secret::VoucherCode(code)) = secret { format!("code:  {code}\n") } else { String::new() };

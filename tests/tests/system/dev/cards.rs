@@ -39,4 +39,16 @@ fn a_card_pays_is_replaced_and_moves_into_an_account_and_a_link_becomes_a_card()
     assert_eq!(listed(), ["7 2400 moved", "7 2400 replaced", "6 2000 cancelled"]);
     let of_sale = json("payments --asset CARD --end-to-end-id 8");
     assert_eq!(of_sale["payments"].as_array().unwrap().len(), 2, "the payment and its refund: {of_sale}");
+    assert!(!run("card list $A").done().out.contains("24.00"));
+
+    run("keys new --unprotected --out till.key").done();
+    json("restricted-key grant $A till.key --allow gift --daily-limit '50 CARD' $SHOP");
+    assert!(run("card issue 9 CARD --from $A --key till.key").err.contains("--till"));
+    let other = link("card issue 9 CARD --from $A $SHOP");
+    assert!(
+        run(&format!("card pay '{other}' 3 --by $A --unsigned pay.json $SHOP")).done().out.contains("pays 3.00 DEM")
+    );
+    run("sign pay.json --genesis net/genesis.json --yes $SHOP").done();
+    assert!(run("submit pay.json").done().out.contains("pays 3.00 DEM"));
+    json(&format!("card cancel '{other}' --left 6 --key till.key"));
 }

@@ -146,6 +146,20 @@ fn an_idempotency_key_tells_a_repeat_from_another_command() {
 }
 
 #[test]
+fn a_retry_while_the_first_attempt_is_queued_is_a_repeat_with_the_first_secret() {
+    let scene = Scene::start();
+    let gift = |amount: u8, key: &str| format!("gift create {amount} DEM --from $A $ALICE --idempotency-key $A/{key}");
+    let logged = |file: &str| format!("{} 2>{file}", gift(1, "same"));
+    assert_eq!(scene.race(&logged("first.log"), &logged("second.log")), "0 0");
+    let link = text(&scene.done(&gift(1, "same")), "link");
+    for file in ["first.log", "second.log"] {
+        let log = std::fs::read_to_string(scene.shell.path(file)).unwrap();
+        assert!(log.contains(&link) && log.matches("link:").count() == 1, "{log}");
+    }
+    assert_eq!(scene.race(&gift(2, "other"), &gift(3, "other")), "0 1");
+}
+
+#[test]
 fn a_weekly_order_that_follows_daylight_saving_time_says_how_to_get_an_endless_one() {
     let scene = Scene::start();
     let weekly = "DEM --from $A --to $B --every week $ALICE --timezone";
