@@ -5913,9 +5913,13 @@ export interface components {
             from: components["schemas"]["Whole"];
             /** @description The sum of the payments. */
             gross: components["schemas"]["Whole"];
+            /** @description Set if the bank has settled the bill manually. */
+            manual?: components["schemas"]["FeeSettlement"];
             /** @description The sum of the refunds. */
             refunds: components["schemas"]["Whole"];
-            /** @description If one credit settled it together with other bills, the last day of those. */
+            /** @description What the bank has returned of `collected`. */
+            returned?: components["schemas"]["Whole"];
+            /** @description If one payment settled it together with other bills, the last day of those. */
             set_off?: string;
             /** @description The status. */
             status: components["schemas"]["FeeBillStatus"];
@@ -6015,6 +6019,11 @@ export interface components {
             /** @description The cursor of the next page; absent on the last one. */
             next?: string;
         };
+        /**
+         * @description How a bill was settled without a billing run.
+         * @enum {string}
+         */
+        FeeSettlement: "paid" | "written-off";
         /** @description The fee for each payment. */
         FeeTariff: {
             /**
