@@ -39,6 +39,7 @@ use syndic_types::numbers::Timestamp;
 use syndic_types::protocol::ProtocolConfig;
 use syndic_types::receipt::{Event, EventKind};
 use syndic_types::receipt::{Posting, RefusalReason};
+use syndic_types::signature::PublicKey;
 use syndic_types::state::{AccountState, AccountStatus, AssetState, StateKey, StateValue};
 use syndic_types::transaction::TransactionId;
 
@@ -91,6 +92,8 @@ pub(crate) struct Execution<'o, 'a> {
     pub(crate) forgone: Option<(AssetCode, Amount)>,
     /// What the signer of the present instruction promised to pay without reserving it, or collected from a payer.
     pub(crate) promised: Vec<(AssetCode, Amount)>,
+    /// The restricted key that is charged for the present instruction.
+    pub(crate) spender: Option<PublicKey>,
     /// Set if the transaction executes a request that an officer with daily limits approved.
     approvers: Option<officers::Approvers>,
 }
@@ -157,6 +160,7 @@ impl<'o, 'a> Execution<'o, 'a> {
             work: 0,
             forgone: None,
             promised: Vec::new(),
+            spender: None,
             approvers: None,
         })
     }

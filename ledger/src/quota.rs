@@ -168,7 +168,9 @@ const fn is_free(key: &StateKey) -> bool {
         key,
         StateKey::Authority(authority::Key::KeyChanges(_) | authority::Key::Suspensions(_))
             | StateKey::Rights(rights::Key::Recovery(_) | rights::Key::Settles(_))
-            | StateKey::Interbank(interbank::Key::Bundle(..))
+            | StateKey::Interbank(
+                interbank::Key::Bundle(..) | interbank::Key::Charge(..) | interbank::Key::Spender(..)
+            )
     )
 }
 

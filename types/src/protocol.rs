@@ -105,6 +105,8 @@ pub struct ProtocolConfig {
     pub cash_follows_operator: bool,
     /// Whether the outcome of an account's last key recovery is stored.
     pub recoveries_are_recorded: bool,
+    /// Whether the part of a bundle that does not settle stops counting against a restricted key's daily limit.
+    pub unpaid_bundles_restore_limits: bool,
 }
 
 const V1: ProtocolConfig = ProtocolConfig {
@@ -153,6 +155,7 @@ const V1: ProtocolConfig = ProtocolConfig {
     staff_roles_are_enforced: false,
     cash_follows_operator: false,
     recoveries_are_recorded: false,
+    unpaid_bundles_restore_limits: false,
 };
 
 const V2: ProtocolConfig = ProtocolConfig { version: 2, proposal_retention: Some(30 * DAY), ..V1 };
@@ -213,6 +216,7 @@ const V5: ProtocolConfig = ProtocolConfig {
     staff_roles_are_enforced: true,
     cash_follows_operator: true,
     recoveries_are_recorded: true,
+    unpaid_bundles_restore_limits: true,
     ..V4
 };
 

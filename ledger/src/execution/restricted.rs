@@ -7,7 +7,7 @@
 
 use super::authority::keys_digest;
 use super::expiry::is_over;
-use super::{Execution, Stop};
+use super::{Execution, Stop, listed};
 use crate::state::{Overlay, Unreadable};
 use syndic_types::account::AccountId;
 use syndic_types::asset::{AssetCode, AssetKind};
@@ -99,8 +99,10 @@ impl Execution<'_, '_> {
     pub(crate) fn charged_to(&mut self, key: Key, run: impl FnOnce(&mut Self) -> Result<(), Stop>) -> Result<(), Stop> {
         let Actor::Account(account) = key.owner else { return run(self) };
         let earlier = self.written_holdings(account);
-        (self.forgone, self.promised) = (None, Vec::new());
-        run(self)?;
+        (self.forgone, self.promised, self.spender) = (None, Vec::new(), Some(key.key));
+        let applied = run(self);
+        self.spender = None;
+        applied?;
         for (asset, amount) in std::mem::take(&mut self.promised) {
             self.charge(key, asset, amount)?;
         }
@@ -133,6 +135,16 @@ impl Execution<'_, '_> {
             (*account == owner).then(|| (*asset, available(touched.before), available(touched.after)))
         });
         written.collect()
+    }
+
+    /// Takes back part of what a key was charged today, unless the key is gone.
+    pub(crate) fn restore_limit(&mut self, key: Key, asset: AssetCode, amount: Amount) -> Result<(), Stop> {
+        let Some(mut state) = stored(self.overlay, key)? else { return Ok(()) };
+        state.spent = listed(state.spent.iter().map(|spent| {
+            let less = if spent.asset == asset { amount.get() } else { 0 };
+            Limit { asset: spent.asset, amount: spent.amount.saturating_sub(less) }
+        }));
+        Ok(self.overlay.set(StateKey::RestrictedKey(key), Some(StateValue::RestrictedKey(Box::new(state))))?)
     }
 
     pub(super) fn charge(&mut self, key: Key, asset: AssetCode, wanted: Amount) -> Result<(), Stop> {

@@ -5,6 +5,7 @@
 //! - no freeze, pause, suspension or departure from the clearing stops an empty bundle or an expiry, so a sender can always
 //!   learn that it may return its customers' payments.
 
+mod charges;
 mod checks;
 mod history;
 
@@ -248,6 +249,7 @@ impl Execution<'_, '_> {
             state.open.push(sequence).map_err(|_| refused(Refusal::ChannelFull))?;
             self.fund_bundle(channel, &bundle, note)?;
             self.put_interbank(Key::Bundle(channel, sequence), Some(State::Bundle(bundle)))?;
+            self.note_bundle_charge(id, &bundle)?;
         }
         let previous_bookmark = std::mem::replace(&mut state.bookmark, bookmark.clone());
         let (Bundle { payer, total, root, mode, expires, .. }, accepted) = (bundle, state.accepted);
@@ -347,6 +349,7 @@ impl Execution<'_, '_> {
         let state = ChannelState { open, accepted, obligation: end.obligation.or(state.obligation), ..state };
         self.put_interbank(Key::Channel(channel), Some(State::Channel(state)))?;
         self.put_interbank(Key::Bundle(channel, sequence), None)?;
+        self.end_bundle_charge(id, &bundle, end.settled)?;
         self.emit_closed(id, bundle, end, accepted)
     }
 

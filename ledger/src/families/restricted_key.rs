@@ -98,6 +98,7 @@ fn grant(execution: &mut Execution<'_, '_>, key: Key, terms: &Terms) -> Result<(
     // The signers were checked, so the owner exists.
     let granted_by = execution.delegating_keys(key.owner)?.ok_or(RefusalReason::Unauthorised(key.owner))?;
     let state = State { version: Version, granted_by, terms: terms.clone(), day: 0, spent: List::new() };
+    execution.void_bundle_charges(key)?;
     let key = StateKey::RestrictedKey(key);
     execution.overlay.set(key, Some(StateValue::RestrictedKey(Box::new(state))))?;
     Ok(expiry::note(execution.overlay, terms.until, EndingKey::Entry(key))?)

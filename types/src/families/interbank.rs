@@ -16,6 +16,7 @@ use crate::ids::PaymentId;
 use crate::institution::InstitutionCode;
 use crate::numbers::{Amount, Timestamp};
 use crate::schema::Schema;
+use crate::signature::PublicKey;
 use crate::time_text::utc;
 use std::fmt;
 
@@ -172,6 +173,10 @@ pub enum Key {
     Bundle(Channel, u64),
     /// A bank that has sent a bundle in a currency.
     Sender(AssetCode, InstitutionCode),
+    /// An open bundle that was charged to a restricted key. From protocol 5.
+    Charge(Channel, u64),
+    /// An account's restricted key that has such bundles since its last grant. From protocol 5.
+    Spender(AccountId, PublicKey),
 }
 
 /// A channel. It is never deleted, so no sequence number is used twice.
@@ -245,6 +250,11 @@ pub enum State {
     Bundle(Bundle),
     /// Of [`Key::Sender`].
     Sender(Sender),
+    /// Of [`Key::Charge`]: the payer's restricted key, and the day of the charge, counted from 1970. It is void unless the key's
+    /// entry has the same `series`.
+    Charge { key: PublicKey, day: u64, series: PaymentId },
+    /// Of [`Key::Spender`]: the instruction that created the entry, and the number of charges that name it.
+    Spender { series: PaymentId, open: u64 },
 }
 
 /// Why an instruction is refused.

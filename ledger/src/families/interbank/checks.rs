@@ -2,10 +2,11 @@
 
 use crate::checks::{TransactionChange, Violation};
 use crate::families::Audit;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::families::interbank::{Channel, ChannelState, Key, Mode, State};
+use syndic_types::instruction::PaymentId;
 use syndic_types::numbers::Amount;
 use syndic_types::state::{StateKey, StateValue};
 
@@ -49,7 +50,7 @@ fn follows(before: &ChannelState, after: &ChannelState) -> bool {
 }
 
 /// A channel stays and only moves on, an open bundle never changes, and each is stored exactly while its channel lists it. A
-/// sender stays, with an account of its own.
+/// sender stays, with an account of its own. A charge comes and goes only with its bundle.
 pub(super) fn bundles_close_once(change: &TransactionChange<'_>) -> bool {
     let mut surplus = Surplus::new();
     for touched in change.touched {
@@ -61,8 +62,14 @@ pub(super) fn bundles_close_once(change: &TransactionChange<'_>) -> bool {
             (Key::Bundle(channel, _), None, Some(State::Bundle(bundle))) => {
                 (bundle.currency, bundle.payer.institution) == (channel.currency, channel.from)
             }
-            (Key::Bundle(..), _, None) => true,
+            (Key::Bundle(..) | Key::Spender(..), _, None) => true,
             (Key::Sender(_, bank), _, Some(State::Sender(sender))) => sender.account.institution == bank,
+            (Key::Charge(channel, sequence), None, Some(State::Charge { .. }))
+            | (Key::Charge(channel, sequence), Some(_), None) => change.touched.iter().any(|other| {
+                *other.key == StateKey::Interbank(Key::Bundle(channel, sequence))
+                    && (other.before.is_some(), other.after.is_some()) == (before.is_some(), after.is_some())
+            }),
+            (Key::Spender(..), _, Some(State::Spender { open, .. })) => *open > 0,
             _ => before == after,
         };
         if !is_allowed {
@@ -77,6 +84,10 @@ pub(super) fn bundles_close_once(change: &TransactionChange<'_>) -> bool {
 #[derive(Default)]
 pub(crate) struct Auditor {
     surplus: Surplus,
+    /// The charged bundles of each series.
+    charges: BTreeMap<PaymentId, BTreeSet<(Channel, u64)>>,
+    /// The owner, the series and the count of each key with charges.
+    spenders: Vec<(AccountId, PaymentId, u64)>,
 }
 
 impl Audit for Auditor {
@@ -92,6 +103,12 @@ impl Audit for Auditor {
         let StateKey::Interbank(key) = *key else { return };
         let state = state_of(Some(value));
         count(&mut self.surplus, key, state, 1);
+        if let (Key::Charge(channel, sequence), Some(State::Charge { series, .. })) = (key, state) {
+            self.charges.entry(*series).or_default().insert((channel, sequence));
+        }
+        if let (Key::Spender(owner, _), Some(State::Spender { series, open })) = (key, state) {
+            self.spenders.push((owner, *series, *open));
+        }
         if let (Key::Channel(channel), Some(State::Channel(state))) = (key, state)
             && unaccepted(state).is_none()
         {
@@ -103,6 +120,18 @@ impl Audit for Auditor {
         let violation = |((channel, sequence), _): ((Channel, u64), i64)| {
             Violation::Family(format!("bundle {sequence} of {channel} is not both stored and listed as open"))
         };
-        self.surplus.into_iter().filter(|(_, units)| *units != 0).map(violation).collect()
+        let mut found = Vec::new();
+        for (channel, sequence) in self.charges.values().flatten().copied() {
+            if !self.surplus.contains_key(&(channel, sequence)) {
+                found.push(Violation::Family(format!("bundle {sequence} of {channel} has a charge, but is not open")));
+            }
+        }
+        for (owner, series, open) in &self.spenders {
+            if self.charges.get(series).map(|bundles| bundles.len() as u64) != Some(*open) {
+                found.push(Violation::Family(format!("a restricted key of {owner} miscounts its open bundles")));
+            }
+        }
+        found.extend(self.surplus.into_iter().filter(|(_, units)| *units != 0).map(violation));
+        found
     }
 }

@@ -100,6 +100,8 @@ impl Rebuild for Facts {
             }),
             State::Bundle(bundle) => Self::Bundle(*bundle),
             State::Sender(sender) => Self::Sender(sender.account),
+            // Like a restricted key's spending, these depend on who signed, which is not replayed.
+            State::Charge { .. } | State::Spender { .. } => return None,
         })
     }
 

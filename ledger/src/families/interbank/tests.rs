@@ -228,6 +228,72 @@ fn a_restricted_key_signs_bundles_within_one_daily_limit_for_both_modes() {
     );
 }
 
+/// The key `gate` may send 30 CZK a day for YZ.
+fn limited(protocol: u32) -> World {
+    Script { protocol, ..COMBINED }.play(&format!("{BANKS} | limit BK YZ none 90 | permit A gate interbank 30CZK"))
+}
+
+/// Checks that `gate` can send exactly so much more today.
+#[track_caller]
+fn check_left(world: &mut World, left: u64) {
+    let more = left + 1;
+    world.play(&format!(
+        "by gate bundle YZ BK 1 send {more} lane 9 => key_daily_limit | by gate bundle YZ BK 1 send {left} lane 9"
+    ));
+}
+
+#[test]
+fn from_protocol_5_only_settled_and_open_amounts_count_against_the_daily_limit() {
+    for (end, left) in [
+        ("by E bundle YZ BK 1 accept", 2),
+        ("by E bundle YZ BK 1 accept 10,15 except 1", 17),
+        ("by E bundle YZ BK 1 reject AC04", 27),
+        ("at +20000 bundle YZ BK 1 expire", 27),
+    ] {
+        for (protocol, mode, left) in [(5, "", left), (5, " net", left), (4, "", 2), (4, " net", 2)] {
+            let mut world = limited(protocol);
+            world.play(&format!("by gate bundle YZ BK 1 send 10,15{mode} until 20000; bundle YZ BK 2 send 3 | {end}"));
+            check_left(&mut world, left);
+        }
+    }
+}
+
+#[test]
+fn a_bundle_restores_nothing_to_another_key_grant_or_day() {
+    for first in [
+        "by A bundle YZ BK 1 send 20",
+        "permit A door interbank 30CZK | by door bundle YZ BK 1 send 20",
+        "by gate bundle YZ BK 1 send 20 | permit A gate interbank 30CZK",
+    ] {
+        let mut world = limited(5);
+        world.play(first).play(
+            "by gate bundle YZ BK 2 send 22; bundle YZ BK 3 send 5 | bundle YZ BK 1 reject AC04 | bundle YZ BK 3 reject AC04",
+        );
+        check_left(&mut world, 8);
+    }
+    limited(5).play(
+        "by gate bundle YZ BK 1 send 20 | wait 1d | by gate bundle YZ BK 2 send 30 until 87000000
+         bundle YZ BK 1 expire | by gate bundle YZ BK 3 send 1 until 87000000 => key_daily_limit",
+    );
+}
+
+#[test]
+fn charges_need_no_state_quota_are_audited_and_end_with_their_bundles() {
+    let mut world = limited(5);
+    world.play("bundle YZ BK 1 empty | room 0 | by gate bundle YZ BK 2 send 5; bundle YZ BK 3 send 5");
+    let miscounts = |value: &mut StateValue| {
+        if let StateValue::Interbank(state) = value
+            && let State::Spender { open, .. } = &mut **state
+        {
+            *open = 1;
+        }
+    };
+    assert!(world.audit_after(miscounts).contains("miscounts its open bundles"));
+    world.play("bundle YZ BK 2 accept | bundle YZ BK 3 reject AC04");
+    assert!(!world.audit_after(miscounts).contains("miscounts"));
+    assert_eq!(world.get(&StateKey::Interbank(Key::Charge(channel(), 2))).unwrap(), None);
+}
+
 #[test]
 fn freezes_and_a_pause_stop_a_payment_but_never_its_release() {
     banks().play(

@@ -4,6 +4,7 @@
 use super::*;
 use restricted_key::Key;
 use syndic_types::families::idempotency::Instruction::Claim;
+use syndic_types::receipt::EventKind;
 
 const GUARANTEE: Guarantee = Guarantee::BoundedAuthority;
 pub(super) const BY_OFFICERS: &str = "a request that officers approved";
@@ -13,6 +14,8 @@ struct Grant {
     terms: restricted_key::Terms,
     /// By day and asset.
     spent: BTreeMap<(u64, AssetCode), u64>,
+    /// The day of each open bundle that it sent under protocol 5 or later.
+    bundles: BTreeMap<(interbank::Channel, u64), u64>,
 }
 
 #[derive(Default)]
@@ -144,9 +147,12 @@ impl Checker {
                 }
             }
         }
+        self.restore_limits(sent);
         for (signer, places) in signed {
             self.charge(step, signer, &places);
         }
+        // A bundle can close in the transaction that sends it.
+        self.restore_limits(sent);
         if let Some(request) =
             sent.executed().filter(|request| matches!(self.approval(step, *request), Some(Basis::Officers)))
         {
@@ -158,6 +164,21 @@ impl Checker {
         self.grants.retain(|signer, _| !step.changes_keys_of(signer.owner));
         self.shops.retain(|shop, _| !step.changes_keys_of(Actor::Institution(shop.institution)));
         self.requests.retain(|request, _| !step.changes_keys_of(request.owner));
+    }
+
+    /// Subtracts what closed bundles did not settle from the spending of the day on which they were sent.
+    fn restore_limits(&mut self, sent: &Sent) {
+        for event in &sent.receipt.events {
+            let EventKind::Interbank(interbank::Event::Closed { channel, sequence, total, settled, .. }) = &event.kind
+            else {
+                continue;
+            };
+            for grant in self.grants.values_mut() {
+                let Some(day) = grant.bundles.remove(&(*channel, *sequence)) else { continue };
+                let spent = grant.spent.entry((day, channel.currency)).or_default();
+                *spent = spent.saturating_sub(total.get() - settled.get());
+            }
+        }
     }
 
     /// Adds what the instructions at some places paid, reserved or promised to the day's spending of their key.
@@ -172,7 +193,13 @@ impl Checker {
         for place in places {
             taken.extend(promised(&sent.all[usize::from(*place)]));
         }
-        let Grant { terms, spent } = self.grants.get_mut(&signer).unwrap();
+        let Grant { terms, spent, bundles } = self.grants.get_mut(&signer).unwrap();
+        for place in places.iter().filter(|_| before.protocol >= 5) {
+            if let Family::Interbank(own @ interbank::Instruction::Send { .. }) = sent.all[usize::from(*place)].family()
+            {
+                bundles.insert(own.bundle(), before.now / DAY);
+            }
+        }
         for (asset, amount) in taken {
             let today = spent.entry((before.now / DAY, asset)).or_default();
             *today += amount;
@@ -200,7 +227,7 @@ impl Checker {
             }
         }
         for &key in &self.requests[&request].1 {
-            let Some(Grant { terms, spent }) = self.grants.get_mut(&Key { owner: request.owner, key }) else {
+            let Some(Grant { terms, spent, .. }) = self.grants.get_mut(&Key { owner: request.owner, key }) else {
                 continue;
             };
             for &(asset, amount) in taken.iter().filter(|_| terms.permissions.contains(&Permission::Capped)) {
@@ -218,7 +245,8 @@ impl Checker {
     fn note(&mut self, any: &Any, signers: &[PublicKey]) {
         match any.family() {
             Family::RestrictedKey(restricted_key::Instruction::Grant(signer, terms)) => {
-                self.grants.insert(*signer, Grant { terms: terms.clone(), spent: BTreeMap::new() });
+                self.grants
+                    .insert(*signer, Grant { terms: terms.clone(), spent: BTreeMap::new(), bundles: BTreeMap::new() });
             }
             Family::RestrictedKey(restricted_key::Instruction::Revoke(signer)) => _ = self.grants.remove(signer),
             Family::Approvals(approvals::Instruction::Submit { terms, .. }) => {

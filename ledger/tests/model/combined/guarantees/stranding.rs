@@ -97,7 +97,10 @@ pub(super) fn check_wind_down(ledger: &Ledger) {
         let is_active = match key {
             StateKey::Agreement(agreement::Key::Agreement(id)) => copy.active_agreement(id).is_some(),
             StateKey::Contract(contract::Key::Contract(id)) => copy.active_contract(id).is_some(),
-            StateKey::Interbank(interbank::Key::Bundle(..)) | StateKey::StandingOrder(_) => true,
+            StateKey::Interbank(
+                interbank::Key::Bundle(..) | interbank::Key::Charge(..) | interbank::Key::Spender(..),
+            )
+            | StateKey::StandingOrder(_) => true,
             // Nodes would go on sending it.
             StateKey::Payout(_) => syndic_ledger::reservation(&key, value).is_some(),
             _ => false,
