@@ -4,10 +4,12 @@ use crate::context::{AssetBook, GlobalArguments};
 use crate::signing::sealing::load_opener;
 use crate::submission::acting::{SigningArguments, act};
 use crate::terminal::failure::Failure;
+use crate::terminal::output;
 use crate::terminal::showing::{table, text};
 use clap::Subcommand;
 use std::path::PathBuf;
 use syndic_client::api::families::sealed::{SEALING_KEYS, SealingKeyList};
+use syndic_client::sealing::published_keys;
 use syndic_types::families::sealed::{Instruction, SealingKey};
 use syndic_types::hash::parse_hex;
 use syndic_types::institution::InstitutionCode;
@@ -28,9 +30,12 @@ pub(crate) enum SealingKeyCommand {
         /// The institution
         #[arg(long, value_name = "CODE")]
         institution: InstitutionCode,
-        /// The public sealing key of its auditor, who can then open its customers' payments too
+        /// The public sealing key of its auditor, who can then open its customers' payments too. By default, the published auditor stays
         #[arg(long, value_name = "PUBLIC", value_parser = sealing_key)]
         auditor: Option<SealingKey>,
+        /// Remove the auditor, who then cannot open later payments
+        #[arg(long, conflicts_with = "auditor")]
+        no_auditor: bool,
         #[command(flatten)]
         signing: Box<SigningArguments>,
     },
@@ -49,9 +54,17 @@ pub(crate) async fn run(global: &GlobalArguments, command: &SealingKeyCommand) -
             let public = hex::encode(load_opener(file)?.public());
             global.answer(&serde_json::json!({"public": public}), || public.clone());
         }
-        SealingKeyCommand::Publish { public, institution, auditor, signing } => {
-            let register = Instruction::Register { institution: *institution, key: *public, auditor: *auditor };
-            act(global, &global.client()?, signing, &AssetBook::default(), vec![register.into()]).await?;
+        SealingKeyCommand::Publish { public, institution, auditor, no_auditor, signing } => {
+            let (client, mut auditor) = (global.client()?, *auditor);
+            if auditor.is_none()
+                && !*no_auditor
+                && let Some((_, Some(kept))) = published_keys(&client, *institution).await?
+            {
+                output::note(format_args!("keeping the auditor {}; --no-auditor removes it", hex::encode(kept)));
+                auditor = Some(kept);
+            }
+            let register = Instruction::Register { institution: *institution, key: *public, auditor };
+            act(global, &client, signing, &AssetBook::default(), vec![register.into()]).await?;
         }
         SealingKeyCommand::List => {
             let (all, mut rows): (SealingKeyList, _) =

@@ -31,6 +31,28 @@ fn refused(said: &Said, expected: &str) {
 const PAY: &str = "syndic transfer 12.50 EUR --from AB83-3003 --to CD23-2002";
 
 #[test]
+fn a_new_sealing_key_keeps_the_auditor_unless_it_is_replaced_or_removed() {
+    let shell = Shell::installed();
+    let _node = DevNode::start(&shell, "net");
+    let [old, new, first, second] = ["old", "new", "first", "second"].map(|name| {
+        shell.run(&format!("syndic keys new --unprotected --out {name}.key")).done();
+        text(&shell.run(&format!("syndic --json sealing-key show {name}.key")).done().json(), "public")
+    });
+    for (key, options, auditor) in [
+        (&old, format!("--auditor {first}"), Some(first.as_str())),
+        (&new, String::new(), Some(first.as_str())),
+        (&new, format!("--auditor {second}"), Some(second.as_str())),
+        (&new, "--no-auditor".to_owned(), None),
+        (&old, String::new(), None),
+    ] {
+        shell.run(&format!("syndic sealing-key publish {key} --institution AB {options} --key net/keys/AB.key")).done();
+        let list = shell.run("syndic --json sealing-key list").done().json();
+        let own = &list["institutions"][0];
+        assert_eq!((own["key"].as_str(), own["auditor"].as_str()), (Some(key.as_str()), auditor), "{options}");
+    }
+}
+
+#[test]
 fn two_officers_sign_copies_without_a_network_and_the_payment_is_made_once() {
     let (shell, _node) = bank(
         "holders=\"--threshold 2 $(for name in a b; do echo --holder $(syndic keys new --unprotected --out $name.key); done)\"",
