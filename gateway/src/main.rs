@@ -32,6 +32,14 @@ enum Command {
     Check(ConfigArgument),
     /// Record the other banks and currencies on a private ledger, or print the commands that must run first
     Setup(ConfigArgument),
+    /// Give everything that an old key controls on a private ledger to the configured key; repeat it until it succeeds
+    ReplaceKey {
+        #[command(flatten)]
+        file: ConfigArgument,
+        /// The key file that the gateway used on the private ledger until now
+        #[arg(long, value_name = "FILE")]
+        old_key: PathBuf,
+    },
     /// Show what restored books have lost, and continue with them if they cannot be recovered
     Resume {
         #[command(flatten)]
@@ -68,6 +76,7 @@ async fn main() -> ExitCode {
         Command::Run(argument) => run(&argument.config).await,
         Command::Check(argument) => check(&argument.config).await,
         Command::Setup(argument) => setup(&argument.config).await,
+        Command::ReplaceKey { file, old_key } => replace_key(&file.config, &old_key).await,
         Command::Resume { file, accept_loss } => resume(&file.config, accept_loss).await,
         Command::Completions { shell } => {
             let mut script = Vec::new();
@@ -112,6 +121,15 @@ async fn setup(path: &Path) -> Result<(), Fault> {
     };
     let report = private::setup(own, &config.settings.membership).await.map_err(Fault::stopped)?;
     print(format!("{}\n", report.trim_end()).as_bytes())
+}
+
+async fn replace_key(path: &Path, old_key: &Path) -> Result<(), Fault> {
+    let config = Config::read(path)?;
+    let BooksConfig::Private(own, _) = &config.books else {
+        return Err(Fault::stopped("this command replaces `private.key_file`, but the gateway has no private ledger"));
+    };
+    let report = private::replace_key(own, &config.settings.membership, old_key).await?;
+    print(format!("{report}\n").as_bytes())
 }
 
 async fn resume(path: &Path, accepts_loss: bool) -> Result<(), Fault> {

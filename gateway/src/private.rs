@@ -14,6 +14,7 @@ mod customer_returns;
 mod deferred;
 mod history;
 mod incoming;
+mod keys;
 mod ledger;
 mod lost;
 mod node;
@@ -25,6 +26,7 @@ mod setup;
 mod tests;
 
 pub use config::PrivateConfig;
+pub use keys::replace_key;
 pub use setup::setup;
 
 use crate::books::{

@@ -55,7 +55,7 @@ pub(super) struct Nodes {
     retention: Mutex<Option<(Instant, u64)>>,
 }
 
-fn unavailable(error: impl std::fmt::Display) -> Fault {
+pub(super) fn unavailable(error: impl std::fmt::Display) -> Fault {
     Fault::unavailable(format!("private ledger: {error}"))
 }
 
@@ -77,6 +77,16 @@ impl Nodes {
             heights: OnceLock::new(),
             retention: Mutex::default(),
         })
+    }
+
+    /// Fails if the credential's scope has narrowed an answer.
+    pub(super) fn check_scope(&self) -> Result<(), Fault> {
+        if self.client.coverage().filter.is_some() {
+            return Err(Fault::stopped(
+                "the credential for the private ledger does not see every payment: give it the scope `all`",
+            ));
+        }
+        Ok(())
     }
 
     /// A fault of the present node, after which the next one is used.
@@ -263,11 +273,7 @@ impl Ledger for Nodes {
 
     async fn payments(&self, query: &BookingsQuery) -> Result<PaymentPage, Fault> {
         let page: PaymentPage = self.client.fetch(PAYMENTS, query).await.map_err(unavailable)?;
-        if self.client.coverage().filter.is_some() {
-            return Err(Fault::stopped(
-                "the credential for the private ledger does not see every payment: give it the scope `all`",
-            ));
-        }
+        self.check_scope()?;
         match page.incomplete.first() {
             Some(id) => Err(self.give_up(format!("the node lacks the content of transaction {}", id.0))),
             None => Ok(page),

@@ -2,8 +2,9 @@
 //!
 //! It never has the bank's operator key. For the steps that need that key, it prints the commands.
 
+use super::keys::stale_proxy_steps;
 use super::ledger::Ledger;
-use super::node::Nodes;
+use super::node::{Nodes, unavailable};
 use super::progress::SUSPENSE_LABEL;
 use super::records::CustomerRecords;
 use super::{PrivateBooks, PrivateConfig};
@@ -26,14 +27,22 @@ const RETENTION_DAYS_MIN: u64 = 30;
 /// # Errors
 /// No node answers, or the ledger lacks something; the report then lists everything that is missing.
 pub async fn setup(config: &PrivateConfig, membership: &Membership) -> Result<String, Fault> {
-    let nodes = Arc::new(Nodes::new(config)?);
+    set_up_through(Nodes::new(config)?, config, membership).await
+}
+
+pub(super) async fn set_up_through(
+    nodes: Nodes,
+    config: &PrivateConfig,
+    membership: &Membership,
+) -> Result<String, Fault> {
     let records = CustomerRecords::open(config.customers_file.as_deref(), membership.bank)?;
     let missing = missing_steps(&nodes.client, &nodes.key().to_string(), membership).await;
-    let missing = missing.map_err(|error| Fault::unavailable(format!("private ledger: {error}")))?;
+    let mut missing = missing.map_err(unavailable)?;
+    missing.extend(stale_proxy_steps(&nodes, membership).await?);
     if !missing.is_empty() {
         return Err(Fault::stopped(format!("the private ledger is not ready:\n- {}", missing.join("\n- "))));
     }
-    let books = PrivateBooks::on(nodes, membership, records);
+    let books = PrivateBooks::on(Arc::new(nodes), membership, records);
     books.set_up().await?;
     let currencies: Vec<String> = membership.currencies.keys().map(ToString::to_string).collect();
     Ok(format!(
@@ -52,7 +61,7 @@ fn found<T>(answer: Result<T, ClientError>) -> Result<Option<T>, ClientError> {
     }
 }
 
-fn signs_alone(key: &str, keys: &[WeightedKey], threshold: u32) -> bool {
+pub(super) fn signs_alone(key: &str, keys: &[WeightedKey], threshold: u32) -> bool {
     keys.iter().any(|each| each.key == key && each.weight >= threshold)
 }
 

@@ -141,4 +141,40 @@ fn a_customer_sees_each_outcome_and_a_restored_private_ledger_stops_its_gateway_
     assert_eq!(repeat.json()["outbound"][0]["reason_code"], "AM05", "{repeat:?}");
     banks.transfer("1", BOB, 120).done();
     banks.await_balances([97_900, 2_400]);
+    check_key_replacement(&banks);
+}
+
+/// Replaces AB's `gateway.key` while a payment waits in a proxy account. It shares the network, which is slow to start.
+fn check_key_replacement(banks: &Banks) {
+    let run = |script: &str| {
+        banks.0.run(&format!("set -e; cd testnet/private-AB/keys; export SYNDIC_NODE={}; {script}", banks.url(AB_API)))
+    };
+    let gateway = |command: &str| run(&format!("syndic-gateway {command} --config ../gateway-1/gateway.toml"));
+    let refused = |said: Said, expected: &str| assert!(said.status == 1 && said.err.contains(expected), "{said:?}");
+    let replace = || gateway("replace-key --old-key old.key");
+    banks.0.run("syndic testnet gateway stop AB").done();
+    assert_eq!(banks.transfer("4", BOB, 10).status, 4);
+    refused(gateway("replace-key --old-key gateway.key"), "still has the old key");
+    run("mv gateway.key old.key; syndic keys new --unprotected --out gateway.key").done();
+
+    let first = replace();
+    assert!(first.status == 1 && first.err.contains("got the new key: 2"), "{first:?}");
+    let proposal = first.err.split_once("vote for it: ").unwrap().1.trim();
+    run(&format!(
+        "{proposal} --key AB.key
+         for code in ABA ABB; do syndic proposal vote 1 --approve --by $code --key $code.key; done"
+    ))
+    .done();
+    refused(gateway("setup"), &format!("proxy account {BOB} has another key"));
+    run(&format!("syndic account freeze {BOB} --reason test --key gateway.key")).done();
+    refused(replace(), "frozen");
+    run(&format!("syndic account unfreeze {BOB} --key gateway.key")).done();
+    assert!(replace().done().out.contains("got the new key: 1"));
+    assert!(replace().done().out.contains("got the new key: 0"));
+    let thief = run(&format!("syndic account label {BOB} Thief --key old.key"));
+    assert!(thief.status == 2 && thief.err.contains("not authorised"), "{thief:?}");
+
+    banks.0.run("syndic testnet gateway start AB").done();
+    banks.transfer("6", BOB, 120).done();
+    banks.await_balances([96_900, 3_400]);
 }
