@@ -6,6 +6,7 @@
 //! - nothing is written to a database that lacks an entry which this process has seen, and nothing for the core system before
 //!   the engine has compared the database and the configuration with the shared ledger.
 
+mod batch;
 mod config;
 mod connections;
 mod credits;

@@ -56,6 +56,9 @@ pub(super) struct Pool {
     server: Arc<Server>,
     idle: Mutex<Vec<Connection>>,
     permits: Semaphore,
+    /// How many statements its sessions have run.
+    #[cfg(test)]
+    pub(super) executed: std::sync::atomic::AtomicUsize,
 }
 
 /// A connection that is in use.
@@ -86,6 +89,11 @@ async fn in_time<T>(step: impl Future<Output = Result<T, tokio_postgres::Error>>
 /// The value of a column.
 pub(super) fn column<'a, T: FromSql<'a>>(row: &'a Row, index: usize) -> Result<T, Fault> {
     row.try_get(index).map_err(|error| Fault::Stopped(format!("the tables were changed: {}", describe(&error))))
+}
+
+/// One value of each row, such as a column for `unnest`.
+pub(super) fn values<'a, R, T>(rows: &'a [R], value: impl FnMut(&'a R) -> T) -> Vec<T> {
+    rows.iter().map(value).collect()
 }
 
 fn is_local(settings: &tokio_postgres::Config) -> bool {
@@ -193,7 +201,13 @@ impl Server {
 
 impl Pool {
     pub(super) fn new(server: Arc<Server>) -> Self {
-        Self { server, idle: Mutex::default(), permits: Semaphore::new(CONNECTIONS_MAX) }
+        Self {
+            server,
+            idle: Mutex::default(),
+            permits: Semaphore::new(CONNECTIONS_MAX),
+            #[cfg(test)]
+            executed: std::sync::atomic::AtomicUsize::new(0),
+        }
     }
 
     pub(super) async fn session(&self) -> Result<Session<'_>, Fault> {
@@ -224,6 +238,8 @@ impl Pool {
 impl Session<'_> {
     /// Runs a statement. Its text is a constant, so users' text can reach the server only as a parameter.
     pub(super) async fn query(&mut self, sql: &'static str, parameters: Parameters<'_>) -> Result<Vec<Row>, Fault> {
+        #[cfg(test)]
+        self.pool.executed.fetch_add(1, std::sync::atomic::Ordering::Relaxed);
         let Connection { client, statements, .. } = &mut self.connection;
         let statement = match statements.get(sql).cloned() {
             Some(statement) => statement,

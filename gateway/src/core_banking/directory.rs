@@ -3,7 +3,7 @@
 use super::Backend;
 use super::database::column;
 use crate::fault::Fault;
-use serde::{Deserialize, Deserializer};
+use serde::{Deserialize, Deserializer, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_client::api::name::{NAME_CHARACTERS_MAX, NameMatch};
 use syndic_client::api::name_matching;
@@ -24,7 +24,7 @@ struct Update {
 }
 
 /// An account as the core system reports it.
-#[derive(Deserialize)]
+#[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct Record {
     account: String,
@@ -114,13 +114,17 @@ impl Backend {
 
     /// Adds or replaces records, all or none.
     pub(super) async fn store_records(&self, records: &[Record]) -> Result<(), Fault> {
-        let upsert = "INSERT INTO accounts (account, status, names, currencies) VALUES ($1, $2, $3, $4)
-            ON CONFLICT (account) DO UPDATE SET status = $2, names = $3, currencies = $4";
+        let upsert = "INSERT INTO accounts (account, status, names, currencies)
+            SELECT * FROM json_to_recordset($1::text::json)
+            AS given (account text, status text, names text[], currencies text[]) ON CONFLICT (account)
+            DO UPDATE SET status = excluded.status, names = excluded.names, currencies = excluded.currencies";
+        // `unnest` would flatten the lists of names.
+        let json = serde_json::to_string(records).map_err(Fault::unavailable)?;
         let (mut write, mut hasher) = (self.begin_request().await?, blake3::Hasher::new());
         for Record { account, status, names, currencies } in records {
             hasher.update(format!("{account} {status} {} {}\n", currencies.join(","), names.join("\t")).as_bytes());
-            write.query(upsert, &[account, status, names, currencies]).await?;
         }
+        write.query(upsert, &[&json]).await?;
         write.append("accounts", &[hasher.finalize().as_bytes().as_slice()]);
         self.commit(write).await.map(drop)
     }

@@ -4,13 +4,15 @@
 //! because the core system would then refund a payment that is on its way.
 
 use super::Backend;
-use super::database::column;
+use super::batch::Submission;
+use super::database::{column, values};
 use super::journal::Write;
 use super::messages::{now, return_of};
 use super::queue::{enqueue, line_in};
 use super::returns::Attempts;
 use crate::books::is_status_code;
 use crate::fault::Fault;
+use std::collections::BTreeMap;
 use syndic_client::interbank::{Line, Reason, Uetr};
 use syndic_iso20022::interbank::{
     self as iso, Fault as Rejection, Kind, Message, NOT_PROVIDED, Original, TransactionStatus,
@@ -19,13 +21,19 @@ use syndic_types::asset::AssetCode;
 use syndic_types::families::interbank::Channel;
 use tokio_postgres::Row;
 
-const FIND: &str = "SELECT fingerprint, status, reason, reason_text, currency, line FROM inbox WHERE uetr = $1";
-
 /// A transaction's status code and the reasons for it.
 type Status = (&'static str, Vec<Rejection>);
 
+/// A payment that was credited to a customer.
+struct Credit {
+    currency: AssetCode,
+    amount: String,
+    line: Line,
+    attempts: Attempts,
+}
+
 /// The core system's references to a transaction.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(super) struct References {
     /// Its id is empty if the gateway made the transaction.
     pub(super) message: Original,
@@ -68,14 +76,16 @@ fn rejected(rejection: Rejection) -> Status {
     ("RJCT", vec![rejection])
 }
 
-/// Whether a row of [`FIND`] has this payment. Unlike the fingerprint, this recognises an account that is written in another
+/// Whether a row has this payment. Unlike the fingerprint, this recognises an account that is written in another
 /// way, and a payment that was [readmitted](Backend::readmit).
-fn has_payment(row: &Row, payment: Option<&(AssetCode, Line)>) -> Result<bool, Fault> {
-    let stored: Option<&str> = column(row, 4)?;
-    let Some((_, line)) = payment.filter(|(currency, _)| stored == Some(currency.as_str())) else { return Ok(false) };
+fn has_payment(stored: &Submission, payment: Option<&(AssetCode, Line)>) -> bool {
     let essentials =
         |own: &Line| (own.kind, own.amount, own.payer.account, own.payee.account, own.end_to_end_id.clone());
-    Ok(essentials(&line_in(row, 5)?) == essentials(line))
+    stored
+        .payment
+        .as_ref()
+        .zip(payment)
+        .is_some_and(|(one, other)| (one.0, essentials(&one.1)) == (other.0, essentials(&other.1)))
 }
 
 /// The status of a transaction whose UETR is in the inbox, if it is.
@@ -85,86 +95,118 @@ async fn repeated(
     fingerprint: &[u8],
     payment: Option<&(AssetCode, Line)>,
 ) -> Result<Option<Status>, Fault> {
-    let rows = write.query(FIND, &[&uetr.to_string()]).await?;
-    let Some(row) = rows.first() else { return check_reported(write).await.map(|()| None) };
-    let stored: &[u8] = column(row, 0)?;
+    let Some(stored) = write.find(uetr).await? else { return check_reported(write).map(|()| None) };
     // A rejection that the core system reported after a restore has nothing to compare.
-    let is_reported = stored.is_empty() && column::<Option<&str>>(row, 4)?.is_none();
-    if stored != fingerprint && !is_reported && !has_payment(row, payment)? {
+    let is_reported = stored.fingerprint.is_empty() && stored.payment.is_none();
+    if stored.fingerprint != fingerprint && !is_reported && !has_payment(&stored, payment) {
         let text = "another payment has this UETR, and is not affected: give this one a new UETR";
         return Ok(Some(rejected(Rejection::new("AM05", text))));
     }
     let note = Rejection::new("AM05", "it was received before and is not executed again: this is its current status");
-    Ok(Some(match column::<&str>(row, 1)? {
-        "RJCT" => ("RJCT", vec![Rejection { code: column(row, 2)?, text: column(row, 3)? }, note]),
-        "ACSC" => ("ACSC", vec![note]),
-        _ => ("ACTC", vec![note]),
-    }))
+    let (status, mut reasons) = status_of(stored);
+    reasons.push(note);
+    Ok(Some((status, reasons)))
+}
+
+fn status_of(stored: Submission) -> Status {
+    if stored.status == "RJCT" { rejected(stored.reason) } else { (stored.status, Vec::new()) }
+}
+
+/// The delivered credits with some UETRs. The attempts to return them are read ahead.
+async fn delivered(write: &mut Write<'_>, uetrs: &[Uetr]) -> Result<BTreeMap<Uetr, Credit>, Fault> {
+    let select = "SELECT currency, amount::text, line FROM credits WHERE uetr = ANY($1) AND disposition = 'delivered'";
+    let rows = write.query(select, &[&values(uetrs, Uetr::to_string)]).await?;
+    let (mut credits, mut returns) = (BTreeMap::new(), Vec::<Uetr>::new());
+    for row in &rows {
+        let currency = column::<&str>(row, 0)?.parse::<AssetCode>().map_err(Fault::stopped)?;
+        let line = line_in(row, 2)?;
+        let attempts = Attempts::of(line.uetr);
+        returns.extend_from_slice(&attempts.all);
+        credits.insert(line.uetr, Credit { currency, amount: column(row, 1)?, line, attempts });
+    }
+    write.load(&returns).await?;
+    Ok(credits)
 }
 
 /// Fails if a UETR that the inbox lacks could be one whose rejection was lost.
-async fn check_reported(write: &mut Write<'_>) -> Result<(), Fault> {
-    for row in write.query("SELECT awaits_rejections FROM state", &[]).await? {
-        if column::<bool>(&row, 0)? {
-            return Err(Fault::unavailable(
-                "the database was restored and may have lost rejections: report them to PUT /v1/core/rejections",
-            ));
-        }
+fn check_reported(write: &Write<'_>) -> Result<(), Fault> {
+    if write.awaits_rejections {
+        return Err(Fault::unavailable(
+            "the database was restored and may have lost rejections: report them to PUT /v1/core/rejections",
+        ));
     }
     Ok(())
 }
 
 /// Adds a line to the inbox, and queues it. A return has an empty fingerprint.
-pub(super) async fn admit(
+pub(super) fn admit(
     write: &mut Write<'_>,
     (currency, line): (AssetCode, &Line),
     amount: &str,
     fingerprint: &[u8],
     references: &References,
-) -> Result<(), Fault> {
-    store(write, (currency, line), amount, fingerprint, references).await?;
-    enqueue(write, currency, line).await
+) {
+    store(write, (currency, line), amount, fingerprint, references);
+    enqueue(write, currency, line);
 }
 
-async fn store(
+fn store(
     write: &mut Write<'_>,
     (currency, line): (AssetCode, &Line),
     amount: &str,
     fingerprint: &[u8],
     references: &References,
-) -> Result<(), Fault> {
-    let insert =
-        "INSERT INTO inbox (uetr, fingerprint, message_name, message_id, instruction_id, transaction_id, currency,
-        amount, line, status) VALUES ($1, $2, $3, $4, $5, $6, $7, $8::text::numeric, $9, 'ACTC')";
-    let References { message: Original { name, id }, instruction_id, transaction_id } = references;
-    let (uetr, code, bytes) = (line.uetr.to_string(), currency.to_string(), line.to_bytes());
-    write
-        .query(insert, &[&uetr, &fingerprint, name, id, instruction_id, transaction_id, &code, &amount, &bytes])
-        .await
-        .map(drop)
+) {
+    write.batch.insert(Submission {
+        uetr: line.uetr,
+        fingerprint: fingerprint.to_vec(),
+        references: references.clone(),
+        payment: Some((currency, line.clone())),
+        amount: Some(amount.to_owned()),
+        status: "ACTC",
+        reason: Rejection::new("", ""),
+        is_returned: false,
+    });
 }
 
 /// Records a rejection, so that a copy of the request that is still on its way to another gateway is rejected too.
-pub(super) async fn refuse(
+pub(super) fn refuse(
     write: &mut Write<'_>,
     uetr: Uetr,
     fingerprint: &[u8],
     references: &References,
     rejection: &Rejection,
-) -> Result<(), Fault> {
-    let insert =
-        "INSERT INTO inbox (uetr, fingerprint, message_name, message_id, instruction_id, transaction_id, status,
-        reason, reason_text) VALUES ($1, $2, $3, $4, $5, $6, 'RJCT', $7, $8)";
-    let References { message: Original { name, id }, instruction_id, transaction_id } = references;
+) {
     write.append("refusal", &[uetr.0.as_slice(), fingerprint]);
-    let (uetr, code, text) = (uetr.to_string(), &rejection.code, storable(&rejection.text));
-    write.query(insert, &[&uetr, &fingerprint, name, id, instruction_id, transaction_id, code, &text]).await.map(drop)
+    write.batch.insert(Submission {
+        uetr,
+        fingerprint: fingerprint.to_vec(),
+        references: references.clone(),
+        payment: None,
+        amount: None,
+        status: "RJCT",
+        reason: Rejection::new(&rejection.code, storable(&rejection.text)),
+        is_returned: false,
+    });
 }
 
 impl Backend {
     /// Stores the transactions of a message, all or none, and returns the status of each.
     pub(super) async fn submit<'a>(&self, message: &'a Message) -> Result<Vec<TransactionStatus<'a>>, Fault> {
         let mut write = self.begin_request().await?;
+        // A status report returns a credit only if it rejects it.
+        let uetrs: Vec<Uetr> = message
+            .transactions
+            .iter()
+            .filter(|own| message.kind != Kind::Status || own.status == "RJCT")
+            .filter_map(|own| own.uetr.parse().ok())
+            .collect();
+        let credits = if matches!(message.kind, Kind::Return | Kind::Status) {
+            delivered(&mut write, &uetrs).await?
+        } else {
+            write.load(&uetrs).await?;
+            BTreeMap::new()
+        };
         let mut statuses = Vec::new();
         for transaction in &message.transactions {
             let references = References::of(message, transaction);
@@ -178,7 +220,9 @@ impl Backend {
                     rejected(Rejection::new("CH16", format!("TxSts {:?} is not a status code", transaction.status)))
                 }
                 (Kind::Status, Ok(_), None) if transaction.status != "RJCT" => ("RCVD", Vec::new()),
-                (_, Ok(original), None) => self.submit_return(&mut write, original, transaction, &references).await?,
+                (_, Ok(original), None) => {
+                    self.submit_return(&mut write, credits.get(&original), transaction, &references).await?
+                }
             };
             statuses.push(TransactionStatus { transaction, status, reasons });
         }
@@ -194,6 +238,7 @@ impl Backend {
     /// core system then gets their final status, also if it submits them again.
     pub(super) async fn readmit(&self, channel: Channel, lines: &[Line]) -> Result<(), Fault> {
         let mut write = self.begin().await?;
+        write.load(&values(lines, |line| line.uetr)).await?;
         for line in lines {
             if !self.store_lost(&mut write, channel, line).await? {
                 let uetr = line.uetr;
@@ -201,22 +246,23 @@ impl Backend {
                     "{uetr} was paid on {channel}, but the inbox has another record of it"
                 )));
             }
-            enqueue(&mut write, channel.currency, line).await?;
+            enqueue(&mut write, channel.currency, line);
         }
         self.commit(write).await.map(drop)
     }
 
     /// Adds a line of a lost bundle to the inbox, without queueing it. The result is false if the inbox has its UETR.
     pub(super) async fn store_lost(&self, write: &mut Write<'_>, channel: Channel, line: &Line) -> Result<bool, Fault> {
-        let (currency, uetr) = (channel.currency, line.uetr.to_string());
+        let currency = channel.currency;
         let unknown = || Fault::Stopped(format!("{channel} has lost bundles: add {currency} to `currencies`"));
         let decimals = *self.translator.membership.currencies.get(&currency).ok_or_else(unknown)?;
-        if !write.query(FIND, &[&uetr]).await?.is_empty() {
+        if write.find(line.uetr).await?.is_some() {
             return Ok(false);
         }
         let message = Original { name: String::new(), id: NOT_PROVIDED.to_owned() };
         let (references, amount) = (References { message, ..References::default() }, line.amount.to_decimal(decimals));
-        store(write, (currency, line), &amount, &[], &references).await.map(|()| true)
+        store(write, (currency, line), &amount, &[], &references);
+        Ok(true)
     }
 
     async fn submit_payment(
@@ -232,11 +278,11 @@ impl Backend {
         }
         match payment {
             Ok((currency, line)) => {
-                admit(write, (currency, &line), &transfer.amount.to_string(), &fingerprint, references).await?;
+                admit(write, (currency, &line), &transfer.amount.to_string(), &fingerprint, references);
                 Ok(("ACTC", Vec::new()))
             }
             Err(rejection) => {
-                refuse(write, uetr, &fingerprint, references, &rejection).await?;
+                refuse(write, uetr, &fingerprint, references, &rejection);
                 Ok(rejected(rejection))
             }
         }
@@ -247,23 +293,19 @@ impl Backend {
     async fn submit_return(
         &self,
         write: &mut Write<'_>,
-        original: Uetr,
+        credit: Option<&Credit>,
         request: &iso::Transaction,
         references: &References,
     ) -> Result<Status, Fault> {
-        let select = "SELECT currency, amount::text, line FROM credits WHERE uetr = $1 AND disposition = 'delivered'";
-        let rows = write.query(select, &[&request.uetr]).await?;
-        let Some(row) = rows.first() else {
+        let Some(Credit { currency, amount, line: credit, attempts }) = credit else {
             return Ok(rejected(Rejection::new("NOOR", "no payment with this UETR was credited to a customer")));
         };
-        let (code, amount, credit): (&str, &str, Line) = (column(row, 0)?, column(row, 1)?, line_in(row, 2)?);
-        let currency = code.parse::<AssetCode>().map_err(Fault::stopped)?;
+        let (code, currency) = (currency.as_str(), *currency);
         // The stored amount decides, so that a repetition is recognised whatever the configuration has become.
         if !request.currency.is_empty() && (request.currency != code || amount.parse().ok() != Some(request.amount)) {
             let text = format!("a payment is returned in full, and this one was {amount} {code}");
             return Ok(rejected(Rejection::new("AM09", text)));
         }
-        let attempts = Attempts::of(original);
         let uetr = attempts.current(write, &request.id).await?;
         if let Some((status, mut reasons)) = repeated(write, uetr, &[], None).await? {
             if let ("RJCT", Some(note), Some(id)) = (status, reasons.last_mut(), attempts.next_id(uetr)) {
@@ -272,11 +314,11 @@ impl Backend {
             return Ok((status, reasons));
         }
         if let Err(rejection) = self.translator.check_route(currency, credit.payer.account.institution) {
-            refuse(write, uetr, &[], references, &rejection).await?;
+            refuse(write, uetr, &[], references, &rejection);
             return Ok(rejected(rejection));
         }
-        let line = return_of(&credit, uetr, request.reason.parse().unwrap_or(Reason::MS03));
-        admit(write, (currency, &line), amount, &[], references).await?;
+        let line = return_of(credit, uetr, request.reason.parse().unwrap_or(Reason::MS03));
+        admit(write, (currency, &line), amount, &[], references);
         Ok(("ACTC", Vec::new()))
     }
 }

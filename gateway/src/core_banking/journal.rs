@@ -1,5 +1,6 @@
 //! The hash chain that orders all writes. Writers take turns, so its positions have no gaps and become visible in order.
 
+use super::batch::Batch;
 use super::database::{Parameters, Pool, Session, column};
 use crate::books::{Mark, Position};
 use crate::fault::Fault;
@@ -14,6 +15,9 @@ pub(super) struct Write<'a> {
     digest: Vec<u8>,
     /// The positions and digests that this transaction adds.
     added: (Vec<i64>, Vec<Vec<u8>>),
+    pub(super) batch: Batch,
+    /// Whether the inbox was closed to new UETRs when this transaction began.
+    pub(super) awaits_rejections: bool,
     /// How many amounts it credits to the suspense account.
     pub(super) suspense_credits: u64,
 }
@@ -65,15 +69,24 @@ impl<'a> Write<'a> {
     pub(super) async fn begin(pool: &'a Pool) -> Result<Self, Fault> {
         let mut session = pool.session().await?;
         session.query("BEGIN", &[]).await?;
-        if session.query("SELECT version FROM state FOR UPDATE", &[]).await?.is_empty() {
-            return Err(Fault::stopped("the row of the table state was deleted"));
-        }
+        let state = session.query("SELECT version, awaits_rejections FROM state FOR UPDATE", &[]).await?;
+        let state = state.first().ok_or_else(|| Fault::stopped("the row of the table state was deleted"))?;
+        let awaits_rejections: bool = column(state, 1)?;
         let rows = session.query(LAST, &[&i64::MAX]).await?;
         let row = first(&rows)?;
         let (position, digest) = (column(row, 0)?, column(row, 1)?);
-        Ok(Self { session, position, digest, added: (Vec::new(), Vec::new()), suspense_credits: 0 })
+        Ok(Self {
+            session,
+            position,
+            digest,
+            added: (Vec::new(), Vec::new()),
+            batch: Batch::default(),
+            awaits_rejections,
+            suspense_credits: 0,
+        })
     }
 
+    /// Runs a statement, which does not see the changes that wait in the batch.
     pub(super) async fn query(&mut self, sql: &'static str, parameters: Parameters<'_>) -> Result<Vec<Row>, Fault> {
         self.session.query(sql, parameters).await
     }
@@ -101,7 +114,8 @@ impl<'a> Write<'a> {
     }
 
     /// Commits, and returns the end of the journal.
-    pub(super) async fn commit(self) -> Result<Mark, Fault> {
+    pub(super) async fn commit(mut self) -> Result<Mark, Fault> {
+        self.flush().await?;
         let Self { mut session, position, digest, added: (positions, digests), .. } = self;
         if !positions.is_empty() {
             let insert = "INSERT INTO journal SELECT * FROM unnest($1::bigint[], $2::bytea[])";

@@ -4,6 +4,7 @@
 //! after a database restore.
 
 use super::Backend;
+use super::batch::OutboxRow;
 use super::database::column;
 use super::inbox::References;
 use super::journal::{Write, mark_in, number};
@@ -37,23 +38,23 @@ pub(super) fn parse_cursor(text: &str) -> Option<Mark> {
 }
 
 /// Writes a message about a line, and appends it to the outbox.
-async fn post(
+fn post(
     write: &mut Write<'_>,
     closing: &Closing,
     (kind, id): (Kind, String),
     uetr: &str,
-    compose: impl FnOnce(&mut Vec<u8>, &Header<'_>) -> io::Result<()> + Send,
+    compose: impl FnOnce(&mut Vec<u8>, &Header<'_>) -> io::Result<()>,
 ) -> Result<(), Fault> {
     let (created, mut bytes) = (time_text(closing.time), Vec::new());
     compose(&mut bytes, &Header { id: &id, created: &created }).map_err(Fault::stopped)?;
     let position = write.append("outbox", &[bytes.as_slice()]);
     let document = String::from_utf8(bytes).map_err(Fault::stopped)?;
-    let insert = "INSERT INTO outbox (position, message_name, message_id, uetr, document) VALUES ($1, $2, $3, $4, $5)";
-    write.query(insert, &[&position, &kind.name(), &id, &uetr, &document]).await.map(drop)
+    write.batch.post(OutboxRow { position, kind, id, uetr: uetr.to_owned(), document });
+    Ok(())
 }
 
 /// Posts the pacs.002 with the final status of a payment or a return.
-pub(super) async fn report(
+pub(super) fn report(
     write: &mut Write<'_>,
     closing: &Closing,
     line: &Line,
@@ -73,13 +74,6 @@ pub(super) async fn report(
     post(write, closing, (Kind::Status, status_id(line.uetr, status)), &transaction.uetr, |output, header| {
         iso::write_statuses(output, header, &references.message, &statuses)
     })
-    .await
-}
-
-/// Whether the outbox has a pacs.008 with a UETR.
-pub(super) async fn is_posted(write: &mut Write<'_>, uetr: Uetr) -> Result<bool, Fault> {
-    let rows = write.query("SELECT 1 FROM outbox WHERE message_id = $1", &[&message_id(Kind::Transfer, uetr)]).await?;
-    Ok(!rows.is_empty())
 }
 
 fn entry_in(row: &Row) -> Result<Entry, Fault> {
@@ -104,17 +98,16 @@ impl Backend {
     }
 
     /// Posts the pacs.008 with a credit.
-    pub(super) async fn deliver(&self, write: &mut Write<'_>, closing: &Closing, line: &Line) -> Result<(), Fault> {
+    pub(super) fn deliver(&self, write: &mut Write<'_>, closing: &Closing, line: &Line) -> Result<(), Fault> {
         let id = message_id(Kind::Transfer, line.uetr);
         let payment = iso::Transaction { id: id.clone(), transaction_id: id, ..self.settled(closing, line)? };
         post(write, closing, (Kind::Transfer, payment.id.clone()), &payment.uetr, |output, header| {
             iso::write_transfer(output, header, &payment)
         })
-        .await
     }
 
     /// Posts the pacs.004 that gives a settled payment of the core system back to it.
-    pub(super) async fn refund(
+    pub(super) fn refund(
         &self,
         write: &mut Write<'_>,
         closing: &Closing,
@@ -130,7 +123,6 @@ impl Backend {
         post(write, closing, (Kind::Return, payment.id.clone()), &payment.uetr, |output, header| {
             iso::write_return(output, header, &references.message, &payment)
         })
-        .await
     }
 
     /// Credits the amount of a return to the suspense account, in a pacs.008 with a UETR of its own.
@@ -142,7 +134,7 @@ impl Backend {
         mut uetr: Uetr,
     ) -> Result<(), Fault> {
         // The other bank can predict the UETR, and could have used it for a payment.
-        while is_posted(write, uetr).await? {
+        while write.is_posted(uetr).await? {
             uetr = Uetr::of_return(uetr);
         }
         let is_incoming = closing.channel.to == self.translator.membership.bank;
@@ -155,7 +147,7 @@ impl Backend {
         parked.remittance = clean_text(&format!("{what} of payment {original}, account {}", customer.account));
         tracing::warn!(%original, %uetr, channel = %closing.channel, "crediting a return to the suspense account");
         write.suspense_credits += 1;
-        self.deliver(write, closing, &parked).await
+        self.deliver(write, closing, &parked)
     }
 
     /// The first messages after a position.

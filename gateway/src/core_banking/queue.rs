@@ -1,6 +1,7 @@
 //! The order in which the inbox is sent. A queue entry's position is that of its journal entry.
 
 use super::Backend;
+use super::batch::QueueRow;
 use super::database::column;
 use super::journal::{self, Write, mark_in, number};
 use super::messages::now;
@@ -17,14 +18,17 @@ pub(super) fn line_in(row: &Row, index: usize) -> Result<Line, Fault> {
 }
 
 /// Queues a line that is in the inbox.
-pub(super) async fn enqueue(write: &mut Write<'_>, currency: AssetCode, line: &Line) -> Result<(), Fault> {
-    let insert = "INSERT INTO queue (position, uetr, currency, to_bank, lane_key, queued_milliseconds)
-        VALUES ($1, $2, $3, $4, $5, $6)";
+pub(super) fn enqueue(write: &mut Write<'_>, currency: AssetCode, line: &Line) {
     let (code, time) = (currency.to_string(), i64::try_from(now().get()).unwrap_or_default());
     let position = write.append("queue", &[code.as_bytes(), line.to_bytes().as_slice(), time.to_be_bytes().as_slice()]);
-    let (uetr, bank) = (line.uetr.to_string(), line.payee.account.institution.to_string());
-    let key = i32::from(lane_key(line.payer.account));
-    write.query(insert, &[&position, &uetr, &code, &bank, &key, &time]).await.map(drop)
+    write.batch.enqueue(QueueRow {
+        position,
+        uetr: line.uetr,
+        currency: code,
+        to_bank: line.payee.account.institution.to_string(),
+        lane_key: i32::from(lane_key(line.payer.account)),
+        queued_milliseconds: time,
+    });
 }
 
 fn outgoing_in(row: &Row) -> Result<Outgoing, Fault> {

@@ -5,6 +5,7 @@
 //!   rejections that it knows.
 
 use super::Backend;
+use super::database::values;
 use super::inbox::{References, refuse};
 use super::returns::Attempts;
 use crate::books::Position;
@@ -86,10 +87,11 @@ impl Backend {
     /// Stores the reported rejections that the inbox lacks. A transaction that it has keeps its status.
     pub(super) async fn store_rejections(&self, report: &Report) -> Result<(), Fault> {
         let (mut write, references) = (self.begin_request().await?, References::default());
+        write.load(&values(&report.rejections, |(uetr, _)| *uetr)).await?;
         for (uetr, reason) in &report.rejections {
-            if write.query("SELECT 1 FROM inbox WHERE uetr = $1", &[&uetr.to_string()]).await?.is_empty() {
+            if write.find(*uetr).await?.is_none() {
                 let rejection = Rejection::new(&reason.to_string(), reason.meaning());
-                refuse(&mut write, *uetr, &[], &references, &rejection).await?;
+                refuse(&mut write, *uetr, &[], &references, &rejection);
             }
         }
         if report.is_complete {

@@ -2,7 +2,6 @@
 //!
 //! A further attempt names the rejection of the one before in its `RtrId`, so a late copy of a request never starts one.
 
-use super::database::column;
 use super::journal::Write;
 use super::messages::status_id;
 use crate::fault::Fault;
@@ -16,7 +15,7 @@ const ATTEMPTS_MAX: usize = 100;
 /// The UETRs of all possible attempts, in order.
 pub(super) struct Attempts {
     first: Uetr,
-    all: Vec<Uetr>,
+    pub(super) all: Vec<Uetr>,
 }
 
 impl Attempts {
@@ -40,17 +39,15 @@ impl Attempts {
 
     /// The attempt that answers a request: one that is not rejected, or else the latest of the stored and requested ones.
     pub(super) async fn current(&self, write: &mut Write<'_>, return_id: &str) -> Result<Uetr, Fault> {
-        let (uetrs, requested): (Vec<String>, Uetr) =
-            (self.all.iter().map(ToString::to_string).collect(), self.requested(return_id));
-        let rows = write.query("SELECT uetr, status FROM inbox WHERE uetr = ANY($1)", &[&uetrs]).await?;
-        let mut known = vec![requested];
-        for row in &rows {
-            let uetr = column::<&str>(row, 0)?.parse::<Uetr>().map_err(Fault::stopped)?;
-            if column::<&str>(row, 1)? != "RJCT" {
-                return Ok(uetr);
+        let (requested, mut latest) = (self.requested(return_id), self.first);
+        write.load(&self.all).await?;
+        for uetr in &self.all {
+            match write.find(*uetr).await? {
+                Some(stored) if stored.status != "RJCT" => return Ok(*uetr),
+                None if *uetr != requested => {}
+                _ => latest = *uetr,
             }
-            known.push(uetr);
         }
-        Ok(self.all.iter().rev().copied().find(|uetr| known.contains(uetr)).unwrap_or(requested))
+        Ok(latest)
     }
 }

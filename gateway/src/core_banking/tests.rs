@@ -1,5 +1,6 @@
 //! The back end against a real PostgreSQL server, through its HTTPS routes and the trait `Books`.
 
+mod batches;
 mod others;
 mod rejections;
 mod rig;

@@ -89,6 +89,17 @@ pub(super) fn pacs_002(original: u8, status: &str) -> String {
     String::from_utf8(bytes).unwrap()
 }
 
+/// One message with the transactions of several, which are the elements named `tag`.
+pub(super) fn joined(tag: &str, messages: impl IntoIterator<Item = String>) -> String {
+    let messages: Vec<String> = messages.into_iter().collect();
+    let (open, close) = (format!("<{tag}>"), format!("</{tag}>"));
+    let span = |text: &str| text.find(&open).unwrap()..text.find(&close).unwrap() + close.len();
+    let transactions: String = messages.iter().map(|text| &text[span(text)]).collect();
+    let mut message = messages[0].clone();
+    message.replace_range(span(&messages[0]), &transactions);
+    message.replace("<NbOfTxs>1<", &format!("<NbOfTxs>{}<", messages.len()))
+}
+
 /// The status codes and reason codes of a message, in order.
 pub(super) fn codes(document: &str) -> String {
     let code =
