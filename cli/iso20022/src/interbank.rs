@@ -1,4 +1,5 @@
-//! Messages between banks: credit transfers (pacs.008), status reports (pacs.002) and returns (pacs.004).
+//! Messages between banks: credit transfers (pacs.008), status reports (pacs.002), returns (pacs.004) and status
+//! requests (pacs.028).
 //!
 //! Internal: shared with `syndic-gateway` only.
 //!
@@ -27,6 +28,8 @@ pub enum Kind {
     Status,
     /// A payment return, pacs.004.
     Return,
+    /// A payment status request, pacs.028.
+    StatusRequest,
 }
 
 impl Kind {
@@ -36,12 +39,15 @@ impl Kind {
             Self::Transfer => "pacs.008.001.08",
             Self::Status => "pacs.002.001.10",
             Self::Return => "pacs.004.001.09",
+            Self::StatusRequest => "pacs.028.001.03",
         }
     }
 
     /// The type of a message of any version.
     pub fn of(name: &str) -> Option<Self> {
-        [Self::Transfer, Self::Status, Self::Return].into_iter().find(|kind| kind.name().get(..9) == name.get(..9))
+        [Self::Transfer, Self::Status, Self::Return, Self::StatusRequest]
+            .into_iter()
+            .find(|kind| kind.name().get(..9) == name.get(..9))
     }
 }
 
@@ -96,11 +102,11 @@ pub struct Party {
     pub member: String,
 }
 
-/// A transaction of any of the three types. In a status report and a return, the references and parties are those of the
+/// A transaction of any type. Except in a credit transfer, the references and parties are those of the
 /// original payment, and the parties are not read. A part that is absent is empty.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Transaction {
-    /// `InstrId`, `RtrId` or `StsId`.
+    /// `InstrId`, `RtrId`, `StsId`, or the `OrgnlInstrId` of a status request.
     pub id: String,
     /// `TxId`.
     pub transaction_id: String,
@@ -124,6 +130,16 @@ pub struct Transaction {
     pub status: String,
     /// The first reason code.
     pub reason: String,
+    /// In a status request, the `OrgnlGrpInf` of the transaction, or else of the message.
+    pub original: Original,
+    /// Whether a credit transfer's `SttlmMtd` is `COVE`.
+    pub is_cover: bool,
+    /// Whether a credit transfer or its group header has the local instrument `INST`.
+    pub is_instant: bool,
+    /// A credit transfer's `AccptncDtTm`.
+    pub acceptance_time: String,
+    /// Whether `PmtId` has a defect, so that an empty reference may not be an absent one.
+    pub has_invalid_reference: bool,
     /// The first defect that the reader found in this transaction.
     pub fault: Option<Fault>,
 }

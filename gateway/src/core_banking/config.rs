@@ -17,6 +17,9 @@ pub struct CoreBankingConfig {
     pub(super) certificate_key: Option<PathBuf>,
     pub(super) client_ca: Option<PathBuf>,
     pub(super) suspense_account: String,
+    /// Off by default: a gateway of 0.3.0 would reject the repeat of a payment that this one has accepted.
+    #[serde(default)]
+    pub(super) derive_uetrs: bool,
     pub(super) database: DatabaseConfig,
     #[serde(default)]
     pub(super) banks: BTreeMap<String, BankConfig>,

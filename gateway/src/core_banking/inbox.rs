@@ -7,13 +7,13 @@ use super::Backend;
 use super::batch::Submission;
 use super::database::{column, values};
 use super::journal::Write;
-use super::messages::{now, return_of};
+use super::messages::{check_new, now, return_of};
 use super::queue::{enqueue, line_in};
 use super::returns::Attempts;
 use crate::books::is_status_code;
 use crate::fault::Fault;
 use std::collections::BTreeMap;
-use syndic_client::interbank::{Line, Reason, Uetr};
+use syndic_client::interbank::{Line, Reason, Uetr, clean_text};
 use syndic_iso20022::interbank::{
     self as iso, Fault as Rejection, Kind, Message, NOT_PROVIDED, Original, TransactionStatus,
 };
@@ -112,6 +112,24 @@ fn status_of(stored: Submission) -> Status {
     if stored.status == "RJCT" { rejected(stored.reason) } else { (stored.status, Vec::new()) }
 }
 
+/// The answer to a pacs.028. An unknown transaction is not reported as rejected, because it may still be on its way.
+async fn requested_status(write: &mut Write<'_>, uetr: Uetr, request: &iso::Transaction) -> Result<Status, Fault> {
+    let stored = if Kind::of(&request.original.name) == Some(Kind::Return) {
+        let attempt = Attempts::of(uetr).current(write, &request.id).await?;
+        write.find(attempt).await?
+    } else {
+        write.find(uetr).await?.filter(|stored| !has_other_id(stored, &request.end_to_end_id))
+    };
+    let text = "no transaction with these references is stored: send it again, and do not refund it";
+    Ok(stored.map_or_else(|| ("PDNG", vec![Rejection::new("NOOR", text)]), status_of))
+}
+
+/// Whether a row is another payment than the one with an end-to-end id, which then only shares its UETR.
+fn has_other_id(stored: &Submission, id: &str) -> bool {
+    let is_other = |line: &Line| *line != Line { end_to_end_id: clean_text(id), ..line.clone() };
+    !id.is_empty() && stored.payment.as_ref().is_some_and(|(_, line)| is_other(line))
+}
+
 /// The delivered credits with some UETRs. The attempts to return them are read ahead.
 async fn delivered(write: &mut Write<'_>, uetrs: &[Uetr]) -> Result<BTreeMap<Uetr, Credit>, Fault> {
     let select = "SELECT currency, amount::text, line FROM credits WHERE uetr = ANY($1) AND disposition = 'delivered'";
@@ -191,7 +209,7 @@ pub(super) fn refuse(
 }
 
 impl Backend {
-    /// Stores the transactions of a message, all or none, and returns the status of each.
+    /// Stores the transactions of a message, all or none, and returns the status of each. A status request stores nothing.
     pub(super) async fn submit<'a>(&self, message: &'a Message) -> Result<Vec<TransactionStatus<'a>>, Fault> {
         let mut write = self.begin_request().await?;
         // A status report returns a credit only if it rejects it.
@@ -214,6 +232,7 @@ impl Backend {
                 (Kind::Transfer, Ok(uetr), _) => {
                     self.submit_payment(&mut write, uetr, transaction, &references).await?
                 }
+                (Kind::StatusRequest, Ok(uetr), _) => requested_status(&mut write, uetr, transaction).await?,
                 (_, _, Some(rejection)) => rejected(rejection.clone()),
                 (_, Err(error), None) => rejected(Rejection::new("CH16", error.to_string())),
                 (Kind::Status, Ok(_), None) if !is_status_code(&transaction.status) => {
@@ -276,7 +295,7 @@ impl Backend {
         if let Some(status) = repeated(write, uetr, &fingerprint, payment.as_ref().ok()).await? {
             return Ok(status);
         }
-        match payment {
+        match payment.and_then(|payment| check_new(transfer, now()).map(|()| payment)) {
             Ok((currency, line)) => {
                 admit(write, (currency, &line), &transfer.amount.to_string(), &fingerprint, references);
                 Ok(("ACTC", Vec::new()))

@@ -3,8 +3,9 @@
 use super::config::CoreBankingConfig;
 use super::naming::Naming;
 use crate::books::Membership;
-use jiff::civil::Date;
+use jiff::civil::{Date, DateTime};
 use jiff::tz::TimeZone;
+use std::collections::BTreeMap;
 use std::fmt::Display;
 use std::time::{SystemTime, UNIX_EPOCH};
 use syndic_client::interbank::{Address, Line, LineKind, Party, Reason, Uetr, clean_text};
@@ -12,17 +13,24 @@ use syndic_iso20022::Decimal;
 use syndic_iso20022::interbank::{self as iso, Fault as Rejection, Kind};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
+use syndic_types::genesis::ChainId;
+use syndic_types::hash::Digest;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::numbers::{Amount, Timestamp};
 
 /// How far the first time zone is ahead of UTC.
 const ZONE_AHEAD_MILLISECONDS_MAX: u64 = 14 * 60 * 60 * 1000;
+/// How far the last time zone is behind UTC.
+const ZONE_BEHIND_MILLISECONDS_MAX: i64 = 12 * 60 * 60 * 1000;
+/// How long after its acceptance an instant payment may arrive. It leaves room for a retry and for clock skew.
+const INSTANT_AGE_SECONDS_MAX: i64 = 60;
 
 pub(super) struct Translator {
     pub(super) membership: Membership,
     pub(super) naming: Naming,
     /// The account that receives money which has no other owner.
     pub(super) suspense: AccountId,
+    pub(super) derives_uetrs: bool,
 }
 
 pub(super) fn now() -> Timestamp {
@@ -53,6 +61,34 @@ fn check_date(text: &str, now: Timestamp) -> Result<(), Rejection> {
         }
         Some(_) => Ok(()),
     }
+}
+
+/// Rejects a cover payment and a stale instant payment. A repetition is not checked: it gets its first answer.
+pub(super) fn check_new(transfer: &iso::Transaction, now: Timestamp) -> Result<(), Rejection> {
+    if transfer.is_cover {
+        return Err(Rejection::new("AG03", "SttlmMtd is COVE, but payments settle on the shared ledger"));
+    }
+    let text = &transfer.acceptance_time;
+    if !transfer.is_instant || text.is_empty() {
+        return Ok(());
+    }
+    let Some(accepted) = latest_milliseconds(text) else {
+        return Err(Rejection::new("DT01", format!("AccptncDtTm {text:?} is not a time")));
+    };
+    if instant(now).as_millisecond() - accepted > INSTANT_AGE_SECONDS_MAX * 1000 {
+        let text = format!("the instant payment was accepted at {text}, over {INSTANT_AGE_SECONDS_MAX} seconds ago");
+        return Err(Rejection::new("AB06", text));
+    }
+    Ok(())
+}
+
+/// The latest Unix time that a text can mean. One without an offset could be in any time zone.
+fn latest_milliseconds(text: &str) -> Option<i64> {
+    if let Ok(time) = text.parse::<jiff::Timestamp>() {
+        return Some(time.as_millisecond());
+    }
+    let time = text.parse::<DateTime>().ok()?.to_zoned(TimeZone::UTC).ok()?;
+    Some(time.timestamp().as_millisecond() + ZONE_BEHIND_MILLISECONDS_MAX)
 }
 
 /// The id of a message in the outbox.
@@ -97,7 +133,38 @@ impl Translator {
                 ));
             }
         }
-        Ok(Self { membership: membership.clone(), naming, suspense })
+        Ok(Self { membership: membership.clone(), naming, suspense, derives_uetrs: config.derive_uetrs })
+    }
+
+    /// Gives a UETR to each credit transfer or status request that has none. The derivation must never change, or a
+    /// repeated message would be paid again.
+    pub(super) fn derive_uetrs(&self, message: &mut iso::Message) {
+        let (bank, mut transfers) = (self.membership.bank, BTreeMap::<Uetr, Vec<&mut iso::Transaction>>::new());
+        for own in message.transactions.iter_mut().filter(|own| own.uetr.is_empty() && !own.has_invalid_reference) {
+            let group = match message.kind {
+                Kind::Transfer if self.derives_uetrs => &message.original.id,
+                Kind::StatusRequest => &own.original.id,
+                Kind::Transfer => {
+                    own.fault.get_or_insert_with(|| {
+                        Rejection::new("CH21", "the transaction has no UETR, and `derive_uetrs` is not set")
+                    });
+                    continue;
+                }
+                Kind::Status | Kind::Return => return,
+            };
+            // The reader leaves no line break in a reference.
+            let ids = format!("message\n{bank}\n{group}\n{}\n{}\n{}", own.id, own.transaction_id, own.end_to_end_id);
+            let uetr = Uetr::derive(ChainId(Digest::ZERO), ids.as_bytes());
+            own.uetr = uetr.to_string();
+            if message.kind == Kind::Transfer {
+                transfers.entry(uetr).or_default().push(own);
+            }
+        }
+        // If one of them were paid, the core system could not tell which.
+        for twin in transfers.into_values().filter(|same| same.len() > 1).flatten() {
+            let text = "another transaction of the message has the same ids: give each its own TxId or UETR";
+            twin.fault = Some(Rejection::new("AM05", text));
+        }
     }
 
     /// An amount as messages have it, if they can hold it.
@@ -209,6 +276,24 @@ impl Translator {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn an_instant_payment_is_stale_after_a_minute_in_every_time_zone_that_it_could_mean() {
+        let noon = "2027-01-01T12:00:00Z".parse::<jiff::Timestamp>().unwrap().as_millisecond().unsigned_abs();
+        for (time, expected) in [
+            ("2027-01-01T11:59:00Z", None),
+            ("2027-01-01T12:58:59.999+01:00", Some("AB06")),
+            ("2026-12-31T23:59:00", None),
+            ("2026-12-31T23:58:59", Some("AB06")),
+            ("yesterday", Some("DT01")),
+            ("", None),
+        ] {
+            let transfer =
+                iso::Transaction { is_instant: true, acceptance_time: time.to_owned(), ..iso::Transaction::default() };
+            let code = check_new(&transfer, Timestamp::new(noon)).err().map(|rejection| rejection.code);
+            assert_eq!(code.as_deref(), expected, "{time}");
+        }
+    }
 
     #[test]
     fn a_settlement_date_must_have_begun_in_some_time_zone() {

@@ -132,7 +132,8 @@ async fn submit(State(backend): State<Arc<Backend>>, body: Body) -> Result<Respo
             (StatusCode::PAYLOAD_TOO_LARGE, original, iso::Fault::new("FF01", too_large(length)))
         }
         Err(Refusal { original, fault }) => (StatusCode::BAD_REQUEST, original, fault),
-        Ok(message) => {
+        Ok(mut message) => {
+            backend.translator.derive_uetrs(&mut message);
             let statuses = backend.submit(&message).await?;
             return status_report(StatusCode::OK, |output, header| {
                 iso::write_statuses(output, header, &message.original, &statuses)

@@ -3,6 +3,7 @@
 mod batches;
 mod others;
 mod rejections;
+mod requests;
 mod rig;
 
 use super::messages::return_of;
@@ -211,6 +212,7 @@ async fn a_payment_is_returned_at_most_once_in_each_direction() {
         Kind::Transfer => format!("credit {}", entry.uetr),
         Kind::Status => format!("{} {}", entry.status, entry.uetr),
         Kind::Return => format!("return {} {} {}", entry.uetr, entry.amount, entry.reason),
+        Kind::StatusRequest => panic!("the outbox has a status request"),
     };
     let found = gateway.outbox().await.into_iter().map(summary).collect::<Vec<_>>().join(", ");
     let (first, fifth) = (uetr(1), uetr(5));

@@ -1,4 +1,4 @@
-//! Reading pacs.008, pacs.002 and pacs.004, in any version and envelope.
+//! Reading pacs.008, pacs.002, pacs.004 and pacs.028, in any version and envelope.
 
 use super::{Address, Fault, Kind, Message, NOT_PROVIDED, Original, Party, Refusal, Transaction};
 use super::{is_valid_amount, is_valid_country, is_valid_currency, is_valid_uetr};
@@ -16,7 +16,6 @@ const WITHOUT_EFFECT: &[&str] = &[
     "PmtTpInf",
     "SttlmPrty",
     "SttlmTmIndctn",
-    "AccptncDtTm",
     "PoolgAdjstmntDt",
     "InstdAmt",
     "XchgRate",
@@ -103,6 +102,16 @@ impl Field<'_> {
     }
 }
 
+impl Original {
+    fn take(&mut self, path: &str, field: &Field<'_>) -> Result<(), Fault> {
+        match path {
+            "OrgnlMsgId" => field.set(&mut self.id, 35),
+            "OrgnlMsgNmId" => field.set(&mut self.name, 35),
+            _ => Ok(()),
+        }
+    }
+}
+
 impl Address {
     fn take(&mut self, path: &str, field: &Field<'_>) -> Result<(), Fault> {
         match path {
@@ -165,6 +174,12 @@ impl Transaction {
             "PmtId/UETR" => self.take_uetr(field),
             "IntrBkSttlmAmt" => self.take_amount(field),
             "IntrBkSttlmDt" => field.set(&mut self.settlement_date, 16),
+            "PmtTpInf/LclInstrm/Cd" | "PmtTpInf/LclInstrm/Prtry" => {
+                self.is_instant |= field.element.text == "INST";
+                Ok(())
+            }
+            "AccptncDtTm" if field.element.text.is_empty() => Ok(()),
+            "AccptncDtTm" => field.set(&mut self.acceptance_time, 64),
             "RmtInf/Ustrd" | "RmtInf/Strd/AddtlRmtInf" | "RmtInf/Strd/RfrdDocInf/Nb" => {
                 field.append(&mut self.remittance, " ", &field.text(140)?)
             }
@@ -197,15 +212,25 @@ impl Transaction {
         }
     }
 
+    fn take_from_request(&mut self, path: &str, field: &Field<'_>) -> Result<(), Fault> {
+        match path {
+            "OrgnlInstrId" => field.set(&mut self.id, 35),
+            "OrgnlEndToEndId" | "OrgnlTxId" | "OrgnlUETR" => self.take_from_answer(path, field),
+            _ => path.strip_prefix("OrgnlGrpInf/").map_or(Ok(()), |path| self.original.take(path, field)),
+        }
+    }
+
     /// The first element that this type of transaction requires and this one lacks.
     fn missing(&self, kind: Kind) -> Option<&'static str> {
         let lacks = |text: &str, name| text.is_empty().then_some(name);
         match kind {
-            Kind::Transfer => lacks(&self.uetr, "UETR")
-                .or(lacks(&self.end_to_end_id, "EndToEndId"))
-                .or(lacks(&self.currency, "IntrBkSttlmAmt")),
+            Kind::Transfer => lacks(&self.end_to_end_id, "EndToEndId").or(lacks(&self.currency, "IntrBkSttlmAmt")),
             Kind::Return => lacks(&self.uetr, "OrgnlUETR").or(lacks(&self.currency, "RtrdIntrBkSttlmAmt")),
             Kind::Status => lacks(&self.uetr, "OrgnlUETR").or(lacks(&self.status, "TxSts")),
+            Kind::StatusRequest if self.original.id.is_empty() || self.end_to_end_id.is_empty() => {
+                lacks(&self.uetr, "OrgnlUETR, nor OrgnlMsgId with OrgnlEndToEndId")
+            }
+            Kind::StatusRequest => None,
         }
     }
 }
@@ -217,6 +242,10 @@ struct Reading {
     /// `CtrlSum` and the total settlement amount.
     sums: Vec<Decimal>,
     settlement_date: String,
+    is_cover: bool,
+    is_instant: bool,
+    /// The `OrgnlGrpInf` of a whole status request.
+    asked_about: Original,
     open: Transaction,
     transactions: Vec<Transaction>,
     /// The path of the element that ended last.
@@ -234,14 +263,17 @@ impl Reading {
         let field = Field { element, has_children };
         match (kind, element.path.split_once('/').unwrap_or((element.path, ""))) {
             (_, ("GrpHdr", path)) => self.take_from_header(path, &field),
+            (Kind::StatusRequest, ("OrgnlGrpInf", path)) => self.asked_about.take(path, &field),
             (Kind::Transfer, ("CdtTrfTxInf", path))
             | (Kind::Status, ("TxInfAndSts", path))
-            | (Kind::Return, ("TxInf", path)) => {
+            | (Kind::Return | Kind::StatusRequest, ("TxInf", path)) => {
                 let taken = match kind {
                     _ if path.is_empty() => return self.close(kind, element.line),
                     Kind::Transfer => self.open.take_from_transfer(path, &field),
                     Kind::Status | Kind::Return => self.open.take_from_answer(path, &field),
+                    Kind::StatusRequest => self.open.take_from_request(path, &field),
                 };
+                self.open.has_invalid_reference |= taken.is_err() && path.starts_with("PmtId/");
                 self.open.fault = self.open.fault.take().or(taken.err());
                 Ok(())
             }
@@ -257,6 +289,14 @@ impl Reading {
             "MsgId" => field.set(&mut self.original.id, 35),
             "NbOfTxs" => field.set(&mut self.count, 15),
             "IntrBkSttlmDt" => field.set(&mut self.settlement_date, 16),
+            "PmtTpInf/LclInstrm/Cd" | "PmtTpInf/LclInstrm/Prtry" => {
+                self.is_instant |= field.element.text == "INST";
+                Ok(())
+            }
+            "SttlmInf/SttlmMtd" => {
+                self.is_cover |= field.element.text == "COVE";
+                Ok(())
+            }
             "CtrlSum" | "TtlIntrBkSttlmAmt" | "TtlRtrdIntrBkSttlmAmt" => {
                 self.sums.push(field.decimal()?);
                 if self.sums.len() > 2 { Err(field.fault("CH17", "it occurs twice")) } else { Ok(()) }
@@ -273,8 +313,15 @@ impl Reading {
             return Err(Fault::new("AM18", format!("the message has more than {TRANSACTIONS_MAX} transactions")));
         }
         let mut transaction = std::mem::take(&mut self.open);
+        if transaction.original == Original::default() {
+            transaction.original.clone_from(&self.asked_about);
+        }
         let missing = |name| Fault::new("CH21", format!("line {line}: the transaction has no {name}"));
         transaction.fault = transaction.fault.take().or_else(|| transaction.missing(kind).map(missing));
+        // A rejected transaction in the answer would read as the rejection of the payment.
+        if let (Kind::StatusRequest, Some(fault)) = (kind, &transaction.fault) {
+            return Err(fault.clone());
+        }
         if transaction.end_to_end_id == NOT_PROVIDED {
             transaction.end_to_end_id.clear();
         }
@@ -291,7 +338,7 @@ impl Reading {
         if count == 0 {
             return Err(Fault::new("AM18", "the message has no transaction"));
         }
-        if kind != Kind::Status && self.count.parse::<usize>().ok() != Some(count) {
+        if matches!(kind, Kind::Transfer | Kind::Return) && self.count.parse::<usize>().ok() != Some(count) {
             let text = format!("NbOfTxs is {:?}, but the message has {count} transactions", self.count);
             return Err(Fault::new("AM18", text));
         }
@@ -301,15 +348,20 @@ impl Reading {
             return Err(Fault::new("AM10", text));
         }
         let mut transactions = std::mem::take(&mut self.transactions);
-        for transaction in transactions.iter_mut().filter(|transaction| transaction.settlement_date.is_empty()) {
-            transaction.settlement_date.clone_from(&self.settlement_date);
+        for transaction in &mut transactions {
+            transaction.is_cover = self.is_cover;
+            transaction.is_instant |= self.is_instant;
+            if transaction.settlement_date.is_empty() {
+                transaction.settlement_date.clone_from(&self.settlement_date);
+            }
         }
         Ok(Message { kind, original: self.original.clone(), transactions })
     }
 }
 
 fn kind_of(name: &str) -> Result<Kind, Fault> {
-    let other = || Fault::new("AG02", format!("this is a {name} message: expected pacs.008, pacs.004 or pacs.002"));
+    let other =
+        || Fault::new("AG02", format!("this is a {name} message: expected pacs.008, pacs.004, pacs.002 or pacs.028"));
     Kind::of(name).ok_or_else(other)
 }
 
@@ -317,6 +369,7 @@ fn kind_of(name: &str) -> Result<Kind, Fault> {
 ///
 /// # Errors
 /// The input is not well-formed, is another message, has too many transactions, or disagrees with its control totals.
+/// A status request is refused for any defect.
 pub fn read(input: &[u8]) -> Result<Message, Refusal> {
     let (mut reading, mut fault) = (Reading::default(), None);
     let walked = walk(input, |element| {

@@ -73,11 +73,9 @@ fn a_return_and_a_status_report_name_the_original_payment() {
 fn a_defect_of_a_transaction_is_reported_with_its_code() {
     let (name, address) =
         (format!(">{}<", "é".repeat(141)), format!("<AdrLine>{}</AdrLine>", "x".repeat(70)).repeat(2));
-    let uetr = format!("<UETR>{UETR}</UETR>");
     for (from, to, expected) in [
-        (uetr.as_str(), "", "CH21: line 10: the transaction has no UETR"),
         ("-48ba-", "-18ba-", "CH16: line 15: UETR"),
-        ("<EndToEndId>E1</EndToEndId>", "", "CH21"),
+        ("<EndToEndId>E1</EndToEndId>", "", "CH21: line 10: the transaction has no EndToEndId"),
         (">12.5<", ">12,5<", "AM12"),
         (">12.5<", ">-12.5<", "AM12"),
         (">12.5<", ">12.500001<", "AM12"),

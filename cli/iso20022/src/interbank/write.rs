@@ -195,6 +195,8 @@ pub fn write_statuses(
     let mut writer = begin(output, Kind::Status, "FIToFIPmtStsRpt", header)?;
     for TransactionStatus { transaction, status, reasons } in statuses {
         writer.open("TxInfAndSts")?;
+        // The answer to a status request names the message that was asked about.
+        let original = if transaction.original.id.is_empty() { original } else { &transaction.original };
         open_original(&mut writer, "OrgnlGrpInf", original)?;
         writer.close()?;
         writer.id("OrgnlInstrId", &transaction.id)?;
