@@ -28,6 +28,7 @@ mod routes;
 mod tests;
 
 use crate::books::{Books, Closing, Mark, Membership, Outcome, Outgoing, Page, Position, Progress, Queue};
+use crate::engine::Engine;
 use crate::fault::Fault;
 use async_trait::async_trait;
 use database::{Pool, Server, column};
@@ -109,18 +110,19 @@ impl CoreBanking {
         backend().map(Arc::new).map(Self).map_err(|reason| Fault::Stopped(format!("[core_banking]: {reason}")))
     }
 
-    /// Serves the core banking system until the future is dropped.
+    /// Serves the core banking system until the future is dropped. The engine sends its payee enquiries.
     ///
     /// # Errors
     /// The address cannot be bound.
-    pub async fn serve(&self) -> Result<(), Fault> {
+    pub async fn serve(&self, engine: Arc<Engine>) -> Result<(), Fault> {
         let address = self.0.listener.address;
         let socket = TcpListener::bind(address).await;
-        self.serve_on(socket.map_err(|error| Fault::Stopped(format!("cannot listen on {address}: {error}")))?).await
+        self.serve_on(engine, socket.map_err(|error| Fault::Stopped(format!("cannot listen on {address}: {error}")))?)
+            .await
     }
 
-    async fn serve_on(&self, socket: TcpListener) -> Result<(), Fault> {
-        let served = self.0.listener.serve(socket, routes::router(self.0.clone())).await;
+    async fn serve_on(&self, engine: Arc<Engine>, socket: TcpListener) -> Result<(), Fault> {
+        let served = self.0.listener.serve(socket, routes::router(self.0.clone(), engine)).await;
         served.map_err(|error| Fault::Stopped(format!("the listener for the core banking system failed: {error}")))
     }
 }

@@ -9,6 +9,7 @@ pub mod connection;
 pub mod core_banking;
 pub mod engine;
 pub mod fault;
+mod handlers;
 pub mod metrics;
 pub mod private;
 pub mod resume;

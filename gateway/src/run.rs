@@ -61,7 +61,8 @@ impl Gateway {
             }
             BooksConfig::CoreBanking(core_banking) => {
                 let books = CoreBanking::new(core_banking, &config.directory, &settings.membership)?;
-                (engine_of(Arc::new(books.clone())), async move { books.serve().await }.boxed())
+                let engine = engine_of(Arc::new(books.clone()));
+                (engine.clone(), async move { books.serve(engine).await }.boxed())
             }
         };
         let mut listeners = vec![listener];

@@ -7,6 +7,7 @@ use crate::config::ApiConfig;
 use crate::connection::read_text;
 use crate::engine::{Engine, EnquiryRefused};
 use crate::fault::Fault;
+use crate::handlers::{Wait, check_name, problem_of};
 use crate::metrics::Metrics;
 use crate::shared::node::SharedNodes;
 use axum::extract::rejection::{JsonRejection, QueryRejection};
@@ -23,17 +24,16 @@ use std::sync::Arc;
 use std::time::Duration;
 use syndic_client::api::access::MIN_HEIGHT_HEADER;
 use syndic_client::api::gateway::{
-    GATEWAY, GATEWAY_WAIT_MILLISECONDS_MAX, GatewayInfo, OUTBOUND, OUTBOUND_PER_REQUEST_MAX, OUTBOUND_PROOF,
-    OUTBOUND_QUERY, OutboundAnswer, OutboundId, OutboundPayment, OutboundProof, OutboundQuery, OutboundRequest,
-    OutboundState, PAYEES, PayeeAnswer, PayeeRequest,
+    GATEWAY, GatewayInfo, OUTBOUND, OUTBOUND_PER_REQUEST_MAX, OUTBOUND_PROOF, OUTBOUND_QUERY, OutboundAnswer,
+    OutboundId, OutboundPayment, OutboundProof, OutboundQuery, OutboundRequest, OutboundState, PAYEES, PayeeAnswer,
+    PayeeRequest,
 };
-use syndic_client::api::name::{NAME_CHARACTERS_MAX, NameMatch};
+use syndic_client::api::name::NameMatch;
 use syndic_client::api::problem::{PROBLEM_MEDIA_TYPE, Problem, ProblemKind};
 use syndic_client::api::text::DigestText;
 use syndic_client::sealing::Opener;
 use tokio::net::TcpListener;
-use tokio::sync::{Semaphore, watch};
-use tokio::time::Instant;
+use tokio::sync::Semaphore;
 
 /// The most requests at a time, including those that wait.
 const REQUESTS_MAX: usize = 4096;
@@ -43,8 +43,6 @@ const BODY_BYTES_MAX: usize = 256 * 1024;
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(60);
 /// The shortest token.
 const TOKEN_BYTES_MIN: usize = 16;
-/// How soon a waiting request notices what another gateway has booked.
-const RECHECK_INTERVAL: Duration = Duration::from_secs(1);
 
 /// What the API answers from.
 pub(crate) struct Api {
@@ -83,12 +81,7 @@ impl From<Fault> for Failure {
 
 impl From<EnquiryRefused> for Failure {
     fn from(refused: EnquiryRefused) -> Self {
-        let kind = match refused {
-            EnquiryRefused::Limit(_) => ProblemKind::TryLater,
-            EnquiryRefused::Busy => ProblemKind::NotReady,
-            EnquiryRefused::Invalid => ProblemKind::Malformed,
-        };
-        Self::new(kind, refused.to_string())
+        Self::new(problem_of(refused), refused.to_string())
     }
 }
 
@@ -203,9 +196,7 @@ async fn add_payee(
     if payer.institution != membership.bank || !membership.other_banks.contains(&payee.institution) {
         return Err(EnquiryRefused::Invalid.into());
     }
-    if request.name.as_ref().is_some_and(|name| name.trim().is_empty() || name.chars().count() > NAME_CHARACTERS_MAX) {
-        return Err(Failure::malformed(format!("name: expected 1 to {NAME_CHARACTERS_MAX} characters")));
-    }
+    request.name.as_deref().map_or(Ok(()), check_name).map_err(Failure::malformed)?;
     let mut wait = Wait::new(&api.engine, request.wait);
     let height = api.customers.open_payee(payer, payee).await?;
     let height = height.ok_or_else(|| Failure::malformed(format!("{payer} is not a customer's account")))?;
@@ -309,28 +300,5 @@ impl Api {
     fn check_running(&self) -> Result<(), Failure> {
         let stopped = || Failure::new(ProblemKind::NotReady, "the bank's gateway has stopped; payments stay pending");
         if self.engine.stopped().is_some() { Err(stopped()) } else { Ok(()) }
-    }
-}
-
-/// A request's wait for the engine to book something.
-struct Wait {
-    booked: watch::Receiver<()>,
-    deadline: Instant,
-}
-
-impl Wait {
-    fn new(engine: &Engine, milliseconds: Option<u32>) -> Self {
-        let wait = Duration::from_millis(milliseconds.unwrap_or_default().min(GATEWAY_WAIT_MILLISECONDS_MAX).into());
-        Self { booked: engine.subscribe(), deadline: Instant::now() + wait }
-    }
-
-    /// Waits until something may have changed. Returns false at once if the time is up.
-    async fn next(&mut self) -> bool {
-        let now = Instant::now();
-        if now >= self.deadline {
-            return false;
-        }
-        let _ = tokio::time::timeout_at(self.deadline.min(now + RECHECK_INTERVAL), self.booked.changed()).await;
-        true
     }
 }

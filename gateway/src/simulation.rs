@@ -42,7 +42,7 @@ struct Process {
     frozen_until: Timestamp,
 }
 
-struct Simulation {
+pub(crate) struct Simulation {
     seed: u64,
     world: Arc<Mutex<World>>,
     gateways: Vec<Process>,
@@ -70,7 +70,7 @@ pub(crate) fn settings(bank: usize) -> Settings {
 
 impl Simulation {
     /// Two banks with this number of gateways each.
-    fn new(seed: u64, gateways: usize, configure: impl Fn(&mut Settings)) -> Self {
+    pub(crate) fn new(seed: u64, gateways: usize, configure: impl Fn(&mut Settings)) -> Self {
         let mut simulation = Self { seed, world: Arc::new(Mutex::new(World::new(seed))), gateways: Vec::new() };
         for bank in [AB, CD].repeat(gateways) {
             let mut settings = settings(bank);
@@ -93,6 +93,11 @@ impl Simulation {
         };
         let engine = Arc::new(Engine::new(settings.clone(), parts));
         Process { bank, settings, engine, jobs: Vec::new(), frozen_until: Timestamp::ZERO }
+    }
+
+    /// The engine of AB's first gateway.
+    pub(crate) fn first_engine(&self) -> Arc<Engine> {
+        self.gateways[AB].engine.clone()
     }
 
     fn world(&self) -> MutexGuard<'_, World> {
@@ -137,7 +142,7 @@ impl Simulation {
         Some((index, job))
     }
 
-    fn run_for(&mut self, milliseconds: u64) {
+    pub(crate) fn run_for(&mut self, milliseconds: u64) {
         for _ in 0..milliseconds / STEP_MILLISECONDS {
             self.step();
         }

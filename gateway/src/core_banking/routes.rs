@@ -5,8 +5,9 @@ use super::outbox::{cursor_text, parse_cursor};
 use super::rejections::Report;
 use super::{Backend, POLL_INTERVAL, journal};
 use crate::books::Mark;
+use crate::engine::Engine;
 use crate::fault::Fault;
-use axum::Router;
+use crate::handlers::{Wait, check_name, problem_of};
 use axum::body::Body;
 use axum::extract::rejection::QueryRejection;
 use axum::extract::{ConnectInfo, Query, Request, State};
@@ -14,6 +15,7 @@ use axum::http::{HeaderValue, StatusCode, header};
 use axum::middleware::{self, Next};
 use axum::response::{IntoResponse, Response};
 use axum::routing::{get, post, put};
+use axum::{Extension, Router};
 use futures::StreamExt;
 use serde::Deserialize;
 use std::io;
@@ -63,14 +65,16 @@ impl IntoResponse for Failure {
     }
 }
 
-pub(super) fn router(backend: Arc<Backend>) -> Router {
+pub(super) fn router(backend: Arc<Backend>, engine: Arc<Engine>) -> Router {
     let gate = (backend.clone(), Arc::new(Semaphore::new(REQUESTS_MAX)));
     Router::new()
         .route("/v1/core/inbox", post(submit))
         .route("/v1/core/outbox", get(read_outbox))
         .route("/v1/core/accounts", put(store_accounts))
         .route("/v1/core/rejections", put(store_rejections))
+        .route("/v1/core/payees", post(check_payee))
         .fallback(|| async { Failure::new(ProblemKind::NotFound, "there is no such route") })
+        .layer(Extension(engine))
         .layer(middleware::from_fn_with_state(gate, admit))
         .with_state(backend)
 }
@@ -182,6 +186,41 @@ async fn read_whole(body: Body) -> Result<Vec<u8>, Failure> {
         return Err(Failure::new(ProblemKind::Malformed, too_large(length)).with_status(StatusCode::PAYLOAD_TOO_LARGE));
     }
     Ok(bytes)
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct PayeeCheck {
+    payer: String,
+    payee: String,
+    name: String,
+    wait: Option<u32>,
+}
+
+async fn check_payee(
+    State(backend): State<Arc<Backend>>,
+    Extension(engine): Extension<Arc<Engine>>,
+    body: Body,
+) -> Result<Response, Failure> {
+    let bytes = read_whole(body).await?;
+    let malformed = |detail: String| Failure::new(ProblemKind::Malformed, detail);
+    let request = serde_json::from_slice::<PayeeCheck>(&bytes).map_err(|error| malformed(error.to_string()))?;
+    check_name(&request.name).map_err(malformed)?;
+    let unknown = |field: &str| malformed(format!("{field}: expected an account id, or an IBAN of a configured bank"));
+    let payer = backend.translator.naming.account(&request.payer).ok_or_else(|| unknown("payer"))?;
+    let payee = backend.translator.naming.account(&request.payee).ok_or_else(|| unknown("payee"))?;
+    let mut wait = Wait::new(&engine, request.wait.or(Some(u32::MAX)));
+    loop {
+        if engine.stopped().is_some() {
+            return Err(Failure::new(ProblemKind::NotReady, "the gateway has stopped"));
+        }
+        let answer = engine.enquire(payer, payee, &request.name);
+        let answer = answer.map_err(|refused| Failure::new(problem_of(refused), refused.to_string()))?;
+        if answer.is_some() || !wait.next().await {
+            let (result, reason) = answer.unzip();
+            return Ok(axum::Json(serde_json::json!({ "result": result, "reason": reason.flatten() })).into_response());
+        }
+    }
 }
 
 async fn store_rejections(State(backend): State<Arc<Backend>>, body: Body) -> Result<StatusCode, Failure> {

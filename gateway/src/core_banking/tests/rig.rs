@@ -2,6 +2,7 @@
 
 use crate::books::{Books, Closing, Membership, Outcome, Outgoing, Position, Queue};
 use crate::core_banking::CoreBanking;
+use crate::simulation::Simulation;
 use reqwest::Method;
 use serde_json::Value;
 use std::os::unix::fs::PermissionsExt;
@@ -176,15 +177,17 @@ impl Database {
             currencies: [("EUR".parse().unwrap(), 2)].into(),
         };
         let books = CoreBanking::new(&toml::from_str(&config).unwrap(), self.directory.path(), &membership).unwrap();
-        // There is no engine, so rejections would wait for a bookmark in vain.
+        // No engine reads these books, so rejections would wait for a bookmark in vain.
         books.note_bookmark(Position(u128::MAX));
         let socket = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
         let (url, server) = (format!("https://{}/v1/core", socket.local_addr().unwrap()), books.clone());
-        let _server = JoinSet::from_iter([async move { server.serve_on(socket).await.unwrap() }]);
+        let simulation = Simulation::new(1, 1, |_| {});
+        let engine = simulation.first_engine();
+        let _server = JoinSet::from_iter([async move { server.serve_on(engine, socket).await.unwrap() }]);
         let _ = rustls::crypto::ring::default_provider().install_default();
         let root = reqwest::Certificate::from_pem(&std::fs::read(self.directory.path().join("tls.crt")).unwrap());
         let http = reqwest::Client::builder().no_proxy().tls_certs_only([root.unwrap()]).build().unwrap();
-        Gateway { books, http, url, _server }
+        Gateway { books, http, url, simulation, _server }
     }
 }
 
@@ -192,6 +195,8 @@ pub(super) struct Gateway {
     pub(super) books: CoreBanking,
     pub(super) http: reqwest::Client,
     pub(super) url: String,
+    /// The two banks that payee enquiries travel between.
+    pub(super) simulation: Simulation,
     _server: JoinSet<()>,
 }
 
