@@ -13,6 +13,7 @@ import {
   newMerchant,
   readQr,
   send,
+  transfer,
 } from './harness/index.ts';
 import { review } from './shop-steps.ts';
 import { fill, follow, inMilliseconds, press, see, visit } from './wallet-steps.ts';
@@ -73,13 +74,15 @@ browserTest('a visitor follows a checkout to its end on a page of under 100 kB',
   await checkScreen(page, 'checkout-without-wallet');
 
   await page.goto('about:blank');
-  const bodies: Promise<Buffer>[] = [];
-  const keep = (response: Response): void => void bodies.push(response.body());
+  const urls: string[] = [];
+  const keep = (response: Response): void => void urls.push(response.url());
   page.on('response', keep);
   await page.goto(`${network.publicUrl}/checkout#pay=${request}`);
   const code = await readQr(page.getByRole('img', { name: 'QR code of this checkout' }));
   page.off('response', keep);
-  const total = (await Promise.all(bodies)).reduce((sum, body) => sum + gzipSync(body).length, 0);
+  // Chromium does not keep every response's body.
+  const bodies = await page.evaluate((all) => Promise.all(all.map(async (url) => (await fetch(url)).text())), urls);
+  const total = bodies.reduce((sum, body) => sum + gzipSync(body).length, 0);
   assert.ok(bodies.length >= 6 && total < 100_000, `${total} bytes in ${bodies.length} responses`);
   assert.equal(code, `${network.publicUrl}/wallet#pay=${request}`);
   await review(page, 'checkout-open');
@@ -123,4 +126,28 @@ browserTest('the desk creates a payment link, sees it paid, and cancels another'
   await visit(page, '#/links');
   for (const name of [/€8\.40.*A-1.*Paid/, /€3\.00.*A-2.*Cancelled/]) await page.getByRole('link', { name }).waitFor();
   await review(page, 'desk-links');
+});
+
+browserTest('an undismissed result neither passes for a new link nor drops it', async ({ open }) => {
+  const [shop, customer] = await parties();
+  const payment = await newCheckout(shop, { type: 'Payment' });
+  const hold = await newCheckout(shop, { type: 'Hold', lasts: 86_400_000n });
+  const mandate = await newCheckout(shop, { type: 'Mandate', period: 'Month' });
+  const { page } = await open(`wallet#pay=${payment}`, { identity: customer });
+  for (const name of ['Pay', 'Pay now']) await press(page, name);
+  await page.getByRole('dialog', { name: 'Paid' }).waitFor();
+  await page.goto(`${network.publicUrl}/checkout#pay=${hold}`);
+  await follow(page, 'Open my wallet');
+  await heading(page, 'From your earlier visit');
+  await page.reload();
+  await see(page, 'Paid · €12.50');
+  await checkScreen(page, 'checkout-earlier');
+  for (const name of ['Next', 'Reserve']) await press(page, name);
+  await transfer(customer, shop.account, network.currency, 3000n);
+  await press(page, 'Reserve now');
+  await heading(page, 'This did not go through');
+  await visit(page, `#pay=${mandate}`);
+  await heading(page, 'From your earlier visit');
+  for (const name of ['Next', 'Subscribe', 'Subscribe now']) await press(page, name);
+  await page.getByRole('dialog', { name: 'Subscription approved' }).waitFor();
 });

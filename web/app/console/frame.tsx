@@ -90,11 +90,11 @@ function screenOf([section, name, reference]: string[]): ComponentChildren {
 /** Waits for what an earlier visit left open, so that nobody repeats an action that is about to be applied. */
 async function finishActions(go: (route: string) => void): Promise<unknown[]> {
   const errors: unknown[] = [];
-  for (const { id, note, outcome } of await unfinished<Note>(SCOPE)) {
+  for (const { id, note, outcome, precedesLink } of await unfinished<Note>(SCOPE)) {
     const { state, error } = await outcome;
     if (state === 'applied') {
       toast(t.finished);
-      if (note.route !== undefined) go(note.route);
+      if (note.route !== undefined && !precedesLink) go(note.route);
     } else {
       errors.push(error);
     }

@@ -109,12 +109,12 @@ function screenOf(route: string, desk: Desk): Screen {
 /** Waits for the changes that an earlier visit left open, so that nobody repeats one that is about to be applied. */
 async function finishChanges(go: Desk['go'], onWait: () => void): Promise<{ hasFailed: boolean }> {
   let hasFailed = false;
-  for (const { id, note, outcome } of await unfinished<{ route: string } | undefined>('merchant')) {
+  for (const { id, note, outcome, precedesLink } of await unfinished<{ route: string } | undefined>('merchant')) {
     onWait();
     const { state } = await outcome;
     if (state === 'applied') {
       toast(t.finished);
-      if (note) go(note.route, { replace: true });
+      if (note && !precedesLink) go(note.route, { replace: true });
     }
     hasFailed ||= state !== 'applied';
     await acknowledge('merchant', id);

@@ -105,7 +105,7 @@ export function useNow(every = 1000): number {
   return ledgerNow();
 }
 
-const currentRoute = (): string => (location.hash.startsWith('#/') ? location.hash.slice(2) : '');
+export const currentRoute = (): string => (location.hash.startsWith('#/') ? location.hash.slice(2) : '');
 
 function go(route: string, { replace = false } = {}): void {
   history[replace ? 'replaceState' : 'pushState'](null, '', route ? `#/${route}` : location.pathname);

@@ -2,6 +2,7 @@
 // only once, so sending them again after a reload, from another tab or after a lost answer is always safe.
 import { type Api, type Instruction, ProblemError, type Signed, type Signer } from '@syndic/sdk';
 import { CodedError, RefusalError, UserError } from './errors.ts';
+import { currentRoute } from './hooks.ts';
 import { defineMessages } from './i18n.ts';
 import { chainId, ledger, ledgerNow } from './ledger.ts';
 import { legacyTransaction } from './legacy-submission.ts';
@@ -51,6 +52,8 @@ type Result =
 interface Entry {
   id: string;
   note: unknown;
+  /** The screen that submitted it. Absent in entries of release 0.3.0. */
+  route?: string;
   signed: Signed;
   /** How many times a tab has begun to send it. */
   senders: number;
@@ -153,13 +156,15 @@ async function outcomeOf<Note>(scope: string, key: string, entry: Entry, isRepea
 /** Signs the intent unless it is already pending or done, and waits for its outcome. Rejects only if nothing was sent. */
 export async function submitOnce<Note = unknown>(submission: Submission<Note>): Promise<Outcome<Note>> {
   const { scope, id, note, since = Date.now() } = submission;
+  const route = currentRoute();
   const key = (await prefixOf(scope)) + id;
   const earlier = await store.get<Entry>(key);
   if (answers(earlier, since)) return outcomeOf(scope, key, earlier, true);
   const { instructions, signers } = await submission.build();
   const signed = await ledger.sign(instructions, signers, { validFor: VALID_FOR });
   // If another call has stored its transaction in the meantime, this one is dropped without ever being sent.
-  const entry = await store.update<Entry>(key, (old) => (answers(old, since) ? old : { id, note, signed, senders: 0 }));
+  const fresh = { id, note, route, signed, senders: 0 };
+  const entry = await store.update<Entry>(key, (old) => (answers(old, since) ? old : fresh));
   return outcomeOf(scope, key, entry, entry.signed.id !== signed.id);
 }
 
@@ -182,6 +187,14 @@ export interface Unfinished<Note = unknown> {
   id: string;
   note: Note;
   outcome: Promise<Outcome<Note>>;
+  /** The user has since opened a link, which this result must neither pass for nor lead away from. */
+  precedesLink: boolean;
+}
+
+/** A link that can be paid many times has the same route each time, so only a reload continues the same visit. */
+function precedesLink({ route }: Entry): boolean {
+  const [visit] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
+  return currentRoute() !== '' && (route !== currentRoute() || visit?.type === 'navigate');
 }
 
 /** Resumes every submission of a page whose result the user has not seen. */
@@ -198,7 +211,8 @@ export async function unfinished<Note = unknown>(scope: string): Promise<Unfinis
   for (const [key, entry] of await store.entries<Entry>(prefix)) {
     if (isStale(entry)) await store.update<Entry | undefined>(key, (old) => (isStale(old) ? undefined : old));
     if (entry.isAcknowledged) continue;
-    found.push({ id: entry.id, note: entry.note as Note, outcome: outcomeOf(scope, key, entry, true) });
+    const outcome = outcomeOf<Note>(scope, key, entry, true);
+    found.push({ id: entry.id, note: entry.note as Note, outcome, precedesLink: precedesLink(entry) });
   }
   return found;
 }

@@ -4,7 +4,7 @@ import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { errorText } from '../shared/errors.ts';
 import { dateTime } from '../shared/format.ts';
-import { useLoad } from '../shared/hooks.ts';
+import { currentRoute, useLoad } from '../shared/hooks.ts';
 import { common, defineMessages } from '../shared/i18n.ts';
 import { chainId } from '../shared/ledger.ts';
 import { acknowledge, type Outcome, submitOnce, unfinished } from '../shared/once.ts';
@@ -28,6 +28,10 @@ const t = defineMessages(
     unknown: 'The result is unknown',
     unknownHint: 'The network no longer remembers this transaction. Check your activity before you try again.',
     repeat: 'You had already sent this, so it was not sent a second time.',
+    earlier: 'From your earlier visit',
+    earlierHint: 'You did this before you opened this link. Nothing new has been paid.',
+    result: 'Result',
+    outbound: 'Sent to another bank. Check the outcome in your activity.',
     uncovers: 'After this you could not pay your sealed bid. Top up before it is revealed, or you lose its deposit.',
   },
   {
@@ -38,6 +42,10 @@ const t = defineMessages(
     unknown: '暂时无法确认结果',
     unknownHint: '已查询不到这笔交易。请先查看账单，再决定是否重试。',
     repeat: '这笔操作此前已提交，本次没有重复执行。',
+    earlier: '上一次的操作',
+    earlierHint: '这是打开本链接之前的操作，本次尚未付款。',
+    result: '结果',
+    outbound: '已发往他行，请在账单中查看结果。',
     uncovers: '此操作后，余额将不足以支付你的密封出价。请在揭标前补足，否则保证金将被没收。',
   },
 );
@@ -102,6 +110,8 @@ type Stage =
 
 export interface Flow {
   stage: Stage;
+  /** Whether the stage is from before the link that is open now. */
+  isEarlier: boolean;
   /** Counts successful transactions; screens start afresh after each. */
   round: number;
   review: (intent: Intent) => void;
@@ -122,9 +132,12 @@ export function useFlow({ account, identity, client }: Session, route: string, g
   const [round, setRound] = useState(0);
   const isBusy = useRef(false);
   const openedAt = useRef(Date.now());
+  /** The route to which the submission belongs. */
+  const origin = useRef<string | undefined>(undefined);
+  const isEarlier = (): boolean => currentRoute() !== '' && currentRoute() !== origin.current;
   useEffect(() => {
     openedAt.current = Date.now();
-    setStage((current) => (current.name === 'review' ? { name: 'idle' } : current));
+    setStage((current) => (current.name === 'review' || current.name === 'unsent' ? { name: 'idle' } : current));
   }, [route, round]);
 
   async function undoBid(receipt: Receipt | undefined): Promise<void> {
@@ -138,7 +151,7 @@ export function useFlow({ account, identity, client }: Session, route: string, g
     const isAcknowledged = await acknowledge(SCOPE, outcome.id).then(() => true, report);
     if (outcome.state !== 'refused') {
       const next = outcome.state === 'applied' ? receipt?.next.replace('{id}', `${outcome.transaction}:0`) : 'activity';
-      if (next !== undefined) go(next, { replace: true });
+      if (next !== undefined && !isEarlier()) go(next, { replace: true });
       setRound((count) => count + 1);
     }
     setStage({ name: 'idle' });
@@ -151,7 +164,7 @@ export function useFlow({ account, identity, client }: Session, route: string, g
     setStage({ name: 'pending', receipt });
     const outcome = await submit().finally(() => (isBusy.current = false));
     // The user must learn that a new request was taken for an earlier one.
-    const needsNotice = isNew && outcome.isRepeat;
+    const needsNotice = (isNew && outcome.isRepeat) || isEarlier();
     if (outcome.state === 'applied' && receiptOf(outcome.note)?.isShownByNext && !needsNotice) await leave(outcome);
     else setStage({ name: 'ended', outcome });
   }
@@ -159,7 +172,9 @@ export function useFlow({ account, identity, client }: Session, route: string, g
   /** Shows what an earlier visit sent, if the user has not seen its result. */
   async function resume(): Promise<void> {
     const [first] = await unfinished(SCOPE);
-    if (first) await follow(receiptOf(first.note), () => first.outcome);
+    if (!first || isBusy.current) return;
+    origin.current = first.precedesLink ? undefined : currentRoute();
+    await follow(receiptOf(first.note), () => first.outcome);
   }
 
   // A wallet that opens offline resumes once it has reached the node.
@@ -170,6 +185,7 @@ export function useFlow({ account, identity, client }: Session, route: string, g
 
   function perform(intent: Intent, accepted?: string): void {
     const { id, receipt, instructions, pays } = intent;
+    if (!isBusy.current) origin.current = currentRoute();
     const build = async () => {
       if (pays) await checkSimilar(client, [pays], accepted);
       return {
@@ -196,7 +212,7 @@ export function useFlow({ account, identity, client }: Session, route: string, g
 
   const warningFor = ({ pays }: Intent) => checkSimilar(client, pays ? [pays] : []);
 
-  return { stage, round, review, perform, dismiss, warningFor };
+  return { stage, isEarlier: isEarlier(), round, review, perform, dismiss, warningFor };
 }
 
 /** Whether a result covers the screen. The screen stays mounted, so a refused form keeps its input. */
@@ -220,12 +236,14 @@ export function FlowView({ flow, uncovers }: ViewProps): JSX.Element | null {
     case 'pending':
       return (
         <ResultScreen tone="pending" title={t.pending} amount={amountOf(stage.receipt)}>
+          {flow.isEarlier && <Notice>{t.earlierHint}</Notice>}
           <p class="muted">{t.pendingHint}</p>
         </ResultScreen>
       );
     case 'unsent':
       return <Refused error={stage.error} onDone={dismiss} />;
     case 'ended':
+      if (flow.isEarlier) return <Earlier outcome={stage.outcome} onDone={dismiss} />;
       return <Ended outcome={stage.outcome} onDone={dismiss} />;
   }
 }
@@ -270,6 +288,24 @@ function Refused({ error, onDone }: { error: unknown; onDone: () => void }): JSX
         <Text>{errorText(error)}</Text>
       </p>
       <p class="muted">{t.unchanged}</p>
+    </ResultScreen>
+  );
+}
+
+/** It has no tick and no headline amount, so that nobody takes it for the result of the new link. */
+function Earlier({ outcome: { state, note, status }, onDone }: { outcome: Outcome; onDone: () => void }): JSX.Element {
+  const { result = 'done', amount, to, toName, toShop, isOutbound } = receiptOf(note) ?? {};
+  const applied = isOutbound ? t.outbound : results[result];
+  const summary = [state === 'applied' ? applied : t[state], amount].filter(Boolean).join(' · ');
+  const facts: Fact[] = [
+    [t.result, <Text key="result">{summary}</Text>],
+    ...(to === undefined ? [] : payeeFacts(to, toName, toShop)),
+    status?.time !== undefined && [words.time, dateTime(status.time)],
+  ];
+  return (
+    <ResultScreen tone="warning" title={t.earlier} facts={facts} done={common.next} onDone={onDone}>
+      <p>{t.earlierHint}</p>
+      {state === 'unknown' && <p>{t.unknownHint}</p>}
     </ResultScreen>
   );
 }

@@ -38,17 +38,20 @@ async function play(stage: Stage, browser: Browser) {
   await ben.visit(subscription, 'was cancelled');
 
   say('Another subscriber takes the first payment back, and gets no second box.');
-  const cai = await newCustomer(stage, browser);
-  const reclaimed = await cai.order('Tasting box');
-  await cai.review('Subscribe');
-  await cai.press('Subscribe now');
-  await cai.follow('Back to');
-  await cai.sees('You are subscribed');
+  const reclaimed = await ann.order('Tasting box');
+  await ann.follow('Open my wallet');
+  // She left the refusal of her late payment on the screen.
+  await ann.sees('From your earlier visit');
+  await ann.press('Next');
+  await ann.press('Subscribe');
+  await ann.press('Subscribe now');
+  await ann.follow('Back to');
+  await ann.sees('You are subscribed');
   const box = (await stage.shipments()).find(({ order_id }) => order_id === reclaimed);
-  const parties = `--payer ${cai.account} --creditor ${SHOP}`;
-  await stage.syndic(`mandate refund ${reclaimed} ${box?.payment} ${parties} --key`, cai.keyFile);
+  const parties = `--payer ${ann.account} --creditor ${SHOP}`;
+  await stage.syndic(`mandate refund ${reclaimed} ${box?.payment} ${parties} --key`, ann.keyFile);
   await stage.advanceTo(morning + 24 * DAY);
-  await cai.visit(reclaimed, 'was cancelled');
+  await ann.visit(reclaimed, 'was cancelled');
 
   const counts = await checkShipments(stage, [...paid, subscription, reclaimed], unpaid);
   // It fails unless the ledger is sound.
