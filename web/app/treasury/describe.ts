@@ -3,6 +3,7 @@ import { type Api, approvalInstructions, type Instruction, type KeySet, type Pay
 import { termsOf } from '../shared/approvals.ts';
 import { dateTime } from '../shared/format.ts';
 import { ledgerNow } from '../shared/ledger.ts';
+import { kindName } from '../shared/sentences/kinds.ts';
 import { recoveryWords } from '../shared/ui/recovery-notice.tsx';
 import type { Payment } from './file/orders.ts';
 import { type Labels, loadLabels } from './labels.ts';
@@ -18,7 +19,19 @@ export type Step =
   | { kind: 'stop-recovery' }
   /** A restricted key. Without a label, it is revoked. */
   | { kind: 'key'; key: string; label?: string }
-  | { kind: 'other' };
+  /** `name` is the API's kind of an instruction that the desk proposes. */
+  | { kind: 'other'; name?: string };
+
+const DESK_KINDS: Record<string, string> = {
+  RequestCreate: 'request-create',
+  RequestCancel: 'request-cancel',
+  Checkout: 'checkout',
+  CardIssue: 'card-issue',
+  CardCancel: 'card-cancel',
+  CardReissue: 'card-reissue',
+  GiftReturn: 'gift-return',
+  PaymentReturn: 'return',
+};
 
 function stepOf(each: Instruction, owner: string): Step {
   if (each.type === 'Transfer' && each.from === owner && each.amount.type === 'Exact') {
@@ -44,7 +57,7 @@ function stepOf(each: Instruction, owner: string): Step {
     if (value.type === 'Approve') return { kind: 'agreement', agreement: value.agreement, clause: value.clause };
     if (value.type === 'Cancel') return { kind: 'agreement', agreement: value.agreement };
   }
-  return { kind: 'other' };
+  return { kind: 'other', name: DESK_KINDS[each.type === 'Card' ? `Card${each.value.type}` : each.type] };
 }
 
 export interface Described {
@@ -105,7 +118,7 @@ export function titleOf(step: Step, labels: Labels): string {
     case 'key':
       return step.label === undefined ? t.revokeTitle : t.grantTitle(`\u2068${step.label}\u2069`);
     case 'other':
-      return t.otherTitle;
+      return step.name ? kindName(step.name) : t.otherTitle;
   }
 }
 
@@ -156,6 +169,11 @@ export function consequenceOf(
   isLast: boolean,
 ): string {
   const effects = steps.map((step) => effectOf(step, labels, isLast));
-  const effect = effects.filter((text, place) => text !== t.executes || effects.indexOf(text) === place).join(t.and);
+  // Two equal payments are both named.
+  const general = [t.executes, t.grantsKey, t.revokesKey];
+  const effect = effects.filter((text, at) => !general.includes(text) || effects.indexOf(text) === at).join(t.and);
   return (isLast ? t.last : t.notLast)(progressOf(request, threshold), effect);
 }
+
+/** Whether the step's details are shown as the instruction's sentence. */
+export const hasSentence = (step: Step): boolean => step.kind === 'key' || (step.kind === 'other' && !!step.name);

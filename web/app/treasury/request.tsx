@@ -7,7 +7,7 @@ import { dateTime } from '../shared/format.ts';
 import { useAction, useLoad } from '../shared/hooks.ts';
 import { ProposedInstructions } from '../shared/sentences/proposed.tsx';
 import { Badge, Button, ErrorNotice, type Fact, Facts, Loaded, Loading, Notice, Text } from '../shared/ui/index.ts';
-import { awaits, consequenceOf, describe, type Described, kindOf, labelsFor } from './describe.ts';
+import { awaits, consequenceOf, describe, type Described, hasSentence, kindOf, labelsFor } from './describe.ts';
 import { progressOf, releasedBy, type Step, titleOf } from './describe.ts';
 import { type Payment, paymentOfLine } from './file/orders.ts';
 import { checkedLines, listFiles, loadFile } from './file/storing.ts';
@@ -169,12 +169,12 @@ function Request({ described, labels, files }: RequestProps): JSX.Element {
       {steps.map((step, place) => (
         <StepCard key={place} step={step} labels={labels} isPending={isPending} />
       ))}
-      {steps.some(({ kind }) => kind === 'key') && (
+      {steps.some(hasSentence) && (
         <section class="card stack">
           <ProposedInstructions request={request} client={treasury.client} />
         </section>
       )}
-      {steps.some(({ kind }) => kind === 'other') && (
+      {steps.some((step) => step.kind === 'other' && !step.name) && (
         <Notice tone="warning">
           <p>{t.untranslated}</p>
           {request.meaning.map((sentence, place) => (

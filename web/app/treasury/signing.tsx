@@ -2,9 +2,10 @@
 import { type Api, approve, type Instruction, rejectApproval } from '@syndic/sdk';
 import { findRequest, termsOf } from '../shared/approvals.ts';
 import { errorCode, UserError } from '../shared/errors.ts';
+import { ProposedInstructions } from '../shared/sentences/proposed.tsx';
 import { asStop, type Check, type CheckOptions, checkPayments, otherOf } from '../shared/similar.ts';
 import { type Fact, Notice, Text, toast } from '../shared/ui/index.ts';
-import { consequenceOf, type Described, kindOf, paysAtOnce, spentBy, titleOf } from './describe.ts';
+import { consequenceOf, type Described, hasSentence, kindOf, paysAtOnce, spentBy, titleOf } from './describe.ts';
 import { intendedOf, type Payment, totalsOf } from './file/orders.ts';
 import { cancellation, loadFile } from './file/storing.ts';
 import type { Labels } from './labels.ts';
@@ -85,6 +86,7 @@ export async function signingQuestion(
     facts: summaryOf(described, labels),
     details: (
       <>
+        {steps.some(hasSentence) && <ProposedInstructions request={request} client={session.client} />}
         <Notice tone={isLast ? 'warning' : 'info'}>
           {consequenceOf(described, labels, session.details.threshold, isLast)}
         </Notice>
