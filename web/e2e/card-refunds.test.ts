@@ -2,9 +2,10 @@
 import assert from 'node:assert/strict';
 import { generateSigner, signerFromSeed, transfer } from '@syndic/sdk';
 import { cardSeedOf, tagOf } from '../app/cashier/till-keys.ts';
-import { balanceOf, browserTest, network, newGift, send } from './harness/index.ts';
+import { balanceOf, browserTest, eventually, network, newAccount, newGift, send } from './harness/index.ts';
 import { fill, press, review, shows } from './shop-steps.ts';
 import { addTill, findSale, setUp } from './till-steps.ts';
+import * as treasury from './treasury-steps.ts';
 
 /** A wallet has paid 35.00 in sale A7: for goods, and for a link of 30.00 as release 0.3.0 sells it. */
 async function soldLink() {
@@ -88,4 +89,32 @@ browserTest('a refund to a card belongs to its own till and day, and no sold car
   await shows(desk, 'Gift cards without a till record €50.00 Paid by gift card €20.00 Refunds to gift cards €20.00');
   await shows(desk, `Front counter · ${sale('A')} €50.00`, `Back counter · ${sale('B')} €6.00`);
   await review(desk, 'desk-sales-cards');
+});
+
+browserTest('two signers refund goods, and pay out a card', async ({ open }) => {
+  const [{ shop, customer, screen }, partner] = await Promise.all([soldLink(), newAccount()]);
+  await treasury.share(shop, [partner]);
+  const { page, newTab } = await open('merchant#/sales', { identity: shop });
+  await press(page, 'Refund');
+  await fill(page, 'Amount to refund', '5');
+  await shows(page, '€30.00 stay valid', 'once enough signers');
+  await treasury.pressInDialog(page, /Propose/);
+  assert.equal(await balanceOf(customer.account), 6500n);
+  const { page: second } = await open('merchant', { identity: { account: shop.account, seed: partner.seed } });
+  await treasury.sign(second);
+  // An approved request executes in a transaction of its own.
+  await eventually(async () => assert.equal(await balanceOf(customer.account), 7000n));
+
+  const card = await newTab(screen);
+  await press(card, 'Cancel and refund');
+  await card.getByLabel('Refund to the wallet that bought it').uncheck();
+  await treasury.pressInDialog(card, /Cancel and refund/);
+  const { page: office } = await open('treasury');
+  await treasury.signInWithKeyFile(office, shop.account, partner);
+  await office.getByRole('link', { name: /gift/i }).first().click();
+  assert.doesNotMatch(await treasury.sign(office), /Other instructions/);
+  await card.reload();
+  await shows(card, 'Pay the customer €30.00');
+  await press(card, 'Sales');
+  await shows(card, 'Gross sales €35.00 Refunds €35.00');
 });

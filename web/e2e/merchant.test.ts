@@ -301,7 +301,7 @@ browserTest(
     // Gift cards are not given away, have no limits, and stay with their buyers when the shop takes its links back.
     await template(page, 'Gift card');
     await press(page, 'Create campaign');
-    await shows(page, 'In stock €5,000.00 Waiting to be claimed €0.00');
+    await shows(page, 'In stock €5,000.00 On paper cards and links €0.00');
     const card = (await voucherOf('BAKERY3')).terms;
     assert.deepEqual([card.per_holder, card.group || undefined], [undefined, undefined]);
     const sold = await newGift(shop, { asset: 'BAKERY3', amount: 3000n });
@@ -313,7 +313,7 @@ browserTest(
     await press(page, 'Take back all unclaimed');
     await shows(page, 'Waiting to be claimed €50.00');
     await press(page, 'Take back');
-    await shows(page, 'In stock €4,970.00 Waiting to be claimed €30.00');
+    await shows(page, 'In stock €4,970.00 On paper cards and links €30.00');
     assert.equal(await claim(sold.url, customer), 'applied');
 
     await press(page, 'Tills and staff');

@@ -19,21 +19,23 @@ import {
   loadRecords,
   type SaleRecord,
 } from './journal.ts';
-import { newNonce, type Sale } from './sale.ts';
-import type { Till } from './session.ts';
+import { newNonce, type Sale, tagIn } from './sale.ts';
+import { loadKeys, type Till } from './session.ts';
 import { isKeyRejected } from './takings.ts';
-import { loadTillRecords } from './till-records.ts';
+import { loadTillRecords, salesIn } from './till-records.ts';
 
 const t = defineMessages(
   {
     changed:
       'This sale was just refunded or voided in another tab or browser. Hand nothing back, and open the sale again.',
+    taken: 'Another till has taken over this sale. Hand nothing back here.',
     closed: 'The day was just closed in another tab or browser.',
     unreachable: 'This needs the till’s records at the bank, which cannot be reached now. Try again later.',
     unconfirmed: 'The bank has not confirmed this refund. Hand nothing back yet. Stay on this screen, and try again.',
   },
   {
     changed: '该订单刚刚已在其他标签页或浏览器退款或作废。请勿重复退款，并重新打开订单。',
+    taken: '该订单已由其他收银台接手，请勿在本台退款。',
     closed: '刚刚已在其他标签页或浏览器完成日结。',
     unreachable: '此操作需要银行保存的收银记录，目前无法连接，请稍后再试。',
     unconfirmed: '银行尚未确认这笔退款，请暂勿退款。请留在本页面并重试。',
@@ -109,7 +111,7 @@ const put = (till: Till, record: Omit<Stored, 'account' | 'till'>): Promise<Stor
 /** The store keeps the first of two records with one version. Returns the journal's record afterwards. */
 async function sendSale(till: Till, { sent, ...record }: SaleRecord): Promise<SaleRecord> {
   const version = sent?.till === till.signer.publicKey ? sent.version + 1 : 1;
-  const body = JSON.stringify({ ...record, sale: withoutSecrets(record.sale) });
+  const body = JSON.stringify({ ...record, tillName: till.label, sale: withoutSecrets(record.sale) });
   return takeSale(till, await put(till, { kind: 'sale', id: record.sale.id, version, time: String(record.at), body }));
 }
 
@@ -235,6 +237,34 @@ export async function saveClose(till: Till, close: Close): Promise<void> {
   if (!(await required(exclusively(save)))) throw new UserError(t.closed);
 }
 
+/** The sales with a number that only revoked or expired tills have. The first refund takes one into this journal. */
+export async function findOrphans(till: Till, number: string, from: number): Promise<SaleRecord[]> {
+  if (!(await isAtOwnBank(till))) return [];
+  const { records } = await required(loadTillRecords(till, Math.max(from, journalStart())));
+  const copies = salesIn(records)
+    .filter(({ record: { sale } }) => sale.number === number && sale.step.name === 'paid')
+    .sort((left, right) => changesOf(left.record) - changesOf(right.record));
+  const latest = new Map(copies.map(({ record }) => [record.sale.id, record]));
+  for (const copy of copies) {
+    if ([till.signer.publicKey, ...till.otherTills].includes(copy.till)) latest.delete(copy.record.sale.id);
+  }
+  return [...latest.values()].map((record) => ({ ...record, reportedAt: undefined, inheritedAt: ledgerNow() }));
+}
+
+/** Throws if another till has refunded a sale, or could refund an inherited one. Versions only order one till's copies. */
+async function checkSoleHolder(till: Till, { sale, at, refunds, inheritedAt }: SaleRecord): Promise<void> {
+  if (tagIn(sale.number) === till.tag) return;
+  const [{ records, isPartial }, keys] = await required(Promise.all([loadTillRecords(till, at), loadKeys(till)]));
+  const isInherited = inheritedAt !== undefined;
+  if (isPartial && isInherited) throw new UserError(t.unreachable);
+  for (const { till: holder, record } of salesIn(records)) {
+    if (record.sale.id !== sale.id || holder === till.signer.publicKey) continue;
+    const isValid = keys.some(({ key, terms }) => key === holder && Number(terms.until) > ledgerNow());
+    const hasMore = record.refunds.some((theirs) => !refunds.some((own) => own.at === theirs.at));
+    if (hasMore || (isInherited && isValid)) throw new UserError(t.taken);
+  }
+}
+
 /** Lets a screen recognise its own refund when it tries again after a lost answer. */
 const attempts = new WeakMap<SaleRecord, { nonce: string; undone?: string }>();
 
@@ -273,7 +303,10 @@ export async function amend(
   }
 
   const send = (record: SaleRecord) => exclusively(() => sendSale(till, record));
+  // Storing a copy claims the sale. Of two tills that both claim it and then check, at most one passes.
+  if (!seen.sent && !attempt.undone) await checkSoleHolder(till, seen);
   let current = await required(send(seen), attempt.undone ? t.unconfirmed : t.unreachable);
+  if (isAsSeen(current)) await checkSoleHolder(till, current);
   while (isAsSeen(current)) {
     if (attempt.undone !== id) await onLedger();
     attempt.undone = id;

@@ -21,6 +21,7 @@ import {
   sum,
 } from './takings.ts';
 import { isTillKey, tagOf } from './till-keys.ts';
+import { loadNames } from './till-records.ts';
 
 export const KINDS = [
   'cash',
@@ -96,14 +97,15 @@ export interface Close extends Omit<Period, 'entries'> {
 const EVENTS_LENGTH_MAX = 24_000;
 
 export function journalEntries(tag: string, record: SaleRecord): Entry[] {
-  const { sale, at, refunds, voidedAt, cancelledCards, reportedAt = 0 } = record;
+  const { sale, at, voidedAt, cancelledCards, reportedAt = 0, inheritedAt = 0 } = record;
   const event = Math.round(at).toString(36) + sale.id.replace(/\s/g, '').slice(-3);
   const common = { tag, unit: sale.unit, number: sale.number, event };
   const later = (name: string, time: number) => ({ ...common, event: event + name, at: time });
-  // The cards of a sale that was voided while open were never sold.
-  const cards = sale.step.name === 'paid' ? sale.cards : [];
+  // A sale that was voided while open sold nothing, and all that it took at the counter went back.
+  const [cards, payments, refunds] =
+    sale.step.name === 'paid' ? [sale.cards, sale.payments, record.refunds] : [[], [], []];
   return [
-    ...sale.payments.flatMap(({ tender, amount }): Entry[] =>
+    ...payments.flatMap(({ tender, amount }): Entry[] =>
       tender === 'wallet' ? [] : [{ ...common, kind: tender, amount, at }],
     ),
     ...refunds.map((each, index): Entry => ({
@@ -119,7 +121,7 @@ export function journalEntries(tag: string, record: SaleRecord): Entry[] {
         ? []
         : [{ ...later(`c${index}`, cancelledAt), kind: 'card', amount: `-${amount}` }];
     }),
-  ].map((entry) => ({ ...entry, at: Math.max(entry.at, reportedAt) }));
+  ].flatMap((entry) => (entry.at < inheritedAt ? [] : { ...entry, at: Math.max(entry.at, reportedAt) }));
 }
 
 /** The journal's entries that none of these closes has counted. Closes from before the journal's start are gone. */
@@ -202,15 +204,17 @@ async function loadPeriod(till: Till, startOf: (records: SaleRecord[]) => Bounda
   till.client.requireHeight(height);
   const end = { journal: ledgerNow() + 1, ledger: Number(block_time) + 1 };
   const [records, keys] = await Promise.all([loadRecords(till), loadKeys(till)]);
-  const from = startOf(records);
+  const sold = records.filter(({ inheritedAt }) => inheritedAt === undefined);
+  const from = startOf(sold);
   const until = { journal: Math.max(end.journal, from.journal + 1), ledger: Math.max(end.ledger, from.ledger) };
-  const booked = await ledgerEntries(till, records, from.ledger);
+  const booked = await ledgerEntries(till, sold, from.ledger);
   const journal = records.flatMap((record) => journalEntries(till.tag, record)).filter(({ at }) => at < until.journal);
   const entries = [
     ...(closes ? unreported(journal, closes) : journal.filter(({ at }) => at >= from.journal)),
     ...booked.filter(({ at }) => at >= from.ledger && at < until.ledger),
   ];
-  const names = Object.fromEntries(keys.filter(isTillKey).map(({ key, terms }) => [tagOf(key), terms.label ?? '']));
+  const tags = entries.map(({ tag }) => tag);
+  const names = await loadNames(till, keys, tags);
   return { from, until, entries: entries.sort((left, right) => right.at - left.at), names };
 }
 

@@ -1,6 +1,6 @@
-// Finds everything that belongs to a sale number, on the ledger and in this till's journal.
+// Finds everything that belongs to a sale number, on the ledger and in the journals of this till and of former ones.
 import { ledgerNow } from '../shared/ledger.ts';
-import { restore } from './bank-copy.ts';
+import { findOrphans, restore } from './bank-copy.ts';
 import { loadRecords, type SaleRecord } from './journal.ts';
 import { byteLength, SALE_NUMBER_BYTES_MAX, tagIn } from './sale.ts';
 import type { Till } from './session.ts';
@@ -82,7 +82,11 @@ export async function findSale(till: Till, typed: string): Promise<FoundSale> {
   for (const number of new Set([typed, typed.normalize('NFKC').toUpperCase()])) {
     if (byteLength(number) > SALE_NUMBER_BYTES_MAX) continue;
     const found = await findNumber(till, number, journal);
-    if (found.redemptions.length + found.payments.length + found.records.length > 0) return found;
+    if (found.records.length > 0) return found;
+    const orphans = findOrphans(till, number, searchStart(number));
+    const isOnLedger = found.redemptions.length + found.payments.length > 0;
+    const records = await (isOnLedger ? orphans.catch(() => []) : orphans);
+    if (isOnLedger || records.length > 0) return { ...found, records };
   }
   await restored;
   return nothing;

@@ -2,13 +2,13 @@
 import { dateTime } from '../shared/format.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { Empty, Loaded, Notice, Row, Sheet } from '../shared/ui/index.ts';
+import { Empty, Loaded, Notice, Row, Sheet, Text } from '../shared/ui/index.ts';
 import { kindNames, signedMoney, tillRows } from './day-report.ts';
 import { type Close, type Entry, journalEntries, signOf, totalsOf, unreported } from './day.ts';
 import { journalStart, type SaleRecord } from './journal.ts';
 import { PrintablePaper, type Slip } from './paper.tsx';
 import type { Till } from './session.ts';
-import { loadTillRecords } from './till-records.ts';
+import { loadTillRecords, namesIn, salesIn } from './till-records.ts';
 import { tagOf } from './till-keys.ts';
 
 export const formerText = defineMessages(
@@ -31,13 +31,13 @@ export const formerText = defineMessages(
 );
 const t = formerText;
 
-async function loadFormer(till: Till): Promise<{ entries: Entry[]; closes: Close[]; isPartial: boolean }> {
+async function loadFormer(till: Till) {
   const { records, isPartial } = await loadTillRecords(till, journalStart());
   const isValid = (key: string): boolean => key === till.signer.publicKey || till.otherTills.includes(key);
   // A device that was paired again has stored its records under each of its tills.
   const latest = new Map<string, (typeof records)[number]>();
   for (const record of records) {
-    const name = `${record.kind}:${record.id}:${record.time}`;
+    const name = [record.kind, record.id, record.time, salesIn([record])[0]?.record.inheritedAt].join();
     const other = latest.get(name);
     const isLater = !other || isValid(record.till) || (!isValid(other.till) && record.body.length > other.body.length);
     if (isLater) latest.set(name, record);
@@ -51,16 +51,16 @@ async function loadFormer(till: Till): Promise<{ entries: Entry[]; closes: Close
     const journal = parsed<SaleRecord>(own(left), 'sale').flatMap((record) => journalEntries(tagOf(key), record));
     return unreported(journal, [...listing, ...parsed<Close>(own(records), 'close')]);
   });
-  return { entries, closes: parsed<Close>(left, 'close').reverse(), isPartial };
+  return { entries, closes: parsed<Close>(left, 'close').reverse(), names: namesIn(records), isPartial };
 }
 
-function slipOf(entries: Entry[]): Slip {
+function slipOf(entries: Entry[], names: Record<string, string>): Slip {
   const row = ({ number = '', kind, amount, unit }: Entry) =>
     [`${number} · ${kindNames[kind]}`, signedMoney(signOf(kind) * BigInt(amount), unit)] as const;
   const sections = [...new Set(entries.map(({ tag }) => tag))].flatMap((tag) => {
     const own = entries.filter((entry) => entry.tag === tag);
     const payments = own.filter(({ kind }) => signOf(kind) !== 0n);
-    return [{ heading: t.till(tag), rows: tillRows(totalsOf(own)) }, { rows: payments.map(row) }];
+    return [{ heading: names[tag] ?? t.till(tag), rows: tillRows(totalsOf(own)) }, { rows: payments.map(row) }];
   });
   return { title: t.unclosed, sections };
 }
@@ -76,18 +76,18 @@ export function FormerTillsSheet({ till, onOpen, onClose }: FormerProps) {
   return (
     <Sheet title={t.title} onClose={onClose}>
       <Loaded of={loaded}>
-        {({ entries, closes, isPartial }) => (
+        {({ entries, closes, names, isPartial }) => (
           <>
             {isPartial && <Notice tone="warning">{t.partial}</Notice>}
             {entries.length + closes.length === 0 && <Empty icon="history" title={t.none} />}
-            {entries.length > 0 && <PrintablePaper slip={slipOf(entries)} />}
+            {entries.length > 0 && <PrintablePaper slip={slipOf(entries, names)} />}
             {closes.length > 0 && (
               <ul class="list">
                 {closes.map((close) => (
                   <Row
                     key={close.tag + String(close.until.journal)}
                     title={dateTime(close.until.journal)}
-                    detail={t.report(close.tag)}
+                    detail={<Text>{t.report(close.names[close.tag] || close.tag)}</Text>}
                     onClick={() => onOpen(close)}
                   />
                 ))}

@@ -36,6 +36,10 @@ export interface SaleRecord {
   cancelledCards?: Record<string, number>;
   /** Moves the sale to a later report, past another browser's close that does not list what it counted. */
   reportedAt?: number;
+  /** When this till took the sale over from a former till, to refund it. Earlier events are not in its drawer. */
+  inheritedAt?: number;
+  /** The name of the till that stored it, which the ledger forgets with a revoked key. */
+  tillName?: string;
   /** The bank's copy. */
   sent?: { till: string; version: number; changes: number };
 }

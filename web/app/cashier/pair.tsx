@@ -17,7 +17,7 @@ const t = defineMessages(
     scan: 'Scan the pairing code',
     link: 'Pairing link',
     pair: 'Pair',
-    revoked: 'This till was revoked in the merchant desk. Pair it again to continue.',
+    revoked: 'This till was revoked, or the shop’s signers changed, which ends all tills. Add it in the desk again.',
     expired: (when: string) => `This till’s key expired on ${when}. Pair it again to continue.`,
     unsafeTitle: 'This device holds a key that can spend the shop’s money',
     unsafe:
@@ -39,7 +39,7 @@ const t = defineMessages(
     scan: '扫描绑定码',
     link: '绑定链接',
     pair: '绑定',
-    revoked: '本收银台已在商家后台被停用，请重新绑定。',
+    revoked: '本收银台已被停用，或因店铺变更签署人而失效。请在商家后台重新添加并绑定。',
     expired: (when) => `本收银台的授权已于 ${when} 到期，请重新绑定。`,
     unsafeTitle: '本设备上的密钥可以动用店铺资金',
     unsafe: '请换成收银专用密钥，它只能核销、退券和收款。更换后，店铺密钥将从本设备删除，请先确认密钥文件已妥善保存。',

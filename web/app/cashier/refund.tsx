@@ -10,6 +10,7 @@ import { SimilarQuestion } from '../shared/ui/similar-question.tsx';
 import { amend } from './bank-copy.ts';
 import { canCancel, type CardStanding } from './card-standing.ts';
 import { counterRest, type CounterTender, type SaleRecord } from './journal.ts';
+import { ReturnedCards } from './returned-cards.tsx';
 import type { Till } from './session.ts';
 import { type CardCover, coverOf, loadCardCover, NO_CARDS, planCards } from './sold-cards.ts';
 import { loadStanding, type Refundable } from './standing.ts';
@@ -104,18 +105,19 @@ async function refund(
 export function RefundSheet({ till, target, onClose }: { till: Till; target: RefundTarget; onClose: () => void }) {
   const { left, unit, number, payer } = describe(target);
   const [text, setText] = useState(decimalText(left, unit.decimals));
+  const [returned, setReturned] = useState<CardStanding[]>([]);
   const [accepted, setAccepted] = useState<string>();
   const [result, setResult] = useState<{ outcome: Outcome; amount: bigint }>();
   const amount = parseAmount(text, unit.decimals) ?? 0n;
   const isValid = amount > 0n && amount <= left;
   const cover = useLoad(() => loadCover(till, target), []);
-  const cards = cover.data && isValid ? planCards(cover.data, amount, unit, left) : undefined;
+  const cards = cover.data && isValid ? planCards(cover.data, amount, unit, left, returned) : undefined;
   const obstacle = cards?.cancel.some((card) => !canCancel(till, card)) ? t.noCards : cards?.obstacle;
   const confirm = useAction(async () => {
     if (!isValid || obstacle) return;
-    const plan = cards ?? planCards(await loadCover(till, target), amount, unit, left);
+    const plan = cards ?? planCards(await loadCover(till, target), amount, unit, left, returned);
     // Nothing happens to a card before the sheet has said so.
-    if (!cards && (plan.obstacle || plan.cancel.length > 0)) return cover.reload();
+    if (!cards && (plan.obstacle || plan.notice)) return cover.reload();
     setResult({ outcome: await refund(till, target, amount, plan.cancel, accepted), amount });
   });
   const stop = confirm.error instanceof SimilarPaymentError ? confirm.error : undefined;
@@ -144,6 +146,7 @@ export function RefundSheet({ till, target, onClose }: { till: Till; target: Ref
       onConfirm={() => confirm.run()}
       onClose={onClose}
     >
+      <ReturnedCards cover={cover.data} unit={unit} returned={returned} onReturned={setReturned} onAmount={setText} />
       <Field
         label={t.amount}
         inputMode="decimal"

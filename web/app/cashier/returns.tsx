@@ -37,7 +37,7 @@ const t = defineMessages(
     hint: 'Sales of all this shop’s tills are found. Today’s sales are also listed under “Today”.',
     find: 'Find the sale',
     none: 'No sale has this number',
-    noneHint: 'A sale that was paid only in cash or by card terminal is known only to the till that made it.',
+    noneHint: 'A sale that was paid only in cash or by card terminal is found only at its own till, until that is revoked.',
     returned: 'Returned',
     tooLate: (day: string) => `Returns ended on ${day}`,
     returnOne: 'Return',
@@ -46,7 +46,8 @@ const t = defineMessages(
     refund: 'Refund',
     refunded: (amount: string) => `${amount} refunded`,
     refundHint: 'This till may not refund wallet payments. Refund them in the merchant desk, under “Sales”.',
-    soldCards: 'This sale includes a gift card. Refunding its price cancels it, and is refused once it is used.',
+    soldCards: 'This sale includes a gift card. To take it back unused, choose Refund and tick the card.',
+    inherited: 'A former till made this sale. A cash refund comes from this till’s drawer.',
     confirmTitle: 'Give the vouchers back?',
     explain: 'The customer can use the vouchers again. Refund only what the customer paid on top of them.',
     confirm: 'Confirm the return',
@@ -60,7 +61,7 @@ const t = defineMessages(
     hint: '可查找本店任意收银台的订单。当天的订单也可在“今日”中查看。',
     find: '查找订单',
     none: '没有找到该单号',
-    noneHint: '仅用现金或刷卡支付的订单，只能在原收银台查到。',
+    noneHint: '仅用现金或刷卡支付的订单，在原收银台停用前只能在该台查到。',
     returned: '已退券',
     tooLate: (day) => `退货期已于 ${day} 截止`,
     returnOne: '退券',
@@ -69,7 +70,8 @@ const t = defineMessages(
     refund: '退款',
     refunded: (amount) => `已退款 ${amount}`,
     refundHint: '本收银台没有退款权限，请在商家后台的“交易明细”中退款。',
-    soldCards: '本单含礼品卡。退还礼品卡的款项时将同时作废礼品卡；已使用的礼品卡不能退款。',
+    soldCards: '本单含礼品卡。如需退回未使用的礼品卡，请点“退款”并勾选该卡。',
+    inherited: '本单来自已停用的收银台，现金退款从本收银台的钱箱支出。',
     confirmTitle: '撤销核销并退券？',
     explain: '卡券将退回顾客卡包，可再次使用。退款时只需退还顾客实付的部分。',
     confirm: '确认退券',
@@ -290,7 +292,9 @@ function CounterRows({ till, record, onTask }: PartProps & { record: SaleRecord 
   );
 }
 
-function RecordActions({ till, record: { sale, voidedAt }, onTask }: PartProps & { record: SaleRecord }) {
+function RecordActions({ till, record, onTask }: PartProps & { record: SaleRecord }) {
+  const { sale, voidedAt, inheritedAt } = record;
+  if (inheritedAt !== undefined) return <Notice>{t.inherited}</Notice>;
   return (
     <>
       {voidedAt !== undefined && <Notice tone="warning">{`${words.voided} · ${dateTime(voidedAt)}`}</Notice>}

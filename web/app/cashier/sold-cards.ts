@@ -15,13 +15,18 @@ const t = defineMessages(
     partly: (most: string, all: string) =>
       `This sale paid for a gift card. Refund at most ${most}, or exactly ${all}, which cancels the card.`,
     split: (most: string) =>
-      `This sale paid for a gift card in several parts. Refund at most ${most} here, or void the sale at its till.`,
+      `This sale paid for a gift card in several parts. Refund at most ${most} of this payment. ` +
+      'Under Returns at its till, refund goods from its cash or another payment, or void the sale.',
+    stays: (value: string) => `Gift cards worth ${value} stay valid. This refund is not for them.`,
+    atLeast: (value: string) => `Refund at least ${value}, the value of the returned cards.`,
     cancels: (value: string) => `This refund cancels the sale’s unused gift cards, worth ${value}.`,
   },
   {
     used: (most) => `本单的礼品卡已使用或已退款，最多可退 ${most}。`,
     partly: (most, all) => `本单含礼品卡。最多可退 ${most}；或退款 ${all}，同时作废礼品卡。`,
-    split: (most) => `本单含礼品卡，且为组合支付。这一笔最多可退 ${most}；也可在原收银台作废本单。`,
+    split: (most) => `本单含礼品卡，且为组合支付。这一笔最多可退 ${most}；可在原收银台的“退货”中从现金等其他款项退款，或作废本单。`,
+    stays: (value) => `价值 ${value} 的礼品卡仍然有效，本次退款不含这些卡。`,
+    atLeast: (value) => `退款不能少于所退礼品卡的价值 ${value}。`,
     cancels: (value) => `本次退款将同时作废本单未使用的礼品卡，价值 ${value}。`,
   },
 );
@@ -61,7 +66,7 @@ export interface CardCover {
 
 export const NO_CARDS: CardCover = { unused: [], kept: 0n, paid: 0n, left: 0n };
 
-const valueOf = (cards: SoldCard[]): bigint => sum(cards.map(({ amount }) => amount));
+export const valueOf = (cards: SoldCard[]): bigint => sum(cards.map(({ amount }) => amount));
 
 /** A card that was cancelled without a refund of its sale counts as paid out, as the desk does in cash. */
 function divide(cards: CardStanding[], payments: Refundable[], isRefunded: (card: CardStanding) => boolean) {
@@ -108,17 +113,28 @@ export function coverOf(record: SaleRecord, standing: Standing): CardCover {
   };
 }
 
-/** The cards that a refund must cancel in its transaction, or why it cannot be made. `most` is its payment's rest. */
+/**
+ * The cards that a refund must cancel in its transaction, or why it cannot be made. `most` is its payment's rest.
+ * An amount alone cannot tell a card from goods of the same price, so the user chooses the `returned` cards.
+ */
 export function planCards(
   { unused, kept, paid, left }: CardCover,
   amount: bigint,
   unit: Unit,
-  most = left,
+  most: bigint,
+  returned: CardStanding[],
 ): { cancel: CardStanding[]; notice?: string; obstacle?: string } {
   const all = left - kept;
-  const free = all - valueOf(unused);
-  if (amount <= free || (unused.length === 0 && kept === 0n)) return { cancel: [] };
+  const back = valueOf(returned);
+  const staying = valueOf(unused) - back;
+  const free = all - staying;
+  if (unused.length === 0 && kept === 0n) return { cancel: [] };
   const text = (value: bigint): string => money(value > 0n ? value : 0n, unit);
+  if (amount < back) return { cancel: [], obstacle: t.atLeast(text(back)) };
+  if (amount <= free) {
+    const notices = [back > 0n && t.cancels(text(back)), staying > 0n && t.stays(text(staying))];
+    return { cancel: returned, notice: notices.filter(Boolean).join(' ') };
+  }
   if (kept > 0n && amount > all) return { cancel: [], obstacle: t.used(text(all)) };
   if (paid < kept + valueOf(unused) || all > most) return { cancel: [], obstacle: t.split(text(free)) };
   if (amount === all) return { cancel: unused, notice: t.cancels(text(valueOf(unused))) };

@@ -126,7 +126,7 @@ export async function conclude(till: Till, { id, state, note }: Outcome<UndoNote
   await acknowledge('cashier', id);
 }
 
-export type Obstacle = 'voided' | 'no-returns' | 'no-refunds' | 'no-cards' | 'card-used';
+export type Obstacle = 'voided' | 'no-returns' | 'no-refunds' | 'no-cards' | 'card-used' | 'too-late';
 
 export interface VoidPlan extends Undo {
   record: SaleRecord;
@@ -148,14 +148,15 @@ export async function planVoid(till: Till, record: SaleRecord): Promise<VoidPlan
     const amount = counterRest(record, tender);
     return amount > 0n ? [{ tender, amount }] : [];
   });
+  const keptVouchers = redeemed.filter((voucher) => !vouchers.includes(voucher));
   const obstacles: [Obstacle, boolean][] = [
     ['voided', record.voidedAt !== undefined],
     ['no-returns', record.sale.step.name === 'paid' && !till.canReverse],
+    ['too-late', record.sale.step.name === 'paid' && keptVouchers.some(({ isStoredValue }) => isStoredValue)],
     ['card-used', kept > 0n],
     ['no-refunds', refunds.some(({ payment }) => !till.refundAssets.includes(payment.asset))],
     ['no-cards', !cards.every((card) => canCancel(till, card))],
   ];
-  const keptVouchers = redeemed.filter((voucher) => !vouchers.includes(voucher));
   return { record, vouchers, keptVouchers, cards, refunds, counter, obstacle: obstacles.find(([, is]) => is)?.[0] };
 }
 

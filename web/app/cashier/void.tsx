@@ -33,6 +33,7 @@ const t = defineMessages(
     'no-refunds':
       'This till may not refund wallet payments. Refund the payment in the merchant desk, then void the sale.',
     'no-cards': 'This till may not cancel this sale’s gift card. Refund the card in the merchant desk.',
+    'too-late': 'A gift card paid for this sale, and its time for returns has ended, so the sale cannot be voided.',
     'card-used': 'A gift card of this sale was used, moved to a wallet or paid out, so the sale cannot be voided.',
   },
   {
@@ -51,6 +52,7 @@ const t = defineMessages(
     'no-returns': '本收银台没有退货权限，不能作废已完成的订单。',
     'no-refunds': '本收银台没有退款权限。请先在商家后台退款，再作废订单。',
     'no-cards': '本收银台无权作废本单的礼品卡，请在商家后台办理退卡。',
+    'too-late': '本单使用了礼品卡支付，且已过退货期，订单无法作废。',
     'card-used': '本单的礼品卡已使用、已存入卡包或已退款，订单无法作废。',
   },
 );

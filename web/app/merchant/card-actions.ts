@@ -1,10 +1,11 @@
 // Reads the shop's gift cards, and refunds or replaces one.
 import { idempotencyKey, type Instruction } from '@syndic/sdk';
-import { cashKeyOf } from '../cashier/card-history.ts';
+import { cashKeyOf, loadCardHistory } from '../cashier/card-history.ts';
 import { refundInstruction } from '../cashier/refund-instruction.ts';
-import { byteLength, SALE_NUMBER_BYTES_MAX } from '../cashier/sale.ts';
+import { byteLength, SALE_NUMBER_BYTES_MAX, tagIn } from '../cashier/sale.ts';
 import { type Refundable, refundableOf } from '../cashier/standing.ts';
 import { collect, DAY, isSalePayment, loadBookings, saleNumberOf } from '../cashier/takings.ts';
+import { loadNames, loadTillRecords, salesIn } from '../cashier/till-records.ts';
 import { cancelCard, type Card, cardSecretOf, findCard, newCardCode } from '../shared/cards.ts';
 import { isAt, otherBanks } from '../shared/other-banks.ts';
 import { publicKeyOf } from '../shared/secrets.ts';
@@ -18,10 +19,34 @@ export const cardsOf = ({ account, client }: Shop, filter: { asset?: string; sal
 
 export const cardRoute = (card: string): string => `cards/${card.replace('ed25519:', '')}`;
 
-/** Gives a function that names the till that sold a card. */
-export async function loadTillNames(shop: Shop): Promise<(card: Card) => string> {
+/** Gives the cards, and a function that names the till that sold one. */
+export async function withTillNames(shop: Shop, cards: Card[]): Promise<[Card[], (card: Card) => string]> {
   const keys = (await loadMembers(shop)).flatMap(({ key, cardKey }) => (cardKey ? [key, cardKey] : [key]));
-  return ({ till }) => (till ? (keys.find(({ key }) => key === till)?.terms.label ?? cardText.formerTill) : '');
+  const tagOn = ({ sale = '' }: Card): string => tagIn(sale) ?? '';
+  const names = await loadNames(shop, keys, cards.map(tagOn));
+  const nameOf = (card: Card) => keys.find(({ key }) => key === card.till)?.terms.label ?? names[tagOn(card)];
+  return [cards, (card) => (card.till ? (nameOf(card) ?? cardText.formerTill) : '')];
+}
+
+/** A till issues a card before it is paid for. Only the finished sale's record or a wallet payment shows that it was. */
+export async function lacksPayment(shop: Shop, card: Card): Promise<boolean> {
+  const sold = (card.replaces ? await findCard(card.replaces) : undefined) ?? card;
+  const isNumberUnique = tagIn(sold.sale ?? '') !== undefined;
+  if ((!sold.till && !isNumberUnique) || (await findPurchase(shop, card))) return false;
+  // A link's replacement is younger than its sale.
+  const from = sold.till || sold.is_link ? Number(sold.created) - DAY : 0;
+  const { records } = await loadTillRecords(shop, from).catch(() => ({ records: [] }));
+  return !salesIn(records).some(
+    ({ record: { sale } }) =>
+      sale.step.name === 'paid' &&
+      sale.cards.some(({ gift }) => gift === sold.card || (!sold.till && sale.number === sold.sale)),
+  );
+}
+
+export async function wasCancelledForCash(shop: Shop, { card, status, ended, created }: Card): Promise<boolean> {
+  if (status !== 'cancelled') return false;
+  const { cancellations } = await loadCardHistory(shop, Number(ended ?? created));
+  return cancellations.some((each) => each.card === card && each.isForCash);
 }
 
 /** The one wallet payment that bought a card, if it can take the card's balance back for certain. */

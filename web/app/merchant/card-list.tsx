@@ -7,7 +7,7 @@ import { useAction, useLoad } from '../shared/hooks.ts';
 import { common, defineMessages } from '../shared/i18n.ts';
 import { publicKeyOf } from '../shared/secrets.ts';
 import { Button, Empty, ErrorNotice, Field, Form, Loaded, Row, Text } from '../shared/ui/index.ts';
-import { cardRoute, cardsOf, loadTillNames } from './card-actions.ts';
+import { cardRoute, cardsOf, withTillNames } from './card-actions.ts';
 import { CardScreen } from './card-screen.tsx';
 import { cardMoney, cardStatus, cardText as w } from './card-words.ts';
 import type { Desk } from './desk.ts';
@@ -52,7 +52,7 @@ async function findCards(shop: Shop, search: string, most: number): Promise<Card
 
 /** Each sold value and each open balance appears once, so that the columns can be summed. */
 async function exportCards(shop: Shop): Promise<void> {
-  const [cards, tillOf] = await Promise.all([collect(cardsOf(shop)), loadTillNames(shop)]);
+  const [cards, tillOf] = await withTillNames(shop, await collect(cardsOf(shop)));
   save('gift-cards', [
     [w.created, w.name, w.sale, w.till, w.amount, w.left, w.leftAtEnd, w.currency, w.status, w.until, w.key],
     ...cards.map((card) => {
@@ -90,7 +90,7 @@ function CardList({ shop }: Desk) {
   const [text, setText] = useState('');
   const [query, setQuery] = useState({ search: '', most: PAGE_SIZE });
   const { search, most } = query;
-  const loaded = useLoad(() => Promise.all([findCards(shop, search, most + 1), loadTillNames(shop)]), [query]);
+  const loaded = useLoad(async () => withTillNames(shop, await findCards(shop, search, most + 1)), [query]);
   const download = useAction(() => exportCards(shop));
   return (
     <div class="stack">

@@ -9,7 +9,16 @@ import { giftUrl } from '../shared/ledger.ts';
 import { Button, Checkbox, ConfirmSheet, Empty, ErrorNotice, Facts, Loaded, Notice, Text } from '../shared/ui/index.ts';
 import { Party } from '../shared/ui/party.tsx';
 import { QrCode } from '../shared/ui/qr.tsx';
-import { cardRoute, findPurchase, loadTillNames, refundCard, replaceCard, unprintedCode } from './card-actions.ts';
+import {
+  cardRoute,
+  findPurchase,
+  lacksPayment,
+  refundCard,
+  replaceCard,
+  unprintedCode,
+  wasCancelledForCash,
+  withTillNames,
+} from './card-actions.ts';
 import { cardMoney, cardStatus, cardText as w } from './card-words.ts';
 import type { Desk } from './desk.ts';
 import type { Shop } from './session.ts';
@@ -30,6 +39,12 @@ const t = defineMessages(
     byHand: 'No money moves on the ledger. Pay the customer yourself, after the card is cancelled.',
     refunded: (amount: string) => `The card is cancelled, and ${amount} went back to the buyer’s wallet.`,
     handOver: (amount: string) => `The card is cancelled. Pay the customer ${amount}.`,
+    cancel: 'Cancel without a refund',
+    cancelled: (amount: string) => `The card of ${amount} is cancelled. No refund was recorded.`,
+    forCash: (amount: string) => `Cancelled for a cash refund. Pay the customer ${amount}, unless somebody has.`,
+    unpaid:
+      'No payment was found for this card. Its sale may be unfinished, or the till’s record is not available. ' +
+      'Refund or replace it only against a receipt.',
     replace: 'Replace',
     replaceTitle: 'Replace this card?',
     replaceText: 'The old card stops working, and a new one gets its balance. For a lost card, ask for the receipt.',
@@ -53,6 +68,10 @@ const t = defineMessages(
     byHand: '账本上不会转账。请在作废成功后自行向顾客退款。',
     refunded: (amount) => `该卡已作废，${amount} 已退回购卡人的钱包。`,
     handOver: (amount) => `该卡已作废，请向顾客退还 ${amount}。`,
+    cancel: '作废，不退款',
+    cancelled: (amount) => `价值 ${amount} 的礼品卡已作废，未登记退款。`,
+    forCash: (amount) => `该卡已作废并登记现金退款。如尚未退还，请向顾客退还 ${amount}。`,
+    unpaid: '未查到该卡的收款记录：订单可能尚未完成，或收银记录暂不可用。请凭小票退款或补卡。',
     replace: '补卡',
     replaceTitle: '补发这张礼品卡？',
     replaceText: '旧卡将失效，余额转入新卡。挂失补卡请先核对小票。',
@@ -63,20 +82,26 @@ const t = defineMessages(
   },
 );
 
+type Ending = 'refunded' | 'handOver' | 'cancelled';
+
 interface SheetProps {
   shop: Shop;
   card: Card;
   onClose: () => void;
 }
 
-function RefundSheet({ shop, card, onClose, onDone }: SheetProps & { onDone: (how: 'refunded' | 'handOver') => void }) {
+function RefundSheet({ shop, card, onClose, onDone }: SheetProps & { onDone: (how: Ending) => void }) {
   const found = useLoad(() => findPurchase(shop, card), []);
   const [isToBuyer, setToBuyer] = useState(true);
-  const [isForCash, setForCash] = useState(true);
+  const unpaid = useLoad(() => lacksPayment(shop, card), []);
+  const [choice, setForCash] = useState<boolean>();
+  const isForCash = choice ?? unpaid.data === false;
+  const isLoading = found.loading || unpaid.loading;
   const purchase = isToBuyer ? found.data : undefined;
+  const how = purchase ? 'refunded' : isForCash ? 'handOver' : 'cancelled';
   const refund = useAction(async () => {
-    if (found.loading) return;
-    if ((await refundCard(shop, card, purchase, isForCash)) === 'applied') onDone(purchase ? 'refunded' : 'handOver');
+    if (isLoading) return;
+    if ((await refundCard(shop, card, purchase, isForCash)) === 'applied') onDone(how);
     onClose();
   });
   return (
@@ -84,19 +109,28 @@ function RefundSheet({ shop, card, onClose, onDone }: SheetProps & { onDone: (ho
       title={t.refundTitle}
       amount={cardMoney(card, card.left)}
       facts={found.data && [[t.buyer, <Party key="buyer" account={found.data.payment.counterparty ?? ''} />]]}
-      confirm={t.refund}
+      confirm={how === 'cancelled' && !isLoading ? t.cancel : t.refund}
       danger
-      busy={refund.busy || found.loading}
-      error={refund.error ?? found.error}
+      busy={refund.busy || isLoading}
+      error={refund.error ?? found.error ?? unpaid.error}
       onConfirm={() => refund.run()}
       onClose={onClose}
     >
       <p>{t.refundText}</p>
       {found.data && <Checkbox label={t.toBuyer} checked={isToBuyer} onValue={setToBuyer} />}
-      {!purchase && !found.loading && <Notice>{t.byHand}</Notice>}
-      {!purchase && !found.loading && <Checkbox label={t.inCash} checked={isForCash} onValue={setForCash} />}
+      {unpaid.data && <Notice tone="warning">{t.unpaid}</Notice>}
+      {how === 'handOver' && !isLoading && <Notice>{t.byHand}</Notice>}
+      {!purchase && !isLoading && <Checkbox label={t.inCash} checked={isForCash} onValue={setForCash} />}
     </ConfirmSheet>
   );
+}
+
+/** What the card's state does not say: that nobody paid for it, or that its customer gets cash. */
+function PaymentNotice({ shop, card }: Omit<SheetProps, 'onClose'>) {
+  const isActive = card.status === 'active';
+  const { data, error, reload } = useLoad(() => (isActive ? lacksPayment : wasCancelledForCash)(shop, card), []);
+  if (!data) return <ErrorNotice error={error} onRetry={reload} />;
+  return <Notice tone="warning">{isActive ? t.unpaid : t.forCash(cardMoney(card, card.left))}</Notice>;
 }
 
 function ReplaceSheet({ shop, card, onClose, go }: SheetProps & Pick<Desk, 'go'>) {
@@ -116,6 +150,7 @@ function ReplaceSheet({ shop, card, onClose, go }: SheetProps & Pick<Desk, 'go'>
       onClose={onClose}
     >
       <p>{t.replaceText}</p>
+      <PaymentNotice shop={shop} card={card} />
     </ConfirmSheet>
   );
 }
@@ -183,24 +218,26 @@ function CardFacts({ card, till }: { card: Card; till: string }) {
 }
 
 export function CardScreen({ shop, go, cardKey }: Desk & { cardKey: string }) {
-  const loaded = useLoad(() => Promise.all([findCard(cardKey), loadTillNames(shop)]), [], { every: 5000 });
+  const load = () => findCard(cardKey).then((card) => withTillNames(shop, card ? [card] : []));
+  const loaded = useLoad(load, [], { every: 5000 });
   const canReplace = useLoad(hasPrintedCards, []).data !== false;
   // A sheet keeps the balance that it opened with, so that the ledger refuses it after a purchase.
   const [sheet, setSheet] = useState<{ kind: 'refund' | 'replace'; card: Card }>();
-  const [done, setDone] = useState<{ how: 'refunded' | 'handOver'; left: string }>();
+  const [done, setDone] = useState<{ how: Ending; left: string }>();
   const onClose = (): void => {
     setSheet(undefined);
     loaded.reload();
   };
   return (
     <Loaded of={loaded}>
-      {([card, tillOf]) =>
+      {([[card], tillOf]) =>
         card?.from === shop.account ? (
           <div class="stack">
             {done && <Notice tone="success">{t[done.how](cardMoney(card, done.left))}</Notice>}
             {card.status === 'active' && <NewCard shop={shop} card={card} />}
             <section class="card stack no-print">
               <CardFacts card={card} till={tillOf(card)} />
+              {!done && <PaymentNotice key={card.status} shop={shop} card={card} />}
               {shop.isSigner && card.status === 'active' && (
                 <div class="row">
                   {canReplace && (

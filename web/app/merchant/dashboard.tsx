@@ -17,7 +17,7 @@ import { TEMPLATE_ICONS, templateExamples, templateNames, TEMPLATES } from './te
 
 const t = defineMessages(
   {
-    joint: 'This shop needs several signatures. You can propose tills and staff here, but not change campaigns.',
+    joint: 'This shop needs several signatures. You can propose tills, links and refunds, but no campaign or pay-out.',
     readOnly: 'This key can view and export, but cannot change anything.',
     payments: 'See all payments',
     create: 'New campaign',
@@ -30,7 +30,7 @@ const t = defineMessages(
     export: 'Export CSV',
   },
   {
-    joint: '本店须多人签署。您可以在此提议添加收银台和员工，但不能修改营销活动。',
+    joint: '本店须多人签署。您可以在此提议收银台、收款链接和退款，但不能修改营销活动或提现。',
     readOnly: '当前密钥只能查看和导出，不能修改。',
     payments: '查看收支',
     create: '新建活动',

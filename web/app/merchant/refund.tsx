@@ -1,8 +1,9 @@
 // The dialog that refunds all or part of a payment that the shop received.
 import { useState } from 'preact/hooks';
-import { cancellation } from '../cashier/card-standing.ts';
+import { cancellation, type CardStanding } from '../cashier/card-standing.ts';
 import { refundInstruction } from '../cashier/refund-instruction.ts';
-import { loadCardCover, planCards } from '../cashier/sold-cards.ts';
+import { ReturnedCards } from '../cashier/returned-cards.tsx';
+import { type CardCover, loadCardCover, planCards } from '../cashier/sold-cards.ts';
 import { saleNumberOf } from '../cashier/takings.ts';
 import { UserError } from '../shared/errors.ts';
 import { dateTime, decimalText, money } from '../shared/format.ts';
@@ -15,7 +16,8 @@ import { Party } from '../shared/ui/party.tsx';
 import { SimilarQuestion } from '../shared/ui/similar-question.tsx';
 import { FieldErrors, readAmount } from './inputs.ts';
 import type { Refundable } from './sale-lines.ts';
-import { apply, type Shop } from './session.ts';
+import { applyOrPropose, type Shop } from './session.ts';
+import { staffText } from './staff-form.tsx';
 
 const t = defineMessages(
   {
@@ -28,6 +30,7 @@ const t = defineMessages(
     sale: 'Sale',
     earlier: 'Already refunded',
     now: (amount: string) => `${amount} leaves your account now. This cannot be undone.`,
+    later: (amount: string) => `${amount} leaves your account once enough signers have signed.`,
     done: (amount: string) => `Refunded ${amount}`,
     pending: (amount: string) => `Sent ${amount} to the customer’s bank. If it refuses, the amount comes back.`,
   },
@@ -41,6 +44,7 @@ const t = defineMessages(
     sale: '单号',
     earlier: '此前已退',
     now: (amount) => `${amount} 将立即从店铺账户转出，无法撤销。`,
+    later: (amount) => `签齐后，${amount} 将从店铺账户转出。`,
     done: (amount) => `已退款 ${amount}`,
     pending: (amount) => `${amount} 已发往顾客的银行；如被拒收，款项将退回。`,
   },
@@ -54,9 +58,11 @@ interface Props {
 
 export function RefundSheet({ shop, refundable, onClose }: Props) {
   const { payment, left, sequence, counted } = refundable;
+  const { unit } = payment;
   const sale = saleNumberOf(payment);
   const [since] = useState(Date.now);
   const [text, setText] = useState(decimalText(left, payment.unit.decimals));
+  const [returned, setReturned] = useState<CardStanding[]>([]);
   const [accepted, setAccepted] = useState<string>();
   const errors = new FieldErrors<'amount'>();
   const amount = errors.read('amount', () => {
@@ -65,18 +71,19 @@ export function RefundSheet({ shop, refundable, onClose }: Props) {
     return wanted;
   });
   const cover = useLoad(() => loadCardCover(shop, payment), []);
-  const cards = cover.data && amount ? planCards(cover.data, amount, payment.unit) : undefined;
+  const plan = (of: CardCover, wanted: bigint) => planCards(of, wanted, unit, left, returned);
+  const cards = cover.data && amount ? plan(cover.data, amount) : undefined;
   const refund = useAction(async () => {
     if (!amount) return;
-    const { cancel, obstacle } = planCards(cover.data ?? (await loadCardCover(shop, payment)), amount, payment.unit);
+    const { cancel, obstacle, notice } = cards ?? plan(await loadCardCover(shop, payment), amount);
     // Nothing happens to a card before the dialog has said so.
-    if (!cards && (obstacle || cancel.length > 0)) return cover.reload();
+    if (!cards && (obstacle || notice)) return cover.reload();
     if (obstacle) return;
     const { counterparty: to = '', asset, end_to_end_id: endToEndId } = payment;
     const pays = { from: shop.account, to, asset, amount, endToEndId, counted };
     const isOutbound = isAt(await otherBanks(shop.client, shop.account, [to]), to);
-    await apply(shop, {
-      id: `refund:${payment.payment}:${sequence}:${amount}`,
+    const state = await applyOrPropose(shop, {
+      id: `refund:${payment.payment}:${sequence}:${amount}${returned.map(({ gift }) => `:${gift}`).join('')}`,
       since,
       route: 'sales',
       check: () => checkSimilar(shop.client, [pays], accepted),
@@ -85,7 +92,7 @@ export function RefundSheet({ shop, refundable, onClose }: Props) {
         refundInstruction(shop.account, { payment, sequence, amount }),
       ],
     });
-    toast((isOutbound ? t.pending : t.done)(money(amount, payment.unit)));
+    if (state === 'applied') toast((isOutbound ? t.pending : t.done)(money(amount, payment.unit)));
     onClose();
   });
   const stop = refund.error instanceof SimilarPaymentError ? refund.error : undefined;
@@ -98,12 +105,13 @@ export function RefundSheet({ shop, refundable, onClose }: Props) {
         counted.length > 0 && [t.earlier, money(BigInt(payment.amount) - left, payment.unit)],
         !!sale && [t.sale, <Text key="sale">{sale}</Text>],
       ]}
-      confirm={t.confirm}
+      confirm={shop.isOwner ? t.confirm : staffText.propose}
       busy={refund.busy}
       error={stop ? undefined : refund.error}
       onConfirm={() => refund.run()}
       onClose={onClose}
     >
+      <ReturnedCards cover={cover.data} unit={unit} returned={returned} onReturned={setReturned} onAmount={setText} />
       <Field
         label={t.refundAmount}
         inputMode="decimal"
@@ -114,7 +122,7 @@ export function RefundSheet({ shop, refundable, onClose }: Props) {
         onValue={setText}
       />
       {cards?.notice && <Notice tone="warning">{cards.notice}</Notice>}
-      {amount !== undefined && !cards?.obstacle && <p>{t.now(money(amount, payment.unit))}</p>}
+      {amount !== undefined && !cards?.obstacle && <p>{(shop.isOwner ? t.now : t.later)(money(amount, unit))}</p>}
       {stop && <SimilarQuestion stop={stop} accepted={accepted} onAccept={setAccepted} />}
     </ConfirmSheet>
   );

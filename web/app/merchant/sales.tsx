@@ -274,7 +274,7 @@ export function Sales({ shop, portfolio, refresh }: Desk) {
                 <>
                   <SalesSummary lines={lines} currencies={portfolio.currencies} days={days} areFeesKnown={!!fees} />
                   <Totals lines={lines} unit={portfolio.currencies[0]} />
-                  <LineList shop={shop} lines={lines} onRefund={shop.isOwner ? setRefundable : undefined} />
+                  <LineList shop={shop} lines={lines} onRefund={shop.isSigner ? setRefundable : undefined} />
                 </>
               )}
             </>

@@ -6,7 +6,7 @@ import { tagIn } from '../cashier/sale.ts';
 import { loadKeys } from '../cashier/session.ts';
 import { startOfDay } from '../cashier/takings.ts';
 import { isTillKey, tagOf } from '../cashier/till-keys.ts';
-import { loadTillRecords } from '../cashier/till-records.ts';
+import { loadNames, loadTillRecords } from '../cashier/till-records.ts';
 import type { Unit } from '../shared/format.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
@@ -37,7 +37,7 @@ function lineOf(shop: string, currencies: Unit[], entry: Entry, key: string): Li
 /** The bank does not check a record's body, so an unreadable one must not hide the others. */
 function readRecord({ account, till, id, body }: Api['TillRecord'], currencies: Unit[]): Line[] | undefined {
   try {
-    const entries = journalEntries(tagOf(till), { ...(JSON.parse(body) as SaleRecord), reportedAt: 0 });
+    const entries = journalEntries(tagOf(till), { ...(JSON.parse(body) as SaleRecord), reportedAt: 0, inheritedAt: 0 });
     return entries.flatMap((entry, index) => lineOf(account, currencies, entry, `${id}:${index}`));
   } catch {
     return undefined;
@@ -76,16 +76,15 @@ export function useCounterLines(shop: Shop, currencies: Unit[], days: number) {
 /** The name of each line's till, by the line's key. A refund belongs to the till that signed it, not the one that sold. */
 export async function tillNames(shop: Shop, lines: Line[]): Promise<Map<string, string>> {
   const tills = (await loadKeys(shop)).filter(isTillKey);
-  const [keys, labels] = [
-    tills.map(({ key }) => key),
-    new Map(tills.map(({ key, terms }) => [tagOf(key), terms.label])),
-  ];
+  const keys = tills.map(({ key }) => key);
+  const tags = lines.map(({ tag, sale = '' }) => tag ?? tagIn(sale) ?? '');
+  const labels = await loadNames(shop, tills, tags);
   const names = new Map<string, string>();
   for (const { key, kind, tag, sale = '', transaction } of lines) {
     const own =
       (kind === 'refunded' || kind === 'cardRefund') && transaction ? await signingTill(shop, transaction, keys) : tag;
     // A payer can write any sale number, and a partner's tills have tags too.
-    const name = own === undefined ? labels.get(tagIn(sale) ?? '') : own && (labels.get(own) ?? t.till(own));
+    const name = own === undefined ? labels[tagIn(sale) ?? ''] : own && (labels[own] || t.till(own));
     if (name && kind !== 'returned') names.set(key, name);
   }
   return names;
