@@ -8544,6 +8544,36 @@ func decodeInterbankKeySender(d *decoder) (v InterbankKeySender) {
 func (InterbankKeySender) isInterbankKey() {
 }
 
+func (v InterbankKeyCharge) encode(e *encoder) {
+	putUint[uint32](3, e)
+	put(e, "Channel", v.Channel, InterbankChannel.encode)
+	put(e, "Value", v.Value, putUint[uint64])
+}
+
+func decodeInterbankKeyCharge(d *decoder) (v InterbankKeyCharge) {
+	v.Channel = decodeInterbankChannel(d)
+	v.Value = getUint[uint64](d)
+	return v
+}
+
+func (InterbankKeyCharge) isInterbankKey() {
+}
+
+func (v InterbankKeySpender) encode(e *encoder) {
+	putUint[uint32](4, e)
+	put(e, "Account", v.Account, AccountID.encode)
+	put(e, "PublicKey", v.PublicKey, PublicKey.encode)
+}
+
+func decodeInterbankKeySpender(d *decoder) (v InterbankKeySpender) {
+	v.Account = decodeAccountID(d)
+	v.PublicKey = decodePublicKey(d)
+	return v
+}
+
+func (InterbankKeySpender) isInterbankKey() {
+}
+
 func decodeInterbankKey(d *decoder) InterbankKey {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -8553,6 +8583,10 @@ func decodeInterbankKey(d *decoder) InterbankKey {
 		return decodeInterbankKeyBundle(d)
 	case 2:
 		return decodeInterbankKeySender(d)
+	case 3:
+		return decodeInterbankKeyCharge(d)
+	case 4:
+		return decodeInterbankKeySpender(d)
 	default:
 		d.fail(checkTag("InterbankKey", tag))
 		return nil
@@ -8811,6 +8845,38 @@ func decodeInterbankStateSender(d *decoder) (v InterbankStateSender) {
 func (InterbankStateSender) isInterbankState() {
 }
 
+func (v InterbankStateCharge) encode(e *encoder) {
+	putUint[uint32](3, e)
+	put(e, "Key", v.Key, PublicKey.encode)
+	put(e, "Day", v.Day, putUint[uint64])
+	put(e, "Series", v.Series, PaymentID.encode)
+}
+
+func decodeInterbankStateCharge(d *decoder) (v InterbankStateCharge) {
+	v.Key = decodePublicKey(d)
+	v.Day = getUint[uint64](d)
+	v.Series = decodePaymentID(d)
+	return v
+}
+
+func (InterbankStateCharge) isInterbankState() {
+}
+
+func (v InterbankStateSpender) encode(e *encoder) {
+	putUint[uint32](4, e)
+	put(e, "Series", v.Series, PaymentID.encode)
+	put(e, "Open", v.Open, putUint[uint64])
+}
+
+func decodeInterbankStateSpender(d *decoder) (v InterbankStateSpender) {
+	v.Series = decodePaymentID(d)
+	v.Open = getUint[uint64](d)
+	return v
+}
+
+func (InterbankStateSpender) isInterbankState() {
+}
+
 func decodeInterbankState(d *decoder) InterbankState {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -8820,6 +8886,10 @@ func decodeInterbankState(d *decoder) InterbankState {
 		return decodeInterbankStateBundle(d)
 	case 2:
 		return decodeInterbankStateSender(d)
+	case 3:
+		return decodeInterbankStateCharge(d)
+	case 4:
+		return decodeInterbankStateSpender(d)
 	default:
 		d.fail(checkTag("InterbankState", tag))
 		return nil

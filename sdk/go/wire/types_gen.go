@@ -4028,7 +4028,8 @@ type InterbankInstructionExpire struct {
 	Sequence uint64
 }
 
-// InterbankKey: A state key. It is one of [InterbankKeyChannel], [InterbankKeyBundle], [InterbankKeySender].
+// InterbankKey: A state key. It is one of [InterbankKeyChannel], [InterbankKeyBundle], [InterbankKeySender],
+// [InterbankKeyCharge], [InterbankKeySpender].
 type InterbankKey interface {
 	Value
 	isInterbankKey()
@@ -4047,6 +4048,18 @@ type InterbankKeyBundle struct {
 type InterbankKeySender struct {
 	Asset       Asset
 	Institution Institution
+}
+
+// InterbankKeyCharge: An open bundle that was charged to a restricted key. From protocol 5.
+type InterbankKeyCharge struct {
+	Channel InterbankChannel
+	Value   uint64
+}
+
+// InterbankKeySpender: An account's restricted key that has such bundles since its last grant. From protocol 5.
+type InterbankKeySpender struct {
+	Account   AccountID
+	PublicKey PublicKey
 }
 
 // InterbankMode: How an accepted bundle settles.
@@ -4138,7 +4151,7 @@ type InterbankSender struct {
 }
 
 // InterbankState: A state entry. It is one of [InterbankStateChannel], [InterbankStateBundle],
-// [InterbankStateSender].
+// [InterbankStateSender], [InterbankStateCharge], [InterbankStateSpender].
 type InterbankState interface {
 	Value
 	isInterbankState()
@@ -4152,6 +4165,21 @@ type InterbankStateBundle InterbankBundle
 
 // InterbankStateSender: Of `Key::Sender`.
 type InterbankStateSender InterbankSender
+
+// InterbankStateCharge: Of `Key::Charge`: the payer's restricted key, and the day of the charge, counted from
+// 1970. It is void unless the key's entry has the same `series`.
+type InterbankStateCharge struct {
+	Key    PublicKey
+	Day    uint64
+	Series PaymentID
+}
+
+// InterbankStateSpender: Of `Key::Spender`: the instruction that created the entry, and the number of charges that
+// name it.
+type InterbankStateSpender struct {
+	Series PaymentID
+	Open   uint64
+}
 
 // Invariant: A rule that no transaction breaks. The tags are part of the format: new ones are added at the end.
 type Invariant uint32

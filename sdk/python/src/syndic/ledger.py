@@ -3043,14 +3043,34 @@ class InterbankKeySender:
     institution: str
 
 
+@dataclass(frozen=True, kw_only=True)
+class InterbankKeyCharge:
+    """An open bundle that was charged to a restricted key. From protocol 5."""
+
+    channel: InterbankChannel
+    value: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class InterbankKeySpender:
+    """An account's restricted key that has such bundles since its last grant. From protocol 5."""
+
+    account: AccountId
+    public_key: PublicKey
+
+
 #: A state key.
-InterbankKey: TypeAlias = InterbankKeyChannel | InterbankKeyBundle | InterbankKeySender
+InterbankKey: TypeAlias = (
+    InterbankKeyChannel | InterbankKeyBundle | InterbankKeySender | InterbankKeyCharge | InterbankKeySpender
+)
 INTERBANK_KEY: codec.Codec[InterbankKey] = codec.Union(
     "InterbankKey",
     {
         0: codec.Struct(InterbankKeyChannel, value=INTERBANK_CHANNEL),
         1: codec.Struct(InterbankKeyBundle, channel=INTERBANK_CHANNEL, value=codec.U64),
         2: codec.Struct(InterbankKeySender, asset=codec.ASSET, institution=codec.INSTITUTION),
+        3: codec.Struct(InterbankKeyCharge, channel=INTERBANK_CHANNEL, value=codec.U64),
+        4: codec.Struct(InterbankKeySpender, account=ACCOUNT_ID, public_key=PUBLIC_KEY),
     },
 )
 
@@ -5965,14 +5985,37 @@ class InterbankStateSender:
     value: InterbankSender
 
 
+@dataclass(frozen=True, kw_only=True)
+class InterbankStateCharge:
+    """Of `Key::Charge`: the payer's restricted key, and the day of the charge, counted from 1970. It is void unless
+    the key's entry has the same `series`.
+    """
+
+    key: PublicKey
+    day: int
+    series: PaymentId
+
+
+@dataclass(frozen=True, kw_only=True)
+class InterbankStateSpender:
+    """Of `Key::Spender`: the instruction that created the entry, and the number of charges that name it."""
+
+    series: PaymentId
+    open: int
+
+
 #: A state entry.
-InterbankState: TypeAlias = InterbankStateChannel | InterbankStateBundle | InterbankStateSender
+InterbankState: TypeAlias = (
+    InterbankStateChannel | InterbankStateBundle | InterbankStateSender | InterbankStateCharge | InterbankStateSpender
+)
 INTERBANK_STATE: codec.Codec[InterbankState] = codec.Union(
     "InterbankState",
     {
         0: codec.Struct(InterbankStateChannel, value=INTERBANK_CHANNEL_STATE),
         1: codec.Struct(InterbankStateBundle, value=INTERBANK_BUNDLE),
         2: codec.Struct(InterbankStateSender, value=INTERBANK_SENDER),
+        3: codec.Struct(InterbankStateCharge, key=PUBLIC_KEY, day=codec.U64, series=PAYMENT_ID),
+        4: codec.Struct(InterbankStateSpender, series=PAYMENT_ID, open=codec.U64),
     },
 )
 

@@ -1701,6 +1701,8 @@ export const InterbankKey: c.Codec<t.InterbankKey> = /* @__PURE__ */ c.lazy(() =
     Channel: [0, InterbankChannel],
     Bundle: [1, c.struct({ channel: InterbankChannel, value: c.u64 })],
     Sender: [2, c.struct({ asset: w.asset, institution: w.institution })],
+    Charge: [3, c.struct({ channel: InterbankChannel, value: c.u64 })],
+    Spender: [4, c.struct({ account: AccountId, publicKey: PublicKey })],
   }),
 );
 
@@ -1743,6 +1745,8 @@ export const InterbankState: c.Codec<t.InterbankState> = /* @__PURE__ */ c.lazy(
     Channel: [0, InterbankChannelState],
     Bundle: [1, InterbankBundle],
     Sender: [2, InterbankSender],
+    Charge: [3, c.struct({ key: PublicKey, day: c.u64, series: PaymentId })],
+    Spender: [4, c.struct({ series: PaymentId, open: c.u64 })],
   }),
 );
 

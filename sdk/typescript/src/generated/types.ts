@@ -3562,6 +3562,18 @@ export type InterbankKey =
       type: 'Sender';
       asset: string;
       institution: string;
+    }
+  /** An open bundle that was charged to a restricted key. From protocol 5. */
+  | {
+      type: 'Charge';
+      channel: InterbankChannel;
+      value: bigint;
+    }
+  /** An account's restricted key that has such bundles since its last grant. From protocol 5. */
+  | {
+      type: 'Spender';
+      account: AccountId;
+      publicKey: PublicKey;
     };
 
 /** How an accepted bundle settles. */
@@ -3650,7 +3662,23 @@ export type InterbankState =
   /** Of `Key::Bundle`. */
   | ({ type: 'Bundle' } & InterbankBundle)
   /** Of `Key::Sender`. */
-  | ({ type: 'Sender' } & InterbankSender);
+  | ({ type: 'Sender' } & InterbankSender)
+  /**
+   * Of `Key::Charge`: the payer's restricted key, and the day of the charge, counted from 1970. It is void unless the
+   * key's entry has the same `series`.
+   */
+  | {
+      type: 'Charge';
+      key: PublicKey;
+      day: bigint;
+      series: PaymentId;
+    }
+  /** Of `Key::Spender`: the instruction that created the entry, and the number of charges that name it. */
+  | {
+      type: 'Spender';
+      series: PaymentId;
+      open: bigint;
+    };
 
 /** A rule that no transaction breaks. The tags are part of the format: new ones are added at the end. */
 export type Invariant =

@@ -11034,6 +11034,8 @@ public final class Wire {
                 case 0 -> new Channel(InterbankChannel.CODEC.read(in));
                 case 1 -> new Bundle(InterbankChannel.CODEC.read(in), Codecs.U64.read(in));
                 case 2 -> new Sender(AssetCode.CODEC.read(in), InstitutionCode.CODEC.read(in));
+                case 3 -> new Charge(InterbankChannel.CODEC.read(in), Codecs.U64.read(in));
+                case 4 -> new Spender(AccountId.CODEC.read(in), PublicKey.CODEC.read(in));
                 default -> throw Decoder.unknownTag("InterbankKey", tag);
             };
         }
@@ -11078,6 +11080,36 @@ public final class Wire {
                 out.integer(2);
                 AssetCode.CODEC.write(out, this.asset);
                 InstitutionCode.CODEC.write(out, this.institution);
+            }
+        }
+
+        /** An open bundle that was charged to a restricted key. From protocol 5. */
+        record Charge(InterbankChannel channel, long value) implements InterbankKey {
+            public Charge {
+                channel = InterbankChannel.CODEC.check("channel", channel);
+                value = Codecs.U64.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(3);
+                InterbankChannel.CODEC.write(out, this.channel);
+                Codecs.U64.write(out, this.value);
+            }
+        }
+
+        /** An account's restricted key that has such bundles since its last grant. From protocol 5. */
+        record Spender(AccountId account, PublicKey publicKey) implements InterbankKey {
+            public Spender {
+                account = AccountId.CODEC.check("account", account);
+                publicKey = PublicKey.CODEC.check("publicKey", publicKey);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(4);
+                AccountId.CODEC.write(out, this.account);
+                PublicKey.CODEC.write(out, this.publicKey);
             }
         }
     }
@@ -11345,6 +11377,8 @@ public final class Wire {
                 case 0 -> new Channel(InterbankChannelState.CODEC.read(in));
                 case 1 -> new Bundle(InterbankBundle.CODEC.read(in));
                 case 2 -> new Sender(InterbankSender.CODEC.read(in));
+                case 3 -> new Charge(PublicKey.CODEC.read(in), Codecs.U64.read(in), PaymentId.CODEC.read(in));
+                case 4 -> new Spender(PaymentId.CODEC.read(in), Codecs.U64.read(in));
                 default -> throw Decoder.unknownTag("InterbankState", tag);
             };
         }
@@ -11385,6 +11419,43 @@ public final class Wire {
             public void write(Encoder out) {
                 out.integer(2);
                 InterbankSender.CODEC.write(out, this.value);
+            }
+        }
+
+        /**
+         * Of <code>Key::Charge</code>: the payer's restricted key, and the day of the charge, counted from 1970. It is
+         * void unless the key's entry has the same <code>series</code>.
+         */
+        record Charge(PublicKey key, long day, PaymentId series) implements InterbankState {
+            public Charge {
+                key = PublicKey.CODEC.check("key", key);
+                day = Codecs.U64.check("day", day);
+                series = PaymentId.CODEC.check("series", series);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(3);
+                PublicKey.CODEC.write(out, this.key);
+                Codecs.U64.write(out, this.day);
+                PaymentId.CODEC.write(out, this.series);
+            }
+        }
+
+        /**
+         * Of <code>Key::Spender</code>: the instruction that created the entry, and the number of charges that name it.
+         */
+        record Spender(PaymentId series, long open) implements InterbankState {
+            public Spender {
+                series = PaymentId.CODEC.check("series", series);
+                open = Codecs.U64.check("open", open);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(4);
+                PaymentId.CODEC.write(out, this.series);
+                Codecs.U64.write(out, this.open);
             }
         }
     }
