@@ -11,14 +11,15 @@ use syndic_api_schema::coverage::MISSING_HISTORY_HINT;
 use syndic_api_schema::payment_record::Conversion;
 use syndic_types::account::AccountId;
 use syndic_types::families::payment_return::{Action, Instruction, Key, Original};
-use syndic_types::families::policy;
 use syndic_types::families::restricted_key::{self, Permission};
+use syndic_types::families::{card, policy};
 use syndic_types::instruction::Instruction as AnyInstruction;
 use syndic_types::numbers::Amount;
 use syndic_types::payment_record::{Leg, Payment, PaymentKind, PaymentRecordId};
 use syndic_types::receipt::{EventKind, Posting};
 use syndic_types::state::{StateKey, StateValue};
 use syndic_types::transaction::SignedTransaction;
+use syndic_types::voucher::{Shown, ShownCode, ShownState};
 
 /// The first protocol with `payment-return-part`.
 const PARTS_SINCE: u32 = 4;
@@ -36,6 +37,8 @@ struct Made {
     returnable: Vec<(u16, Original)>,
     /// Why the signer's own movement of the stated amount cannot be returned as the return describes it.
     obstacle: Option<&'static str>,
+    /// The code, if the instruction redeems a voucher or pays with a gift card.
+    redeemed: Option<ShownCode>,
 }
 
 impl Made {
@@ -57,6 +60,7 @@ impl Made {
         Self {
             returnable: payments.iter().filter_map(restated).collect(),
             obstacle: payments.iter().filter(|payment| payment.legs.iter().any(is_stated)).find_map(obstacle),
+            redeemed: posted.instructions.and_then(|all| redeemed_by(all.get(usize::from(original.id.instruction))?)),
         }
     }
 
@@ -89,10 +93,8 @@ impl Made {
             None if events().any(|kind| matches!(kind, EventKind::Policy(policy::Event::ClawedBack { .. }))) => {
                 (Vec::new(), Some(CLAW_BACK))
             }
-            // Net settlement, or a voucher that may have been paid through a clearing's settlement accounts.
-            None if events().any(|kind| matches!(kind, EventKind::Settlement(_)))
-                || (between_accounts > 1 && between_accounts < legs.len()) =>
-            {
+            // Net settlement, or a voucher whose redemption may have been reversed.
+            None if events().any(|kind| matches!(kind, EventKind::Settlement(_))) || between_accounts < legs.len() => {
                 (Vec::new(), Some(NO_CONTENT))
             }
             None => {
@@ -101,7 +103,21 @@ impl Made {
                 ((0..u16::MAX).zip(&legs).filter_map(payment).collect(), None)
             }
         };
-        Self { returnable, obstacle: obstacle.filter(|_| legs.iter().any(is_stated)) }
+        Self { returnable, obstacle: obstacle.filter(|_| legs.iter().any(is_stated)), ..Self::default() }
+    }
+}
+
+fn redeemed_by(instruction: &AnyInstruction) -> Option<ShownCode> {
+    match instruction {
+        AnyInstruction::VoucherAccept { code, .. } => Some(*code),
+        AnyInstruction::Card(own) => {
+            if let card::Instruction::Pay { code, .. } = &**own {
+                Some(*code)
+            } else {
+                None
+            }
+        }
+        _ => None,
     }
 }
 
@@ -144,7 +160,7 @@ impl Api {
     /// Checks that the payment was made, and may be returned in this way.
     fn check_return(&self, original: &Original, action: Action, signer: AccountId) -> Result<(), Failure> {
         let missing = missing_history(&self.shared.store)?;
-        let Made { returnable: mut alike, obstacle } = self.made(original, signer)?;
+        let Made { returnable: mut alike, obstacle, redeemed } = self.made(original, signer)?;
         alike.retain(|(_, each)| {
             (each.payer, each.payee, each.asset) == (original.payer, original.payee, original.asset)
         });
@@ -169,6 +185,15 @@ impl Api {
         let refused = |reason: &str, kind: &str| -> Result<(), Failure> {
             Err(Failure::malformed(format!("payment {id} {reason}")).with_hint(format!("return it with `{kind}`")))
         };
+        if let Some(code) = redeemed
+            && action != Action::Recall
+            && !self.is_redeemed_for_good(code, original)?
+        {
+            let detail = format!("payment {id} reimburses a voucher or gift card, and a reversal gives it back");
+            return Err(Failure::malformed(detail).with_hint(format!(
+                "use `syndic card refund` or `syndic voucher reverse` with the code {code}, or a transfer once it is too late for those"
+            )));
+        }
         if action == Action::Recall || self.shared.epoch().terms.parameters.protocol < PARTS_SINCE {
             return Ok(());
         }
@@ -181,6 +206,21 @@ impl Api {
             (false, None) if unnamed.is_some() => refused("is returned with its part", "payment-return-part"),
             _ => Ok(()),
         }
+    }
+
+    /// Whether nothing of a redemption was reversed, or can still be. The ledger counts reversals and returns apart.
+    fn is_redeemed_for_good(&self, code: ShownCode, original: &Original) -> Result<bool, Failure> {
+        let snapshot = self.shared.store.snapshot()?;
+        let Some(StateValue::Shown(ShownState { asset, shown: Shown::Redeemed(redemption), .. })) =
+            snapshot.get(&StateKey::Shown(code))?
+        else {
+            return Ok(false);
+        };
+        let Some(StateValue::VoucherTerms(voucher)) = snapshot.get(&StateKey::VoucherTerms(asset))? else {
+            return Ok(false);
+        };
+        Ok((redemption.at, redemption.paid) == (original.time, original.amount)
+            && redemption.at.saturating_add(voucher.terms.reversible) <= snapshot.head().timestamp)
     }
 
     fn made(&self, original: &Original, signer: AccountId) -> Result<Made, Failure> {

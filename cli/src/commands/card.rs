@@ -243,7 +243,11 @@ async fn pay(global: &GlobalArguments, client: &Client, book: &AssetBook, pay: &
     keys.push(secret.into());
     let code = code.to_string();
     let signed = Signed { signing: &signing, keys, secret: Some(Secret::VoucherCode(&code)) };
-    act_signed(global, client, &signed, &book.paying_in(card.currency.0.as_str()), vec![instruction.into()]).await?;
+    act_signed(global, client, &signed, &book.paying_in(card.currency.0.as_str()), vec![instruction.into()])
+        .await
+        .map_err(|failure| {
+            failure.hint_for("short", "the card's issuer must fund the account that reimburses its cards")
+        })?;
     if !global.json {
         output::note(format_args!("code:  {code}"));
     }

@@ -1,6 +1,7 @@
 //! Gift cards at the command line: what the API says of them from the sale to the wallet.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't run a command has failed")]
 
+use super::office::{Office, STAFF};
 use syndic_tests::network::dev::DevNode;
 use syndic_tests::network::processes::text;
 use syndic_tests::network::shell::Shell;
@@ -51,4 +52,27 @@ fn a_card_pays_is_replaced_and_moves_into_an_account_and_a_link_becomes_a_card()
     run("sign pay.json --genesis net/genesis.json --yes $SHOP").done();
     assert!(run("submit pay.json").done().out.contains("pays 3.00 DEM"));
     json(&format!("card cancel '{other}' --left 6 --key till.key"));
+}
+
+#[test]
+fn a_partners_reimbursement_is_given_back_by_a_refund_or_by_a_return_but_not_by_both() {
+    let office = Office::open();
+    let run = |command: &str| office.run(&format!("PARTNER={}; syndic {command}", STAFF[0]));
+    let json = |command: &str| run(&format!("{command} --json")).done().json();
+    json(
+        "voucher create CARD --name Card --issuer AB --balance EUR --fund $EMPLOYER --redeemers $PARTNER --for 900d --reversible 1d $ALICE $AB",
+    );
+    json("asset mint CARD 100 --to $EMPLOYER $AB");
+    let card = text(&json("card issue 100 CARD --from $EMPLOYER $ALICE"), "link");
+    let paid = [1, 2, 3].map(|sale| json(&format!("card pay '{card}' 30 --by $PARTNER --sale {sale} $BOB")));
+    let give_back = |sale: usize| run(&format!("return {} $BOB", text(&paid[sale], "transaction")));
+    assert!(give_back(0).err.contains("syndic card refund"));
+    json(&format!("card refund {} 4 --of 30 $BOB", text(&paid[1], "voucher_code")));
+    json(&format!("voucher reverse {} $BOB", text(&paid[2], "voucher_code")));
+    office.advance_days(2);
+    for sale in [1, 2] {
+        assert!(give_back(sale).err.contains("a reversal gives it back"));
+    }
+    give_back(0).done();
+    assert_eq!(office.available(STAFF[0]), 2_600);
 }
