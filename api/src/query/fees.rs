@@ -6,6 +6,7 @@
 //! - a set-off pays the balance of several bills under the key of the last;
 //! - a day of which this node may lack anything is an error, never a smaller bill.
 
+mod advance;
 mod lines;
 pub(crate) mod offers;
 mod tariffs;
@@ -156,7 +157,8 @@ impl Api {
         };
         let [gross, fees, refunds, credits] = cursor.sums.map(Whole);
         let manual = waivers::settlement(self, tariffs, day)?;
-        let returned = waivers::returned(self, tariffs, &payments)?;
+        let returned =
+            waivers::returns(self, tariffs, &payments)?.iter().map(|each| each.1).fold(0, u64::saturating_add);
         let set_off = set_offs.iter().find(|each| manual.is_none() && each.sets_off(day));
         let mut bill = FeeBill {
             date: date_of(day),
@@ -170,12 +172,13 @@ impl Api {
             collected: paid(false),
             credited: paid(true),
             returned: (returned > 0).then_some(Whole(returned)),
-            manual,
+            manual: manual.map(|manual| manual.kind),
             set_off: set_off.map(|payment| date_of(payment.day)),
             transaction: payments.first().or(set_off).map(|payment| DigestText(payment.id.transaction.0)),
         };
         if manual.is_some() || set_off.is_some() {
             let is_paid_once = bill.paid() == i128::from(returned)
+                || manual.is_some_and(|manual| manual.follows(&payments))
                 || set_off.is_some_and(|set_off| payments.iter().all(|each| each.id == set_off.id));
             bill.status = if is_paid_once { FeeBillStatus::Settled } else { FeeBillStatus::Differs };
         } else if tariffs.start_of(day + 1) <= tariffs.now {

@@ -194,6 +194,9 @@ impl Api {
                 "use `syndic card refund` or `syndic voucher reverse` with the code {code}, or a transfer once it is too late for those"
             )));
         }
+        if let Action::Return { amount, sequence } = action {
+            self.check_waiver(original, amount, sequence)?;
+        }
         if action == Action::Recall || self.shared.epoch().terms.parameters.protocol < PARTS_SINCE {
             return Ok(());
         }

@@ -120,8 +120,8 @@ impl Billing {
             }
             if let Some(export) = &mut export {
                 let money = (asset.0, book.decimals(asset.0.as_str())?);
-                written = written
-                    .and_then(|()| report::write_lines(export.writer(), (shop.0, name.as_str()), money, &fees.lines));
+                written =
+                    written.and_then(|()| report::write_lines(export.writer(), (shop.0, name.as_str()), money, &fees));
             }
             let bills = fees.bills.into_iter().map(|bill| Bill::new(shop.0, &name, asset.0, bill)).collect();
             shops.push(Shop { fee_account, mandate: fees.mandate, bills });

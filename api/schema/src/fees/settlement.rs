@@ -24,7 +24,7 @@ impl FeeSettlement {
         DocumentHash::Blake3(*hash::hash_of(Context::Name, &("fee bill", (shop, asset, from.get()))).as_bytes())
     }
 
-    /// The topic of that record.
+    /// How the topic of that record begins.
     pub const fn topic(self) -> &'static str {
         match self {
             Self::Paid => "paid separately",
@@ -32,8 +32,14 @@ impl FeeSettlement {
         }
     }
 
-    /// Reads a topic.
-    pub fn read(topic: &str) -> Option<Self> {
-        [Self::Paid, Self::WrittenOff].into_iter().find(|each| each.topic() == topic)
+    /// The whole topic, with the size of the bill in minor units.
+    pub fn write(self, amount: u64) -> String {
+        format!("{}: {amount}", self.topic())
+    }
+
+    /// Reads a whole topic.
+    pub fn read(topic: &str) -> Option<(Self, u64)> {
+        let (name, amount) = topic.split_once(": ")?;
+        [Self::Paid, Self::WrittenOff].into_iter().find(|each| each.topic() == name).zip(amount.parse().ok())
     }
 }

@@ -2,24 +2,31 @@
 //!
 //! The ledger does not check which payment a return names, so a credit is calculated from the payment in the history.
 
+use super::advance::deduct;
 use super::date_of;
 use super::tariffs::{Tariffs, no_content};
-use super::waivers::{Charged, charged};
+use super::waivers::waivers;
 use crate::query::Api;
 use crate::query::bookings::BookingReader;
 use crate::query::incidents::Reversal;
-use crate::query::search::reversal_term;
+use crate::query::search::{reversal_term, reversed_term};
 use crate::query::tracking::Place;
 use crate::server::error::{Failure, unreadable};
 use std::collections::BTreeMap;
 use syndic_api_schema::fees::{FeeLine, credit};
 use syndic_api_schema::number::Whole;
+use syndic_types::instruction::Actor;
 use syndic_types::numbers::Timestamp;
 use syndic_types::payment_record::{Payment, PaymentKind, PaymentRecordId};
 use syndic_types::transaction::TransactionId;
 
 /// The most transactions that are read for the refunds of one transaction's payments.
 const REVERSALS_MAX: usize = 10_000;
+/// The most refunds of a shop that are searched for those of a day with a waiver.
+const REFUNDS_MAX: usize = 200_000;
+
+/// A refund, with its place and its credit before waivers.
+type Refunded = (PaymentRecordId, (Place, u64));
 
 /// What a refund gives back.
 #[derive(Clone, Copy)]
@@ -45,8 +52,8 @@ pub(super) struct Itemiser<'a> {
     tariffs: &'a Tariffs,
     reader: BookingReader<'a>,
     credits: BTreeMap<TransactionId, Credits>,
-    /// By the day of the sale.
-    charged: BTreeMap<u64, Charged>,
+    /// The credits after waivers, by the day of the sale and by refund. Empty for a day without waivers.
+    lowered: BTreeMap<u64, BTreeMap<PaymentRecordId, u64>>,
     /// How many transactions it has read.
     pub(super) reads: usize,
     /// The day of the oldest refunded sale. The lines are right only if the history is complete from then on.
@@ -60,7 +67,7 @@ impl<'a> Itemiser<'a> {
             tariffs,
             reader: BookingReader::new(api),
             credits: BTreeMap::new(),
-            charged: BTreeMap::new(),
+            lowered: BTreeMap::new(),
             reads: 0,
             oldest_day: u64::MAX,
         }
@@ -74,7 +81,7 @@ impl<'a> Itemiser<'a> {
             let refund = refunds.iter().find(|refund| refund.by == Some(payment.id));
             let (sold, fee, returns) = if let Some(refund) = refund {
                 let Some(Credit { sale, sold, fee }) = self.credit_for(refund, payment.id)? else { continue };
-                (sold, self.share(sold, time)?.of(fee), Some(sale.to_string()))
+                (sold, self.after_waivers(tariffs.day_of(sold), payment.id)?.unwrap_or(fee), Some(sale.to_string()))
             } else {
                 let Some(fee) = self.fee(&payment, time)? else { continue };
                 (time, fee, None)
@@ -93,17 +100,42 @@ impl<'a> Itemiser<'a> {
         Ok(lines)
     }
 
-    /// The share of a credit that is due. On the day of the sale, the credit is part of the waived bill.
-    fn share(&mut self, sold: Timestamp, refunded: Timestamp) -> Result<Charged, Failure> {
-        let day = self.tariffs.day_of(sold);
-        if day == self.tariffs.day_of(refunded) {
-            return Ok(Charged::ALL);
+    /// The credit for a refund, if the day of its sale has waivers.
+    fn after_waivers(&mut self, day: u64, refund: PaymentRecordId) -> Result<Option<u64>, Failure> {
+        if let Some(known) = self.lowered.get(&day) {
+            return Ok(known.get(&refund).copied());
         }
-        if let Some(known) = self.charged.get(&day) {
-            return Ok(*known);
+        let waived = waivers(self.api, self.tariffs, day)?;
+        let refunds = if waived.is_empty() { Vec::new() } else { self.credits_of_day(day)? };
+        let (ids, credits): (Vec<_>, Vec<_>) = refunds.into_iter().unzip();
+        let due = ids.into_iter().zip(deduct(&waived, &credits)).collect();
+        Ok(self.lowered.entry(day).or_insert(due).get(&refund).copied())
+    }
+
+    /// The refunds of a day's sales, oldest first.
+    pub(super) fn credits_of_day(&mut self, day: u64) -> Result<Vec<Refunded>, Failure> {
+        let (api, tariffs, mut found) = (self.api, self.tariffs, Vec::new());
+        let height_of = |day: u64| api.first_height_from(tariffs.start_of(day), &tariffs.heights);
+        let sales = height_of(day)?..height_of(day + 1)?;
+        let term = reversed_term(Some(Actor::Account(tariffs.shop)));
+        let places = tariffs.index.find(term, sales.start..tariffs.heights.end, false, REFUNDS_MAX)?;
+        if places.len() >= REFUNDS_MAX {
+            return Err(Failure::malformed(format!("{} has too many refunds since {}", tariffs.shop, date_of(day))));
         }
-        let share = charged(self.api, self.tariffs, day)?;
-        Ok(*self.charged.entry(day).or_insert(share))
+        // These reads do not shorten the page, because the next page would repeat them.
+        let reads = self.reads;
+        for place in places {
+            for refund in self.read(place)?.map(|content| content.refunds).unwrap_or_default() {
+                if let Some(id) = refund.by
+                    && api.locate(&refund.original.transaction)?.is_some_and(|at| sales.contains(&at.height))
+                    && let Some(Credit { fee, .. }) = self.credit_for(&refund, id)?
+                {
+                    found.push((id, (place, fee)));
+                }
+            }
+        }
+        self.reads = reads;
+        Ok(found)
     }
 
     fn read(&mut self, place: Place) -> Result<Option<Content>, Failure> {

@@ -10,6 +10,7 @@ use syndic_types::asset::AssetCode;
 use syndic_types::calendar::DAY;
 use syndic_types::families::mandate::{Change, Event, MandateId};
 use syndic_types::instruction::PaymentId;
+use syndic_types::numbers::Timestamp;
 use syndic_types::payment_record::{Payment, PaymentKind};
 use syndic_types::receipt::{EventKind, Receipt};
 use syndic_types::time_text::parse_utc;
@@ -26,6 +27,7 @@ pub(super) struct BillPayment {
     pub(super) is_credit: bool,
     pub(super) amount: u64,
     pub(super) id: PaymentId,
+    pub(super) time: Timestamp,
 }
 
 impl BillPayment {
@@ -56,6 +58,7 @@ impl BillPayment {
             is_credit: shop == payee,
             amount: payment.amount.get(),
             id,
+            time: posted.block.timestamp,
         })
     }
 }

@@ -1,71 +1,128 @@
 //! What a bank did about a bill besides collecting it: returns of its payment, and a manual settlement.
 //!
-//! A waiver lowers the credits of earlier refunds too, or writing off a bill would release the credits that wait for it.
+//! A return lowers only the credits of later refunds. A write-off lowers all that wait for its bill, of which none is paid yet.
 
-use super::lines::reversals_of;
+use super::Cursor;
+use super::advance::kept;
+use super::lines::{Itemiser, reversals_of};
 use super::tariffs::{Tariffs, no_content};
 use super::terms::BillPayment;
 use crate::query::Api;
 use crate::query::bookings::BookingReader;
 use crate::query::incidents::Reversal;
+use crate::query::tracking::Place;
 use crate::server::error::Failure;
-use syndic_api_schema::fees::{FeeSettlement, credit};
+use syndic_api_schema::fees::FeeSettlement;
+use syndic_types::families::payment_return::Original;
 use syndic_types::instruction::Actor;
+use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::state::{StateKey, StateValue};
 
-/// The fraction of a day's bill that the bank has not waived.
+/// The most transactions that are read to check a waiver.
+const READS_MAX: usize = 200_000;
+
+/// A manual settlement.
 #[derive(Clone, Copy)]
-pub(super) struct Charged {
-    part: u64,
-    whole: u64,
+pub(super) struct Manual {
+    pub(super) kind: FeeSettlement,
+    /// The size of the bill.
+    amount: u64,
+    time: Timestamp,
 }
 
-impl Charged {
-    pub(super) const ALL: Self = Self { part: 1, whole: 1 };
-
-    /// That fraction of a fee, rounded down.
-    pub(super) fn of(self, fee: u64) -> u64 {
-        credit(fee, self.whole, 0, self.part)
+impl Manual {
+    /// Whether it settles the difference that these payments left.
+    pub(super) fn follows(self, payments: &[BillPayment]) -> bool {
+        self.kind == FeeSettlement::Paid && payments.iter().all(|each| each.time < self.time)
     }
 }
 
-pub(super) fn charged(api: &Api, tariffs: &Tariffs, day: u64) -> Result<Charged, Failure> {
-    if let Some(manual) = settlement(api, tariffs, day)? {
-        return Ok(Charged { part: u64::from(manual == FeeSettlement::Paid), whole: 1 });
+/// What the bank has given up of a day's bill, each amount with the place from which it counts.
+pub(super) fn waivers(api: &Api, tariffs: &Tariffs, day: u64) -> Result<Vec<(Place, u64)>, Failure> {
+    if let Some(Manual { kind: FeeSettlement::WrittenOff, amount, .. }) = settlement(api, tariffs, day)? {
+        return Ok(vec![((api.first_height_from(tariffs.start_of(day + 1), &tariffs.heights)?, 0), amount)]);
     }
     let payments = api.bill_payments(tariffs, Some(day))?;
-    let returned = returned(api, tariffs, &payments)?;
-    // Returning a second payment of a bill that was set off waives nothing.
-    if returned == 0 || api.set_offs(tariffs)?.iter().any(|each| each.sets_off(day) && each.day != day) {
-        return Ok(Charged::ALL);
+    let all = returns(api, tariffs, &payments)?;
+    Ok(if all.is_empty() || is_paid_twice(api, tariffs, day, &payments)? { Vec::new() } else { all })
+}
+
+/// Whether the bill was also settled in another way. Returning its payment then waives nothing.
+fn is_paid_twice(api: &Api, tariffs: &Tariffs, day: u64, payments: &[BillPayment]) -> Result<bool, Failure> {
+    Ok(settlement(api, tariffs, day)?.is_some_and(|manual| !manual.follows(payments))
+        || api.set_offs(tariffs)?.iter().any(|each| each.sets_off(day) && each.day != day))
+}
+
+impl Api {
+    /// Refuses to return fees of a collected bill that refunds have already credited.
+    pub(crate) fn check_waiver(&self, original: &Original, amount: Amount, sequence: u32) -> Result<(), Failure> {
+        let Some(at) = self.locate(&original.id.transaction)? else { return Ok(()) };
+        let found = BookingReader::new(self).any_at((at.height, at.position), BillPayment::all_of)?.flatten();
+        let Some(bill) = found.into_iter().flatten().find(|each| each.id == original.id && !each.is_credit) else {
+            return Ok(());
+        };
+        let Some(tariffs) = Tariffs::read(self, original.payer, original.asset)? else { return Ok(()) };
+        let (day, payments) = (bill.day, self.bill_payments(&tariffs, Some(bill.day))?);
+        let earlier = returns(self, &tariffs, &payments)?;
+        // The ledger answers a repeat.
+        if usize::try_from(sequence).is_ok_and(|number| number <= earlier.len())
+            || !tariffs.accounts.contains(&original.payee)
+            || is_paid_twice(self, &tariffs, day, &payments)?
+        {
+            return Ok(());
+        }
+        let mut itemiser = Itemiser::new(self, &tariffs);
+        let credits: Vec<_> = itemiser.credits_of_day(day)?.into_iter().map(|(_, credit)| credit).collect();
+        if credits.is_empty() {
+            return Ok(());
+        }
+        let (mut cursor, mut reads) = (Cursor { day, ..Cursor::default() }, 0);
+        while !self.itemise_day(&tariffs, &mut itemiser, &mut cursor, &mut Vec::new())? {
+            reads += std::mem::take(&mut itemiser.reads);
+            if reads > READS_MAX {
+                return Err(Failure::malformed("the bill has too many payments to check a waiver"));
+            }
+        }
+        tariffs.check_known(self, day)?;
+        let [_, fees, ..] = cursor.sums;
+        let left = kept(fees, &earlier, &credits);
+        if amount.get() > left {
+            return Err(Failure::malformed(format!(
+                "refunds have already credited fees of this bill: at most {left} minor units can still be waived"
+            )));
+        }
+        Ok(())
     }
-    let whole = payments.iter().filter(|each| !each.is_credit).map(|each| each.amount).fold(0, u64::saturating_add);
-    Ok(Charged { part: whole.saturating_sub(returned), whole })
 }
 
 /// What a fee account has recorded about the bill of a day.
-pub(super) fn settlement(api: &Api, tariffs: &Tariffs, day: u64) -> Result<Option<FeeSettlement>, Failure> {
+pub(super) fn settlement(api: &Api, tariffs: &Tariffs, day: u64) -> Result<Option<Manual>, Failure> {
     let snapshot = api.shared.store.snapshot()?;
     let document = FeeSettlement::document(tariffs.shop, tariffs.first.asset, tariffs.start_of(day));
     for account in &tariffs.accounts {
         if let Some(StateValue::Record(record)) = snapshot.get(&StateKey::Record(Actor::Account(*account), document))? {
-            return Ok(FeeSettlement::read(record.topic.as_str()));
+            return Ok(FeeSettlement::read(record.topic.as_str()).map(|(kind, amount)| Manual {
+                kind,
+                amount,
+                time: record.recorded,
+            }));
         }
     }
     Ok(None)
 }
 
-/// How much the bank has returned of the collections among a bill's payments.
-pub(super) fn returned(api: &Api, tariffs: &Tariffs, payments: &[BillPayment]) -> Result<u64, Failure> {
-    let (mut reader, mut sum) = (BookingReader::new(api), 0_u64);
+/// The returns of the collections among a bill's payments, oldest first.
+pub(super) fn returns(api: &Api, tariffs: &Tariffs, payments: &[BillPayment]) -> Result<Vec<(Place, u64)>, Failure> {
+    let (mut reader, mut found) = (BookingReader::new(api), Vec::new());
     for payment in payments.iter().filter(|each| !each.is_credit) {
         for place in reversals_of(tariffs, payment.id.transaction)? {
             let all = reader.any_at(place, Reversal::all_of)?.ok_or_else(no_content)?;
             let own = all
                 .iter()
                 .filter(|each| each.original == payment.id && (each.payer, each.payee, each.asset) == payment.parties);
-            sum = own.filter_map(|each| each.returned).fold(sum, |sum, amount| sum.saturating_add(amount.get()));
+            found.extend(own.filter_map(|each| each.returned).map(|amount| (place, amount.get())));
         }
     }
-    Ok(sum)
+    found.sort_unstable();
+    Ok(found)
 }

@@ -55,6 +55,11 @@ impl Collector<'_> {
             let owed = bill.day.owed() + unpaid.iter().map(|each| each.day.owed()).sum::<i128>();
             let outweighs = if bill.day.owed() < 0 { owed < 0 } else { (1..=bill.day.owed()).contains(&owed) };
             let outcome = match unpaid.first().map(|first| first.day.date.clone()) {
+                // The ledger has no payment of zero that could record this set-off.
+                Some(date) if owed == 0 && is_certain => Err(Failure::usage(format!(
+                    "the bills since {date} cancel out; record each with `syndic billing settle --paid`"
+                ))
+                .code("earlier_bill_due")),
                 Some(date) if !outweighs || !is_certain => {
                     Err(Failure::usage(format!("the bill of {date} must be paid first")).code("earlier_bill_due"))
                 }

@@ -6,7 +6,7 @@ use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::showing::{table, text};
 use serde::Serialize;
 use std::io::{self, Write};
-use syndic_client::api::fees::{FeeBill, FeeBillStatus, FeeFault, FeeLine};
+use syndic_client::api::fees::{FeeBill, FeeBillStatus, FeeFault, FeePage, FeeSettlement};
 use syndic_client::api::text::{AccountText, AssetText, DigestText};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
@@ -126,7 +126,7 @@ impl Bill {
                 return format!("it was paid, and also set off with the bill of {date}; return that payment");
             }
             let [paid, owed] = [self.day.paid(), self.day.owed()].map(|units| self.money(book, units));
-            format!("{paid} was paid, but the bill is now {owed}; settle the difference with a transfer")
+            format!("{paid} was paid, but the bill is now {owed}; transfer the difference, then run `syndic billing settle --paid`")
         });
         let fault = self.day.fault.map(|fault| {
             let cause = match fault {
@@ -198,15 +198,15 @@ pub(super) fn write_headings(output: &mut dyn Write) -> io::Result<()> {
     writeln!(output, "date,time,shop,name,asset,gross,fee,net,tariff,end_to_end_id,payment,returns")
 }
 
-/// The amounts of a refund are negative.
+/// The amounts of a refund are negative. Waivers and write-offs follow, under the dates of their bills.
 pub(super) fn write_lines(
     output: &mut dyn Write,
     (shop, name): (AccountId, &str),
     (asset, decimals): (AssetCode, u8),
-    lines: &[FeeLine],
+    page: &FeePage,
 ) -> io::Result<()> {
     let mut writer = csv::Writer::from_writer(output);
-    for line in lines {
+    for line in &page.lines {
         let amount = |units: u64| {
             let sign = if line.returns.is_some() && units > 0 { "-" } else { "" };
             format!("{sign}{}", Amount::new(units).to_decimal(decimals))
@@ -225,6 +225,17 @@ pub(super) fn write_lines(
             line.payment.clone(),
             line.returns.clone().unwrap_or_default(),
         ])?;
+    }
+    for bill in &page.bills {
+        let (label, units) = match (bill.manual, bill.returned) {
+            (Some(FeeSettlement::WrittenOff), _) => ("written off", bill.fees.0.saturating_sub(bill.credits.0)),
+            (None, Some(units)) if bill.set_off.as_ref().is_none_or(|date| *date == bill.date) => ("waived", units.0),
+            _ => continue,
+        };
+        let [gross, net] = [0, units].map(|units| Amount::new(units).to_decimal(decimals));
+        let (shop, name, fee) = (shop.to_string(), guard(name), format!("-{net}"));
+        let row: [&str; 12] = [&bill.date, "", &shop, &name, asset.as_str(), &gross, &fee, &net, label, "", "", ""];
+        writer.write_record(row)?;
     }
     writer.flush()
 }

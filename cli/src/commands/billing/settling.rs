@@ -29,7 +29,7 @@ pub(crate) struct Settle {
     /// The bill was paid in another way, such as by transfer
     #[arg(long, required_unless_present = "write_off", conflicts_with = "write_off")]
     paid: bool,
-    /// The bank gives up the bill. Refunds of that day's sales then credit no fees
+    /// The bank gives up the bill. Its amount is deducted from credits for that day's sales
     #[arg(long)]
     write_off: bool,
     #[command(flatten)]
@@ -46,9 +46,12 @@ impl Settle {
         let from = start_of(date, offer)?;
         let mut bills = bills_of(client, shop, asset, from, true).await?;
         let bill = bills.pop().filter(|last| last.from.0 == from).ok_or_else(none)?;
+        let size = bill.fees.0.abs_diff(bill.credits.0);
+        let is_difference =
+            self.paid && bill.status == FeeBillStatus::Differs && bill.manual.is_none() && bill.set_off.is_none();
         let transaction = if bill.manual == Some(manual) {
             None
-        } else if bill.status != FeeBillStatus::Due {
+        } else if bill.status != FeeBillStatus::Due && !is_difference {
             return Err(none().hint(format!("see `syndic billing {date} --shop {shop}`")));
         } else if self.write_off && bill.owed() < 0 {
             return Err(Failure::usage(format!("the bank owes the bill of {date}, and cannot write it off")));
@@ -60,10 +63,14 @@ impl Settle {
             let record = Instruction::RecordPut {
                 by: Actor::Account(offer.fee_account.0),
                 document: FeeSettlement::document(shop, asset, Timestamp::new(bill.from.0)),
-                topic: parse("topic", manual.topic())?,
+                topic: parse("topic", &manual.write(size))?,
                 supersedes: None,
             };
-            let instructions = vec![record, claim(offer.fee_account.0, shop, asset, &bill.date)?];
+            let mut instructions = vec![record];
+            // The payment that left a difference may have claimed the key.
+            if !is_difference {
+                instructions.push(claim(offer.fee_account.0, shop, asset, &bill.date)?);
+            }
             // The ledger refuses a second settlement of the bill.
             let signing = SigningArguments { is_idempotent: true, ..self.signing.clone() };
             if signing.is_deferred() {
@@ -71,7 +78,7 @@ impl Settle {
             }
             Some(act_for_id(&global.quiet(), client, &signing, book, instructions).await?)
         };
-        let amount = book.text(bill.fees.0.abs_diff(bill.credits.0), asset.as_str());
+        let amount = book.text(size, asset.as_str());
         let already = if transaction.is_none() { "already " } else { "" };
         let answer = serde_json::json!({ "state": manual, "transaction": transaction });
         global.answer_done(&answer, || format!("{already}{}: {amount}, the bill of {shop} for {date}", manual.topic()));

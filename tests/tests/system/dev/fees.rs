@@ -247,8 +247,30 @@ fn a_waived_fee_is_not_credited_again() {
     bank.refund(&bank.office.payment("first"), "190");
     bank.office.advance_days(1);
     bank.check("$D1", true, &["0-150 due"]);
-    bank.run(&format!("{waive} 1.50 --sequence 2 $CD"));
-    bank.check("$D1 --since $D0 --collect $CD", true, &["200-0 settled", "0-0 settled"]);
+    bank.refused(&format!("{waive} 1.50 --sequence 2 $CD"), "already credited");
+    bank.check("$D1 --since $D0 --collect $CD --csv fees.csv", true, &["200-0 settled", "0-150 settled"]);
+    assert!(bank.office.read("fees.csv").contains(",0.00,-0.50,0.50,waived,"));
+    assert_eq!(bank.earned(), 0);
+}
+
+#[test]
+fn giving_up_a_bill_lowers_credits_by_its_amount_and_changes_no_paid_bill() {
+    let bank = Bank::open();
+    bank.run("sell first 170");
+    bank.office.advance_days(1);
+    let report = bank.run("syndic billing $D0 --bank CD --collect $CD --json");
+    let report: serde_json::Value = serde_json::from_str(&report).unwrap();
+    let first = bank.office.payment("first");
+    bank.refund(&first, "85");
+    bank.run("sell second 90");
+    bank.office.advance_days(1);
+    bank.run("syndic billing settle EUR $D1 --shop $SHOP --write-off $CD");
+    bank.run(&format!("syndic return {}:0 0.90 $CD", text(&report["bills"][0], "transaction")));
+    bank.refund(&first, "85 --sequence 2");
+    bank.refund(&bank.office.payment("second"), "90");
+    bank.office.advance_days(1);
+    bank.check("$D2 --since $D0 --collect $CD", true, &["180-0 settled", "100-90 settled", "0-90 settled"]);
+    assert_eq!(bank.earned(), 0);
 }
 
 #[test]
@@ -323,4 +345,8 @@ fn a_doubtful_tariff_collects_nothing_and_a_wrongly_paid_bill_is_reported() {
     bank.check("$D2 --since $D1 --shop $SHOP --collect $CD", false, &["50-0 differs"]);
     bank.refused("syndic billing $D1 --shop $SHOP", "0.75 EUR was paid, but the bill is now 0.50 EUR");
     assert_eq!(bank.earned(), 75);
+    bank.run(
+        "syndic transfer 0.25 EUR --from $FEES --to $SHOP $CD; syndic billing settle EUR $D1 --shop $SHOP --paid $CD",
+    );
+    bank.check("$D1 --shop $SHOP", true, &["50-0 settled"]);
 }
