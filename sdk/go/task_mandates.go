@@ -146,7 +146,7 @@ type MandateInfo struct {
 	// Status is "active", "paused", "revoked", "expired", "dormant" or "used".
 	Status string
 	Asset  wire.Asset
-	// MaxAmount limits each collection, and MaxPerMonth each calendar month. Both are exact decimals.
+	// MaxAmount limits each collection, and MaxPerMonth each month. Both are exact decimals.
 	MaxAmount, MaxPerMonth string
 	Payees                 []wire.AccountID
 	Purpose                string
@@ -166,9 +166,8 @@ type mandateRecord struct {
 	}
 	Usage []struct {
 		Limit struct {
-			Period     string
-			IsAnchored bool `json:"is_anchored"`
-			Amount     *wire.Amount
+			Period string
+			Amount *wire.Amount
 		}
 	}
 }
@@ -204,7 +203,7 @@ func (c *Client) mandateInfo(ctx context.Context, m mandateRecord) (*MandateInfo
 		Purpose: m.Terms.Purpose, Until: optionalTime(m.Terms.Until), LastCollected: optionalTime(m.LastCollected),
 	}
 	for _, usage := range m.Usage {
-		if limit := usage.Limit; limit.Period == "month" && !limit.IsAnchored && limit.Amount != nil {
+		if limit := usage.Limit; limit.Period == "month" && limit.Amount != nil {
 			info.MaxPerMonth = cmp.Or(info.MaxPerMonth, limit.Amount.Decimal(decimals))
 		}
 	}

@@ -68,7 +68,10 @@ impl Rule {
                     "this route needs the role {needed}, but the credential has the role {role}"
                 )));
             }
-            (None, Visitors::Private) => return Err(forbidden("the public listener does not serve this route")),
+            (None, Visitors::Private) => {
+                return Err(forbidden("the public listener does not serve this route")
+                    .with_hint("use the node's API listener, with a credential from its operator"));
+            }
             (None, Visitors::Signed) if !is_signed => {
                 return Err(unauthenticated("this route needs a request that is signed by a key of the account")
                     .with_hint("with the command line, add --read-as ACCOUNT=KEYFILE"));

@@ -212,7 +212,10 @@ impl Caller {
             }
         }
         match self.role {
-            Some(_) => actors.iter().try_for_each(|actor| self.scope.check(*actor)),
+            Some(_) => actors.iter().try_for_each(|actor| self.scope.check(*actor)).map_err(|failure| {
+                failure
+                    .with_hint("use a credential that covers it, or the public listener, where signatures alone decide")
+            }),
             // Any key could sign it, and every node would store it.
             None if content.instructions.iter().all(|each| matches!(each, Instruction::Require(_))) => {
                 Err(forbidden("the public listener accepts no transaction that consists only of conditions"))

@@ -32,7 +32,7 @@ pub struct MandateInfo {
     pub asset: AssetCode,
     /// The largest single collection, as a decimal.
     pub max_amount: String,
-    /// The most in one calendar month, as a decimal.
+    /// The most in one month, as a decimal.
     pub max_per_month: Option<String>,
     /// The sub-merchants; none if only the creditor is paid.
     pub payees: Vec<AccountId>,
@@ -154,7 +154,8 @@ impl Client {
         let terms = found.terms;
         let decimals = self.decimals_of(terms.asset.0).await?;
         let decimal = |units: Whole| Amount::new(units.0).to_decimal(decimals);
-        let monthly = found.usage.iter().find(|each| each.limit.period.0 == Period::Month && !each.limit.is_anchored);
+        let monthly =
+            found.usage.iter().find(|each| each.limit.period.0 == Period::Month && each.limit.amount.is_some());
         Ok(Some(MandateInfo {
             status: found.status,
             asset: terms.asset.0,

@@ -87,8 +87,7 @@ export async function getMandate(
     }
     const { asset, payees = [], purpose, until } = found.terms;
     const decimals = await decimalsOf(ledger, asset, signal);
-    const monthly = found.usage.find(({ limit }) => limit.period === 'month' && !limit.is_anchored && limit.amount)
-      ?.limit.amount;
+    const monthly = found.usage.find(({ limit }) => limit.period === 'month' && limit.amount)?.limit.amount;
     return {
       status: found.status,
       asset,

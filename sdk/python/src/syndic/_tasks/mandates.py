@@ -159,7 +159,7 @@ class MandateTasks(TaskGroup):
             for field, requested in vars(name).items():
                 require_subject(field, listed[field], requested)
             limits = (each["limit"] for each in listed["usage"])
-            monthly = (each.get("amount") for each in limits if each["period"] == "month" and not each["is_anchored"])
+            monthly = (each.get("amount") for each in limits if each["period"] == "month" and each.get("amount"))
             return _json.parse(_Mandate, listed["terms"] | listed | {"monthly": next(monthly, None)})
 
         if (found := await self._transport.read("/v1/mandates", vars(name), convert)) is None:

@@ -17,7 +17,7 @@ record MandateRecord(String status, Terms terms, Amount each, List<Usage> usage,
 
     record Usage(Limit limit) { }
 
-    record Limit(String period, Optional<Boolean> isAnchored, Optional<Amount> amount) { }
+    record Limit(String period, Optional<Amount> amount) { }
 
     static Optional<MandateInfo> find(TaskContext context, Wire.MandateId id) {
         Map<String, ?> names = Map.of("payer", id.payer(), "creditor", id.creditor(), "reference", id.reference());
@@ -28,7 +28,7 @@ record MandateRecord(String status, Terms terms, Amount each, List<Usage> usage,
 
     private MandateInfo info(int decimals) {
         Optional<BigDecimal> monthly = usage.stream().map(Usage::limit)
-                .filter(limit -> "month".equals(limit.period()) && !limit.isAnchored().orElse(false))
+                .filter(limit -> "month".equals(limit.period()))
                 .flatMap(limit -> limit.amount().stream()).findFirst().map(units -> units.toDecimal(decimals));
         return new MandateInfo(status, terms.asset(), each.toDecimal(decimals), monthly, terms.payees(),
                 terms.purpose(), terms.until(), lastCollected);

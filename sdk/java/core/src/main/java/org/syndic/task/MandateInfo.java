@@ -12,7 +12,7 @@ import org.syndic.wire.AssetCode;
  *
  * @param status {@code active}, {@code paused}, {@code revoked}, {@code expired}, {@code dormant} or {@code used}
  * @param maxAmount the limit of each collection
- * @param maxPerMonth the limit of a calendar month
+ * @param maxPerMonth the limit of a month
  * @param payees the sub-merchants for which the creditor collects
  */
 public record MandateInfo(
