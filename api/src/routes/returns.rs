@@ -6,13 +6,14 @@ use crate::query::Api;
 use crate::query::bookings::{BookingReader, Posted};
 use crate::query::history::missing_history;
 use crate::query::outcome::postings_of;
+use crate::query::references::redeemed_by;
 use crate::server::error::Failure;
 use syndic_api_schema::coverage::MISSING_HISTORY_HINT;
 use syndic_api_schema::payment_record::Conversion;
 use syndic_types::account::AccountId;
 use syndic_types::families::payment_return::{Action, Instruction, Key, Original};
+use syndic_types::families::policy;
 use syndic_types::families::restricted_key::{self, Permission};
-use syndic_types::families::{card, policy};
 use syndic_types::instruction::Instruction as AnyInstruction;
 use syndic_types::numbers::Amount;
 use syndic_types::payment_record::{Leg, Payment, PaymentKind, PaymentRecordId};
@@ -60,7 +61,10 @@ impl Made {
         Self {
             returnable: payments.iter().filter_map(restated).collect(),
             obstacle: payments.iter().filter(|payment| payment.legs.iter().any(is_stated)).find_map(obstacle),
-            redeemed: posted.instructions.and_then(|all| redeemed_by(all.get(usize::from(original.id.instruction))?)),
+            redeemed: posted
+                .instructions
+                .and_then(|all| redeemed_by(all.get(usize::from(original.id.instruction))?))
+                .map(|(code, _)| code),
         }
     }
 
@@ -104,20 +108,6 @@ impl Made {
             }
         };
         Self { returnable, obstacle: obstacle.filter(|_| legs.iter().any(is_stated)), ..Self::default() }
-    }
-}
-
-fn redeemed_by(instruction: &AnyInstruction) -> Option<ShownCode> {
-    match instruction {
-        AnyInstruction::VoucherAccept { code, .. } => Some(*code),
-        AnyInstruction::Card(own) => {
-            if let card::Instruction::Pay { code, .. } = &**own {
-                Some(*code)
-            } else {
-                None
-            }
-        }
-        _ => None,
     }
 }
 
