@@ -12,7 +12,6 @@ mod document;
 mod envelopes;
 mod line;
 mod proof;
-mod reason;
 #[cfg(test)]
 mod samples;
 mod uetr;
@@ -23,5 +22,5 @@ pub use document::{LineDocument, PartyDocument};
 pub use envelopes::ReadersError;
 pub use line::{Address, EndToEndId, Line, LineFault, LineKind, Party, Text35, Text140, clean_text};
 pub use proof::{LineOutcome, PAYMENT_PROOF_FORMAT, PaymentProof, PaymentProofError};
-pub use reason::{NotAReason, Reason};
+pub use syndic_api_schema::reason::{NotAReason, Reason};
 pub use uetr::{NotAUetr, Uetr};

@@ -21,6 +21,8 @@ pub mod bank;
 #[doc(hidden)]
 pub mod bank_records;
 pub mod block;
+#[doc(hidden)]
+pub mod booked;
 pub mod booking;
 pub mod coverage;
 pub mod duplicates;
@@ -56,6 +58,8 @@ pub mod payment_status;
 pub mod prepare;
 pub mod problem;
 pub mod proof;
+#[doc(hidden)]
+pub mod reason;
 pub mod record;
 pub mod redemption;
 pub mod refusal;

@@ -7,8 +7,10 @@ use super::Api;
 use super::bookings::Posted;
 use crate::server::error::Failure;
 use syndic_api_schema::bank::suspense_account;
+use syndic_api_schema::booked::{self, BookedOutcome, Parked, ReturnText, read_outcome_key};
 use syndic_api_schema::gateway::{GatewayInfo, PROXY_RECORD, SHARED_CHAIN, fact};
 use syndic_api_schema::payment_record::{PaymentRecord, PaymentRecordKind};
+use syndic_api_schema::reason::Reason;
 use syndic_api_schema::text::AccountText;
 use syndic_api_schema::uetr::Uetr;
 use syndic_storage::StatePrefix;
@@ -19,10 +21,7 @@ use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::{Actor, Instruction};
 use syndic_types::state::{StateKey, StateValue};
 
-/// The number of a bank's position account.
-pub(crate) const POSITION_NUMBER: u64 = 9_999_999_999_999_999_901;
-/// The reason code of a payment in an asset that does not go to other banks.
-const NOT_A_CURRENCY: &str = "AM03";
+pub(crate) use syndic_api_schema::booked::POSITION_NUMBER;
 
 /// The institutions that `syndic-gateway setup` has recorded as other banks, if there are any. Clients ask before each
 /// payment between institutions, so this short read does not queue behind long ones.
@@ -49,7 +48,7 @@ pub(crate) fn other_banks(api: &Api) -> Result<Option<GatewayInfo>, Failure> {
 }
 
 fn position_account(gateway: &GatewayInfo) -> AccountId {
-    AccountId { institution: gateway.bank.0, number: POSITION_NUMBER.into() }
+    booked::position_account(gateway.bank.0)
 }
 
 /// Whether a payment goes to another bank. The gateway's own bookings do not.
@@ -111,40 +110,36 @@ impl Conclusion {
         Self::read(gateway, key.as_str(), &records, posted.block.timestamp.get())
     }
 
-    /// The keys and texts are those of `gateway/src/private`.
     fn read(gateway: &GatewayInfo, key: &str, records: &[PaymentRecord], time: u64) -> Option<Self> {
         let suspense = Some(AccountText(suspense_account(gateway.bank.0)));
         // A booking that goes on from suspense leaves nothing there.
         let parked = records.first().filter(|first| records.len() == 1 && first.beneficiary == suspense);
         let release = parked.and_then(|record| record.end_to_end_id.clone());
         let amount = records.first().map_or(0, |first| first.amount.0);
-        let Some(payment) = key.strip_prefix("out ") else {
+        let Some(payment) = read_outcome_key(key) else {
             if let [_, credit] = records {
                 return Self::transferred_back(gateway, credit, time);
             }
-            let (parked, text) = (parked?, parked?.remittance.as_deref()?);
-            let (proxy, rest) = text.strip_prefix("from ")?.split_once(" for ")?;
-            let (payer, rest) = rest.split_once("; return of ")?;
-            let (payment, code) = rest.split_once(": ")?;
-            let (proxy, payer): (AccountId, AccountId) = (proxy.parse().ok()?, payer.parse().ok()?);
-            let (effect, code) = (Effect::ReturnedLate(proxy, parked.asset.0), Some(code.to_owned()));
-            let parties = vec![payer, proxy];
-            return Some(Self { payment: payment.parse().ok()?, effect, amount, code, release, parties, time });
+            let parked = parked?;
+            let Parked { proxy, payee, returns } = Parked::read(parked.remittance.as_deref()?)?;
+            let (payment, reason) = returns?;
+            let (effect, code) = (Effect::ReturnedLate(proxy, parked.asset.0), Some(reason.to_string()));
+            return Some(Self { payment, effect, amount, code, release, parties: vec![payee, proxy], time });
         };
-        let (payment, code) = (payment.parse().ok()?, Some(NOT_A_CURRENCY.to_owned()));
+        let code = Some(Reason::AM03.to_string());
         // Points that have all expired leave no payment.
         let base = Self { payment, effect: Effect::Refunded, amount, code, release, parties: Vec::new(), time };
         let Some(first) = records.first() else { return Some(base) };
-        if first.beneficiary == Some(AccountText(position_account(gateway))) {
-            return Some(Self { effect: Effect::Settled, code: None, ..base });
-        }
-        let text = first.remittance.as_deref().unwrap_or_default();
-        let payer: Option<AccountId> =
-            text.split_once(" paid by ").and_then(|(_, rest)| rest.split(';').next()?.parse().ok());
+        let outcome = BookedOutcome::read(gateway.bank.0, first)?;
+        let payer = match outcome {
+            BookedOutcome::Settled { .. } => return Some(Self { effect: Effect::Settled, code: None, ..base }),
+            BookedOutcome::Refunded { owner, .. } => owner,
+            BookedOutcome::PartlyExpired => None,
+        };
         let ends = [&first.originator, &first.beneficiary].into_iter().flatten().map(|account| account.0);
         Some(Self {
             effect: if first.kind == PaymentRecordKind::Return { Effect::Returned } else { Effect::Refunded },
-            code: first.reason_code.clone().or_else(|| text.split(' ').next().map(str::to_owned)),
+            code: outcome.reason().map(String::from),
             parties: ends.chain(payer).collect(),
             ..base
         })
@@ -156,15 +151,12 @@ impl Conclusion {
         if credit.kind != PaymentRecordKind::Transfer || !gateway.is_proxy(proxy) {
             return None;
         }
-        let (payment, rest) = credit.remittance.as_deref()?.strip_prefix("return of ")?.split_once(": ")?;
-        let is_code = |word: &&str| {
-            word.len() == 4 && word.bytes().all(|byte| byte.is_ascii_uppercase() || byte.is_ascii_digit())
-        };
+        let text = ReturnText::read(credit.remittance.as_deref()?)?;
         Some(Self {
-            payment: payment.parse().ok()?,
+            payment: text.original,
             effect: Effect::TransferredBack(proxy, credit.asset.0),
             amount: credit.amount.0,
-            code: Some(rest.split(' ').next().filter(is_code)?.to_owned()),
+            code: Some(text.reason.to_string()),
             release: None,
             parties: vec![payer, proxy],
             time,
@@ -200,6 +192,11 @@ pub(crate) mod tests {
 
     pub(crate) fn outcome(record: PaymentRecord) -> Conclusion {
         Conclusion::read(&gateway(), &format!("out {UETR}"), &[record], 2).unwrap()
+    }
+
+    /// The text of a settlement.
+    pub(crate) fn settlement() -> String {
+        format!("{0}:0.0 {0}", "11".repeat(32))
     }
 
     /// The booking of an undeliverable return from Bob to a payer.

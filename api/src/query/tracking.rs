@@ -321,7 +321,7 @@ impl<'a> Tracker<'a> {
 
 #[cfg(test)]
 mod tests {
-    use super::super::other_banks::tests::{ALICE, BOB, internal, late, outcome, record, transferred};
+    use super::super::other_banks::tests::{ALICE, BOB, internal, late, outcome, record, settlement, transferred};
     use super::*;
 
     const PLACE: Place = (Height::ZERO, 0);
@@ -339,7 +339,8 @@ mod tests {
     #[test]
     fn a_payment_to_another_bank_is_paid_only_while_it_is_settled() {
         let [position, suspense] = internal();
-        let (settled, parked) = (outcome(record(BOB, &position, "id")), outcome(record(BOB, &suspense, "AC04 closed")));
+        let (settled, parked) =
+            (outcome(record(BOB, &position, &settlement())), outcome(record(BOB, &suspense, "AC04 closed")));
         for (conclusions, (status, returned, code)) in [
             (vec![], ("pending", None, "")),
             (vec![settled.clone()], ("paid", None, "")),

@@ -2,10 +2,10 @@
 //!
 //! Only the closing event says which lines were paid. A note that is missing, damaged or untrue changes no outcome.
 
+use super::Reason;
 use super::bundle::{Opened, inner_of};
 use super::envelopes::{self, LENGTH_BYTES, ReadersError};
 use super::line::LineKind;
-use super::reason::Reason;
 use crate::sealing::Opener;
 use std::collections::BTreeMap;
 use syndic_api_schema::name::NameMatch;

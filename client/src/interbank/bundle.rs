@@ -4,9 +4,9 @@
 //! - salts and filler leaves follow from the content key, so the tree of an opened bundle hides no further line;
 //! - a bundle that opens for one of its readers opens for all, with the same lines.
 
+use super::Reason;
 use super::envelopes::{self, LENGTH_BYTES, NoteFault, ReadersError, Secret, TAG_BYTES};
 use super::line::{Line, LineFault};
-use super::reason::Reason;
 use crate::sealing::Opener;
 use std::collections::BTreeSet;
 use std::fmt;

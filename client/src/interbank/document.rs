@@ -1,7 +1,7 @@
 //! A line as JSON, for payment proofs and the command line. Empty texts are left out.
 
+use super::Reason;
 use super::line::{Line, LineKind, Party};
-use super::reason::Reason;
 use super::uetr::Uetr;
 use serde::{Deserialize, Serialize};
 use syndic_api_schema::number::Whole;

@@ -1,6 +1,6 @@
 //! One line of a bundle: a payment, a return or a payee enquiry, with what screening and ISO 20022 messages need.
 
-use super::reason::Reason;
+use super::Reason;
 use super::uetr::Uetr;
 use syndic_types::account::AccountId;
 use syndic_types::codec::{self, Text};

@@ -4,90 +4,18 @@
 //! - each of those lines is one payment to or from the position account, whose end-to-end id is the line's UETR;
 //! - a proxy account holds exactly the payments to it that are not settled or returned yet.
 
-use super::reason::Reason;
-use super::uetr::Uetr;
-use std::fmt;
-use std::str::FromStr;
-use syndic_api_schema::payment_record::PaymentRecord;
 use syndic_types::account::AccountId;
 use syndic_types::hash::Digest;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::{Actor, DocumentHash, Instruction};
 
-const POSITION_NUMBER: u64 = 9_999_999_999_999_999_901;
-const ANCHOR_TOPIC: &str = "private ledger block ";
+pub use syndic_api_schema::booked::{PositionEntry, ReturnOrder, position_account};
 
-/// The account that mirrors a bank's interbank position on its private ledger.
-pub fn position_account(bank: InstitutionCode) -> AccountId {
-    AccountId { institution: bank, number: POSITION_NUMBER.into() }
-}
+const ANCHOR_TOPIC: &str = "private ledger block ";
 
 /// The account that holds money which could not be delivered.
 pub fn suspense_account(bank: InstitutionCode) -> AccountId {
     syndic_api_schema::bank::suspense_account(bank)
-}
-
-/// What a payment means for a bank's position account.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum PositionEntry {
-    /// A mint, which adds to the opening balance.
-    Funded,
-    /// The other bank accepted this outgoing line.
-    Settled(Uetr),
-    /// This bank accepted this incoming line.
-    Received(Uetr),
-    /// No gateway made it: for example, a customer paid the account.
-    Other,
-}
-
-impl PositionEntry {
-    /// Classifies a payment of the bank's private ledger; none if it neither debits nor credits the position account.
-    pub fn of(bank: InstitutionCode, payment: &PaymentRecord) -> Option<Self> {
-        let position = position_account(bank);
-        let [from, to] = [&payment.originator, &payment.beneficiary].map(|party| party.as_ref().map(|party| party.0));
-        let uetr: Option<Uetr> = payment.end_to_end_id.as_deref().and_then(|id| id.parse().ok());
-        match from {
-            Some(from) if from == position => Some(uetr.filter(|_| to.is_some()).map_or(Self::Other, Self::Received)),
-            _ if to != Some(position) => None,
-            None => Some(Self::Funded),
-            Some(from) => Some(uetr.filter(|_| from.institution != bank).map_or(Self::Other, Self::Settled)),
-        }
-    }
-}
-
-/// The remittance text of a payment from the suspense account to a proxy account, which makes it a return line:
-/// `return REASON UETR PAYEE`.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct ReturnOrder {
-    /// Why the payment goes back.
-    pub reason: Reason,
-    /// The incoming line that could not be credited.
-    pub original: Uetr,
-    /// The account for which it was meant.
-    pub payee: AccountId,
-}
-
-impl fmt::Display for ReturnOrder {
-    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(formatter, "return {} {} {}", self.reason, self.original, self.payee)
-    }
-}
-
-impl FromStr for ReturnOrder {
-    type Err = &'static str;
-
-    fn from_str(text: &str) -> Result<Self, Self::Err> {
-        let read = || match *text.split(' ').collect::<Vec<_>>().as_slice() {
-            ["return", reason, original, payee] => Some(Self {
-                reason: reason.parse().ok()?,
-                original: original.parse().ok()?,
-                payee: payee.parse().ok()?,
-            }),
-            _ => None,
-        };
-        read().ok_or("expected `return REASON UETR PAYEE`")
-    }
 }
 
 /// An attested block of a private ledger, as the bank's settlement account records it on the shared ledger.
@@ -124,6 +52,7 @@ impl Anchor {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::interbank::Reason;
 
     #[test]
     fn an_anchor_and_a_return_order_are_read_back() {

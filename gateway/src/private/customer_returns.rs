@@ -7,15 +7,13 @@
 
 use super::PrivateBooks;
 use crate::fault::Fault;
+use syndic_client::api::booked::ReturnText;
 use syndic_client::api::booking::{BOOKINGS_LIMIT_MAX, BookingsQuery};
 use syndic_client::api::payment_record::{PaymentRecord, PaymentRecordKind};
 use syndic_client::api::text::DigestText;
 use syndic_client::interbank::private_ledger::PositionEntry;
 use syndic_client::interbank::{Line, LineKind, Reason, Uetr, clean_text};
 use syndic_types::instruction::PaymentId;
-
-/// ISO 20022's code for a customer who gave no reason.
-const NO_REASON: &str = "MS02";
 
 /// Whether an outgoing line is paid by its payer, and is not the bank's return of a payment that it could not credit.
 pub(super) fn is_customer_order(line: &Line) -> bool {
@@ -25,23 +23,6 @@ pub(super) fn is_customer_order(line: &Line) -> bool {
     }
 }
 
-/// The remittance text of a transfer that stands for a return.
-pub(super) fn return_text(original: Uetr, reason: Reason, words: &str) -> String {
-    format!("return of {original}: {reason} {words}").trim_end().to_owned()
-}
-
-/// The original, the reason and the further words of a [`return_text`].
-pub(super) fn read_return_text(text: &str) -> Option<(Uetr, Reason, &str)> {
-    let (original, rest) = text.strip_prefix("return of ")?.split_once(": ")?;
-    let (reason, words) = rest.split_once(' ').unwrap_or((rest, ""));
-    Some((original.parse().ok()?, reason.parse().ok()?, words))
-}
-
-fn is_return_text(text: &str) -> bool {
-    let named = text.strip_prefix("return of ").and_then(|rest| rest.split_once(':'));
-    named.is_some_and(|(original, _)| original.parse::<Uetr>().is_ok())
-}
-
 impl PrivateBooks {
     /// Adds the original and the reason to the line of a payment, if that is a customer's return.
     pub(super) async fn describe_return(&self, record: &PaymentRecord, line: &mut Line) -> Result<(), Fault> {
@@ -49,18 +30,18 @@ impl PrivateBooks {
             return Ok(());
         }
         let code = record.reason_code.as_deref().and_then(|code| code.parse::<Reason>().ok());
-        let reason = code.or_else(|| NO_REASON.parse().ok()).unwrap_or(Reason::MS03);
+        let reason = code.unwrap_or(Reason::MS02);
         let words = record.remittance.as_deref().unwrap_or_default();
         let Some((original, credit)) = self.returned_credit(record).await? else {
             line.remittance = clean_text(format!("return: {reason} {words}").trim_end());
             return Ok(());
         };
-        let is_payment =
-            credit.kind == PaymentRecordKind::Transfer && !credit.remittance.as_deref().is_some_and(is_return_text);
+        let is_payment = credit.kind == PaymentRecordKind::Transfer
+            && !credit.remittance.as_deref().is_some_and(ReturnText::resembles);
         if is_payment && credit.amount.0 == record.amount.0 {
             line.kind = LineKind::Return { original, reason };
         } else {
-            line.remittance = clean_text(&return_text(original, reason, words));
+            line.remittance = clean_text(&ReturnText { original, reason, words }.to_string());
         }
         Ok(())
     }

@@ -5,13 +5,13 @@
 
 use super::PrivateBooks;
 use super::booking::{Entry, Money, fitted, note_parked};
-use super::customer_returns::{read_return_text, return_text};
 use super::ledger::Verdict;
 use crate::books::{Closing, Mark};
 use crate::fault::Fault;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicU32, Ordering};
 use syndic_client::api::account::AccountStatus;
+use syndic_client::api::booked::{Parked, ReturnText};
 use syndic_client::api::payment_record::PaymentRecord;
 use syndic_client::api::text::AccountText;
 use syndic_client::interbank::private_ledger::ReturnOrder;
@@ -47,10 +47,11 @@ impl Entry for Incoming<'_> {
         let (money, uetr) = (Money(closing.channel.currency, line.amount), line.uetr.to_string());
         let (reference, shared) = (line.end_to_end_id.as_str(), closing.transaction.to_string());
         let receive = money.transfer(books.position, proxy, &uetr, &shared);
-        let mut parked = format!("from {proxy} for {payee}");
-        if let LineKind::Return { original, reason } = line.kind {
-            parked = format!("{parked}; {}", return_text(original, reason, ""));
-        }
+        let returns = match line.kind {
+            LineKind::Return { original, reason } => Some((original, reason)),
+            _ => None,
+        };
+        let parked = Parked { proxy, payee, returns }.to_string();
         let park = money.transfer(books.position, books.suspense, &uetr, &parked);
         let is_customer = books.is_customer(payee);
         let mut ways = Vec::new();
@@ -59,14 +60,16 @@ impl Entry for Incoming<'_> {
             let parties = [Some(AccountText(payee)), Some(AccountText(proxy))];
             record.asset.0 == money.0 && [record.originator.clone(), record.beneficiary.clone()] == parties
         };
-        if let Some((paid, (_, reason, given))) = self.original.filter(is_same).zip(return_in(line)) {
+        if let Some((paid, ReturnText { reason, words: given, .. })) =
+            self.original.filter(is_same).zip(return_in(line))
+        {
             let words = if given.is_empty() { reason.meaning() } else { given };
             let back = money.give_back(paid, self.sequence.load(Ordering::Relaxed), reason, words);
             ways.extend(back.filter(|_| is_customer).map(|back| vec![receive.clone(), back]));
         }
         if let LineKind::Return { original, reason } = line.kind {
             if is_customer {
-                let text = return_text(original, reason, line.remittance.as_str());
+                let text = ReturnText { original, reason, words: line.remittance.as_str() }.to_string();
                 ways.push(vec![receive, money.transfer(proxy, payee, reference, &text)]);
             }
         } else {
@@ -185,13 +188,13 @@ impl PrivateBooks {
 }
 
 /// The original, the reason and the words of a line that gives back all or part of a payment.
-fn return_in(line: &Line) -> Option<(Uetr, Reason, &str)> {
+fn return_in(line: &Line) -> Option<ReturnText<'_>> {
     match line.kind {
-        LineKind::Return { original, reason } => Some((original, reason, line.remittance.as_str())),
-        _ => read_return_text(line.remittance.as_str()),
+        LineKind::Return { original, reason } => Some(ReturnText { original, reason, words: line.remittance.as_str() }),
+        _ => ReturnText::read(line.remittance.as_str()),
     }
 }
 
 fn original_of(line: &Line) -> Option<Uetr> {
-    return_in(line).map(|(original, ..)| original)
+    return_in(line).map(|text| text.original)
 }

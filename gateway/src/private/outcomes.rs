@@ -1,9 +1,7 @@
 //! The outcomes of outgoing payments: booking them, and reading them back.
 //!
 //! An outcome's first payment leaves the proxy account. It goes to the position account exactly if the line was settled.
-//! Its text begins with the payment's id if so, and otherwise with the reason code, unless it is a return, which has a field
-//! for that. The text ends with the shared transaction, unless the asset does not travel. The outcome of points that have
-//! all expired is a record instead. Nodes read these keys and texts too, in `api/src/query/other_banks.rs`.
+//! [`BookedOutcome`] writes and reads its text. The outcome of points that have all expired is a record instead.
 
 use super::PrivateBooks;
 use super::booking::{Entry, Money, fitted, note_parked};
@@ -13,6 +11,7 @@ use crate::books::{Closing, Mark, Outcome, Outgoing, Tracked, is_temporary};
 use crate::fault::Fault;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use syndic_client::api::booked::{BookedOutcome, outcome_key};
 use syndic_client::api::gateway::OutboundId;
 use syndic_client::api::payment_record::{PaymentRecord, PaymentRecordKind};
 use syndic_client::interbank::{LineKind, Reason, Uetr};
@@ -55,11 +54,6 @@ impl Known {
     }
 }
 
-/// The key comes from the payment's id, not from the line: a return that is queued again keeps its line's UETR.
-fn key_of(payment: Uetr) -> String {
-    format!("out {payment}")
-}
-
 fn expiry_of(payment: Uetr) -> DocumentHash {
     fact(&format!("expired {payment}"))
 }
@@ -75,7 +69,7 @@ struct Conclusion {
 
 impl Entry for Conclusion {
     fn key(&self) -> String {
-        key_of(self.payment)
+        outcome_key(self.payment)
     }
 
     fn ways(&self, _: Reason) -> Vec<Vec<Instruction>> {
@@ -157,7 +151,7 @@ impl PrivateBooks {
             let (by, topic) = (Actor::Account(self.position), fitted("expired before it could be returned"));
             let mut way = vec![Instruction::RecordPut { by, document: expiry_of(payment), topic, supersedes: None }];
             // The rest may be another payer's, so a person decides.
-            let (rest, text) = (Money(record.asset.0, Amount::new(left)), format!("{} partly expired", Reason::AM03));
+            let (rest, text) = (Money(record.asset.0, Amount::new(left)), BookedOutcome::PartlyExpired.text());
             way.extend((left > 0).then(|| rest.transfer(proxy, self.suspense, &payment.to_string(), &text)));
             (entry.ways, entry.parks_at) = (vec![way], (left > 0).then_some(0));
         }
@@ -216,7 +210,8 @@ impl PrivateBooks {
         outgoing: &Outgoing,
     ) -> Conclusion {
         let line = &outgoing.line;
-        let (money, text) = (Money(currency, line.amount), format!("{id} {shared_transaction}"));
+        let (money, text) =
+            (Money(currency, line.amount), BookedOutcome::Settled { payment: id, shared: shared_transaction }.text());
         Conclusion {
             payment,
             concluded: Concluded {
@@ -240,19 +235,17 @@ impl PrivateBooks {
     ) -> Conclusion {
         let (line, is_foreign_asset) = (&outgoing.line, outgoing.line.amount.is_zero());
         let (reason, shared_transaction) = if is_foreign_asset { (Reason::AM03, None) } else { (reason, closed_by) };
-        let ending = shared_transaction.map(|id| format!("; shared transaction {id}")).unwrap_or_default();
+        let refunded = |owner| BookedOutcome::Refunded { reason, owner, shared: shared_transaction };
         let (money, proxy) = (Money(record.asset.0, Amount::new(record.amount.0)), line.payee.account);
-        let (uetr, text) = (line.uetr.to_string(), format!("{}{ending}", reason.meaning()));
+        let (uetr, text) = (line.uetr.to_string(), refunded(None).text_without_code());
         let payer = record.originator.as_ref().map(|payer| payer.0).filter(|payer| *payer != self.suspense);
-        let parked =
-            payer.map_or_else(|| format!("{reason} {text}"), |payer| format!("{reason} paid by {payer}{ending}"));
-        let park = money.transfer(proxy, self.suspense, &uetr, &parked);
+        let park = money.transfer(proxy, self.suspense, &uetr, &refunded(payer).text());
         let mut ways = Vec::new();
         if let Some(payer) = payer {
             ways.extend(money.give_back(record, 1, reason, &text).map(|back| vec![back]));
             // The return of a direct debit is refused if the payer has already taken it back from the creditor.
             if record.kind != PaymentRecordKind::DirectDebit {
-                ways.push(vec![money.transfer(proxy, payer, &uetr, &format!("{reason} {text}"))]);
+                ways.push(vec![money.transfer(proxy, payer, &uetr, &refunded(None).text())]);
             }
         } else if matches!(line.kind, LineKind::Return { .. }) && is_temporary(reason) {
             let order = record.remittance.as_deref().unwrap_or_default();
@@ -275,7 +268,7 @@ impl PrivateBooks {
                 unknown.push(*payment);
             }
         }
-        let keys: Vec<String> = unknown.iter().copied().map(key_of).collect();
+        let keys: Vec<String> = unknown.iter().copied().map(outcome_key).collect();
         let claims = self.ledger.claims(self.position, &keys).await?;
         let transactions: BTreeSet<TransactionId> = claims.iter().flatten().copied().collect();
         let mut first_payments = BTreeMap::new();
@@ -299,13 +292,14 @@ impl PrivateBooks {
     }
 
     fn read_outcome(&self, record: &PaymentRecord) -> Option<Concluded> {
-        let mut words = record.remittance.as_deref()?.split(' ');
-        let (first, shared_transaction) = (words.next()?, words.next_back().and_then(|id| id.parse().ok()));
-        Some(if record.beneficiary.as_ref()?.0 == self.position {
-            Concluded { outcome: Outcome::Settled, shared_transaction, settled: Some(first.parse().ok()?) }
-        } else {
-            let code = record.reason_code.as_deref().unwrap_or(first);
-            Concluded { outcome: Outcome::Returned(code.parse().ok()?), shared_transaction, settled: None }
+        Some(match BookedOutcome::read(self.membership.bank, record)? {
+            BookedOutcome::Settled { payment, shared } => {
+                Concluded { outcome: Outcome::Settled, shared_transaction: Some(shared), settled: Some(payment) }
+            }
+            BookedOutcome::Refunded { reason, shared, .. } => {
+                Concluded { outcome: Outcome::Returned(reason), shared_transaction: shared, settled: None }
+            }
+            BookedOutcome::PartlyExpired => NOT_A_CURRENCY,
         })
     }
 

@@ -43,6 +43,7 @@ reasons! {
     AM10 = b"AM10", "the total is not the sum of the payments";
     DS0H = b"DS0H", "the keys that were used are not allowed";
     FF01 = b"FF01", "invalid format";
+    MS02 = b"MS02", "the customer gave no reason";
     MS03 = b"MS03", "the bank gave no reason";
     NOOR = b"NOOR", "the original payment was not received";
     RC01 = b"RC01", "incorrect bank identifier";
