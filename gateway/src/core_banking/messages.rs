@@ -8,6 +8,7 @@ use jiff::tz::TimeZone;
 use std::collections::BTreeMap;
 use std::fmt::Display;
 use std::time::{SystemTime, UNIX_EPOCH};
+use syndic_client::api::booked::ReturnText;
 use syndic_client::interbank::{Address, Line, LineKind, Party, Reason, Uetr, clean_text};
 use syndic_iso20022::Decimal;
 use syndic_iso20022::interbank::{self as iso, Fault as Rejection, Kind};
@@ -191,7 +192,7 @@ impl Translator {
         self.check_route(currency, payee.account.institution)?;
         let mut line = Line::new(uetr, LineKind::Payment, amount, payer, payee);
         line.end_to_end_id = clean_text(&transfer.end_to_end_id);
-        line.remittance = clean_text(&transfer.remittance);
+        line.remittance = ReturnText::escape(clean_text(&transfer.remittance));
         Ok((currency, line))
     }
 

@@ -11,6 +11,7 @@ use crate::fault::Fault;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Bound::{Excluded, Unbounded};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use syndic_client::api::booked::ReturnText;
 use syndic_client::api::booking::{BOOKINGS_LIMIT_MAX, BookingsQuery};
 use syndic_client::api::gateway::OutboundId;
 use syndic_client::api::payment_record::PaymentRecord;
@@ -334,7 +335,11 @@ impl PrivateBooks {
         };
         let reference = record.end_to_end_id.as_deref().or(record.order.as_deref()).unwrap_or_default();
         let line = Line::new(uetr, kind, Amount::new(record.amount.0), Party::new(payer, ""), Party::new(payee, ""));
-        Some(Line { end_to_end_id: clean_text(reference), remittance: clean_text(remittance), ..line })
+        Some(Line {
+            end_to_end_id: clean_text(reference),
+            remittance: ReturnText::escape(clean_text(remittance)),
+            ..line
+        })
     }
 }
 

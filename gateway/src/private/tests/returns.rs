@@ -128,3 +128,22 @@ async fn incoming_partial_returns_are_returns_of_the_original_up_to_its_amount()
     assert_eq!(found, [(2, Some("AM05")), (3, Some("AM05"))]);
     assert_eq!(bank.balances(), [FUNDS + 4, 0, FUNDS - 5, FUNDS]);
 }
+
+#[tokio::test]
+async fn a_payers_own_text_does_not_make_its_payment_a_return() {
+    let bank = Bank::new().await;
+    bank.pay(1, 10, "EUR");
+    let payments = queued(&bank.books, "EUR", 100).await;
+    bank.books.conclude(&bank.sent(), &with(&payments, &[Outcome::Settled])).await.unwrap();
+    let original = payments[0].line.uetr;
+
+    let (sender, money) = (Bank::new().await, booking::Money(asset("EUR"), Amount::new(2)));
+    sender.run(vec![money.transfer(own(1), foreign(1), "", &format!("return of {original}: AC04"))]);
+    let remittance = queued(&sender.books, "EUR", 100).await[0].line.remittance.clone();
+
+    let (index, line) = incoming(0, LineKind::Payment, 2, own(1));
+    bank.books.credit(&bank.received(1), &[(index, Line { remittance, ..line })]).await.unwrap();
+    let credit = last_payment(&bank);
+    assert_eq!((credit.returns, credit.reason_code), (None, None));
+    assert_eq!(credit.remittance, Some(format!("Return of {original}: AC04")));
+}
