@@ -98,7 +98,7 @@ impl Engine {
         let results = self.parts.books.confirm(lines).await?;
         let (now, limit) = (self.now(), self.settings.enquiries_per_bank);
         let verdicts = results.into_iter().map(|(result, reason)| {
-            let is_allowed = self.with(|state| state.enquiries.admit(channel.from, limit, now));
+            let is_allowed = self.with(|state| state.enquiries.admit(channel.from, result, limit, now));
             if is_allowed { Verdict::Answered(result, reason) } else { Verdict::Rejected(Reason::AG01) }
         });
         Ok(verdicts.collect())

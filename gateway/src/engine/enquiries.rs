@@ -1,5 +1,7 @@
 //! Payee enquiries and their limits, which keep customers and banks from guessing names.
 //!
+//! A name that matches is not counted. At the limit it is refused like any other, or the refusal would answer the guess.
+//!
 //! An enquiry moves no money, so it lives in memory only. After a restart, the customer's repeated request sends it again.
 
 use std::collections::BTreeMap;
@@ -29,7 +31,7 @@ type Answer = (NameMatch, Option<Reason>);
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum EnquiryRefused {
     /// The customer has made too many.
-    #[error("rate limit: the payer has made {0} payee enquiries within an hour; try again later")]
+    #[error("rate limit: the payer has made {0} payee enquiries without a match within an hour; try again later")]
     Limit(u32),
     /// The gateway is starting, or has too many.
     #[error("the gateway cannot take a payee enquiry now; try again later")]
@@ -43,6 +45,8 @@ pub enum EnquiryRefused {
 struct Entry {
     channel: Channel,
     line: Line,
+    /// The window in which it counts against its payer; none once it has matched.
+    counted_in: Option<u64>,
     is_sent: bool,
     answer: Option<Answer>,
     forget_at: Timestamp,
@@ -68,22 +72,26 @@ impl Enquiries {
             return Ok(entry.answer);
         }
         self.entries.retain(|_, entry| now < entry.forget_at);
+        if self.entries.len() >= ENQUIRIES_MAX {
+            // Matches have no limit, so they must not crowd out other customers.
+            self.entries.retain(|_, entry| entry.counted_in.is_some());
+        }
         self.open_window(now);
         if self.entries.len() >= ENQUIRIES_MAX || self.counts.len() >= ASKERS_MAX {
             return Err(EnquiryRefused::Busy);
         }
-        if !self.count(Actor::Account(line.payer.account), limit) {
+        if !self.count(Actor::Account(line.payer.account), 1, limit) {
             return Err(EnquiryRefused::Limit(limit));
         }
-        let forget_at = now.saturating_add(MEMORY_MILLISECONDS);
-        self.entries.insert(line.uetr, Entry { channel, line, is_sent: false, answer: None, forget_at });
+        let (counted_in, forget_at) = (Some(self.window), now.saturating_add(MEMORY_MILLISECONDS));
+        self.entries.insert(line.uetr, Entry { channel, line, counted_in, is_sent: false, answer: None, forget_at });
         Ok(None)
     }
 
     /// Counts an enquiry of another bank, and says whether it is within the limit.
-    pub(super) fn admit(&mut self, bank: InstitutionCode, limit: u32, now: Timestamp) -> bool {
+    pub(super) fn admit(&mut self, bank: InstitutionCode, result: NameMatch, limit: u32, now: Timestamp) -> bool {
         self.open_window(now);
-        self.count(Actor::Institution(bank), limit)
+        self.count(Actor::Institution(bank), u32::from(result != NameMatch::Match), limit)
     }
 
     /// The enquiries for a channel's next bundle.
@@ -105,6 +113,12 @@ impl Enquiries {
             let memory =
                 if answer.0 == NameMatch::NotAvailable { FAILURE_MEMORY_MILLISECONDS } else { MEMORY_MILLISECONDS };
             (entry.is_sent, entry.answer, entry.forget_at) = (true, Some(answer), now.saturating_add(memory));
+            if answer.0 == NameMatch::Match
+                && entry.counted_in.take() == Some(self.window)
+                && let Some(count) = self.counts.get_mut(&Actor::Account(entry.line.payer.account))
+            {
+                *count = count.saturating_sub(1);
+            }
         }
     }
 
@@ -116,10 +130,13 @@ impl Enquiries {
         }
     }
 
-    fn count(&mut self, asker: Actor, limit: u32) -> bool {
+    fn count(&mut self, asker: Actor, cost: u32, limit: u32) -> bool {
         let count = self.counts.entry(asker).or_default();
-        *count = count.saturating_add(1);
-        *count <= limit
+        let is_allowed = *count < limit;
+        if is_allowed {
+            *count = count.saturating_add(cost);
+        }
+        is_allowed
     }
 }
 
@@ -147,6 +164,20 @@ mod tests {
         enquiries.answer(uetr(1), (NameMatch::CloseMatch, None), now);
         assert_eq!(enquiries.ask(channel, line(1), 2, now), Ok(Some((NameMatch::CloseMatch, None))));
         assert_eq!(enquiries.waiting(channel, now), [line(2)]);
+        // A match is given back once, however often its answer is read.
+        enquiries.answer(uetr(2), (NameMatch::Match, None), now);
+        enquiries.answer(uetr(2), (NameMatch::Match, None), now);
+        assert_eq!(enquiries.ask(channel, line(4), 2, now), Ok(None));
+        assert_eq!(enquiries.ask(channel, line(5), 2, now), Err(EnquiryRefused::Limit(2)));
         assert_eq!(enquiries.ask(channel, line(3), 2, Timestamp::new(WINDOW_MILLISECONDS)), Ok(None));
+    }
+
+    #[test]
+    fn a_banks_matches_are_free_until_its_misses_reach_the_limit() {
+        use NameMatch::{CloseMatch, Match, NoMatch};
+        let mut enquiries = Enquiries::default();
+        let admitted = [Match, Match, NoMatch, Match, CloseMatch, Match]
+            .map(|result| enquiries.admit("AB".parse().unwrap(), result, 2, Timestamp::new(1)));
+        assert_eq!(admitted, [true, true, true, true, true, false]);
     }
 }

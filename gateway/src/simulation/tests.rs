@@ -383,6 +383,7 @@ fn an_enquiry_gets_the_other_banks_answer_and_moves_no_money() {
     for (payee, name, expected) in [
         (OPEN, "SMITH, Bob", (NameMatch::Match, None)),
         (OPEN, "Bob Smyth", (NameMatch::CloseMatch, None)),
+        (OPEN, "Dana Miller", (NameMatch::NoMatch, None)),
         (CLOSED, "Bob Smith", (NameMatch::NotAvailable, Some(Reason::AC01))),
     ] {
         simulation.run_until("the enquiry is answered", |_| ask(payee, name).unwrap().is_some());
