@@ -152,8 +152,11 @@ func (r *TaskResult) setPending(reason error) {
 
 func (r *TaskResult) setReturned(code string) {
 	r.Outcome, r.Code, r.cause = TaskReturned, cmp.Or(code, "MS03"), ErrReturned
-	r.Message = "the payment was returned with " + r.Code + ", and its amount goes back to the payer: " +
-		"to pay again, use a new key; in a list, keep the key and use a new line id"
+	advice := "to pay again, use a new key; in a list, keep the key and use a new line id"
+	if code == "AM05" {
+		advice = "a payment with the same details was paid before: do not pay it again"
+	}
+	r.Message = "the payment was returned with " + r.Code + ", and its amount goes back to the payer: " + advice
 }
 
 // delivery is a payment to a proxy account, with the place of its result.

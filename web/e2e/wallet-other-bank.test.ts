@@ -8,11 +8,11 @@ browserTest('a payment to another bank is pending until it is settled or returne
   const alice = await newAccount({ label: 'Alice', funds: 5000n });
   const { account: payee } = await newAccount({ institution: network.otherInstitution, funds: 100n });
   const { page } = await open('wallet#/pay', { identity: alice });
-  let [result, state] = ['no-match', 'sent'];
+  let [result, state, code] = ['no-match', 'sent', 'AC04'];
   const gateway = { bank: network.institution, other_banks: [network.otherInstitution] };
   await page.route(/\/v1\/gateway/, (route) => route.fulfill({ json: gateway }));
   await page.route(/\/v1\/payees/, (route) => route.fulfill({ json: { payee, height: '1', result } }));
-  await page.route(/\/v1\/outbound\//, (route) => route.fulfill({ json: { payee, state, reason_code: 'AC04' } }));
+  await page.route(/\/v1\/outbound\//, (route) => route.fulfill({ json: { payee, state, reason_code: code } }));
   const review = async (amount: string) => {
     await fill(page, 'Account to pay', payee);
     await fill(page, 'Amount', amount);
@@ -42,4 +42,11 @@ browserTest('a payment to another bank is pending until it is settled or returne
   await press(page, 'Pay now');
   await page.getByRole('dialog', { name: 'Paid' }).waitFor();
   assert.equal(await balanceOf(payee), 1300n);
+  await closeResult(page);
+
+  [state, code] = ['returned', 'AM05'];
+  await visit(page, '#/pay');
+  await review('9');
+  await press(page, 'Pay now');
+  await see(page, 'was paid before. Do not pay again');
 });

@@ -14,6 +14,9 @@ pub struct Reason([u8; 4]);
 #[error("a reason code is four capital letters or digits, such as AC04")]
 pub struct NotAReason;
 
+/// The advice for a payment that was returned with [`Reason::AM05`].
+pub const PAID_BEFORE: &str = "a payment with the same details was paid before: do not pay it again";
+
 macro_rules! reasons {
     ($($name:ident = $code:literal, $meaning:literal;)*) => {
         impl Reason {

@@ -331,7 +331,8 @@ fn verdict(summary: &Summary, result: &Path) -> Result<(), Failure> {
         return Ok(());
     }
     let advice = if summary.undelivered > 0 {
-        "to pay a returned order again, correct the cause and give it a new order id; keep the ids of all other rows"
+        "an order returned with AM05 was paid before; to pay any other returned order again, correct the cause and \
+         give it a new order id; keep the ids of all other rows"
     } else if summary.cancelled > 0 {
         "add --revive only if the cancelled orders are to be paid after all"
     } else {

@@ -12,6 +12,7 @@ use syndic_client::api::booking::{BOOKINGS_LIMIT_MAX, BookingsQuery};
 use syndic_client::api::gateway::{GatewayInfo, OutboundId};
 use syndic_client::api::payment_record::{PAYMENTS, PaymentPage};
 use syndic_client::api::payment_status::PaymentStatus;
+use syndic_client::api::reason::{PAID_BEFORE, Reason};
 use syndic_client::api::text::DigestText;
 use syndic_client::api::transaction::{Direction, Posting, TransactionState, TransactionStatus};
 use syndic_client::client::Client;
@@ -368,7 +369,9 @@ impl Outbound {
         } else {
             "its amount goes back to the payer, or to the bank's suspense account if the payer's account cannot take it"
         };
-        let again = if self.returns.contains(&returned.payment.0.instruction.instruction) {
+        let again = if returned.reason() == Some(Reason::AM05) {
+            PAID_BEFORE
+        } else if self.returns.contains(&returned.payment.0.instruction.instruction) {
             "the ledger accepts no second return of this amount, so send it with `syndic transfer` if it is still owed"
         } else {
             "to pay it again, use a new order id or idempotency key"
@@ -399,8 +402,11 @@ impl Outbound {
             let error =
                 format!("the transaction is applied, but it may have a pending payment to another bank: {doubt}");
             Failure::new(Exit::Unknown, error).code("payment_pending").hint(wait())
-        } else if let Some(returned) =
-            self.deliveries.iter().filter(|each| each.is_returned()).min_by_key(|each| !self.is_held(each))
+        } else if let Some(returned) = self
+            .deliveries
+            .iter()
+            .filter(|each| each.is_returned())
+            .min_by_key(|each| (each.reason() != Some(Reason::AM05), !self.is_held(each)))
         {
             Failure::new(Exit::Refused, format!("the payment to {} was {}", returned.payee, self.describe(returned)))
                 .code("payment_returned")
@@ -493,6 +499,10 @@ mod tests {
         outbound.held.insert(outbound.deliveries[0].payment.to_string());
         assert!(hint(&outbound).contains("has not reached the payer") && outbound.text().ends_with("in suspense"));
         assert!(outbound.listed()[0].is_in_suspense);
+        outbound.deliveries[0].answer.as_mut().unwrap().reason_code = Some("AM05".to_owned());
+        assert!(hint(&outbound).ends_with(PAID_BEFORE));
+        outbound.returns.clear();
+        assert!(hint(&outbound).ends_with(PAID_BEFORE) && !hint(&outbound).contains("new order id"));
     }
 
     #[test]

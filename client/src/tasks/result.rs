@@ -6,6 +6,7 @@ use crate::outbound::Delivery;
 use crate::submission::SubmitError;
 use std::fmt;
 use syndic_api_schema::problem::ProblemKind;
+use syndic_api_schema::reason::{PAID_BEFORE, Reason};
 use syndic_api_schema::refusal::{ORDER_REPEATED, Refusal};
 use syndic_api_schema::transaction::TransactionStatus;
 use syndic_types::transaction::TransactionId;
@@ -135,7 +136,8 @@ impl TaskResult {
             return self.pending(delivery);
         }
         let Some(reason) = delivery.reason() else { return self.clone() };
-        let message = format!("the payment was {delivery}, and its amount goes back to the payer: {PAY_AGAIN}");
+        let advice = if reason == Reason::AM05 { PAID_BEFORE } else { PAY_AGAIN };
+        let message = format!("the payment was {delivery}, and its amount goes back to the payer: {advice}");
         Self { outcome: TaskOutcome::Returned, code: Some(reason.to_string()), message, ..self.clone() }
     }
 

@@ -17,7 +17,7 @@ export const fileWords = defineMessages(
     exceptions: 'Exceptions',
     exceptionsHint:
       'For payments that were refused or not made, fix the cause and upload the file again with the same run: only ' +
-      'those are paid. A returned payment needs a new order id.',
+      'those are paid. A returned payment needs a new order id. Do not pay a duplicate (AM05) again: it was paid before.',
     returnsUnknown: 'This service lacks some history, so returns and later payments of these rows may not be shown.',
     all: 'All payments',
     results: 'Download the results',
@@ -154,7 +154,7 @@ export const fileWords = defineMessages(
     cancelReleasedRule: '本批次已通过审批，撤销同样需要签署。签齐之前，付款仍会照常执行。',
     exceptions: '异常款项',
     exceptionsHint:
-      '失败或未执行的款项：排除原因后，用同一批次号重新上传，只会支付这些款项。被退回的款项需使用新的订单号。',
+      '失败或未执行的款项：排除原因后，用同一批次号重新上传，只会支付这些款项。被退回的款项需使用新的订单号。因重复（AM05）退回的款项此前已支付，请勿再付。',
     returnsUnknown: '该服务缺少部分历史记录，可能未显示这些款项的退回或补付情况。',
     all: '全部明细',
     results: '下载结果',

@@ -21,6 +21,7 @@ const t = defineMessages(
     returned: 'Returned',
     returnedTitle: 'The payment was returned',
     returnedHint: 'The payee was not paid, and the amount comes back to your account.',
+    paidBefore: 'A payment with the same details was paid before. Do not pay again. This one comes back to you.',
     unknown: 'Status not available',
     reason: (code: string) => `The reason code is ${code}.`,
   },
@@ -35,6 +36,7 @@ const t = defineMessages(
     returned: '已退回',
     returnedTitle: '付款已退回',
     returnedHint: '对方未收到款项，款项将退回你的账户。',
+    paidBefore: '相同的款项此前已支付，请勿重复付款。本笔款项将退回你的账户。',
     unknown: '暂时无法查询状态',
     reason: (code) => `原因代码：${code}。`,
   },
@@ -132,7 +134,7 @@ export function OutboundResult({ payment, payee, children, ...shown }: ResultPro
     return (
       <ResultScreen tone="danger" title={t.returnedTitle} {...shown}>
         <p>{reasons[code] ?? t.reason(code)}</p>
-        <p class="muted">{t.returnedHint}</p>
+        <p class="muted">{code === 'AM05' ? t.paidBefore : t.returnedHint}</p>
         {children}
       </ResultScreen>
     );

@@ -13,6 +13,7 @@ use syndic_client::api::order::OrderQuery;
 use syndic_client::api::outstanding::OutstandingPayment;
 use syndic_client::api::payment_record::PaymentRecordKind;
 use syndic_client::api::payment_status::{PaymentStatus, REFUSED_PAYMENTS, RETURNED_PAYMENTS, TrackedPayment};
+use syndic_client::api::reason::{PAID_BEFORE, Reason};
 use syndic_client::api::refusal::ORDER_REPEATED;
 use syndic_client::api::text::AccountText;
 use syndic_client::interbank::private_ledger::suspense_account;
@@ -32,6 +33,12 @@ fn after_return(amount: u64, returned: Option<u64>, text: impl Fn(u64) -> String
         text(amount.saturating_sub(part)),
         text(part)
     )
+}
+
+/// Whether all of a payment came back as a duplicate.
+fn is_duplicate(payment: &TrackedPayment) -> bool {
+    payment.reason_code.as_deref() == Some(Reason::AM05.as_str())
+        && payment.returned.is_none_or(|returned| returned.0 >= payment.amount.0)
 }
 
 fn name(account: Option<&AccountText>) -> String {
@@ -68,6 +75,9 @@ fn undelivered(payment: &TrackedPayment, suspense: AccountId, if_returned: Strin
         PaymentStatus::InSuspense => ("in-suspense", release_from(suspense)),
         // The gateway has sent it again, or a person has released it.
         PaymentStatus::Returned if payment.originator == Some(AccountText(suspense)) => return None,
+        PaymentStatus::Returned if payment.kind == PaymentRecordKind::Return && is_duplicate(payment) => {
+            ("return-failed", if_returned)
+        }
         PaymentStatus::Returned if payment.kind == PaymentRecordKind::Return => (
             "return-failed",
             "the ledger accepts no second return of this amount; if it is still owed, send it with `syndic transfer`"
@@ -141,6 +151,9 @@ impl Inquiry<'_> {
     }
 
     fn if_returned(&self, payment: &TrackedPayment) -> String {
+        if is_duplicate(payment) {
+            return format!("settle it in your books. According to its reason code, {PAID_BEFORE}");
+        }
         let text = |units: u64| self.book.text(units, payment.asset.0.as_str());
         after_return(payment.amount.0, payment.returned.map(|returned| returned.0), text)
     }

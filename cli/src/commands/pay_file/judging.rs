@@ -223,7 +223,8 @@ impl PayFile {
         self.show(input, lines.into_iter());
         if earlier.returned > 0 {
             output::note(
-                "note:  a returned order is not paid again; to repay one that was returned in full, use a new order id",
+                "note:  a returned order is not paid again; to repay one that was returned in full, use a new order id, \
+                 unless its code is AM05 (paid before)",
             );
         }
         None

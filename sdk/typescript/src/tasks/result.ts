@@ -20,6 +20,9 @@ const MESSAGES: Record<TaskOutcome, string> = {
     'its amount goes back to the payer: to pay again, use a new key; in a list, keep the key and use a new line id',
 };
 
+const PAID_BEFORE =
+  'its amount goes back to the payer: a payment with the same details was paid before: do not pay it again';
+
 export interface ResultDetails {
   transaction?: string | undefined;
   height?: string | undefined;
@@ -58,7 +61,8 @@ export class TaskResult {
     this.differs = details.differs ?? [];
     const differing = this.differs.length > 0 && `the earlier payment differs in ${this.differs.join(', ')}`;
     const caveat = !this.detailsKnown && 'this node cannot compare its details: check your statement';
-    this.message = details.message ?? [details.reason, differing, MESSAGES[outcome], caveat].filter(Boolean).join('; ');
+    const advice = outcome === 'returned' && this.code === 'AM05' ? PAID_BEFORE : MESSAGES[outcome];
+    this.message = details.message ?? [details.reason, differing, advice, caveat].filter(Boolean).join('; ');
   }
 
   /** Returns this result if it is done, and otherwise throws a `TaskError`. */

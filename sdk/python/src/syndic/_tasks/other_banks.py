@@ -60,10 +60,10 @@ def _pending(result: TaskResult, reason: object) -> TaskResult:
 
 
 def _returned(result: TaskResult, code: str) -> TaskResult:
-    message = (
-        f"the payment was returned with {code}, and its amount goes back to the payer: "
-        "to pay again, use a new key; in a list, keep the key and use a new line id"
-    )
+    advice = "to pay again, use a new key; in a list, keep the key and use a new line id"
+    if code == "AM05":
+        advice = "a payment with the same details was paid before: do not pay it again"
+    message = f"the payment was returned with {code}, and its amount goes back to the payer: {advice}"
     return replace(result, outcome=TaskOutcome.RETURNED, code=code, message=message)
 
 

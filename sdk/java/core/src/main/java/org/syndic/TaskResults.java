@@ -97,9 +97,11 @@ final class TaskResults {
     }
 
     static TaskResult returned(TaskResult debited, String code) {
+        String advice = "AM05".equals(code)
+                ? "a payment with the same details was paid before: do not pay it again"
+                : "to pay again, use a new key; in a list, keep the key and use a new line id";
         return result(TaskOutcome.RETURNED, debited.transaction(), debited.height(), Optional.of(code),
-                "the payment was returned with " + code + ", and its amount goes back to the payer; "
-                        + "to pay again, use a new key; in a list, keep the key and use a new line id");
+                "the payment was returned with " + code + ", and its amount goes back to the payer; " + advice);
     }
 
     private static TaskResult result(
