@@ -7,6 +7,7 @@ import { defineMessages } from '../shared/i18n.ts';
 import { isAt, otherBanks } from '../shared/other-banks.ts';
 import { Badge, Notice, ResultScreen, Text } from '../shared/ui/index.ts';
 import { useWallet } from './context.ts';
+import { reasons } from './reasons.ts';
 import { results } from './results.ts';
 
 const t = defineMessages(
@@ -39,22 +40,6 @@ const t = defineMessages(
     paidBefore: '相同的款项此前已支付，请勿重复付款。本笔款项将退回你的账户。',
     unknown: '暂时无法查询状态',
     reason: (code) => `原因代码：${code}。`,
-  },
-);
-
-/** The ISO 20022 reason codes that a payer can act on. */
-const reasons = defineMessages<Record<string, string>>(
-  {
-    AB05: 'The payee’s bank did not answer in time.',
-    AC01: 'The payee’s bank has no such account.',
-    AC04: 'The payee’s account is closed.',
-    AC06: 'The payee’s account is blocked.',
-  },
-  {
-    AB05: '对方银行未及时响应。',
-    AC01: '对方银行没有这个账户。',
-    AC04: '对方账户已销户。',
-    AC06: '对方账户已被冻结。',
   },
 );
 
