@@ -7,11 +7,11 @@ import { isTransient, UserError } from '../shared/errors.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { cached, ledgerNow } from '../shared/ledger.ts';
 import { store, withLock } from '../shared/store.ts';
+import { type Amendment, keepAmendment } from './amendments.ts';
 import type { Close } from './day.ts';
 import {
   changeCloses,
   changeRecord,
-  type CounterTender,
   forgetOldRecords,
   journalChanged,
   journalStart,
@@ -19,7 +19,7 @@ import {
   loadRecords,
   type SaleRecord,
 } from './journal.ts';
-import { newNonce, type Sale, tagIn } from './sale.ts';
+import { type Sale, tagIn } from './sale.ts';
 import { loadKeys, type Till } from './session.ts';
 import { isKeyRejected } from './takings.ts';
 import { loadTillRecords, salesIn } from './till-records.ts';
@@ -44,6 +44,9 @@ const t = defineMessages(
 
 /** How long after its time a record may arrive and still be seen before the next close, in milliseconds. */
 const OVERLAP = 30 * 60_000;
+
+/** Another tab, browser or till has changed the sale, so trying again cannot help. */
+export class OvertakenError extends UserError {}
 
 type Stored = Api['TillRecord'];
 
@@ -261,56 +264,57 @@ async function checkSoleHolder(till: Till, { sale, at, refunds, inheritedAt }: S
     if (record.sale.id !== sale.id || holder === till.signer.publicKey) continue;
     const isValid = keys.some(({ key, terms }) => key === holder && Number(terms.until) > ledgerNow());
     const hasMore = record.refunds.some((theirs) => !refunds.some((own) => own.at === theirs.at));
-    if (hasMore || (isInherited && isValid)) throw new UserError(t.taken);
+    if (hasMore || (isInherited && isValid)) throw new OvertakenError(t.taken);
   }
 }
 
-/** Lets a screen recognise its own refund when it tries again after a lost answer. */
-const attempts = new WeakMap<SaleRecord, { nonce: string; undone?: string }>();
+/** The attempt whose ledger step has applied, for a screen that tries again after a lost answer. */
+const undone = new WeakMap<SaleRecord, string>();
 
 /**
  * Records refunds at the counter, and perhaps a void. Throws if the record is no longer as the cashier saw it.
- * `onLedger` comes first: if the page closes in between, the next attempt has only the cash left.
+ * `onLedger` comes first. Without it, this resumes an amendment whose ledger step has applied.
  */
-export async function amend(
-  till: Till,
-  seen: SaleRecord,
-  refunds: { tender: CounterTender; amount: bigint }[],
-  { isVoid = false, onLedger }: { isVoid?: boolean; onLedger: () => Promise<void> },
-): Promise<void> {
-  const attempt = attempts.get(seen) ?? { nonce: newNonce() };
-  attempts.set(seen, attempt);
-  const id = [attempt.nonce, ...refunds.map(({ amount }) => amount)].join(':');
+export async function amend(till: Till, amendment: Amendment, onLedger?: () => Promise<void>): Promise<void> {
+  const { nonce, seen, refunds, isVoid } = amendment;
+  const id = [nonce, ...refunds.map(({ amount }) => amount)].join(':');
+  const applyOnce = async (): Promise<void> => {
+    if (!onLedger || undone.get(seen) === id) return;
+    await onLedger();
+    await keepAmendment(till, amendment);
+    undone.set(seen, id);
+  };
   const isAsSeen = (record: SaleRecord): boolean =>
     record.voidedAt === undefined && record.refunds.length === seen.refunds.length;
-  const isRecorded = (record: SaleRecord): boolean => record.refunds.some((refund) => refund.id === id);
+  const isRecorded = (record: SaleRecord): boolean =>
+    !onLedger && refunds.length === 0 ? record.voidedAt !== undefined : record.refunds.some((each) => each.id === id);
   const amended = (record: SaleRecord): SaleRecord => {
     const at = ledgerNow();
-    const added = refunds.map(({ tender, amount }) => ({ id, tender, amount: String(amount), at }));
+    const added = refunds.map(({ tender, amount }) => ({ id, tender, amount, at }));
     return { ...record, refunds: [...record.refunds, ...added], voidedAt: isVoid ? at : undefined };
   };
 
   // The ledger refuses a second wallet refund, and no other browser knows an open sale or one that no store gets.
   if (refunds.length === 0 || seen.sale.step.name !== 'paid' || (!seen.sent && !(await isAtOwnBank(till)))) {
-    await onLedger();
+    await applyOnce();
     let isAmended = false;
     await changeRecord(till.account, seen.sale.id, (old = seen) => {
-      isAmended = isAsSeen(old);
-      return isAmended ? amended(old) : old;
+      isAmended = isAsSeen(old) || isRecorded(old);
+      return isAsSeen(old) ? amended(old) : old;
     });
-    if (!isAmended) throw new UserError(t.changed);
+    if (!isAmended) throw new OvertakenError(t.changed);
     return journalChanged();
   }
 
+  const isRetry = !onLedger || undone.has(seen);
   const send = (record: SaleRecord) => exclusively(() => sendSale(till, record));
   // Storing a copy claims the sale. Of two tills that both claim it and then check, at most one passes.
-  if (!seen.sent && !attempt.undone) await checkSoleHolder(till, seen);
-  let current = await required(send(seen), attempt.undone ? t.unconfirmed : t.unreachable);
+  if (!seen.sent && !isRetry) await checkSoleHolder(till, seen);
+  let current = await required(send(seen), isRetry ? t.unconfirmed : t.unreachable);
   if (isAsSeen(current)) await checkSoleHolder(till, current);
   while (isAsSeen(current)) {
-    if (attempt.undone !== id) await onLedger();
-    attempt.undone = id;
+    await applyOnce();
     current = await required(send(amended(current)), t.unconfirmed);
   }
-  if (!isRecorded(current)) throw new UserError(t.changed);
+  if (!isRecorded(current)) throw new OvertakenError(t.changed);
 }

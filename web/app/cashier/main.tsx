@@ -12,6 +12,7 @@ import { unfinished } from '../shared/once.ts';
 import { ConfirmSheet, IconButton, Loaded, Notice, Page, TabBar, Text } from '../shared/ui/index.ts';
 import { Checkout } from './checkout.tsx';
 import { CopyNotice } from './copy-notice.tsx';
+import { Interrupted } from './interrupted.tsx';
 import { PairScreen, PairWithLink, UnsafeKey } from './pair.tsx';
 import { mentionsPairing } from './pairing.ts';
 import { Returns } from './returns.tsx';
@@ -72,6 +73,7 @@ function PairedTill({ till, recheck }: { till: Till; recheck: () => void }) {
   const [route, go] = useRoute();
   const [isAboutOpen, setAboutOpen] = useState(false);
   const resumed = useLoad(() => finishSubmissions(till), []);
+  const [recorded, setRecorded] = useState(0);
   const unpair = useAction(async () => {
     await forgetAllKeys('cashier');
     recheck();
@@ -95,11 +97,12 @@ function PairedTill({ till, recheck }: { till: Till; recheck: () => void }) {
     >
       {till.until - ledgerNow() < 3 * DAY && <Notice tone="warning">{t.expiresSoon(date(till.until))}</Notice>}
       <CopyNotice till={till} isSelling={tab === 'sale'} />
+      {!resumed.loading && <Interrupted till={till} onRecorded={() => setRecorded((count) => count + 1)} />}
       {tab === 'sale' && <Checkout key={till.account} till={till} onRefused={recheck} />}
       {tab === 'returns' && (
-        <Returns key={`${number}:${resumed.loading}`} till={till} number={number} onFind={openSale} />
+        <Returns key={`${number}:${resumed.loading}:${recorded}`} till={till} number={number} onFind={openSale} />
       )}
-      {tab === 'today' && <Today till={till} onOpen={openSale} />}
+      {tab === 'today' && <Today key={recorded} till={till} onOpen={openSale} />}
       {isAboutOpen && (
         <ConfirmSheet
           title={t.about}

@@ -9,10 +9,11 @@ import { ConfirmSheet, type Fact, Field, Notice, ResultScreen, Text } from '../s
 import { SimilarQuestion } from '../shared/ui/similar-question.tsx';
 import { amend } from './bank-copy.ts';
 import { canCancel, type CardStanding } from './card-standing.ts';
+import { useAmendment } from './interrupted.tsx';
 import { counterRest, type CounterTender, type SaleRecord } from './journal.ts';
 import { ReturnedCards } from './returned-cards.tsx';
 import type { Till } from './session.ts';
-import { type CardCover, coverOf, loadCardCover, NO_CARDS, planCards } from './sold-cards.ts';
+import { type CardCover, checkCover, coverOf, loadCardCover, NO_CARDS, planCards } from './sold-cards.ts';
 import { loadStanding, type Refundable } from './standing.ts';
 import { type Redemption, saleNumberOf } from './takings.ts';
 import { refundToCard, undo } from './undo.ts';
@@ -85,15 +86,16 @@ async function refund(
   target: RefundTarget,
   amount: bigint,
   cards: CardStanding[],
-  accepted?: string,
+  { nonce, accepted }: { nonce: string; accepted?: string },
 ): Promise<Outcome> {
   if (target.tender === 'card') {
     await refundToCard(till, target.redemption, amount);
     return 'refunded';
   }
   if (target.tender !== 'wallet') {
-    const onLedger = () => undo(till, { vouchers: [], cards, refunds: [] });
-    await amend(till, target.record, [{ tender: target.tender, amount }], { onLedger });
+    const refunds = [{ tender: target.tender, amount: String(amount) }];
+    const amendment = { nonce, seen: target.record, refunds, isVoid: false };
+    await amend(till, amendment, () => undo(till, { vouchers: [], cards, refunds: [], amendment }));
     return 'recorded';
   }
   const payer = target.payment.counterparty ?? till.account;
@@ -104,6 +106,7 @@ async function refund(
 
 export function RefundSheet({ till, target, onClose }: { till: Till; target: RefundTarget; onClose: () => void }) {
   const { left, unit, number, payer } = describe(target);
+  const { nonce, finish } = useAmendment(till, onClose);
   const [text, setText] = useState(decimalText(left, unit.decimals));
   const [returned, setReturned] = useState<CardStanding[]>([]);
   const [accepted, setAccepted] = useState<string>();
@@ -118,7 +121,8 @@ export function RefundSheet({ till, target, onClose }: { till: Till; target: Ref
     const plan = cards ?? planCards(await loadCover(till, target), amount, unit, left, returned);
     // Nothing happens to a card before the sheet has said so.
     if (!cards && (plan.obstacle || plan.notice)) return cover.reload();
-    setResult({ outcome: await refund(till, target, amount, plan.cancel, accepted), amount });
+    await checkCover(cover.data, () => loadCover(till, target));
+    setResult({ outcome: await refund(till, target, amount, plan.cancel, { nonce, accepted }), amount });
   });
   const stop = confirm.error instanceof SimilarPaymentError ? confirm.error : undefined;
   const facts: Fact[] = [
@@ -129,7 +133,7 @@ export function RefundSheet({ till, target, onClose }: { till: Till; target: Ref
   if (result) {
     const title = t[result.outcome];
     return (
-      <ResultScreen tone="success" title={title} amount={money(result.amount, unit)} facts={facts} onDone={onClose}>
+      <ResultScreen tone="success" title={title} amount={money(result.amount, unit)} facts={facts} onDone={finish}>
         {target.tender !== 'wallet' && <p>{t[target.tender]}</p>}
         {result.outcome === 'sent' && <Notice>{words.otherBank}</Notice>}
       </ResultScreen>

@@ -17,7 +17,7 @@ import {
   Row,
   Text,
 } from '../shared/ui/index.ts';
-import { hasPrintedCards } from './card-standing.ts';
+import { type CardStanding, hasPrintedCards, loadCard } from './card-standing.ts';
 import { loadCardAssets } from './currencies.ts';
 import { type FoundSale, findSale, isSaleNumber } from './find-sale.ts';
 import { COUNTER_TENDERS, counterPaid, counterRest, type SaleRecord } from './journal.ts';
@@ -47,6 +47,9 @@ const t = defineMessages(
     refunded: (amount: string) => `${amount} refunded`,
     refundHint: 'This till may not refund wallet payments. Refund them in the merchant desk, under “Sales”.',
     soldCards: 'This sale includes a gift card. To take it back unused, choose Refund and tick the card.',
+    used: 'Used or in a wallet',
+    cancelled: 'Cancelled',
+    lapsed: 'No longer valid',
     inherited: 'A former till made this sale. A cash refund comes from this till’s drawer.',
     confirmTitle: 'Give the vouchers back?',
     explain: 'The customer can use the vouchers again. Refund only what the customer paid on top of them.',
@@ -71,6 +74,9 @@ const t = defineMessages(
     refunded: (amount) => `已退款 ${amount}`,
     refundHint: '本收银台没有退款权限，请在商家后台的“交易明细”中退款。',
     soldCards: '本单含礼品卡。如需退回未使用的礼品卡，请点“退款”并勾选该卡。',
+    used: '已使用或已存入卡包',
+    cancelled: '已作废',
+    lapsed: '已失效',
     inherited: '本单来自已停用的收银台，现金退款从本收银台的钱箱支出。',
     confirmTitle: '撤销核销并退券？',
     explain: '卡券将退回顾客卡包，可再次使用。退款时只需退还顾客实付的部分。',
@@ -121,12 +127,16 @@ interface PartProps {
 }
 
 /** `cardAssets` are the vouchers that take partial refunds. */
-type SaleInParts = FoundSale & { cardAssets: string[] };
+type SaleInParts = FoundSale & { cardAssets: string[]; cards: (CardStanding & { unit: Unit })[] };
 
 async function loadParts(till: Till, number: string): Promise<SaleInParts> {
   const sale = await findSale(till, number);
+  const cards = sale.records.flatMap(({ sale: { cards, unit } }) =>
+    cards.map(async (card) => ({ ...(await loadCard(till, card)), unit })),
+  );
   return {
     ...sale,
+    cards: await Promise.all(cards),
     cardAssets: sale.redemptions.length > 0 && (await hasPrintedCards()) ? await loadCardAssets() : [],
   };
 }
@@ -152,7 +162,7 @@ function SaleToReturn({ till, number }: { till: Till; number: string }) {
 }
 
 function SaleParts({ till, sale, onTask }: PartProps & { sale: SaleInParts }) {
-  const { number, redemptions, payments, records, cardAssets } = sale;
+  const { number, redemptions, payments, records, cardAssets, cards } = sale;
   if (redemptions.length + payments.length + records.length === 0) {
     return (
       <Empty icon="search" title={t.none}>
@@ -171,7 +181,7 @@ function SaleParts({ till, sale, onTask }: PartProps & { sale: SaleInParts }) {
       )}
       <ul class="list">
         {redemptions.map((each) =>
-          cardAssets.includes(each.asset) && (isReturnable(each) || each.status === 'reversed') ? (
+          cardAssets.includes(each.asset) ? (
             <CardRow key={each.code} till={till} redemption={each} records={records} onTask={onTask} />
           ) : (
             <VoucherRow key={each.code} till={till} redemption={each} onTask={onTask} />
@@ -183,7 +193,13 @@ function SaleParts({ till, sale, onTask }: PartProps & { sale: SaleInParts }) {
         {records.map((record) => (
           <CounterRows key={record.sale.id} till={till} record={record} onTask={onTask} />
         ))}
+        {cards.map(({ gift, name, amount, unit, status }) => (
+          <Row key={gift} title={<Text>{words.card(name)}</Text>} value={money(amount, unit)}>
+            {status !== 'unused' && status !== 'unknown' && <Badge>{t[status]}</Badge>}
+          </Row>
+        ))}
       </ul>
+      {cards.some(({ status }) => status === 'unused') && <Notice tone="warning">{t.soldCards}</Notice>}
       {needsDesk && <Notice>{t.refundHint}</Notice>}
       {!till.canReverse && returnable.length > 0 && <Notice tone="warning">{t.notAllowed}</Notice>}
       {till.canReverse && returnable.length > 1 && (
@@ -220,14 +236,16 @@ interface PaymentRowProps {
   amount: bigint;
   left: bigint;
   unit: Unit;
+  warning?: string;
   onRefund: (() => void) | undefined;
 }
 
-function PaymentRow({ title, detail, amount, left, unit, onRefund }: PaymentRowProps) {
+function PaymentRow({ title, detail, amount, left, unit, warning, onRefund }: PaymentRowProps) {
   return (
     <Row title={<Text>{title}</Text>} detail={detail} value={money(amount, unit)}>
       {left < amount && <Badge>{t.refunded(money(amount - left, unit))}</Badge>}
-      {left > 0n && onRefund && (
+      {left > 0n && warning && <Badge tone="warning">{warning}</Badge>}
+      {left > 0n && !warning && onRefund && (
         <Button kind="secondary" small onClick={onRefund}>
           {t.refund}
         </Button>
@@ -246,6 +264,7 @@ function CardRow({ till, redemption, records, onTask }: PartProps & { redemption
       detail={dateTime(at)}
       amount={BigInt(sold?.paid ?? paid)}
       left={status === 'redeemed' ? BigInt(paid) : 0n}
+      warning={isReturnable(redemption) ? undefined : t.tooLate(date(redemption.reversible_until))}
       unit={unit}
       onRefund={till.canReverse ? () => onTask({ kind: 'refund', target: { tender: 'card', redemption } }) : undefined}
     />
@@ -268,7 +287,7 @@ function WalletRow({ till, refundable, onTask }: PartProps & { refundable: Refun
 }
 
 function CounterRows({ till, record, onTask }: PartProps & { record: SaleRecord }) {
-  const { unit, cards } = record.sale;
+  const { unit } = record.sale;
   return (
     <>
       {COUNTER_TENDERS.map(
@@ -285,9 +304,6 @@ function CounterRows({ till, record, onTask }: PartProps & { record: SaleRecord 
             />
           ),
       )}
-      {cards.map(({ gift, name, amount }) => (
-        <Row key={gift} title={<Text>{words.card(name)}</Text>} value={money(amount, unit)} />
-      ))}
     </>
   );
 }
@@ -298,7 +314,6 @@ function RecordActions({ till, record, onTask }: PartProps & { record: SaleRecor
   return (
     <>
       {voidedAt !== undefined && <Notice tone="warning">{`${words.voided} · ${dateTime(voidedAt)}`}</Notice>}
-      {voidedAt === undefined && sale.cards.length > 0 && <Notice tone="warning">{t.soldCards}</Notice>}
       <div class="till-pair">
         <Button kind="secondary" icon="print" onClick={() => onTask({ kind: 'receipt', sale })}>
           {words.receipt}

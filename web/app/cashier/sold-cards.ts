@@ -1,16 +1,19 @@
 // Ties sold gift cards to their sale, so that no refund, at a till or in the desk, leaves one unpaid or pays it twice.
+import { UserError } from '../shared/errors.ts';
 import { money, type Unit } from '../shared/format.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { cardsOfSale, type CardStanding, loadCard } from './card-standing.ts';
 import { loadVouchers } from './currencies.ts';
-import { COUNTER_TENDERS, counterRest, type SaleRecord } from './journal.ts';
+import { COUNTER_TENDERS, counterPaid, counterRest, type SaleRecord } from './journal.ts';
 import { type SoldCard, tagIn } from './sale.ts';
 import { readCardNote, unlistedLinks } from './sold-links.ts';
 import { type Refundable, refundableOf, type Standing } from './standing.ts';
 import { DAY, isReceived, loadBookings, type Payment, type Reader, saleNumberOf, sum } from './takings.ts';
+import { loadTillRecords, salesIn } from './till-records.ts';
 
 const t = defineMessages(
   {
+    changed: 'This sale was just refunded elsewhere. Close this and open the sale again.',
     used: (most: string) => `A gift card of this sale was used or paid out, so at most ${most} can be refunded.`,
     partly: (most: string, all: string) =>
       `This sale paid for a gift card. Refund at most ${most}, or exactly ${all}, which cancels the card.`,
@@ -22,6 +25,7 @@ const t = defineMessages(
     cancels: (value: string) => `This refund cancels the sale’s unused gift cards, worth ${value}.`,
   },
   {
+    changed: '本单刚刚已在别处退款，请关闭后重新打开订单。',
     used: (most) => `本单的礼品卡已使用或已退款，最多可退 ${most}。`,
     partly: (most, all) => `本单含礼品卡。最多可退 ${most}；或退款 ${all}，同时作废礼品卡。`,
     split: (most) => `本单含礼品卡，且为组合支付。这一笔最多可退 ${most}；可在原收银台的“退货”中从现金等其他款项退款，或作废本单。`,
@@ -62,6 +66,7 @@ export interface CardCover {
   paid: bigint;
   /** `paid`, less the refunds so far. */
   left: bigint;
+  isSplit?: boolean;
 }
 
 export const NO_CARDS: CardCover = { unused: [], kept: 0n, paid: 0n, left: 0n };
@@ -81,7 +86,17 @@ function divide(cards: CardStanding[], payments: Refundable[], isRefunded: (card
   return { unused: cards.filter(({ status }) => status === 'unused'), kept: sum(cards.map(keptOf)) };
 }
 
-/** For a wallet refund. It does not count on the sale's cash, which a till could be handing back. */
+/** The bank's copy of the sale, which has every counter refund before its cash is handed back. */
+async function findRecord(shop: Reader, sold: SoldCard[], from: number): Promise<SaleRecord | undefined> {
+  const { records, isPartial } = await loadTillRecords(shop, from);
+  return salesIn(isPartial ? [] : records)
+    .map(({ record }) => record)
+    .filter(({ sale }) => sale.step.name === 'paid')
+    .filter(({ sale }) => sale.cards.some((card) => sold.some(({ gift }) => gift === card.gift)))
+    .sort((left, right) => right.refunds.length - left.refunds.length)[0];
+}
+
+/** For a wallet refund. If the till's record cannot be read, the wallet payments alone must cover the cards. */
 export async function loadCardCover(shop: Reader, payment: Payment): Promise<CardCover> {
   const number = saleNumberOf(payment);
   const sold = number === undefined ? [] : await findCards(shop, number, payment);
@@ -95,11 +110,20 @@ export async function loadCardCover(shop: Reader, payment: Payment): Promise<Car
     .filter((each) => isReceived(each) && saleNumberOf(each) === number && Number(each.time) < time + DAY)
     .map((each) => refundableOf(each, bookings));
   const wasRemovedFromBill = ({ current }: CardStanding): boolean => Number(current?.ended) < time;
+  const record = await findRecord(shop, sold, time - DAY).catch(() => undefined);
+  const atCounter = (part: typeof counterRest): bigint =>
+    sum(COUNTER_TENDERS.map((tender) => (record ? part(record, tender) : 0n)));
   return {
-    ...divide(cards, payments, wasRemovedFromBill),
-    paid: sum(payments.map((each) => each.payment.amount)),
-    left: sum(payments.map(({ left }) => left)),
+    ...divide(cards, payments, (card) => wasRemovedFromBill(card) || card.gift in (record?.cancelledCards ?? {})),
+    paid: sum(payments.map((each) => each.payment.amount)) + atCounter(counterPaid),
+    left: sum(payments.map(({ left }) => left)) + atCounter(counterRest),
+    isSplit: payments.length > 1 || atCounter(counterPaid) > 0n,
   };
+}
+
+/** Throws if a split sale was refunded since the sheet opened. The ledger notices that only within one payment. */
+export async function checkCover(shown: CardCover | undefined, load: () => Promise<CardCover>): Promise<void> {
+  if (shown?.isSplit && (await load()).left < shown.left) throw new UserError(t.changed);
 }
 
 /** For the till that made the sale, which also knows what was paid at the counter. */
@@ -110,6 +134,7 @@ export function coverOf(record: SaleRecord, standing: Standing): CardCover {
     ...divide(standing.cards, payments, ({ gift }) => sale.step.name !== 'paid' || gift in cancelledCards),
     paid: sum(sale.payments.map(({ amount }) => amount)),
     left: sum([...COUNTER_TENDERS.map((tender) => counterRest(record, tender)), ...payments.map(({ left }) => left)]),
+    isSplit: sale.payments.length > 1,
   };
 }
 

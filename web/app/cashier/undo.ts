@@ -5,6 +5,7 @@ import { defineMessages } from '../shared/i18n.ts';
 import { ledger } from '../shared/ledger.ts';
 import { acknowledge, type Outcome, type Submission, submitOnce } from '../shared/once.ts';
 import { checkSimilar } from '../shared/similar.ts';
+import { type Amendment, keepAmendment } from './amendments.ts';
 import { amend } from './bank-copy.ts';
 import { canCancel, cancellation, type CardStanding } from './card-standing.ts';
 import { COUNTER_TENDERS, counterRest, type CounterTender, noteCancelledCards, type SaleRecord } from './journal.ts';
@@ -73,13 +74,15 @@ export interface Undo {
   vouchers: AppliedVoucher[];
   cards: CardStanding[];
   refunds: (Refundable & { amount: bigint })[];
+  /** What the journal must record once this has applied. */
+  amendment?: Amendment;
 }
 
 /**
  * Applies all of it in one transaction, or none. The ledger refuses any part that was already done elsewhere.
  * `accepted` is the similar payment despite which the cashier chose to refund.
  */
-export async function undo(till: Till, { vouchers, cards, refunds }: Undo, accepted?: string): Promise<void> {
+export async function undo(till: Till, { vouchers, cards, refunds, amendment }: Undo, accepted?: string): Promise<void> {
   const parts = [
     ...vouchers.map(({ code }) => code),
     ...cards.map(({ gift }) => gift),
@@ -103,7 +106,7 @@ export async function undo(till: Till, { vouchers, cards, refunds }: Undo, accep
     ];
     return { instructions, signers };
   };
-  await apply(till, `undo:${parts.join()}`, build, { cancels: cards.map(({ gift }) => gift) });
+  await apply(till, `undo:${parts.join()}`, build, { cancels: cards.map(({ gift }) => gift), amendment });
 }
 
 /** Refunds a part of a payment to its gift card. The ledger refuses it if `paid` has changed, so it happens once. */
@@ -112,7 +115,7 @@ export function refundToCard(till: Till, { code, paid }: Redemption, amount: big
   return apply(till, `undo:${code}:${paid}:${amount}`, () => ({ instructions: [refund], signers: [till.signer] }));
 }
 
-export type UndoNote = { cancels: string[] } | undefined;
+export type UndoNote = { cancels: string[]; amendment?: Amendment } | undefined;
 
 async function apply(till: Till, id: string, build: Submission['build'], note?: UndoNote): Promise<void> {
   const outcome = await submitOnce<UndoNote>({ scope: 'cashier', id, note, build });
@@ -120,8 +123,9 @@ async function apply(till: Till, id: string, build: Submission['build'], note?: 
   if (outcome.state !== 'applied') throw explained(outcome.error);
 }
 
-/** Records the cards that a submission cancelled, also after a reload: the cash for them may still be owed. */
+/** Stores the cards that a submission cancelled and the cash that is owed for it, also after a reload. */
 export async function conclude(till: Till, { id, state, note }: Outcome<UndoNote>): Promise<void> {
+  if (state === 'applied' && note?.amendment) await keepAmendment(till, note.amendment);
   if (state === 'applied') await noteCancelledCards(till, note?.cancels ?? []);
   await acknowledge('cashier', id);
 }
@@ -160,5 +164,8 @@ export async function planVoid(till: Till, record: SaleRecord): Promise<VoidPlan
   return { record, vouchers, keptVouchers, cards, refunds, counter, obstacle: obstacles.find(([, is]) => is)?.[0] };
 }
 
-export const voidSale = (till: Till, plan: VoidPlan, accepted?: string): Promise<void> =>
-  amend(till, plan.record, plan.counter, { isVoid: true, onLedger: () => undo(till, plan, accepted) });
+export function voidSale(till: Till, plan: VoidPlan, nonce: string, accepted?: string): Promise<void> {
+  const refunds = plan.counter.map(({ tender, amount }) => ({ tender, amount: String(amount) }));
+  const amendment = { nonce, seen: plan.record, refunds, isVoid: true };
+  return amend(till, amendment, () => undo(till, { ...plan, amendment }, accepted));
+}

@@ -7,6 +7,7 @@ import { isAt, otherBanks } from '../shared/other-banks.ts';
 import { SimilarPaymentError } from '../shared/similar.ts';
 import { Button, ErrorNotice, Facts, Loaded, Notice, ResultScreen, Sheet, Text } from '../shared/ui/index.ts';
 import { SimilarQuestion } from '../shared/ui/similar-question.tsx';
+import { useAmendment } from './interrupted.tsx';
 import { loadRecord, newRecord } from './journal.ts';
 import { newNonce, type Sale, saveSale } from './sale.ts';
 import type { Till } from './session.ts';
@@ -98,10 +99,11 @@ interface VoidProps {
 
 export function VoidSale({ till, sale, onClose, onVoided }: VoidProps) {
   const planned = useLoad(() => loadPlan(till, sale), []);
+  const { nonce, finish } = useAmendment(till, onVoided);
   const [isDone, setDone] = useState(false);
   const [accepted, setAccepted] = useState<string>();
   const confirm = useAction(async (plan: VoidPlan) => {
-    await voidSale(till, plan, accepted);
+    await voidSale(till, plan, nonce, accepted);
     if (sale.step.name !== 'paid') {
       // After a reload, what was handed back must be due again.
       const payments = sale.payments.filter(({ tender }) => tender === 'wallet');
@@ -112,7 +114,7 @@ export function VoidSale({ till, sale, onClose, onVoided }: VoidProps) {
   const stop = confirm.error instanceof SimilarPaymentError ? confirm.error : undefined;
   if (isDone && planned.data) {
     return (
-      <ResultScreen tone="success" title={t.done} onDone={onVoided}>
+      <ResultScreen tone="success" title={t.done} onDone={finish}>
         <Effects plan={planned.data} />
         {planned.data.isOutbound && <Notice>{words.otherBank}</Notice>}
       </ResultScreen>

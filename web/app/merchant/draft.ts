@@ -131,7 +131,7 @@ export function newDraft(template: Template, prefix: string, { currencies, codes
     partners: '',
     perHolder: '1',
     budget: '',
-    returnDays: '14',
+    returnDays: template === 'card' ? '365' : '14',
     stacking: 'exclusive',
     code: freeCode(prefix, codes),
   };

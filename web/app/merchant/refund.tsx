@@ -3,7 +3,7 @@ import { useState } from 'preact/hooks';
 import { cancellation, type CardStanding } from '../cashier/card-standing.ts';
 import { refundInstruction } from '../cashier/refund-instruction.ts';
 import { ReturnedCards } from '../cashier/returned-cards.tsx';
-import { type CardCover, loadCardCover, planCards } from '../cashier/sold-cards.ts';
+import { type CardCover, checkCover, loadCardCover, planCards } from '../cashier/sold-cards.ts';
 import { saleNumberOf } from '../cashier/takings.ts';
 import { UserError } from '../shared/errors.ts';
 import { dateTime, decimalText, money } from '../shared/format.ts';
@@ -75,6 +75,7 @@ export function RefundSheet({ shop, refundable, onClose }: Props) {
   const cards = cover.data && amount ? plan(cover.data, amount) : undefined;
   const refund = useAction(async () => {
     if (!amount) return;
+    await checkCover(cover.data, () => loadCardCover(shop, payment));
     const { cancel, obstacle, notice } = cards ?? plan(await loadCardCover(shop, payment), amount);
     // Nothing happens to a card before the dialog has said so.
     if (!cards && (obstacle || notice)) return cover.reload();
