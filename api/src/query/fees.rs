@@ -120,11 +120,15 @@ impl Api {
         if heights.is_empty() {
             return Ok(true);
         }
-        let mut places = if tariffs.apply_on(cursor.day) {
-            self.indexed_store()?.history_from(&tariffs.shop, heights.start, READ_MAX)?
-        } else {
-            tariffs.index.find(reversed_term(Some(Actor::Account(tariffs.shop))), heights.clone(), false, READ_MAX)?
-        };
+        // A refund that a guarantee pays is not in the shop's history.
+        let refunds = reversed_term(Some(Actor::Account(tariffs.shop)));
+        let mut places = tariffs.index.find(refunds, heights.clone(), false, READ_MAX)?;
+        if tariffs.apply_on(cursor.day) {
+            // Each place costs a read, so the page ends before it passes the end of a truncated list.
+            places.extend(self.indexed_store()?.history_from(&tariffs.shop, heights.start, READ_MAX)?);
+            places.sort_unstable();
+            places.dedup();
+        }
         places.retain(|(height, _)| heights.contains(height));
         for block in places.chunk_by(|one, next| one.0 == next.0) {
             if itemiser.reads >= READ_MAX {

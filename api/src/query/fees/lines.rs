@@ -7,7 +7,7 @@ use super::date_of;
 use super::tariffs::{Tariffs, no_content};
 use super::waivers::waivers;
 use crate::query::Api;
-use crate::query::bookings::BookingReader;
+use crate::query::bookings::{BookingReader, Posted};
 use crate::query::incidents::Reversal;
 use crate::query::search::{reversal_term, reversed_term};
 use crate::query::tracking::Place;
@@ -15,6 +15,7 @@ use crate::server::error::{Failure, unreadable};
 use std::collections::BTreeMap;
 use syndic_api_schema::fees::{FeeLine, credit};
 use syndic_api_schema::number::Whole;
+use syndic_types::account::AccountId;
 use syndic_types::instruction::Actor;
 use syndic_types::numbers::Timestamp;
 use syndic_types::payment_record::{Payment, PaymentKind, PaymentRecordId};
@@ -39,7 +40,7 @@ struct Credit {
 /// The credits for one transaction's sales, by refund.
 type Credits = BTreeMap<PaymentRecordId, Credit>;
 
-/// A transaction that posts to the shop.
+/// A transaction that posts to the shop, or in which a guarantee pays its refund.
 struct Content {
     time: Timestamp,
     payments: Vec<Payment>,
@@ -141,16 +142,15 @@ impl<'a> Itemiser<'a> {
     fn read(&mut self, place: Place) -> Result<Option<Content>, Failure> {
         let (shop, asset) = (self.tariffs.shop, self.tariffs.first.asset);
         self.reads += 1;
-        let content = self.reader.at(
-            place,
-            |account| account == shop,
-            |posted| {
-                let mut refunds = Reversal::all_of(posted);
-                refunds.retain(|refund| (refund.payee, refund.asset) == (shop, asset));
-                Some(Content { time: posted.block.timestamp, payments: posted.payments()?, refunds })
-            },
-        )?;
-        content.map(|content| content.ok_or_else(no_content)).transpose()
+        let content_of = |posted: &Posted<'_>| {
+            let mut refunds = Reversal::all_of(posted);
+            refunds.retain(|refund| refund.asset == asset && (refund.payee == shop || refund.creditor == Some(shop)));
+            Some(Content { time: posted.block.timestamp, payments: posted.payments()?, refunds })
+        };
+        let Some(content) = self.reader.at(place, |account| account == shop, content_of)? else {
+            return Ok(self.reader.any_at(place, content_of)?.flatten().filter(|content| !content.refunds.is_empty()));
+        };
+        content.ok_or_else(no_content).map(Some)
     }
 
     /// None unless the payment is a sale under a mandate.
@@ -199,7 +199,7 @@ impl<'a> Itemiser<'a> {
         for later in places {
             for refund in self.read(later)?.map(|content| content.refunds).unwrap_or_default() {
                 if let Some((id, amount)) = refund.by.zip(refund.returned)
-                    && let Some(sale) = payments.iter().find(|sale| gives_back(&refund, sale))
+                    && let Some(sale) = payments.iter().find(|sale| gives_back(&refund, sale, tariffs.shop))
                     && let Some(fee) = self.fee(sale, sold)?
                 {
                     let earlier = returned.entry(sale.id).or_default();
@@ -222,9 +222,8 @@ pub(super) fn reversals_of(tariffs: &Tariffs, transaction: TransactionId) -> Res
     Ok(places)
 }
 
-fn gives_back(refund: &Reversal, sale: &Payment) -> bool {
-    (sale.id.instruction, sale.originator, sale.beneficiary)
-        == (refund.original, Some(refund.payer), Some(refund.payee))
+fn gives_back(refund: &Reversal, sale: &Payment, shop: AccountId) -> bool {
+    (sale.id.instruction, sale.originator, sale.beneficiary) == (refund.original, Some(refund.payer), Some(shop))
         && refund.part.is_none_or(|part| part == sale.id.part)
         && refund.stated.as_ref().is_none_or(|stated| stated.amount == sale.amount)
 }

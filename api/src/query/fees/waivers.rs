@@ -2,17 +2,19 @@
 //!
 //! A return lowers only the credits of later refunds. A write-off lowers all that wait for its bill, of which none is paid yet.
 
-use super::Cursor;
 use super::advance::kept;
 use super::lines::{Itemiser, reversals_of};
+use super::offers::{fee_accounts, offers_of};
 use super::tariffs::{Tariffs, no_content};
 use super::terms::BillPayment;
+use super::{Cursor, date_of};
 use crate::query::Api;
 use crate::query::bookings::BookingReader;
 use crate::query::incidents::Reversal;
 use crate::query::tracking::Place;
 use crate::server::error::Failure;
 use syndic_api_schema::fees::FeeSettlement;
+use syndic_api_schema::instruction::amount_text;
 use syndic_types::families::payment_return::Original;
 use syndic_types::instruction::Actor;
 use syndic_types::numbers::{Amount, Timestamp};
@@ -59,7 +61,7 @@ impl Api {
         let Some(at) = self.locate(&original.id.transaction)? else { return Ok(()) };
         let found = BookingReader::new(self).any_at((at.height, at.position), BillPayment::all_of)?.flatten();
         let Some(bill) = found.into_iter().flatten().find(|each| each.id == original.id && !each.is_credit) else {
-            return Ok(());
+            return self.check_separate_payment(original);
         };
         let Some(tariffs) = Tariffs::read(self, original.payer, original.asset)? else { return Ok(()) };
         let (day, payments) = (bill.day, self.bill_payments(&tariffs, Some(bill.day))?);
@@ -87,9 +89,35 @@ impl Api {
         let [_, fees, ..] = cursor.sums;
         let left = kept(fees, &earlier, &credits);
         if amount.get() > left {
+            let left = amount_text(Amount::new(left), original.asset, self.decimals_of(original.asset));
             return Err(Failure::malformed(format!(
-                "refunds have already credited fees of this bill: at most {left} minor units can still be waived"
+                "refunds have already credited fees of this bill: at most {left} can still be waived"
             )));
+        }
+        Ok(())
+    }
+
+    /// Refuses to return what may have paid a bill separately. No record links the two, so no credit is lowered.
+    fn check_separate_payment(&self, original: &Original) -> Result<(), Failure> {
+        if original.payer.institution != original.payee.institution {
+            return Ok(());
+        }
+        let (offers, _) = offers_of(&self.shared.store.snapshot()?, original.payee.institution)?;
+        if !fee_accounts(&offers, original.asset).contains(&original.payee) {
+            return Ok(());
+        }
+        let Some(tariffs) = Tariffs::read(self, original.payer, original.asset)? else { return Ok(()) };
+        for day in (tariffs.day_of(tariffs.offered)..=tariffs.day_of(original.time)).rev() {
+            if let Some(Manual { kind: FeeSettlement::Paid, amount, time }) = settlement(self, &tariffs, day)?
+                && (original.time <= time || original.amount.get() == amount)
+            {
+                let detail = format!(
+                    "the bill of {} was paid separately, possibly by this payment, and cannot be waived",
+                    date_of(day)
+                );
+                return Err(Failure::malformed(detail)
+                    .with_hint("repay a mistaken payment by transfer; refunds still credit the bill's fees"));
+            }
         }
         Ok(())
     }

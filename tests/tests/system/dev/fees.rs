@@ -236,6 +236,43 @@ fn billing_and_offers_go_on_with_new_operator_keys() {
 }
 
 #[test]
+fn a_refund_that_a_guarantee_pays_credits_the_fee() {
+    let bank = Bank::open();
+    let club = "--payer $EMPLOYER --creditor $SHOP";
+    bank.run(&format!(
+        "syndic asset mint EUR 90 --to $OTHER $AB; syndic mandate guarantee $SHOP 90 EUR --from $OTHER $BOB $CD
+         syndic mandate grant club {club} --asset EUR --max-each 90 $ALICE"
+    ));
+    let sale = bank.run(&format!("syndic mandate collect club 90 {club} --run may $BOB --json"));
+    let sale: serde_json::Value = serde_json::from_str(&sale).unwrap();
+    bank.run("syndic transfer 50 EUR --from $SHOP --to $EMPLOYER $BOB");
+    bank.run(&format!("syndic mandate refund club {} {club} $ALICE", text(&sale, "transaction")));
+    assert_eq!(bank.office.available(STAFF[1]), 0);
+    bank.check("$D0", true, &["100-100 open"]);
+}
+
+#[test]
+fn a_transfer_that_paid_a_bill_cannot_be_returned() {
+    let bank = Bank::open();
+    bank.run("sell first 190");
+    bank.office.advance_days(1);
+    let pay = |amount: &str| {
+        let paid = bank.run(&format!("syndic transfer {amount} EUR --from $SHOP --to $FEES $BOB --json"));
+        let paid: serde_json::Value = serde_json::from_str(&paid).unwrap();
+        format!("syndic return {}:0 $CD", text(&paid, "transaction"))
+    };
+    bank.run(&pay("3"));
+    let waive = pay("2");
+    bank.run("syndic billing settle EUR $D0 --shop $SHOP --paid $CD");
+    bank.refused(&waive, "cannot be waived");
+    bank.refund(&bank.office.payment("first"), "190");
+    bank.office.advance_days(1);
+    bank.run(&pay("1"));
+    bank.check("$D1 --collect $CD", true, &["0-200 settled"]);
+    assert_eq!(bank.earned(), 0);
+}
+
+#[test]
 fn a_waived_fee_is_not_credited_again() {
     let bank = Bank::open();
     bank.run("sell first 190");
@@ -247,7 +284,7 @@ fn a_waived_fee_is_not_credited_again() {
     bank.refund(&bank.office.payment("first"), "190");
     bank.office.advance_days(1);
     bank.check("$D1", true, &["0-150 due"]);
-    bank.refused(&format!("{waive} 1.50 --sequence 2 $CD"), "already credited");
+    bank.refused(&format!("{waive} 1.50 --sequence 2 $CD"), "at most 0.00 EUR can still be waived");
     bank.check("$D1 --since $D0 --collect $CD --csv fees.csv", true, &["200-0 settled", "0-150 settled"]);
     assert!(bank.office.read("fees.csv").contains(",0.00,-0.50,0.50,waived,"));
     assert_eq!(bank.earned(), 0);
