@@ -128,6 +128,11 @@ impl Scope {
                 && self.sees_instructions(content, postings(receipt)).into_iter().all(|is_seen| is_seen))
     }
 
+    /// Whether a transaction was applied, and a history that lists it shows all its instructions.
+    pub(crate) fn sees_applied_instructions(&self, content: &Transaction, receipt: &Receipt) -> bool {
+        matches!(&receipt.outcome, Outcome::Applied { postings } if !self.sees_instructions(content, postings).contains(&false))
+    }
+
     /// Whether it may see a receipt unabridged, as a proof has it: each posting tells the account's new balance.
     pub(crate) fn sees_receipt(&self, receipt: &Receipt) -> bool {
         let is_outcome_seen = match &receipt.outcome {

@@ -42,7 +42,7 @@ use syndic_node_core::process::{clock, entropy};
 use syndic_types::codec::{self, DecodeError, List, Version};
 use syndic_types::hash::parse_hex;
 use syndic_types::instruction::Instruction;
-use syndic_types::numbers::Timestamp;
+use syndic_types::numbers::{Height, Timestamp};
 use syndic_types::scheme::{FullKey, FullSignature};
 use syndic_types::signature::PublicKey;
 use syndic_types::transaction::{SIGNERS_MAX, SignedTransaction, TRANSACTION_BYTES_MAX, Transaction, TransactionId};
@@ -465,15 +465,33 @@ pub(crate) async fn get_transaction(
             let Some(location) = api.shared.store.transaction_location(&id)? else { return Ok(None) };
             let mut batches = BatchReader::new(api);
             let Some(signed) = batches.transaction(&id, &location) else { return Ok(None) };
-            let is_seen = caller.scope.is_all()
-                || caller
-                    .scope
-                    .sees_content(&signed.content, api.executed_block(location.height)?.receipt(location.position)?);
+            let is_seen = caller.scope.is_all() || {
+                let executed = api.executed_block(location.height)?;
+                let receipt = executed.receipt(location.position)?;
+                caller.scope.sees_content(&signed.content, receipt)
+                    || (caller.scope.sees_applied_instructions(&signed.content, receipt)
+                        && is_in_history(api, &caller.scope, location.height, location.position)?)
+            };
             Ok(is_seen.then(|| api.content_of(&signed.content)))
         };
         status.content = api.long_read(read).await?;
     }
     Ok(Json(StatusAnswer::of(&api, (id, valid_until), status)?))
+}
+
+/// Whether an account of the scope has a transaction in its history. One that cancels a gift card, for example, names nobody.
+fn is_in_history(api: &Api, scope: &Scope, height: Height, position: u32) -> Result<bool, Failure> {
+    let store = &api.shared.store;
+    if let Scope::Accounts(accounts) = scope
+        && store.has_indexes()
+    {
+        for account in accounts.iter() {
+            if store.positions(*account, height)?.contains(&position) {
+                return Ok(true);
+            }
+        }
+    }
+    Ok(false)
 }
 
 /// Builds an unsigned transaction from instructions.

@@ -39,20 +39,10 @@ const SENTENCES =
 
 const contents = new Map<string, Promise<Step[]>>();
 
-type Entry = Api['HistoryPage']['entries'][number];
-
-/** A transaction that only cancels cards names no account, so a shop gets its sentences but not its content. */
-function onlyCancellations(meaning: string[]): Step[] {
-  const cards = meaning.map(
-    (each) => /^(?:cancel gift card|return the unclaimed rest of gift) ([\w-]+:[0-9a-f]{64,})/.exec(each)?.[1],
-  );
-  return cards.every(Boolean) ? cards.map((card) => ({ kind: 'card-cancel', card })) : [];
-}
-
-async function add({ client }: Reader, history: CardHistory, { transaction, time, meaning }: Entry): Promise<void> {
+async function add({ client }: Reader, history: CardHistory, { transaction, time }: Event): Promise<void> {
   const steps = await cached<Step[]>(contents, transaction, async () => {
     const { content } = await client.get('/v1/transactions/{transaction}', { path: { transaction } });
-    return content ? instructionsOf<{ kind: string }>(content) : onlyCancellations(meaning);
+    return instructionsOf<{ kind: string }>(content);
   });
   if (steps.length === 0) {
     contents.delete(transaction);
@@ -70,7 +60,7 @@ async function add({ client }: Reader, history: CardHistory, { transaction, time
   }
 }
 
-const isWanted = ({ state, meaning }: Entry): boolean =>
+const isWanted = ({ state, meaning }: Api['HistoryPage']['entries'][number]): boolean =>
   state === 'applied' && (meaning.length === 0 || meaning.some((sentence) => SENTENCES.test(sentence)));
 
 export async function loadCardHistory(shop: Reader, from: number): Promise<CardHistory> {
