@@ -132,3 +132,16 @@ startTest(
     assert.equal((await fetch(`${network.loopbackUrl}/start`)).status, 404);
   },
 );
+
+startTest('an open till dates a sale by the advanced clock', async (open, start) => {
+  const node = await start();
+  const till = await newTab(link((await open(node.startPage)).page, 'Open the till'));
+  await fill(till, 'Bill total', '9');
+  const midyear = Date.UTC(new Date().getUTCFullYear() + 2, 6);
+  await node.control('clock/advance', { by: `${Math.round((midyear - Date.now()) / 86_400_000)}d` });
+  // The page sends the second request only after it has read the first one's answer.
+  await till.waitForRequest('**/v1/status');
+  await till.waitForRequest('**/v1/status');
+  await press(till, 'Paid in cash');
+  await shows(till, 'Next sale', ` ${new Date(midyear).getUTCFullYear()},`);
+});

@@ -184,7 +184,12 @@ browserTest('an offer ends with its voucher, and an expired voucher cannot be bo
   await press(other, 'Swap');
   await see(other, 'The voucher that you get expires in');
   // The confirmation stays open until the voucher has expired by the page's clock.
-  await other.evaluate((now) => void (Date.now = () => now), Number(until) + 60_000);
+  const passTime = (now: number): void => {
+    const elapsed = performance.now() + now - Date.now();
+    Date.now = () => now;
+    performance.now = () => elapsed;
+  };
+  await other.evaluate(passTime, Number(until) + 60_000);
   await press(other, 'Swap now');
   await other.getByRole('dialog').getByText('This voucher has expired').waitFor();
   assert.equal(await balanceOf(buyer.account), 5000n);

@@ -60,13 +60,30 @@ const chains = new Map<string, Promise<string>>();
 let publicUrl = nodeUrl;
 let clockOffset = 0;
 
+/** It changes when the device's clock is set, and when the device has slept. */
+const clockOrigin = (): number => Date.now() - performance.now();
+let knownOrigin = clockOrigin();
+
+function setClock({ node_time: time }: { node_time?: string }): void {
+  clockOffset = Number(time) - Date.now();
+  knownOrigin = clockOrigin();
+}
+
+/** Reads the node's clock again after the device's has jumped, and regularly on a test network, whose own can jump. */
+async function followClock(): Promise<void> {
+  const hasJumped = Math.abs(clockOrigin() - knownOrigin) > 1000;
+  if (hasJumped || (profile && !document.hidden)) await ledger.status().then(setClock, () => undefined);
+  setTimeout(() => void followClock(), 2000);
+}
+
 export const chainId = (): Promise<string> =>
   cached(chains, nodeUrl, async () => {
     const status = await ledger.status();
     // The role belongs to an earlier network on this port.
     if (profile && !status.chain.startsWith(profile.network)) location.replace('/start');
     publicUrl = status.public_url?.replace(/\/$/, '') ?? nodeUrl;
-    clockOffset = Number(status.node_time) - Date.now();
+    setClock(status);
+    void followClock();
     return status.chain;
   });
 
