@@ -1,5 +1,6 @@
 import { type Api, routeOf } from './api.js';
 import { ConnectionError, CursorError, ProblemError, messageOf } from './errors.js';
+import { readerOf } from './responses.js';
 import { EventParser } from './server-sent-events.js';
 import type { Reader } from './signed-read.js';
 import { Watchdog, backoff, sleep } from './timing.js';
@@ -115,7 +116,7 @@ export class EventStream implements AsyncIterable<Api['Event']> {
     body: ReadableStream<Uint8Array>,
     watchdog: Watchdog,
   ): AsyncGenerator<Api['Event']> {
-    const chunks = body.getReader();
+    const chunks = readerOf(body, watchdog.signal);
     const parser = new EventParser();
     try {
       for (;;) {

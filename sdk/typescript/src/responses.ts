@@ -26,10 +26,10 @@ const LISTS: Partial<Record<string, readonly [string, string]>> = {
 type Fields = Partial<Record<string, unknown>>;
 
 /** Parses a JSON body. The limit counts bytes after decompression. */
-export async function readJson(response: Response, bytesMax: number): Promise<unknown> {
+export async function readJson(response: Response, bytesMax: number, signal: AbortSignal): Promise<unknown> {
   // Some replacements of `fetch`, such as React Native's, have no web streams.
   if (typeof response.body?.getReader !== 'function') return response.json();
-  const chunks = response.body.getReader();
+  const chunks = readerOf(response.body, signal);
   const decoder = new TextDecoder();
   for (let text = '', bytes = 0; ;) {
     const { done, value } = await chunks.read();
@@ -41,6 +41,15 @@ export async function readJson(response: Response, bytesMax: number): Promise<un
     }
     text += decoder.decode(value, { stream: true });
   }
+}
+
+/** A reader that ends with the signal. After a garbage collection, the `fetch` of Node.js 20 no longer obeys it. */
+export function readerOf<T>(body: ReadableStream<T>, signal: AbortSignal): ReadableStreamDefaultReader<T> {
+  const reader = body.getReader();
+  const cancel = (): void => void reader.cancel().catch(() => undefined);
+  if (signal.aborted) cancel();
+  else signal.addEventListener('abort', cancel, { once: true });
+  return reader;
 }
 
 /** Nodes accept identifiers in either case, and keys without their prefix. */

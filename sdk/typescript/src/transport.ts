@@ -89,8 +89,8 @@ function connectionError(node: string, error: unknown, signal: AbortSignal): Con
   return new ConnectionError(node, messageOf(cause), !NEVER_SENT.test(String((cause as { code?: unknown }).code)));
 }
 
-async function errorOf(node: string, response: Response): Promise<Error> {
-  const problem = (await readJson(response, ERROR_BYTES_MAX).catch(() => undefined)) as
+async function errorOf(node: string, response: Response, signal: AbortSignal): Promise<Error> {
+  const problem = (await readJson(response, ERROR_BYTES_MAX, signal).catch(() => undefined)) as
     Partial<Api['Problem']> | undefined;
   // Anything but a problem document comes from a proxy, and says nothing about what the node did.
   if (typeof problem?.code !== 'string' || problem.status !== response.status) {
@@ -178,7 +178,7 @@ export class Transport {
     try {
       return await watchdog.limit(limit, async () => {
         const response = await this.open(node, call, watchdog.signal);
-        const body: unknown = await readJson(response, BODY_BYTES_MAX).catch((error: unknown) => {
+        const body: unknown = await readJson(response, BODY_BYTES_MAX, watchdog.signal).catch((error: unknown) => {
           throw connectionError(node, error, watchdog.signal);
         });
         if (typeof body !== 'object' || body === null) throw new ConnectionError(node, 'expected a JSON object');
@@ -289,7 +289,7 @@ export class Transport {
       throw new StaleError(node, reason, response.ok);
     }
     if (response.ok) return;
-    const error = await errorOf(node, response);
+    const error = await errorOf(node, response, signal);
     if (isAbsent && call.stale === 'reject') await this.checkCurrent(node, signal);
     throw error;
   }

@@ -91,3 +91,19 @@ test("signing reads the node's time again after 10 s, and outlasts a short outag
   localTime = 71_000;
   await assert.rejects(client.now(), { code: 'not-ready' });
 });
+
+test('leaving an event stream closes it, even if fetch ignores its signal', async () => {
+  let isCancelled = false;
+  const body = new ReadableStream<Uint8Array>({
+    start: (stream) => {
+      stream.enqueue(new TextEncoder().encode('data: {"cursor":"1:0"}\n\n'));
+    },
+    cancel: () => void (isCancelled = true),
+  });
+  const fetch = () => Promise.resolve(new Response(body, { headers: { 'Syndic-Chain': 'chain' } }));
+  for await (const { cursor } of new sdk.Client({ nodes: ['http://127.0.0.1'], fetch }).events()) {
+    assert.equal(cursor, '1:0');
+    break;
+  }
+  assert.ok(isCancelled);
+});
