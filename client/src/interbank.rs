@@ -8,6 +8,7 @@ pub mod private_ledger;
 
 mod answer;
 mod bundle;
+mod details;
 mod document;
 mod envelopes;
 mod line;
@@ -18,6 +19,7 @@ mod uetr;
 
 pub use answer::{Answer, AnswerError, Verdict};
 pub use bundle::{BundleId, LinesError, OpenError, Opened, SealError, Sealed, fitting, seal};
+pub use details::{ATTACHMENT_BYTES_MAX, Details, OBJECT_BYTES_MAX};
 pub use document::{LineDocument, PartyDocument};
 pub use envelopes::ReadersError;
 pub use line::{Address, EndToEndId, Line, LineFault, LineKind, Party, Text35, Text140, clean_text};

@@ -1,7 +1,7 @@
 //! A line as JSON, for payment proofs and the command line. Empty texts are left out.
 
 use super::Reason;
-use super::line::{Line, LineKind, Party};
+use super::line::{Line, Party};
 use super::uetr::Uetr;
 use serde::{Deserialize, Serialize};
 use syndic_api_schema::number::Whole;
@@ -11,7 +11,7 @@ use syndic_types::codec::Text;
 /// A line.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LineDocument {
-    /// `payment`, `return` or `enquiry`.
+    /// `payment`, `return`, `enquiry`, `pull`, `recall` or `refusal`.
     pub kind: String,
     /// Its UETR.
     pub uetr: Uetr,
@@ -35,6 +35,33 @@ pub struct LineDocument {
     /// Why it does.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub return_reason: Option<Reason>,
+    /// The line that a recall or refusal is about.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub original: Option<Uetr>,
+    /// Why that line is recalled or refused.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub original_reason: Option<Reason>,
+    /// The party on whose behalf the payer pays.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub ultimate_payer: Option<String>,
+    /// The party on whose behalf the payee is paid.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub ultimate_payee: Option<String>,
+    /// The `Strd` elements of ISO 20022 remittance information.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub structured_remittance: Option<String>,
+    /// The payment request that it pays.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub request: Option<String>,
+    /// The pull that it answers.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub answers: Option<Uetr>,
+    /// The content of a pull, in hexadecimal.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub object: Option<String>,
+    /// The transaction as a core system sent it, in ISO 20022 XML.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub attachment: Option<String>,
 }
 
 /// A payer or payee.
@@ -68,14 +95,11 @@ pub struct PartyDocument {
 impl LineDocument {
     /// The document of a line in a channel of this currency.
     pub fn of(line: &Line, currency: AssetCode) -> Self {
-        let (kind, returned) = match line.kind {
-            LineKind::Payment => ("payment", None),
-            LineKind::Return { original, reason } => ("return", Some((original, reason))),
-            LineKind::Enquiry => ("enquiry", None),
-        };
-        let (returns, return_reason) = returned.unzip();
+        let (subject, details) = (line.kind.subject(), &line.details);
+        let (returns, return_reason) = subject.filter(|_| line.kind.moves_money()).unzip();
+        let (original, original_reason) = subject.filter(|_| !line.kind.moves_money()).unzip();
         Self {
-            kind: kind.to_owned(),
+            kind: line.kind.name().to_owned(),
             uetr: line.uetr,
             asset: currency.to_string(),
             amount: Whole(line.amount.get()),
@@ -85,6 +109,15 @@ impl LineDocument {
             remittance: present(&line.remittance),
             returns,
             return_reason,
+            original,
+            original_reason,
+            ultimate_payer: present(&details.ultimate_payer),
+            ultimate_payee: present(&details.ultimate_payee),
+            structured_remittance: Some(details.structured_remittance.clone()).filter(|xml| !xml.is_empty()),
+            request: details.request.map(|request| request.to_string()),
+            answers: details.answers,
+            object: Some(hex::encode(&details.object)).filter(|digits| !digits.is_empty()),
+            attachment: Some(details.attachment.clone()).filter(|xml| !xml.is_empty()),
         }
     }
 }

@@ -1,16 +1,19 @@
-//! One line of a bundle: a payment, a return or a payee enquiry, with what screening and ISO 20022 messages need.
+//! One line of a bundle: a payment, a return or a message without an amount, with what screening and ISO 20022 need.
+//!
+//! A line has one encoding: that of version 1, followed by its details if it has any.
 
 use super::Reason;
+use super::details::{Details, WireDetails};
 use super::uetr::Uetr;
 use syndic_types::account::AccountId;
-use syndic_types::codec::{self, Text};
+use syndic_types::codec::{self, Text, Version};
 use syndic_types::families::interbank::Channel;
 use syndic_types::numbers::Amount;
 
 /// The most bytes of UTF-8 that a character takes. A text of at most `MAX` bytes has at most `MAX / 4` characters.
 const CHARACTER_BYTES_MAX: usize = 4;
 /// More than the encoding of any line.
-const LINE_BYTES_MAX: usize = 8192;
+const LINE_BYTES_MAX: usize = 40 * 1024;
 
 /// At most 140 characters.
 pub type Text140 = Text<560>;
@@ -72,7 +75,7 @@ pub struct Party {
 pub enum LineKind {
     /// A credit transfer.
     Payment,
-    /// Gives back an accepted payment. Its payer is that payment's payee.
+    /// Gives back an accepted payment, or a part of it. Its payer is that payment's payee.
     Return {
         /// That payment's UETR.
         original: Uetr,
@@ -81,6 +84,75 @@ pub enum LineKind {
     },
     /// Asks whether the payee's name is that of the account's holder. It has no amount.
     Enquiry,
+    /// Asks the receiving bank's customer to pay by payment code or mandate. It has no amount.
+    Pull,
+    /// Asks for the return of an accepted payment. It has that payment's parties, and no amount.
+    Recall {
+        /// That payment's UETR.
+        original: Uetr,
+        /// Why it is recalled.
+        reason: Reason,
+    },
+    /// The negative answer to a recall or a pull. It has no amount.
+    Refusal {
+        /// The UETR of the recalled payment, or of the pull.
+        original: Uetr,
+        /// Why it is refused.
+        reason: Reason,
+    },
+}
+
+impl LineKind {
+    /// Whether it is a payment or a return. Every other line has an amount of zero.
+    pub const fn moves_money(self) -> bool {
+        matches!(self, Self::Payment | Self::Return { .. })
+    }
+
+    /// The earlier line that a return, recall or refusal is about, and its reason.
+    pub const fn subject(self) -> Option<(Uetr, Reason)> {
+        match self {
+            Self::Return { original, reason }
+            | Self::Recall { original, reason }
+            | Self::Refusal { original, reason } => Some((original, reason)),
+            Self::Payment | Self::Enquiry | Self::Pull => None,
+        }
+    }
+
+    /// Its name in JSON.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Payment => "payment",
+            Self::Return { .. } => "return",
+            Self::Enquiry => "enquiry",
+            Self::Pull => "pull",
+            Self::Recall { .. } => "recall",
+            Self::Refusal { .. } => "refusal",
+        }
+    }
+
+    fn to_wire(self) -> WireKind {
+        let tag = match self {
+            Self::Payment => 0,
+            Self::Return { .. } => 1,
+            Self::Enquiry => 2,
+            Self::Pull => 3,
+            Self::Recall { .. } => 4,
+            Self::Refusal { .. } => 5,
+        };
+        (tag, self.subject().map(|(original, reason)| (original.0, reason.bytes())))
+    }
+
+    fn from_wire((tag, subject): WireKind) -> Option<Self> {
+        Some(match (tag, subject.map(|(original, reason)| (Uetr(original), Reason::from_bytes(reason)))) {
+            (0, None) => Self::Payment,
+            (1, Some((original, Some(reason)))) => Self::Return { original, reason },
+            (2, None) => Self::Enquiry,
+            (3, None) => Self::Pull,
+            (4, Some((original, Some(reason)))) => Self::Recall { original, reason },
+            (5, Some((original, Some(reason)))) => Self::Refusal { original, reason },
+            _ => return None,
+        })
+    }
 }
 
 /// A line of a bundle.
@@ -100,6 +172,8 @@ pub struct Line {
     pub end_to_end_id: EndToEndId,
     /// The remittance information; empty if there is none.
     pub remittance: Text140,
+    /// What only version 2 carries.
+    pub details: Details,
 }
 
 /// Why a line cannot travel on a channel. The messages name no customer, so they can be logged.
@@ -111,8 +185,8 @@ pub enum LineFault {
     /// A payment or a return has no amount.
     #[error("the amount is zero")]
     NoAmount,
-    /// An enquiry has an amount.
-    #[error("a payee enquiry cannot have an amount")]
+    /// A line that moves no money has an amount.
+    #[error("only a payment or a return can have an amount")]
     EnquiryWithAmount,
     /// A UETR lacks its version or variant bits.
     #[error("a UETR is not a version 4 UUID")]
@@ -142,7 +216,21 @@ type WireLine = ([u8; 16], WireKind, Amount, WireParty, WireParty, EndToEndId, T
 impl Line {
     /// A line without an end-to-end id or remittance information.
     pub fn new(uetr: Uetr, kind: LineKind, amount: Amount, payer: Party, payee: Party) -> Self {
-        Self { uetr, kind, amount, payer, payee, end_to_end_id: Text::default(), remittance: Text::default() }
+        Self {
+            uetr,
+            kind,
+            amount,
+            payer,
+            payee,
+            end_to_end_id: Text::default(),
+            remittance: Text::default(),
+            details: Details::default(),
+        }
+    }
+
+    /// Whether only a bank that has published line version 2 can read it.
+    pub fn needs_v2(&self) -> bool {
+        !(self.details.is_empty() && (self.kind.moves_money() || self.kind == LineKind::Enquiry))
     }
 
     /// Checks what both banks require of every line. One line that fails makes its whole bundle invalid.
@@ -153,46 +241,48 @@ impl Line {
         if (self.payer.account.institution, self.payee.account.institution) != (channel.from, channel.to) {
             return Err(LineFault::OtherBank);
         }
-        match (self.kind == LineKind::Enquiry, self.amount.is_zero()) {
+        match (!self.kind.moves_money(), self.amount.is_zero()) {
             (false, true) => return Err(LineFault::NoAmount),
             (true, false) => return Err(LineFault::EnquiryWithAmount),
             _ => {}
         }
-        if !self.uetr.is_valid() || matches!(self.kind, LineKind::Return { original, .. } if !original.is_valid()) {
+        let uetrs = [Some(self.uetr), self.kind.subject().map(|(original, _)| original), self.details.answers];
+        if !uetrs.into_iter().flatten().all(Uetr::is_valid) {
             return Err(LineFault::Uetr);
         }
         let are_texts_clean = self.payer.is_clean()
             && self.payee.is_clean()
             && is_clean(&self.end_to_end_id)
-            && is_clean(&self.remittance);
+            && is_clean(&self.remittance)
+            && is_clean(&self.details.ultimate_payer)
+            && is_clean(&self.details.ultimate_payee)
+            && self.details.is_within_limits();
         if are_texts_clean { Ok(()) } else { Err(LineFault::Text) }
     }
 
     /// The canonical encoding.
     pub fn to_bytes(&self) -> Vec<u8> {
-        let kind: WireKind = match self.kind {
-            LineKind::Payment => (0, None),
-            LineKind::Return { original, reason } => (1, Some((original.0, reason.bytes()))),
-            LineKind::Enquiry => (2, None),
-        };
-        let (payer, payee) = (self.payer.to_wire(), self.payee.to_wire());
-        codec::encode(&(self.uetr.0, kind, self.amount, payer, payee, &self.end_to_end_id, &self.remittance))
+        let (kind, payer, payee) = (self.kind.to_wire(), self.payer.to_wire(), self.payee.to_wire());
+        let mut bytes =
+            codec::encode(&(self.uetr.0, kind, self.amount, payer, payee, &self.end_to_end_id, &self.remittance));
+        if !self.details.is_empty() {
+            codec::append(&(Version::<2>, self.details.to_wire()), &mut bytes);
+        }
+        bytes
     }
 
     /// The line with exactly this encoding, if there is one. It has not been [checked](Self::check).
     pub fn from_bytes(bytes: &[u8]) -> Option<Self> {
-        let (uetr, kind, amount, payer, payee, end_to_end_id, remittance): WireLine =
-            codec::decode(bytes, LINE_BYTES_MAX).ok()?;
-        let kind = match kind {
-            (0, None) => LineKind::Payment,
-            (1, Some((original, reason))) => {
-                LineKind::Return { original: Uetr(original), reason: Reason::from_bytes(reason)? }
-            }
-            (2, None) => LineKind::Enquiry,
-            _ => return None,
+        let (line, details) = if let Ok(line) = codec::decode::<WireLine>(bytes, LINE_BYTES_MAX) {
+            (line, Details::default())
+        } else {
+            let (line, _, details): (WireLine, Version<2>, WireDetails) = codec::decode(bytes, LINE_BYTES_MAX).ok()?;
+            (line, Details::from_wire(details).filter(|details| !details.is_empty())?)
         };
+        let (uetr, kind, amount, payer, payee, end_to_end_id, remittance) = line;
+        let kind = LineKind::from_wire(kind)?;
         let (payer, payee) = (Party::from_wire(payer), Party::from_wire(payee));
-        Some(Self { uetr: Uetr(uetr), kind, amount, payer, payee, end_to_end_id, remittance })
+        Some(Self { uetr: Uetr(uetr), kind, amount, payer, payee, end_to_end_id, remittance, details })
     }
 }
 

@@ -6,7 +6,7 @@
 use super::bundle::{Opened, inner_of};
 use super::document::LineDocument;
 use super::envelopes::Secret;
-use super::line::{Line, LineKind};
+use super::line::Line;
 use crate::proof_file::{PROOF_FILE_BYTES_MAX, ProofFileError, check_text, parse_strictly, without_mark};
 use crate::trust;
 use serde::{Deserialize, Serialize};
@@ -169,7 +169,7 @@ impl PaymentProof {
     fn of(encoded: &[u8], proof: &Proof) -> Result<Self, PaymentProofError> {
         let branch: Branch = codec::decode(encoded, BODY_BYTES_MAX).map_err(|_| PaymentProofError::NoPayment)?;
         let (_, channel, sequence, index, _, bytes, _) = &branch;
-        let is_payment = |line: &Line| line.kind != LineKind::Enquiry && line.check(*channel).is_ok();
+        let is_payment = |line: &Line| line.kind.moves_money() && line.check(*channel).is_ok();
         let line = Line::from_bytes(bytes).filter(is_payment).ok_or(PaymentProofError::NoPayment)?;
         let Statement::Receipt { receipt, .. } = &proof.statement else {
             return Err(PaymentProofError::OtherReceipt { channel: *channel, sequence: *sequence });

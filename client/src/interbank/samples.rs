@@ -1,6 +1,6 @@
 //! Lines, keys and bundles for tests. They are those of the vectors in `docs/reference/interbank-formats.md`.
 
-use super::{Address, BundleId, Line, LineKind, Opened, Party, Uetr, clean_text, seal};
+use super::{Address, BundleId, Details, Line, LineKind, Opened, Party, Uetr, clean_text, seal};
 use crate::sealing::Opener;
 use crate::test_chain::account;
 use std::collections::BTreeSet;
@@ -44,6 +44,7 @@ pub(super) fn line(number: u8) -> Line {
         payee: Party::new(account("CD", 2000 + u64::from(number)), "张伟"),
         end_to_end_id: clean_text(&format!("INV-{number}")),
         remittance: clean_text("rent"),
+        details: Details::default(),
     }
 }
 
