@@ -51,6 +51,7 @@ pub(crate) mod outstanding;
 pub(crate) mod pages;
 pub(crate) mod paid_orders;
 pub(crate) mod payment_checks;
+pub(crate) mod payment_details;
 pub(crate) mod payment_requests;
 pub(crate) mod payment_statuses;
 pub(crate) mod payouts;
@@ -224,6 +225,7 @@ routed! {
     get rights::RECOVERY_PROGRESS => account_keys::get_recovery_progress (Read, Open, Public) State;
     get rights::SHOP_GRANTS => shop_grants::list_shop_grants (Read, OfQuery(&["owner"]), Signed) State;
     get booking::BOOKINGS => bookings::list_bookings (Read, Scoped, Signed) History;
+    post syndic_api_schema::payment_details::PAYMENT_DETAILS => payment_details::query_payment_details (Read, Scoped, Private) History;
     get payment_record::PAYMENTS => bookings::list_payments (Read, Scoped, Signed) History;
     get payment_status::RETURNED_PAYMENTS => payment_statuses::list_returned_payments (Read, Scoped, Signed) History;
     get payment_status::REFUSED_PAYMENTS => payment_statuses::list_refused_payments (Read, Scoped, Private) History;

@@ -103,6 +103,8 @@ pub struct ProtocolConfig {
     pub staff_roles_are_enforced: bool,
     /// Whether a bank's cash account gets its new operator keys, stays open, and has only the bank's officers.
     pub cash_follows_operator: bool,
+    /// Whether a note can also follow the payment of a request or a return, or stand alone if its payer is its payee.
+    pub notes_carry_details: bool,
     /// Whether the outcome of an account's last key recovery is stored.
     pub recoveries_are_recorded: bool,
     /// Whether the part of a bundle that does not settle stops counting against a restricted key's daily limit.
@@ -154,6 +156,7 @@ const V1: ProtocolConfig = ProtocolConfig {
     one_key_can_record_decisions: false,
     staff_roles_are_enforced: false,
     cash_follows_operator: false,
+    notes_carry_details: false,
     recoveries_are_recorded: false,
     unpaid_bundles_restore_limits: false,
 };
@@ -215,6 +218,7 @@ const V5: ProtocolConfig = ProtocolConfig {
     one_key_can_record_decisions: true,
     staff_roles_are_enforced: true,
     cash_follows_operator: true,
+    notes_carry_details: true,
     recoveries_are_recorded: true,
     unpaid_bundles_restore_limits: true,
     ..V4

@@ -52,6 +52,7 @@ pub mod outstanding;
 pub mod page;
 pub mod payment;
 pub mod payment_check;
+pub mod payment_details;
 pub mod payment_failure;
 pub mod payment_record;
 pub mod payment_status;

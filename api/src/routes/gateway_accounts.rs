@@ -13,6 +13,7 @@ use crate::query::other_banks::{POSITION_NUMBER, other_banks};
 use crate::server::error::Failure;
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_api_schema::gateway::{GatewayInfo, PROXY_RECORD};
+use syndic_api_schema::payment_details::PaymentDetails;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::families::{
@@ -157,6 +158,7 @@ fn use_of(instruction: &Instruction) -> Option<Use> {
             object("an agreement or escrow")
         }
         Instruction::Contract(own) if matches!(**own, contract::Instruction::Sign { .. }) => object("a contract"),
+        Instruction::Sealed(_) if PaymentDetails::of_instruction(instruction).is_some() => None,
         Instruction::Sealed(own) if matches!(**own, sealed::Instruction::Attach { .. }) => object("a sealed note"),
         _ if credits_nothing(instruction) => None,
         _ => named(instruction),
@@ -281,6 +283,7 @@ impl Use {
 impl Api {
     /// Fails if [`Self::gateway_refusal`] gives a reason.
     pub(crate) fn check_gateway_accounts(&self, content: &Transaction) -> Result<(), Failure> {
+        self.check_details(content)?;
         self.gateway_refusal(content)?
             .map_or(Ok(()), |reason| Err(Failure::malformed(reason).with_instance(content.id())))
     }

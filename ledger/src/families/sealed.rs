@@ -11,7 +11,7 @@ use crate::state::Unreadable;
 use syndic_types::codec::Version;
 use syndic_types::families::restricted_key::Permission;
 use syndic_types::families::sealed::{Event, Instruction, Key, Refusal, State};
-use syndic_types::instruction::Instruction as Any;
+use syndic_types::instruction::{Actor, Instruction as Any};
 use syndic_types::receipt::{EventKind, Invariant, RefusalReason};
 use syndic_types::state::{StateKey, StateValue};
 
@@ -39,7 +39,13 @@ impl Family for Rules {
     fn authorise(instruction: &Instruction, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
         match instruction {
             Instruction::Register { institution, .. } => signers.institution(*institution),
-            Instruction::Attach { payer, .. } => signers.account(*payer),
+            Instruction::Attach { payer, payee, .. } => match *signers.keys {
+                // One key can prepare a payment file, so it can add that file's details.
+                [key] if payer == payee && signers.config.notes_carry_details => {
+                    signers.key_of(Actor::Account(*payer), key)
+                }
+                _ => signers.account(*payer),
+            },
         }
     }
 
@@ -50,14 +56,20 @@ impl Family for Rules {
                 let state = StateValue::Sealed(Box::new(State { version: Version, key, auditor }));
                 Ok(execution.overlay.set(StateKey::Sealed(Key(institution)), Some(state))?)
             }
-            Instruction::Attach { payer, payee, ref note } => match execution.previous() {
-                Some(Any::Transfer(transfer))
-                    if (transfer.from, transfer.to) == (payer, payee) && !note.envelopes.is_empty() =>
-                {
-                    Ok(())
+            Instruction::Attach { payer, payee, ref note } => {
+                let is_placed = match execution.previous() {
+                    Some(Any::Transfer(transfer)) if (transfer.from, transfer.to) == (payer, payee) => true,
+                    _ if !execution.config.notes_carry_details => false,
+                    _ if payer == payee => true,
+                    Some(Any::RequestPay { by, .. }) => *by == payer,
+                    Some(Any::PaymentReturn(own)) => (own.original.payee, own.original.payer) == (payer, payee),
+                    _ => false,
+                };
+                if is_placed && !note.envelopes.is_empty() {
+                    return Ok(());
                 }
-                _ => Err(RefusalReason::Sealed(Refusal::Misplaced).into()),
-            },
+                Err(RefusalReason::Sealed(Refusal::Misplaced).into())
+            }
         }
     }
 }

@@ -86,9 +86,13 @@ impl FamilyJson for InstructionJson {
                     auditor.map(|key| format!(" and its auditor's key {}", hex::encode(key))).unwrap_or_default();
                 format!("{institution} publishes its sealing key {}{auditor}", hex::encode(key))
             }
-            Instruction::Attach { note, .. } => {
-                format!("with details that are sealed to {} key(s)", note.envelopes.len())
-            }
+            Instruction::Attach { payer, payee, note } => match crate::payment_details::content_of(note) {
+                None => format!("with details that are sealed to {} key(s)", note.envelopes.len()),
+                Some(_) if payer == payee => format!("{payer} adds details to a payment file"),
+                Some(content) => {
+                    format!("with the details {}", String::from_utf8_lossy(&content).replace(char::is_control, " "))
+                }
+            },
         }
     }
 

@@ -52,6 +52,15 @@ fn a_note_directly_follows_its_transfer_or_nothing_is_paid() {
 }
 
 #[test]
+fn a_note_to_its_own_payer_stands_alone_from_protocol_5_on() {
+    Script { protocol: 4, ..SCRIPT }.play("attach A A 1 => sealed_note_misplaced");
+    Script { protocol: 5, ..SCRIPT }.play(
+        "by A attach A A 1; attach A A 4 | by B attach A A 1 => unauthorised | attach A A 0 => sealed_note_misplaced
+         attach A B 1 => sealed_note_misplaced",
+    );
+}
+
+#[test]
 fn a_sealed_transfer_is_frozen_like_any_other() {
     SCRIPT.play(
         "freeze B new | pay A B 1 CZK; attach A B 1 | pay B A 1 CZK; attach B A 1 => account_frozen

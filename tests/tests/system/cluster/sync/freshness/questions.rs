@@ -52,6 +52,7 @@ const BODIES: &[(&str, &str)] = &[
     ),
     ("/v1/payment-checks/payers", r#"{"payers":[{"account":"$PAYER"}]}"#),
     ("/v1/payment-checks/recent/query", ACCOUNTS),
+    ("/v1/payment-details", r#"{"payments":[]}"#),
     ("/v1/payment-checks/run", r#"{"accounts":["$PAYER"],"run":"rent"}"#),
     ("/v1/payment-statuses", PAYMENTS),
     ("/v1/proofs/transactions", r#"{"transactions":["$TRANSACTION"]}"#),
