@@ -8,6 +8,7 @@ pub(crate) mod content;
 pub(crate) mod current;
 pub(crate) mod cursor;
 mod debtors;
+pub(crate) mod directory;
 pub(crate) mod due_work;
 mod duplicates;
 pub(crate) mod fees;

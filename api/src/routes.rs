@@ -93,6 +93,7 @@ use syndic_api_schema::bank::{ALERTS, BANK, BANK_REQUEST, BANK_REQUESTS, SHOPS, 
 use syndic_api_schema::bank_records;
 use syndic_api_schema::families::authority::{CONSENTS, SUCCESSORS};
 use syndic_api_schema::families::checkout::{CHECKOUT, CHECKOUTS};
+use syndic_api_schema::families::directory::BANKS;
 use syndic_api_schema::families::interbank::views::{BUNDLES, CHANNELS};
 use syndic_api_schema::families::kyc::KYC;
 use syndic_api_schema::families::settlement::views;
@@ -196,6 +197,7 @@ routed! {
     get campaign::CAMPAIGNS => campaigns::get_campaigns (Read, OfQuery(&["account"]), Signed) History;
     get wallet::WALLET => wallets::get_wallet (Read, Open, Public) State;
     get wallet::RESERVATIONS => wallets::list_reservations (Read, OfQuery(&["account"]), Signed) State;
+    get BANKS => bank::list_banks (Read, Open, Public) State;
     get BANK => bank::get_bank (Read, Open, Public) State;
     get TOP_UP_INSTRUCTIONS => bank::get_top_up_instructions (Read, Open, Public) State;
     get ALERTS => bank::list_alerts (Read, Open, Private) Nothing;

@@ -15,6 +15,7 @@ use syndic_client::interbank::{Line, Reason};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::codec;
+use syndic_types::families::directory::Directory;
 use syndic_types::families::interbank::Channel;
 use syndic_types::genesis::ChainId;
 use syndic_types::institution::InstitutionCode;
@@ -105,6 +106,11 @@ pub trait Books: Send + Sync {
     /// Takes no new payment until the rejections that are in no bundle are reported again. Only books whose payers are
     /// refunded elsewhere need this: other books lose a refund together with its debit.
     async fn require_rejections(&self) -> Result<(), Fault> {
+        Ok(())
+    }
+
+    /// Learns the banks' profiles: at the start, after each change, and again after an error.
+    async fn note_directory(&self, _directory: &Directory) -> Result<(), Fault> {
         Ok(())
     }
 

@@ -5,7 +5,9 @@ pub mod node;
 use crate::books::{Closing, Cursor};
 use crate::fault::Fault;
 use async_trait::async_trait;
+use std::sync::Arc;
 use syndic_client::interbank::Reason;
+use syndic_types::families::directory::Directory;
 use syndic_types::families::interbank::{self, Channel, Event};
 use syndic_types::families::sealed::SealingKey;
 use syndic_types::genesis::ChainId;
@@ -33,6 +35,11 @@ pub trait SharedLedger: Send + Sync {
 
     /// An instruction that was applied.
     async fn instruction(&self, id: PaymentId) -> Result<interbank::Instruction, Fault>;
+
+    /// The banks' profiles, which may be a second old.
+    async fn directory(&self) -> Result<Arc<Directory>, Fault> {
+        Ok(Arc::default())
+    }
 
     /// A bank's published sealing key and that of its auditor.
     async fn keys(&self, bank: InstitutionCode) -> Result<PublishedKeys, Fault>;

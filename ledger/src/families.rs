@@ -16,6 +16,7 @@ mod campaign;
 mod card;
 mod checkout;
 mod contract;
+mod directory;
 mod distribution;
 mod entitlement;
 mod firm_quote;

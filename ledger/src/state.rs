@@ -18,7 +18,7 @@ use syndic_types::families::{
     agreement, alias, attestation, campaign, contract, distribution, fx, interbank, kyc, mandate, payment_return,
     payout, policy, settlement,
 };
-use syndic_types::families::{approvals, authority, card, entitlement, firm_quote, rights, standby};
+use syndic_types::families::{approvals, authority, card, directory, entitlement, firm_quote, rights, standby};
 use syndic_types::gift::GiftState;
 use syndic_types::governance::{AssetCodeState, LastChangeState, ProposalNumber, Setting};
 use syndic_types::hash::Digest;
@@ -476,6 +476,7 @@ impl<'a> Overlay<'a> {
         entitlement(key: entitlement::Key) = StateKey::Entitlement(key) => Entitlement(entitlement::State);
         firm_quote(key: firm_quote::Key) = StateKey::FirmQuote(key) => FirmQuote(firm_quote::State);
         approvals(key: approvals::Key) = StateKey::Approvals(key) => Approvals(approvals::State);
+        directory(key: directory::Key) = StateKey::Directory(key) => Directory(directory::State);
         standby(key: standby::Key) = StateKey::Standby(key) => Standby(standby::State);
         interbank(key: interbank::Key) = StateKey::Interbank(key) => Interbank(interbank::State);
         rights(key: rights::Key) = StateKey::Rights(key) => Rights(rights::State);

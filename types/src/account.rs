@@ -63,6 +63,8 @@ pub enum AccountIdError {
 }
 
 impl AccountNumber {
+    pub(crate) const MAX: Self = Self(99_999_999_999_999_999_999);
+
     /// Reads 1 to 20 digits.
     ///
     /// # Errors
@@ -78,8 +80,12 @@ impl AccountNumber {
         digits.parse().map(Self).map_err(|_| AccountIdError::Shape)
     }
 
+    pub(crate) fn offset(self, by: i128) -> Option<Self> {
+        self.0.checked_add_signed(by).filter(|value| Self::fits(*value)).map(Self)
+    }
+
     const fn fits(value: u128) -> bool {
-        value < 100_000_000_000_000_000_000
+        value <= Self::MAX.0
     }
 }
 

@@ -14,6 +14,8 @@ pub mod campaign;
 pub mod card;
 pub mod checkout;
 pub mod contract;
+#[doc(hidden)]
+pub mod directory;
 pub mod distribution;
 pub mod entitlement;
 pub mod firm_quote;
@@ -87,7 +89,8 @@ macro_rules! with_families {
                 Interbank interbank,
                 Rights rights,
                 Checkout checkout,
-                Card card
+                Card card,
+                Directory directory
             ]
             $($arguments)*
         }

@@ -65,7 +65,7 @@ pub struct Bank {
     pub institution: InstitutionText,
     /// Its name.
     pub name: String,
-    /// The other members' public listeners, as this node's operator has configured them.
+    /// The other members' public listeners, as they publish them or as this node's operator has configured them.
     pub wallets: Vec<MemberWallet>,
     /// The account that takes pay-outs and pays top-ups. Absent until staff are enrolled.
     pub cash_account: Option<AccountText>,

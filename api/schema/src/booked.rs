@@ -20,7 +20,7 @@ pub const POSITION_NUMBER: u64 = 9_999_999_999_999_999_901;
 
 /// The account that mirrors a bank's interbank position on its private ledger.
 pub fn position_account(bank: InstitutionCode) -> AccountId {
-    AccountId { institution: bank, number: POSITION_NUMBER.into() }
+    syndic_types::families::staff::position_account(bank)
 }
 
 /// The idempotency key of an outcome. It has the UETR that derives from the payment's id, because a return that is queued

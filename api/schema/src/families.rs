@@ -10,6 +10,8 @@ pub mod campaign;
 pub mod card;
 pub mod checkout;
 pub mod contract;
+#[doc(hidden)]
+pub mod directory;
 pub mod distribution;
 pub mod entitlement;
 pub mod firm_quote;

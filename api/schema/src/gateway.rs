@@ -3,6 +3,7 @@
 //! A node of the private ledger checks the caller's access and forwards these requests to a gateway, which serves the same
 //! paths and the same JSON.
 
+use crate::families::directory::NumberRangeText;
 use crate::name::NameMatch;
 use crate::number::Whole;
 use crate::text::{AccountText, AssetText, DigestText, Format, InstitutionText, texts};
@@ -89,6 +90,8 @@ pub struct GatewayInfo {
     pub other_banks: Vec<InstitutionText>,
     /// The shared ledger's chain id, by which payment codes name the network. A node gives it once a gateway has started.
     pub shared_chain: Option<String>,
+    /// The numbers of the bank's own accounts on the shared ledger. On this ledger, these are proxy accounts too.
+    pub shared_numbers: Option<Vec<NumberRangeText>>,
 }
 
 impl GatewayInfo {
@@ -98,12 +101,15 @@ impl GatewayInfo {
             bank: InstitutionText(bank),
             other_banks: other_banks.into_iter().map(InstitutionText).collect(),
             shared_chain: None,
+            shared_numbers: None,
         }
     }
 
-    /// Whether an account stands for a customer of another bank. It need not be open yet.
+    /// Whether an account stands for one at another bank or on the shared ledger. It need not be open yet.
     pub fn is_proxy(&self, account: AccountId) -> bool {
+        let has_number = |range: &NumberRangeText| (range.0.first..=range.0.last).contains(&account.number);
         self.other_banks.iter().any(|bank| bank.0 == account.institution)
+            || (account.institution == self.bank.0 && self.shared_numbers.iter().flatten().any(has_number))
     }
 }
 

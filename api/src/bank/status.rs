@@ -204,11 +204,12 @@ fn shop_account(view: &LedgerView<'_>, entry: &Entry) -> Result<AccountId, Failu
     {
         return Ok(numbered(number));
     }
+    let ranges = crate::query::directory::entry(view, institution)?;
     for attempt in 0..SHOP_NUMBERS_TRIED {
         let digest = hash::hash_of(Context::Name, &("shop account", key, attempt));
         let drawn = digest.as_bytes().first_chunk().copied().map_or(0, u64::from_be_bytes);
         let account = numbered(SHOP_NUMBER_FIRST + drawn % SHOP_NUMBERS);
-        if is_own(account)? != Some(false) {
+        if is_own(account)?.unwrap_or_else(|| ranges.as_ref().is_none_or(|ranges| ranges.admit(account).is_ok())) {
             return Ok(account);
         }
     }

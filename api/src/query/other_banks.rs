@@ -8,6 +8,7 @@ use super::bookings::Posted;
 use crate::server::error::Failure;
 use syndic_api_schema::bank::suspense_account;
 use syndic_api_schema::booked::{self, BookedOutcome, Parked, ReturnText, read_outcome_key};
+use syndic_api_schema::families::directory::NumberRangeText;
 use syndic_api_schema::gateway::{GatewayInfo, PROXY_RECORD, SHARED_CHAIN, fact};
 use syndic_api_schema::payment_record::{PaymentRecord, PaymentRecordKind};
 use syndic_api_schema::reason::Reason;
@@ -16,7 +17,7 @@ use syndic_api_schema::uetr::Uetr;
 use syndic_storage::StatePrefix;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
-use syndic_types::families::idempotency;
+use syndic_types::families::{directory, idempotency};
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::{Actor, Instruction};
 use syndic_types::state::{StateKey, StateValue};
@@ -43,6 +44,11 @@ pub(crate) fn other_banks(api: &Api) -> Result<Option<GatewayInfo>, Failure> {
     let key = StateKey::Record(Actor::Account(position_account(&gateway)), fact(SHARED_CHAIN));
     if let Some(StateValue::Record(record)) = api.shared.store.state(&key)? {
         gateway.shared_chain = Some(record.topic.as_str().to_owned());
+    }
+    if let Some(StateValue::Directory(state)) = snapshot.get(&StateKey::Directory(directory::Key(bank)))?
+        && let Some(home) = state.home.filter(|home| home.is_final)
+    {
+        gateway.shared_numbers = Some(home.proxy_numbers().into_iter().map(NumberRangeText).collect());
     }
     Ok(Some(gateway))
 }

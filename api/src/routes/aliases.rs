@@ -2,6 +2,7 @@
 
 use super::openapi::Problems;
 use crate::query::Api;
+use crate::query::directory::{assigned, directory, is_overruled};
 use crate::query::ledger_view::LedgerView;
 use crate::server::error::{Failure, unreadable};
 use crate::server::extract::{Arguments, JsonBody};
@@ -14,9 +15,8 @@ use syndic_api_schema::families::alias::{
 use syndic_api_schema::families::idempotency::ActorText;
 use syndic_api_schema::instruction::parse_actor;
 use syndic_storage::StatePrefix;
-use syndic_types::families::alias::{self, Alias, Key};
-use syndic_types::institution::InstitutionCode;
-use syndic_types::instruction::Actor;
+use syndic_types::families::alias::{self, Key};
+use syndic_types::families::directory::Directory;
 use syndic_types::state::{KeyPrefix, StateKey, StateValue};
 
 /// The tag of `Key::Alias`.
@@ -47,7 +47,7 @@ pub(crate) async fn list_aliases(
     Ok(Json(Aliases { aliases }))
 }
 
-/// Resolves BICs, IBANs and domestic account numbers.
+/// Resolves BICs, IBANs and domestic account numbers. An account that a bank's IBAN pattern names may be on another ledger.
 #[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = ALIASES_QUERY,
@@ -64,8 +64,8 @@ pub(crate) async fn query_aliases(
         return Err(Failure::malformed(detail).with_field("aliases"));
     }
     let read = move |api: &Api| {
-        let view = LedgerView::of(api)?;
-        let owners = request.aliases.iter().map(|text| owners_of(&view, text));
+        let (view, directory) = (LedgerView::of(api)?, directory(api)?);
+        let owners = request.aliases.iter().map(|text| owners_of(&view, &directory, text));
         Ok(AliasOwners { owners: owners.collect::<Result<_, _>>()? })
     };
     api.long_read(read).await.map(Json)
@@ -93,7 +93,7 @@ pub(crate) async fn resolve_aliases(
 
 /// A registration under another institution's bank code names nobody. Beside a rightful one it keeps the alias ambiguous,
 /// unless governance has assigned the code.
-fn owners_of(view: &LedgerView<'_>, text: &str) -> Result<Vec<String>, Failure> {
+fn owners_of(view: &LedgerView<'_>, directory: &Directory, text: &str) -> Result<Vec<String>, Failure> {
     let Some(alias) = alias::normalised(text) else { return Ok(Vec::new()) };
     let prefix = KeyPrefix::Alias.then(&ALIAS_TAG).then(&alias::digest(&alias));
     let (mut owners, mut has_rightful_owner) = (Vec::new(), false);
@@ -111,35 +111,10 @@ fn owners_of(view: &LedgerView<'_>, text: &str) -> Result<Vec<String>, Failure> 
     }
     // An assigned code names its institution, which need not have registered it.
     let assignee = assigned(view, std::slice::from_ref(&alias))?.map(|code| code.to_string());
-    if let Some(code) = assignee.filter(|code| !owners.contains(code)) {
-        owners.push(code);
+    for owner in assignee.into_iter().chain(directory.owners(&alias).map(|owner| ActorText::from(owner).0)) {
+        if !owners.contains(&owner) {
+            owners.push(owner);
+        }
     }
     Ok(owners)
-}
-
-/// Whether governance has assigned the bank code of an alias to an institution other than the owner's.
-fn is_overruled(view: &LedgerView<'_>, alias: &Alias, owner: Actor) -> Result<bool, Failure> {
-    let (own, itself) = match owner {
-        Actor::Account(account) => (account.institution, None),
-        Actor::Institution(code) => (code, Some(vec![alias.clone()])),
-    };
-    for forms in itself.into_iter().chain(alias::bank_codes(alias)) {
-        if assigned(view, &forms)?.is_some_and(|code| code != own) {
-            return Ok(true);
-        }
-    }
-    Ok(false)
-}
-
-/// The institution to which governance has assigned a bank code, given in its forms.
-fn assigned(view: &LedgerView<'_>, forms: &[Alias]) -> Result<Option<InstitutionCode>, Failure> {
-    for form in forms {
-        if let Some(StateValue::Alias(state)) =
-            view.snapshot.get(&StateKey::Alias(Key::BankCode(alias::digest(form))))?
-            && let alias::State::BankCode(code) = *state
-        {
-            return Ok(Some(code));
-        }
-    }
-    Ok(None)
 }

@@ -3,6 +3,8 @@
 use super::openapi::Problems;
 use crate::access::caller::Caller;
 use crate::query::Api;
+use crate::query::directory::{banks, directory};
+use crate::query::ledger_view::LedgerView;
 use crate::server::error::Failure;
 use axum::Json;
 use axum::extract::State;
@@ -11,6 +13,7 @@ use syndic_api_schema::bank::{
     ALERTS, Alert, Alerts, BANK, Bank, MemberWallet, TOP_UP_INSTRUCTIONS, TopUpInstructions, cash_account,
     suspense_account,
 };
+use syndic_api_schema::families::directory::{BANKS, BankList};
 use syndic_api_schema::text::{AccountText, InstitutionText};
 use syndic_node_core::context::NodeContext;
 use syndic_node_core::process::clock;
@@ -36,7 +39,13 @@ const CRITICAL: [&str; 6] = ["stalled", "no-upstream", "no-peers", "chain-time",
 pub(crate) async fn get_bank(State(api): State<Arc<Api>>) -> Result<Json<Bank>, Failure> {
     let (shared, bank) = (&*api.shared, api.access.bank(&api.shared)?);
     let mut wallets = Vec::new();
-    for (code, url) in api.access.member_urls.iter().filter(|(code, _)| *code != bank) {
+    let mut urls = api.access.member_urls.clone();
+    for (code, profile) in directory(&api)?.iter() {
+        if urls.iter().all(|(configured, _)| *configured != code) {
+            urls.extend(profile.public_url.as_ref().map(|url| (code, url.to_string())));
+        }
+    }
+    for (code, url) in urls.iter().filter(|(code, _)| *code != bank) {
         // A wallet sends a gift's secret to this address, so a former member must not be offered.
         if let Some(member) = institution(shared, *code)?.filter(|member| member.status == InstitutionStatus::Active) {
             let (name, public_url) = (member.name.to_string(), url.clone());
@@ -50,6 +59,17 @@ pub(crate) async fn get_bank(State(api): State<Arc<Api>>) -> Result<Json<Bank>, 
         cash_account: open_cash_account(shared, bank)?.map(AccountText),
         suspense_account: api.access.gateways.is_some().then(|| AccountText(suspense_account(bank))),
     }))
+}
+
+/// Lists the banks, with where each keeps its customers and how they are addressed.
+#[cfg_attr(feature = "openapi", utoipa::path(
+    get,
+    path = BANKS,
+    tag = "institutions",
+    responses((status = 200, description = "The bank directory.", body = BankList), Problems)
+))]
+pub(crate) async fn list_banks(State(api): State<Arc<Api>>) -> Result<Json<BankList>, Failure> {
+    banks(&LedgerView::of(&api)?).map(Json)
 }
 
 /// Returns where customers pay for a top-up.

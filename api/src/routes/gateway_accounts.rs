@@ -92,6 +92,7 @@ fn credits_nothing(instruction: &Instruction) -> bool {
             | Instruction::Authority(_)
             | Instruction::Rights(_)
             | Instruction::Kyc(_)
+            | Instruction::Directory(_)
             | Instruction::Checkout(_)
             | Instruction::Hold(_)
             | Instruction::Agreement(_)

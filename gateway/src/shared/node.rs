@@ -23,6 +23,7 @@ use syndic_client::sealing::{Opener, published_keys};
 use syndic_client::signer::{Signer, sign};
 use syndic_client::submission::{SubmitError, build, fresh_reference, now};
 use syndic_types::account::AccountId;
+use syndic_types::families::directory::Directory;
 use syndic_types::families::interbank::{self, Channel};
 use syndic_types::families::sealed::SealingKey;
 use syndic_types::genesis::ChainId;
@@ -33,6 +34,7 @@ use syndic_types::scheme::AnySecretKey;
 use syndic_types::transaction::TransactionId;
 use tokio::sync::mpsc;
 use tokio::task::JoinHandle;
+use tokio::time::Instant;
 
 /// The position after every event of a block.
 const END_OF_BLOCK: u32 = u32::MAX - 1;
@@ -42,6 +44,8 @@ const READ_AHEAD_MAX: usize = 256;
 const INSTRUCTIONS_MAX: usize = 64;
 /// After this long without an event, the node is asked whether it is still in step with the network.
 const SILENCE: Duration = Duration::from_secs(2);
+/// How long the directory is kept.
+const DIRECTORY_AGE_MAX: Duration = Duration::from_secs(1);
 /// How long a submission is repeated before its outcome counts as unknown.
 const PATIENCE: Duration = Duration::from_secs(10);
 /// How long the transaction that tests the key is valid.
@@ -53,6 +57,8 @@ pub struct SharedNodes {
     key: AnySecretKey,
     settings: Settings,
     has_checked_terms: AtomicBool,
+    /// The directory, and when it was asked for.
+    directory: Mutex<Option<(Instant, Arc<Directory>)>>,
     /// The open event stream. A call takes it out, so a cancelled call closes it.
     feed: Mutex<Option<Feed>>,
     /// The nodes that have refused the present cursor.
@@ -82,6 +88,7 @@ impl SharedNodes {
             key,
             settings,
             has_checked_terms: AtomicBool::new(false),
+            directory: Mutex::default(),
             feed: Mutex::default(),
             without_history: Mutex::default(),
             instructions: Mutex::default(),
@@ -352,6 +359,21 @@ impl SharedLedger for SharedNodes {
         })?;
         self.cache_instruction(id, instruction.clone());
         Ok(instruction)
+    }
+
+    async fn directory(&self) -> Result<Arc<Directory>, Fault> {
+        let kept = self.directory.lock().unwrap_or_else(PoisonError::into_inner).clone();
+        if let Some((_, directory)) = kept.as_ref().filter(|(asked, _)| asked.elapsed() < DIRECTORY_AGE_MAX) {
+            return Ok(directory.clone());
+        }
+        let (asked, directory) = (Instant::now(), Arc::new(self.client.directory().await.map_err(unavailable)?));
+        let version = |bank| directory.get(bank).map_or(1, |profile| profile.line_version);
+        if kept.is_some_and(|(_, known)| known.iter().any(|(bank, profile)| version(bank) < profile.line_version)) {
+            self.client.use_next_node();
+            return Err(Fault::unavailable("the shared ledger's node has an outdated bank directory"));
+        }
+        *self.directory.lock().unwrap_or_else(PoisonError::into_inner) = Some((asked, directory.clone()));
+        Ok(directory)
     }
 
     async fn keys(&self, bank: InstitutionCode) -> Result<Option<(SealingKey, Option<SealingKey>)>, Fault> {

@@ -6,6 +6,8 @@ use super::{Execution, Stop};
 use crate::state::{Overlay, Unreadable};
 use syndic_types::account::{AccountId, KeySet};
 use syndic_types::families::authority::{Key, Refusal, State};
+use syndic_types::families::directory;
+use syndic_types::families::staff::position_account;
 use syndic_types::hash::{self, Context, Digest};
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::Actor;
@@ -28,9 +30,25 @@ pub(crate) fn increment(overlay: &mut Overlay<'_>, key: Key) -> Result<(), Unrea
     put_count(overlay, key, next)
 }
 
+/// The actor whose keys sign for a bank's proxy accounts. A gateway never has its own bank's operator keys.
+pub(crate) fn proxy_signer(overlay: &mut Overlay<'_>, bank: InstitutionCode) -> Result<Actor, Unreadable> {
+    let is_home = overlay.directory(directory::Key(bank))?.is_some_and(|state| state.home.is_some());
+    Ok(if is_home { Actor::Account(position_account(bank)) } else { Actor::Institution(bank) })
+}
+
+/// The actor that has an actor's keys: itself, unless it is a proxy account.
+fn key_holder(overlay: &mut Overlay<'_>, actor: Actor) -> Result<Actor, Unreadable> {
+    if let Actor::Account(account) = actor
+        && overlay.account(account)?.is_some_and(|state| state.keys.keys.is_empty())
+    {
+        return proxy_signer(overlay, account.institution);
+    }
+    Ok(actor)
+}
+
 /// An actor's own keys, if the actor exists.
 pub(crate) fn own_keys(overlay: &mut Overlay<'_>, actor: Actor) -> Result<Option<KeySet>, Unreadable> {
-    Ok(match actor {
+    Ok(match key_holder(overlay, actor)? {
         Actor::Account(account) => overlay.account(account)?.map(|state| state.keys.clone()),
         Actor::Institution(code) => overlay.institution(code)?.map(|state| state.operator.clone()),
     })
@@ -39,6 +57,7 @@ pub(crate) fn own_keys(overlay: &mut Overlay<'_>, actor: Actor) -> Result<Option
 /// The digest of an actor's own keys and of how often they have changed, if the actor exists. What is bound to it stays void
 /// when earlier keys return.
 pub(crate) fn keys_digest(overlay: &mut Overlay<'_>, actor: Actor) -> Result<Option<Digest>, Unreadable> {
+    let actor = key_holder(overlay, actor)?;
     let keys = match actor {
         Actor::Account(account) => overlay.account(account)?.map(|state| state.keys.digest()),
         Actor::Institution(code) => overlay.institution(code)?.map(|state| state.operator.digest()),

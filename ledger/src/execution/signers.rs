@@ -127,7 +127,7 @@ impl<'c, 'a> Signers<'c, 'a> {
     /// Whether an account's own keys have signed. It requires nothing.
     pub(crate) fn has_keys_of(&mut self, account: AccountId) -> Result<bool, Unreadable> {
         let is_approved = self.approved == Some(Actor::Account(account));
-        Ok(self.overlay.account(account)?.is_some_and(|state| is_approved || state.keys.is_met_by(self.keys)))
+        Ok(own_keys(self.overlay, Actor::Account(account))?.is_some_and(|own| is_approved || own.is_met_by(self.keys)))
     }
 
     /// Whether some of an account's own keys have signed, but not enough of them. It requires nothing.
@@ -180,7 +180,7 @@ impl<'c, 'a> Signers<'c, 'a> {
         if self.named.is_some() {
             return self.account(account);
         }
-        match self.overlay.account(account)?.map(|state| is_met(&state.keys)) {
+        match own_keys(self.overlay, Actor::Account(account))?.as_ref().map(is_met) {
             Some(true) => {
                 self.in_part.get_or_insert(Actor::Account(account));
                 Ok(())
@@ -241,6 +241,7 @@ impl<'c, 'a> Signers<'c, 'a> {
                 None => return self.refuse(RefusalReason::NoInstitution(code)),
             },
             Actor::Account(account) => match self.overlay.account(account)? {
+                Some(state) if state.keys.keys.is_empty() => self.has_keys_of(account)?,
                 Some(state) => state.keys.is_met_by(self.keys),
                 None => match self.opened(account) {
                     // Keys that can control nothing make that `open` refuse the transaction.

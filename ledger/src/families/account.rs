@@ -83,11 +83,21 @@ impl Family for Rules {
 
 impl Execution<'_, '_> {
     fn account_open(&mut self, account: AccountId, keys: &KeySet, label: &Label) -> Result<(), Stop> {
+        self.check_unopened(account)?;
+        self.check_keys(keys)?;
+        self.check_number_range(account)?;
+        self.put_new_account(account, keys, label)
+    }
+
+    pub(super) fn check_unopened(&mut self, account: AccountId) -> Result<(), Stop> {
         if self.overlay.account(account)?.is_some() {
             self.standing(account)?.not_closed()?;
             return Err(RefusalReason::AccountExists(account).into());
         }
-        self.check_keys(keys)?;
+        Ok(())
+    }
+
+    pub(super) fn put_new_account(&mut self, account: AccountId, keys: &KeySet, label: &Label) -> Result<(), Stop> {
         self.check_not_shadowed(account)?;
         let state = opened(keys.clone(), label.clone(), self.now);
         Ok(self.overlay.set(StateKey::Account(account), Some(StateValue::Account(state)))?)

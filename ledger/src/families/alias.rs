@@ -17,6 +17,7 @@ use syndic_types::account::{AccountId, AccountNumber};
 use syndic_types::codec::List;
 use syndic_types::families::alias::{Action, Instruction, Key, Refusal, State, digest, normalised};
 use syndic_types::families::alias::{Alias, bank_codes};
+use syndic_types::families::directory;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::Actor;
 use syndic_types::receipt::{Invariant, RefusalReason};
@@ -66,6 +67,7 @@ impl Family for Rules {
         }
         if *action == Action::Add && execution.config.names_are_exclusive {
             execution.check_exclusive(alias, *owner)?;
+            execution.check_iban_pattern(alias, *owner)?;
         }
         let key = Key::Alias(digest(alias), instruction.institution());
         let mut aliases = match execution.overlay.alias(Key::Owner(*owner))? {
@@ -103,7 +105,10 @@ fn owners(overlay: &mut Overlay<'_>, forms: &[Alias]) -> Result<Vec<InstitutionC
     }
     let (Some(plain), mut owners) = (forms.last().map(digest), Vec::new()) else { return Ok(Vec::new()) };
     for code in &overlay.roster()?.ok_or(Unreadable)?.institutions.clone() {
-        if let Some(State::Alias(Actor::Institution(_))) = overlay.alias(Key::Alias(plain, *code))? {
+        let published = overlay.directory(directory::Key(*code))?.zip(forms.first());
+        if published.is_some_and(|(state, form)| state.profile.claims(form))
+            || matches!(overlay.alias(Key::Alias(plain, *code))?, Some(State::Alias(Actor::Institution(_))))
+        {
             owners.push(*code);
         }
     }

@@ -58,6 +58,7 @@ pub(super) const FAMILIES: Declarations = Declarations {
     campaign: None,
     authority: None,
     standby: None,
+    directory: None,
     rights: None,
 };
 

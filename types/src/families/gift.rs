@@ -75,7 +75,7 @@ impl Receiver {
     }
 }
 
-const NUMBERS: u64 = 100_000_000_000_000_000;
+pub(super) const NUMBERS: u64 = 100_000_000_000_000_000;
 
 /// One share of a gift that was claimed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]

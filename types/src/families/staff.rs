@@ -11,10 +11,15 @@ const SHOP_NUMBER_DIGITS: usize = 7;
 /// The beginning of the idempotency keys and approval references that a teller cannot use, from protocol 5 on.
 pub const OFFICER_PREFIX: &str = "officer-";
 
-const POSITION_NUMBER: u64 = 9_999_999_999_999_999_901;
+pub(super) const POSITION_NUMBER: u64 = 9_999_999_999_999_999_901;
 /// The number of a bank's suspense account.
 pub const SUSPENSE_NUMBER: u64 = 9_999_999_999_999_999_902;
 const CASH_NUMBER: u64 = 9_999_999_999_999_999_903;
+
+/// The account through which a gateway books on its bank's private ledger.
+pub fn position_account(bank: InstitutionCode) -> AccountId {
+    AccountId { institution: bank, number: POSITION_NUMBER.into() }
+}
 
 /// A bank's cash account.
 pub fn cash_account(bank: InstitutionCode) -> AccountId {

@@ -199,7 +199,7 @@ const FOR_ANY_CREDENTIAL: &str = "/v1/accounts /v1/blocks /v1/blocks/{height} /v
     /v1/transactions/batch /v1/transactions/query /v1/validators /v1/accounts/query /v1/aliases/query \
     /v1/collections/query /v1/proofs/transactions /v1/proofs/line /v1/attestations /v1/contracts/modules /v1/settlement \
     /v1/settlement/obligations /v1/settlement/reports /v1/settlement/tariffs /v1/quotes /v1/bank/alerts \
-    /v1/assets/{asset}/holders /v1/distributions /v1/distributions/funding /v1/attesters /v1/successors /v1/standbys /v1/quote-status \
+    /v1/assets/{asset}/holders /v1/distributions /v1/distributions/funding /v1/attesters /v1/successors /v1/standbys /v1/banks /v1/quote-status \
     /v1/payment-checks /v1/payment-checks/keys /v1/payment-checks/recent/query /v1/payment-checks/payers \
     /v1/payment-details \
     /v1/history /v1/names/check /v1/names/query /v1/payment-statuses /v1/open-items /v1/agreements/awards /v1/node \

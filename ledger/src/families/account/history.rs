@@ -2,6 +2,7 @@
 
 use crate::families::replay::{Applied, Entries, Rebuild, digest};
 use syndic_types::account::{AccountId, KeySet, Label};
+use syndic_types::families::directory;
 use syndic_types::families::key_recovery::Action;
 use syndic_types::families::staff::{cash_account, is_cash};
 use syndic_types::genesis::GenesisAccount;
@@ -74,6 +75,12 @@ impl Rebuild for Facts {
             Instruction::AccountOpen { account, keys, label } => {
                 let proposed = proposed_for(entries, *account);
                 entries.put(key(account), Facts { proposed, ..opened(keys, label) });
+            }
+            Instruction::Directory(own) => {
+                if let directory::Instruction::OpenProxy { account, label } = &**own {
+                    let proposed = proposed_for(entries, *account);
+                    entries.put(key(account), Facts { proposed, ..opened(&directory::proxy_keys(), label) });
+                }
             }
             Instruction::Propose { changes, .. } => changes.iter().for_each(|change| propose(entries, change)),
             Instruction::GiftClaim { to: to @ Receiver::New { keys, .. }, .. } => {
