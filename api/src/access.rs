@@ -77,6 +77,8 @@ pub struct Access {
     pub(crate) names: names::CustomerNames,
     /// Set on a private ledger.
     pub(crate) gateways: Option<gateways::Gateways>,
+    /// On the shared ledger, the gateways of the bank's core system.
+    pub(crate) core_gateways: Option<gateways::Gateways>,
     pub(crate) public_transactions: rate_limit::Accepted,
     pub(crate) allowances: allowances::Allowances,
     /// The other members' public URLs.
@@ -102,6 +104,7 @@ impl Default for Access {
             limits: rate_limit::Limits::default(),
             names: names::CustomerNames::default(),
             gateways: None,
+            core_gateways: None,
             public_transactions: rate_limit::Accepted::default(),
             allowances: allowances::Allowances::default(),
             member_urls: Vec::new(),
@@ -133,6 +136,7 @@ impl Access {
         let member_urls = config.member_urls().map_err(|error| said(error.to_string()))?;
         Ok(Self {
             gateways: gateways::Gateways::of(config).map_err(said)?,
+            core_gateways: gateways::Gateways::of_core(config).map_err(said)?,
             member_urls,
             top_up_instructions: config.setting("top_up_instructions").trim().to_owned(),
             bank_store: bank_store::StoreSettings::of(config)?,
@@ -275,7 +279,7 @@ impl Access {
             ("credentials", credentials),
             ("bank store", self.bank_store.fault()),
             ("certificate", self.certificate_fault()),
-            ("gateway", self.gateways.as_ref().and_then(gateways::Gateways::fault)),
+            ("gateway", self.gateways.iter().chain(&self.core_gateways).find_map(gateways::Gateways::fault)),
             ("oidc", self.oidc.as_ref().and_then(oidc::Provider::fault)),
         ];
         all.into_iter().filter_map(|(key, text)| Some((key.to_owned(), text?))).collect()

@@ -34,6 +34,7 @@ pub(crate) mod gateway;
 mod gateway_accounts;
 pub(crate) mod gifts;
 pub(crate) mod health;
+mod held_payments;
 pub(crate) mod history_range;
 pub(crate) mod holds;
 pub(crate) mod institutions;
@@ -103,6 +104,7 @@ use syndic_api_schema::families::{
 };
 use syndic_api_schema::fees::{FEE_TARIFFS, FEES};
 use syndic_api_schema::gateway::{GATEWAY, OUTBOUND, OUTBOUND_PROOF, OUTBOUND_QUERY, PAYEES};
+use syndic_api_schema::held::{HELD_DECISION, HELD_PAYMENTS};
 use syndic_api_schema::history::HISTORY_RANGE;
 use syndic_api_schema::node::NODE;
 use syndic_api_schema::outstanding::OUTSTANDING_PAYMENTS;
@@ -201,6 +203,8 @@ routed! {
     get BANK => bank::get_bank (Read, Open, Public) State;
     get TOP_UP_INSTRUCTIONS => bank::get_top_up_instructions (Read, Open, Public) State;
     get ALERTS => bank::list_alerts (Read, Open, Private) Nothing;
+    get HELD_PAYMENTS => held_payments::list_held_payments (Read, Scoped, Private) State;
+    post HELD_DECISION => held_payments::decide_held_payment (Read, Scoped, Private) Current;
     post BANK_REQUESTS => bank_requests::send_bank_request (Submit, Open, Public) Keys;
     get BANK_REQUESTS => bank_requests::list_bank_requests (Read, Scoped, Signed) State;
     get BANK_REQUEST => bank_requests::get_bank_request (Read, Open, Public) State;

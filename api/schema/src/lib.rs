@@ -35,6 +35,7 @@ pub mod fees;
 pub mod gateway;
 pub mod gift;
 pub mod governance;
+pub mod held;
 pub mod history;
 pub mod institution;
 pub mod instruction;

@@ -53,6 +53,11 @@ impl Gateways {
         config.gateways().map_err(|error| error.to_string())?.map(Self::new).transpose()
     }
 
+    /// The same for the gateways of a core system.
+    pub(crate) fn of_core(config: &Config) -> Result<Option<Self>, String> {
+        config.core_gateways().map_err(|error| error.to_string())?.map(Self::new).transpose()
+    }
+
     fn new(GatewaySettings { urls, token, ca }: GatewaySettings) -> Result<Self, String> {
         let unusable = |reason: &dyn std::fmt::Display| format!("gateway_token {}: {reason}", token.display());
         let text = std::fs::read_to_string(&token).map_err(|error| unusable(&error))?;

@@ -183,7 +183,7 @@ async fn all_visible(
 }
 
 /// A private ledger's node without gateways cannot tell an outcome, which must not look like an unknown payment.
-fn gateways(api: &Api) -> Result<&Gateways, Failure> {
+pub(super) fn gateways(api: &Api) -> Result<&Gateways, Failure> {
     if let Some(gateways) = &api.access.gateways {
         return Ok(gateways);
     }

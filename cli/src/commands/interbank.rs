@@ -1,6 +1,7 @@
 //! `syndic interbank`: follow, read, prove and audit the payments that banks exchange in bundles.
 
 mod audit;
+mod held;
 mod history;
 mod open;
 pub(crate) mod proof;
@@ -15,6 +16,8 @@ use clap::Subcommand;
 pub(crate) enum InterbankCommand {
     /// List the shared ledger's channels, or show how far a private ledger's payments to other banks have come
     Status(status::Status),
+    /// List the payments that the bank's screening holds for review, or release or reject one
+    Held(held::Held),
     /// Decrypt a bundle with the sealing key of one of its banks or auditors, and show its payments
     Open(open::Open),
     /// Fetch the proof of one payment's outcome, which `syndic verify` checks against the shared ledger's genesis
@@ -26,6 +29,7 @@ pub(crate) enum InterbankCommand {
 pub(crate) async fn run(global: &GlobalArguments, command: &InterbankCommand) -> Result<(), Failure> {
     match command {
         InterbankCommand::Status(command) => status::run(global, command).await,
+        InterbankCommand::Held(command) => held::run(global, command).await,
         InterbankCommand::Open(command) => open::run(global, command).await,
         InterbankCommand::Proof(command) => proof::run(global, command).await,
         InterbankCommand::Audit(command) => audit::run(global, command).await,

@@ -49,6 +49,7 @@ const COMMANDS: &[&str] = &[
     "alias show",
     "interbank",
     "interbank audit",
+    "interbank held",
     "interbank open",
     "interbank proof",
     "interbank status",

@@ -6,6 +6,7 @@ use syndic_api_schema::gateway::{
     GATEWAY, GATEWAY_WAIT_MILLISECONDS_MAX, GatewayInfo, OUTBOUND, OUTBOUND_PROOF, OUTBOUND_QUERY, OutboundAnswer,
     OutboundId, OutboundPayment, OutboundProof, OutboundRequest, PAYEES, PayeeAnswer, PayeeRequest,
 };
+use syndic_api_schema::held::{HELD_DECISION, HELD_PAYMENTS, HeldDecision, HeldPayment, HeldPayments};
 use syndic_api_schema::problem::ProblemKind;
 use syndic_api_schema::routes::path;
 
@@ -24,6 +25,22 @@ impl Client {
             Err(ClientError::Problem(problem)) if problem.code == ProblemKind::NotFound => Ok(None),
             answer => answer.map(Some),
         }
+    }
+
+    /// The payments that the bank's screening holds for review.
+    ///
+    /// # Errors
+    /// No answer, or the credential's scope is not the whole bank.
+    pub async fn held_payments(&self) -> Result<HeldPayments, ClientError> {
+        self.get(HELD_PAYMENTS).await
+    }
+
+    /// Releases or rejects a held payment. Repeating the request is safe.
+    ///
+    /// # Errors
+    /// No answer, the credential is not an operator's, or the payment no longer waits for this decision.
+    pub async fn decide_held_payment(&self, decision: &HeldDecision) -> Result<HeldPayment, ClientError> {
+        self.read(HELD_DECISION, json(decision), Duration::ZERO).await?.parse()
     }
 
     /// Opens the proxy account of a payee at another bank, and asks that bank about the name if there is one. Repeating the

@@ -174,9 +174,10 @@ fn all_routes() -> BTreeSet<String> {
 // Written out here, and not taken from the route table: a new route fails these tests until somebody decides where it belongs.
 const SUBMITTING: &str =
     "/v1/transactions /v1/transactions/batch /v1/transactions/prepare /v1/payees /v1/bank-requests /v1/till-records";
-const FOR_OFFICERS: &str = "/v1/bank/customers/{account}/export /v1/bank/customers/{account}/erasure";
+const FOR_OFFICERS: &str =
+    "/v1/bank/customers/{account}/export /v1/bank/customers/{account}/erasure /v1/bank/held-payments/decision";
 const FOR_STAFF: &str = "/v1/bank/customers/query /v1/bank/customers/{account} /v1/bank/cases/{case} /v1/bank/actions \
-    /v1/bank/requests/{reference}";
+    /v1/bank/requests/{reference} /v1/bank/held-payments";
 const MONITORING: &str = "/metrics /health/live /health/ready /health/serving";
 const OUTBOUND: &str = "/v1/outbound/{payment} /v1/outbound/{payment}/proof";
 const OF_AN_ACCOUNT: &str = "/v1/accounts/{account} /v1/accounts/{account}/balances /v1/accounts/{account}/history \

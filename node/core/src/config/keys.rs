@@ -161,6 +161,12 @@ pub const KEYS: &[Key] = &[
                   every node that serves customers",
     },
     Key {
+        name: "core_gateways",
+        default: Some(""),
+        meaning: "on the shared ledger, the comma-separated URLs of the gateways of the bank's core system, \
+                  whose held payments the console shows",
+    },
+    Key {
         name: "gateway_token",
         default: Some(""),
         meaning: "path of the file with the token that the gateways require",

@@ -25,28 +25,47 @@ impl Config {
     /// The settings are incomplete or malformed.
     #[doc(hidden)]
     pub fn gateways(&self) -> Result<Option<GatewaySettings>, ConfigError> {
-        let items = self.setting("gateways").split(',').map(|url| url.trim().trim_end_matches('/'));
+        self.gateways_in("gateways")
+    }
+
+    /// The gateways of the bank's core system, on a node of the shared ledger. Internal to Syndic's crates.
+    ///
+    /// # Errors
+    /// The same.
+    #[doc(hidden)]
+    pub fn core_gateways(&self) -> Result<Option<GatewaySettings>, ConfigError> {
+        self.gateways_in("core_gateways")
+    }
+
+    fn gateways_in(&self, key: &'static str) -> Result<Option<GatewaySettings>, ConfigError> {
+        let items = self.setting(key).split(',').map(|url| url.trim().trim_end_matches('/'));
         let urls: Vec<String> = items.filter(|url| !url.is_empty()).map(str::to_owned).collect();
         if urls.is_empty() {
-            let stray = ["gateway_token", "gateway_ca"].iter().any(|key| !self.setting(key).is_empty());
-            let required = || self.bad_setting("gateways", "it is required when another `gateway_` key is set");
-            return if stray { Err(required()) } else { Ok(None) };
+            return Ok(None);
         }
         if urls.len() > GATEWAYS_MAX {
-            return Err(self.bad_setting("gateways", format!("at most {GATEWAYS_MAX} gateways are allowed")));
+            return Err(self.bad_setting(key, format!("at most {GATEWAYS_MAX} gateways are allowed")));
         }
         if !urls.iter().all(|url| is_secure_url(url) && !url.contains(['@', '?', '#'])) {
             let expected = "expected https://HOST:PORT, or http://ADDRESS:PORT with a loopback address";
-            return Err(self.bad_setting("gateways", expected));
+            return Err(self.bad_setting(key, expected));
         }
         let token = self.setting_path("gateway_token");
-        let token = token.ok_or_else(|| self.bad_setting("gateway_token", "it is required when `gateways` is set"))?;
+        let token =
+            token.ok_or_else(|| self.bad_setting("gateway_token", format!("it is required when `{key}` is set")))?;
         Ok(Some(GatewaySettings { urls, token, ca: self.setting_path("gateway_ca") }))
     }
 }
 
 pub(super) fn check(config: &Config) -> Result<(), ConfigError> {
-    config.gateways().map(drop)
+    let has_details = ["gateway_token", "gateway_ca"].iter().any(|key| !config.setting(key).is_empty());
+    match (config.gateways()?, config.core_gateways()?) {
+        (Some(_), Some(_)) => Err(config.bad_setting("core_gateways", "it cannot be set together with `gateways`")),
+        (None, None) if has_details => {
+            Err(config.bad_setting("gateways", "it is required when another `gateway_` key is set"))
+        }
+        _ => Ok(()),
+    }
 }
 
 #[cfg(test)]
@@ -65,6 +84,7 @@ mod tests {
             (with("http://one.example:7300"), "expected https://"),
             (with("https://name:password@one.example"), "expected https://"),
             (with(&["https://one.example"; 5].join(",")), "at most 4"),
+            (with("https://one.example") + "\ncore_gateways = 'https://two.example'", "together with"),
             (with(""), "required when another"),
             ("gateways = 'https://one.example'".to_owned(), "`gateway_token`"),
         ] {

@@ -39,6 +39,7 @@ const BODIES: &[(&str, &str)] = &[
     ("/v1/bank/customers/{account}", r#"{"names":[]}"#),
     ("/v1/bank/customers/{account}/erasure", "{}"),
     ("/v1/bank/customers/{account}/export|/v1/till-records", r#"{"unknown":1}"#),
+    ("/v1/bank/held-payments/decision", r#"{"id":"00","release":true}"#),
     ("/v1/collections/query", ORDERS),
     ("/v1/names/check", r#"{"payees":[{"account":"$PAYEE","name":"Bob"}]}"#),
     ("/v1/names/query", ACCOUNTS),
