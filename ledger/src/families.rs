@@ -29,6 +29,7 @@ mod interbank;
 mod key_recovery;
 mod kyc;
 mod mandate;
+mod notice;
 mod offer;
 pub(crate) mod payment;
 mod payment_order;

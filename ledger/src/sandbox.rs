@@ -126,10 +126,19 @@ impl Sandbox {
             signers: listed([self.key]),
             instructions: listed(instructions),
         };
+        self.run_transaction(&transaction)
+    }
+
+    /// Runs a transaction as if its signers had signed it. Internal to Syndic's crates.
+    ///
+    /// # Errors
+    /// This machine could not run a contract.
+    #[doc(hidden)]
+    pub fn run_transaction(&mut self, transaction: &Transaction) -> Result<Receipt, Unreadable> {
         let moment =
             BlockContext { now: self.now, epoch: Epoch::ZERO, protocol: PROTOCOL_NEWEST, randomness: Digest::ZERO };
         let (id, mut overlay) = (transaction.id(), Overlay::new(self));
-        let ran = run_transaction(&mut overlay, &mut None, moment, id, &transaction)?;
+        let ran = run_transaction(&mut overlay, &mut None, moment, id, transaction)?;
         for (key, value) in overlay.into_changes() {
             self.values.remove(&key);
             self.values.extend(value.map(|value| (key, value)));

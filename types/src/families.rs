@@ -28,6 +28,7 @@ pub mod interbank;
 pub mod key_recovery;
 pub mod kyc;
 pub mod mandate;
+pub mod notice;
 pub mod offer;
 pub mod payment;
 pub mod payment_order;
@@ -90,7 +91,8 @@ macro_rules! with_families {
                 Rights rights,
                 Checkout checkout,
                 Card card,
-                Directory directory
+                Directory directory,
+                Notice notice
             ]
             $($arguments)*
         }

@@ -205,6 +205,7 @@ intend_nothing! {
     instruction::AccountInstruction<'_>, instruction::AssetInstruction<'_>, instruction::RecordInstruction<'_>,
     instruction::GovernanceInstruction<'_>, instruction::ValidatorInstruction<'_>,
     &families::idempotency::Instruction, &families::restricted_key::Instruction, &families::key_recovery::Instruction,
+    &families::notice::Instruction,
     &families::checkout::Instruction, &families::directory::Instruction,
     &families::alias::Instruction, &families::attestation::Instruction, &families::kyc::Instruction,
     &families::sealed::Instruction, &families::campaign::Instruction, &families::authority::Instruction,

@@ -22,6 +22,7 @@ pub mod interbank;
 pub mod key_recovery;
 pub mod kyc;
 pub mod mandate;
+pub mod notice;
 pub mod payment_order;
 pub mod payment_return;
 pub mod payout;

@@ -12,6 +12,8 @@ use std::str::FromStr;
 use syndic_api_schema_derive::json;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
+#[doc(hidden)]
+pub use syndic_types::families::record::PROXY_RECORD;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::{DocumentHash, PaymentId};
 use syndic_types::numbers::Amount;
@@ -31,10 +33,6 @@ pub const OUTBOUND_PROOF: &str = "/v1/outbound/{payment}/proof";
 pub const OUTBOUND_PER_REQUEST_MAX: usize = 1_000;
 /// The longest wait that these routes grant, in milliseconds. A longer one is cut down to this.
 pub const GATEWAY_WAIT_MILLISECONDS_MAX: u32 = 30_000;
-/// The record by which an institution without a node declares that its accounts are proxy accounts. Its topic is the code of
-/// the bank that owns the ledger. Only that institution's operator can write it. Internal to Syndic's crates.
-#[doc(hidden)]
-pub const PROXY_RECORD: DocumentHash = DocumentHash::Blake3(*b"syndic gateway: proxy of a bank.");
 /// The [`fact`] whose topic is the shared ledger's chain id. Internal to Syndic's crates.
 #[doc(hidden)]
 pub const SHARED_CHAIN: &str = "shared chain";

@@ -121,6 +121,40 @@ texts! {
     HexText(Hex) as Format::Named("hex", "^([0-9a-f]{2})*$");
     /// Remittance information for the payee.
     RemittanceText(Text<REMITTANCE_BYTES_MAX>) as Format::Text(REMITTANCE_BYTES_MAX);
+    /// A unique end-to-end transaction reference: a UUID in lower case.
+    UetrText(Uuid) as Format::Named("uetr", "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$");
+}
+
+/// Any 16 bytes, written as a UUID. The ledger does not check a UETR's version bits. Internal to Syndic's crates.
+#[doc(hidden)]
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Uuid(pub [u8; 16]);
+
+impl std::fmt::Display for Uuid {
+    fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(formatter, "{}", crate::uetr::Uetr(self.0))
+    }
+}
+
+impl std::str::FromStr for Uuid {
+    type Err = crate::uetr::NotAUetr;
+
+    fn from_str(text: &str) -> Result<Self, Self::Err> {
+        let read = syndic_types::hash::parse_hex(&text.replace('-', "")).map(Self);
+        read.filter(|own| own.to_string() == text).ok_or(crate::uetr::NotAUetr)
+    }
+}
+
+impl Written<[u8; 16]> for UetrText {
+    fn of(own: &[u8; 16]) -> Self {
+        Self(Uuid(*own))
+    }
+}
+
+impl Read<[u8; 16]> for UetrText {
+    fn read_as(&self, _: &'static str) -> Result<[u8; 16], FieldError> {
+        Ok(self.0.0)
+    }
 }
 
 /// A text, unless it is empty.

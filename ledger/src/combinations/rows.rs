@@ -70,7 +70,7 @@ macro_rules! moves_no_value {
 }
 
 moves_no_value!(account, record, governance, validator, idempotency, key_recovery, alias, attestation);
-moves_no_value!(kyc, sealed, campaign, authority, payment_order, standby, rights, checkout, directory);
+moves_no_value!(kyc, sealed, campaign, authority, payment_order, standby, rights, checkout, directory, notice);
 
 fn asset() -> Value {
     Value::Moves(vec![row("Mint", "", "mint 10 GEM B")])

@@ -1,11 +1,12 @@
 //! What a payment code may sign. A code is a restricted key with `payonce`.
 //!
-//! - a code signs one transfer, of at most its limit;
+//! - a code signs one transfer, of at most its limit, and from protocol 5 on that transfer's note;
 //! - the transfer is charged to the key like any other, and a code that has been charged is used.
 
 use super::expiry::is_over;
 use super::signers::Signers;
 use syndic_types::families::restricted_key::{Key, Limit, Permission, Refusal, State, Terms};
+use syndic_types::families::sealed;
 use syndic_types::instruction::{Instruction, Transfer, TransferAmount};
 
 pub(crate) fn is_payment_code(terms: &Terms) -> bool {
@@ -21,6 +22,13 @@ impl Signers<'_, '_> {
     /// Checks that a payment code may sign the present instruction. The limit is checked here, before the balance, so that a
     /// code's holder cannot measure the balance with larger amounts.
     pub(super) fn check_payment_code(&self, key: Key, state: &State) -> Result<(), Refusal> {
+        if self.config.notes_carry_details
+            && let Some(Instruction::Sealed(note)) = self.present()
+            && matches!(**note, sealed::Instruction::Attach { payer, payee, .. } if payer != payee)
+            && self.place.checked_sub(1).is_some_and(|before| self.restricted.contains(&(before, key)))
+        {
+            return Ok(());
+        }
         if is_used_code(state) || self.restricted.iter().any(|(_, earlier)| *earlier == key) {
             return Err(Refusal::CodeUsed);
         }

@@ -8,7 +8,9 @@ use crate::execution::restricted::Need;
 use crate::execution::signers::Signers;
 use crate::execution::{Execution, Stop};
 use crate::state::Unreadable;
+use syndic_types::account::AccountId;
 use syndic_types::codec::Version;
+use syndic_types::families::mandate;
 use syndic_types::families::restricted_key::Permission;
 use syndic_types::families::sealed::{Event, Instruction, Key, Refusal, State};
 use syndic_types::instruction::{Actor, Instruction as Any};
@@ -39,6 +41,13 @@ impl Family for Rules {
     fn authorise(instruction: &Instruction, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
         match instruction {
             Instruction::Register { institution, .. } => signers.institution(*institution),
+            // The creditor has signed the collection.
+            Instruction::Attach { payer, payee, .. }
+                if signers.config.notes_carry_details
+                    && signers.earlier().last().is_some_and(|last| is_collection(last, *payer, *payee)) =>
+            {
+                Ok(())
+            }
             Instruction::Attach { payer, payee, .. } => match *signers.keys {
                 // One key can prepare a payment file, so it can add that file's details.
                 [key] if payer == payee && signers.config.notes_carry_details => {
@@ -63,7 +72,7 @@ impl Family for Rules {
                     _ if payer == payee => true,
                     Some(Any::RequestPay { by, .. }) => *by == payer,
                     Some(Any::PaymentReturn(own)) => (own.original.payee, own.original.payer) == (payer, payee),
-                    _ => false,
+                    other => other.is_some_and(|last| is_collection(last, payer, payee)),
                 };
                 if is_placed && !note.envelopes.is_empty() {
                     return Ok(());
@@ -72,6 +81,12 @@ impl Family for Rules {
             }
         }
     }
+}
+
+fn is_collection(instruction: &Any, payer: AccountId, payee: AccountId) -> bool {
+    let Any::Mandate(own) = instruction else { return false };
+    matches!(&**own, mandate::Instruction::Mandate(id, mandate::Action::Collect(collect))
+        if (id.payer, collect.payee) == (payer, payee))
 }
 
 #[cfg(test)]

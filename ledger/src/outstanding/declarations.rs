@@ -52,6 +52,7 @@ pub(super) const FAMILIES: Declarations = Declarations {
     key_recovery: None,
     alias: None,
     checkout: None,
+    notice: None,
     attestation: None,
     kyc: None,
     sealed: None,

@@ -14,6 +14,7 @@ use crate::codec::{Decode, Encode, List, Text, Version};
 use crate::hash::{self, Context, Digest};
 use crate::ids::Actor;
 use crate::ids::PaymentId;
+use crate::institution::InstitutionCode;
 use crate::numbers::{Amount, Timestamp};
 use crate::schema::Schema;
 
@@ -31,6 +32,11 @@ pub const REFUND_WINDOW: u64 = 56 * DAY;
 pub const ANNOUNCEMENT_HORIZON: u64 = 366 * DAY;
 /// For how long an announced collection can be made once it is due, in milliseconds.
 pub const COLLECTION_WINDOW: u64 = 3 * DAY;
+
+/// The account of a private ledger that refunds the collections of creditors at other banks.
+pub fn guarantee_account(bank: InstitutionCode) -> AccountId {
+    AccountId { institution: bank, number: 9_999_999_999_999_999_904_u64.into() }
+}
 
 /// The name of a mandate.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Decode, Schema)]

@@ -2,7 +2,8 @@
 //!
 //! - a collection is paid in full or refused, and only a paid one counts against the limits;
 //! - unused room is not carried over, and a refund gives none back;
-//! - the creditor pays a refund without signing, or else its guarantee does. A sub-merchant never does: it signed nothing.
+//! - the creditor pays a refund without signing, or else its guarantee does. A sub-merchant never does: it signed nothing;
+//! - a proxy account holds only payments in transit, so the payer's bank guarantees the refunds of such a creditor.
 
 use super::refused;
 use crate::execution::expiry::{self, is_over};
@@ -13,10 +14,12 @@ use syndic_types::calendar::Series;
 use syndic_types::codec::List;
 use syndic_types::families::mandate::{
     Change, Collect, Collection, Key, Mandate, MandateId, Meter, REFUND_WINDOW, Refusal, Scheme, State,
+    guarantee_account,
 };
 use syndic_types::families::payment_order::{Details, OrderKind, remittance_digest};
-use syndic_types::families::payment_return;
-use syndic_types::instruction::PaymentId;
+use syndic_types::families::record::PROXY_RECORD;
+use syndic_types::families::{directory, payment_return};
+use syndic_types::instruction::{Actor, PaymentId};
 use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::state::{EndingKey, StateKey};
 
@@ -101,6 +104,9 @@ impl Execution<'_, '_> {
             remittance: remittance_digest(collect.remittance.as_ref().map(|text| text.as_str())),
         })?;
         if mandate.terms.scheme != Scheme::Business {
+            if self.has_proxy_creditor(id)? {
+                self.bank_guarantee(id, asset, amount)?;
+            }
             let (key, until) = (Key::Collection(self.payment_id()), self.now.saturating_add(REFUND_WINDOW));
             let collection = Collection { mandate: id.digest(), payee, asset, amount, until };
             self.put_mandate_entry(key, Some(State::Collection(collection)))?;
@@ -119,7 +125,7 @@ impl Execution<'_, '_> {
             self.returned(key)?.map_or((Amount::ZERO, 0), |state| (state.returned, state.sequence));
         let left = amount.minus(returned).filter(|left| !left.is_zero()).ok_or(refused(Refusal::NoRefund))?;
         self.standing(id.payer)?.not_closed()?;
-        let (source, change) = if self.can_refund(id.creditor, asset, left)? {
+        let (source, change) = if !self.has_proxy_creditor(id)? && self.can_refund(id.creditor, asset, left)? {
             (id.creditor, Change::Refunded(asset, left, payment))
         } else {
             let account = self.draw_guarantee(id, asset, left)?;
@@ -134,13 +140,31 @@ impl Execution<'_, '_> {
     /// Counts a refund against the creditor's guarantee, and gives the account that pays it.
     fn draw_guarantee(&mut self, id: &MandateId, asset: AssetCode, amount: Amount) -> Result<AccountId, Stop> {
         let (key, unfunded) = (Key::Guarantee(id.creditor, asset), || refused(Refusal::RefundUnfunded(id.creditor)));
-        let Some(&State::Guarantee(account, left)) = self.overlay.mandate(key)? else { return Err(unfunded()) };
+        let Some(&State::Guarantee(account, left)) = self.overlay.mandate(key)? else {
+            return if self.has_proxy_creditor(id)? { self.bank_guarantee(id, asset, amount) } else { Err(unfunded()) };
+        };
         let left = left.minus(amount).filter(|_| account != id.payer).ok_or_else(unfunded)?;
         if !self.can_refund(account, asset, amount)? {
             return Err(unfunded());
         }
         self.put_mandate_entry(key, (!left.is_zero()).then_some(State::Guarantee(account, left)))?;
         Ok(account)
+    }
+
+    /// Whether this is the private ledger of the payer's bank, and the creditor is elsewhere. Before protocol 5 no ledger says so.
+    fn has_proxy_creditor(&mut self, id: &MandateId) -> Result<bool, Stop> {
+        Ok(self.overlay.directory(directory::Key(id.payer.institution))?.is_some_and(|state| state.home.is_some())
+            && (self.overlay.account(id.creditor)?.is_some_and(|state| state.keys.keys.is_empty())
+                || self.overlay.record(Actor::Institution(id.creditor.institution), PROXY_RECORD)?.is_some()))
+    }
+
+    /// The guarantee account of the payer's bank, if it covers an amount.
+    fn bank_guarantee(&mut self, id: &MandateId, asset: AssetCode, amount: Amount) -> Result<AccountId, Stop> {
+        let account = guarantee_account(id.payer.institution);
+        if account != id.payer && self.overlay.account(account)?.is_some() && self.can_refund(account, asset, amount)? {
+            return Ok(account);
+        }
+        Err(refused(Refusal::RefundUnfunded(id.creditor)))
     }
 
     /// Whether an account's holding is not frozen, and covers a refund.

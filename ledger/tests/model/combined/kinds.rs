@@ -32,7 +32,7 @@ macro_rules! kinds {
                 | Family::Rights(_) | Family::Card(_)
                 | Family::Agreement(agreement::Instruction::Refund { .. })
                 | Family::Distribution(distribution::Instruction::Limit { .. })
-                | Family::Checkout(_) | Family::Directory(_)
+                | Family::Checkout(_) | Family::Directory(_) | Family::Notice(_)
                 | Family::Distribution(distribution::Instruction::Defer { .. })
                 | Family::PaymentReturn(payment_return::Instruction {
                     action: payment_return::Action::ReturnPart { .. }, ..
