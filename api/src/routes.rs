@@ -48,6 +48,7 @@ pub(crate) mod offers;
 pub(crate) mod open_items;
 pub(crate) mod openapi;
 pub(crate) mod orders;
+mod other_ledgers;
 pub(crate) mod outstanding;
 pub(crate) mod pages;
 pub(crate) mod paid_orders;
@@ -106,6 +107,7 @@ use syndic_api_schema::fees::{FEE_TARIFFS, FEES};
 use syndic_api_schema::gateway::{GATEWAY, OUTBOUND, OUTBOUND_PROOF, OUTBOUND_QUERY, PAYEES};
 use syndic_api_schema::held::{HELD_DECISION, HELD_PAYMENTS};
 use syndic_api_schema::history::HISTORY_RANGE;
+use syndic_api_schema::location::LOCATION;
 use syndic_api_schema::node::NODE;
 use syndic_api_schema::outstanding::OUTSTANDING_PAYMENTS;
 use syndic_api_schema::problem::Problem;
@@ -199,6 +201,7 @@ routed! {
     get campaign::CAMPAIGNS => campaigns::get_campaigns (Read, OfQuery(&["account"]), Signed) History;
     get wallet::WALLET => wallets::get_wallet (Read, Open, Public) State;
     get wallet::RESERVATIONS => wallets::list_reservations (Read, OfQuery(&["account"]), Signed) State;
+    get LOCATION => other_ledgers::get_location (Read, Open, Public) State;
     get BANKS => bank::list_banks (Read, Open, Public) State;
     get BANK => bank::get_bank (Read, Open, Public) State;
     get TOP_UP_INSTRUCTIONS => bank::get_top_up_instructions (Read, Open, Public) State;
@@ -318,6 +321,7 @@ pub(crate) fn router_for(api: Arc<Api>, listener: Listener, hosts: Hosts) -> Rou
     let declarations: Declarations = declaration_of;
     let needs = from_fn_with_state((api.clone(), declarations), freshness::enforce);
     let judge = from_fn_with_state(api.shared.clone(), freshness::judge);
+    let members = from_fn_with_state(other_ledgers::Members::new(api.clone(), listener), other_ledgers::connect);
     // A browser cannot send a token with its request for a page: the page asks for one once it is loaded.
     let (admitted, open) = match listener {
         Listener::Protected => (routed(), pages::routes()),
@@ -329,7 +333,7 @@ pub(crate) fn router_for(api: Arc<Api>, listener: Listener, hosts: Hosts) -> Rou
     let routes = with_fallbacks(admitted.with_state(api)).layer(needs);
     let routes =
         routes.layer(from_fn_with_state(gate, enforce)).layer(judge).merge(open).layer(from_fn(pages::repair_link));
-    guarded(routes, hosts).layer(from_fn_with_state((access, listener), observe))
+    guarded(routes, hosts).layer(members).layer(from_fn_with_state((access, listener), observe))
 }
 
 /// Puts problems where no route is.

@@ -39,6 +39,8 @@ pub mod held;
 pub mod history;
 pub mod institution;
 pub mod instruction;
+#[doc(hidden)]
+pub mod location;
 pub mod lookup;
 pub mod mirror;
 pub mod name;

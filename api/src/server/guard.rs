@@ -3,7 +3,7 @@
 //!
 //! - the API on loopback needs no credential, so it refuses a name that somebody re-points to 127.0.0.1 (DNS rebinding)
 //!   by the Host header;
-//! - every listener refuses the POST of another site's page by its Origin, and no answer carries a CORS header;
+//! - every listener refuses the POST of another site's page by its Origin, unless it is a [`MemberPage`];
 //! - no answer but an audit's takes long, and no panic is more than one failed request.
 
 use super::body_budget::Bodies;
@@ -24,6 +24,10 @@ use syndic_api_schema::routes;
 const ANSWER_DEADLINE: Duration = Duration::from_secs(90);
 /// An audit takes as long as the chain is: it ends with its connection, and only one runs.
 const AUDIT_DEADLINE: Duration = Duration::MAX;
+
+/// Marks a request to the public listener from a page of another member.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct MemberPage;
 
 /// The hosts under which the API may be addressed.
 #[derive(Debug, Clone, Copy)]
@@ -103,7 +107,8 @@ fn check(hosts: Hosts, request: &Request) -> Result<(), Failure> {
     let text = |name| request.headers().get(name).and_then(|value| value.to_str().ok());
     let origin = text(header::ORIGIN).and_then(|origin| origin.strip_prefix("https://"));
     let is_own_page = is_own_page || (hosts.is_any && origin.is_some() && origin == text(header::HOST));
-    if !only_reads && !is_own_page && request.headers().contains_key(header::ORIGIN) {
+    let is_known_page = is_own_page || request.extensions().get::<MemberPage>().is_some();
+    if !only_reads && !is_known_page && request.headers().contains_key(header::ORIGIN) {
         let detail = "cross-origin requests are not allowed: the request has an Origin header and comes from another \
              site";
         return Err(Failure::new(ProblemKind::NotAllowed, detail));

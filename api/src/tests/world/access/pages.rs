@@ -196,6 +196,23 @@ async fn a_browser_without_fetch_metadata_can_post_from_the_nodes_own_origin_onl
 }
 
 #[tokio::test]
+async fn only_the_public_listener_answers_another_origin_and_only_a_members() {
+    let doors = Doors::new("member_urls = 'BB=https://bb.example/pay'").await;
+    let token = doors.token(Role::Operator, "all", |_| {});
+    for (router, origin, status) in [
+        (&doors.public, "https://bb.example", 400),
+        (&doors.public, "https://bb.example.org", 403),
+        (&doors.public, "http://127.0.0.1:7100", 403),
+        (&doors.api, "https://bb.example", 403),
+    ] {
+        let headers = [("origin", origin), ("authorization", token.as_str())];
+        let answer = open(router, routes::TRANSACTIONS, &headers, Some(&json!({}))).await;
+        let allowed = answer.headers().get("access-control-allow-origin").map(|found| found.to_str().unwrap());
+        assert_eq!((answer.status().as_u16(), allowed), (status, (status == 400).then_some(origin)), "{origin}");
+    }
+}
+
+#[tokio::test]
 async fn the_treasury_gets_its_reader_and_may_compile_it() {
     let doors = Doors::new("").await;
     let (path, content) = syndic_web::MODULES[0];
