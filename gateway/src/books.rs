@@ -23,6 +23,11 @@ use syndic_types::instruction::Instruction;
 use syndic_types::numbers::Timestamp;
 use syndic_types::transaction::TransactionId;
 
+/// The longest entry of the books' log. It fits into one transaction of a private ledger.
+pub const LOG_ENTRY_BYTES_MAX: usize = 3200;
+/// The reason of a line that is held for review, and that its sender repeats. It is never a payment's outcome.
+pub const PENDING: Reason = Reason::PDNG;
+
 /// The books that a gateway joins to the shared ledger.
 #[async_trait]
 pub trait Books: Send + Sync {
@@ -83,6 +88,16 @@ pub trait Books: Send + Sync {
 
     /// Records progress: about every 10 seconds while bundles close, and otherwise every 10 minutes.
     async fn record_progress(&self, progress: Progress) -> Result<(), Fault>;
+
+    /// An entry of the engine's log of waiting payments, with its places in the history. The answer is no older than any
+    /// page that these books have given out.
+    async fn read_log(&self, number: u64) -> Result<Option<(Vec<u8>, Vec<Mark>)>, Fault>;
+
+    /// Adds an entry that takes so many positions, if `number` is the log's length. Otherwise it changes nothing.
+    async fn append_log(&self, number: u64, content: &[u8], places: u8) -> Result<(), Fault>;
+
+    /// The positions of those payments that were ordered in a file. The answer for a payment never changes.
+    async fn filed(&self, payments: &[Outgoing]) -> Result<BTreeSet<Position>, Fault>;
 
     /// Notes lines that the shared ledger paid and that restored books have lost, so that none of them is sent again. Books
     /// that can receive a line a second time put it back into its queue, where the engine then books it as settled.
@@ -275,9 +290,9 @@ pub enum Outcome {
     Returned(Reason),
 }
 
-/// Whether a line that failed for this reason may succeed later: after a timeout, or when there is liquidity.
+/// Whether a line that failed for this reason may succeed later: after a timeout or a review, or when there is liquidity.
 pub fn is_temporary(reason: Reason) -> bool {
-    [Reason::AB05, Reason::AB06, Reason::AM04].contains(&reason)
+    [Reason::AB05, Reason::AB06, Reason::AM04, PENDING].contains(&reason)
 }
 
 /// Whether a text is in ISO 20022's list of transaction statuses.

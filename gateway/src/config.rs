@@ -7,6 +7,7 @@ use crate::fault::Fault;
 use crate::private::PrivateConfig;
 use crate::screening::ScreeningConfig;
 use crate::settings::Settings;
+use crate::waiting::FILE_WAIT_MILLISECONDS_MAX;
 use serde::Deserialize;
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
@@ -33,6 +34,8 @@ pub struct Config {
     pub metrics: Option<SocketAddr>,
     /// The books.
     pub books: BooksConfig,
+    /// With a core system, the API to which the bank's nodes forward the review of held payments.
+    pub review_api: Option<ApiConfig>,
     /// The directory of the file.
     pub directory: PathBuf,
 }
@@ -95,6 +98,7 @@ struct Sending {
     lanes: u8,
     expires_seconds: u64,
     max_wait_seconds: u64,
+    file_wait_seconds: u64,
     linger_milliseconds: u64,
     min_lines: u8,
 }
@@ -113,6 +117,7 @@ impl Default for Sending {
             lanes: 1,
             expires_seconds: LIFETIME_DEFAULT / 1000,
             max_wait_seconds: 60,
+            file_wait_seconds: 6 * 60 * 60,
             linger_milliseconds: 0,
             min_lines: 1,
         }
@@ -145,11 +150,13 @@ impl Config {
         let resolve = |path: Option<PathBuf>| path.map(|path| directory.join(path));
         screening.ca = resolve(screening.ca.take());
         screening.token_file = resolve(screening.token_file.take());
+        let review_api =
+            api.clone().filter(|_| core_banking.is_some()).map(|api| api.checked(directory)).transpose()?;
         let books = match (private, core_banking, api) {
             (Some(private), None, Some(api)) => {
                 BooksConfig::Private(Box::new(private.resolve(directory)), api.checked(directory)?)
             }
-            (None, Some(core_banking), None) => BooksConfig::CoreBanking(Box::new(core_banking)),
+            (None, Some(core_banking), _) => BooksConfig::CoreBanking(Box::new(core_banking)),
             _ => return Err("give either the tables [private] and [api], or the table [core_banking]".to_owned()),
         };
         Ok(Self {
@@ -165,6 +172,7 @@ impl Config {
             screening,
             metrics,
             books,
+            review_api,
             directory: directory.to_owned(),
         })
     }
@@ -180,6 +188,7 @@ impl File {
         // A minute short of the ledger's limit, which leaves room for a clock that is ahead.
         within("sending.expires_seconds", sending.expires_seconds, 1..=3540)?;
         within("sending.max_wait_seconds", sending.max_wait_seconds, 0..=86_400)?;
+        within("sending.file_wait_seconds", sending.file_wait_seconds, 0..=FILE_WAIT_MILLISECONDS_MAX / 1000)?;
         within("sending.linger_milliseconds", sending.linger_milliseconds, 0..=60_000)?;
         within("sending.min_lines", sending.min_lines.into(), 1..=LINES_MAX as u64)?;
         within("screening.timeout_milliseconds", self.screening.timeout_milliseconds, 1..=60_000)?;
@@ -191,6 +200,7 @@ impl File {
             lanes: sending.lanes,
             lifetime_milliseconds: sending.expires_seconds * 1000,
             max_wait_milliseconds: sending.max_wait_seconds * 1000,
+            file_wait_milliseconds: sending.file_wait_seconds * 1000,
             linger_milliseconds: sending.linger_milliseconds,
             min_lines: sending.min_lines.into(),
             enquiries_per_customer: self.enquiries.per_customer,

@@ -15,6 +15,7 @@ mod directory;
 mod inbox;
 mod journal;
 mod listener;
+mod log;
 mod messages;
 mod naming;
 mod outbox;
@@ -36,6 +37,7 @@ use journal::Write;
 use listener::Listener;
 use messages::Translator;
 use prometheus::IntCounter;
+use std::collections::BTreeSet;
 use std::path::Path;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
@@ -273,6 +275,18 @@ impl Books for CoreBanking {
         let Some(row) = rows.first() else { return Ok(None) };
         let invalid = |reason| Fault::Stopped(format!("the column state.progress is invalid: {reason}"));
         column::<&str>(row, 0)?.parse::<Progress>().map(Some).map_err(invalid)
+    }
+
+    async fn read_log(&self, number: u64) -> Result<Option<(Vec<u8>, Vec<Mark>)>, Fault> {
+        self.0.read_log(number).await
+    }
+
+    async fn append_log(&self, number: u64, content: &[u8], places: u8) -> Result<(), Fault> {
+        self.0.append_log(number, content, places).await
+    }
+
+    async fn filed(&self, payments: &[Outgoing]) -> Result<BTreeSet<Position>, Fault> {
+        self.0.filed(payments).await
     }
 
     async fn record_progress(&self, progress: Progress) -> Result<(), Fault> {

@@ -15,8 +15,10 @@ mod enquiries;
 mod follow;
 mod plan;
 mod resume;
+mod review;
 mod send;
 mod state;
+mod wait;
 
 pub use enquiries::EnquiryRefused;
 pub use resume::{Loss, Missing};
@@ -24,7 +26,7 @@ pub use resume::{Loss, Missing};
 use crate::books::{Books, Mark, Membership, Position, lane_of};
 use crate::fault::Fault;
 use crate::metrics::Metrics;
-use crate::screening::{Direction, Screening};
+use crate::screening::Screening;
 use crate::settings::Settings;
 use crate::shared::{PublishedKeys, SharedLedger};
 use state::State;
@@ -86,11 +88,14 @@ pub enum Job {
     Anchor,
     /// Repeats the returns that the books had to put off.
     Sweep,
+    /// Puts waiting payments into their queues again.
+    Wait,
 }
 
 impl Job {
     /// Every value of [`Self::label`].
-    pub const LABELS: [&str; 9] = ["start", "follow", "watch", "send", "answer", "book", "record", "anchor", "sweep"];
+    pub const LABELS: [&str; 10] =
+        ["start", "follow", "watch", "send", "answer", "book", "record", "anchor", "sweep", "wait"];
 
     /// Its value of the metrics' label `task`.
     pub const fn label(self) -> &'static str {
@@ -104,6 +109,7 @@ impl Job {
             Self::Record => "record",
             Self::Anchor => "anchor",
             Self::Sweep => "sweep",
+            Self::Wait => "wait",
         }
     }
 }
@@ -126,6 +132,8 @@ pub struct Engine {
     state: Mutex<State>,
     /// Signals that an outgoing bundle was booked.
     booked: watch::Sender<()>,
+    /// Keeps this gateway's jobs from competing for the next entry of the log.
+    log_turn: futures::lock::Mutex<()>,
 }
 
 impl Engine {
@@ -133,7 +141,14 @@ impl Engine {
     pub fn new(settings: Settings, parts: Parts) -> Self {
         let state = Mutex::new(State::new(&settings));
         parts.metrics.prepare(&Job::LABELS);
-        Self { settings, parts, chain: OnceLock::new(), state, booked: watch::channel(()).0 }
+        Self {
+            settings,
+            parts,
+            chain: OnceLock::new(),
+            state,
+            booked: watch::channel(()).0,
+            log_turn: futures::lock::Mutex::default(),
+        }
     }
 
     /// The jobs that should start now. They count as running until they are [finished](Self::finish).
@@ -163,6 +178,7 @@ impl Engine {
             Job::Record => self.record().await,
             Job::Anchor => self.anchor().await,
             Job::Sweep => self.sweep().await,
+            Job::Wait => self.wait().await,
         }
     }
 
@@ -216,9 +232,10 @@ impl Engine {
         Channel { currency, from: self.bank(), to: line.payee.account.institution, lane }
     }
 
-    /// Whether a bundle covers this position of a channel's queue.
+    /// Whether a bundle covers the latest attempt of the payment at this position of a channel's queue.
     pub fn is_sent(&self, channel: Channel, position: Position) -> bool {
         self.with(|state| {
+            let Some(position) = state.waits.log.place_of(position) else { return false };
             state.lanes.get(&channel).and_then(|lane| lane.end).is_some_and(|end| position <= end.position)
         })
     }
@@ -300,27 +317,6 @@ impl Engine {
             readers.extend(std::iter::once(key).chain(auditor));
         }
         Ok((own, readers))
-    }
-
-    /// For each line, the reason to reject it, if any. Without an answer, all lines are rejected.
-    async fn screen(&self, direction: Direction, currency: AssetCode, lines: &[Line]) -> Vec<Option<Reason>> {
-        if lines.is_empty() {
-            return Vec::new();
-        }
-        let failure = match self.parts.screening.screen(direction, currency, lines).await {
-            Ok(results) if results.len() == lines.len() => {
-                let rejections = self.parts.metrics.screening_rejections.with_label_values(&[direction.label()]);
-                rejections.inc_by(results.iter().flatten().count() as u64);
-                self.with(|state| state.failing_hooks.remove(direction.label()));
-                return results;
-            }
-            Ok(results) => format!("{} results for {} payments", results.len(), lines.len()),
-            Err(failure) => failure.to_string(),
-        };
-        self.with(|state| state.failing_hooks.insert(direction.label()));
-        self.parts.metrics.screening_failures.with_label_values(&[direction.label()]).inc();
-        tracing::warn!("{} screening failed, so {} payments are rejected: {failure}", direction.label(), lines.len());
-        vec![Some(Reason::AB06); lines.len()]
     }
 
     async fn verify(&self, mark: Mark) -> Result<(), Fault> {

@@ -20,3 +20,4 @@ pub mod settings;
 pub mod shared;
 #[cfg(test)]
 mod simulation;
+mod waiting;

@@ -16,6 +16,7 @@ mod history;
 mod incoming;
 mod keys;
 mod ledger;
+mod log;
 mod lost;
 mod node;
 mod outcomes;
@@ -187,6 +188,18 @@ impl Books for PrivateBooks {
 
     async fn progress(&self) -> Result<Option<Progress>, Fault> {
         self.read_progress().await
+    }
+
+    async fn read_log(&self, number: u64) -> Result<Option<(Vec<u8>, Vec<Mark>)>, Fault> {
+        self.read_entry(number).await
+    }
+
+    async fn append_log(&self, number: u64, content: &[u8], places: u8) -> Result<(), Fault> {
+        self.append_entry(number, content, places).await
+    }
+
+    async fn filed(&self, payments: &[Outgoing]) -> Result<BTreeSet<Position>, Fault> {
+        self.find_filed(payments).await
     }
 
     async fn record_progress(&self, progress: Progress) -> Result<(), Fault> {

@@ -66,6 +66,9 @@ impl Gateway {
             }
         };
         let mut listeners = vec![listener];
+        if let Some(api) = &config.review_api {
+            listeners.push(ApiListener::new(api).await?.serve_reviews(engine.clone()).boxed());
+        }
         listeners
             .extend(config.metrics.map(|address| serve_monitoring(address, engine.clone(), metrics.clone()).boxed()));
         Ok(Self { engine, listeners })

@@ -1,6 +1,6 @@
 //! Screening: the bank's own service sees each payment before it is sent or accepted.
 //!
-//! Only an explicit `accept` for exactly this payment lets it pass.
+//! Only an explicit `accept` for exactly this payment, or a person's release after a `hold`, lets it pass.
 
 use crate::books::is_status_code;
 use crate::connection::read_text;
@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 use std::net::IpAddr;
 use std::path::PathBuf;
 use std::time::Duration;
-use syndic_client::interbank::{Line, LineDocument, Reason, Uetr};
+use syndic_client::interbank::{Line, LineDocument, Reason, Text140, Uetr, clean_text};
 use syndic_types::asset::AssetCode;
 use syndic_types::institution::InstitutionCode;
 
@@ -55,10 +55,23 @@ pub enum ScreeningError {
     Invalid,
 }
 
+/// What screening says about a line.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Screened {
+    /// It may pass.
+    Accept,
+    /// It is returned for this reason.
+    Reject(Reason),
+    /// A person decides, who sees this note.
+    Hold(Text140),
+    /// There is no valid decision.
+    Unknown,
+}
+
 /// A bank's screening.
 #[async_trait]
 pub trait Screening: Send + Sync {
-    /// For each payment or return, the reason to reject it, if any. The same line may be screened more than once.
+    /// The decision about each line. The same line may be screened more than once.
     ///
     /// # Errors
     /// There is no result, so the engine rejects all lines.
@@ -67,7 +80,7 @@ pub trait Screening: Send + Sync {
         direction: Direction,
         currency: AssetCode,
         lines: &[Line],
-    ) -> Result<Vec<Option<Reason>>, ScreeningError>;
+    ) -> Result<Vec<Screened>, ScreeningError>;
 }
 
 /// The table `[screening]`.
@@ -104,21 +117,30 @@ struct Request {
 
 #[derive(Deserialize)]
 struct Answer {
-    results: Vec<Screened>,
+    results: Vec<HookResult>,
 }
 
 #[derive(Deserialize)]
-struct Screened {
+struct HookResult {
     uetr: Uetr,
-    decision: Decision,
-    reason_code: Option<Reason>,
+    /// These three are read leniently, so that a mistake affects only its own payment.
+    #[serde(default)]
+    decision: serde_json::Value,
+    #[serde(default)]
+    reason_code: serde_json::Value,
+    #[serde(default)]
+    note: serde_json::Value,
 }
 
-#[derive(Deserialize, PartialEq, Eq)]
-#[serde(rename_all = "kebab-case")]
-enum Decision {
-    Accept,
-    Reject,
+impl HookResult {
+    fn screened(self) -> Screened {
+        match self.decision.as_str() {
+            Some("accept") => Screened::Accept,
+            Some("reject") => Screened::Reject(rejection_reason(serde_json::from_value(self.reason_code).ok())),
+            Some("hold") => Screened::Hold(clean_text(self.note.as_str().unwrap_or_default())),
+            _ => Screened::Unknown,
+        }
+    }
 }
 
 impl Hooks {
@@ -161,9 +183,9 @@ impl Screening for Hooks {
         direction: Direction,
         currency: AssetCode,
         lines: &[Line],
-    ) -> Result<Vec<Option<Reason>>, ScreeningError> {
+    ) -> Result<Vec<Screened>, ScreeningError> {
         let url = if direction == Direction::Outgoing { &self.outgoing } else { &self.incoming };
-        let Some(url) = url else { return Ok(vec![None; lines.len()]) };
+        let Some(url) = url else { return Ok(vec![Screened::Accept; lines.len()]) };
         let payments = lines.iter().map(|line| LineDocument::of(line, currency)).collect();
         let request = Request { direction: direction.label(), bank: self.bank.to_string(), payments };
         let mut response = self.http.post(url.clone()).json(&request).send().await.map_err(failure)?;
@@ -181,8 +203,7 @@ impl Screening for Hooks {
         if !results.iter().map(|result| result.uetr).eq(lines.iter().map(|line| line.uetr)) {
             return Err(ScreeningError::Invalid);
         }
-        let reason = |own: Screened| (own.decision == Decision::Reject).then(|| rejection_reason(own.reason_code));
-        Ok(results.into_iter().map(reason).collect())
+        Ok(results.into_iter().map(HookResult::screened).collect())
     }
 }
 
@@ -242,13 +263,13 @@ mod tests {
                 code @ ("AM05" | "ACSC") => {
                     results.push(json!({"uetr": uetr, "decision": "reject", "reason_code": code}));
                 }
-                decision => results.push(json!({"uetr": uetr, "decision": decision})),
+                decision => results.push(json!({"uetr": uetr, "decision": decision, "note": "a match"})),
             }
         }
         (status, Json(json!({ "results": results })))
     }
 
-    async fn screen(direction: Direction, names: &[&str]) -> Result<Vec<Option<Reason>>, ScreeningError> {
+    async fn screen(direction: Direction, names: &[&str]) -> Result<Vec<Screened>, ScreeningError> {
         let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
         let outgoing_url = Some(format!("http://{}/out", listener.local_addr().unwrap()));
         tokio::spawn(axum::serve(listener, Router::new().route("/out", post(hook))).into_future());
@@ -266,18 +287,20 @@ mod tests {
     #[tokio::test]
     async fn only_an_explicit_acceptance_of_each_payment_lets_it_pass() {
         let decided = screen(Direction::Outgoing, &["accept", "reject", "coded"]).await;
-        assert_eq!(decided, Ok(vec![None, Some(Reason::RR04), Some(Reason::AG01)]));
-        assert_eq!(screen(Direction::Outgoing, &["AM05", "ACSC"]).await, Ok(vec![Some(Reason::RR04); 2]));
+        let rejected = Screened::Reject(Reason::RR04);
+        assert_eq!(decided, Ok(vec![Screened::Accept, rejected.clone(), Screened::Reject(Reason::AG01)]));
+        assert_eq!(screen(Direction::Outgoing, &["AM05", "ACSC"]).await, Ok(vec![rejected; 2]));
+        let mixed = screen(Direction::Outgoing, &["hold", "review", "accept"]).await;
+        assert_eq!(mixed, Ok(vec![Screened::Hold(clean_text("a match")), Screened::Unknown, Screened::Accept]));
         for (name, expected) in [
             ("slow", ScreeningError::Timeout),
             ("broken", ScreeningError::Status(500)),
             ("omitted", ScreeningError::Invalid),
             ("first", ScreeningError::Invalid),
-            ("review", ScreeningError::Invalid),
         ] {
             assert_eq!(screen(Direction::Outgoing, &["accept", name]).await, Err(expected), "{name}");
         }
-        assert_eq!(screen(Direction::Incoming, &["reject"]).await, Ok(vec![None]));
+        assert_eq!(screen(Direction::Incoming, &["reject"]).await, Ok(vec![Screened::Accept]));
     }
 
     #[test]

@@ -2,6 +2,8 @@
 //!
 //! The API trusts any caller with its token: the nodes check each caller's scope.
 
+mod held;
+
 use crate::books::{Customers, Outcome, Tracked};
 use crate::config::ApiConfig;
 use crate::connection::read_text;
@@ -56,7 +58,7 @@ struct Gate {
     /// Hashes compare in constant time.
     authorization: blake3::Hash,
     requests: Semaphore,
-    customers: Arc<dyn Customers>,
+    customers: Option<Arc<dyn Customers>>,
 }
 
 struct Failure(Box<Problem>);
@@ -114,7 +116,18 @@ impl ApiListener {
     }
 
     pub(crate) async fn serve(self, api: Api) -> Result<(), Fault> {
-        let (socket, router) = (bind(self.address).await?, router(api, &self.token));
+        let router = router(api, &self.token);
+        self.serve_router(router).await
+    }
+
+    /// Serves only the routes for held payments.
+    pub(crate) async fn serve_reviews(self, engine: Arc<Engine>) -> Result<(), Fault> {
+        let router = guarded(held::routes(engine), &self.token, None);
+        self.serve_router(router).await
+    }
+
+    async fn serve_router(self, router: Router) -> Result<(), Fault> {
+        let socket = bind(self.address).await?;
         let served = match self.tls {
             Some(tls) => {
                 let server = axum_server::Server::<SocketAddr>::from_listener(socket);
@@ -148,18 +161,24 @@ async fn bind(address: SocketAddr) -> Result<TcpListener, Fault> {
 }
 
 pub(crate) fn router(api: Api, token: &str) -> Router {
-    let authorization = blake3::hash(format!("Bearer {token}").as_bytes());
-    let gate = Gate { authorization, requests: Semaphore::new(REQUESTS_MAX), customers: api.customers.clone() };
-    Router::new()
+    let (held, customers) = (held::routes(api.engine.clone()), api.customers.clone());
+    let routes = Router::new()
         .route(GATEWAY, get(describe))
         .route(PAYEES, post(add_payee))
         .route(OUTBOUND, get(get_outbound))
         .route(OUTBOUND_QUERY, post(query_outbound))
         .route(OUTBOUND_PROOF, get(prove_outbound))
+        .with_state(Arc::new(api));
+    guarded(held.merge::<Router>(routes), token, Some(customers))
+}
+
+fn guarded(routes: Router, token: &str, customers: Option<Arc<dyn Customers>>) -> Router {
+    let authorization = blake3::hash(format!("Bearer {token}").as_bytes());
+    let gate = Gate { authorization, requests: Semaphore::new(REQUESTS_MAX), customers };
+    routes
         .fallback(|| async { Failure::new(ProblemKind::NotFound, "there is no such route") })
         .layer(DefaultBodyLimit::max(BODY_BYTES_MAX))
         .layer(middleware::from_fn_with_state(Arc::new(gate), admit))
-        .with_state(Arc::new(api))
 }
 
 async fn admit(State(gate): State<Arc<Gate>>, request: Request, next: Next) -> Response {
@@ -173,8 +192,8 @@ async fn admit(State(gate): State<Arc<Gate>>, request: Request, next: Next) -> R
         return Failure::new(ProblemKind::NotReady, "the gateway has too many requests").into_response();
     };
     let height = request.headers().get(MIN_HEIGHT_HEADER).and_then(|value| value.to_str().ok()?.parse::<u64>().ok());
-    if let Some(height) = height {
-        gate.customers.require_height(height);
+    if let Some((customers, height)) = gate.customers.as_ref().zip(height) {
+        customers.require_height(height);
     }
     match tokio::time::timeout(REQUEST_TIMEOUT, next.run(request)).await {
         Ok(response) => response,

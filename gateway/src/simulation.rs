@@ -61,6 +61,7 @@ pub(crate) fn settings(bank: usize) -> Settings {
         lanes: 1,
         lifetime_milliseconds: LIFETIME_MILLISECONDS,
         max_wait_milliseconds: MAX_WAIT_MILLISECONDS,
+        file_wait_milliseconds: 60_000,
         linger_milliseconds: 0,
         min_lines: 1,
         enquiries_per_customer: 3,

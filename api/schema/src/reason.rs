@@ -114,6 +114,10 @@ reasons! {
 }
 
 impl Reason {
+    /// Between gateways: the line is held for review. Internal to Syndic's crates.
+    #[doc(hidden)]
+    pub const PDNG: Self = Self(*b"PDNG");
+
     /// The code with these characters, if they are capital letters or digits.
     pub fn from_bytes(bytes: [u8; 4]) -> Option<Self> {
         bytes.iter().all(|byte| byte.is_ascii_uppercase() || byte.is_ascii_digit()).then_some(Self(bytes))

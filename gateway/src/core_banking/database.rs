@@ -195,6 +195,10 @@ impl Server {
             let insert = "INSERT INTO state (version, bank) VALUES ($1, $2)";
             client.execute(insert, &[&SCHEMA_VERSION, &self.bank.as_str()]).await?;
         }
+        let select = "SELECT 1 FROM pg_tables WHERE schemaname = $1 AND tablename = 'waiting_log'";
+        if client.query_opt(select, &[&schema]).await?.is_none() {
+            client.batch_execute(include_str!("log.sql")).await?;
+        }
         client.batch_execute("COMMIT").await
     }
 }

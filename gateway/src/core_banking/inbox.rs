@@ -212,6 +212,7 @@ impl Backend {
     /// Stores the transactions of a message, all or none, and returns the status of each. A status request stores nothing.
     pub(super) async fn submit<'a>(&self, message: &'a Message) -> Result<Vec<TransactionStatus<'a>>, Fault> {
         let mut write = self.begin_request().await?;
+        super::log::note_file(&mut write, message).await?;
         // A status report returns a credit only if it rejects it.
         let uetrs: Vec<Uetr> = message
             .transactions

@@ -1,9 +1,9 @@
-//! The job that answers an incoming bundle. It writes nothing to the books: the answer may lose against another gateway's,
+//! The job that answers an incoming bundle. It books nothing: the answer may lose against another gateway's,
 //! or against the expiry.
 
+use super::review::Source;
 use super::{Engine, VALIDITY_MILLISECONDS};
 use crate::fault::Fault;
-use crate::screening::Direction;
 use crate::shared::{OpenBundle, Submitted, reason_of_refusal};
 use syndic_client::interbank::{Line, LineKind, OpenError, Opened, Reason, Sealed, Verdict};
 use syndic_types::families::interbank::{Channel, Instruction};
@@ -83,11 +83,9 @@ impl Engine {
         if lines.is_empty() {
             return Ok(Vec::new());
         }
-        let (checked, screened) = futures::join!(
-            self.parts.books.check(channel, lines),
-            self.screen(Direction::Incoming, channel.currency, lines)
-        );
-        let reasons = checked?.into_iter().zip(screened).map(|(checked, screened)| checked.or(screened));
+        let checked = self.parts.books.check(channel, lines).await?;
+        let screened = self.screen(Source::Bundle(channel.from), channel.currency, lines, &checked).await?;
+        let reasons = checked.into_iter().zip(screened).map(|(checked, screened)| checked.or(screened));
         Ok(reasons.map(|reason| reason.map_or(Verdict::Accepted, Verdict::Rejected)).collect())
     }
 

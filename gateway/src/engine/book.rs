@@ -31,7 +31,7 @@ impl Engine {
         let send = send?;
         let lines = self.decided_lines(bundle, &send).await?;
         if bundle.closing.channel.from == self.bank() {
-            self.conclude(bundle, &send, lines).await
+            self.conclude(bundle, self.outcomes_of(bundle, &send, lines).await?).await
         } else {
             self.credit(bundle, lines).await
         }
@@ -82,6 +82,13 @@ impl Engine {
     }
 
     async fn credit(&self, bundle: &ClosedBundle, lines: Vec<(Line, Verdict)>) -> Result<(), Fault> {
+        // A line that was not accepted may be repeated, so its hold stays.
+        let ended = lines.iter().filter_map(|(line, verdict)| match *verdict {
+            Verdict::Accepted => Some((line, Outcome::Settled)),
+            Verdict::Rejected(_) | Verdict::Answered(..) => None,
+        });
+        let ended: Vec<(&Line, Outcome)> = ended.collect();
+        self.end_holds(bundle.closing.channel.currency, ended).await?;
         let rejected = lines.iter().filter(|(_, verdict)| matches!(verdict, Verdict::Rejected(_))).count();
         let accepted = (0..=u8::MAX).zip(lines).filter(|(_, (_, verdict))| *verdict == Verdict::Accepted);
         let accepted: Vec<(u8, Line)> = accepted.map(|(index, (line, _))| (index, line)).collect();
@@ -94,12 +101,13 @@ impl Engine {
         Ok(())
     }
 
-    async fn conclude(
+    /// What an outgoing bundle decided for each payment in its range.
+    pub(super) async fn outcomes_of(
         &self,
         bundle: &ClosedBundle,
         send: &Instruction,
         lines: Vec<(Line, Verdict)>,
-    ) -> Result<(), Fault> {
+    ) -> Result<Vec<(Outgoing, Outcome)>, Fault> {
         let (channel, sequence) = (bundle.closing.channel, bundle.closing.sequence);
         let Instruction::Send { bookmark, .. } = send else {
             return Err(difference(bundle, "the node returned an instruction that did not send it"));
@@ -125,6 +133,11 @@ impl Engine {
             let report = format!("the books do not have its payment {}; they were restored or changed", line.uetr);
             return Err(difference(bundle, &report));
         }
+        Ok(outcomes)
+    }
+
+    async fn conclude(&self, bundle: &ClosedBundle, outcomes: Vec<(Outgoing, Outcome)>) -> Result<(), Fault> {
+        let channel = bundle.closing.channel;
         // Before the booking, which queues such a return again.
         if outcomes.iter().any(|(payment, outcome)| is_queued_again(&payment.line, *outcome)) {
             let now = self.now();
@@ -132,11 +145,7 @@ impl Engine {
         } else if outcomes.iter().any(|(_, outcome)| *outcome == Outcome::Settled) {
             self.with(|state| state.update(channel, |lane| lane.return_pause = 0));
         }
-        if !outcomes.is_empty() {
-            let mark = self.parts.books.conclude(&bundle.closing, &outcomes).await?;
-            self.booked.send_replace(());
-            self.advance_witness(mark).await?;
-        }
+        let outcomes = self.conclude_attempts(&bundle.closing, &outcomes, true).await?;
         let settled = outcomes.iter().filter(|(_, outcome)| *outcome == Outcome::Settled).count();
         self.count_payments("outgoing", "settled", settled);
         self.count_payments("outgoing", "returned", outcomes.len() - settled);

@@ -45,6 +45,7 @@ impl Engine {
         for end in &ends {
             self.verify(*end).await?;
         }
+        self.enable_waiting().await?;
         let now = self.now();
         self.with(|state| {
             state.witness = ends.iter().copied().max().unwrap_or(Mark::START);

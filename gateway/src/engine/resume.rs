@@ -7,6 +7,7 @@
 //! - gateways stop until every channel has a new bookmark and the progress is recorded, so any step can be repeated.
 
 use super::state::State;
+use super::wait::final_reason;
 use super::{Engine, VALIDITY_MILLISECONDS};
 use crate::bookmark::Bookmark;
 use crate::books::{Closing, Cursor, Mark, Outcome, Outgoing, Position, Progress, Queue, is_temporary};
@@ -88,9 +89,34 @@ impl Engine {
         let survey = self.survey().await?;
         let (mut loss, head) = (Loss::at(survey.cursor), self.head_of_books().await?);
         for gap in &survey.gaps {
-            loss.add(gap, self.match_gap(gap, head).await?);
+            let mut matched = self.match_gap(gap, head).await?;
+            let mut waiting = self.waiting_before(gap, &survey).await?;
+            for (_, (payment, _)) in &matched.outcomes {
+                waiting.remove(&identity(&payment.line));
+            }
+            let count = waiting.len();
+            matched.missing.retain(|paid| !waiting.remove(&identity(&paid.line)));
+            loss.settled += count - waiting.len();
+            loss.returned += waiting.len();
+            loss.add(gap, matched);
         }
         Ok(loss)
+    }
+
+    /// The payments that would wait on a gap's channel once its intact closings are booked.
+    async fn waiting_before(&self, gap: &Gap, survey: &Survey) -> Result<BTreeSet<Identity>, Fault> {
+        let mut waiting = self.between_attempts(gap.channel).await?;
+        for bundle in survey.intact.iter().filter(|bundle| bundle.closing.channel == gap.channel) {
+            let send = self.parts.shared.instruction(bundle.sent).await?;
+            let outcomes = self.outcomes_of(bundle, &send, self.decided_lines(bundle, &send).await?).await?;
+            for ((attempt, _), (payment, until)) in
+                outcomes.iter().zip(self.deadlines(&bundle.closing, &outcomes).await?)
+            {
+                let is_latest = self.log(|log| log.place_of(payment.mark.position) == Some(attempt.mark.position));
+                waiting.extend((is_latest && until.is_some()).then_some(payment));
+            }
+        }
+        Ok(waiting.iter().map(|payment| identity(&payment.line)).collect())
     }
 
     /// Books everything that restored books lack and that can be booked. [`Self::resume`] must follow.
@@ -109,6 +135,13 @@ impl Engine {
             fences.insert((gap.channel, sequence));
         }
         let (survey, mut readmitted) = (self.survey().await?, Vec::new());
+        // A lost bundle may have paid a payment that waits, so each of those joins the gap.
+        for gap in survey.gaps.iter().filter(|gap| gap.until.is_none()) {
+            for bundle in survey.intact.iter().filter(|bundle| bundle.closing.channel == gap.channel) {
+                self.book_closing(bundle).await?;
+            }
+            self.repeat_all(gap.channel).await?;
+        }
         // An incoming return needs its original to be settled, and an incoming payment may queue a return that a gap paid.
         for gap in &survey.gaps {
             readmitted.extend(self.readmit(gap, |line| line.kind == LineKind::Payment).await?);
@@ -318,8 +351,7 @@ impl Engine {
             }
         }
         for (closing, group) in groups {
-            let mark = self.parts.books.conclude(&closing, &group).await?;
-            self.advance_witness(mark).await?;
+            self.conclude_attempts(&closing, &group, false).await?;
         }
         Ok(())
     }
@@ -355,7 +387,7 @@ impl Gap {
     /// The lines that were rejected for good, or that expired.
     fn rejections(&self) -> Vec<(Closing, Line, Reason)> {
         let rejections = self.lines.iter().filter_map(|(closing, line, verdict)| match *verdict {
-            Verdict::Rejected(reason) if is_final(line, reason) => Some((*closing, line.clone(), reason)),
+            Verdict::Rejected(reason) if is_final(line, reason) => Some((*closing, line.clone(), final_reason(reason))),
             _ => None,
         });
         rejections.collect()

@@ -1,11 +1,11 @@
-//! The job that sends a channel's next bundle. It proposes a range of the books, and writes nothing to them.
+//! The job that sends a channel's next bundle. It proposes a range of the books, and books nothing.
 
 use super::plan::{Plan, Refused, Waiting};
+use super::review::Source;
 use super::{Engine, HEARTBEAT_MILLISECONDS};
 use crate::bookmark::Bookmark;
 use crate::books::{Mark, Outgoing, Page, Position, Queue, lane_key};
 use crate::fault::Fault;
-use crate::screening::Direction;
 use crate::shared::{Submitted, reason_of_refusal};
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_client::api::name::NameMatch;
@@ -77,7 +77,7 @@ impl Engine {
             self.readers(channel.to)
         );
         let (repeats, blocked) = (continues.and(has_bookings).and(repeats)?, blocked?);
-        let mut screened = self.screen_waiting(channel, payments).await;
+        let mut screened = self.screen_waiting(channel, payments).await?;
         for (payment, reason) in payments.iter().zip(&mut screened) {
             if repeats.contains(&payment.mark.position) {
                 *reason = Some(Reason::AM05);
@@ -147,7 +147,7 @@ impl Engine {
         after: Position,
         until: Option<Position>,
     ) -> Result<Page, Fault> {
-        let page = self.parts.books.outgoing(queue, after, until, LINES_MAX).await?;
+        let page = self.page_with_attempts(queue, after, until).await?;
         let last = until.map_or(page.end.position, |until| until.min(page.end.position));
         let mut previous = after;
         for payment in &page.payments {
@@ -164,7 +164,7 @@ impl Engine {
     }
 
     /// The screening result of each payment. One that has to wait is not screened again at every attempt.
-    async fn screen_waiting(&self, channel: Channel, payments: &[Outgoing]) -> Vec<Option<Reason>> {
+    async fn screen_waiting(&self, channel: Channel, payments: &[Outgoing]) -> Result<Vec<Option<Reason>>, Fault> {
         let now = self.now();
         let mut known = BTreeMap::new();
         self.with(|state| state.update(channel, |lane| known.clone_from(&lane.screened)));
@@ -177,13 +177,13 @@ impl Engine {
             .filter(|own| !known.contains_key(&own.mark.position) && own.line.check(channel).is_ok())
             .map(|own| (own.mark.position, own.line.clone()))
             .unzip();
-        let results = self.screen(Direction::Outgoing, channel.currency, &lines).await;
+        let results = self.screen(Source::Queue(&positions), channel.currency, &lines, &[]).await?;
         known.extend(positions.into_iter().zip(results.into_iter().map(|result| (now, result))));
         // Only an invalid payment has no result.
         let result = |own: &Outgoing| known.get(&own.mark.position).map_or(Some(Reason::FF01), |(_, result)| *result);
         let results: Vec<Option<Reason>> = payments.iter().map(result).collect();
         self.with(|state| state.update(channel, |lane| lane.screened = known));
-        results
+        Ok(results)
     }
 
     /// Submits ever smaller bundles until the ledger takes one, or the first payment has to wait. The refusals come from
@@ -257,7 +257,7 @@ impl Engine {
                 state.update(channel, |lane| lane.advance(sequence.saturating_add(1), end, heartbeat_at));
             });
             // Screening is down, and the next payments may be spared if they wait a moment.
-            if plan.withheld == Some(Reason::AB06) {
+            if plan.withheld == Some(Reason::AB06) && self.with(|state| !state.failing_hooks.is_empty()) {
                 self.rest(channel);
             }
         }

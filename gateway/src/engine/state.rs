@@ -1,6 +1,7 @@
 //! What the engine remembers between jobs, and which jobs are due. None of it needs to survive a restart.
 
 use super::enquiries::Enquiries;
+use super::wait::Waits;
 use super::{HEARTBEAT_MILLISECONDS, Job};
 use crate::books::{Cursor, Mark, Position};
 use crate::fault::Fault;
@@ -98,6 +99,7 @@ pub(super) struct State {
     pub(super) last_booked: Option<Cursor>,
     pub(super) anchor_at: Timestamp,
     pub(super) sweep_at: Timestamp,
+    pub(super) waits: Waits,
     /// The directions in which the last screening gave no result.
     pub(super) failing_hooks: BTreeSet<&'static str>,
     /// Since when the job that watches the books has been waiting for an answer.
@@ -139,6 +141,7 @@ impl State {
             last_booked: None,
             anchor_at: Timestamp::ZERO,
             sweep_at: Timestamp::ZERO,
+            waits: Waits::default(),
             failing_hooks: BTreeSet::new(),
             watching_since: None,
             are_books_silent: false,
@@ -195,6 +198,7 @@ impl State {
         jobs.extend((self.recorded_at.saturating_add(interval) <= now).then_some(Job::Record));
         jobs.extend((self.anchor_at <= now).then_some(Job::Anchor));
         jobs.extend((self.sweep_at <= now).then_some(Job::Sweep));
+        jobs.extend((self.waits.due_at <= now).then_some(Job::Wait));
         jobs
     }
 

@@ -78,7 +78,7 @@ pub(super) fn mark_after(height: u64, block: Digest) -> Mark {
     Mark { position: end_of(height), check: check_of(block) }
 }
 
-fn mark_of(at: Location, id: PaymentRecordId) -> Mark {
+pub(super) fn mark_of(at: Location, id: PaymentRecordId) -> Mark {
     let place = (u64::from(at.position) << 24) | (u64::from(id.instruction.instruction) << 16) | u64::from(id.part);
     Mark { position: Position((u128::from(at.height) << 64) | u128::from(place)), check: check_of(at.block) }
 }

@@ -63,6 +63,9 @@ pub(super) trait Ledger: Send + Sync {
     /// The time and the topic of a record.
     async fn record(&self, author: Actor, document: DocumentHash) -> Result<Option<(Timestamp, String)>, Fault>;
 
+    /// The transaction that made a record.
+    async fn recorded_in(&self, author: Actor, document: DocumentHash) -> Result<Option<TransactionId>, Fault>;
+
     /// For each of an account's idempotency keys, the transaction that claimed it.
     async fn claims(&self, owner: AccountId, keys: &[String]) -> Result<Vec<Option<TransactionId>>, Fault>;
 

@@ -327,6 +327,14 @@ impl Ledger for Nodes {
         }
     }
 
+    async fn recorded_in(&self, author: Actor, document: DocumentHash) -> Result<Option<TransactionId>, Fault> {
+        match self.client.record(&actor_text(&author), &document_text(&document)).await {
+            Ok(record) => record.transaction.parse().map(Some).map_err(Fault::unavailable),
+            Err(ClientError::Problem(problem)) if problem.code == ProblemKind::NotFound => Ok(None),
+            Err(error) => Err(unavailable(error)),
+        }
+    }
+
     async fn claims(&self, owner: AccountId, keys: &[String]) -> Result<Vec<Option<TransactionId>>, Fault> {
         let mut questions = Vec::new();
         for key in keys {

@@ -15,6 +15,7 @@ pub(super) struct Model {
     pub(super) decided: BTreeMap<Position, (Outcome, TransactionId)>,
     credits: BTreeMap<(Channel, u64, u8), Line>,
     pub(super) progress: Option<Progress>,
+    pub(super) log: Vec<(Vec<u8>, Vec<Mark>)>,
     /// The position of the last rejection on arrival, and the furthest bookmark that the engine has reported.
     pub(super) refused: Position,
     pub(super) bookmark: Position,
@@ -37,6 +38,15 @@ impl Model {
         let mark = Mark { position: Position(head.position.0 + 1), check: hash.as_bytes()[..8].try_into().unwrap() };
         self.marks.push(mark);
         mark
+    }
+
+    pub(super) fn append_log(&mut self, number: u64, content: &[u8], places: u8) {
+        assert!(content.len() <= crate::books::LOG_ENTRY_BYTES_MAX);
+        if number == self.log.len() as u64 {
+            let hash = Uetr(*blake3::hash(content).as_bytes().first_chunk().unwrap());
+            let marks = (0..places).map(|_| self.write(hash)).collect();
+            self.log.push((content.to_vec(), marks));
+        }
     }
 
     /// Rejects a payment on arrival.

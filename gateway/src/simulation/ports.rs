@@ -3,11 +3,13 @@
 use super::world::{
     CHAIN, CLOSED, CLOSING, LISTED_BY_RECEIVER, LISTED_BY_SENDER, OPEN, World, account, code, currency,
 };
+use super::world::{EMPLOYER, HELD_BY_RECEIVER, HELD_BY_SENDER, UNDECIDED};
 use crate::books::{Books, Closing, Cursor, Mark, Outcome, Outgoing, Page, Position, Progress, Queue};
 use crate::fault::Fault;
-use crate::screening::{Direction, Screening, ScreeningError};
+use crate::screening::{Direction, Screened, Screening, ScreeningError};
 use crate::shared::{Changes, ChannelHead, OpenBundle, SharedLedger, Snapshot, Submitted};
 use async_trait::async_trait;
+use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex};
 use std::task::Poll;
 use syndic_client::api::name::NameMatch;
@@ -223,6 +225,23 @@ impl Books for Port {
         self.call(|world| Ok(world.books[self.bank].progress)).await
     }
 
+    async fn read_log(&self, number: u64) -> Result<Option<(Vec<u8>, Vec<Mark>)>, Fault> {
+        self.call(|world| Ok(world.books[self.bank].log.get(number as usize).cloned())).await
+    }
+
+    async fn append_log(&self, number: u64, content: &[u8], places: u8) -> Result<(), Fault> {
+        self.call(|world| {
+            world.books[self.bank].append_log(number, content, places);
+            Ok(())
+        })
+        .await
+    }
+
+    async fn filed(&self, payments: &[Outgoing]) -> Result<BTreeSet<Position>, Fault> {
+        let is_filed = |own: &&Outgoing| own.line.payer.account == account(self.bank, EMPLOYER);
+        self.call(|_| Ok(payments.iter().filter(is_filed).map(|own| own.mark.position).collect())).await
+    }
+
     async fn record_progress(&self, progress: Progress) -> Result<(), Fault> {
         self.call(|world| {
             world.books[self.bank].progress = Some(progress);
@@ -239,18 +258,23 @@ impl Screening for Port {
         direction: Direction,
         _currency: AssetCode,
         lines: &[Line],
-    ) -> Result<Vec<Option<Reason>>, ScreeningError> {
-        let listed = match direction {
-            Direction::Outgoing => account(1 - self.bank, LISTED_BY_SENDER),
-            Direction::Incoming => account(self.bank, LISTED_BY_RECEIVER),
+    ) -> Result<Vec<Screened>, ScreeningError> {
+        let [listed, held, undecided] = match direction {
+            Direction::Outgoing => [LISTED_BY_SENDER, HELD_BY_SENDER, UNDECIDED].map(|own| account(1 - self.bank, own)),
+            Direction::Incoming => [LISTED_BY_RECEIVER, HELD_BY_RECEIVER, UNDECIDED].map(|own| account(self.bank, own)),
         };
         let results = self.call(|world| {
             if world.is_screening_down {
                 return Err(Fault::unavailable("no answer"));
             }
             // With faults, two gateways can get different results for one payment.
-            let is_hit = |line: &Line| (line.payee.account == listed || world.is_unlucky()).then_some(Reason::RR04);
-            Ok(lines.iter().map(is_hit).collect::<Vec<Option<Reason>>>())
+            let result = |line: &Line| match line.payee.account {
+                payee if payee == listed || world.is_unlucky() => Screened::Reject(Reason::RR04),
+                payee if payee == held => Screened::Hold("a similar name".parse().unwrap()),
+                payee if payee == undecided => Screened::Unknown,
+                _ => Screened::Accept,
+            };
+            Ok(lines.iter().map(result).collect::<Vec<Screened>>())
         });
         results.await.map_err(|_| ScreeningError::Timeout)
     }

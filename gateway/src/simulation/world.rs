@@ -34,6 +34,12 @@ pub(super) const CLOSING: u64 = 2004;
 pub(super) const LISTED_BY_SENDER: u64 = 2005;
 /// A payee whom the payee's own bank screens out.
 pub(super) const LISTED_BY_RECEIVER: u64 = 2006;
+/// Payees whose payments one bank's screening holds, and one about whom the sender's gives no valid decision.
+pub(super) const HELD_BY_SENDER: u64 = 2107;
+pub(super) const HELD_BY_RECEIVER: u64 = 2108;
+pub(super) const UNDECIDED: u64 = 2109;
+/// A payer who pays by file.
+pub(super) const EMPLOYER: u64 = 1900;
 
 pub(super) fn code(bank: usize) -> InstitutionCode {
     ["AB", "CD"][bank].parse().unwrap()

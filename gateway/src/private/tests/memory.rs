@@ -198,6 +198,13 @@ impl Ledger for Memory {
         })
     }
 
+    async fn recorded_in(&self, author: Actor, document: DocumentHash) -> Result<Option<TransactionId>, Fault> {
+        Ok(match self.value(StateKey::Record(author, document)) {
+            Some(StateValue::Record(record)) => Some(record.transaction),
+            _ => None,
+        })
+    }
+
     async fn claims(&self, owner: AccountId, keys: &[String]) -> Result<Vec<Option<TransactionId>>, Fault> {
         let claim = |key: &String| {
             let key = idempotency::Key::of(Actor::Account(owner), &key.parse().unwrap());
