@@ -1,11 +1,14 @@
-//! Messages between banks: credit transfers (pacs.008), status reports (pacs.002), returns (pacs.004) and status
-//! requests (pacs.028).
+//! Messages between banks: credit transfers (pacs.008), status reports (pacs.002), returns (pacs.004), status
+//! requests (pacs.028), recalls (camt.056) and their answers (camt.029).
 //!
 //! Internal: shared with `syndic-gateway` only.
 //!
 //! The reader never shortens a text, and never chooses between two values of one field. It reports either as a [`Fault`].
 
+mod attachment;
 mod read;
+mod schema;
+mod tree;
 mod write;
 
 #[cfg(test)]
@@ -13,8 +16,9 @@ mod tests;
 
 use crate::decimal::Decimal;
 
-pub use read::{TRANSACTIONS_MAX, read};
-pub use write::{Header, Original, TransactionStatus, write_refusal, write_return, write_statuses, write_transfer};
+pub use attachment::{Attachment, structured_remittance};
+pub use read::{TRANSACTIONS_MAX, read, read_attachment, read_whole};
+pub use write::{Header, Original, TransactionStatus, write_recall, write_refusal, write_resolution, write_return, write_statuses, write_transfer};
 
 /// The value of a mandatory reference that the sender does not have.
 pub const NOT_PROVIDED: &str = "NOTPROVIDED";
@@ -30,6 +34,10 @@ pub enum Kind {
     Return,
     /// A payment status request, pacs.028.
     StatusRequest,
+    /// A payment cancellation request, camt.056.
+    Recall,
+    /// A resolution of investigation, camt.029.
+    Resolution,
 }
 
 impl Kind {
@@ -40,12 +48,14 @@ impl Kind {
             Self::Status => "pacs.002.001.10",
             Self::Return => "pacs.004.001.09",
             Self::StatusRequest => "pacs.028.001.03",
+Self::Recall => "camt.056.001.08",
+Self::Resolution => "camt.029.001.09",
         }
     }
 
     /// The type of a message of any version.
     pub fn of(name: &str) -> Option<Self> {
-        [Self::Transfer, Self::Status, Self::Return, Self::StatusRequest]
+        [Self::Transfer, Self::Status, Self::Return, Self::StatusRequest, Self::Recall, Self::Resolution]
             .into_iter()
             .find(|kind| kind.name().get(..9) == name.get(..9))
     }
@@ -106,7 +116,7 @@ pub struct Party {
 /// original payment, and the parties are not read. A part that is absent is empty.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Transaction {
-    /// `InstrId`, `RtrId`, `StsId`, or the `OrgnlInstrId` of a status request.
+    /// `InstrId`, `RtrId`, `StsId`, `CxlId`, `CxlStsId`, or the `OrgnlInstrId` of a status request.
     pub id: String,
     /// `TxId`.
     pub transaction_id: String,
@@ -126,7 +136,19 @@ pub struct Transaction {
     pub creditor: Party,
     /// The remittance text, creditor references and document numbers, separated by spaces.
     pub remittance: String,
-    /// `TxSts`.
+    /// The `Strd` elements to write after the remittance text. The reader leaves them in the attachment.
+    pub structured_remittance: String,
+    /// `UltmtDbtr/Nm`.
+    pub ultimate_debtor: String,
+    /// `UltmtCdtr/Nm`.
+    pub ultimate_creditor: String,
+    /// A whole credit transfer, which is written in place of the other fields.
+    pub attachment: Option<Attachment>,
+    /// The payment's amount, to write in a return of a part of it.
+    pub original_amount: Option<Decimal>,
+    /// The `AddtlInf` of the reason for a return, a recall or its answer.
+    pub explanation: String,
+    /// `TxSts` or `TxCxlSts`.
     pub status: String,
     /// The first reason code.
     pub reason: String,

@@ -38,9 +38,33 @@ pub(crate) struct Element<'a> {
     pub(crate) currency: &'a str,
     /// The line on which it begins.
     pub(crate) line: usize,
+    /// Its text with the white space around it.
+    pub(crate) untrimmed: &'a str,
+    pub(crate) tag: &'a Tag,
+    ancestors: &'a [Tag],
+}
+
+/// The start of an element.
+#[derive(Default)]
+pub(crate) struct Tag {
+    /// The length of the path before it.
+    path_bytes: usize,
+    line: usize,
+    prefix: String,
+    /// Names and values, including namespace declarations.
+    pub(crate) attributes: Vec<(String, String)>,
+    /// Whether a text precedes one of its children.
+    pub(crate) is_mixed: bool,
 }
 
 impl Element<'_> {
+    /// Its namespace; empty if it has none.
+    pub(crate) fn namespace(&self) -> &str {
+        let key = if self.tag.prefix.is_empty() { "xmlns".to_owned() } else { format!("xmlns:{}", self.tag.prefix) };
+        let mut attributes = self.ancestors.iter().chain([self.tag]).rev().flat_map(|tag| &tag.attributes);
+        attributes.find(|(name, _)| *name == key).map_or("", |(_, value)| value.as_str())
+    }
+
     pub(crate) fn fault(&self, reason: impl std::fmt::Display) -> ReadError {
         let name = self.path.rsplit('/').next().unwrap_or_default();
         ReadError {
@@ -82,8 +106,7 @@ fn named_by(namespace: &str) -> Option<&str> {
 
 #[derive(Default)]
 struct Walker {
-    /// For each open element, the length of the path before it, and its line.
-    open: Vec<(usize, usize)>,
+    open: Vec<Tag>,
     /// The depth of the `Document` that is open.
     document: Option<usize>,
     /// The last message that a namespace named, and that of the `Document`.
@@ -108,6 +131,7 @@ impl Walker {
         if matches!(name, "Amt" | "InstdAmt") || name.ends_with("IntrBkSttlmAmt") {
             self.currency.clear();
         }
+        let mut attributes = Vec::new();
         for (count, attribute) in tag.attributes().enumerate() {
             if count >= ATTRIBUTES_MAX {
                 return Err(format!("the element {name} has more than {ATTRIBUTES_MAX} attributes"));
@@ -115,6 +139,7 @@ impl Walker {
             let attribute = attribute.map_err(|error| error.to_string())?;
             let key: &str = attribute.key.as_ref();
             let value = attribute.normalized_value(XmlVersion::Implicit1_0).map_err(|error| error.to_string())?;
+            attributes.push((key.to_owned(), value.to_string()));
             if key == "Ccy" {
                 if value.len() > NAME_BYTES_MAX {
                     return Err(format!("the currency of {name} is longer than {NAME_BYTES_MAX} bytes"));
@@ -126,7 +151,13 @@ impl Walker {
                 name.clone_into(&mut self.named);
             }
         }
-        self.open.push((self.path.len(), line));
+        if let Some(parent) = self.open.last_mut() {
+            parent.is_mixed |= !self.text.trim().is_empty();
+        }
+        let qualified = tag.name();
+        let qualified: &str = qualified.as_ref();
+        let prefix = qualified.split_once(':').map_or("", |(prefix, _)| prefix).to_owned();
+        self.open.push(Tag { path_bytes: self.path.len(), line, prefix, attributes, is_mixed: false });
         self.text.clear();
         match self.document {
             Some(depth) if self.open.len() > depth + 1 => self.path.extend(["/", name]),
@@ -144,18 +175,18 @@ impl Walker {
 
     fn end(&mut self, visit: &mut impl FnMut(&Element<'_>) -> Result<bool, ReadError>) -> Result<bool, ReadError> {
         self.document.take_if(|depth| *depth == self.open.len());
-        let (length, line) = self.open.pop().unwrap_or_default();
+        let tag = self.open.pop().unwrap_or_default();
         let goes_on = match self.path.strip_prefix('/') {
             Some(path) => visit(&Element {
                 message: &self.message,
                 path,
                 text: self.text.trim(),
                 currency: &self.currency,
-                line,
+line: tag.line, untrimmed: &self.text, tag: &tag, ancestors: &self.open,
             })?,
             None => true,
         };
-        self.path.truncate(length);
+        self.path.truncate(tag.path_bytes);
         self.text.clear();
         Ok(goes_on)
     }

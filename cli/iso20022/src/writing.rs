@@ -41,6 +41,11 @@ impl<W: Write> Writer<W> {
         writeln!(self.output, "{:indent$}{opening}{}{closing}", "", escape(&text), indent = 2 * self.open.len())
     }
 
+    /// Writes elements that are known to be well-formed.
+    pub(crate) fn elements(&mut self, xml: &str) -> io::Result<()> {
+        writeln!(self.output, "{:indent$}{xml}", "", indent = 2 * self.open.len())
+    }
+
     /// Writes a code, a number or a date.
     pub(crate) fn value(&mut self, path: &str, value: impl ToString) -> io::Result<()> {
         self.text(path, &value.to_string(), usize::MAX)

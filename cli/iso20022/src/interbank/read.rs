@@ -1,5 +1,7 @@
-//! Reading pacs.008, pacs.002, pacs.004 and pacs.028, in any version and envelope.
+//! Reading pacs.008, pacs.002, pacs.004, pacs.028, camt.056 and camt.029, in any version and envelope.
 
+use super::attachment::{Attachment, INHERITED, document, party_of_address_line};
+use super::tree::{Builder, Node, is_forbidden};
 use super::{Address, Fault, Kind, Message, NOT_PROVIDED, Original, Party, Refusal, Transaction};
 use super::{is_valid_amount, is_valid_country, is_valid_currency, is_valid_uetr};
 use crate::decimal::Decimal;
@@ -9,8 +11,8 @@ use crate::reading::{Element, walk};
 /// The most transactions in one message.
 pub const TRANSACTIONS_MAX: usize = 1_000;
 
-/// Elements of a credit transfer that change neither who is paid, nor how much, nor when. Any other element that is not
-/// read rejects the transaction, among them ultimate parties, intermediaries and instructions for a bank's staff.
+/// Elements of a credit transfer that change neither who is paid, nor how much, nor when. Without an attachment, any
+/// other element that is not read rejects the transaction.
 const WITHOUT_EFFECT: &[&str] = &[
     "PmtId",
     "PmtTpInf",
@@ -48,6 +50,8 @@ const WITHOUT_EFFECT: &[&str] = &[
 struct Field<'a> {
     element: &'a Element<'a>,
     has_children: bool,
+    /// Whether it is read by [`read_whole`].
+    is_whole: bool,
 }
 
 impl Field<'_> {
@@ -58,7 +62,6 @@ impl Field<'_> {
     /// Its text, with spaces for line breaks and tabs.
     fn text(&self, characters_max: usize) -> Result<String, Fault> {
         let text = self.element.text.replace(['\n', '\r', '\t'], " ");
-        let is_forbidden = |character: char| character.is_control() || matches!(character, '\u{fffe}' | '\u{ffff}');
         if self.has_children || text.is_empty() {
             Err(self.fault("CH16", "it must contain a text and no other element"))
         } else if text.contains(is_forbidden) {
@@ -168,6 +171,7 @@ impl Transaction {
     fn take_from_transfer(&mut self, path: &str, field: &Field<'_>) -> Result<(), Fault> {
         let top = path.split('/').next().unwrap_or_default();
         match path {
+            _ if field.is_whole && (path.starts_with("RmtInf/Strd/") || party_of_address_line(path).is_some()) => Ok(()),
             "PmtId/InstrId" => field.set(&mut self.id, 35),
             "PmtId/EndToEndId" => field.set(&mut self.end_to_end_id, 35),
             "PmtId/TxId" => field.set(&mut self.transaction_id, 35),
@@ -186,7 +190,7 @@ impl Transaction {
             "RmtInf/Strd/CdtrRefInf/Ref" => {
                 field.append(&mut self.remittance, " ", &electronic_reference(&field.text(35)?))
             }
-            _ if !WITHOUT_EFFECT.contains(&top) => {
+            _ if !field.is_whole && !WITHOUT_EFFECT.contains(&top) => {
                 Err(Fault::new("CH17", format!("line {}: the element {top} is not supported", field.element.line)))
             }
             _ => match (path.strip_prefix("Dbtr"), path.strip_prefix("Cdtr")) {
@@ -197,17 +201,20 @@ impl Transaction {
         }
     }
 
-    /// Takes an element of a status report or a return.
+    /// Takes an element of a status report, a return, a recall or its answer.
     fn take_from_answer(&mut self, path: &str, field: &Field<'_>) -> Result<(), Fault> {
         match path {
-            "RtrId" | "StsId" => field.set(&mut self.id, 35),
+            "RtrId" | "StsId" | "CxlId" | "CxlStsId" => field.set(&mut self.id, 35),
             "OrgnlEndToEndId" => field.set(&mut self.end_to_end_id, 35),
             "OrgnlTxId" => field.set(&mut self.transaction_id, 35),
             "OrgnlUETR" => self.take_uetr(field),
             "RtrdIntrBkSttlmAmt" => self.take_amount(field),
             "IntrBkSttlmDt" => field.set(&mut self.settlement_date, 16),
-            "TxSts" => field.set(&mut self.status, 4),
-            "RtrRsnInf/Rsn/Cd" | "StsRsnInf/Rsn/Cd" if self.reason.is_empty() => field.set(&mut self.reason, 4),
+            "TxSts" | "TxCxlSts" => field.set(&mut self.status, 4),
+            "RtrRsnInf/Rsn/Cd" | "StsRsnInf/Rsn/Cd" | "CxlRsnInf/Rsn/Cd" | "CxlStsRsnInf/Rsn/Cd" if self.reason.is_empty() => field.set(&mut self.reason, 4),
+            "RtrRsnInf/AddtlInf" | "CxlRsnInf/AddtlInf" | "CxlStsRsnInf/AddtlInf" | "RtrRsnInf/Rsn/Prtry" | "CxlRsnInf/Rsn/Prtry" | "CxlStsRsnInf/Rsn/Prtry" if field.is_whole => {
+                field.append(&mut self.explanation, " ", &field.text(140)?)
+            }
             _ => Ok(()),
         }
     }
@@ -227,6 +234,8 @@ impl Transaction {
             Kind::Transfer => lacks(&self.end_to_end_id, "EndToEndId").or(lacks(&self.currency, "IntrBkSttlmAmt")),
             Kind::Return => lacks(&self.uetr, "OrgnlUETR").or(lacks(&self.currency, "RtrdIntrBkSttlmAmt")),
             Kind::Status => lacks(&self.uetr, "OrgnlUETR").or(lacks(&self.status, "TxSts")),
+            Kind::Resolution => lacks(&self.uetr, "OrgnlUETR").or(lacks(&self.status, "TxCxlSts")),
+            Kind::Recall => lacks(&self.uetr, "OrgnlUETR"),
             Kind::StatusRequest if self.original.id.is_empty() || self.end_to_end_id.is_empty() => {
                 lacks(&self.uetr, "OrgnlUETR, nor OrgnlMsgId with OrgnlEndToEndId")
             }
@@ -237,6 +246,12 @@ impl Transaction {
 
 #[derive(Default)]
 struct Reading {
+    is_whole: bool,
+    /// The open credit transfer, or the group header's elements that are [`INHERITED`].
+    tree: Builder,
+    inherited: Vec<Node>,
+    /// The `Sts/Conf` of a whole resolution.
+    status: String,
     original: Original,
     count: String,
     /// `CtrlSum` and the total settlement amount.
@@ -257,20 +272,27 @@ impl Reading {
         if self.original.name.is_empty() {
             element.message.clone_into(&mut self.original.name);
         }
-        let kind = kind_of(element.message)?;
+        let kind = self.kind_of(element.message)?;
         let has_children = self.previous.strip_prefix(element.path).is_some_and(|rest| rest.starts_with('/'));
         element.path.clone_into(&mut self.previous);
-        let field = Field { element, has_children };
-        match (kind, element.path.split_once('/').unwrap_or((element.path, ""))) {
+        let field = Field { element, has_children, is_whole: self.is_whole };
+        if self.is_whole && kind == Kind::Transfer {
+            self.keep(element)?;
+        }
+        let path = match (kind, element.path.split_once('/')) {
+            (Kind::Recall, Some(("Undrlyg", path))) | (Kind::Resolution, Some(("CxlDtls", path))) => path,
+            _ => element.path,
+        };
+        match (kind, path.split_once('/').unwrap_or((path, ""))) {
             (_, ("GrpHdr", path)) => self.take_from_header(path, &field),
             (Kind::StatusRequest, ("OrgnlGrpInf", path)) => self.asked_about.take(path, &field),
             (Kind::Transfer, ("CdtTrfTxInf", path))
-            | (Kind::Status, ("TxInfAndSts", path))
-            | (Kind::Return | Kind::StatusRequest, ("TxInf", path)) => {
+            | (Kind::Status | Kind::Resolution, ("TxInfAndSts", path))
+            | (Kind::Return | Kind::StatusRequest | Kind::Recall, ("TxInf", path)) => {
                 let taken = match kind {
                     _ if path.is_empty() => return self.close(kind, element.line),
                     Kind::Transfer => self.open.take_from_transfer(path, &field),
-                    Kind::Status | Kind::Return => self.open.take_from_answer(path, &field),
+                    Kind::Status | Kind::Return | Kind::Recall | Kind::Resolution => self.open.take_from_answer(path, &field),
                     Kind::StatusRequest => self.open.take_from_request(path, &field),
                 };
                 self.open.has_invalid_reference |= taken.is_err() && path.starts_with("PmtId/");
@@ -280,8 +302,53 @@ impl Reading {
             (_, ("SplmtryData", _)) | (Kind::Status, ("OrgnlGrpInfAndSts", _)) | (Kind::Return, ("OrgnlGrpInf", _)) => {
                 Ok(())
             }
+            (Kind::Recall | Kind::Resolution, ("Assgnmt", "Id")) => field.set(&mut self.original.id, 35),
+            (Kind::Resolution, ("Sts", "Conf")) => field.set(&mut self.status, 4),
+            (Kind::Recall, ("OrgnlGrpInfAndCxl", "GrpCxl")) if matches!(element.text, "true" | "1") => {
+                Err(field.fault("CH17", "a group cannot be recalled as a whole: name each payment by its UETR"))
+            }
+            (Kind::Recall, ("Assgnmt" | "Case" | "CtrlData" | "Undrlyg" | "OrgnlGrpInfAndCxl", _))
+            | (Kind::Resolution, ("Assgnmt" | "RslvdCase" | "Sts" | "CxlDtls" | "OrgnlGrpInfAndSts", _)) => Ok(()),
             (_, (top, _)) => Err(Fault::new("FF01", format!("line {}: unexpected element {top}", element.line))),
         }
+    }
+
+    /// Keeps an element of a pacs.008 for the attachments.
+    fn keep(&mut self, element: &Element<'_>) -> Result<(), Fault> {
+        let mut names = element.path.split('/');
+        match (names.next().unwrap_or_default(), names.next()) {
+            ("GrpHdr", _) if !self.transactions.is_empty() => {
+                return Err(Fault::new("FF01", "the group header must precede the transactions"));
+            }
+            ("GrpHdr", Some(name)) if INHERITED.contains(&name) => self.tree.take(element),
+            ("GrpHdr", None) => self.inherited = std::mem::take(&mut self.tree).finish()?,
+            ("CdtTrfTxInf", _) => self.tree.take(element),
+            ("SplmtryData", None) => {
+                for transaction in &mut self.transactions {
+                    let text = "SplmtryData of a whole message is not carried: put it into the transaction";
+                    transaction.fault.get_or_insert_with(|| Fault::new("CH17", text));
+                }
+            }
+            _ => {}
+        }
+        Ok(())
+    }
+
+    fn attach(&mut self, transaction: &mut Transaction) -> Result<(), Fault> {
+        let node = std::mem::take(&mut self.tree).finish()?.pop().unwrap_or_default();
+        let attachment = Attachment::new(node, &self.inherited)?;
+        attachment.summarise(transaction);
+        transaction.attachment = Some(attachment);
+        Ok(())
+    }
+
+    fn kind_of(&self, name: &str) -> Result<Kind, Fault> {
+        let advice = match Kind::of(name) {
+            Some(Kind::Recall | Kind::Resolution) if !self.is_whole => "it needs `syndic-gateway upgrade`",
+            Some(kind) => return Ok(kind),
+            None => "expected pacs.008, pacs.004, pacs.002, pacs.028, camt.056 or camt.029",
+        };
+        Err(Fault::new("AG02", format!("this is a {name} message: {advice}")))
     }
 
     fn take_from_header(&mut self, path: &str, field: &Field<'_>) -> Result<(), Fault> {
@@ -316,8 +383,15 @@ impl Reading {
         if transaction.original == Original::default() {
             transaction.original.clone_from(&self.asked_about);
         }
+        if transaction.status.is_empty() {
+            transaction.status.clone_from(&self.status);
+        }
         let missing = |name| Fault::new("CH21", format!("line {line}: the transaction has no {name}"));
         transaction.fault = transaction.fault.take().or_else(|| transaction.missing(kind).map(missing));
+        if self.is_whole && kind == Kind::Transfer {
+            let attached = self.attach(&mut transaction);
+            transaction.fault = transaction.fault.take().or(attached.err());
+        }
         // A rejected transaction in the answer would read as the rejection of the payment.
         if let (Kind::StatusRequest, Some(fault)) = (kind, &transaction.fault) {
             return Err(fault.clone());
@@ -331,9 +405,9 @@ impl Reading {
 
     fn finish(&mut self, name: &str) -> Result<Message, Fault> {
         name.clone_into(&mut self.original.name);
-        let (kind, count) = (kind_of(name)?, self.transactions.len());
+        let (kind, count) = (self.kind_of(name)?, self.transactions.len());
         if self.original.id.is_empty() {
-            return Err(Fault::new("CH21", "the group header has no MsgId"));
+            return Err(Fault::new("CH21", "the message has no GrpHdr/MsgId or Assgnmt/Id"));
         }
         if count == 0 {
             return Err(Fault::new("AM18", "the message has no transaction"));
@@ -359,19 +433,33 @@ impl Reading {
     }
 }
 
-fn kind_of(name: &str) -> Result<Kind, Fault> {
-    let other =
-        || Fault::new("AG02", format!("this is a {name} message: expected pacs.008, pacs.004, pacs.002 or pacs.028"));
-    Kind::of(name).ok_or_else(other)
-}
-
-/// Reads a message in UTF-8. A transaction with a defect of its own is returned with its [`Transaction::fault`].
+/// Reads a message in UTF-8, as far as lines of version 1 carry it. A transaction with a defect of its own is returned with
+/// its [`Transaction::fault`].
 ///
 /// # Errors
 /// The input is not well-formed, is another message, has too many transactions, or disagrees with its control totals.
 /// A status request is refused for any defect.
 pub fn read(input: &[u8]) -> Result<Message, Refusal> {
-    let (mut reading, mut fault) = (Reading::default(), None);
+    read_with(Reading::default(), input)
+}
+
+/// Like [`read`], but gives each credit transfer its attachment, and also reads recalls and their answers.
+///
+/// # Errors
+/// The same.
+pub fn read_whole(input: &[u8]) -> Result<Message, Refusal> {
+    read_with(Reading { is_whole: true, ..Reading::default() }, input)
+}
+
+/// The valid credit transfer whose attachment has exactly this text, if there is one.
+pub fn read_attachment(xml: &str) -> Option<Transaction> {
+    let message = document(&format!("<GrpHdr><MsgId>1</MsgId><NbOfTxs>1</NbOfTxs></GrpHdr>{xml}"));
+    let transaction = read_whole(message.as_bytes()).ok()?.transactions.pop()?;
+    (transaction.fault.is_none() && transaction.attachment.as_ref()?.to_xml() == xml).then_some(transaction)
+}
+
+fn read_with(mut reading: Reading, input: &[u8]) -> Result<Message, Refusal> {
+    let mut fault = None;
     let walked = walk(input, |element| {
         fault = reading.take(element).err();
         Ok(fault.is_none())

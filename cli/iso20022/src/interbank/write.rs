@@ -1,6 +1,6 @@
-//! Writing pacs.008, pacs.002 and pacs.004. A message is valid against its schema, or it is not written.
+//! Writing pacs.008, pacs.002, pacs.004, camt.056 and camt.029. A message is valid against its schema, or it is not written.
 
-use super::{Address, Fault, Kind, NOT_PROVIDED, Party, Transaction};
+use super::{Address, Fault, Kind, NOT_PROVIDED, Party, Transaction, structured_remittance};
 use super::{is_valid_amount, is_valid_bic, is_valid_country, is_valid_currency, is_valid_uetr};
 use crate::status::write_reason;
 use crate::writing::Writer;
@@ -39,13 +39,14 @@ const fn or_not_provided(text: &str) -> &str {
     if text.is_empty() { NOT_PROVIDED } else { text }
 }
 
-fn begin<W: Write>(output: W, kind: Kind, root: &'static str, header: &Header<'_>) -> io::Result<Writer<W>> {
+fn begin<W: Write>(output: W, kind: Kind, root: &'static str, header: &Header<'_>, date: &str) -> io::Result<Writer<W>> {
     let mut writer = Writer::begin(output, kind.name(), root)?;
     writer.open("GrpHdr")?;
     writer.id("MsgId", header.id)?;
     writer.value("CreDtTm", header.created)?;
     if kind != Kind::Status {
         writer.value("NbOfTxs", 1)?;
+writer.value("IntrBkSttlmDt", date)?;
         writer.value("SttlmInf/SttlmMtd", "CLRG")?;
     }
     writer.close()?;
@@ -75,6 +76,42 @@ fn write_references<W: Write>(writer: &mut Writer<W>, original: &Transaction) ->
     if is_valid_uetr(&original.uetr) { writer.value("OrgnlUETR", &original.uetr) } else { Ok(()) }
 }
 
+/// Writes a text as elements of at most `width` characters, which end between words where they can.
+fn write_wrapped<W: Write>(writer: &mut Writer<W>, name: &str, mut text: &str, width: usize) -> io::Result<()> {
+    while let Some((end, _)) = text.char_indices().nth(width) {
+        let space = text.char_indices().take(width + 1).filter(|(_, character)| *character == ' ').last();
+        let (line, rest) = text.split_at(space.map_or(end, |(place, _)| place));
+        writer.value(name, line)?;
+        text = rest.trim_start();
+    }
+    writer.value(name, text)
+}
+
+/// Writes the reason for a return, a recall or its answer.
+fn write_explained<W: Write>(writer: &mut Writer<W>, name: &'static str, payment: &Transaction) -> io::Result<()> {
+    writer.open(name)?;
+    writer.text("Rsn/Cd", &payment.reason, 4)?;
+    write_wrapped(writer, "AddtlInf", &payment.explanation, 105)?;
+    writer.close()
+}
+
+fn write_remittance<W: Write>(writer: &mut Writer<W>, payment: &Transaction) -> io::Result<()> {
+    if payment.structured_remittance.is_empty() {
+        return writer.text("RmtInf/Ustrd", &payment.remittance, 140);
+    }
+    writer.open("RmtInf")?;
+    writer.text("Ustrd", &payment.remittance, 140)?;
+    writer.elements(&structured_remittance(&payment.structured_remittance).map_err(io::Error::other)?)?;
+    writer.close()
+}
+
+fn write_original<W: Write>(writer: &mut Writer<W>, payment: &Transaction) -> io::Result<()> {
+    writer.open("OrgnlTxRef")?;
+    writer.text("RmtInf/Ustrd", &payment.remittance, 140)?;
+    write_parties(writer, payment, true)?;
+    writer.close()
+}
+
 fn write_address<W: Write>(writer: &mut Writer<W>, address: &Address) -> io::Result<()> {
     if *address == Address::default() {
         return Ok(());
@@ -86,9 +123,7 @@ fn write_address<W: Write>(writer: &mut Writer<W>, address: &Address) -> io::Res
     writer.text("TwnNm", &address.town, 35)?;
     // The schema allows only a code there, but screening must still see any other text.
     writer.text(if is_valid_country(&address.country) { "Ctry" } else { "AdrLine" }, &address.country, 70)?;
-    for line in address.other.chars().collect::<Vec<_>>().chunks(70).take(6) {
-        writer.value("AdrLine", String::from_iter(line))?;
-    }
+    write_wrapped(writer, "AdrLine", &address.other, 70)?;
     writer.close()
 }
 
@@ -136,7 +171,13 @@ fn write_parties<W: Write>(writer: &mut Writer<W>, payment: &Transaction, is_wra
 /// The schema cannot hold the payment's amount, currency or UETR, or the output fails.
 pub fn write_transfer(output: impl Write, header: &Header<'_>, payment: &Transaction) -> io::Result<()> {
     check(payment)?;
-    let mut writer = begin(output, Kind::Transfer, "FIToFICstmrCdtTrf", header)?;
+    let is_undated = payment.attachment.as_ref().is_some_and(|own| !own.has_settlement_date());
+    let date = if is_undated { payment.settlement_date.as_str() } else { "" };
+    let mut writer = begin(output, Kind::Transfer, "FIToFICstmrCdtTrf", header, date)?;
+    if let Some(attachment) = &payment.attachment {
+        writer.elements(&attachment.with_uetr(&payment.uetr))?;
+        return writer.end();
+    }
     writer.open("CdtTrfTxInf")?;
     writer.open("PmtId")?;
     writer.id("InstrId", &payment.id)?;
@@ -147,13 +188,15 @@ pub fn write_transfer(output: impl Write, header: &Header<'_>, payment: &Transac
     writer.named_amount("IntrBkSttlmAmt", &payment.amount.to_string(), &payment.currency)?;
     writer.value("IntrBkSttlmDt", &payment.settlement_date)?;
     writer.value("ChrgBr", "SLEV")?;
+    writer.text("UltmtDbtr/Nm", &payment.ultimate_debtor, 140)?;
     write_parties(&mut writer, payment, false)?;
-    writer.text("RmtInf/Ustrd", &payment.remittance, 140)?;
+    writer.text("UltmtCdtr/Nm", &payment.ultimate_creditor, 140)?;
+    write_remittance(&mut writer, payment)?;
     writer.end()
 }
 
-/// Writes a pacs.004 that returns one payment in full. `payment` has the original's references and parties, and the
-/// return's id, settlement date and reason.
+/// Writes a pacs.004 that returns one payment or a part of it. `payment` has the original's references and parties, and the
+/// return's id, amount, settlement date and reason.
 ///
 /// # Errors
 /// The schema cannot hold the payment's amount, currency or UETR, or the output fails.
@@ -164,21 +207,74 @@ pub fn write_return(
     payment: &Transaction,
 ) -> io::Result<()> {
     check(payment)?;
-    let mut writer = begin(output, Kind::Return, "PmtRtr", header)?;
+    let mut writer = begin(output, Kind::Return, "PmtRtr", header, "")?;
     writer.open("TxInf")?;
     writer.id("RtrId", &payment.id)?;
     open_original(&mut writer, "OrgnlGrpInf", original)?;
     writer.close()?;
     write_references(&mut writer, payment)?;
-    for name in ["OrgnlIntrBkSttlmAmt", "RtrdIntrBkSttlmAmt"] {
-        writer.named_amount(name, &payment.amount.to_string(), &payment.currency)?;
-    }
+    let whole = payment.original_amount.unwrap_or(payment.amount);
+    writer.named_amount("OrgnlIntrBkSttlmAmt", &whole.to_string(), &payment.currency)?;
+    writer.named_amount("RtrdIntrBkSttlmAmt", &payment.amount.to_string(), &payment.currency)?;
     writer.value("IntrBkSttlmDt", &payment.settlement_date)?;
     writer.value("ChrgBr", "SLEV")?;
-    writer.text("RtrRsnInf/Rsn/Cd", &payment.reason, 4)?;
-    writer.open("OrgnlTxRef")?;
-    writer.text("RmtInf/Ustrd", &payment.remittance, 140)?;
-    write_parties(&mut writer, payment, true)?;
+    write_explained(&mut writer, "RtrRsnInf", payment)?;
+    write_original(&mut writer, payment)?;
+    writer.end()
+}
+
+/// Writes the header of a message from one party's bank to the other's.
+fn write_assignment<W: Write>(writer: &mut Writer<W>, header: &Header<'_>, parties: [&Party; 2]) -> io::Result<()> {
+    writer.open("Assgnmt")?;
+    writer.id("Id", header.id)?;
+    for (name, party) in ["Assgnr", "Assgne"].into_iter().zip(parties) {
+        writer.open(name)?;
+        write_agent(writer, "Agt", party)?;
+        writer.close()?;
+    }
+    writer.value("CreDtTm", header.created)?;
+    writer.close()
+}
+
+/// Writes a camt.056 that recalls one payment. `payment` has the recall's id and reason.
+///
+/// # Errors
+/// The schema cannot hold the payment's amount, currency or UETR, or the output fails.
+pub fn write_recall(output: impl Write, header: &Header<'_>, original: &Original, payment: &Transaction) -> io::Result<()> {
+    check(payment)?;
+    let mut writer = Writer::begin(output, Kind::Recall.name(), "FIToFIPmtCxlReq")?;
+    write_assignment(&mut writer, header, [&payment.debtor, &payment.creditor])?;
+    writer.open("Undrlyg")?;
+    writer.open("TxInf")?;
+    writer.id("CxlId", &payment.id)?;
+    open_original(&mut writer, "OrgnlGrpInf", original)?;
+    writer.close()?;
+    write_references(&mut writer, payment)?;
+    writer.named_amount("OrgnlIntrBkSttlmAmt", &payment.amount.to_string(), &payment.currency)?;
+    write_explained(&mut writer, "CxlRsnInf", payment)?;
+    write_original(&mut writer, payment)?;
+    writer.end()
+}
+
+/// Writes a camt.029 that refuses the recall of one payment. `payment` has the answer's id and reason.
+///
+/// # Errors
+/// The schema cannot hold the payment's amount, currency or UETR, or the output fails.
+pub fn write_resolution(output: impl Write, header: &Header<'_>, original: &Original, payment: &Transaction) -> io::Result<()> {
+    check(payment)?;
+    let mut writer = Writer::begin(output, Kind::Resolution.name(), "RsltnOfInvstgtn")?;
+    write_assignment(&mut writer, header, [&payment.creditor, &payment.debtor])?;
+    writer.value("Sts/Conf", "RJCR")?;
+    writer.open("CxlDtls")?;
+    writer.open("TxInfAndSts")?;
+    writer.id("CxlStsId", &payment.id)?;
+    open_original(&mut writer, "OrgnlGrpInf", original)?;
+    writer.close()?;
+    write_references(&mut writer, payment)?;
+    writer.value("TxCxlSts", "RJCR")?;
+    write_explained(&mut writer, "CxlStsRsnInf", payment)?;
+    writer.named_amount("OrgnlIntrBkSttlmAmt", &payment.amount.to_string(), &payment.currency)?;
+    write_original(&mut writer, payment)?;
     writer.end()
 }
 
@@ -192,7 +288,7 @@ pub fn write_statuses(
     original: &Original,
     statuses: &[TransactionStatus<'_>],
 ) -> io::Result<()> {
-    let mut writer = begin(output, Kind::Status, "FIToFIPmtStsRpt", header)?;
+    let mut writer = begin(output, Kind::Status, "FIToFIPmtStsRpt", header, "")?;
     for TransactionStatus { transaction, status, reasons } in statuses {
         writer.open("TxInfAndSts")?;
         // The answer to a status request names the message that was asked about.
@@ -215,7 +311,7 @@ pub fn write_statuses(
 /// # Errors
 /// The output fails.
 pub fn write_refusal(output: impl Write, header: &Header<'_>, original: &Original, fault: &Fault) -> io::Result<()> {
-    let mut writer = begin(output, Kind::Status, "FIToFIPmtStsRpt", header)?;
+    let mut writer = begin(output, Kind::Status, "FIToFIPmtStsRpt", header, "")?;
     open_original(&mut writer, "OrgnlGrpInfAndSts", original)?;
     writer.value("GrpSts", "RJCT")?;
     write_reason(&mut writer, &fault.code, &fault.text)?;
