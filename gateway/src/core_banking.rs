@@ -21,6 +21,7 @@ mod naming;
 mod outbox;
 mod outcomes;
 mod queue;
+mod recalls;
 mod rejections;
 mod returns;
 mod routes;
@@ -130,6 +131,13 @@ impl CoreBanking {
 }
 
 impl Backend {
+    /// Switches to line version 2, and locks out gateways of 0.3.0.
+    async fn upgrade(&self) -> Result<(), Fault> {
+        self.for_engine.query(database::UPGRADE, &[]).await?;
+        self.translator.note_upgrade();
+        Ok(())
+    }
+
     /// Begins a write of the engine.
     async fn begin(&self) -> Result<Write<'_>, Fault> {
         self.begin_on(&self.for_engine).await
@@ -149,6 +157,9 @@ impl Backend {
 
     async fn begin_on<'a>(&self, pool: &'a Pool) -> Result<Write<'a>, Fault> {
         let (witness, mut write) = (self.witness(), Write::begin(pool).await?);
+        if write.is_upgraded {
+            self.translator.note_upgrade();
+        }
         let difference = write.difference(witness).await?;
         difference.map_or(Ok(write), |difference| Err(self.report_loss(&difference)))
     }

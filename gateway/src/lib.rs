@@ -2,6 +2,7 @@
 //! returned exactly once. The library is internal: it is shared with the program and the tests.
 #![doc(hidden)]
 
+mod attachment;
 mod bookmark;
 pub mod books;
 pub mod config;

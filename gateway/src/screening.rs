@@ -186,7 +186,7 @@ impl Screening for Hooks {
     ) -> Result<Vec<Screened>, ScreeningError> {
         let url = if direction == Direction::Outgoing { &self.outgoing } else { &self.incoming };
         let Some(url) = url else { return Ok(vec![Screened::Accept; lines.len()]) };
-        let payments = lines.iter().map(|line| LineDocument::of(line, currency)).collect();
+        let payments = lines.iter().map(|line| crate::attachment::document(line, currency)).collect();
         let request = Request { direction: direction.label(), bank: self.bank.to_string(), payments };
         let mut response = self.http.post(url.clone()).json(&request).send().await.map_err(failure)?;
         if response.status() != reqwest::StatusCode::OK {

@@ -18,7 +18,10 @@ use crate::decimal::Decimal;
 
 pub use attachment::{Attachment, structured_remittance};
 pub use read::{TRANSACTIONS_MAX, read, read_attachment, read_whole};
-pub use write::{Header, Original, TransactionStatus, write_recall, write_refusal, write_resolution, write_return, write_statuses, write_transfer};
+pub use write::{
+    Header, Original, TransactionStatus, write_recall, write_refusal, write_resolution, write_return, write_statuses,
+    write_transfer,
+};
 
 /// The value of a mandatory reference that the sender does not have.
 pub const NOT_PROVIDED: &str = "NOTPROVIDED";
@@ -48,8 +51,8 @@ impl Kind {
             Self::Status => "pacs.002.001.10",
             Self::Return => "pacs.004.001.09",
             Self::StatusRequest => "pacs.028.001.03",
-Self::Recall => "camt.056.001.08",
-Self::Resolution => "camt.029.001.09",
+            Self::Recall => "camt.056.001.08",
+            Self::Resolution => "camt.029.001.09",
         }
     }
 

@@ -182,7 +182,10 @@ impl Walker {
                 path,
                 text: self.text.trim(),
                 currency: &self.currency,
-line: tag.line, untrimmed: &self.text, tag: &tag, ancestors: &self.open,
+                line: tag.line,
+                untrimmed: &self.text,
+                tag: &tag,
+                ancestors: &self.open,
             })?,
             None => true,
         };

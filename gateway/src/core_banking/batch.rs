@@ -11,14 +11,15 @@ use super::messages::message_id;
 use super::queue::line_in;
 use crate::fault::Fault;
 use std::collections::{BTreeMap, BTreeSet};
-use syndic_client::interbank::{Line, Uetr};
+use syndic_client::interbank::{Line, LineKind, Uetr};
 use syndic_iso20022::interbank::{Fault as Rejection, Kind};
 use syndic_types::asset::AssetCode;
 use tokio_postgres::Row;
 
 /// The rows of the inbox with some UETRs, for [`submissions_in`].
 pub(super) const SUBMISSIONS: &str = "SELECT message_name, message_id, instruction_id, transaction_id, uetr,
-    fingerprint, currency, line, amount::text, status, reason, reason_text, is_returned FROM inbox WHERE uetr = ANY($1)";
+    fingerprint, currency, line, amount::text, status, reason, reason_text, is_returned, returned_units::text
+    FROM inbox WHERE uetr = ANY($1)";
 
 /// A row of the inbox.
 #[derive(Clone)]
@@ -34,6 +35,8 @@ pub(super) struct Submission {
     /// Empty unless it is rejected.
     pub(super) reason: Rejection,
     pub(super) is_returned: bool,
+    /// How much of it has come back, unless all has.
+    pub(super) returned_units: u64,
 }
 
 /// A new row of the queue.
@@ -90,6 +93,7 @@ fn submission_in(row: &Row) -> Result<Submission, Fault> {
         },
         reason: Rejection { code: column(row, 10)?, text: column(row, 11)? },
         is_returned: column(row, 12)?,
+        returned_units: column::<&str>(row, 13)?.parse::<u64>().map_err(Fault::stopped)?,
     })
 }
 
@@ -101,7 +105,7 @@ impl Batch {
         self.inserted.push(submission);
     }
 
-    /// Changes the status, the reason and `is_returned` of a row that [`Write::find`] gave.
+    /// Changes the status, the reason and the returned amount of a row that [`Write::find`] gave.
     pub(super) fn update(&mut self, submission: Submission) {
         self.inbox.insert(submission.uetr, submission.clone());
         self.updated.insert(submission.uetr, submission);
@@ -175,7 +179,9 @@ impl Write<'_> {
     }
 
     async fn insert_inbox(&mut self, rows: &[Submission]) -> Result<(), Fault> {
-        let statement = "INSERT INTO inbox (uetr, fingerprint, message_name, message_id, instruction_id,
+        let statement = "WITH listed AS (INSERT INTO credit_returns
+            SELECT * FROM unnest($13::text[], $1::text[]) AS given (credit, uetr) WHERE credit IS NOT NULL)
+            INSERT INTO inbox (uetr, fingerprint, message_name, message_id, instruction_id,
             transaction_id, currency, amount, line, status, reason, reason_text)
             SELECT * FROM unnest($1::text[], $2::bytea[], $3::text[], $4::text[], $5::text[], $6::text[], $7::text[],
             $8::text[]::numeric[], $9::bytea[], $10::text[], $11::text[], $12::text[])";
@@ -192,21 +198,26 @@ impl Write<'_> {
             &values(rows, |row| row.status),
             &values(rows, |row| row.reason.code.as_str()),
             &values(rows, |row| row.reason.text.as_str()),
+            &values(rows, |row| match row.payment.as_ref()?.1.kind {
+                LineKind::Return { original, .. } => Some(original.to_string()),
+                _ => None,
+            }),
         ];
         self.query(statement, columns).await.map(drop)
     }
 
     async fn update_inbox(&mut self, rows: &[Submission]) -> Result<(), Fault> {
         let statement = "UPDATE inbox SET status = given.status, reason = given.reason,
-            reason_text = given.reason_text, is_returned = given.is_returned
-            FROM unnest($1::text[], $2::text[], $3::text[], $4::text[], $5::boolean[])
-            AS given (uetr, status, reason, reason_text, is_returned) WHERE inbox.uetr = given.uetr";
+            reason_text = given.reason_text, is_returned = given.is_returned, returned_units = given.units
+            FROM unnest($1::text[], $2::text[], $3::text[], $4::text[], $5::boolean[], $6::text[]::numeric[])
+            AS given (uetr, status, reason, reason_text, is_returned, units) WHERE inbox.uetr = given.uetr";
         let columns: Parameters<'_> = &[
             &values(rows, |row| row.uetr.to_string()),
             &values(rows, |row| row.status),
             &values(rows, |row| row.reason.code.as_str()),
             &values(rows, |row| row.reason.text.as_str()),
             &values(rows, |row| row.is_returned),
+            &values(rows, |row| row.returned_units.to_string()),
         ];
         self.query(statement, columns).await.map(drop)
     }

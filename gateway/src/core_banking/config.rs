@@ -17,9 +17,8 @@ pub struct CoreBankingConfig {
     pub(super) certificate_key: Option<PathBuf>,
     pub(super) client_ca: Option<PathBuf>,
     pub(super) suspense_account: String,
-    /// Off by default: a gateway of 0.3.0 would reject the repeat of a payment that this one has accepted.
-    #[serde(default)]
-    pub(super) derive_uetrs: bool,
+    /// By default only with line version 2: a gateway of 0.3.0 would reject the repeat of a payment that this one accepted.
+    pub(super) derive_uetrs: Option<bool>,
     pub(super) database: DatabaseConfig,
     #[serde(default)]
     pub(super) banks: BTreeMap<String, BankConfig>,

@@ -1,4 +1,4 @@
-//! Incoming payments and returns: checking them before they are accepted, and delivering them afterwards.
+//! Incoming lines: checking them before they are accepted, and delivering them afterwards.
 //!
 //! Delivery does not look at the payee's account again. Otherwise a replay after a database restore could return a payment
 //! that the core system has booked. The core system returns a credit that it cannot book.
@@ -9,9 +9,11 @@ use super::database::{Parameters, column, values};
 use super::inbox::{References, admit};
 use super::journal::Write;
 use super::messages::return_of;
+use super::returns::delivered;
 use crate::books::{Closing, Mark};
 use crate::fault::Fault;
-use std::collections::BTreeSet;
+use crate::screening::Direction;
+use std::collections::{BTreeMap, BTreeSet};
 use syndic_client::interbank::{Line, LineKind, Reason, Uetr};
 use syndic_types::asset::AssetCode;
 use syndic_types::families::interbank::Channel;
@@ -26,25 +28,44 @@ struct CreditRow {
     disposition: &'static str,
 }
 
-/// The payment that a line returns, if it is a return.
+/// The payment that a line is about.
 fn original_of(line: &Line) -> Option<Uetr> {
-    if let LineKind::Return { original, .. } = line.kind { Some(original) } else { None }
+    line.kind.subject().map(|(original, _)| original)
 }
 
-/// The payment in a row of the inbox, if it is not rejected, and a return has its amount and reverses its accounts.
-fn matching<'a>(sent: &'a Submission, currency: AssetCode, returned: &Line) -> Option<&'a Line> {
+/// The payment in a row of the inbox, if it is not rejected, and a reply reverses its accounts and is not for more.
+fn matching<'a>(sent: &'a Submission, currency: AssetCode, reply: &Line) -> Option<&'a Line> {
     let (_, line) = sent.payment.as_ref().filter(|(own, _)| *own == currency && sent.status != "RJCT")?;
-    let is_reversed = (line.payer.account, line.payee.account) == (returned.payee.account, returned.payer.account);
-    (line.kind == LineKind::Payment && line.amount == returned.amount && is_reversed).then_some(line)
+    let is_reversed = (line.payer.account, line.payee.account) == (reply.payee.account, reply.payer.account);
+    (line.kind == LineKind::Payment && reply.amount <= line.amount && is_reversed).then_some(line)
 }
 
-/// A return whose original has no outcome in the books yet gets a temporary reason, so that its sender tries again.
-fn check_return(sent: Option<&Submission>, currency: AssetCode, line: &Line) -> Option<Reason> {
-    match sent.filter(|sent| matching(sent, currency, line).is_some()) {
-        None => Some(Reason::NOOR),
-        Some(sent) if sent.status != "ACSC" => Some(Reason::AB06),
-        Some(sent) => sent.is_returned.then_some(Reason::AM05),
+/// Counts a return against its payment, and gives that payment. One that has no outcome in the books yet gives a temporary
+/// reason, so that the return's sender tries again.
+fn count_return(sent: &mut Submission, currency: AssetCode, returned: &Line) -> Result<Line, Reason> {
+    let payment = matching(sent, currency, returned).ok_or(Reason::NOOR)?.clone();
+    if sent.status != "ACSC" {
+        return Err(Reason::AB06);
     }
+    if sent.is_returned {
+        return Err(Reason::AM05);
+    }
+    let total = sent.returned_units.checked_add(returned.amount.get());
+    sent.returned_units = total.filter(|total| *total <= payment.amount.get()).ok_or(Reason::AM09)?;
+    sent.is_returned = sent.returned_units == payment.amount.get();
+    Ok(payment)
+}
+
+/// The delivered credits that the recalls among some lines name.
+async fn recalled(
+    write: &mut Write<'_>,
+    currency: AssetCode,
+    lines: &[(u8, Line)],
+) -> Result<BTreeMap<Uetr, Line>, Fault> {
+    let recalls = lines.iter().filter(|(_, line)| matches!(line.kind, LineKind::Recall { .. }));
+    let originals: Vec<Uetr> = recalls.filter_map(|(_, line)| original_of(line)).collect();
+    let credits = delivered(write, &originals).await?.into_iter();
+    Ok(credits.filter(|(_, credit)| credit.currency == currency).map(|(uetr, credit)| (uetr, credit.line)).collect())
 }
 
 async fn insert_credits(write: &mut Write<'_>, closing: &Closing, rows: &[CreditRow]) -> Result<(), Fault> {
@@ -79,19 +100,33 @@ impl Backend {
         let mut seen = rows.iter().map(|row| column(row, 0)).collect::<Result<BTreeSet<String>, Fault>>()?;
         let directory = self.payees(lines).await?;
         let originals: Vec<String> = lines.iter().filter_map(original_of).map(|uetr| uetr.to_string()).collect();
-        let sent = submissions_in(&self.for_engine.query(SUBMISSIONS, &[&originals]).await?)?;
-        let (mut reasons, mut returned) = (Vec::new(), BTreeSet::new());
+        let mut sent = submissions_in(&self.for_engine.query(SUBMISSIONS, &[&originals]).await?)?;
+        let (mut reasons, currency) = (Vec::new(), channel.currency);
         for (line, uetr) in lines.iter().zip(uetrs) {
             let is_new = seen.insert(uetr);
             reasons.push(match line.kind {
                 _ if !self.translator.membership.currencies.contains_key(&channel.currency) => Some(Reason::AM03),
                 _ if self.translator.decimal(channel.currency, line.amount).is_none() => Some(Reason::AM02),
                 LineKind::Return { original, .. } => {
-                    let reason = check_return(sent.get(&original), channel.currency, line);
-                    reason.or_else(|| (!returned.insert(original.0)).then_some(Reason::AM05))
+                    // A gateway of 0.3.0 would credit a part to suspense.
+                    let is_whole = |own: &Submission| own.payment.iter().all(|(_, paid)| paid.amount == line.amount);
+                    let sent = sent.get_mut(&original).filter(|own| self.translator.is_upgraded() || is_whole(own));
+                    sent.map_or(Some(Reason::NOOR), |sent| count_return(sent, currency, line).err())
                 }
+                LineKind::Recall { .. } => None,
+                LineKind::Refusal { original, .. } => sent
+                    .get(&original)
+                    .and_then(|sent| matching(sent, currency, line))
+                    .is_none()
+                    .then_some(Reason::NOOR),
+                // A core system has no payment codes, mandates or payment requests that the gateway knows.
+                _ if line.kind == LineKind::Pull || line.details.request.is_some() => Some(Reason::AG03),
                 _ if !is_new => Some(Reason::AM05),
-                _ => directory.obstacle(line.payee.account, channel.currency),
+                _ => self
+                    .translator
+                    .check_attached(currency, line)
+                    .err()
+                    .or_else(|| directory.obstacle(line.payee.account, currency)),
             });
         }
         Ok(reasons)
@@ -111,18 +146,35 @@ impl Backend {
         let uetrs: Vec<Uetr> =
             lines.iter().flat_map(|(index, line)| [line.uetr, substitute_uetr(closing, *index)]).collect();
         write.load_posted(&uetrs).await?;
-        let mut credits = Vec::new();
+        let (mut credits, mut payments) = (Vec::new(), recalled(&mut write, currency, lines).await?);
         for (index, line) in lines {
             let (spare, index) = (substitute_uetr(closing, *index), i16::from(*index));
-            if line.kind == LineKind::Enquiry || !booked.insert(index) {
+            if !booked.insert(index) {
                 continue;
             }
             let amount = line.amount.to_decimal(decimals);
-            let disposition = if let LineKind::Return { original, reason } = line.kind {
-                self.credit_return(&mut write, closing, line, (original, reason), spare).await?
-            } else {
-                self.credit_payment(&mut write, closing, line, &amount, spare).await?
+            let disposition = match line.kind {
+                LineKind::Payment => self.credit_payment(&mut write, closing, line, &amount, spare).await?,
+                LineKind::Return { original, reason } => {
+                    self.credit_return(&mut write, closing, line, (original, reason), spare).await?
+                }
+                LineKind::Recall { original, .. } => {
+                    self.receive_recall(&mut write, closing, line, payments.get(&original), spare)?;
+                    "notice"
+                }
+                LineKind::Refusal { original, reason } => {
+                    if let Some(sent) =
+                        write.find(original).await?.filter(|own| matching(own, currency, line).is_some())
+                    {
+                        self.post_refusal(&mut write, closing, &sent, (spare, reason, line.remittance.as_str()))?;
+                    }
+                    "notice"
+                }
+                LineKind::Enquiry | LineKind::Pull => continue,
             };
+            if disposition == "delivered" {
+                payments.insert(line.uetr, line.clone());
+            }
             credits.push(CreditRow { index, uetr: line.uetr, amount, line: line.to_bytes(), disposition });
         }
         insert_credits(&mut write, closing, &credits).await?;
@@ -144,13 +196,20 @@ impl Backend {
         } else if write.is_posted(line.uetr).await? {
             Reason::AM05
         } else {
-            return self.deliver(write, closing, line).map(|()| "delivered");
+            match self.translator.attached(currency, line) {
+                Ok(transfer) => {
+                    return self
+                        .deliver(write, closing, line, transfer.and_then(|own| own.attachment))
+                        .map(|()| "delivered");
+                }
+                Err(reason) => reason,
+            }
         };
         admit(write, (currency, &return_of(line, spare, reason)), amount, &[], &References::default());
         Ok("returned")
     }
 
-    /// Refunds the settled payment that a return names, once. Any other return goes to the suspense account.
+    /// Refunds the settled payment that a return names, up to its amount. Any other return goes to the suspense account.
     async fn credit_return(
         &self,
         write: &mut Write<'_>,
@@ -159,19 +218,22 @@ impl Backend {
         (original, reason): (Uetr, Reason),
         spare: Uetr,
     ) -> Result<&'static str, Fault> {
-        let sent = write.find(original).await?.filter(|sent| !sent.is_returned);
-        let payment = sent.as_ref().and_then(|sent| matching(sent, closing.channel.currency, line)).cloned();
-        let Some((sent, payment)) = sent.zip(payment) else {
-            return self.park(write, closing, line, spare).await.map(|()| "suspense");
-        };
-        // It was settled when the return was accepted, so this is a replay in which its channel lags behind.
-        if sent.status != "ACSC" {
-            return Err(Fault::Unavailable(format!(
-                "a return waits until the outcome of the payment {original} is booked"
-            )));
+        if let Some(mut sent) = write.find(original).await? {
+            match count_return(&mut sent, closing.channel.currency, line) {
+                Ok(payment) => {
+                    self.refund(write, closing, (&payment, &sent.references), line, (spare, reason))?;
+                    write.batch.update(sent);
+                    return Ok("refunded");
+                }
+                // The shared ledger has settled the payment, but the booking of its channel lags behind.
+                Err(Reason::AB06) => {
+                    return Err(Fault::Unavailable(format!(
+                        "a return waits until the outcome of the payment {original} is booked"
+                    )));
+                }
+                Err(_) => {}
+            }
         }
-        self.refund(write, closing, (&payment, &sent.references), reason)?;
-        write.batch.update(Submission { is_returned: true, ..sent });
-        Ok("refunded")
+        self.park(write, closing, line, spare, Direction::Incoming).await.map(|()| "suspense")
     }
 }

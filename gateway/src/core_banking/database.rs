@@ -22,8 +22,19 @@ use tokio_postgres::types::{FromSql, ToSql};
 use tokio_postgres::{Client, Row, Statement};
 
 const SCHEMA: &str = include_str!("schema.sql");
-/// The `version` in the table `state`.
-const SCHEMA_VERSION: i32 = 1;
+const ADDITIONS: &str = include_str!("additions.sql");
+/// The version of tables that a gateway of 0.3.0 may share.
+const FIRST_VERSION: i32 = 1;
+/// Their version once the bank has published line version 2.
+const UPGRADED_VERSION: i32 = 2;
+/// Release 0.3.0 compares the version only when it connects, but selects its column in every write. Without that
+/// column, it can neither book nor answer.
+pub(super) const UPGRADE: &str = "DO $$ BEGIN
+    PERFORM pg_advisory_xact_lock(hashtext('syndic-gateway'));
+    IF EXISTS (SELECT FROM pg_attribute WHERE attrelid = 'state'::regclass AND attname = 'version') THEN
+        ALTER TABLE state RENAME COLUMN version TO schema_version;
+        UPDATE state SET schema_version = 2;
+    END IF; END $$";
 /// The most connections of one pool.
 const CONNECTIONS_MAX: usize = 4;
 /// How long a statement, or the wait for a connection, may take.
@@ -171,9 +182,11 @@ impl Server {
             return Err(Fault::Stopped(format!("the database has the encoding {encoding}, but names need UTF8")));
         }
         in_time(self.create_tables(client)).await?;
-        let row = in_time(client.query_one("SELECT version, bank FROM state", &[])).await?;
+        let select = "SELECT coalesce(own->>'schema_version', own->>'version')::integer, bank
+            FROM state, to_jsonb(state) AS own";
+        let row = in_time(client.query_one(select, &[])).await?;
         let (version, bank): (i32, String) = (column(&row, 0)?, column(&row, 1)?);
-        if version != SCHEMA_VERSION {
+        if !(FIRST_VERSION..=UPGRADED_VERSION).contains(&version) {
             return Err(Fault::Stopped(format!("the tables have version {version}: upgrade the gateway")));
         }
         if bank != self.bank.as_str() {
@@ -193,11 +206,15 @@ impl Server {
         if client.query_opt(select, &[&schema]).await?.is_none() {
             client.batch_execute(SCHEMA).await?;
             let insert = "INSERT INTO state (version, bank) VALUES ($1, $2)";
-            client.execute(insert, &[&SCHEMA_VERSION, &self.bank.as_str()]).await?;
+            client.execute(insert, &[&FIRST_VERSION, &self.bank.as_str()]).await?;
         }
         let select = "SELECT 1 FROM pg_tables WHERE schemaname = $1 AND tablename = 'waiting_log'";
         if client.query_opt(select, &[&schema]).await?.is_none() {
             client.batch_execute(include_str!("log.sql")).await?;
+        }
+        let select = "SELECT 1 FROM pg_tables WHERE schemaname = $1 AND tablename = 'credit_returns'";
+        if client.query_opt(select, &[&schema]).await?.is_none() {
+            client.batch_execute(ADDITIONS).await?;
         }
         client.batch_execute("COMMIT").await
     }

@@ -1,4 +1,4 @@
-//! The inbox: the payments and returns that the core system submits.
+//! The inbox: the payments, returns and recalls that the core system submits.
 //!
 //! A UETR keeps its first answer. A repeated transaction gets the current status and is never rejected for being repeated,
 //! because the core system would then refund a payment that is on its way.
@@ -7,13 +7,14 @@ use super::Backend;
 use super::batch::Submission;
 use super::database::{column, values};
 use super::journal::Write;
-use super::messages::{check_new, now, return_of};
-use super::queue::{enqueue, line_in};
-use super::returns::Attempts;
+use super::messages::{check_new, now};
+use super::queue::enqueue;
+use super::recalls::notice_uetr;
+use super::returns::{Attempts, Credit, delivered, part_uetr};
 use crate::books::is_status_code;
 use crate::fault::Fault;
 use std::collections::BTreeMap;
-use syndic_client::interbank::{Line, Reason, Uetr, clean_text};
+use syndic_client::interbank::{Line, Uetr, clean_text};
 use syndic_iso20022::interbank::{
     self as iso, Fault as Rejection, Kind, Message, NOT_PROVIDED, Original, TransactionStatus,
 };
@@ -22,15 +23,7 @@ use syndic_types::families::interbank::Channel;
 use tokio_postgres::Row;
 
 /// A transaction's status code and the reasons for it.
-type Status = (&'static str, Vec<Rejection>);
-
-/// A payment that was credited to a customer.
-struct Credit {
-    currency: AssetCode,
-    amount: String,
-    line: Line,
-    attempts: Attempts,
-}
+pub(super) type Status = (&'static str, Vec<Rejection>);
 
 /// The core system's references to a transaction.
 #[derive(Clone, Default)]
@@ -72,7 +65,7 @@ fn fingerprint(transfer: &iso::Transaction) -> Vec<u8> {
     blake3::derive_key("syndic 2026 core banking fingerprint v1", text.as_bytes()).to_vec()
 }
 
-fn rejected(rejection: Rejection) -> Status {
+pub(super) fn rejected(rejection: Rejection) -> Status {
     ("RJCT", vec![rejection])
 }
 
@@ -89,7 +82,7 @@ fn has_payment(stored: &Submission, payment: Option<&(AssetCode, Line)>) -> bool
 }
 
 /// The status of a transaction whose UETR is in the inbox, if it is.
-async fn repeated(
+pub(super) async fn repeated(
     write: &mut Write<'_>,
     uetr: Uetr,
     fingerprint: &[u8],
@@ -114,11 +107,18 @@ fn status_of(stored: Submission) -> Status {
 
 /// The answer to a pacs.028. An unknown transaction is not reported as rejected, because it may still be on its way.
 async fn requested_status(write: &mut Write<'_>, uetr: Uetr, request: &iso::Transaction) -> Result<Status, Fault> {
-    let stored = if Kind::of(&request.original.name) == Some(Kind::Return) {
-        let attempt = Attempts::of(uetr).current(write, &request.id).await?;
-        write.find(attempt).await?
-    } else {
-        write.find(uetr).await?.filter(|stored| !has_other_id(stored, &request.end_to_end_id))
+    let stored = match Kind::of(&request.original.name) {
+        Some(Kind::Return) => match write.find(part_uetr(uetr, &request.id)).await? {
+            Some(part) => Some(part),
+            None => {
+                let attempt = Attempts::of(uetr).current(write, &request.id).await?;
+                write.find(attempt).await?
+            }
+        },
+        Some(kind @ (Kind::Recall | Kind::Resolution)) => {
+            write.find(notice_uetr(kind, uetr, &request.id, &request.original)).await?
+        }
+        _ => write.find(uetr).await?.filter(|stored| !has_other_id(stored, &request.end_to_end_id)),
     };
     let text = "no transaction with these references is stored: send it again, and do not refund it";
     Ok(stored.map_or_else(|| ("PDNG", vec![Rejection::new("NOOR", text)]), status_of))
@@ -130,20 +130,26 @@ fn has_other_id(stored: &Submission, id: &str) -> bool {
     !id.is_empty() && stored.payment.as_ref().is_some_and(|(_, line)| is_other(line))
 }
 
-/// The delivered credits with some UETRs. The attempts to return them are read ahead.
-async fn delivered(write: &mut Write<'_>, uetrs: &[Uetr]) -> Result<BTreeMap<Uetr, Credit>, Fault> {
-    let select = "SELECT currency, amount::text, line FROM credits WHERE uetr = ANY($1) AND disposition = 'delivered'";
-    let rows = write.query(select, &[&values(uetrs, Uetr::to_string)]).await?;
-    let (mut credits, mut returns) = (BTreeMap::new(), Vec::<Uetr>::new());
-    for row in &rows {
-        let currency = column::<&str>(row, 0)?.parse::<AssetCode>().map_err(Fault::stopped)?;
-        let line = line_in(row, 2)?;
-        let attempts = Attempts::of(line.uetr);
-        returns.extend_from_slice(&attempts.all);
-        credits.insert(line.uetr, Credit { currency, amount: column(row, 1)?, line, attempts });
+/// Loads the rows of the inbox that a message needs, and gives the delivered credits that it names.
+async fn read_ahead(write: &mut Write<'_>, message: &Message) -> Result<BTreeMap<Uetr, Credit>, Fault> {
+    let (mut credited, mut keys) = (Vec::new(), Vec::new());
+    for own in &message.transactions {
+        let Ok(uetr) = own.uetr.parse::<Uetr>() else { continue };
+        match message.kind {
+            // A status report returns a credit only if it rejects it.
+            Kind::Status if own.status != "RJCT" => {}
+            Kind::Status | Kind::Return | Kind::Resolution => credited.push(uetr),
+            Kind::Transfer | Kind::StatusRequest | Kind::Recall => keys.push(uetr),
+        }
+        match message.kind {
+            Kind::Return => keys.push(part_uetr(uetr, &own.id)),
+            Kind::Recall | Kind::Resolution => keys.push(notice_uetr(message.kind, uetr, &own.id, &message.original)),
+            _ => {}
+        }
     }
-    write.load(&returns).await?;
-    Ok(credits)
+    let credits = delivered(write, &credited).await?;
+    keys.extend(credits.values().flat_map(|credit| &credit.returns));
+    write.load(&keys).await.map(|()| credits)
 }
 
 /// Fails if a UETR that the inbox lacks could be one whose rejection was lost.
@@ -184,6 +190,7 @@ fn store(
         status: "ACTC",
         reason: Rejection::new("", ""),
         is_returned: false,
+        returned_units: 0,
     });
 }
 
@@ -205,27 +212,25 @@ pub(super) fn refuse(
         status: "RJCT",
         reason: Rejection::new(&rejection.code, storable(&rejection.text)),
         is_returned: false,
+        returned_units: 0,
     });
 }
 
 impl Backend {
     /// Stores the transactions of a message, all or none, and returns the status of each. A status request stores nothing.
-    pub(super) async fn submit<'a>(&self, message: &'a Message) -> Result<Vec<TransactionStatus<'a>>, Fault> {
+    /// `is_whole` tells whether it was read for line version 2.
+    pub(super) async fn submit<'a>(
+        &self,
+        message: &'a Message,
+        is_whole: bool,
+    ) -> Result<Vec<TransactionStatus<'a>>, Fault> {
         let mut write = self.begin_request().await?;
         super::log::note_file(&mut write, message).await?;
-        // A status report returns a credit only if it rejects it.
-        let uetrs: Vec<Uetr> = message
-            .transactions
-            .iter()
-            .filter(|own| message.kind != Kind::Status || own.status == "RJCT")
-            .filter_map(|own| own.uetr.parse().ok())
-            .collect();
-        let credits = if matches!(message.kind, Kind::Return | Kind::Status) {
-            delivered(&mut write, &uetrs).await?
-        } else {
-            write.load(&uetrs).await?;
-            BTreeMap::new()
-        };
+        // Another gateway may have accepted what the rules of version 1 reject.
+        if is_whole != self.translator.is_upgraded() {
+            return Err(Fault::unavailable("the bank has just switched to line version 2"));
+        }
+        let mut credits = read_ahead(&mut write, message).await?;
         let mut statuses = Vec::new();
         for transaction in &message.transactions {
             let references = References::of(message, transaction);
@@ -240,8 +245,14 @@ impl Backend {
                     rejected(Rejection::new("CH16", format!("TxSts {:?} is not a status code", transaction.status)))
                 }
                 (Kind::Status, Ok(_), None) if transaction.status != "RJCT" => ("RCVD", Vec::new()),
+                (Kind::Recall, Ok(payment), None) => {
+                    self.submit_recall(&mut write, payment, transaction, &references).await?
+                }
+                (Kind::Resolution, Ok(payment), None) => {
+                    self.submit_resolution(&mut write, credits.get(&payment), transaction, &references).await?
+                }
                 (_, Ok(original), None) => {
-                    self.submit_return(&mut write, credits.get(&original), transaction, &references).await?
+                    self.submit_return(&mut write, credits.get_mut(&original), transaction, &references).await?
                 }
             };
             statuses.push(TransactionStatus { transaction, status, reasons });
@@ -306,39 +317,5 @@ impl Backend {
                 Ok(rejected(rejection))
             }
         }
-    }
-
-    /// Returns a delivered credit, for a pacs.004 or for a pacs.002 that rejects it. Its parties and amount are the
-    /// credit's, whatever the message says.
-    async fn submit_return(
-        &self,
-        write: &mut Write<'_>,
-        credit: Option<&Credit>,
-        request: &iso::Transaction,
-        references: &References,
-    ) -> Result<Status, Fault> {
-        let Some(Credit { currency, amount, line: credit, attempts }) = credit else {
-            return Ok(rejected(Rejection::new("NOOR", "no payment with this UETR was credited to a customer")));
-        };
-        let (code, currency) = (currency.as_str(), *currency);
-        // The stored amount decides, so that a repetition is recognised whatever the configuration has become.
-        if !request.currency.is_empty() && (request.currency != code || amount.parse().ok() != Some(request.amount)) {
-            let text = format!("a payment is returned in full, and this one was {amount} {code}");
-            return Ok(rejected(Rejection::new("AM09", text)));
-        }
-        let uetr = attempts.current(write, &request.id).await?;
-        if let Some((status, mut reasons)) = repeated(write, uetr, &[], None).await? {
-            if let ("RJCT", Some(note), Some(id)) = (status, reasons.last_mut(), attempts.next_id(uetr)) {
-                note.text = format!("it was rejected before: to send it again, use the RtrId {id}");
-            }
-            return Ok((status, reasons));
-        }
-        if let Err(rejection) = self.translator.check_route(currency, credit.payer.account.institution) {
-            refuse(write, uetr, &[], references, &rejection);
-            return Ok(rejected(rejection));
-        }
-        let line = return_of(credit, uetr, request.reason.parse().unwrap_or(Reason::MS03));
-        admit(write, (currency, &line), amount, &[], references);
-        Ok(("ACTC", Vec::new()))
     }
 }

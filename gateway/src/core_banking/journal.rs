@@ -18,6 +18,8 @@ pub(super) struct Write<'a> {
     pub(super) batch: Batch,
     /// Whether the inbox was closed to new UETRs when this transaction began.
     pub(super) awaits_rejections: bool,
+    /// Whether the tables were [upgraded](super::database::UPGRADE).
+    pub(super) is_upgraded: bool,
     /// How many amounts it credits to the suspense account.
     pub(super) suspense_credits: u64,
 }
@@ -69,9 +71,10 @@ impl<'a> Write<'a> {
     pub(super) async fn begin(pool: &'a Pool) -> Result<Self, Fault> {
         let mut session = pool.session().await?;
         session.query("BEGIN", &[]).await?;
-        let state = session.query("SELECT version, awaits_rejections FROM state FOR UPDATE", &[]).await?;
+        let select = "SELECT to_jsonb(state) ? 'schema_version', awaits_rejections FROM state FOR UPDATE";
+        let state = session.query(select, &[]).await?;
         let state = state.first().ok_or_else(|| Fault::stopped("the row of the table state was deleted"))?;
-        let awaits_rejections: bool = column(state, 1)?;
+        let (is_upgraded, awaits_rejections) = (column(state, 0)?, column(state, 1)?);
         let rows = session.query(LAST, &[&i64::MAX]).await?;
         let row = first(&rows)?;
         let (position, digest) = (column(row, 0)?, column(row, 1)?);
@@ -82,6 +85,7 @@ impl<'a> Write<'a> {
             added: (Vec::new(), Vec::new()),
             batch: Batch::default(),
             awaits_rejections,
+            is_upgraded,
             suspense_credits: 0,
         })
     }

@@ -2,14 +2,15 @@
 
 use super::config::CoreBankingConfig;
 use super::naming::Naming;
+use crate::attachment::{line_of, verified};
 use crate::books::Membership;
 use jiff::civil::{Date, DateTime};
 use jiff::tz::TimeZone;
 use std::collections::BTreeMap;
 use std::fmt::Display;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{SystemTime, UNIX_EPOCH};
-use syndic_client::api::booked::ReturnText;
-use syndic_client::interbank::{Address, Line, LineKind, Party, Reason, Uetr, clean_text};
+use syndic_client::interbank::{Details, Line, LineKind, Party, Reason, Uetr};
 use syndic_iso20022::Decimal;
 use syndic_iso20022::interbank::{self as iso, Fault as Rejection, Kind};
 use syndic_types::account::AccountId;
@@ -31,7 +32,9 @@ pub(super) struct Translator {
     pub(super) naming: Naming,
     /// The account that receives money which has no other owner.
     pub(super) suspense: AccountId,
-    pub(super) derives_uetrs: bool,
+    derives_uetrs: Option<bool>,
+    /// Whether the bank has published line version 2, so that no gateway of 0.3.0 shares the database.
+    is_upgraded: AtomicBool,
 }
 
 pub(super) fn now() -> Timestamp {
@@ -107,8 +110,13 @@ pub(super) fn status_id(uetr: Uetr, status: &str) -> String {
 
 /// The line that gives a payment back to its payer.
 pub(super) fn return_of(payment: &Line, uetr: Uetr, reason: Reason) -> Line {
-    let kind = LineKind::Return { original: payment.uetr, reason };
-    Line { uetr, kind, payer: payment.payee.clone(), payee: payment.payer.clone(), ..payment.clone() }
+    reply_to(payment, uetr, LineKind::Return { original: payment.uetr, reason })
+}
+
+/// A line in the opposite direction, with the same amount and texts.
+pub(super) fn reply_to(line: &Line, uetr: Uetr, kind: LineKind) -> Line {
+    let (payer, payee) = (line.payee.clone(), line.payer.clone());
+    Line { uetr, kind, payer, payee, details: Details::default(), ..line.clone() }
 }
 
 /// A side of a payment, and the reason codes for its account, bank and name.
@@ -134,7 +142,21 @@ impl Translator {
                 ));
             }
         }
-        Ok(Self { membership: membership.clone(), naming, suspense, derives_uetrs: config.derive_uetrs })
+        Ok(Self {
+            membership: membership.clone(),
+            naming,
+            suspense,
+            derives_uetrs: config.derive_uetrs,
+            is_upgraded: AtomicBool::new(false),
+        })
+    }
+
+    pub(super) fn is_upgraded(&self) -> bool {
+        self.is_upgraded.load(Ordering::Acquire)
+    }
+
+    pub(super) fn note_upgrade(&self) {
+        self.is_upgraded.store(true, Ordering::Release);
     }
 
     /// Gives a UETR to each credit transfer or status request that has none. The derivation must never change, or a
@@ -143,15 +165,15 @@ impl Translator {
         let (bank, mut transfers) = (self.membership.bank, BTreeMap::<Uetr, Vec<&mut iso::Transaction>>::new());
         for own in message.transactions.iter_mut().filter(|own| own.uetr.is_empty() && !own.has_invalid_reference) {
             let group = match message.kind {
-                Kind::Transfer if self.derives_uetrs => &message.original.id,
+                Kind::Transfer if self.derives_uetrs.unwrap_or_else(|| self.is_upgraded()) => &message.original.id,
                 Kind::StatusRequest => &own.original.id,
                 Kind::Transfer => {
                     own.fault.get_or_insert_with(|| {
-                        Rejection::new("CH21", "the transaction has no UETR, and `derive_uetrs` is not set")
+                        Rejection::new("CH21", "the transaction has no UETR, and `derive_uetrs` is off")
                     });
                     continue;
                 }
-                Kind::Status | Kind::Return => return,
+                Kind::Status | Kind::Return | Kind::Recall | Kind::Resolution => return,
             };
             // The reader leaves no line break in a reference.
             let ids = format!("message\n{bank}\n{group}\n{}\n{}\n{}", own.id, own.transaction_id, own.end_to_end_id);
@@ -186,14 +208,34 @@ impl Translator {
         check_date(&transfer.settlement_date, now)?;
         let (payer, payee) = (self.customer(&transfer.debtor, &DEBTOR)?, self.customer(&transfer.creditor, &CREDITOR)?);
         let bank = self.membership.bank;
-        if payer.account.institution != bank {
-            return Err(Rejection::new("AC02", format!("the debtor's account {} is not at {bank}", payer.account)));
+        if payer.institution != bank {
+            return Err(Rejection::new("AC02", format!("the debtor's account {payer} is not at {bank}")));
         }
-        self.check_route(currency, payee.account.institution)?;
-        let mut line = Line::new(uetr, LineKind::Payment, amount, payer, payee);
-        line.end_to_end_id = clean_text(&transfer.end_to_end_id);
-        line.remittance = ReturnText::escape(clean_text(&transfer.remittance));
-        Ok((currency, line))
+        self.check_route(currency, payee.institution)?;
+        Ok((currency, line_of(transfer, uetr, amount, [payer, payee])))
+    }
+
+    /// The transaction that an incoming payment carries, if any, or why the core system could not read the payment.
+    pub(super) fn attached(&self, currency: AssetCode, line: &Line) -> Result<Option<iso::Transaction>, Reason> {
+        verified(line, currency, *self.membership.currencies.get(&currency).ok_or(Reason::AM03)?)
+    }
+
+    /// Rejects an incoming payment whose attachment the core system would book to other accounts than the line's.
+    pub(super) fn check_attached(&self, currency: AssetCode, line: &Line) -> Result<(), Reason> {
+        let Some(iso::Transaction { debtor, creditor, .. }) = self.attached(currency, line)? else { return Ok(()) };
+        let named = |party: &iso::Party| self.naming.account(&format!("{}{}", party.iban, party.account));
+        let (payer, payee) = (line.payer.account, line.payee.account);
+        if named(&creditor) != Some(payee) {
+            Err(Reason::AC03)
+        } else if named(&debtor).is_some_and(|named| named != payer) {
+            Err(Reason::AC02)
+        } else if self.naming.contradicts(&debtor, payer.institution) {
+            Err(Reason::RC03)
+        } else if self.naming.contradicts(&creditor, payee.institution) {
+            Err(Reason::RC04)
+        } else {
+            Ok(())
+        }
     }
 
     /// Rejects what the engine has no channel for.
@@ -201,13 +243,15 @@ impl Translator {
         if !self.membership.currencies.contains_key(&currency) {
             return Err(Rejection::new("AM03", format!("this gateway does not pay in {currency}")));
         }
-        if !self.membership.other_banks.contains(&to) {
+        // A bank pays its own accounts on the shared ledger through its gateway too.
+        let is_own = to == self.membership.bank && self.is_upgraded();
+        if !is_own && !self.membership.other_banks.contains(&to) {
             return Err(Rejection::new("CNOR", format!("this gateway does not pay customers of {to}")));
         }
         Ok(())
     }
 
-    fn money(&self, transaction: &iso::Transaction) -> Result<(AssetCode, Amount), Rejection> {
+    pub(super) fn money(&self, transaction: &iso::Transaction) -> Result<(AssetCode, Amount), Rejection> {
         let iso::Transaction { amount, currency: code, .. } = transaction;
         let known = self.membership.currencies.iter().find(|(currency, _)| currency.as_str() == code.as_str());
         let Some((currency, decimals)) = known else {
@@ -221,7 +265,7 @@ impl Translator {
         }
     }
 
-    fn customer(&self, party: &iso::Party, role: &Role) -> Result<Party, Rejection> {
+    fn customer(&self, party: &iso::Party, role: &Role) -> Result<AccountId, Rejection> {
         let (whose, text) = (role.name, if party.iban.is_empty() { &party.account } else { &party.iban });
         let Some(account) = self.naming.account(text) else {
             let text =
@@ -235,15 +279,7 @@ impl Translator {
         if party.name.is_empty() {
             return Err(Rejection::new(role.name_code, format!("the {whose} has no name")));
         }
-        let address = Address {
-            street: clean_text(&party.address.street),
-            building: clean_text(&party.address.building),
-            post_code: clean_text(&party.address.post_code),
-            town: clean_text(&party.address.town),
-            country: clean_text(&party.address.country),
-            other: clean_text(&party.address.other),
-        };
-        Ok(Party { address, ..Party::new(account, &party.name) })
+        Ok(account)
     }
 
     /// A line as a transaction that settled at a time, if a message can hold its amount.
@@ -257,6 +293,9 @@ impl Translator {
             debtor: self.party(&line.payer),
             creditor: self.party(&line.payee),
             remittance: line.remittance.to_string(),
+            structured_remittance: line.details.structured_remittance.clone(),
+            ultimate_debtor: line.details.ultimate_payer.to_string(),
+            ultimate_creditor: line.details.ultimate_payee.to_string(),
             ..iso::Transaction::default()
         })
     }

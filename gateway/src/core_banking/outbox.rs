@@ -4,18 +4,22 @@
 //! after a database restore.
 
 use super::Backend;
-use super::batch::OutboxRow;
+use super::batch::{OutboxRow, Submission};
 use super::database::column;
 use super::inbox::References;
 use super::journal::{Write, mark_in, number};
 use super::messages::{message_id, status_id, time_text};
 use crate::books::{Closing, Mark, Position};
 use crate::fault::Fault;
+use crate::screening::Direction;
 use serde::Serialize;
 use std::io;
 use syndic_client::interbank::{Line, LineKind, Party, Reason, Uetr, clean_text};
-use syndic_iso20022::interbank::{self as iso, Fault as Rejection, Header, Kind, TransactionStatus};
+use syndic_iso20022::interbank::{self as iso, Fault as Rejection, Header, Kind, Original, TransactionStatus};
 use tokio_postgres::Row;
+
+/// What a message says about an earlier payment: the UETR that its id follows from, a reason, and an explanation.
+pub(super) type Remark<'a> = (Uetr, Reason, &'a str);
 
 /// A message as the core system receives it.
 #[derive(Debug, Serialize)]
@@ -53,7 +57,7 @@ fn post(
     Ok(())
 }
 
-/// Posts the pacs.002 with the final status of a payment or a return.
+/// Posts the pacs.002 with the final status of a payment, a return or the refusal of a recall.
 pub(super) fn report(
     write: &mut Write<'_>,
     closing: &Closing,
@@ -62,7 +66,7 @@ pub(super) fn report(
     status: &str,
     reasons: Vec<Rejection>,
 ) -> Result<(), Fault> {
-    let uetr = if let LineKind::Return { original, .. } = line.kind { original } else { line.uetr };
+    let uetr = line.kind.subject().map_or(line.uetr, |(original, _)| original);
     let transaction = iso::Transaction {
         id: references.instruction_id.clone(),
         transaction_id: references.transaction_id.clone(),
@@ -98,27 +102,82 @@ impl Backend {
     }
 
     /// Posts the pacs.008 with a credit.
-    pub(super) fn deliver(&self, write: &mut Write<'_>, closing: &Closing, line: &Line) -> Result<(), Fault> {
+    pub(super) fn deliver(
+        &self,
+        write: &mut Write<'_>,
+        closing: &Closing,
+        line: &Line,
+        attachment: Option<iso::Attachment>,
+    ) -> Result<(), Fault> {
         let id = message_id(Kind::Transfer, line.uetr);
-        let payment = iso::Transaction { id: id.clone(), transaction_id: id, ..self.settled(closing, line)? };
+        let payment =
+            iso::Transaction { id: id.clone(), transaction_id: id, attachment, ..self.settled(closing, line)? };
         post(write, closing, (Kind::Transfer, payment.id.clone()), &payment.uetr, |output, header| {
             iso::write_transfer(output, header, &payment)
         })
     }
 
-    /// Posts the pacs.004 that gives a settled payment of the core system back to it.
+    fn remarked(
+        &self,
+        closing: &Closing,
+        kind: Kind,
+        payment: &Line,
+        (key, reason, words): Remark<'_>,
+    ) -> Result<iso::Transaction, Fault> {
+        let (id, reason, explanation) = (message_id(kind, key), reason.to_string(), words.to_owned());
+        Ok(iso::Transaction { id, reason, explanation, ..self.settled(closing, payment)? })
+    }
+
+    /// Posts the camt.056 that asks for a credit back.
+    pub(super) fn post_recall(
+        &self,
+        write: &mut Write<'_>,
+        closing: &Closing,
+        credit: &Line,
+        remark: Remark<'_>,
+    ) -> Result<(), Fault> {
+        let original = Original { name: Kind::Transfer.name().to_owned(), id: message_id(Kind::Transfer, credit.uetr) };
+        let mut recall = self.remarked(closing, Kind::Recall, credit, remark)?;
+        let attached = iso::read_attachment(&credit.details.attachment);
+        recall.transaction_id = attached.map_or_else(|| original.id.clone(), |own| own.transaction_id);
+        post(write, closing, (Kind::Recall, recall.id.clone()), &recall.uetr, |output, header| {
+            iso::write_recall(output, header, &original, &recall)
+        })
+    }
+
+    /// Posts the camt.029 that ends the recall of a payment in the inbox without a return.
+    pub(super) fn post_refusal(
+        &self,
+        write: &mut Write<'_>,
+        closing: &Closing,
+        sent: &Submission,
+        remark: Remark<'_>,
+    ) -> Result<(), Fault> {
+        let Some((_, payment)) = &sent.payment else { return Ok(()) };
+        let mut refusal = self.remarked(closing, Kind::Resolution, payment, remark)?;
+        refusal.transaction_id.clone_from(&sent.references.transaction_id);
+        post(write, closing, (Kind::Resolution, refusal.id.clone()), &refusal.uetr, |output, header| {
+            iso::write_resolution(output, header, &sent.references.message, &refusal)
+        })
+    }
+
+    /// Posts the pacs.004 that gives a settled payment of the core system, or a part of it, back to it.
     pub(super) fn refund(
         &self,
         write: &mut Write<'_>,
         closing: &Closing,
         (original, references): (&Line, &References),
-        reason: Reason,
+        returned: &Line,
+        (spare, reason): (Uetr, Reason),
     ) -> Result<(), Fault> {
+        let key = if returned.amount == original.amount { original.uetr } else { spare };
+        let words = if returned.remittance == original.remittance { "" } else { returned.remittance.as_str() };
+        let whole = self.remarked(closing, Kind::Return, original, (key, reason, words))?;
         let payment = iso::Transaction {
-            id: message_id(Kind::Return, original.uetr),
             transaction_id: references.transaction_id.clone(),
-            reason: reason.to_string(),
-            ..self.settled(closing, original)?
+            original_amount: Some(whole.amount),
+            amount: self.settled(closing, returned)?.amount,
+            ..whole
         };
         post(write, closing, (Kind::Return, payment.id.clone()), &payment.uetr, |output, header| {
             iso::write_return(output, header, &references.message, &payment)
@@ -132,12 +191,13 @@ impl Backend {
         closing: &Closing,
         line: &Line,
         mut uetr: Uetr,
+        direction: Direction,
     ) -> Result<(), Fault> {
         // The other bank can predict the UETR, and could have used it for a payment.
         while write.is_posted(uetr).await? {
             uetr = Uetr::of_return(uetr);
         }
-        let is_incoming = closing.channel.to == self.translator.membership.bank;
+        let is_incoming = direction == Direction::Incoming;
         let (other, customer) = if is_incoming { (&line.payer, &line.payee) } else { (&line.payee, &line.payer) };
         let original = if let LineKind::Return { original, .. } = line.kind { original } else { line.uetr };
         let what = if is_incoming { "Unmatched return" } else { "Failed return" };
@@ -147,7 +207,7 @@ impl Backend {
         parked.remittance = clean_text(&format!("{what} of payment {original}, account {}", customer.account));
         tracing::warn!(%original, %uetr, channel = %closing.channel, "crediting a return to the suspense account");
         write.suspense_credits += 1;
-        self.deliver(write, closing, &parked)
+        self.deliver(write, closing, &parked, None)
     }
 
     /// The first messages after a position.

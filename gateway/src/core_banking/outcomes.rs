@@ -8,6 +8,7 @@ use super::outbox::report;
 use super::queue::enqueue;
 use crate::books::{Closing, Mark, Outcome, Outgoing, is_temporary};
 use crate::fault::Fault;
+use crate::screening::Direction;
 use std::collections::BTreeMap;
 use syndic_client::interbank::{Line, LineKind, Reason, Uetr};
 use syndic_iso20022::interbank::Fault as Rejection;
@@ -47,7 +48,7 @@ impl Backend {
             positions.push(number(payment.mark.position));
             settled.push(is_settled);
             match (payment.line.kind, *outcome) {
-                (LineKind::Return { .. }, Outcome::Returned(reason)) if is_temporary(reason) => {
+                (kind, Outcome::Returned(reason)) if kind != LineKind::Payment && is_temporary(reason) => {
                     enqueue(&mut write, closing.channel.currency, &payment.line);
                 }
                 _ => self.finish(&mut write, closing, &payment.line, *outcome).await?,
@@ -118,10 +119,17 @@ impl Backend {
         let stored = waiting.ok_or_else(twice)?;
         let references = stored.references.clone();
         write.batch.update(Submission { status, reason: Rejection::new(&code, text), ..stored });
+        if let LineKind::Recall { original, .. } = line.kind {
+            let Outcome::Returned(reason) = outcome else { return Ok(()) };
+            let Some(sent) = write.find(original).await? else { return Ok(()) };
+            let words = format!("the recall was not delivered: {text}");
+            return self.post_refusal(write, closing, &sent, (line.uetr, reason, &words));
+        }
         match (references.message.id.is_empty(), outcome) {
             // The core system never saw the credit that the gateway returned.
             (true, Outcome::Settled) => Ok(()),
-            (true, Outcome::Returned(_)) => self.park(write, closing, line, line.uetr).await,
+            (true, Outcome::Returned(_)) if !line.kind.moves_money() => Ok(()),
+            (true, Outcome::Returned(_)) => self.park(write, closing, line, line.uetr, Direction::Outgoing).await,
             (false, Outcome::Settled) => report(write, closing, line, &references, status, Vec::new()),
             (false, Outcome::Returned(_)) => {
                 report(write, closing, line, &references, status, vec![Rejection::new(&code, text)])

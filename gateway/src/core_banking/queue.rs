@@ -44,7 +44,13 @@ impl Backend {
         for row in self.for_engine.query(select, &[]).await? {
             let (currency, bank, count): (&str, &str, i64) = (column(&row, 0)?, column(&row, 1)?, column(&row, 2)?);
             let route = currency.parse().ok().zip(bank.parse().ok());
-            if route.is_none_or(|(currency, bank)| self.translator.check_route(currency, bank).is_err()) {
+            let membership = &self.translator.membership;
+            // The engine may not have reported line version 2 yet, which the bank's own channel needs.
+            let is_served = |(currency, bank)| {
+                self.translator.check_route(currency, bank).is_ok()
+                    || (bank == membership.bank && membership.currencies.contains_key(&currency))
+            };
+            if !route.is_some_and(is_served) {
                 return Err(Fault::Stopped(format!(
                     "{count} payment(s) in {currency} to {bank} have no outcome yet: keep {currency} in `currencies` and \
                      {bank} in `other_banks` until they are settled or returned"

@@ -7,7 +7,7 @@
 use super::Backend;
 use super::database::values;
 use super::inbox::{References, refuse};
-use super::returns::Attempts;
+use super::returns::{Attempts, part_uetr};
 use crate::books::Position;
 use crate::fault::Fault;
 use serde::Deserialize;
@@ -34,6 +34,9 @@ struct Entry {
     reason: String,
     /// Present for a return, whose `uetr` is then that of the credit.
     return_id: Option<String>,
+    /// Whether that return was for a part of the credit.
+    #[serde(default)]
+    partial: bool,
 }
 
 /// A part of the core system's list of rejections.
@@ -58,7 +61,14 @@ impl Report {
             let uetr = entry.uetr.parse::<Uetr>().map_err(|error| format!("rejections[{index}].uetr: {error}"))?;
             let reason =
                 entry.reason.parse::<Reason>().map_err(|_| format!("rejections[{index}].reason is no reason code"))?;
-            rejections.push((entry.return_id.as_deref().map_or(uetr, |id| Attempts::of(uetr).requested(id)), reason));
+            match entry.return_id.as_deref() {
+                None => rejections.push((uetr, reason)),
+                Some(id) => {
+                    // Also without `partial`: a core system that forgets it must not see the return paid.
+                    rejections.extend((!id.is_empty()).then(|| (part_uetr(uetr, id), reason)));
+                    rejections.extend((!entry.partial).then(|| (Attempts::of(uetr).requested(id), reason)));
+                }
+            }
         }
         Ok(Self { rejections, is_complete: complete })
     }

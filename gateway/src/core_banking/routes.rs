@@ -130,7 +130,9 @@ fn status_report(
 
 async fn submit(State(backend): State<Arc<Backend>>, body: Body) -> Result<Response, Failure> {
     let (bytes, length) = read_body(body).await?;
-    let read = tokio::task::spawn_blocking(move || iso::read(&bytes)).await.map_err(Fault::unavailable)?;
+    let is_upgraded = backend.translator.is_upgraded();
+    let reader = if is_upgraded { iso::read_whole } else { iso::read };
+    let read = tokio::task::spawn_blocking(move || reader(&bytes)).await.map_err(Fault::unavailable)?;
     let (status, original, fault) = match read {
         Ok(iso::Message { original, .. }) | Err(Refusal { original, .. }) if length > BODY_BYTES_MAX => {
             (StatusCode::PAYLOAD_TOO_LARGE, original, iso::Fault::new("FF01", too_large(length)))
@@ -138,7 +140,7 @@ async fn submit(State(backend): State<Arc<Backend>>, body: Body) -> Result<Respo
         Err(Refusal { original, fault }) => (StatusCode::BAD_REQUEST, original, fault),
         Ok(mut message) => {
             backend.translator.derive_uetrs(&mut message);
-            let statuses = backend.submit(&message).await?;
+            let statuses = backend.submit(&message, is_upgraded).await?;
             return status_report(StatusCode::OK, |output, header| {
                 iso::write_statuses(output, header, &message.original, &statuses)
             });

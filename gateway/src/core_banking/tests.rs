@@ -199,8 +199,10 @@ async fn a_payment_is_returned_at_most_once_in_each_direction() {
     assert!(matches!(gateway.books.credit(&closing("CD", "AB", 2), &early).await, Err(Fault::Unavailable(_))));
     gateway.conclude_last(Outcome::Settled).await;
     let short = Line { amount: Amount::new(1), ..right.clone() };
+    assert_eq!(gateway.books.check(channel("CD", "AB"), &[short]).await.unwrap(), [Some(Reason::NOOR)]);
+    let excessive = Line { amount: Amount::new(1_251), ..right.clone() };
     let diverted = Line { payee: Party::new(account("AB", 66), "Eve"), ..right.clone() };
-    let lines = [short, diverted, right.clone(), right];
+    let lines = [excessive, diverted, right.clone(), right];
     let reasons = gateway.books.check(channel("CD", "AB"), &lines).await.unwrap();
     assert_eq!(reasons, [Some(Reason::NOOR), Some(Reason::NOOR), None, Some(Reason::AM05)]);
     gateway.books.credit(&closing("CD", "AB", 2), &(0..).zip(lines.clone()).collect::<Vec<_>>()).await.unwrap();
@@ -212,11 +214,11 @@ async fn a_payment_is_returned_at_most_once_in_each_direction() {
         Kind::Transfer => format!("credit {}", entry.uetr),
         Kind::Status => format!("{} {}", entry.status, entry.uetr),
         Kind::Return => format!("return {} {} {}", entry.uetr, entry.amount, entry.reason),
-        Kind::StatusRequest => panic!("the outbox has a status request"),
+        _ => panic!("the outbox has a {kind:?}"),
     };
     let found = gateway.outbox().await.into_iter().map(summary).collect::<Vec<_>>().join(", ");
     let (first, fifth) = (uetr(1), uetr(5));
-    let returns = format!("suspense 0.01, suspense 12.5, return {fifth} 12.5 AC06, suspense 12.5");
+    let returns = format!("suspense 12.51, suspense 12.5, return {fifth} 12.5 AC06, suspense 12.5");
     assert_eq!(found, format!("credit {first}, ACSC {first}, ACSC {fifth}, {returns}"));
     assert_eq!(gateway.books.0.suspense_credits.get(), 3);
 }

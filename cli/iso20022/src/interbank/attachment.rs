@@ -70,7 +70,10 @@ impl Attachment {
                 "UltmtDbtr/Nm" => (&mut *ultimate_debtor, "", text),
                 "UltmtCdtr/Nm" => (&mut *ultimate_creditor, "", text),
                 "RmtInf/Strd/CdtrRefInf/Ref" => (&mut *remittance, " ", electronic_reference(&text)),
-                "RmtInf/Ustrd" | "RmtInf/Strd/AddtlRmtInf" | "RmtInf/Strd/RfrdDocInf/Nb" | "RmtInf/Strd/TaxRmt/RefNb" => (&mut *remittance, " ", text),
+                "RmtInf/Ustrd"
+                | "RmtInf/Strd/AddtlRmtInf"
+                | "RmtInf/Strd/RfrdDocInf/Nb"
+                | "RmtInf/Strd/TaxRmt/RefNb" => (&mut *remittance, " ", text),
                 path => match party_of_address_line(path) {
                     Some("Dbtr") => (&mut debtor.address.other, ", ", text),
                     Some("Cdtr") => (&mut creditor.address.other, ", ", text),

@@ -171,7 +171,9 @@ impl Transaction {
     fn take_from_transfer(&mut self, path: &str, field: &Field<'_>) -> Result<(), Fault> {
         let top = path.split('/').next().unwrap_or_default();
         match path {
-            _ if field.is_whole && (path.starts_with("RmtInf/Strd/") || party_of_address_line(path).is_some()) => Ok(()),
+            _ if field.is_whole && (path.starts_with("RmtInf/Strd/") || party_of_address_line(path).is_some()) => {
+                Ok(())
+            }
             "PmtId/InstrId" => field.set(&mut self.id, 35),
             "PmtId/EndToEndId" => field.set(&mut self.end_to_end_id, 35),
             "PmtId/TxId" => field.set(&mut self.transaction_id, 35),
@@ -211,8 +213,19 @@ impl Transaction {
             "RtrdIntrBkSttlmAmt" => self.take_amount(field),
             "IntrBkSttlmDt" => field.set(&mut self.settlement_date, 16),
             "TxSts" | "TxCxlSts" => field.set(&mut self.status, 4),
-            "RtrRsnInf/Rsn/Cd" | "StsRsnInf/Rsn/Cd" | "CxlRsnInf/Rsn/Cd" | "CxlStsRsnInf/Rsn/Cd" if self.reason.is_empty() => field.set(&mut self.reason, 4),
-            "RtrRsnInf/AddtlInf" | "CxlRsnInf/AddtlInf" | "CxlStsRsnInf/AddtlInf" | "RtrRsnInf/Rsn/Prtry" | "CxlRsnInf/Rsn/Prtry" | "CxlStsRsnInf/Rsn/Prtry" if field.is_whole => {
+            "RtrRsnInf/Rsn/Cd" | "StsRsnInf/Rsn/Cd" | "CxlRsnInf/Rsn/Cd" | "CxlStsRsnInf/Rsn/Cd"
+                if self.reason.is_empty() =>
+            {
+                field.set(&mut self.reason, 4)
+            }
+            "RtrRsnInf/AddtlInf"
+            | "CxlRsnInf/AddtlInf"
+            | "CxlStsRsnInf/AddtlInf"
+            | "RtrRsnInf/Rsn/Prtry"
+            | "CxlRsnInf/Rsn/Prtry"
+            | "CxlStsRsnInf/Rsn/Prtry"
+                if field.is_whole =>
+            {
                 field.append(&mut self.explanation, " ", &field.text(140)?)
             }
             _ => Ok(()),
@@ -292,7 +305,9 @@ impl Reading {
                 let taken = match kind {
                     _ if path.is_empty() => return self.close(kind, element.line),
                     Kind::Transfer => self.open.take_from_transfer(path, &field),
-                    Kind::Status | Kind::Return | Kind::Recall | Kind::Resolution => self.open.take_from_answer(path, &field),
+                    Kind::Status | Kind::Return | Kind::Recall | Kind::Resolution => {
+                        self.open.take_from_answer(path, &field)
+                    }
                     Kind::StatusRequest => self.open.take_from_request(path, &field),
                 };
                 self.open.has_invalid_reference |= taken.is_err() && path.starts_with("PmtId/");

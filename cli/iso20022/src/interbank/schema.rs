@@ -124,10 +124,14 @@ fn has_form(text: &str, form: &str) -> bool {
         "uetr" => is_valid_uetr(text),
         "alphanumeric" => is_run(text.as_bytes(), 4..=4, u8::is_ascii_alphanumeric),
         "iban" => match text.as_bytes() {
-            [b'A'..=b'Z', b'A'..=b'Z', b'0'..=b'9', b'0'..=b'9', rest @ ..] => is_run(rest, 1..=30, u8::is_ascii_alphanumeric),
+            [b'A'..=b'Z', b'A'..=b'Z', b'0'..=b'9', b'0'..=b'9', rest @ ..] => {
+                is_run(rest, 1..=30, u8::is_ascii_alphanumeric)
+            }
             _ => false,
         },
-        "lei" => matches!(text.as_bytes(), [id @ .., b'0'..=b'9', b'0'..=b'9'] if is_run(id, 18..=18, capital_or_digit)),
+        "lei" => {
+            matches!(text.as_bytes(), [id @ .., b'0'..=b'9', b'0'..=b'9'] if is_run(id, 18..=18, capital_or_digit))
+        }
         "phone" => text.strip_prefix('+').and_then(|rest| rest.split_once('-')).is_some_and(|(country, number)| {
             is_run(country.as_bytes(), 1..=3, u8::is_ascii_digit)
                 && is_run(number.as_bytes(), 1..=30, |byte| b"0123456789()+-".contains(byte))
@@ -174,7 +178,9 @@ fn after_time(mut text: &str) -> Option<&str> {
     for (separator, most) in [("T", 23), (":", 59), (":", 59)] {
         text = number(text, separator, 2, 0..=most)?.1;
     }
-    Some(number(text, ".", 1, 0..=9).map_or(text, |(_, rest)| rest.trim_start_matches(|own: char| own.is_ascii_digit())))
+    Some(
+        number(text, ".", 1, 0..=9).map_or(text, |(_, rest)| rest.trim_start_matches(|own: char| own.is_ascii_digit())),
+    )
 }
 
 fn is_zone(text: &str) -> bool {

@@ -39,14 +39,20 @@ const fn or_not_provided(text: &str) -> &str {
     if text.is_empty() { NOT_PROVIDED } else { text }
 }
 
-fn begin<W: Write>(output: W, kind: Kind, root: &'static str, header: &Header<'_>, date: &str) -> io::Result<Writer<W>> {
+fn begin<W: Write>(
+    output: W,
+    kind: Kind,
+    root: &'static str,
+    header: &Header<'_>,
+    date: &str,
+) -> io::Result<Writer<W>> {
     let mut writer = Writer::begin(output, kind.name(), root)?;
     writer.open("GrpHdr")?;
     writer.id("MsgId", header.id)?;
     writer.value("CreDtTm", header.created)?;
     if kind != Kind::Status {
         writer.value("NbOfTxs", 1)?;
-writer.value("IntrBkSttlmDt", date)?;
+        writer.value("IntrBkSttlmDt", date)?;
         writer.value("SttlmInf/SttlmMtd", "CLRG")?;
     }
     writer.close()?;
@@ -240,7 +246,12 @@ fn write_assignment<W: Write>(writer: &mut Writer<W>, header: &Header<'_>, parti
 ///
 /// # Errors
 /// The schema cannot hold the payment's amount, currency or UETR, or the output fails.
-pub fn write_recall(output: impl Write, header: &Header<'_>, original: &Original, payment: &Transaction) -> io::Result<()> {
+pub fn write_recall(
+    output: impl Write,
+    header: &Header<'_>,
+    original: &Original,
+    payment: &Transaction,
+) -> io::Result<()> {
     check(payment)?;
     let mut writer = Writer::begin(output, Kind::Recall.name(), "FIToFIPmtCxlReq")?;
     write_assignment(&mut writer, header, [&payment.debtor, &payment.creditor])?;
@@ -260,7 +271,12 @@ pub fn write_recall(output: impl Write, header: &Header<'_>, original: &Original
 ///
 /// # Errors
 /// The schema cannot hold the payment's amount, currency or UETR, or the output fails.
-pub fn write_resolution(output: impl Write, header: &Header<'_>, original: &Original, payment: &Transaction) -> io::Result<()> {
+pub fn write_resolution(
+    output: impl Write,
+    header: &Header<'_>,
+    original: &Original,
+    payment: &Transaction,
+) -> io::Result<()> {
     check(payment)?;
     let mut writer = Writer::begin(output, Kind::Resolution.name(), "RsltnOfInvstgtn")?;
     write_assignment(&mut writer, header, [&payment.creditor, &payment.debtor])?;

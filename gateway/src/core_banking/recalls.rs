@@ -1,0 +1,118 @@
+//! Recalls (camt.056) and their refusals (camt.029). Neither moves money: a recall is granted with a return.
+//!
+//! The outbox never has a pacs.002 about a recall, which would name the payment and could be taken for its status.
+
+use super::Backend;
+use super::inbox::{References, Status, admit, rejected, repeated};
+use super::journal::Write;
+use super::messages::reply_to;
+use super::returns::{Credit, not_credited};
+use crate::books::Closing;
+use crate::fault::Fault;
+use syndic_client::interbank::{Details, Line, LineKind, Reason, Uetr, clean_text};
+use syndic_iso20022::interbank::{self as iso, Fault as Rejection, Kind, Original};
+use syndic_types::asset::AssetCode;
+use syndic_types::genesis::ChainId;
+use syndic_types::hash::Digest;
+use syndic_types::numbers::Amount;
+
+/// The UETR of a recall or a refusal, from its own id or else that of its message.
+pub(super) fn notice_uetr(kind: Kind, payment: Uetr, id: &str, message: &Original) -> Uetr {
+    let name = if kind == Kind::Recall { "recall" } else { "refusal" };
+    let id = if id.is_empty() { message.id.as_str() } else { id };
+    Uetr::derive(ChainId(Digest::ZERO), format!("{name}\n{payment}\n{id}").as_bytes())
+}
+
+fn reason_of(request: &iso::Transaction) -> Reason {
+    request.reason.parse().unwrap_or(Reason::NARR)
+}
+
+impl Backend {
+    pub(super) async fn submit_recall(
+        &self,
+        write: &mut Write<'_>,
+        original: Uetr,
+        request: &iso::Transaction,
+        references: &References,
+    ) -> Result<Status, Fault> {
+        let uetr = notice_uetr(Kind::Recall, original, &request.id, &references.message);
+        if let Some(status) = repeated(write, uetr, &[], None).await? {
+            return Ok(status);
+        }
+        let sent = write.find(original).await?.filter(|sent| sent.status != "RJCT");
+        let payment = sent.clone().and_then(|sent| sent.payment).filter(|(_, line)| line.kind == LineKind::Payment);
+        Ok(match sent.zip(payment) {
+            None => rejected(Rejection::new("NOOR", "no payment with this UETR was paid")),
+            Some((sent, _)) if sent.is_returned => rejected(Rejection::new("ARDT", Reason::ARDT.meaning())),
+            Some((sent, _)) if sent.status != "ACSC" => {
+                let text = "the payment has no final status, and the recall is not stored: send it again after ACSC";
+                ("PDNG", vec![Rejection::new("NARR", text)])
+            }
+            Some((_, (currency, payment))) => {
+                let kind = LineKind::Recall { original, reason: reason_of(request) };
+                self.admit_notice(write, currency, Line { uetr, kind, ..payment }, &request.explanation, references)
+            }
+        })
+    }
+
+    pub(super) async fn submit_resolution(
+        &self,
+        write: &mut Write<'_>,
+        credit: Option<&Credit>,
+        answer: &iso::Transaction,
+        references: &References,
+    ) -> Result<Status, Fault> {
+        let Some(Credit { currency, line: payment, .. }) = credit else { return Ok(not_credited()) };
+        if answer.status != "RJCR" {
+            let text = "only a refusal (RJCR) is forwarded: grant a recall with a pacs.004";
+            let is_known = matches!(answer.status.as_str(), "PDCR" | "ACCR" | "CNCL");
+            return Ok(if is_known {
+                ("RCVD", vec![Rejection::new("NARR", text)])
+            } else {
+                rejected(Rejection::new("CH16", text))
+            });
+        }
+        let uetr = notice_uetr(Kind::Resolution, payment.uetr, &answer.id, &references.message);
+        if let Some(status) = repeated(write, uetr, &[], None).await? {
+            return Ok(status);
+        }
+        let line = reply_to(payment, uetr, LineKind::Refusal { original: payment.uetr, reason: reason_of(answer) });
+        Ok(self.admit_notice(write, *currency, line, &answer.explanation, references))
+    }
+
+    fn admit_notice(
+        &self,
+        write: &mut Write<'_>,
+        currency: AssetCode,
+        line: Line,
+        words: &str,
+        references: &References,
+    ) -> Status {
+        if let Err(rejection) = self.translator.check_route(currency, line.payee.account.institution) {
+            return rejected(rejection);
+        }
+        let line = Line { amount: Amount::ZERO, remittance: clean_text(words), details: Details::default(), ..line };
+        admit(write, (currency, &line), "0", &[], references);
+        ("ACTC", Vec::new())
+    }
+
+    /// Passes on a recall that names a delivered credit and its accounts, and refuses any other. Only now is the credit
+    /// certain to be booked, so a recall is not checked before it is accepted.
+    pub(super) fn receive_recall(
+        &self,
+        write: &mut Write<'_>,
+        closing: &Closing,
+        recall: &Line,
+        credit: Option<&Line>,
+        spare: Uetr,
+    ) -> Result<(), Fault> {
+        let LineKind::Recall { original, reason } = recall.kind else { return Ok(()) };
+        let accounts = |line: &Line| (line.payer.account, line.payee.account);
+        if let Some(credit) = credit.filter(|credit| accounts(credit) == accounts(recall)) {
+            return self.post_recall(write, closing, credit, (spare, reason, recall.remittance.as_str()));
+        }
+        let refusal = reply_to(recall, spare, LineKind::Refusal { original, reason: Reason::NOOR });
+        self.admit_notice(write, closing.channel.currency, refusal, "", &References::default());
+        Ok(())
+    }
+}
