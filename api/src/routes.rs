@@ -22,6 +22,7 @@ mod cards;
 mod cases;
 mod checkouts;
 mod customers;
+mod deposits;
 #[cfg(feature = "openapi")]
 pub(crate) mod description;
 mod duplicates;
@@ -95,6 +96,7 @@ use syndic_api_schema::bank::{ALERTS, BANK, BANK_REQUEST, BANK_REQUESTS, SHOPS, 
 use syndic_api_schema::bank_records;
 use syndic_api_schema::families::authority::{CONSENTS, SUCCESSORS};
 use syndic_api_schema::families::checkout::{CHECKOUT, CHECKOUTS};
+use syndic_api_schema::families::direct::views::{DEPOSIT, DEPOSIT_ADDRESS, DEPOSITS, DIRECT};
 use syndic_api_schema::families::directory::BANKS;
 use syndic_api_schema::families::interbank::views::{BUNDLES, CHANNELS};
 use syndic_api_schema::families::kyc::KYC;
@@ -269,6 +271,10 @@ routed! {
     get views::OBLIGATIONS => settlement::list_obligations (Read, Scoped, Private) State;
     get views::REPORTS => settlement::get_report (Read, Scoped, Private) State;
     get views::TARIFFS => settlement::get_tariff (Read, Open, Private) State;
+    get DEPOSIT_ADDRESS => deposits::get_deposit_address (Read, Open, Public) State;
+    get DEPOSITS => deposits::list_deposits (Read, Scoped, Private) State;
+    get DEPOSIT => deposits::get_deposit (Read, Open, Public) Current;
+    get DIRECT => deposits::get_direct_instructions (Read, Scoped, Private) History;
     get CHANNELS => interbank::list_interbank_channels (Read, Scoped, Private) State;
     get BUNDLES => interbank::list_interbank_bundles (Read, Scoped, Private) State;
     get fx::QUOTES => quotes::list_quotes (Read, Scoped, Private) State;

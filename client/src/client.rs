@@ -10,6 +10,7 @@ mod bundles;
 mod consortium;
 mod coverage;
 pub(crate) mod deadline;
+mod deposits;
 mod directory;
 mod following;
 mod gateway;

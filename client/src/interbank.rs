@@ -4,6 +4,7 @@
 //! - sealing and opening use no clock and no randomness: equal arguments give equal bytes;
 //! - only the shared ledger's events say whether money moved; the sealed parts add who was paid, and why not.
 
+pub mod direct;
 pub mod private_ledger;
 
 mod answer;

@@ -16,6 +16,7 @@ mod campaign;
 mod card;
 mod checkout;
 mod contract;
+mod direct;
 mod directory;
 mod distribution;
 mod entitlement;

@@ -15,8 +15,8 @@ use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::auction::AuctionState;
 use syndic_types::families::{
-    agreement, alias, attestation, campaign, contract, distribution, fx, interbank, kyc, mandate, payment_return,
-    payout, policy, settlement,
+    agreement, alias, attestation, campaign, contract, direct, distribution, fx, interbank, kyc, mandate,
+    payment_return, payout, policy, settlement,
 };
 use syndic_types::families::{approvals, authority, card, directory, entitlement, firm_quote, rights, standby};
 use syndic_types::gift::GiftState;
@@ -478,6 +478,7 @@ impl<'a> Overlay<'a> {
         approvals(key: approvals::Key) = StateKey::Approvals(key) => Approvals(approvals::State);
         directory(key: directory::Key) = StateKey::Directory(key) => Directory(directory::State);
         standby(key: standby::Key) = StateKey::Standby(key) => Standby(standby::State);
+        direct(key: direct::Key) = StateKey::Direct(key) => Direct(direct::State);
         interbank(key: interbank::Key) = StateKey::Interbank(key) => Interbank(interbank::State);
         rights(key: rights::Key) = StateKey::Rights(key) => Rights(rights::State);
         card(key: card::Key) = StateKey::Card(key) => Card(card::State);

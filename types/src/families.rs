@@ -14,6 +14,7 @@ pub mod campaign;
 pub mod card;
 pub mod checkout;
 pub mod contract;
+pub mod direct;
 #[doc(hidden)]
 pub mod directory;
 pub mod distribution;
@@ -92,7 +93,8 @@ macro_rules! with_families {
                 Checkout checkout,
                 Card card,
                 Directory directory,
-                Notice notice
+                Notice notice,
+                Direct direct
             ]
             $($arguments)*
         }

@@ -214,6 +214,8 @@ intend_nothing! {
     instruction::VoucherInstruction<'_>, &families::entitlement::Instruction, &families::policy::Instruction,
     // These are between institutions, and name no accounts.
     &families::settlement::Instruction, &interbank::Instruction,
+    // The transfer before a deposit states its payment, and a credit was ordered in a bank's own books.
+    &families::direct::Instruction,
 }
 
 impl Intends for PaymentInstruction<'_> {

@@ -11,7 +11,7 @@ pub use crate::families::declared::PaymentKind;
 use crate::families::declared::{Purpose, Referenced};
 use crate::families::payment::Order;
 use crate::families::payment_return::Original;
-use crate::families::{agreement, card, contract, hold};
+use crate::families::{agreement, card, contract, direct, hold};
 use crate::ids::{PaymentId, TransactionId};
 use crate::instruction::Instruction;
 use crate::numbers::{Amount, Timestamp};
@@ -124,16 +124,25 @@ impl References {
 
     fn of_purpose(purpose: Purpose<'_>, state: Reader<'_>) -> Self {
         let (end_to_end_id, remittance) = purpose.referenced.and_then(|entry| stored(entry, state)).unwrap_or_default();
+        let returned = match (purpose.kind, purpose.referenced) {
+            (PaymentKind::Return, Some(Referenced::Deposit(uetr))) => deposit(uetr, state).map(|found| found.id),
+            _ => None,
+        };
         Self {
             order: purpose.order.cloned(),
             end_to_end_id: purpose.end_to_end_id.map(Into::into).or(end_to_end_id),
             remittance: purpose.remittance.map(Into::into).or(remittance),
             mandate: purpose.mandate.map(Into::into),
-            original: purpose.original.map(|(id, _)| id),
+            original: purpose.original.map(|(id, _)| id).or(returned),
             original_part: purpose.original.and_then(|(_, part)| part),
             reason_code: purpose.reason_code.map(Into::into),
         }
     }
+}
+
+fn deposit(uetr: direct::UetrBytes, state: Reader<'_>) -> Option<direct::Deposit> {
+    let StateValue::Direct(entry) = state(StateKey::Direct(direct::Key::Deposit(uetr)))? else { return None };
+    if let direct::State::Deposit(found) = *entry { Some(found) } else { None }
 }
 
 /// The end-to-end id and the remittance information that an entry has.
@@ -167,6 +176,7 @@ fn stored(entry: Referenced, state: Reader<'_>) -> Option<(Option<String>, Optio
             let StateValue::Offer(found) = state(StateKey::Offer(id))? else { return None };
             Some((None, text(&found.offer.note)))
         }
+        Referenced::Deposit(uetr) => Some((text(&deposit(uetr, state)?.reference), None)),
         Referenced::Gift(key) => {
             if let Some(StateValue::Card(found)) = state(StateKey::Card(card::Key::Card(key))) {
                 return Some((None, text(&found.paper()?.note)));

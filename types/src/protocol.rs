@@ -107,6 +107,8 @@ pub struct ProtocolConfig {
     pub notes_carry_details: bool,
     /// Whether the outcome of an account's last key recovery is stored.
     pub recoveries_are_recorded: bool,
+    /// Whether a bank can send itself an empty bundle, and returns and recalls of direct payments are delivered to the bank.
+    pub direct_payments: bool,
     /// Whether the part of a bundle that does not settle stops counting against a restricted key's daily limit.
     pub unpaid_bundles_restore_limits: bool,
 }
@@ -158,6 +160,7 @@ const V1: ProtocolConfig = ProtocolConfig {
     cash_follows_operator: false,
     notes_carry_details: false,
     recoveries_are_recorded: false,
+    direct_payments: false,
     unpaid_bundles_restore_limits: false,
 };
 
@@ -220,6 +223,7 @@ const V5: ProtocolConfig = ProtocolConfig {
     cash_follows_operator: true,
     notes_carry_details: true,
     recoveries_are_recorded: true,
+    direct_payments: true,
     unpaid_bundles_restore_limits: true,
     ..V4
 };

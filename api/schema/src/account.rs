@@ -143,11 +143,13 @@ extended! {
     struct HistoryEntryJson = "HistoryEntryJson" {
         /// All events, if one of them needs protocol 4 or later, which clients of release 0.2.0 cannot read.
         all_events: Option<Vec<ReceiptEvent>>,
+        /// All events, if one of them needs protocol 5, which clients of release 0.3.0 cannot read. `all_events` lacks those.
+        events_v5: Option<Vec<ReceiptEvent>>,
     }
     struct HistoryEntryView;
 }
 
-with_whole_list!(HistoryEntry, HistoryEntryJson, HistoryEntryView, events, all_events);
+with_whole_list!(HistoryEntry, HistoryEntryJson, HistoryEntryView, events, all_events, events_v5);
 
 /// Accounts whose status is wanted.
 #[json]

@@ -95,13 +95,15 @@ extended! {
     struct EventMessageJson = "EventMessageJson" {
         /// All events, if one of them needs protocol 4 or later, which clients of release 0.2.0 cannot read.
         all_events: Option<Vec<ReceiptEvent>>,
+        /// All events, if one of them needs protocol 5, which clients of release 0.3.0 cannot read. `all_events` lacks those.
+        events_v5: Option<Vec<ReceiptEvent>>,
         /// With `account` and `details`: what each instruction that concerns the account asked for.
         actions: Option<Vec<AccountAction>>,
     }
     struct EventView;
 }
 
-with_whole_list!(Event, EventMessageJson, EventView, events, all_events);
+with_whole_list!(Event, EventMessageJson, EventView, events, all_events, events_v5);
 
 /// An instruction that concerns an account, with the names of its subject.
 #[json]

@@ -64,9 +64,9 @@ macro_rules! extended {
 pub(crate) use extended;
 
 /// The conversions of an [`extended`] struct with a list whose items have a method `needs_newer_client`. In JSON the list
-/// leaves those items out, and a further field then has all.
+/// leaves those items out, and a further field then has all. A second one does the same for `needs_protocol_5`.
 macro_rules! with_whole_list {
-    ($Public:ident, $Json:ident, $View:ident, $list:ident, $whole:ident) => {
+    ($Public:ident, $Json:ident, $View:ident, $list:ident, $whole:ident $(, $newest:ident)?) => {
         impl serde::Serialize for $Public {
             fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
                 let view = $View::of(self);
@@ -74,13 +74,20 @@ macro_rules! with_whole_list {
                     return serde::Serialize::serialize(&view, serializer);
                 }
                 let released: Vec<_> = self.$list.iter().filter(|item| !item.needs_newer_client()).cloned().collect();
-                serde::Serialize::serialize(&$View { $list: &released, $whole: Some(&self.$list), ..view }, serializer)
+                let view = $View { $list: &released, $whole: Some(&self.$list), ..view };
+                $(if self.$list.iter().any(|item| item.needs_protocol_5()) {
+                    let older: Vec<_> = self.$list.iter().filter(|item| !item.needs_protocol_5()).cloned().collect();
+                    let view = $View { $whole: Some(&older), $newest: Some(&self.$list), ..view };
+                    return serde::Serialize::serialize(&view, serializer);
+                })?
+                serde::Serialize::serialize(&view, serializer)
             }
         }
 
         impl From<$Json> for $Public {
             fn from(mut json: $Json) -> Self {
                 json.$list = json.$whole.take().unwrap_or(json.$list);
+                $(json.$list = json.$newest.take().unwrap_or(json.$list);)?
                 json.released()
             }
         }

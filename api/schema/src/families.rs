@@ -10,6 +10,7 @@ pub mod campaign;
 pub mod card;
 pub mod checkout;
 pub mod contract;
+pub mod direct;
 #[doc(hidden)]
 pub mod directory;
 pub mod distribution;
@@ -87,7 +88,12 @@ pub struct ReceiptEvent {
 impl ReceiptEvent {
     /// Whether clients of release 0.2.0 would refuse a whole answer for this event.
     pub(crate) const fn needs_newer_client(&self) -> bool {
-        matches!(self.detail, EventDetail::Interbank(_))
+        matches!(self.detail, EventDetail::Interbank(_)) || self.needs_protocol_5()
+    }
+
+    /// The same for clients of release 0.3.0.
+    pub(crate) const fn needs_protocol_5(&self) -> bool {
+        matches!(self.detail, EventDetail::Direct(_))
     }
 
     /// The events of a receipt.

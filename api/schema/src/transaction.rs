@@ -131,11 +131,13 @@ extended! {
     struct StatusJson = "StatusJson" {
         /// All events, if one of them needs protocol 4 or later, which clients of release 0.2.0 cannot read.
         all_events: Option<Vec<ReceiptEvent>>,
+        /// All events, if one of them needs protocol 5, which clients of release 0.3.0 cannot read. `all_events` lacks those.
+        events_v5: Option<Vec<ReceiptEvent>>,
     }
     struct StatusView;
 }
 
-with_whole_list!(TransactionStatus, StatusJson, StatusView, events, all_events);
+with_whole_list!(TransactionStatus, StatusJson, StatusView, events, all_events, events_v5);
 
 extended! {
     /// The content of a transaction.

@@ -41,10 +41,8 @@ impl Uetr {
         self == Self::version_4(self.0)
     }
 
-    fn version_4(mut bytes: [u8; 16]) -> Self {
-        bytes[6] = (bytes[6] & 0x0f) | 0x40;
-        bytes[8] = (bytes[8] & 0x3f) | 0x80;
-        Self(bytes)
+    fn version_4(bytes: [u8; 16]) -> Self {
+        Self(syndic_types::families::direct::version_4(bytes))
     }
 }
 

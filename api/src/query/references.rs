@@ -174,6 +174,8 @@ impl Posted<'_> {
                 let mut batches = BatchReader::new(self.api);
                 source.created_by(id, batches.instructions(&id.transaction)?.get(usize::from(id.instruction))?)
             }
+            // A direct credit can also send back a refund, which was never a deposit.
+            Referenced::Deposit(_) => Some(References::of(self.instructions?.get(usize::from(index))?, &mut |_| None)),
             Referenced::Hold(_) | Referenced::Gift(_) => self.search(index, source).ok()?,
             Referenced::Agreement(id) | Referenced::Contract(id) => {
                 let key = (id, self.api.heights_kept().ok()?.start);

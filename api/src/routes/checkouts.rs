@@ -22,6 +22,7 @@ use syndic_api_schema::families::checkout::{
 use syndic_api_schema::offer::parse_id;
 use syndic_storage::{StatePrefix, StateSnapshot};
 use syndic_types::account::AccountId;
+use syndic_types::families::declared::Referenced;
 use syndic_types::instruction::{Instruction, PaymentId};
 use syndic_types::numbers::Timestamp;
 use syndic_types::receipt::Place;
@@ -119,14 +120,15 @@ fn last_payment(api: &Api, id: PaymentId, by: AccountId, at: Timestamp) -> Resul
         return Ok(None);
     }
     let (mut block, mut batches) = (None, BatchReader::new(api));
-    let pays = |each: &Instruction| matches!(each, Instruction::RequestPay { request, .. } if *request == id);
+    let pays =
+        |each: &Instruction| each.purpose().is_some_and(|purpose| purpose.referenced == Some(Referenced::Request(id)));
     for receipt in api.executed_after(&mut block, height)?.receipts.iter().rev() {
-        if postings_of(receipt).iter().any(|posting| posting.place == Place::Account(by))
-            && let Some(place) = batches.instructions(&receipt.transaction).and_then(|all| all.iter().rposition(pays))
-        {
-            return Ok(u8::try_from(place)
-                .ok()
-                .map(|instruction| PaymentId { transaction: receipt.transaction, instruction }));
+        // By postings, because a direct credit can name a request and fail.
+        for posting in postings_of(receipt).iter().rev().filter(|posting| posting.place == Place::Account(by)) {
+            let (transaction, instruction) = (receipt.transaction, posting.instruction);
+            if batches.instructions(&transaction).and_then(|all| all.get(usize::from(instruction))).is_some_and(pays) {
+                return Ok(Some(PaymentId { transaction, instruction }));
+            }
         }
     }
     Ok(None)

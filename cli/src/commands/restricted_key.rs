@@ -121,6 +121,7 @@ impl Grant {
                     | KeyPermission::Gift
                     | KeyPermission::Collect
                     | KeyPermission::Payout
+                    | KeyPermission::Direct
             )
         };
         if let (Some(permission), []) = (permissions.iter().find(spends), &self.daily_limit[..]) {

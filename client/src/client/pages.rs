@@ -6,8 +6,8 @@ use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
 use std::marker::PhantomData;
 use syndic_api_schema::families::{
-    agreement, authority, card, contract, entitlement, fx, hold, interbank, mandate, payout, policy, restricted_key,
-    rights, settlement, standing_order,
+    agreement, authority, card, contract, direct, entitlement, fx, hold, interbank, mandate, payout, policy,
+    restricted_key, rights, settlement, standing_order,
 };
 use syndic_api_schema::outstanding::OutstandingPage;
 use syndic_api_schema::{account, approval_request, asset, booking, governance, order, payment_record, voucher};
@@ -54,6 +54,7 @@ pages! {
     booking::BookingPage: bookings "after",
     card::CardPage: cards "after",
     contract::ContractPage: contracts "after",
+    direct::views::DepositPage: deposits "after",
     entitlement::ClaimPage: claims "after",
     fx::QuotePage: quotes "after",
     governance::ProposalList: proposals "before",

@@ -83,6 +83,9 @@ pub enum SealError {
     /// The body would be too long.
     #[error("the lines do not fit into {BODY_BYTES_MAX} bytes")]
     TooLarge,
+    /// The line cannot be a direct credit.
+    #[error("an account on the shared ledger takes no enquiry or pull")]
+    NoCredit,
     /// The note cannot be sealed.
     #[error(transparent)]
     Readers(#[from] ReadersError),

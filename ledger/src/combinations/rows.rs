@@ -258,6 +258,21 @@ fn entitlement() -> Value {
     ])
 }
 
+fn direct() -> Value {
+    Value::Moves(vec![
+        in_currency(
+            "Direct credit",
+            "protocol 5 | clearing 1000 in GEM | join N in GEM | sealing NEW",
+            "bundle NEW YZ 1 empty in GEM; direct credit N B 10 in GEM",
+        ),
+        in_currency(
+            "Deposit",
+            "protocol 5 | clearing 1000 in GEM | join B in GEM | sealing YZ",
+            "pay N B 10 GEM; direct deposit N B | direct accept",
+        ),
+    ])
+}
+
 fn interbank() -> Value {
     Value::Moves(vec![
         in_currency(

@@ -85,7 +85,7 @@ impl Family for Rules {
             GiftInstruction::GiftCreate(gift) => execution.gift_create(gift),
             GiftInstruction::GiftClaim { gift, to } => match card::stored(execution.overlay, *gift)? {
                 Some(paper) => execution.move_card(*gift, paper, to),
-                None => execution.gift_claim(*gift, to),
+                None => execution.gift_claim(*gift, to, to.account()).map(drop),
             },
             GiftInstruction::GiftReturn { gift } => match card::stored(execution.overlay, *gift)? {
                 Some(paper) => execution.expire_card(*gift, paper),
@@ -174,11 +174,12 @@ impl Execution<'_, '_> {
         self.put_gift(key, state)
     }
 
-    fn gift_claim(&mut self, gift: PublicKey, to: &Receiver) -> Result<(), Stop> {
+    /// Pays a share to `to`, lists it under `by`, and gives its amount.
+    pub(super) fn gift_claim(&mut self, gift: PublicKey, to: &Receiver, by: AccountId) -> Result<Amount, Stop> {
         let mut state = known_gift(self.overlay, gift, self.now)?.ok_or(RefusalReason::NoGift(gift))?;
         let account = to.account();
-        if let Some(first) = state.claimed.iter().find(|claimed| claimed.by == account) {
-            return Err(RefusalReason::GiftClaimed { by: account, at: first.at }.into());
+        if let Some(first) = state.claimed.iter().find(|claimed| claimed.by == by) {
+            return Err(RefusalReason::GiftClaimed { by, at: first.at }.into());
         }
         if is_over(state.until, self.now) || !state.returned.is_zero() {
             return Err(RefusalReason::GiftOver(state.until).into());
@@ -205,11 +206,11 @@ impl Execution<'_, '_> {
         let amount = left.remove(place);
         self.pay_reserved((state.from, account), state.asset, amount)?;
         let mut claimed = state.claimed.into_vec();
-        claimed.push(Claimed { by: account, amount, at: self.now });
+        claimed.push(Claimed { by, amount, at: self.now });
         // As many as there were shares.
         state.left = List::try_from(left).unwrap_or_default();
         state.claimed = List::try_from(claimed).unwrap_or_default();
-        self.put_gift(gift, state)
+        self.put_gift(gift, state).map(|()| amount)
     }
 
     /// Checks that a receiver may take what an account has put up, and opens its account if that is new.

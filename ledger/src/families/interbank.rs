@@ -63,7 +63,8 @@ impl Family for Rules {
     fn apply(instruction: &Instruction, execution: &mut Execution<'_, '_>) -> Result<(), Stop> {
         match *instruction {
             Instruction::Send { channel, sequence, total, root, mode, expires, ref bookmark, ref note, ref body } => {
-                check_form(channel.from != channel.to && channel.lane < LANES)?;
+                let may_be_own = note.is_none() && execution.config.direct_payments;
+                check_form((channel.from != channel.to || may_be_own) && channel.lane < LANES)?;
                 check_form(match note {
                     Some(_) => !body.is_empty(),
                     None => body.is_empty() && total.is_zero() && root == Digest::ZERO,
@@ -206,7 +207,7 @@ impl Execution<'_, '_> {
         Ok(account_of(channel.to))
     }
 
-    fn sealing_keys(&mut self, bank: InstitutionCode) -> Result<(SealingKey, Option<SealingKey>), Stop> {
+    pub(super) fn sealing_keys(&mut self, bank: InstitutionCode) -> Result<(SealingKey, Option<SealingKey>), Stop> {
         match self.overlay.get(StateKey::Sealed(sealed::Key(bank)))? {
             Some(StateValue::Sealed(state)) => Ok((state.key, state.auditor)),
             _ => Err(refused(Refusal::NoSealingKey(bank))),

@@ -82,6 +82,9 @@ impl Family for Rules {
             return Err(refused(Refusal::Differs));
         }
         let left = amount.minus(returned).filter(|left| !left.is_zero()).ok_or(refused(Refusal::Returned))?;
+        if execution.config.direct_payments {
+            execution.forward_return(instruction)?;
+        }
         match action {
             Action::Recall | Action::ReturnPart { .. } => execution.concerned.push(payee),
             Action::Return { sequence, .. } if (1..=last).contains(&sequence) => {

@@ -8,8 +8,9 @@ use crate::checks::HistoryViolation;
 use crate::partition::Partition;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Debug;
+use syndic_types::account::AccountId;
 use syndic_types::codec::{self, Encode};
-use syndic_types::families::{fx, policy};
+use syndic_types::families::{direct, fx, policy};
 use syndic_types::hash::{self, Context, Digest};
 use syndic_types::instruction::{Instruction, PaymentId};
 use syndic_types::numbers::{Amount, Timestamp};
@@ -92,6 +93,17 @@ impl<'a> Applied<'a> {
         }
         all
     }
+}
+
+/// The request that a direct credit paid, and the account that paid it.
+pub(crate) fn credited_request<'a>(
+    instruction: &direct::Instruction,
+    mut events: impl Iterator<Item = &'a EventKind>,
+) -> Option<(PaymentId, AccountId)> {
+    let direct::Instruction::Credit { request: Some(request), payer, .. } = *instruction else { return None };
+    events
+        .any(|event| matches!(event, EventKind::Direct(direct::Event::Credited { code: None, .. })))
+        .then_some((request, payer))
 }
 
 /// A fact that the history does not always give. One that is unknown agrees with any other.

@@ -148,7 +148,7 @@ impl Execution<'_, '_> {
         Ok(())
     }
 
-    fn request_pay(&mut self, id: PaymentId, by: AccountId, amount: Amount) -> Result<(), Stop> {
+    pub(super) fn request_pay(&mut self, id: PaymentId, by: AccountId, amount: Amount) -> Result<(), Stop> {
         let mut state = self.request(id)?;
         let (payer, payee) = (self.standing(by)?, self.standing(state.request.to)?);
         if let (Some(times), Some((by, at))) = (state.request.times, state.last)

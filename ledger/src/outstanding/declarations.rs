@@ -29,6 +29,8 @@ pub(super) const FAMILIES: Declarations = Declarations {
     offer: Some((KeyPrefix::Offer, of_offer)),
     auction: Some((KeyPrefix::Auction, of_auction)),
     interbank: Some((KeyPrefix::Interbank, of_bundle)),
+    // A deposit has been paid already, and can only come back.
+    direct: None,
     // Its dated orders are stored as standing orders.
     payment_order: None,
     // Obligations are between institutions, and are netted before any account pays.

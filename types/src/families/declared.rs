@@ -94,6 +94,8 @@ pub enum Referenced {
     Offer(PaymentId),
     /// A gift.
     Gift(PublicKey),
+    /// A deposit, by its UETR.
+    Deposit([u8; 16]),
 }
 
 /// What the payments of an instruction are for.

@@ -69,13 +69,15 @@ pub enum Permission {
     Collect,
     /// Opening payouts that pay line by line, and end within two hours. From protocol 5.
     Payout,
+    /// Beside `Interbank`: paying accounts of this ledger by direct credits. From protocol 5.
+    Direct,
 }
 
 impl Permission {
     /// The first protocol version in which it can be granted. Internal to Syndic's crates.
     #[doc(hidden)]
     pub const fn since(self) -> u32 {
-        if matches!(self, Self::Capped | Self::Collect | Self::Payout) {
+        if matches!(self, Self::Capped | Self::Collect | Self::Payout | Self::Direct) {
             return 5;
         }
         if matches!(self, Self::Interbank | Self::PayOnce | Self::Teller | Self::Officer) { 4 } else { 3 }

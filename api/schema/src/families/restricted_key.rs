@@ -108,6 +108,8 @@ permissions! {
     Collect "collect",
     /// Pay out a list line by line, within two hours and the daily limits. Needs protocol 5.
     Payout "payout",
+    /// Beside `interbank`: pay accounts of this ledger for the bank's customers, within the daily limits. Needs protocol 5.
+    Direct "direct",
 }
 
 /// An amount of an asset per day.

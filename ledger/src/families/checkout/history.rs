@@ -1,6 +1,6 @@
 //! The replay of checkouts.
 
-use crate::families::replay::{Applied, Entries, Fact, Rebuild, digest};
+use crate::families::replay::{Applied, Entries, Fact, Rebuild, credited_request, digest};
 use syndic_types::account::AccountId;
 use syndic_types::families::checkout::{Instruction, Key};
 use syndic_types::hash::Digest;
@@ -33,6 +33,11 @@ impl Rebuild for Facts {
                 entries.put(key(id), Self { until: request.until, terms: None, completion: None });
             }
             Any::RequestPay { request, by, .. } => complete(entries, *request, *by),
+            Any::Direct(own) => {
+                if let Some((request, by)) = credited_request(own, applied.events()) {
+                    complete(entries, request, by);
+                }
+            }
             Any::Checkout(own) => match &**own {
                 Instruction::Offer { kind, return_url, .. } => {
                     let request = PaymentId { instruction: id.instruction.saturating_sub(1), ..id };

@@ -3,7 +3,7 @@
 use crate::families::replay::Fact::{Known, Unknown};
 use crate::families::replay::{Applied, Entries, Fact, Rebuild, digest};
 use syndic_types::account::AccountId;
-use syndic_types::families::card;
+use syndic_types::families::{card, direct};
 use syndic_types::gift::Receiver;
 use syndic_types::hash::Digest;
 use syndic_types::instruction::Instruction;
@@ -59,6 +59,14 @@ impl Rebuild for Facts {
             Instruction::Card(own) => {
                 if let card::Instruction::Convert { card, .. } = **own {
                     change(entries, StateKey::Gift(card), |gift| gift.left = 0);
+                }
+            }
+            Instruction::Direct(own) => {
+                if let direct::Instruction::Claim { gift, claimant, payee, .. } = **own {
+                    change(entries, StateKey::Gift(gift), |gift| {
+                        gift.claimants.push(direct::pseudonym(payee.institution, claimant));
+                        gift.left = gift.left.saturating_sub(1);
+                    });
                 }
             }
             Instruction::Sponsor { by, accounts } => {

@@ -3,10 +3,12 @@
 use crate::families::replay::Fact::{Known, Unknown};
 use crate::families::replay::{Applied, Entries, Fact, Note, Rebuild};
 use crate::partition::Partition;
+use syndic_types::families::direct;
 use syndic_types::families::mandate::{self, REFUND_WINDOW};
-use syndic_types::families::payment_return::{Action, Key};
+use syndic_types::families::payment_return::{Action, Event, Key};
 use syndic_types::instruction::{Instruction, PaymentId};
 use syndic_types::numbers::{Amount, Timestamp};
+use syndic_types::receipt::EventKind;
 use syndic_types::state::{StateKey, StateValue};
 
 pub(crate) type Replay = Entries<Facts>;
@@ -48,6 +50,23 @@ fn give_back(entries: &mut Replay, key: Key, amount: Fact<Amount>, (more, sequen
     entries.put(key, Facts::Returned(Returned { amount, returned, end: Note(end) }));
 }
 
+/// A deposit that is rejected, or returned by a direct credit, has the event of a return.
+fn give_deposit_back(entries: &mut Replay, instruction: &direct::Instruction, applied: Applied<'_>) {
+    let currency = applied.events().find_map(|event| match (instruction, event) {
+        (direct::Instruction::Credit { currency, .. }, _)
+        | (_, EventKind::Direct(direct::Event::Closed { currency, .. })) => Some(*currency),
+        _ => None,
+    });
+    for event in applied.events() {
+        if let EventKind::PaymentReturn(Event { payment, payer, payee, action }) = *event
+            && let (Action::Return { amount, sequence }, Some(currency)) = (action, currency)
+        {
+            let end = if sequence == 1 { End::AfterFirst(applied.now) } else { End::AfterLast(applied.now) };
+            give_back(entries, Key::of(payment, payer, payee, currency), Unknown, (amount, sequence), end);
+        }
+    }
+}
+
 fn refundable(entries: &Replay, payment: PaymentId) -> Option<Key> {
     if let Some(Facts::Refundable(key, _)) = entries.get(StateKey::Payment(payment)) { Some(*key) } else { None }
 }
@@ -77,6 +96,7 @@ impl Rebuild for Facts {
                 let end = if sequence == 1 { End::AfterFirst(applied.now) } else { last };
                 give_back(entries, key, Known(original.amount), (amount, sequence), end);
             }
+            Instruction::Direct(instruction) => give_deposit_back(entries, instruction, applied),
             Instruction::Mandate(instruction) => match &**instruction {
                 mandate::Instruction::Mandate(own, mandate::Action::Collect(collect)) => {
                     let key = Key::of(id, own.payer, collect.payee, collect.asset);

@@ -2,6 +2,7 @@
 #![allow(clippy::arithmetic_side_effects, reason = "128 bits hold the sum of far more amounts than a receipt has")]
 
 use crate::checks::{HistoryViolation, TransactionChange, Violation};
+use crate::families::replay::credited_request;
 use crate::families::{Audit, Clock, History};
 use crate::partition::Partition;
 use std::collections::{BTreeMap, BTreeSet};
@@ -85,7 +86,7 @@ impl History for Replay {
         }
     }
 
-    fn replay(&mut self, id: PaymentId, instruction: &Instruction, _: &[Event], clock: Clock) {
+    fn replay(&mut self, id: PaymentId, instruction: &Instruction, events: &[Event], clock: Clock) {
         match instruction {
             Instruction::RequestCreate(request) if self.partition.contains(&id) => {
                 self.requests.insert(id, (PaymentRequest::clone(request), 0, false));
@@ -93,6 +94,11 @@ impl History for Replay {
             }
             Instruction::RequestPay { request, .. } => {
                 self.requests.entry(*request).and_modify(|(_, paid, _)| *paid = paid.saturating_add(1));
+            }
+            Instruction::Direct(own) => {
+                if let Some((request, _)) = credited_request(own, events.iter().map(|event| &event.kind)) {
+                    self.requests.entry(request).and_modify(|(_, paid, _)| *paid = paid.saturating_add(1));
+                }
             }
             Instruction::RequestCancel { request } => {
                 self.requests.entry(*request).and_modify(|(_, _, is_cancelled)| *is_cancelled = true);
