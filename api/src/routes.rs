@@ -45,6 +45,7 @@ pub(crate) mod mandates;
 pub mod metrics;
 pub(crate) mod names;
 pub(crate) mod node;
+mod notices;
 pub(crate) mod offers;
 pub(crate) mod open_items;
 pub(crate) mod openapi;
@@ -63,6 +64,7 @@ pub(crate) mod proofs;
 pub(crate) mod proposals;
 pub(crate) mod quotes;
 pub(crate) mod records;
+mod retail;
 pub(crate) mod returns;
 pub(crate) mod settlement;
 mod shop_grants;
@@ -100,6 +102,7 @@ use syndic_api_schema::families::direct::views::{DEPOSIT, DEPOSIT_ADDRESS, DEPOS
 use syndic_api_schema::families::directory::BANKS;
 use syndic_api_schema::families::interbank::views::{BUNDLES, CHANNELS};
 use syndic_api_schema::families::kyc::KYC;
+use syndic_api_schema::families::notice::{GIFT_CLAIMANTS, NOTICES, PULL};
 use syndic_api_schema::families::settlement::views;
 use syndic_api_schema::families::{
     agreement, alias, approvals, attestation, campaign, card, contract, distribution, entitlement, firm_quote, fx,
@@ -190,6 +193,9 @@ routed! {
     get card::CARDS => cards::list_cards (Read, OfQuery(&["account"]), Signed) State;
     get card::CARD => cards::get_card (Read, Open, Public) State;
     get routes::GIFT => gifts::get_gift (Read, Open, Public) State;
+    post GIFT_CLAIMANTS => retail::add_claimant (Submit, Open, Public) State;
+    get NOTICES => notices::list_notices (Read, Scoped, Signed) History;
+    get PULL => notices::get_pull (Read, OfQuery(&["account"]), Signed) History;
     get routes::OFFERS => offers::list_offers (Read, Scoped, Public) State;
     get routes::OFFER => offers::get_offer (Read, Open, Public) State;
     get routes::VOUCHERS => vouchers::list_vouchers (Read, Scoped, Public) State;

@@ -227,7 +227,7 @@ impl Search {
     }
 
     /// The transactions to look at, in whole blocks; and the last of those blocks, if there may be more.
-    fn places(
+    pub(super) fn places(
         &self,
         api: &Api,
         reader: &mut BookingReader<'_>,

@@ -194,7 +194,7 @@ pub(super) fn gateways(api: &Api) -> Result<&Gateways, Failure> {
 }
 
 /// Asks a gateway. A wait ends early, with the present state, if the node stops or needs its place for a newer one.
-async fn forward<T: DeserializeOwned>(
+pub(super) async fn forward<T: DeserializeOwned>(
     api: &Api,
     path: String,
     body: Option<Value>,

@@ -1,6 +1,6 @@
 //! Refuses a customer's instruction that would wait forever, or strand money, in an account of a private ledger's gateway.
 //!
-//! - Nobody acts for a proxy account or reads its events, so it can only be paid.
+//! - A proxy account can be paid, and be sent what `retail` admits. Nobody reads its other events.
 //! - This protects customers from mistakes, and is no ledger rule: the gateway does not rely on it.
 //! - Instructions that continue or end an existing object pass, unless they choose the account that is credited.
 //! - An instruction that is not listed here must not name the position or suspense account, so a new kind is covered too.
@@ -17,8 +17,8 @@ use syndic_api_schema::payment_details::PaymentDetails;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::families::{
-    agreement, approvals, contract, distribution, fx, hold, mandate, payment_order, payment_return, payout, policy,
-    sealed, standing_order,
+    agreement, approvals, contract, directory, distribution, fx, hold, mandate, payment_order, payment_return, payout,
+    policy, sealed, standing_order,
 };
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::{Actor, Instruction};
@@ -44,6 +44,8 @@ enum Use {
     Delivery(AssetCode, BTreeSet<AccountId>),
     /// It announces a distribution to the holders of this security.
     Distribution(AssetCode),
+    /// It can reach another bank under some conditions.
+    Retail(Box<Instruction>),
 }
 
 fn has_internal_number(account: AccountId) -> bool {
@@ -99,16 +101,14 @@ fn credits_nothing(instruction: &Instruction) -> bool {
     )
 }
 
+fn accounts_of(instruction: &Instruction) -> Vec<AccountId> {
+    let account = |actor| if let Actor::Account(account) = actor { Some(account) } else { None };
+    instruction.named_parties().into_iter().filter_map(account).collect()
+}
+
 fn use_of(instruction: &Instruction) -> Option<Use> {
-    let object = |kind: &'static str| {
-        let mut accounts = Vec::new();
-        instruction.each_party(&mut |actor| {
-            if let Actor::Account(account) = actor {
-                accounts.push(account);
-            }
-        });
-        Some(Use::Object(kind, accounts))
-    };
+    let object = |kind: &'static str| Some(Use::Object(kind, accounts_of(instruction)));
+    let retail = || named(instruction).or_else(|| Some(Use::Retail(Box::new(instruction.clone()))));
     match instruction {
         Instruction::Transfer(own) => payment(own.from, own.to).map(|ordinary| {
             let is_repayment = own.to == AccountId { number: POSITION_NUMBER.into(), ..own.to }
@@ -138,19 +138,16 @@ fn use_of(instruction: &Instruction) -> Option<Use> {
             payment(order.payer, terms.payee)
         }
         Instruction::Mandate(own) => match &**own {
-            // Its further payees are only paid, so they can be at other banks.
-            mandate::Instruction::Mandate(id, mandate::Action::Grant(..)) => {
-                named(instruction).or_else(|| Some(Use::Object("a mandate", vec![id.payer, id.creditor])))
-            }
+            mandate::Instruction::Mandate(_, mandate::Action::Grant(..)) => retail(),
             mandate::Instruction::Mandate(id, mandate::Action::Collect(collect)) => payment(id.payer, collect.payee),
             _ => None,
         },
         Instruction::Hold(own) if matches!(own.action, hold::Action::Reserve { .. }) => {
             Some(Use::Object("a hold", vec![own.hold.payer, own.hold.payee]))
         }
-        Instruction::PaymentReturn(own) if matches!(own.action, payment_return::Action::Recall) => {
-            Some(Use::Object("a recall", vec![own.original.payer, own.original.payee]))
-        }
+        Instruction::PaymentReturn(own) if matches!(own.action, payment_return::Action::Recall) => retail(),
+        Instruction::Notice(_) | Instruction::GiftClaim { .. } => retail(),
+        Instruction::VoucherTerms { .. } => object("a voucher"),
         Instruction::PaymentReturn(own) => payment(own.original.payee, own.original.payer),
         Instruction::RequestCreate(_) => object("a payment request"),
         Instruction::OfferCreate(_) => object("an offer"),
@@ -259,8 +256,7 @@ impl Use {
             Self::Object(kind, parties) => parties.iter().find_map(|&party| {
                 if gateway.is_proxy(party) {
                     Some(format!(
-                        "{party} is at another bank, which {kind} cannot reach: only transfers and returns go to other \
-                         banks"
+                        "{party} is at another bank, which {kind} cannot reach: it works only between accounts on this ledger"
                     ))
                 } else {
                     is_internal(party).then(|| internal(party))
@@ -273,6 +269,7 @@ impl Use {
                      receive its distributions: choose a customer's account at this bank"
                 ))
             }
+            Self::Retail(_) => None,
             Self::Distribution(asset) => Some(format!(
                 "the bank's position account holds {asset}, and a distribution to it would be stranded: have the \
                  issuer burn those units, then announce the distribution again"
@@ -301,7 +298,11 @@ impl Api {
             return Ok(None);
         }
         let Some(gateway) = other_banks(self)? else { return Ok(None) };
-        let Some(reason) = uses.iter().find_map(|each| each.refusal(&gateway)) else { return Ok(None) };
+        let refusal = |each: &Use| match each {
+            Use::Retail(instruction) => self.retail_refusal(&gateway, instruction).transpose(),
+            _ => each.refusal(&gateway).map(Ok),
+        };
+        let Some(reason) = uses.iter().find_map(refusal).transpose()? else { return Ok(None) };
         // The gateway's key is the other banks' operator key.
         for bank in &gateway.other_banks {
             if self.is_signed_by_operator(bank.0, content)? {
@@ -321,7 +322,7 @@ impl Api {
     /// Whether the state and the signers meet the condition of a use, if it has one.
     fn applies(&self, each: &Use, content: &Transaction) -> Result<bool, Failure> {
         match each {
-            Use::Payment(..) | Use::Object(..) => Ok(true),
+            Use::Payment(..) | Use::Object(..) | Use::Retail(_) => Ok(true),
             Use::Repayment(_, position) => Ok(!self.is_signed_by_operator(position.institution, content)?),
             Use::Delivery(asset, _) => {
                 let key = StateKey::Policy(policy::Key::Policy(*asset));
@@ -342,34 +343,31 @@ impl Api {
         Ok(self.shared.store.state(&StateKey::Record(Actor::Institution(code), PROXY_RECORD))?.is_some())
     }
 
-    /// Avoids listing the institutions: only an object between institutions reads state, one key for each.
+    /// Whether an institution can have proxy accounts here: another bank, or the bank whose private ledger this is.
+    fn has_proxies(&self, code: InstitutionCode) -> Result<bool, Failure> {
+        let entry = self.shared.store.state(&StateKey::Directory(directory::Key(code)))?;
+        Ok(matches!(entry, Some(StateValue::Directory(own)) if own.home.is_some()) || self.is_other_bank(code)?)
+    }
+
+    /// Avoids listing the institutions on the shared ledger: it reads two keys for each institution that is named.
     fn may_name_gateway_account(&self, uses: &[Use]) -> Result<bool, Failure> {
-        let mut institutions = BTreeSet::new();
+        let mut accounts = BTreeSet::<AccountId>::new();
         for each in uses {
             match each {
-                Use::Object(_, parties) if !parties.iter().copied().any(has_internal_number) => {
-                    institutions.extend(parties.iter().map(|party| party.institution));
-                }
-                Use::Delivery(_, accounts) if !accounts.iter().copied().any(has_internal_number) => {
-                    for code in accounts.iter().map(|account| account.institution).collect::<BTreeSet<_>>() {
-                        if self.is_other_bank(code)? {
-                            return Ok(true);
-                        }
-                    }
-                }
+                Use::Object(_, parties) => accounts.extend(parties),
+                Use::Delivery(_, parties) => accounts.extend(parties),
+                Use::Retail(instruction) => accounts.extend(accounts_of(instruction)),
                 // The gateway books each settled payment this way.
                 Use::Payment(Some(payer), _) if self.is_other_bank(payer.institution)? => {}
                 _ => return Ok(true),
             }
         }
-        if institutions.len() > 1 {
-            for code in institutions {
-                if self.is_other_bank(code)? {
-                    return Ok(true);
-                }
+        for code in accounts.iter().map(|account| account.institution).collect::<BTreeSet<_>>() {
+            if self.has_proxies(code)? {
+                return Ok(true);
             }
         }
-        Ok(false)
+        Ok(accounts.into_iter().any(has_internal_number))
     }
 }
 
@@ -466,7 +464,7 @@ mod tests {
     }
 
     #[test]
-    fn a_payment_to_or_from_another_bank_can_be_returned_but_not_recalled() {
+    fn a_payment_from_another_bank_can_be_returned() {
         let of = |payer: &str, payee: &str, action: payment_return::Action| {
             let original = payment_return::Original {
                 id: format!("{}:0", "11".repeat(32)).parse().unwrap(),
@@ -480,7 +478,6 @@ mod tests {
             let (code, reason) = ("DUPL".parse().unwrap(), "x".parse().unwrap());
             refusal(payment_return::Instruction { original, action, code, reason }.into())
         };
-        assert!(of("AB", "CD", payment_return::Action::Recall).contains("a recall"));
         assert_eq!(of("CD", "AB", payment_return::Action::Return { amount: Amount::new(1), sequence: 1 }), "");
     }
 }

@@ -537,6 +537,7 @@ pub(crate) async fn prepare_transaction(
     };
     content.check_protocol(api.shared.epoch().terms.parameters.protocol).map_err(SubmitError::from)?;
     api.check_scope(&caller, [&content])?;
+    api.check_gateway_accounts(&content)?;
     if let Some(holder) = api.shared.submitter.references().holder(&content, &api.shared.store)? {
         content.valid_until = holder.valid_until;
         if content.id() != holder.id {

@@ -172,8 +172,8 @@ fn all_routes() -> BTreeSet<String> {
 }
 
 // Written out here, and not taken from the route table: a new route fails these tests until somebody decides where it belongs.
-const SUBMITTING: &str =
-    "/v1/transactions /v1/transactions/batch /v1/transactions/prepare /v1/payees /v1/bank-requests /v1/till-records";
+const SUBMITTING: &str = "/v1/transactions /v1/transactions/batch /v1/transactions/prepare /v1/payees /v1/bank-requests /v1/till-records \
+    /v1/gifts/{gift}/claimants";
 const FOR_OFFICERS: &str =
     "/v1/bank/customers/{account}/export /v1/bank/customers/{account}/erasure /v1/bank/held-payments/decision";
 const FOR_STAFF: &str = "/v1/bank/customers/query /v1/bank/customers/{account} /v1/bank/cases/{case} /v1/bank/actions \
@@ -187,9 +187,9 @@ const OF_AN_ACCOUNT: &str = "/v1/accounts/{account} /v1/accounts/{account}/balan
     /v1/shop-grants /v1/accounts/{account}/recovery-terms /v1/fees /v1/fee-tariffs \
     /v1/cards /v1/campaigns /v1/reservations /v1/payments /v1/claims /v1/consents /v1/reserved-units \
     /v1/payment-checks/order /v1/payment-checks/recent /v1/approvals /v1/approval /v1/stored-files /v1/stored-files/lines \
-    /v1/bank/cases /v1/till-records \
+    /v1/bank/cases /v1/till-records /v1/notices /v1/pulls/{pull} \
     /v1/bank-requests /v1/holds /v1/payment-checks/run /v1/returned-payments /v1/outstanding-payments";
-const PUBLIC: &str = "/v1/checkouts/{request} /v1/cards/{card} \
+const PUBLIC: &str = "/v1/checkouts/{request} /v1/cards/{card} /v1/gifts/{gift}/claimants \
     /v1/status /v1/transactions /v1/transactions/prepare /v1/transactions/{transaction} /v1/assets \
     /v1/assets/{asset} /v1/proofs/steps /v1/gifts/{gift} /v1/offers /v1/offers/{offer} /v1/vouchers /v1/vouchers/{asset} \
     /v1/requests/{request} /v1/shown/{code} /v1/auctions /v1/auctions/{auction} /v1/sealing-keys /v1/wallets/{key} \
