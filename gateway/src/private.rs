@@ -6,6 +6,7 @@
 //!
 //! `syndic_client::interbank::private_ledger` has the accounts and references on which auditors rely.
 
+mod answers;
 mod banks;
 mod booking;
 mod config;
@@ -19,9 +20,11 @@ mod ledger;
 mod log;
 mod lost;
 mod node;
+mod notices;
 mod outcomes;
 mod progress;
 mod records;
+mod retail;
 mod setup;
 #[cfg(test)]
 mod tests;
@@ -160,12 +163,12 @@ impl Books for PrivateBooks {
 
     async fn conclude(&self, closing: &Closing, outcomes: &[(Outgoing, Outcome)]) -> Result<Mark, Fault> {
         self.check_age(closing).await?;
-        self.book_outcomes(closing, outcomes).await
+        self.conclude_lines(closing, outcomes).await
     }
 
     async fn check(&self, channel: Channel, lines: &[Line]) -> Result<Vec<Option<Reason>>, Fault> {
         self.check_setup().await?;
-        self.objections(channel.currency, lines).await
+        self.check_lines(channel.currency, lines).await
     }
 
     async fn confirm(&self, lines: &[Line]) -> Result<Vec<(NameMatch, Option<Reason>)>, Fault> {
@@ -183,7 +186,7 @@ impl Books for PrivateBooks {
 
     async fn credit(&self, closing: &Closing, lines: &[(u8, Line)]) -> Result<Mark, Fault> {
         self.check_age(closing).await?;
-        self.book_credits(closing, lines).await
+        self.credit_lines(closing, lines).await
     }
 
     async fn progress(&self) -> Result<Option<Progress>, Fault> {
@@ -260,6 +263,6 @@ impl Customers for PrivateBooks {
     }
 
     async fn payments(&self, ids: &[OutboundId]) -> Result<Vec<Tracked>, Fault> {
-        self.track(ids).await
+        self.track_lines(ids).await
     }
 }

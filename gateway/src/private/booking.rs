@@ -116,11 +116,13 @@ pub(super) fn fitted<const MAX: usize>(text: &str) -> Text<MAX> {
 }
 
 /// Why a customer cannot be credited, given the ledger's refusal.
-fn reason_of(code: &str) -> Reason {
+pub(super) fn reason_of(code: &str) -> Reason {
     match code {
         "no_account" => Reason::AC01,
         "account_closed" => Reason::AC04,
         "account_frozen" | "holding_frozen" => Reason::AC06,
+        "request_paid" => Reason::AM05,
+        "request_over" | "no_request" => Reason::TM01,
         _ => Reason::AG01,
     }
 }

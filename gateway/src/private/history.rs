@@ -32,14 +32,14 @@ const READS_MAX: usize = 8;
 /// How far a block's time may be ahead of this machine's clock, in milliseconds.
 const CLOCK_MARGIN: u64 = 10_000;
 
-/// A payment to a proxy account that the gateway did not make as a credit.
+/// A payment to a proxy account that the gateway did not make as a credit, or a notice to one.
 #[derive(Debug, Clone)]
 pub(super) struct Credit {
     pub(super) id: OutboundId,
     pub(super) asset: AssetCode,
     pub(super) amount: Amount,
     /// The currency of its channel.
-    carrier: AssetCode,
+    pub(super) carrier: AssetCode,
     /// Without names. A payment that must not be sent has a line that fails its check, so the engine returns it.
     pub(super) outgoing: Outgoing,
 }
@@ -196,7 +196,8 @@ impl PrivateBooks {
             continues?;
             let (records, through) = read?;
             if through == tip.height {
-                credits = Some(self.credits_of(records).await?);
+                let payments = self.credits_of(records).await?;
+                credits = Some(self.with_notices(payments, height_of(known.position), through).await?);
             }
         }
         self.ledger.require_height(tip.height);
@@ -236,7 +237,7 @@ impl PrivateBooks {
         let last = height_of(until.unwrap_or(end.position));
         let filter = BookingsQuery { institution: Some(queue.channel.to.to_string()), ..BookingsQuery::default() };
         let (records, through) = self.read_blocks(skipped, last, filter).await?;
-        let credits = self.credits_of(records).await?;
+        let credits = self.with_notices(self.credits_of(records).await?, skipped, through).await?;
         let behind = || Fault::unavailable(format!("the private ledger's node has not reached block {through}"));
         let block = self.ledger.block(through).await?.ok_or_else(behind)?;
         let later = credits.iter().filter(|credit| credit.outgoing.mark.position > after);
@@ -351,7 +352,7 @@ fn id_of(record: &PaymentRecord) -> Result<OutboundId, Fault> {
 }
 
 /// The last block that a page has finished, given its `next`.
-fn complete_through(next: &str) -> Option<u64> {
+pub(super) fn complete_through(next: &str) -> Option<u64> {
     let (height, position) = next.split_once(':')?;
     let (height, position): (u64, u32) = (height.parse().ok()?, position.parse().ok()?);
     if position == u32::MAX { Some(height) } else { height.checked_sub(1) }

@@ -6,6 +6,7 @@
 use super::PrivateBooks;
 use super::booking::{Entry, Money, fitted, note_parked};
 use super::ledger::Verdict;
+use super::retail::{is_collection, request_of};
 use crate::books::{Closing, Mark};
 use crate::fault::Fault;
 use std::collections::{BTreeMap, BTreeSet};
@@ -18,6 +19,7 @@ use syndic_client::interbank::private_ledger::ReturnOrder;
 use syndic_client::interbank::{Line, LineKind, Party, Reason, Uetr};
 use syndic_types::account::{AccountId, KeySet};
 use syndic_types::asset::AssetCode;
+use syndic_types::families::mandate::guarantee_account;
 use syndic_types::instruction::Instruction;
 use syndic_types::transaction::TransactionId;
 
@@ -33,12 +35,21 @@ struct Incoming<'a> {
     original: Option<&'a PaymentRecord>,
     /// The number to try among the returns of that payment.
     sequence: AtomicU32,
+    /// Why the request that it names cannot be paid.
+    objection: Option<Reason>,
+    /// Whether it returns a collection that the bank's guarantee has refunded.
+    is_guaranteed: bool,
+}
+
+/// The idempotency key of an incoming line.
+pub(super) fn key_of(closing: &Closing, index: u8) -> String {
+    let Closing { channel, sequence, .. } = closing;
+    format!("in {} {} {} {sequence} {index}", channel.currency, channel.from, channel.lane)
 }
 
 impl Entry for Incoming<'_> {
     fn key(&self) -> String {
-        let Closing { channel, sequence, .. } = self.closing;
-        format!("in {} {} {} {sequence} {}", channel.currency, channel.from, channel.lane, self.index)
+        key_of(self.closing, self.index)
     }
 
     fn ways(&self, refused: Reason) -> Vec<Vec<Instruction>> {
@@ -53,6 +64,10 @@ impl Entry for Incoming<'_> {
         };
         let parked = Parked { proxy, payee, returns }.to_string();
         let park = money.transfer(books.position, books.suspense, &uetr, &parked);
+        if self.is_guaranteed {
+            let repay = money.transfer(proxy, guarantee_account(payee.institution), reference, &parked);
+            return vec![vec![receive, repay], vec![park]];
+        }
         let is_customer = books.is_customer(payee);
         let mut ways = Vec::new();
         // Only if the ledger would move the amount between the line's own parties, in its currency.
@@ -68,14 +83,20 @@ impl Entry for Incoming<'_> {
             ways.extend(back.filter(|_| is_customer).map(|back| vec![receive.clone(), back]));
         }
         if let LineKind::Return { original, reason } = line.kind {
-            if is_customer {
+            // The customer may have taken a collection back since it was looked up.
+            if is_customer && self.original.is_none_or(|paid| !is_collection(paid)) {
                 let text = ReturnText { original, reason, words: line.remittance.as_str() }.to_string();
                 ways.push(vec![receive, money.transfer(proxy, payee, reference, &text)]);
             }
         } else {
-            if is_customer {
-                ways.push(vec![receive, money.transfer(proxy, payee, reference, line.remittance.as_str())]);
+            if is_customer && self.objection.is_none() {
+                let credit = match request_of(line) {
+                    Some(request) => Instruction::RequestPay { request, by: proxy, amount: line.amount },
+                    None => money.transfer(proxy, payee, reference, line.remittance.as_str()),
+                };
+                ways.push(vec![receive, credit]);
             }
+            let refused = self.objection.unwrap_or(refused);
             let order =
                 ReturnOrder { reason: if is_customer { refused } else { Reason::AC01 }, original: line.uetr, payee };
             ways.push(vec![park.clone(), money.transfer(books.suspense, proxy, reference, &order.to_string())]);
@@ -130,10 +151,30 @@ impl PrivateBooks {
         self.open_proxies(&payers).await?;
         let returned: Vec<Uetr> = lines.iter().filter_map(|(_, line)| original_of(line)).collect();
         let originals = self.settled_payments(&returned).await?;
-        let mut entries = Vec::new();
+        let named = lines.iter().filter_map(|(_, line)| request_of(line)).collect();
+        let (requests, mut entries) = (self.requests(named).await?, Vec::new());
         for (index, line) in lines {
+            if !line.kind.moves_money() {
+                continue;
+            }
             let original = original_of(line).and_then(|uetr| originals.get(&uetr));
-            entries.push(Incoming { books: self, closing, index: *index, line, original, sequence: AtomicU32::new(1) });
+            let is_guaranteed = match line.kind {
+                LineKind::Return { original: uetr, .. } if original.is_none_or(is_collection) => {
+                    self.is_guaranteed(uetr, line.payee.account).await?
+                }
+                _ => false,
+            };
+            let objection = requests.objection(closing.channel.currency, line);
+            entries.push(Incoming {
+                books: self,
+                closing,
+                index: *index,
+                line,
+                original,
+                sequence: AtomicU32::new(1),
+                objection,
+                is_guaranteed,
+            });
         }
         let (booked, mark) = self.book(&entries).await?;
         for (entry, booked) in entries.iter().zip(booked) {

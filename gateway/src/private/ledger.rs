@@ -5,16 +5,18 @@ use async_trait::async_trait;
 use std::collections::BTreeMap;
 use syndic_client::api::account::AccountStatus;
 use syndic_client::api::booking::BookingsQuery;
+use syndic_client::api::families::notice::NoticePage;
 pub(super) use syndic_client::api::gateway::fact;
 use syndic_client::api::payment_record::PaymentPage;
+use syndic_client::api::request::RequestStatus;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::genesis::ChainId;
 use syndic_types::hash::Digest;
-use syndic_types::instruction::{Actor, DocumentHash, Instruction};
-use syndic_types::numbers::Timestamp;
+use syndic_types::instruction::{Actor, DocumentHash, Instruction, PaymentId};
+use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::signature::PublicKey;
-use syndic_types::transaction::TransactionId;
+use syndic_types::transaction::{SignedTransaction, TransactionId};
 
 #[async_trait]
 pub(super) trait Ledger: Send + Sync {
@@ -49,6 +51,15 @@ pub(super) trait Ledger: Send + Sync {
 
     /// A page of `GET /v1/payments`, which no scope has narrowed.
     async fn payments(&self, query: &BookingsQuery) -> Result<PaymentPage, Fault>;
+
+    /// A page of `GET /v1/notices`, likewise.
+    async fn notices(&self, query: &BookingsQuery) -> Result<NoticePage, Fault>;
+
+    /// A request for a payment.
+    async fn request(&self, id: PaymentId) -> Result<Option<RequestFacts>, Fault>;
+
+    /// Submits a transaction that a customer's key has signed.
+    async fn relay(&self, signed: &SignedTransaction) -> Result<Verdict, Fault>;
 
     /// Where each of some applied transactions is.
     async fn locate(&self, transactions: &[TransactionId]) -> Result<BTreeMap<TransactionId, Location>, Fault>;
@@ -95,6 +106,15 @@ pub(super) struct AccountFacts {
     /// Whether a freeze of the account or of the holding stops credits.
     pub(super) is_blocked: bool,
     pub(super) available: u64,
+}
+
+#[derive(Debug, Clone)]
+pub(super) struct RequestFacts {
+    pub(super) to: AccountId,
+    pub(super) from: Option<AccountId>,
+    pub(super) asset: AssetCode,
+    pub(super) amount: Option<Amount>,
+    pub(super) status: RequestStatus,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -1,7 +1,7 @@
 //! The private ledger through the HTTP API of its nodes.
 
 use super::config::PrivateConfig;
-use super::ledger::{AccountFacts, Block, Ledger, Location, Verdict};
+use super::ledger::{AccountFacts, Block, Ledger, Location, RequestFacts, Verdict};
 use crate::connection::read_key;
 use crate::fault::Fault;
 use async_trait::async_trait;
@@ -13,6 +13,7 @@ use syndic_client::api::account::FreezeGrade;
 use syndic_client::api::booking::BookingsQuery;
 use syndic_client::api::event::EventsQuery;
 use syndic_client::api::families::idempotency::{ActorText, IdempotencyKeyText};
+use syndic_client::api::families::notice::{NOTICES, NoticePage};
 use syndic_client::api::instruction::{actor_text, document_text};
 use syndic_client::api::page::BeforeQuery;
 use syndic_client::api::payment_check::{KeyToCheck, PAYERS, PayerQuery, PayerState, PayersAnswer, PayersRequest};
@@ -26,11 +27,11 @@ use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::codec;
 use syndic_types::genesis::ChainId;
-use syndic_types::instruction::{Actor, DocumentHash, Instruction};
-use syndic_types::numbers::Timestamp;
+use syndic_types::instruction::{Actor, DocumentHash, Instruction, PaymentId};
+use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::scheme::AnySecretKey;
 use syndic_types::signature::PublicKey;
-use syndic_types::transaction::TransactionId;
+use syndic_types::transaction::{SignedTransaction, TransactionId};
 use tokio::sync::watch;
 
 const VALIDITY: Duration = Duration::from_secs(120);
@@ -278,6 +279,34 @@ impl Ledger for Nodes {
             Some(id) => Err(self.give_up(format!("the node lacks the content of transaction {}", id.0))),
             None => Ok(page),
         }
+    }
+
+    async fn notices(&self, query: &BookingsQuery) -> Result<NoticePage, Fault> {
+        let page = match self.client.fetch(NOTICES, query).await {
+            // A node of release 0.3.0 lacks the route, and cannot execute a block that has a notice.
+            Err(ClientError::Problem(problem)) if problem.code == ProblemKind::NotFound => NoticePage::default(),
+            page => page.map_err(unavailable)?,
+        };
+        self.check_scope().map(|()| page)
+    }
+
+    async fn request(&self, id: PaymentId) -> Result<Option<RequestFacts>, Fault> {
+        let request = match self.client.request(&id).await {
+            Err(ClientError::Problem(problem)) if problem.code == ProblemKind::NotFound => return Ok(None),
+            request => request.map_err(unavailable)?,
+        };
+        Ok(Some(RequestFacts {
+            to: request.to.parse().map_err(unavailable)?,
+            from: request.from.map(|from| from.parse::<AccountId>()).transpose().map_err(unavailable)?,
+            asset: request.asset.parse().map_err(unavailable)?,
+            amount: request.amount.map(|amount| Amount::new(amount.0)),
+            status: request.status,
+        }))
+    }
+
+    async fn relay(&self, signed: &SignedTransaction) -> Result<Verdict, Fault> {
+        let mut verdicts = self.submit_batch(&[(signed.content.id(), codec::encode(signed))]).await?;
+        verdicts.pop().ok_or_else(|| unavailable("the node gave no result"))
     }
 
     async fn locate(&self, transactions: &[TransactionId]) -> Result<BTreeMap<TransactionId, Location>, Fault> {

@@ -1,14 +1,17 @@
 //! A private ledger in memory: the real rules, with one block for each transaction.
 
 use crate::fault::Fault;
-use crate::private::ledger::{AccountFacts, Block, Ledger, Location, Verdict};
+use crate::private::ledger::{AccountFacts, Block, Ledger, Location, RequestFacts, Verdict};
 use async_trait::async_trait;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Mutex, MutexGuard};
 use syndic_client::api::account::AccountStatus;
 use syndic_client::api::booking::BookingsQuery;
+use syndic_client::api::families::checkout::CheckoutStatus;
+use syndic_client::api::families::notice::{Notice, NoticePage};
 use syndic_client::api::payment_record::{PaymentPage, PaymentRecord};
 use syndic_client::api::refusal::Refusal;
+use syndic_client::api::request::RequestStatus;
 use syndic_ledger::Sandbox;
 use syndic_types::account::{AccountId, FreezeGrade};
 use syndic_types::asset::AssetCode;
@@ -17,13 +20,13 @@ use syndic_types::families::idempotency;
 use syndic_types::genesis::{ChainId, Parameters};
 use syndic_types::hash::Digest;
 use syndic_types::institution::InstitutionCode;
-use syndic_types::instruction::{Actor, DocumentHash, Instruction};
+use syndic_types::instruction::{Actor, DocumentHash, Instruction, PaymentId};
 use syndic_types::numbers::{Amount, Height, Timestamp};
 use syndic_types::payment_record::Payment;
-use syndic_types::receipt::Outcome;
+use syndic_types::receipt::{Outcome, Receipt};
 use syndic_types::signature::PublicKey;
 use syndic_types::state::{self, StateKey, StateValue};
-use syndic_types::transaction::TransactionId;
+use syndic_types::transaction::{SignedTransaction, TransactionId};
 
 pub(super) const CHAIN: ChainId = ChainId(Digest::ZERO);
 /// Small, so that reading the history takes several pages.
@@ -35,6 +38,7 @@ pub(super) struct History {
     /// From the genesis on, each with its transaction.
     blocks: Vec<(block::Block, Option<TransactionId>)>,
     pub(super) payments: Vec<PaymentRecord>,
+    pub(super) notices: Vec<Notice>,
 }
 
 pub(super) struct Memory {
@@ -56,6 +60,10 @@ impl History {
     pub(super) fn run(&mut self, instructions: Vec<Instruction>) -> Verdict {
         self.wait(1);
         let receipt = self.sandbox.run(instructions.clone()).unwrap();
+        self.append(&receipt, instructions)
+    }
+
+    fn append(&mut self, receipt: &Receipt, instructions: Vec<Instruction>) -> Verdict {
         let postings = match &receipt.outcome {
             Outcome::Applied { postings } => postings,
             Outcome::Refused(refusal) => return Verdict::of_refusal(Refusal::from(refusal)),
@@ -70,6 +78,7 @@ impl History {
         };
         let payments = Payment::all_of(receipt.transaction, postings, &instructions, &mut |_| None);
         self.payments.extend(payments.into_iter().filter_map(|payment| PaymentRecord::of(&block, payment, |_| true)));
+        self.notices.extend(Notice::all_of(&block, receipt, &instructions));
         let location = Location { height: block.height.get(), position: 0, block: block.digest() };
         self.blocks.push((block, Some(receipt.transaction)));
         Verdict::Applied(receipt.transaction, Some(location))
@@ -90,8 +99,12 @@ impl Memory {
         let accounts: BTreeSet<AccountId> = accounts.iter().copied().collect();
         let assets: BTreeMap<AssetCode, u8> = assets.iter().map(|asset| (*asset, 2)).collect();
         let sandbox = Sandbox::new(now, &accounts, &[other], &assets, Amount::new(funds));
-        let history =
-            History { sandbox, blocks: vec![(block::Block::genesis(CHAIN, now), None)], payments: Vec::new() };
+        let history = History {
+            sandbox,
+            blocks: vec![(block::Block::genesis(CHAIN, now), None)],
+            payments: Vec::new(),
+            notices: Vec::new(),
+        };
         Self { history: Mutex::new(history), breaks_after: Mutex::default() }
     }
 
@@ -161,6 +174,39 @@ impl Ledger for Memory {
             }
         }
         Ok(page)
+    }
+
+    async fn notices(&self, query: &BookingsQuery) -> Result<NoticePage, Fault> {
+        let after: u64 = query.after.as_deref().map_or(0, |after| after.split(':').next().unwrap().parse().unwrap());
+        let (mut page, mut all) = (NoticePage::default(), self.history().notices.clone());
+        all.retain(|own| {
+            own.height.0 > after && query.transaction.as_ref().is_none_or(|id| id.0 == own.id.0.transaction.0)
+        });
+        let last = all.get(PAGE_MAX - 1).map(|own| own.height.0);
+        all.retain(|own| last.is_none_or(|last| own.height.0 <= last));
+        (page.notices, page.next) = (all, last.map(|height| format!("{height}:0")));
+        Ok(page)
+    }
+
+    async fn request(&self, id: PaymentId) -> Result<Option<RequestFacts>, Fault> {
+        let Some(StateValue::Request(state)) = self.value(StateKey::Request(id)) else { return Ok(None) };
+        let status = match CheckoutStatus::at(self.now(), &state, None) {
+            CheckoutStatus::Open => RequestStatus::Open,
+            CheckoutStatus::Done => RequestStatus::Paid,
+            _ => RequestStatus::Over,
+        };
+        let own = state.request;
+        Ok(Some(RequestFacts { to: own.to, from: own.from, asset: own.asset, amount: own.amount, status }))
+    }
+
+    async fn relay(&self, signed: &SignedTransaction) -> Result<Verdict, Fault> {
+        let (mut history, id) = (self.history(), signed.content.id());
+        if history.blocks.iter().any(|(_, known)| *known == Some(id)) {
+            return Ok(Verdict::Applied(id, None));
+        }
+        history.wait(1);
+        let receipt = history.sandbox.run_transaction(&signed.content).unwrap();
+        Ok(history.append(&receipt, signed.content.instructions.to_vec()))
     }
 
     async fn locate(&self, transactions: &[TransactionId]) -> Result<BTreeMap<TransactionId, Location>, Fault> {
