@@ -99,13 +99,13 @@ fn milliseconds(wait: Duration) -> u32 {
 }
 
 impl Client {
-    /// The ledger's gateway, if it has one and any of these payers and payees are at different institutions. The answer is
+    /// The ledger's gateway, if it has one and there is a payment: even one within a bank can leave the ledger. The answer is
     /// not cached, because a payment to a bank that was added since would then be reported as done too early.
     ///
     /// # Errors
     /// No answer.
     pub async fn gateway_for(&self, parties: &[(AccountId, AccountId)]) -> Result<Option<GatewayInfo>, ClientError> {
-        if parties.iter().all(|(payer, payee)| payer.institution == payee.institution) {
+        if parties.is_empty() {
             return Ok(None);
         }
         self.gateway().await

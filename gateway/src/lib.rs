@@ -22,3 +22,4 @@ pub mod shared;
 #[cfg(test)]
 mod simulation;
 mod waiting;
+pub mod upgrade;

@@ -8,6 +8,7 @@ use syndic_gateway::config::{BooksConfig, Config};
 use syndic_gateway::fault::Fault;
 use syndic_gateway::private;
 use syndic_gateway::run::Gateway;
+use syndic_gateway::upgrade::Upgrade;
 use tokio::signal::unix::{SignalKind, signal};
 use tracing_subscriber::EnvFilter;
 
@@ -32,6 +33,8 @@ enum Command {
     Check(ConfigArgument),
     /// Record the other banks and currencies on a private ledger, or print the commands that must run first
     Setup(ConfigArgument),
+    /// Publish that the bank reads the newest lines. Stop its gateways of release 0.3.0 first: this cannot be undone
+    Upgrade(ConfigArgument),
     /// Give everything that an old key controls on a private ledger to the configured key; repeat it until it succeeds
     ReplaceKey {
         #[command(flatten)]
@@ -76,6 +79,7 @@ async fn main() -> ExitCode {
         Command::Run(argument) => run(&argument.config).await,
         Command::Check(argument) => check(&argument.config).await,
         Command::Setup(argument) => setup(&argument.config).await,
+        Command::Upgrade(argument) => upgrade(&argument.config).await,
         Command::ReplaceKey { file, old_key } => replace_key(&file.config, &old_key).await,
         Command::Resume { file, accept_loss } => resume(&file.config, accept_loss).await,
         Command::Completions { shell } => {
@@ -121,6 +125,11 @@ async fn setup(path: &Path) -> Result<(), Fault> {
     };
     let report = private::setup(own, &config.settings.membership).await.map_err(Fault::stopped)?;
     print(format!("{}\n", report.trim_end()).as_bytes())
+}
+
+async fn upgrade(path: &Path) -> Result<(), Fault> {
+    let report = Upgrade::new(&Config::read(path)?)?.publish().await?;
+    print(format!("{report}\n").as_bytes())
 }
 
 async fn replace_key(path: &Path, old_key: &Path) -> Result<(), Fault> {

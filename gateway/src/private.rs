@@ -13,6 +13,7 @@ mod config;
 mod currencies;
 mod customer_returns;
 mod deferred;
+mod directory;
 mod history;
 mod incoming;
 mod keys;
@@ -48,6 +49,7 @@ use syndic_client::api::name::NameMatch;
 use syndic_client::interbank::private_ledger::{Anchor, position_account, suspense_account};
 use syndic_client::interbank::{Line, Party, Reason};
 use syndic_types::account::AccountId;
+use syndic_types::families::directory::Directory;
 use syndic_types::families::interbank::Channel;
 use syndic_types::instruction::Instruction;
 
@@ -61,6 +63,7 @@ pub struct PrivateBooks {
     are_banks_recorded: AtomicBool,
     currencies: currencies::Known,
     deferred: deferred::Blocks,
+    directory: directory::Known,
     recent: history::Recent,
     outcomes: outcomes::Known,
 }
@@ -86,6 +89,7 @@ impl PrivateBooks {
             are_banks_recorded: AtomicBool::new(false),
             currencies: currencies::Known::default(),
             deferred: deferred::Blocks::default(),
+            directory: directory::Known::default(),
             recent: history::Recent::default(),
             outcomes: outcomes::Known::default(),
         }
@@ -105,11 +109,11 @@ impl PrivateBooks {
 
     /// Whether a customer of this bank could hold the account.
     fn is_customer(&self, account: AccountId) -> bool {
-        account.institution == self.membership.bank && account != self.position && account != self.suspense
+        account.institution == self.membership.bank && account != self.position && account != self.suspense && !self.is_own_proxy(account)
     }
 
     fn is_proxy(&self, account: AccountId) -> bool {
-        self.membership.other_banks.contains(&account.institution)
+        self.membership.other_banks.contains(&account.institution) || self.is_own_proxy(account)
     }
 
     /// Fills in the parties' names and addresses. An account's label stands in for a missing record.
@@ -168,6 +172,7 @@ impl Books for PrivateBooks {
 
     async fn check(&self, channel: Channel, lines: &[Line]) -> Result<Vec<Option<Reason>>, Fault> {
         self.check_setup().await?;
+        self.learn_numbers().await?;
         self.check_lines(channel.currency, lines).await
     }
 
@@ -186,6 +191,7 @@ impl Books for PrivateBooks {
 
     async fn credit(&self, closing: &Closing, lines: &[(u8, Line)]) -> Result<Mark, Fault> {
         self.check_age(closing).await?;
+        self.learn_numbers().await?;
         self.credit_lines(closing, lines).await
     }
 
@@ -232,7 +238,12 @@ impl Books for PrivateBooks {
     }
 
     async fn sweep(&self) -> Result<(), Fault> {
-        self.retry_deferred().await
+        self.retry_deferred().await?;
+        self.copy_directory().await
+    }
+
+    async fn note_directory(&self, directory: &Directory) -> Result<(), Fault> {
+        self.follow_directory(directory).await
     }
 
     async fn anchor(&self, settlement_account: AccountId) -> Result<Option<Instruction>, Fault> {
@@ -245,6 +256,7 @@ impl Books for PrivateBooks {
 impl Customers for PrivateBooks {
     async fn open_payee(&self, payer: AccountId, payee: AccountId) -> Result<Option<u64>, Fault> {
         let accounts = self.ledger.accounts(&[payer], None).await?;
+        self.learn_numbers().await?;
         let is_open = accounts.get(&payer).is_some_and(|found| found.status != AccountStatus::Closed);
         if !is_open || !self.is_customer(payer) || !self.is_proxy(payee) {
             return Ok(None);

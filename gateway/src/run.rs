@@ -11,6 +11,7 @@ use crate::private::PrivateBooks;
 use crate::screening::Hooks;
 use crate::server::{Api, ApiListener, serve_monitoring};
 use crate::shared::node::SharedNodes;
+use crate::upgrade::Upgrade;
 use futures::future::{BoxFuture, FutureExt, select_all};
 use std::sync::Arc;
 use std::time::Duration;
@@ -27,6 +28,7 @@ const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(2);
 /// A gateway whose files are read. It has made no connection, and does not listen yet.
 pub struct Gateway {
     engine: Arc<Engine>,
+    upgrade: Upgrade,
     listeners: Vec<BoxFuture<'static, Result<(), Fault>>>,
 }
 
@@ -71,7 +73,7 @@ impl Gateway {
         }
         listeners
             .extend(config.metrics.map(|address| serve_monitoring(address, engine.clone(), metrics.clone()).boxed()));
-        Ok(Self { engine, listeners })
+        Ok(Self { engine, upgrade: Upgrade::new(config)?, listeners })
     }
 
     /// Its engine, which has run no job yet.
@@ -84,10 +86,10 @@ impl Gateway {
     /// # Errors
     /// A listener failed, or a job panicked.
     pub async fn run(self, shutdown: impl Future<Output = ()>) -> Result<(), Fault> {
-        let Self { engine, listeners } = self;
+        let Self { engine, upgrade, listeners } = self;
         tokio::select! {
             (served, _, _) = select_all(listeners) => return served,
-            fault = drive(engine.clone()) => return Err(fault),
+            fault = upgrade.at_start().then(|()| drive(engine.clone())) => return Err(fault),
             () = shutdown => {}
         }
         // This only shortens the replay after the next start.

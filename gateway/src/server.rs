@@ -212,12 +212,16 @@ async fn add_payee(
 ) -> Result<Json<PayeeAnswer>, Failure> {
     let Json(request) = request.map_err(|rejection| Failure::malformed(rejection.body_text()))?;
     let (payer, payee, membership) = (request.payer.0, request.payee.0, api.engine.membership());
-    if payer.institution != membership.bank || !membership.other_banks.contains(&payee.institution) {
+    let is_own = payee.institution == membership.bank;
+    if payer.institution != membership.bank || !(is_own || membership.other_banks.contains(&payee.institution)) {
         return Err(EnquiryRefused::Invalid.into());
     }
     request.name.as_deref().map_or(Ok(()), check_name).map_err(Failure::malformed)?;
     let mut wait = Wait::new(&api.engine, request.wait);
     let height = api.customers.open_payee(payer, payee).await?;
+    if height.is_none() && is_own {
+        return Err(EnquiryRefused::Invalid.into());
+    }
     let height = height.ok_or_else(|| Failure::malformed(format!("{payer} is not a customer's account")))?;
     let mut answer = PayeeAnswer::new(payee, height);
     let Some(name) = &request.name else { return Ok(Json(answer)) };

@@ -2,15 +2,17 @@
 //! for many pages.
 //!
 //! - an index is made anew when the chain has moved on, but never for more than a twentieth of the time: a list
-//!   of very many accounts may lag a little behind.
+//!   of very many accounts may lag a little behind;
+//! - it is never older than a private ledger's number ranges, because a gateway relies on it to find every account outside them.
 
 use crate::server::error::Failure;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 use syndic_storage::{ChainStore, StatePrefix};
 use syndic_types::account::AccountId;
+use syndic_types::families::directory::Home;
 use syndic_types::numbers::Height;
-use syndic_types::state::StateKey;
+use syndic_types::state::{KeyPrefix, StateKey, StateValue};
 use tokio::time::Instant;
 
 /// The share of the time that may go into making indexes, as a divisor.
@@ -23,6 +25,7 @@ pub(crate) struct AccountIndex(Mutex<Option<Made>>);
 struct Made {
     accounts: Arc<Vec<AccountId>>,
     height: Height,
+    homes: Vec<Home>,
     at: Instant,
     took: Duration,
 }
@@ -34,14 +37,19 @@ impl AccountIndex {
         let failed = || Failure::failed("failed to build the account list");
         // Held while the index is made: whoever asks meanwhile waits for it instead of making another.
         let mut made = self.0.lock().map_err(|_| failed())?;
-        if let Some(made) = &*made {
+        let (snapshot, mut homes) = (store.snapshot()?, Vec::new());
+        for entry in snapshot.scan(StatePrefix::Of(KeyPrefix::Directory), None)? {
+            if let (_, StateValue::Directory(state)) = entry? {
+                homes.extend(state.home);
+            }
+        }
+        if let Some(made) = made.as_ref().filter(|made| made.homes == homes) {
             let rests = made.at.elapsed() < made.took.saturating_mul(REST_FACTOR);
             if rests || made.height == store.head().height {
                 return Ok(Arc::clone(&made.accounts));
             }
         }
         let start = Instant::now();
-        let snapshot = store.snapshot()?;
         let mut accounts = Vec::new();
         for entry in snapshot.scan(StatePrefix::Accounts, None)? {
             if let (StateKey::Account(account), _) = entry? {
@@ -51,7 +59,7 @@ impl AccountIndex {
         accounts.sort_unstable();
         let accounts = Arc::new(accounts);
         let (height, took) = (snapshot.head().height, start.elapsed());
-        *made = Some(Made { accounts: Arc::clone(&accounts), height, at: Instant::now(), took });
+        *made = Some(Made { accounts: Arc::clone(&accounts), height, homes, at: Instant::now(), took });
         Ok(accounts)
     }
 }

@@ -6,6 +6,8 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
+use syndic_types::families::alias::Alias;
+use syndic_types::institution::InstitutionCode;
 
 /// The listener for a core banking system, the database, and the names of banks and accounts in messages.
 #[derive(Debug, Clone, Deserialize)]
@@ -22,6 +24,14 @@ pub struct CoreBankingConfig {
     pub(super) database: DatabaseConfig,
     #[serde(default)]
     pub(super) banks: BTreeMap<String, BankConfig>,
+}
+
+impl CoreBankingConfig {
+    /// The BIC and the IBAN pattern that are configured for a bank.
+    pub(crate) fn names_of(&self, bank: InstitutionCode) -> [Option<Alias>; 2] {
+        let Some(own) = self.banks.get(bank.as_str()) else { return [None, None] };
+        [&own.bic, &own.iban].map(|text| text.as_ref()?.parse().ok())
+    }
 }
 
 #[derive(Clone, Deserialize)]

@@ -1,56 +1,27 @@
-//! How ISO 20022 messages name banks and accounts: by their Syndic ids, or by the BICs and IBAN patterns that are configured.
+//! How ISO 20022 messages name banks and accounts: by their Syndic ids, or by BICs and IBAN patterns.
+//!
+//! The configuration overrides what the banks have published.
 
 use super::config::BankConfig;
 use std::collections::BTreeMap;
+use std::sync::{PoisonError, RwLock, RwLockReadGuard};
 use syndic_iso20022::interbank::{self as iso, is_valid_bic};
-use syndic_types::account::{AccountId, AccountNumber, NUMBER_DIGITS_MAX, mod_97};
+use syndic_types::account::AccountId;
+use syndic_types::families::directory::{Directory, IbanPattern};
 use syndic_types::institution::InstitutionCode;
-
-/// The IBANs of a bank whose account numbers are their last digits. It is written like `DEkk37040044nnnnnnnnnn`.
-struct IbanPattern {
-    country: String,
-    /// The characters between the check digits and the account number.
-    bank: String,
-    digits: usize,
-}
-
-impl IbanPattern {
-    fn parse(text: &str) -> Option<Self> {
-        let (country, rest) = text.split_once("kk")?;
-        let bank = rest.trim_end_matches('n');
-        let digits = rest.len() - bank.len();
-        let is_valid = text.len() <= 34
-            && matches!(country.as_bytes(), [b'A'..=b'Z', b'A'..=b'Z'])
-            && !bank.is_empty()
-            && bank.bytes().all(|byte| byte.is_ascii_uppercase() || byte.is_ascii_digit())
-            && (1..=NUMBER_DIGITS_MAX).contains(&digits);
-        is_valid.then(|| Self { country: country.to_owned(), bank: bank.to_owned(), digits })
-    }
-
-    fn iban(&self, number: AccountNumber) -> Option<String> {
-        let Self { country, bank, digits } = self;
-        let number = Some(format!("{:0>width$}", number.to_string(), width = *digits));
-        let number = number.filter(|number| number.len() == *digits)?;
-        let check = 98 - mod_97(&format!("{bank}{number}{country}00"))?;
-        Some(format!("{country}{check:02}{bank}{number}"))
-    }
-
-    /// The account number in an IBAN that has this pattern and the right check digits.
-    fn number(&self, iban: &str) -> Option<AccountNumber> {
-        let digits = iban.get(4 + self.bank.len()..)?.trim_start_matches('0');
-        let number = AccountNumber::parse(if digits.is_empty() { "0" } else { digits }).ok()?;
-        (self.iban(number)? == iban).then_some(number)
-    }
-
-    fn overlaps(&self, other: &Self) -> bool {
-        self.country == other.country && (self.bank.starts_with(&other.bank) || other.bank.starts_with(&self.bank))
-    }
-}
 
 #[derive(Default)]
 pub(super) struct Naming {
     bics: BTreeMap<InstitutionCode, String>,
     ibans: BTreeMap<InstitutionCode, IbanPattern>,
+    published: RwLock<Published>,
+}
+
+/// The names in the bank directory that the configuration does not contradict.
+#[derive(Default)]
+struct Published {
+    bics: BTreeMap<InstitutionCode, String>,
+    ibans: Vec<(InstitutionCode, IbanPattern)>,
 }
 
 /// Whether two BICs name the same bank, whatever the branch.
@@ -81,31 +52,51 @@ impl Naming {
         Ok(naming)
     }
 
+    pub(super) fn note(&self, directory: &Directory) {
+        let mut published = Published::default();
+        for (bank, profile) in directory.iter() {
+            let is_free = |bic: &String| self.bics.iter().all(|(own, set)| *own != bank && !is_same_bank(set, bic));
+            published.bics.extend(profile.bic.iter().map(ToString::to_string).filter(is_free).map(|bic| (bank, bic)));
+            let is_free = |pattern: &IbanPattern| self.ibans.values().all(|set| !set.overlaps(pattern));
+            published.ibans.extend(profile.patterns().filter(is_free).map(|pattern| (bank, pattern)));
+        }
+        *self.published.write().unwrap_or_else(PoisonError::into_inner) = published;
+    }
+
+    fn published(&self) -> RwLockReadGuard<'_, Published> {
+        self.published.read().unwrap_or_else(PoisonError::into_inner)
+    }
+
     /// The account with an id or an IBAN.
     pub(super) fn account(&self, text: &str) -> Option<AccountId> {
         let by_iban = |(bank, pattern): (&InstitutionCode, &IbanPattern)| {
             pattern.number(text).map(|number| AccountId { institution: *bank, number })
         };
-        text.parse().ok().or_else(|| self.ibans.iter().find_map(by_iban))
+        let published = || self.published().ibans.iter().find_map(|(bank, pattern)| by_iban((bank, pattern)));
+        text.parse().ok().or_else(|| self.ibans.iter().find_map(by_iban)).or_else(published)
     }
 
     /// Whether a party's agent is known to be another bank than the one that keeps its account.
     pub(super) fn contradicts(&self, party: &iso::Party, bank: InstitutionCode) -> bool {
-        let has_other_bic = match self.bics.get(&bank) {
+        let published = self.published();
+        let has_other_bic = match self.bics.get(&bank).or_else(|| published.bics.get(&bank)) {
             _ if party.bic.is_empty() => false,
             Some(bic) => !is_same_bank(bic, &party.bic),
-            None => self.bics.values().any(|bic| is_same_bank(bic, &party.bic)),
+            None => self.bics.values().chain(published.bics.values()).any(|bic| is_same_bank(bic, &party.bic)),
         };
         has_other_bic || party.member.parse::<InstitutionCode>().is_ok_and(|member| member != bank)
     }
 
-    /// An account and its bank, without a name or an address.
+    /// An account and its bank, without a name or an address. An IBAN takes the place of the id in a message, so a core
+    /// system gets published ones only if a configured pattern shows that it reads IBANs.
     pub(super) fn party(&self, account: AccountId) -> iso::Party {
-        let bank = account.institution;
+        let (bank, published) = (account.institution, self.published());
+        let others = published.ibans.iter().filter(|(own, _)| *own == bank && !self.ibans.is_empty());
+        let mut patterns = self.ibans.get(&bank).into_iter().chain(others.map(|(_, pattern)| pattern));
         iso::Party {
-            iban: self.ibans.get(&bank).and_then(|pattern| pattern.iban(account.number)).unwrap_or_default(),
+            iban: patterns.find_map(|pattern| pattern.iban(account.number)).unwrap_or_default(),
             account: account.to_string(),
-            bic: self.bics.get(&bank).cloned().unwrap_or_default(),
+            bic: self.bics.get(&bank).or_else(|| published.bics.get(&bank)).cloned().unwrap_or_default(),
             member: bank.to_string(),
             ..iso::Party::default()
         }
@@ -142,6 +133,25 @@ mod tests {
             assert_eq!(naming.account(text), None, "{text}");
         }
         assert_eq!(naming.party(account("CD", 123_456_789)).iban, "");
+    }
+
+    #[test]
+    fn published_names_are_read_unless_the_configuration_overrides_them() {
+        use syndic_types::families::directory::{BooksKind, Profile};
+        let (iban, published) = ("DE89370400440532013000", account("EF", 532_013_000));
+        let ibans = vec!["DEkk37040044nnnnnnnnnn".parse().unwrap()].try_into().unwrap();
+        let profile = Profile { ibans, bic: "COBADEFF".parse().ok(), ..Profile::new(BooksKind::Core, 2) };
+        for (banks, holder, written) in [
+            ("", "EF", ["", "COBADEFF"]),
+            ("CD = { iban = 'GBkkNWBK601613nnnnnnnn' }", "EF", [iban, "COBADEFF"]),
+            (BANKS, "AB", ["", ""]),
+        ] {
+            let naming = naming(banks).unwrap();
+            naming.note(&Directory::from_iter([(published.institution, profile.clone())]));
+            assert_eq!(naming.account(iban), Some(account(holder, 532_013_000)));
+            let party = naming.party(published);
+            assert_eq!([party.iban, party.bic], written);
+        }
     }
 
     #[test]

@@ -37,7 +37,7 @@ impl PrivateConfig {
         }
     }
 
-    pub(super) fn access(&self) -> NodeAccess {
+    pub(crate) fn access(&self) -> NodeAccess {
         let Self { nodes, token_file, ca, client_certificate, .. } = self.clone();
         NodeAccess { nodes, token_file, ca, client_certificate }
     }

@@ -298,6 +298,10 @@ impl PrivateBooks {
 
     /// The credits among some payments, in the same order.
     pub(super) async fn credits_of(&self, mut records: Vec<PaymentRecord>) -> Result<Vec<Arc<Credit>>, Fault> {
+        if records.iter().filter_map(|record| record.beneficiary.as_ref()).any(|payee| self.is_customer(payee.0)) {
+            self.ledger.require_height(records.iter().map(|record| record.height.0).max().unwrap_or_default());
+            self.learn_numbers().await?;
+        }
         records.retain(|record| {
             record.beneficiary.as_ref().is_some_and(|payee| self.is_proxy(payee.0))
                 && record.originator.as_ref().is_none_or(|payer| payer.0 != self.position && !self.is_proxy(payer.0))

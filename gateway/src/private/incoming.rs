@@ -17,7 +17,7 @@ use syndic_client::api::payment_record::PaymentRecord;
 use syndic_client::api::text::AccountText;
 use syndic_client::interbank::private_ledger::ReturnOrder;
 use syndic_client::interbank::{Line, LineKind, Party, Reason, Uetr};
-use syndic_types::account::{AccountId, KeySet};
+use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::families::mandate::guarantee_account;
 use syndic_types::instruction::Instruction;
@@ -205,9 +205,9 @@ impl PrivateBooks {
         let existing = self.ledger.accounts(&asked, None).await?;
         let mut changes = Vec::new();
         for (account, party) in parties {
-            let (keys, label) = (KeySet::single(self.ledger.key()), fitted(party.name.as_str()));
+            let label = fitted(party.name.as_str());
             match existing.get(&account) {
-                None => changes.push(vec![Instruction::AccountOpen { account, keys, label }]),
+                None => changes.push(vec![self.proxy_opening(account, label)]),
                 Some(found) if found.label.is_empty() && !party.name.as_str().is_empty() => {
                     changes.push(vec![Instruction::AccountLabel { account, label }]);
                 }

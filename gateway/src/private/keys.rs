@@ -12,7 +12,7 @@ use crate::books::Membership;
 use crate::fault::Fault;
 use std::path::Path;
 use syndic_client::api::account::{Account, AccountStatus, AccountsQuery, WeightedKey};
-use syndic_client::api::gateway::PROXY_RECORD;
+use syndic_client::api::gateway::{GatewayInfo, PROXY_RECORD};
 use syndic_client::api::institution::InstitutionStatus;
 use syndic_client::interbank::private_ledger::{position_account, suspense_account};
 use syndic_types::account::{AccountId, KeySet};
@@ -57,7 +57,7 @@ pub async fn replace_key(config: &PrivateConfig, membership: &Membership, old_fi
 pub(super) async fn stale_proxy_steps(nodes: &Nodes, membership: &Membership) -> Result<Vec<String>, Fault> {
     let (mut search, mut findings) = (StaleProxies::of(nodes, membership).await?, Findings::default());
     while let Some(accounts) = search.next_page(nodes).await? {
-        for own in accounts {
+        for own in accounts.iter().filter(|own| !own.keys.is_empty()) {
             findings.add(format!("proxy account {} has another key", own.account));
         }
     }
@@ -107,7 +107,24 @@ impl Replacement {
     async fn change_proxies(&mut self, membership: &Membership) -> Result<(), Fault> {
         let mut search = StaleProxies::of(&self.new, membership).await?;
         while let Some(accounts) = search.next_page(&self.new).await? {
-            self.change(accounts).await?;
+            let (keyless, others): (Vec<Account>, Vec<Account>) = accounts.into_iter().partition(|own| own.keys.is_empty());
+            self.suspend(&keyless).await?;
+            self.change(others).await?;
+        }
+        Ok(())
+    }
+
+    /// The new key already signs for accounts without keys, but a thief may have added mandates and standing orders.
+    async fn suspend(&mut self, accounts: &[Account]) -> Result<(), Fault> {
+        let mut transactions: Vec<Vec<Instruction>> = Vec::new();
+        for own in accounts {
+            let account = own.account.parse::<AccountId>().map_err(unavailable)?;
+            transactions.push(vec![authority::Instruction::Suspend { account }.into()]);
+        }
+        for (own, verdict) in accounts.iter().zip(self.new.submit(transactions).await?) {
+            if let Verdict::Refused { message, .. } = verdict {
+                self.failures.add(format!("{}: {message}", own.account));
+            }
         }
         Ok(())
     }
@@ -150,6 +167,8 @@ struct StaleProxies {
     /// The banks that are left; the last one is being read.
     banks: Vec<InstitutionCode>,
     after: Option<String>,
+    /// Tells the proxy accounts among the bank's own, if it can have any.
+    own: Option<GatewayInfo>,
 }
 
 impl StaleProxies {
@@ -166,7 +185,9 @@ impl StaleProxies {
                 banks.push(code);
             }
         }
-        Ok(Self { banks, after: None })
+        let own = nodes.client.gateway().await.map_err(unavailable)?.filter(|own| own.shared_numbers.is_some());
+        banks.extend(own.as_ref().map(|own| own.bank.0));
+        Ok(Self { banks, after: None, own })
     }
 
     async fn next_page(&mut self, nodes: &Nodes) -> Result<Option<Vec<Account>>, Fault> {
@@ -184,7 +205,11 @@ impl StaleProxies {
             self.banks.pop();
         }
         let (key, mut accounts) = (nodes.key().to_string(), page.accounts);
-        accounts.retain(|own| own.status != AccountStatus::Closed && own.keys.iter().any(|each| each.key != key));
+        accounts.retain(|own| own.status != AccountStatus::Closed && !matches!(own.keys.as_slice(), [only] if only.key == key));
+        if let Some(gateway) = &self.own {
+            let is_proxy = |id: AccountId| id.institution != gateway.bank.0 || gateway.is_proxy(id);
+            accounts.retain(|own| own.account.parse().is_ok_and(is_proxy));
+        }
         Ok(Some(accounts))
     }
 }

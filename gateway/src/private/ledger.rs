@@ -11,6 +11,8 @@ use syndic_client::api::payment_record::PaymentPage;
 use syndic_client::api::request::RequestStatus;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
+use syndic_types::families::directory::{Directory, Home, NumberRange};
+use syndic_types::institution::InstitutionCode;
 use syndic_types::genesis::ChainId;
 use syndic_types::hash::Digest;
 use syndic_types::instruction::{Actor, DocumentHash, Instruction, PaymentId};
@@ -70,6 +72,12 @@ pub(super) trait Ledger: Send + Sync {
         accounts: &[AccountId],
         asset: Option<AssetCode>,
     ) -> Result<BTreeMap<AccountId, AccountFacts>, Fault>;
+
+    /// The ledger's copy of the bank directory, and the numbers of its own bank.
+    async fn directory(&self, bank: InstitutionCode) -> Result<(Directory, Option<Home>), Fault>;
+
+    /// A bank's first account in a range, open or closed, in the newest state.
+    async fn first_account(&self, bank: InstitutionCode, range: NumberRange) -> Result<Option<AccountId>, Fault>;
 
     /// The time and the topic of a record.
     async fn record(&self, author: Actor, document: DocumentHash) -> Result<Option<(Timestamp, String)>, Fault>;

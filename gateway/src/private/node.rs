@@ -26,6 +26,9 @@ use syndic_client::{signer, submission};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::codec;
+use syndic_types::families::directory::{Directory, Home, NumberRange};
+use syndic_types::institution::InstitutionCode;
+use syndic_client::api::mirror::Read;
 use syndic_types::genesis::ChainId;
 use syndic_types::instruction::{Actor, DocumentHash, Instruction, PaymentId};
 use syndic_types::numbers::{Amount, Timestamp};
@@ -346,6 +349,18 @@ impl Ledger for Nodes {
             Some((id, AccountFacts { label: account.label, status: account.status, is_blocked, available }))
         });
         Ok(facts.collect())
+    }
+
+    async fn directory(&self, bank: InstitutionCode) -> Result<(Directory, Option<Home>), Fault> {
+        let all = self.client.banks().await.map_err(unavailable)?;
+        let home = all.banks.iter().find(|each| each.institution.0 == bank).and_then(|own| own.home.clone());
+        Ok((all.directory().map_err(unavailable)?, home.read_as("home").map_err(unavailable)?))
+    }
+
+    async fn first_account(&self, bank: InstitutionCode, range: NumberRange) -> Result<Option<AccountId>, Fault> {
+        self.require_height(self.client.status().await.map_err(unavailable)?.height.0);
+        let first = self.client.first_account(bank, range).await.map_err(unavailable)?;
+        self.check_scope().map(|()| first)
     }
 
     async fn record(&self, author: Actor, document: DocumentHash) -> Result<Option<(Timestamp, String)>, Fault> {

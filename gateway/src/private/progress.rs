@@ -11,6 +11,8 @@ use syndic_client::api::gateway::SHARED_CHAIN;
 use syndic_types::instruction::{Actor, Instruction};
 
 const LABEL: &str = "Interbank position, booked to ";
+/// A gateway of release 0.3.0 cannot read this one, so it does not start once the bank has published line version 2.
+const UPGRADED_LABEL: &str = "Interbank position, booked up to ";
 pub(super) const SUSPENSE_LABEL: &str = "Interbank suspense";
 
 impl PrivateBooks {
@@ -29,7 +31,7 @@ impl PrivateBooks {
             return Ok(None);
         };
         let accounts = self.ledger.accounts(&[self.position], None).await?;
-        let cursor = accounts.get(&self.position).and_then(|position| position.label.strip_prefix(LABEL));
+        let cursor = accounts.get(&self.position).and_then(|position| [LABEL, UPGRADED_LABEL].iter().find_map(|label| position.label.strip_prefix(label)));
         let progress = cursor.and_then(|cursor| format!("{chain}:{cursor}").parse::<Progress>().ok());
         let damaged = || {
             Fault::unavailable(format!(
@@ -42,7 +44,8 @@ impl PrivateBooks {
 
     pub(super) async fn write_progress(&self, progress: Progress) -> Result<(), Fault> {
         let (chain, document) = (progress.chain.to_string(), fact(SHARED_CHAIN));
-        let label = fitted(&format!("{LABEL}{}", progress.cursor));
+        let start = if self.directory.is_adopted() { UPGRADED_LABEL } else { LABEL };
+        let label = fitted(&format!("{start}{}", progress.cursor));
         let mut instructions = vec![Instruction::AccountLabel { account: self.position, label }];
         match self.ledger.record(Actor::Account(self.position), document).await? {
             Some((_, recorded)) if recorded == chain => {}

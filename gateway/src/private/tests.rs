@@ -1,3 +1,4 @@
+mod directory;
 mod memory;
 mod recovery;
 mod returns;

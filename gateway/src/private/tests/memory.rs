@@ -17,6 +17,7 @@ use syndic_types::account::{AccountId, FreezeGrade};
 use syndic_types::asset::AssetCode;
 use syndic_types::block;
 use syndic_types::families::idempotency;
+use syndic_types::families::directory::{Directory, Home, NumberRange};
 use syndic_types::genesis::{ChainId, Parameters};
 use syndic_types::hash::Digest;
 use syndic_types::institution::InstitutionCode;
@@ -235,6 +236,23 @@ impl Ledger for Memory {
             Some((*id, AccountFacts { label: own.label.to_string(), status, is_blocked, available }))
         };
         Ok(accounts.iter().filter_map(facts).collect())
+    }
+
+    async fn directory(&self, bank: InstitutionCode) -> Result<(Directory, Option<Home>), Fault> {
+        let (mut profiles, mut home) = (Vec::new(), None);
+        for entry in self.history().sandbox.state() {
+            if let (StateKey::Directory(key), StateValue::Directory(state)) = entry {
+                profiles.push((key.0, state.profile.clone()));
+                home = home.or(state.home.clone().filter(|_| key.0 == bank));
+            }
+        }
+        Ok((Directory::from_iter(profiles), home))
+    }
+
+    async fn first_account(&self, bank: InstitutionCode, range: NumberRange) -> Result<Option<AccountId>, Fault> {
+        let [first, last] = [range.first, range.last].map(|number| StateKey::Account(AccountId { institution: bank, number }));
+        let found = self.history().sandbox.state().range(first..=last).next().map(|(key, _)| *key);
+        Ok(if let Some(StateKey::Account(account)) = found { Some(account) } else { None })
     }
 
     async fn record(&self, author: Actor, document: DocumentHash) -> Result<Option<(Timestamp, String)>, Fault> {

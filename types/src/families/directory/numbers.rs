@@ -22,6 +22,13 @@ pub struct NumberRange {
     pub last: AccountNumber,
 }
 
+impl NumberRange {
+    /// The number before the first.
+    pub fn before(&self) -> Option<AccountNumber> {
+        self.first.offset(-1)
+    }
+}
+
 impl fmt::Display for NumberRange {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(formatter, "{}-{}", self.first, self.last)
@@ -69,7 +76,7 @@ fn gaps(mut ranges: Vec<NumberRange>) -> Vec<NumberRange> {
     ranges.sort_unstable();
     let (mut gaps, mut first) = (Vec::new(), AccountNumber::from(0));
     for range in ranges {
-        gaps.extend(range.first.offset(-1).filter(|last| first <= *last).map(|last| NumberRange { first, last }));
+        gaps.extend(range.before().filter(|last| first <= *last).map(|last| NumberRange { first, last }));
         let Some(next) = range.last.offset(1) else { return gaps };
         first = first.max(next);
     }

@@ -1,0 +1,128 @@
+//! The private ledger's copy of the bank directory, and the bank's own numbers that are proxy accounts.
+//!
+//! A past payment must never enter or leave a queue. So the ledger first stops opening accounts outside the published ranges.
+//! Only if it has no such account, not even a closed one, do those numbers become proxy accounts, and that is final.
+
+use super::PrivateBooks;
+use super::ledger::Verdict;
+use crate::fault::Fault;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Mutex, OnceLock, PoisonError};
+use syndic_types::account::{AccountId, KeySet, Label};
+use syndic_types::families::directory::{
+    Directory, Home, Instruction, NumberRange, Profile, contains, covers, shared_numbers,
+};
+use syndic_types::instruction::Instruction as Any;
+
+#[derive(Default)]
+pub(super) struct Known {
+    /// Whether the ledger has the bank's profile. It then has protocol 5, and no gateway is of release 0.3.0.
+    is_adopted: AtomicBool,
+    proxy_numbers: OnceLock<Vec<NumberRange>>,
+    /// The shared ledger's directory, for repeating a copy that was refused.
+    published: Mutex<Directory>,
+}
+
+impl Known {
+    pub(super) fn is_adopted(&self) -> bool {
+        self.is_adopted.load(Ordering::Relaxed)
+    }
+}
+
+impl PrivateBooks {
+    /// Whether an account is the bank's own on the shared ledger. Call [`Self::learn_numbers`] first.
+    pub(super) fn is_own_proxy(&self, account: AccountId) -> bool {
+        account.institution == self.membership.bank
+            && self.directory.proxy_numbers.get().is_some_and(|numbers| contains(numbers, account.number))
+    }
+
+    /// Catches up with what another gateway may have adopted.
+    pub(super) async fn learn_numbers(&self) -> Result<(), Fault> {
+        if self.directory.proxy_numbers.get().is_none() {
+            self.read_copy().await?;
+        }
+        Ok(())
+    }
+
+    /// The instruction that opens a proxy account.
+    pub(super) fn proxy_opening(&self, account: AccountId, label: Label) -> Any {
+        if self.directory.is_adopted() {
+            Instruction::OpenProxy { account, label }.into()
+        } else {
+            Any::AccountOpen { account, keys: KeySet::single(self.ledger.key()), label }
+        }
+    }
+
+    pub(super) async fn follow_directory(&self, published: &Directory) -> Result<(), Fault> {
+        self.directory.published.lock().unwrap_or_else(PoisonError::into_inner).clone_from(published);
+        self.copy_directory().await
+    }
+
+    /// Writes the profiles that differ. The ranges would keep a gateway of release 0.3.0 from opening proxy accounts.
+    pub(super) async fn copy_directory(&self) -> Result<(), Fault> {
+        let published = self.directory.published.lock().unwrap_or_else(PoisonError::into_inner).clone();
+        let Some(own) = published.get(self.membership.bank).filter(|own| own.reads_v2()) else { return Ok(()) };
+        self.check_setup().await?;
+        let (copy, mut home) = self.read_copy().await?;
+        if home.is_none() || copy.get(self.membership.bank) != Some(own) {
+            home = self.adopt(own, false).await?;
+        }
+        let Some(home) = home else { return Ok(()) };
+        let mut changes = Vec::new();
+        for (institution, profile) in published.iter() {
+            if self.membership.other_banks.contains(&institution) && copy.get(institution) != Some(profile) {
+                changes.push(Instruction::Publish { institution, profile: profile.clone() });
+            }
+        }
+        self.write_copy(changes).await?;
+        self.fix_numbers(own, &home).await
+    }
+
+    async fn fix_numbers(&self, own: &Profile, home: &Home) -> Result<(), Fault> {
+        if home.is_final && !covers(&home.numbers, &own.private_numbers) {
+            tracing::warn!("the private ledger keeps its first ranges, and opens no account in those added since");
+        }
+        if home.is_final || home.numbers.is_empty() || home.numbers != own.private_numbers {
+            return Ok(());
+        }
+        for range in shared_numbers(&home.numbers) {
+            if let Some(account) = self.ledger.first_account(self.membership.bank, range).await? {
+                tracing::warn!(
+                    "the private account {account} is outside the published ranges, so the shared ledger can give its id \
+                     to another holder: add it with `syndic directory publish --private-numbers`"
+                );
+                return Ok(());
+            }
+        }
+        // The ledger refuses this if another gateway has widened the ranges since.
+        self.adopt(own, true).await.map(drop)
+    }
+
+    async fn adopt(&self, profile: &Profile, is_final: bool) -> Result<Option<Home>, Fault> {
+        let (institution, profile) = (self.membership.bank, profile.clone());
+        self.write_copy(vec![Instruction::Adopt { institution, profile, is_final }]).await?;
+        Ok(self.read_copy().await?.1)
+    }
+
+    /// What another bank publishes must not stop this bank's payments, so a refusal waits for the next sweep.
+    async fn write_copy(&self, changes: Vec<Instruction>) -> Result<(), Fault> {
+        let transactions: Vec<Vec<Any>> = changes.into_iter().map(|change| vec![change.into()]).collect();
+        for verdict in self.ledger.submit(transactions).await? {
+            if let Verdict::Refused { message, .. } = verdict {
+                tracing::warn!("the private ledger refused a bank's profile: {message}");
+            }
+        }
+        Ok(())
+    }
+
+    async fn read_copy(&self) -> Result<(Directory, Option<Home>), Fault> {
+        let (copy, home) = self.ledger.directory(self.membership.bank).await?;
+        if let Some(home) = &home {
+            self.directory.is_adopted.store(true, Ordering::Relaxed);
+            if home.is_final {
+                self.directory.proxy_numbers.get_or_init(|| home.proxy_numbers());
+            }
+        }
+        Ok((copy, home))
+    }
+}

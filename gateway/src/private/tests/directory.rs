@@ -1,0 +1,75 @@
+//! The copy of the bank directory, and the bank's own shared accounts.
+
+use super::*;
+use syndic_types::account::KeySet;
+use syndic_types::families::directory::{BooksKind, Profile};
+
+fn published(numbers: &str, line_version: u8) -> Directory {
+    let private_numbers = vec![numbers.parse().unwrap()].try_into().unwrap();
+    let profile = Profile { private_numbers, ..Profile::new(BooksKind::PrivateLedger, line_version) };
+    [own(1), foreign(1)].into_iter().map(|account| (account.institution, profile.clone())).collect()
+}
+
+fn pay_own(bank: &Bank, payee: u64, amount: u64) {
+    bank.run(vec![booking::Money(asset("EUR"), Amount::new(amount)).transfer(own(1), own(payee), "", "")]);
+}
+
+/// The amounts that wait for the bank's own shared accounts.
+async fn leaving(books: &PrivateBooks) -> Vec<u64> {
+    let queue = Queue { channel: channel("EUR", own(1), own(1)), lanes: 1 };
+    let (head, mut after, mut all) = (books.head(Position(0)).await.unwrap(), Position(0), Vec::new());
+    while after < head.position {
+        let page = books.outgoing(queue, after, None, 100).await.unwrap();
+        after = page.end.position;
+        all.extend(amounts(&page.payments));
+    }
+    all
+}
+
+#[tokio::test]
+async fn nothing_is_copied_while_a_gateway_of_an_earlier_release_may_run() {
+    let bank = Bank::new().await;
+    let before = bank.ledger.tip().await.unwrap();
+    bank.books.note_directory(&published("1-9", 1)).await.unwrap();
+    assert_eq!(bank.ledger.tip().await.unwrap(), before);
+}
+
+#[tokio::test]
+async fn a_customer_outside_the_ranges_never_becomes_a_proxy_even_when_closed() {
+    let bank = Bank::new().await;
+    pay_own(&bank, 3, 5);
+    bank.close(3);
+    bank.books.note_directory(&published("1-2", 2)).await.unwrap();
+    assert_eq!(bank.books.open_payee(own(1), own(50)).await.unwrap(), None);
+    assert!(leaving(&bank.books).await.is_empty());
+
+    bank.books.note_directory(&published("1-9", 2)).await.unwrap();
+    bank.books.open_payee(own(1), own(50)).await.unwrap().unwrap();
+    pay_own(&bank, 50, 7);
+    bank.books.note_directory(&published("1-99", 2)).await.unwrap();
+    assert_eq!(leaving(&bank.restarted()).await, [7]);
+}
+
+#[tokio::test]
+async fn an_interrupted_copy_is_finished_and_a_gateway_that_was_not_told_reads_the_same_queue() {
+    for transactions in 0..3 {
+        let (bank, directory) = (Bank::new().await, published("1-9", 2));
+        let other = bank.restarted();
+        *bank.ledger.breaks_after.lock().unwrap() = Some(transactions);
+        other.note_directory(&directory).await.unwrap_err();
+        other.sweep().await.unwrap();
+        assert_eq!(bank.ledger.directory(own(1).institution).await.unwrap().0, directory);
+        let keys = KeySet::single(bank.ledger.key());
+        let open = Instruction::AccountOpen { account: own(50), keys, label: Default::default() };
+        let verdict = bank.ledger.history().run(vec![open]);
+        assert!(matches!(verdict, Verdict::Refused { code, .. } if code == "number_is_shared"));
+        for payee in [own(50), foreign(2)] {
+            other.open_payee(own(1), payee).await.unwrap().unwrap();
+        }
+        pay_own(&bank, 2, 5);
+        pay_own(&bank, 50, 7);
+        assert_eq!(leaving(&bank.books).await, [7]);
+        let lines = [2, 50].map(|payee| incoming(0, LineKind::Payment, 1, own(payee)).1);
+        assert_eq!(bank.restarted().check(bank.received(1).channel, &lines).await.unwrap(), [None, Some(Reason::AC01)]);
+    }
+}
