@@ -182,7 +182,7 @@ fn only_account(text: &str, owners: &[String]) -> Result<Option<AccountId>, Fail
     match accounts.as_slice() {
         [] if is_like_iban(text) => {
             Err(Failure::usage(format!("no account has registered the IBAN {text}; nothing was sent"))
-                .hint("check the IBAN with its holder; the account's institution registers it with `syndic alias add`"))
+                .hint("check the IBAN with its holder; its bank makes it known with `syndic directory publish --iban` or `syndic alias add`"))
         }
         [] => Ok(None),
         [account] => Ok(Some(*account)),

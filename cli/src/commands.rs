@@ -18,6 +18,7 @@ pub(crate) mod checkpoint;
 pub(crate) mod completions;
 pub(crate) mod contract;
 pub(crate) mod delegate;
+pub(crate) mod directory;
 pub(crate) mod distribution;
 pub(crate) mod escrow;
 pub(crate) mod evidence;
@@ -185,6 +186,9 @@ pub(crate) enum Command {
     /// The keys to which payment details and customer documents are encrypted
     #[command(subcommand)]
     SealingKey(sealing_key::SealingKeyCommand),
+    /// Publish and list the banks' account number ranges, BICs, IBAN patterns and public URLs
+    #[command(subcommand)]
+    Directory(directory::DirectoryCommand),
     /// Send a gift that one or more recipients claim through a link
     #[command(subcommand)]
     Gift(gift::GiftCommand),
@@ -324,6 +328,7 @@ async fn run_command(global: &GlobalArguments, command: &Command) -> Result<(), 
         Command::Escrow(command) => escrow::run(global, command).await,
         Command::Fx(command) => fx::run(global, command).await,
         Command::Kyc(command) => kyc::run(global, command).await,
+        Command::Directory(command) => directory::run(global, command).await,
         Command::SealingKey(command) => sealing_key::run(global, command).await,
         Command::Interbank(command) => interbank::run(global, command).await,
         Command::Settlement(command) => settlement::run(global, command).await,

@@ -9,7 +9,7 @@ const GROUPS: [(&str, &str); 8] = [
     ("Pay", "transfer payee split refund return recall hold mandate standing-order fx sign submit tx"),
     (
         "Accounts and keys",
-        "account balance history asset alias keys restricted-key key-recovery sealing-key kyc profile",
+        "account balance history asset alias keys restricted-key key-recovery sealing-key directory kyc profile",
     ),
     ("Back office", "pay-file file approval scheduled payments statement journal reconcile exceptions billing"),
     ("Commerce", "shop request gift card voucher offer auction"),

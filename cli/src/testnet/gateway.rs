@@ -61,9 +61,9 @@ impl Gateway {
         std::fs::create_dir_all(&self.directory).and_then(|()| std::fs::write(path, text)).map_err(file_error(path))
     }
 
-    /// Runs `syndic-gateway setup`, which can be repeated.
-    pub(super) fn set_up(&self, programs: &Programs) -> Result<(), Failure> {
-        run(program(programs)?.args(["setup", "--config"]).arg(&self.process.configuration))?;
+    /// Runs a command of `syndic-gateway` that can be repeated.
+    pub(super) fn run_command(&self, programs: &Programs, name: &str) -> Result<(), Failure> {
+        run(program(programs)?.args([name, "--config"]).arg(&self.process.configuration))?;
         Ok(())
     }
 

@@ -4,6 +4,8 @@
 //! - every member with a node can take part: it has a settlement account, a place in the clearing and a sealing key;
 //! - configuration files are written once, so that edits last.
 
+mod profiles;
+
 use super::directory::{API_PORT_OFFSET, Members, Node, Testnet};
 use super::first_payment::{FirstPayment, Steps, account, public_key};
 use super::gateway::{self, Gateway};
@@ -106,6 +108,7 @@ pub(crate) fn choose(
     for (index, bank) in (0u16..).zip(banks) {
         let _ = writeln!(text, "{bank} {}", base_port.saturating_add(FIRST_PORT_OFFSET + index * PORTS_PER_LEDGER));
     }
+    profiles::listen_on_shared(testnet, members, base_port.saturating_add(FIRST_PORT_OFFSET))?;
     let (new, path) = (testnet.path("private.new"), testnet.path("private"));
     std::fs::write(&new, text).and_then(|()| std::fs::rename(&new, &path)).map_err(file_error(&path))?;
     ledgers(testnet)
@@ -137,8 +140,9 @@ pub(crate) fn start_all(
         let own = ledger.network.members()?;
         status::wait_ready(&ledger.network, &own.nodes)?;
         ledger.prepare(programs, &own)?;
-        ledger.first_gateway().start(programs)?;
     }
+    profiles::publish(testnet, programs, members, ledgers)?;
+    ledgers.iter().try_for_each(|ledger| ledger.first_gateway().start(programs))?;
     ledgers.iter().try_for_each(|ledger| ledger.first_gateway().wait_ready())
 }
 
@@ -161,7 +165,10 @@ pub(crate) fn first_payment(
     programs: &Programs,
     [payer, payee]: [&PrivateLedger; 2],
 ) -> Result<FirstPayment, Failure> {
-    let (alice, bob) = (account(&payer.bank, PAYER.2)?, account(&payee.bank, PAYEE.2)?);
+    // A network that began without private ledgers has the usual ids on the shared ledger.
+    let are_taken = testnet.path("payment").join(PAYER.0).exists() && profiles::url_of(&payer.network).is_some();
+    let offset = if are_taken { 10_000 } else { 0 };
+    let (alice, bob) = (account(&payer.bank, PAYER.2 + offset)?, account(&payee.bank, PAYEE.2 + offset)?);
     for ((name, label, _), account, ledger) in [(PAYER, alice, payer), (PAYEE, bob, payee)] {
         let (network, holder) = (&ledger.network, public_key(testnet, programs, name)?);
         let steps = Steps::of(network, programs, &network.members()?)?;
@@ -274,6 +281,7 @@ impl PrivateLedger {
         for gateway in &self.gateways {
             gateway.write_configuration(&self.configuration(gateway, &members, shared)?)?;
         }
+        profiles::listen_on_private(self, &members)?;
         network.save(&members)
     }
 
@@ -317,7 +325,7 @@ customers_file = "../customers.csv"
         steps.open("position", &operator, [&position, &holder, "Interbank position"])?;
         steps.open("suspense", &operator, [&suspense, &holder, "Interbank suspense"])?;
         steps.once("position-funds", &[&operator], &["asset", "mint", "DEM", POSITION_FUNDS, "--to", &position])?;
-        self.first_gateway().set_up(programs)
+        self.first_gateway().run_command(programs, "setup")
     }
 }
 

@@ -213,7 +213,7 @@ impl Directory {
             ([], Some(elsewhere)) if is_like_iban(text) => elsewhere,
             ([], _) if is_like_iban(text) => {
                 return Err(fault(format!(
-                    "no account has registered the IBAN {text:?}; its institution can do so with `syndic alias add`"
+                    "no account has registered the IBAN {text:?}; its institution can do so with `syndic alias add`, or for all ledgers with `syndic directory publish --iban`"
                 )));
             }
             ([], _) if is_id => {
