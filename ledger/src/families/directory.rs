@@ -159,3 +159,6 @@ impl Execution<'_, '_> {
         }
     }
 }
+
+#[cfg(test)]
+mod tests;

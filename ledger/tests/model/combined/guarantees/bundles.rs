@@ -9,7 +9,7 @@ use syndic_types::families::interbank::{Bundle, Channel, Instruction, Key, Mode,
 use syndic_types::families::sealed;
 
 /// Each currency that has a clearing, with its settlement accounts.
-fn clearings(ledger: &Ledger) -> Vec<(AssetCode, Vec<AccountId>)> {
+pub(super) fn clearings(ledger: &Ledger) -> Vec<(AssetCode, Vec<AccountId>)> {
     select!(ledger, Settlement,
         (settlement::Key::Clearing(currency), settlement::State::Clearing(own)) => (currency, own.members.to_vec()))
 }

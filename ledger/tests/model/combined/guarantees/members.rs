@@ -63,3 +63,22 @@ pub(super) fn candidacy(_: &Dice, ledger: &Ledger) -> Vec<Cue> {
         send(accusation(by, &spare)),
     ]
 }
+
+/// The first institution publishes its profile, and opens a proxy account as its private ledger would.
+pub(super) fn directory(_: &Dice, ledger: &Ledger) -> Vec<Cue> {
+    use families::directory::{BooksKind, Instruction, Profile};
+    let institution = institution(0);
+    let private_numbers = list(["0-999999999".parse().unwrap()]);
+    let profile = Profile { private_numbers, ..Profile::new(BooksKind::PrivateLedger, 2) };
+    let (position, proxy) =
+        (families::staff::position_account(institution), AccountId { institution, number: 1_000_000_000.into() });
+    let mut cues = vec![
+        send(Instruction::Publish { institution, profile: Profile::new(BooksKind::None, 1) }),
+        send(Any::AccountOpen { account: position, keys: key_set(1, &[184]), label: text("") }),
+        Cue::Signed(vec![Instruction::Adopt { institution, profile, is_final: true }.into()], vec![key(184)]),
+        Cue::Signed(vec![Instruction::OpenProxy { account: proxy, label: text("") }.into()], vec![key(184)]),
+    ];
+    let currencies = super::bundles::clearings(ledger).into_iter().map(|(currency, _)| currency);
+    cues.extend(currencies.map(|currency| send(Instruction::announce(currency, institution, BooksKind::Core))));
+    cues
+}

@@ -24,7 +24,7 @@ pub(super) enum Cue {
 
 pub(super) type Scene = fn(&Dice, &Ledger) -> Vec<Cue>;
 
-const SCENES: [Scene; 10] =
+const SCENES: [Scene; 11] =
     [dividend, dividend, pledged_redemption, long_pause, new_keys, escrow, escrow, stale_offer, departure, bank_codes];
 
 /// These bring their own [`interference`], so their cues are played without a break.
@@ -38,6 +38,7 @@ pub(super) const UNBROKEN: [Scene; 18] = [
     delegation::waiting_request,
     members::admission,
     members::candidacy,
+    members::directory,
     orders::dated_order,
     orders::dated_order,
     orders::stored_file,

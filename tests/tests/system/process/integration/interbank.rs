@@ -155,6 +155,9 @@ fn check_key_replacement(banks: &Banks) {
     banks.0.run("syndic testnet gateway stop AB").done();
     assert_eq!(banks.transfer("4", BOB, 10).status, 4);
     refused(gateway("replace-key --old-key gateway.key"), "still has the old key");
+    // As release 0.3.0 left it. The other proxy accounts have no key.
+    let old = run("syndic keys show gateway.key --json").done().json();
+    run(&format!("syndic account set-keys {BOB} --holder {} --key gateway.key", old["public"])).done();
     run("mv gateway.key old.key; syndic keys new --unprotected --out gateway.key").done();
 
     let first = replace();
