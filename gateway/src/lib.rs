@@ -21,5 +21,5 @@ pub mod settings;
 pub mod shared;
 #[cfg(test)]
 mod simulation;
-mod waiting;
 pub mod upgrade;
+mod waiting;

@@ -109,7 +109,10 @@ impl PrivateBooks {
 
     /// Whether a customer of this bank could hold the account.
     fn is_customer(&self, account: AccountId) -> bool {
-        account.institution == self.membership.bank && account != self.position && account != self.suspense && !self.is_own_proxy(account)
+        account.institution == self.membership.bank
+            && account != self.position
+            && account != self.suspense
+            && !self.is_own_proxy(account)
     }
 
     fn is_proxy(&self, account: AccountId) -> bool {

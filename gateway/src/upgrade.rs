@@ -60,7 +60,8 @@ impl Upgrade {
                 return Err(Fault::stopped(format!("activate protocol {} on the {name} ledger first", plain.since())));
             }
         }
-        let mut report = format!("{} has published that its gateways read line version {LINE_VERSION_NEWEST}", self.bank);
+        let mut report =
+            format!("{} has published that its gateways read line version {LINE_VERSION_NEWEST}", self.bank);
         let mut outcome = self.shared.submit(named.clone().into(), valid_for(VALIDITY)).await?;
         if let Submitted::Refused { message, .. } = &outcome
             && named != plain

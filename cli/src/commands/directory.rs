@@ -90,7 +90,9 @@ impl Publish {
             (Some(Books::PrivateLedger), _) => BooksKind::PrivateLedger,
             (Some(Books::Core), _) => BooksKind::Core,
             (None, Some(present)) => present.books,
-            (None, None) => return Err(Failure::usage(format!("{} has no profile yet: give --books", self.institution))),
+            (None, None) => {
+                return Err(Failure::usage(format!("{} has no profile yet: give --books", self.institution)));
+            }
         };
         let mut profile = Profile { books, ..present.cloned().unwrap_or_else(|| Profile::new(books, 1)) };
         let kept = profile.private_numbers.iter().filter(|range| !covers(&self.private_numbers, &[**range]));

@@ -107,7 +107,8 @@ impl Replacement {
     async fn change_proxies(&mut self, membership: &Membership) -> Result<(), Fault> {
         let mut search = StaleProxies::of(&self.new, membership).await?;
         while let Some(accounts) = search.next_page(&self.new).await? {
-            let (keyless, others): (Vec<Account>, Vec<Account>) = accounts.into_iter().partition(|own| own.keys.is_empty());
+            let (keyless, others): (Vec<Account>, Vec<Account>) =
+                accounts.into_iter().partition(|own| own.keys.is_empty());
             self.suspend(&keyless).await?;
             self.change(others).await?;
         }
@@ -205,7 +206,9 @@ impl StaleProxies {
             self.banks.pop();
         }
         let (key, mut accounts) = (nodes.key().to_string(), page.accounts);
-        accounts.retain(|own| own.status != AccountStatus::Closed && !matches!(own.keys.as_slice(), [only] if only.key == key));
+        accounts.retain(|own| {
+            own.status != AccountStatus::Closed && !matches!(own.keys.as_slice(), [only] if only.key == key)
+        });
         if let Some(gateway) = &self.own {
             let is_proxy = |id: AccountId| id.institution != gateway.bank.0 || gateway.is_proxy(id);
             accounts.retain(|own| own.account.parse().is_ok_and(is_proxy));

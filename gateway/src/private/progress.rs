@@ -31,7 +31,9 @@ impl PrivateBooks {
             return Ok(None);
         };
         let accounts = self.ledger.accounts(&[self.position], None).await?;
-        let cursor = accounts.get(&self.position).and_then(|position| [LABEL, UPGRADED_LABEL].iter().find_map(|label| position.label.strip_prefix(label)));
+        let cursor = accounts
+            .get(&self.position)
+            .and_then(|position| [LABEL, UPGRADED_LABEL].iter().find_map(|label| position.label.strip_prefix(label)));
         let progress = cursor.and_then(|cursor| format!("{chain}:{cursor}").parse::<Progress>().ok());
         let damaged = || {
             Fault::unavailable(format!(

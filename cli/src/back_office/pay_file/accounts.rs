@@ -62,7 +62,8 @@ impl Accounts {
         all.extend(orders.iter().flat_map(|order| [order.payer, order.payee]));
         let progress = Progress::start(u64::try_from(all.len()).unwrap_or(u64::MAX), "accounts looked up");
         let (payers, mut accounts) = (payers_of(orders), Self::default());
-        accounts.gateway = client.gateway_for(orders.first().map(|order| (order.payer, credited(order))).as_slice()).await?;
+        accounts.gateway =
+            client.gateway_for(orders.first().map(|order| (order.payer, credited(order))).as_slice()).await?;
         let payees: Vec<AccountId> = all.difference(&payers).copied().collect();
         for some in payees.chunks(PAGE_LIMIT_MAX as usize) {
             let request = AccountsRequest { accounts: some.iter().copied().map(AccountText).collect() };

@@ -16,8 +16,8 @@ use syndic_ledger::Sandbox;
 use syndic_types::account::{AccountId, FreezeGrade};
 use syndic_types::asset::AssetCode;
 use syndic_types::block;
-use syndic_types::families::idempotency;
 use syndic_types::families::directory::{Directory, Home, NumberRange};
+use syndic_types::families::idempotency;
 use syndic_types::genesis::{ChainId, Parameters};
 use syndic_types::hash::Digest;
 use syndic_types::institution::InstitutionCode;
@@ -250,7 +250,8 @@ impl Ledger for Memory {
     }
 
     async fn first_account(&self, bank: InstitutionCode, range: NumberRange) -> Result<Option<AccountId>, Fault> {
-        let [first, last] = [range.first, range.last].map(|number| StateKey::Account(AccountId { institution: bank, number }));
+        let [first, last] =
+            [range.first, range.last].map(|number| StateKey::Account(AccountId { institution: bank, number }));
         let found = self.history().sandbox.state().range(first..=last).next().map(|(key, _)| *key);
         Ok(if let Some(StateKey::Account(account)) = found { Some(account) } else { None })
     }

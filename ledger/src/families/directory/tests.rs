@@ -24,7 +24,9 @@ fn profile_of(words: &[&str]) -> Profile {
 
 fn verbs(words: &[&str]) -> Option<Any> {
     let instruction = match *words {
-        ["profile", code, ..] => Instruction::Publish { institution: code.parse().unwrap(), profile: profile_of(words) },
+        ["profile", code, ..] => {
+            Instruction::Publish { institution: code.parse().unwrap(), profile: profile_of(words) }
+        }
         ["adopt", code, ..] => {
             let is_final = words.contains(&"final");
             Instruction::Adopt { institution: code.parse().unwrap(), profile: profile_of(words), is_final }

@@ -24,11 +24,11 @@ pub(super) enum Cue {
 
 pub(super) type Scene = fn(&Dice, &Ledger) -> Vec<Cue>;
 
-const SCENES: [Scene; 11] =
+const SCENES: [Scene; 10] =
     [dividend, dividend, pledged_redemption, long_pause, new_keys, escrow, escrow, stale_offer, departure, bank_codes];
 
 /// These bring their own [`interference`], so their cues are played without a break.
-pub(super) const UNBROKEN: [Scene; 18] = [
+pub(super) const UNBROKEN: [Scene; 19] = [
     delegation::shop,
     delegation::recovery,
     delegation::teller,
