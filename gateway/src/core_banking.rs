@@ -45,6 +45,7 @@ use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use std::time::Duration;
 use syndic_client::api::name::NameMatch;
 use syndic_client::interbank::{Line, Reason};
+use syndic_types::families::directory::Directory;
 use syndic_types::families::interbank::Channel;
 use tokio::net::TcpListener;
 use tokio::sync::watch;
@@ -253,6 +254,11 @@ impl Books for CoreBanking {
 
     async fn require_rejections(&self) -> Result<(), Fault> {
         self.0.require_rejections().await
+    }
+
+    async fn note_directory(&self, directory: &Directory) -> Result<(), Fault> {
+        self.0.translator.naming.note(directory);
+        if directory.reads_v2(self.0.translator.membership.bank) { self.0.upgrade().await } else { Ok(()) }
     }
 
     fn note_bookmark(&self, end: Position) {

@@ -2,6 +2,8 @@ import com.google.gson.JsonObject;
 import com.prowidesoftware.swift.model.mx.AbstractMX;
 import com.prowidesoftware.swift.model.mx.JaxbContextCacheImpl;
 import com.prowidesoftware.swift.model.mx.JaxbContextLoader;
+import com.prowidesoftware.swift.model.mx.MxCamt02900109;
+import com.prowidesoftware.swift.model.mx.MxCamt05600108;
 import com.prowidesoftware.swift.model.mx.MxPacs00200110;
 import com.prowidesoftware.swift.model.mx.MxPacs00400109;
 import com.prowidesoftware.swift.model.mx.MxPacs00800108;
@@ -55,6 +57,14 @@ public final class ReadMessages {
         row.addProperty("amount", returned.getRtrdIntrBkSttlmAmt().getValue().toPlainString());
         row.addProperty("currency", returned.getRtrdIntrBkSttlmAmt().getCcy());
         returned.getRtrRsnInf().stream().findFirst().ifPresent(why -> row.addProperty("reason", why.getRsn().getCd()));
+      }
+    } else if (message instanceof MxCamt05600108 recalls) {
+      for (var group : recalls.getFIToFIPmtCxlReq().getUndrlyg()) {
+        group.getTxInf().forEach(recall -> row(rows, "camt.056.001.08", recall.getOrgnlUETR()));
+      }
+    } else if (message instanceof MxCamt02900109 answers) {
+      for (var group : answers.getRsltnOfInvstgtn().getCxlDtls()) {
+        group.getTxInfAndSts().forEach(answer -> row(rows, "camt.029.001.09", answer.getOrgnlUETR()));
       }
     } else if (message instanceof MxPacs00200110 report) {
       for (var status : report.getFIToFIPmtStsRpt().getTxInfAndSts()) {

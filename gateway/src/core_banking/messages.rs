@@ -15,6 +15,7 @@ use syndic_iso20022::Decimal;
 use syndic_iso20022::interbank::{self as iso, Fault as Rejection, Kind};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
+use syndic_types::codec::TEXT_CHARACTERS_MAX;
 use syndic_types::genesis::ChainId;
 use syndic_types::hash::Digest;
 use syndic_types::institution::InstitutionCode;
@@ -82,6 +83,14 @@ pub(super) fn check_new(transfer: &iso::Transaction, now: Timestamp) -> Result<(
     if instant(now).as_millisecond() - accepted > INSTANT_AGE_SECONDS_MAX * 1000 {
         let text = format!("the instant payment was accepted at {text}, over {INSTANT_AGE_SECONDS_MAX} seconds ago");
         return Err(Rejection::new("AB06", text));
+    }
+    Ok(())
+}
+
+/// Rejects an explanation that a line cannot hold.
+pub(super) fn check_explanation(text: &str) -> Result<(), Rejection> {
+    if text.chars().count() > TEXT_CHARACTERS_MAX {
+        return Err(Rejection::new("CH15", format!("AddtlInf has more than {TEXT_CHARACTERS_MAX} characters in all")));
     }
     Ok(())
 }

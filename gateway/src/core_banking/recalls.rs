@@ -5,7 +5,7 @@
 use super::Backend;
 use super::inbox::{References, Status, admit, rejected, repeated};
 use super::journal::Write;
-use super::messages::reply_to;
+use super::messages::{check_explanation, reply_to};
 use super::returns::{Credit, not_credited};
 use crate::books::Closing;
 use crate::fault::Fault;
@@ -88,7 +88,8 @@ impl Backend {
         words: &str,
         references: &References,
     ) -> Status {
-        if let Err(rejection) = self.translator.check_route(currency, line.payee.account.institution) {
+        let route = self.translator.check_route(currency, line.payee.account.institution);
+        if let Err(rejection) = route.and_then(|()| check_explanation(words)) {
             return rejected(rejection);
         }
         let line = Line { amount: Amount::ZERO, remittance: clean_text(words), details: Details::default(), ..line };

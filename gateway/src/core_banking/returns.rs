@@ -8,7 +8,7 @@ use super::Backend;
 use super::database::{column, values};
 use super::inbox::{References, Status, admit, refuse, rejected, repeated};
 use super::journal::Write;
-use super::messages::{return_of, status_id};
+use super::messages::{check_explanation, return_of, status_id};
 use super::queue::line_in;
 use crate::fault::Fault;
 use std::collections::{BTreeMap, BTreeSet};
@@ -175,7 +175,7 @@ impl Backend {
                 format!("the payment was {whole:.2} {currency}: returning a part needs `syndic-gateway upgrade`");
             return Ok(rejected(Rejection::new("AM09", text)));
         };
-        if let Some(status) = status {
+        if let Some(status) = status.or_else(|| check_explanation(&request.explanation).err().map(rejected)) {
             return Ok(status);
         }
         let left = credit.left(write).await?;

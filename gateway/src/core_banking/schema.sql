@@ -1,4 +1,5 @@
 -- The tables of syndic-gateway for a core banking system. Only the gateway writes to them, and it deletes nothing.
+-- This file is the schema of release 0.3.0, and never changes.
 
 -- One row. Every writer locks it first, so positions become visible in order.
 CREATE TABLE state (

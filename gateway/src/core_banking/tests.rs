@@ -1,10 +1,13 @@
 //! The back end against a real PostgreSQL server, through its HTTPS routes and the trait `Books`.
 
+mod attachments;
 mod batches;
 mod others;
+mod recalls;
 mod rejections;
 mod requests;
 mod rig;
+mod upgrade;
 
 use super::messages::return_of;
 use super::routes::BODY_BYTES_MAX;

@@ -83,7 +83,11 @@ impl Engine {
         if lines.is_empty() {
             return Ok(Vec::new());
         }
-        let checked = self.parts.books.check(channel, lines).await?;
+        let mut checked = self.parts.books.check(channel, lines).await?;
+        let decimals = self.settings.membership.currencies.get(&channel.currency).copied().unwrap_or_default();
+        for (line, reason) in lines.iter().zip(&mut checked) {
+            *reason = reason.or_else(|| crate::attachment::verified(line, channel.currency, decimals).err());
+        }
         let screened = self.screen(Source::Bundle(channel.from), channel.currency, lines, &checked).await?;
         let reasons = checked.into_iter().zip(screened).map(|(checked, screened)| checked.or(screened));
         Ok(reasons.map(|reason| reason.map_or(Verdict::Accepted, Verdict::Rejected)).collect())

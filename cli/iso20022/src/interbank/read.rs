@@ -226,7 +226,10 @@ impl Transaction {
             | "CxlStsRsnInf/Rsn/Prtry"
                 if field.is_whole =>
             {
-                field.append(&mut self.explanation, " ", &field.text(140)?)
+                // A fault would also reject the repetition of a return that was accepted without its explanation.
+                let separator = if self.explanation.is_empty() { "" } else { " " };
+                self.explanation.extend([separator, field.element.text]);
+                Ok(())
             }
             _ => Ok(()),
         }

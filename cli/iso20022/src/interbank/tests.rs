@@ -136,3 +136,47 @@ fn a_payment_that_the_schema_cannot_hold_is_not_written() {
         assert!(write_return(Vec::new(), &HEADER, &Original::default(), &payment).is_err(), "{payment:?}");
     }
 }
+
+fn whole(message: &str) -> Transaction {
+    read_whole(message.as_bytes()).unwrap().transactions.remove(0)
+}
+
+#[test]
+fn what_the_schema_forbids_is_not_attached() {
+    let long = "<RgltryRptg><Dtls>".to_owned() + &"<Inf>x</Inf>".repeat(1_400) + "</Dtls></RgltryRptg>";
+    for (more, expected) in [
+        ("<AccptncDtTm>2028-02-29T23:59:59.25+14:00</AccptncDtTm><XchgRate>0.0123456789</XchgRate>", ""),
+        ("<AccptncDtTm>2100-02-29T00:00:00</AccptncDtTm>", "CH16"),
+        ("<XchgRate>123456.123456</XchgRate>", "CH16"),
+        ("<InstdAmt>1</InstdAmt>", "AM11"),
+        ("<Purp><Cd>SALARY</Cd></Purp>", "CH15"),
+        ("<Purp><Cd>SALA</Cd><Prtry>x</Prtry></Purp>", "CH16"),
+        ("<Purp>lost<Cd>SALA</Cd></Purp>", "CH16"),
+        ("<Purp kind='x'><Cd>SALA</Cd></Purp>", "CH17"),
+        ("<Purp><CdtrAcct/></Purp>", "CH17"),
+        ("<ChrgBr>DEBT</ChrgBr>", "CH17"),
+        ("<ChrgsInf/>", "CH21"),
+        ("<InstrForCdtrAgt><Cd>HOLD</Cd></InstrForCdtrAgt>", "CH17"),
+        (long.as_str(), "CH15"),
+    ] {
+        let transaction = whole(&changed("<RmtInf>", &format!("{more}<RmtInf>")));
+        assert_eq!(transaction.fault.map(|fault| fault.code).unwrap_or_default(), expected, "{more}");
+    }
+}
+
+#[test]
+fn an_older_version_is_attached_in_the_present_form_with_what_it_inherits() {
+    let kind = "<PmtTpInf><SvcLvl><Cd>SEPA</Cd></SvcLvl></PmtTpInf>";
+    let older =
+        changed("</SttlmInf>", &format!("</SttlmInf>{kind}")).replace("BICFI", "BIC").replace("001.08", "001.02");
+    let transaction = whole(&older);
+    assert_eq!(transaction, whole(&changed("</PmtId>", &format!("</PmtId>{kind}"))));
+    assert_eq!(read_attachment(&transaction.attachment.as_ref().unwrap().to_xml()), Some(transaction));
+}
+
+#[test]
+fn address_lines_end_between_words() {
+    let mut payment = payment();
+    payment.debtor.address.other = format!("{} Rotterdam", "é".repeat(65));
+    assert!(written(|output| write_transfer(output, &HEADER, &payment)).contains("<AdrLine>Rotterdam<"));
+}

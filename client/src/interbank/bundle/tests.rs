@@ -198,3 +198,23 @@ fn a_cleaned_text_always_passes_the_check() {
     assert!(line.remittance.as_str().starts_with("a <b>&\u{fffd}é"));
     assert_eq!((line.remittance.as_str().chars().count(), line.check(id().channel)), (140, Ok(())));
 }
+
+#[test]
+fn lines_of_version_2_have_one_encoding_and_the_largest_fits_into_a_bundle() {
+    use crate::interbank::{ATTACHMENT_BYTES_MAX, OBJECT_BYTES_MAX};
+    let (original, reason, mut largest) = (line(9).uetr, Reason::FRAD, line(0));
+    largest.details.attachment = "x".repeat(ATTACHMENT_BYTES_MAX);
+    (largest.details.object, largest.details.answers) = (vec![255; OBJECT_BYTES_MAX], Some(original));
+    let kinds = [LineKind::Pull, LineKind::Recall { original, reason }, LineKind::Refusal { original, reason }];
+    let mut all = vec![largest.clone()];
+    all.extend((1..).zip(kinds).map(|(number, kind)| Line { kind, ..enquiry(number) }));
+    assert!(all.iter().all(Line::needs_v2) && !line(0).needs_v2());
+    assert_eq!(sealed(&all).open(id(), &[key("receiver")]).unwrap().lines(), all);
+
+    let with_details = |bytes: &[u8]| Line::from_bytes(&[line(0).to_bytes().as_slice(), bytes].concat());
+    assert_eq!(with_details(&[2, 0, 0, 1, b'A', 0, 0, 0, 0]).unwrap().details.ultimate_payer.as_str(), "A");
+    assert_eq!(with_details(&[2, 0, 0, 0, 0, 0, 0, 0]), None);
+    largest.details.attachment.push('x');
+    assert_eq!(largest.check(id().channel), Err(LineFault::Text));
+    assert!(kinds.into_iter().all(|kind| Line { kind, ..line(0) }.check(id().channel).is_err()));
+}

@@ -9,9 +9,10 @@ use std::os::unix::fs::PermissionsExt;
 use std::path::Path;
 use std::process::Command;
 use std::sync::atomic::Ordering;
-use syndic_client::interbank::{Line, LineKind, Party, Uetr};
+use syndic_client::interbank::{Line, LineKind, Party, Reason, Uetr};
 use syndic_iso20022::interbank::{self as iso, Header, Original};
 use syndic_types::account::AccountId;
+use syndic_types::families::directory::{BooksKind, Directory, Profile};
 use syndic_types::families::interbank::Channel;
 use syndic_types::genesis::ChainId;
 use syndic_types::hash::Digest;
@@ -83,6 +84,19 @@ pub(super) fn pacs_004_with_id(original: u8, amount: &str, id: &str) -> String {
     String::from_utf8(bytes).unwrap()
 }
 
+pub(super) fn camt_056(original: u8, id: &str) -> String {
+    let [id, reason, explanation] = [id, "FRAD", MARKUP].map(str::to_owned);
+    let (recall, mut bytes) = (iso::Transaction { id, reason, explanation, ..order(original) }, Vec::new());
+    iso::write_recall(&mut bytes, &HEADER, &Original::default(), &recall).unwrap();
+    String::from_utf8(bytes).unwrap()
+}
+
+pub(super) fn camt_029(original: u8) -> String {
+    let (refusal, mut bytes) = (iso::Transaction { reason: "LEGL".to_owned(), ..order(original) }, Vec::new());
+    iso::write_resolution(&mut bytes, &HEADER, &Original::default(), &refusal).unwrap();
+    String::from_utf8(bytes).unwrap()
+}
+
 pub(super) fn pacs_002(original: u8, status: &str) -> String {
     let (transaction, mut bytes) = (order(original), Vec::new());
     let statuses = [iso::TransactionStatus { transaction: &transaction, status, reasons: Vec::new() }];
@@ -121,7 +135,7 @@ pub(super) fn output_of(command: &mut Command) -> String {
 pub(super) struct Database {
     pub(super) directory: tempfile::TempDir,
     port: u16,
-    url: String,
+    pub(super) url: String,
 }
 
 impl Drop for Database {
@@ -165,14 +179,28 @@ impl Database {
 
     /// A gateway that pays one other bank, and whose engine has made no call yet.
     pub(super) async fn unstarted(&self, schema: &str, keys: &str, other_bank: &str) -> Gateway {
+        self.of_bank("AB", schema, keys, other_bank).await
+    }
+
+    /// Started gateways of AB and CD, which have both published line version 2. Account 2 of CD is open.
+    pub(super) async fn pair(&self, name: &str, keys: &str) -> (Gateway, Gateway) {
+        let sender = self.gateway(&format!("{name}_ab"), keys).await;
+        let receiver = self.of_bank("CD", &format!("{name}_cd"), keys, "AB").await;
+        receiver.books.0.has_started.store(true, Ordering::Release);
+        tokio::join!(sender.upgrade(), receiver.upgrade());
+        receiver.open(account("CD", 2)).await;
+        (sender, receiver)
+    }
+
+    async fn of_bank(&self, bank: &str, schema: &str, keys: &str, other_bank: &str) -> Gateway {
         let config = format!(
             "listen = '127.0.0.1:0'\ntoken_file = 'token'\ncertificate = 'tls.crt'\ncertificate_key = 'tls.key'
              suspense_account = '{}'\ndatabase = {{ url = '{}', schema = '{schema}' }}\n{keys}",
-            account("AB", 999),
+            account(bank, 999),
             self.url
         );
         let membership = Membership {
-            bank: "AB".parse().unwrap(),
+            bank: bank.parse().unwrap(),
             other_banks: [other_bank.parse().unwrap()].into(),
             currencies: [("EUR".parse().unwrap(), 2)].into(),
         };
@@ -233,24 +261,60 @@ impl Gateway {
     /// The transaction in each message of the outbox.
     pub(super) async fn outbox(&self) -> Vec<(iso::Kind, iso::Transaction)> {
         let only = |document: &String| {
-            let mut message = iso::read(document.as_bytes()).unwrap();
+            let mut message = iso::read_whole(document.as_bytes()).unwrap();
             assert_eq!((message.transactions.len(), &message.transactions[0].fault), (1, &None));
             (message.kind, message.transactions.remove(0))
         };
         self.documents().await.iter().map(only).collect()
     }
 
-    /// Everything that was queued for CD.
+    /// Everything that was queued for the other bank.
     pub(super) async fn queued(&self) -> Vec<Outgoing> {
-        let queue = Queue { channel: channel("AB", "CD"), lanes: 1 };
+        let queue = Queue { channel: self.channel(), lanes: 1 };
         self.books.outgoing(queue, Position(0), None, 1_000).await.unwrap().payments
     }
 
     /// Books the outcome of the last entry of the queue.
     pub(super) async fn conclude_last(&self, outcome: Outcome) -> Outgoing {
         let last = self.queued().await.pop().unwrap();
-        self.books.conclude(&closing("AB", "CD", 1), &[(last.clone(), outcome)]).await.unwrap();
+        self.books
+            .conclude(&Closing { channel: self.channel(), ..closing("AB", "CD", 1) }, &[(last.clone(), outcome)])
+            .await
+            .unwrap();
         last
+    }
+
+    fn channel(&self) -> Channel {
+        if self.books.0.translator.membership.bank.as_str() == "AB" { channel("AB", "CD") } else { channel("CD", "AB") }
+    }
+
+    pub(super) async fn upgrade(&self) {
+        let directory = Directory::from_iter([(self.channel().from, Profile::new(BooksKind::Core, 2))]);
+        self.books.note_directory(&directory).await.unwrap();
+    }
+
+    pub(super) async fn open(&self, account: AccountId) {
+        let accounts = serde_json::json!({ "accounts": [{ "account": account.to_string(), "status": "open" }] });
+        assert_eq!(self.request(Method::PUT, "accounts", accounts.to_string()).await.0, 204);
+    }
+
+    /// Why an incoming line would be rejected.
+    pub(super) async fn check(&self, line: &Line) -> Option<Reason> {
+        let own = self.channel();
+        self.books.check(Channel { from: own.to, to: own.from, ..own }, std::slice::from_ref(line)).await.unwrap()[0]
+    }
+
+    /// Settles the last entry of the queue with another bank's books, and gives their last message.
+    pub(super) async fn send_last(&self, receiver: &Self) -> String {
+        let line = self.conclude_last(Outcome::Settled).await.line;
+        assert_eq!((line.check(self.channel()), receiver.check(&line).await), (Ok(()), None), "{line:?}");
+        let sequence = self.queued().await.len().try_into().unwrap();
+        let closing = Closing { channel: self.channel(), ..closing("AB", "CD", sequence) };
+        // Every gateway of the bank books it.
+        for _ in 0..2 {
+            receiver.books.credit(&closing, &[(0, line.clone())]).await.unwrap();
+        }
+        receiver.documents().await.pop().unwrap()
     }
 
     pub(super) async fn sql(&self, statement: &'static str) {
