@@ -12,13 +12,24 @@ use syndic_client::sealing::Opener;
 use syndic_types::codec;
 use syndic_types::families::interbank;
 
-const VERSION: u8 = 1;
 const PLAINTEXT_BYTES: usize = 56;
 const SEALED_BYTES: usize = PLAINTEXT_BYTES + 8;
+
+/// The first byte of a bookmark. A gateway of release 0.3.0 stops at any but the first.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Format {
+    /// The bank has line version 1.
+    Version1 = 1,
+    /// The bank has line version 2.
+    Version2 = 2,
+    /// The same, and direct credits follow the bundle in its transaction.
+    WithCredits = 3,
+}
 
 /// What a bundle covers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Bookmark {
+    pub(crate) format: Format,
     /// The queue has no payment between the previous bookmark and this position.
     pub(crate) start: Position,
     /// The bundle decides every payment of the queue after `start` and up to this mark.
@@ -56,7 +67,7 @@ impl Bookmark {
     }
 
     fn to_bytes(self) -> Vec<u8> {
-        let mut bytes = vec![VERSION, self.lanes];
+        let mut bytes = vec![self.format as u8, self.lanes];
         bytes.extend(self.account.to_be_bytes());
         bytes.extend(self.withheld.map_or([0; 4], Reason::bytes));
         bytes.extend(self.resumed_at.to_be_bytes());
@@ -73,7 +84,10 @@ impl Bookmark {
         let (start, rest) = rest.split_first_chunk::<16>()?;
         let (end, check) = rest.split_first_chunk::<16>()?;
         let end = Mark { position: Position(u128::from_be_bytes(*end)), check: check.try_into().ok()? };
-        (version == VERSION).then(|| Self {
+        Some(Self {
+            format: [Format::Version1, Format::Version2, Format::WithCredits]
+                .into_iter()
+                .find(|own| *own as u8 == version)?,
             start: Position(u128::from_be_bytes(*start)),
             end,
             withheld: Reason::from_bytes(*withheld),
@@ -102,8 +116,9 @@ mod tests {
         let id = BundleId { chain: ChainId(Digest::ZERO), channel, sequence: 7 };
         let end = Mark { position: Position(u128::MAX), check: [9; 8] };
         let keys = [Opener::derive(b"new"), Opener::derive(b"old")];
-        for withheld in [None, Some(Reason::RR04)] {
-            let bookmark = Bookmark { start: Position(5), end, withheld, lanes: 4, account: 513, resumed_at: 77 };
+        for (format, withheld) in [(Format::Version1, None), (Format::WithCredits, Some(Reason::RR04))] {
+            let bookmark =
+                Bookmark { format, start: Position(5), end, withheld, lanes: 4, account: 513, resumed_at: 77 };
             let sealed = bookmark.seal(id, &keys[1]).unwrap().into_vec();
             assert_eq!(sealed.len(), BOOKMARK_BYTES_MAX);
             assert!(!sealed.windows(8).any(|part| part == [9; 8]));

@@ -27,6 +27,9 @@ use syndic_types::transaction::TransactionId;
 pub const LOG_ENTRY_BYTES_MAX: usize = 3200;
 /// The reason of a line that is held for review, and that its sender repeats. It is never a payment's outcome.
 pub const PENDING: Reason = Reason::PDNG;
+/// The lane under which the books see what an account of the shared ledger sends. No bundle has it. The sequence number is
+/// that of the ledger's delivery, and the sender may be the bank itself.
+pub const DEPOSIT_LANE: u8 = u8::MAX;
 
 /// The books that a gateway joins to the shared ledger.
 #[async_trait]

@@ -11,11 +11,14 @@
 
 mod answer;
 mod book;
+mod deposits;
+mod direct;
 mod enquiries;
 mod follow;
 mod plan;
 mod resume;
 mod review;
+mod route;
 mod send;
 mod state;
 mod wait;
@@ -43,6 +46,7 @@ use syndic_types::families::interbank::Channel;
 use syndic_types::families::sealed::SealingKey;
 use syndic_types::genesis::ChainId;
 use syndic_types::institution::InstitutionCode;
+use syndic_types::instruction::PaymentId;
 use syndic_types::numbers::{Amount, Timestamp};
 use tokio::sync::watch;
 
@@ -80,6 +84,12 @@ pub enum Job {
     Send(Channel),
     /// Answers an open bundle.
     Answer(Channel, u64),
+    /// Reads the banks' profiles.
+    Directory,
+    /// Lists the open deposits.
+    ListDeposits,
+    /// Answers an open deposit.
+    Deposit(PaymentId),
     /// Books a channel's oldest closing.
     Book(Channel),
     /// Records progress in the books.
@@ -101,10 +111,10 @@ impl Job {
     pub const fn label(self) -> &'static str {
         match self {
             Self::Start => "start",
-            Self::Follow => "follow",
+            Self::Follow | Self::Directory | Self::ListDeposits => "follow",
             Self::Watch => "watch",
             Self::Send(_) => "send",
-            Self::Answer(..) => "answer",
+            Self::Answer(..) | Self::Deposit(_) => "answer",
             Self::Book(_) => "book",
             Self::Record => "record",
             Self::Anchor => "anchor",
@@ -119,6 +129,9 @@ impl fmt::Display for Job {
         match self {
             Self::Send(channel) | Self::Book(channel) => write!(formatter, "{} {channel}", self.label()),
             Self::Answer(channel, sequence) => write!(formatter, "answer bundle {sequence} of {channel}"),
+            Self::Deposit(id) => write!(formatter, "answer deposit {id}"),
+            Self::Directory => formatter.write_str("follow the bank directory"),
+            Self::ListDeposits => formatter.write_str("list deposits"),
             _ => formatter.write_str(self.label()),
         }
     }
@@ -174,6 +187,9 @@ impl Engine {
             Job::Watch => self.watch().await,
             Job::Send(channel) => self.send(channel).await,
             Job::Answer(channel, sequence) => self.answer(channel, sequence).await,
+            Job::Directory => self.read_directory().await,
+            Job::ListDeposits => self.list_deposits().await,
+            Job::Deposit(id) => self.answer_deposit(id).await,
             Job::Book(channel) => self.book(channel).await,
             Job::Record => self.record().await,
             Job::Anchor => self.anchor().await,
@@ -259,7 +275,8 @@ impl Engine {
         line.check(channel).map_err(|_| EnquiryRefused::Invalid)?;
         let (now, limit) = (self.now(), self.settings.enquiries_per_customer);
         self.with(|state| {
-            let lane = state.lanes.get_mut(&channel).ok_or(EnquiryRefused::Invalid)?;
+            let is_usable = state.is_usable(channel);
+            let lane = state.lanes.get_mut(&channel).filter(|_| is_usable).ok_or(EnquiryRefused::Invalid)?;
             let answer = state.enquiries.ask(channel, line, limit, now)?;
             if answer.is_none() {
                 lane.due_at = Timestamp::ZERO;

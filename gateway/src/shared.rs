@@ -2,11 +2,17 @@
 
 pub mod node;
 
-use crate::books::{Closing, Cursor};
+use crate::books::{Closing, Cursor, DEPOSIT_LANE};
 use crate::fault::Fault;
 use async_trait::async_trait;
+use std::collections::BTreeSet;
 use std::sync::Arc;
-use syndic_client::interbank::Reason;
+use syndic_client::api::name::NameMatch;
+use syndic_client::interbank::direct::{Delivery, OpenDeposit};
+use syndic_client::interbank::{Party, Reason, Uetr};
+use syndic_types::account::AccountId;
+use syndic_types::asset::AssetCode;
+use syndic_types::families::direct;
 use syndic_types::families::directory::Directory;
 use syndic_types::families::interbank::{self, Channel, Event};
 use syndic_types::families::sealed::SealingKey;
@@ -14,6 +20,7 @@ use syndic_types::genesis::ChainId;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::{Instruction, PaymentId};
 use syndic_types::numbers::{Amount, Timestamp};
+use syndic_types::transaction::TransactionId;
 
 /// A bank's sealing key and that of its auditor; none if it has published no key.
 pub type PublishedKeys = Option<(SealingKey, Option<SealingKey>)>;
@@ -37,9 +44,25 @@ pub trait SharedLedger: Send + Sync {
     async fn instruction(&self, id: PaymentId) -> Result<interbank::Instruction, Fault>;
 
     /// The banks' profiles, which may be a second old.
-    async fn directory(&self) -> Result<Arc<Directory>, Fault> {
-        Ok(Arc::default())
-    }
+    async fn directory(&self) -> Result<Arc<Directory>, Fault>;
+
+    /// The direct credits and deposits of a transaction that was applied, each with its index.
+    async fn direct_instructions(&self, id: TransactionId) -> Result<Vec<(u8, direct::Instruction)>, Fault>;
+
+    /// The deposits that wait for the bank's answer, in a state no older than any snapshot or event so far.
+    async fn open_deposits(&self) -> Result<Vec<OpenDeposit>, Fault>;
+
+    /// Whether a UETR is that of a deposit from this payer.
+    async fn is_deposit(&self, uetr: Uetr, payer: AccountId) -> Result<bool, Fault>;
+
+    /// Those of at most 1,000 accounts that were ever opened.
+    async fn existing(&self, accounts: &BTreeSet<AccountId>) -> Result<BTreeSet<AccountId>, Fault>;
+
+    /// How a name compares with the node's records of an existing account, and the reason for `NotAvailable`.
+    async fn confirm(&self, payee: &Party) -> Result<(NameMatch, Option<Reason>), Fault>;
+
+    /// The bank's settlement account in a currency.
+    async fn settlement_account(&self, currency: AssetCode) -> Result<AccountId, Fault>;
 
     /// A bank's published sealing key and that of its auditor.
     async fn keys(&self, bank: InstitutionCode) -> Result<PublishedKeys, Fault>;
@@ -55,7 +78,12 @@ pub trait SharedLedger: Send + Sync {
     ///
     /// # Errors
     /// [`Fault::Unavailable`] if the outcome is unknown. The instruction may still be applied, until `valid_until`.
-    async fn submit(&self, instruction: Instruction, valid_until: Timestamp) -> Result<Submitted, Fault>;
+    async fn submit(&self, instruction: Instruction, valid_until: Timestamp) -> Result<Submitted, Fault> {
+        self.submit_all(vec![instruction], valid_until).await
+    }
+
+    /// The same for several instructions in one transaction.
+    async fn submit_all(&self, instructions: Vec<Instruction>, valid_until: Timestamp) -> Result<Submitted, Fault>;
 }
 
 /// The state of a bank's channels. Each part is at least as new as the cursor.
@@ -91,7 +119,7 @@ pub struct OpenBundle {
     pub sent: PaymentId,
 }
 
-/// A bundle that has closed.
+/// A bundle that has closed. A delivery counts as an incoming bundle of one line, on [`DEPOSIT_LANE`].
 #[derive(Debug, Clone)]
 pub struct ClosedBundle {
     /// Which bundle, and when.
@@ -108,6 +136,26 @@ pub struct ClosedBundle {
     pub accepted: u64,
 }
 
+impl ClosedBundle {
+    fn delivered(delivery: Delivery, time: Timestamp) -> Self {
+        let channel = Channel { lane: DEPOSIT_LANE, ..delivery.channel() };
+        let closing = Closing { channel, sequence: delivery.number, transaction: delivery.at.transaction, time };
+        let ending = Ending::Delivered(Box::new(delivery));
+        Self { closing, sent: delivery.sealed, closed: delivery.at, ending, settled: delivery.amount, accepted: 0 }
+    }
+
+    /// Whether it came from a bank's books.
+    pub fn is_from(&self, bank: InstitutionCode) -> bool {
+        self.closing.channel.from == bank && !matches!(self.ending, Ending::Delivered(_))
+    }
+
+    /// Whether a bank may have something to book for it.
+    pub fn is_booked_by(&self, bank: InstitutionCode) -> bool {
+        self.is_from(bank)
+            || (self.closing.channel.to == bank && matches!(self.ending, Ending::Accepted(_) | Ending::Delivered(_)))
+    }
+}
+
 /// How a bundle closed.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Ending {
@@ -121,6 +169,10 @@ pub enum Ending {
     Cancelled,
     /// It had no lines.
     Empty,
+    /// It had no lines, but direct credits followed it: the index of each instruction, and its reason if it failed.
+    Direct(Vec<(u8, Option<Reason>)>),
+    /// It is an accepted deposit, or a shared account's return or recall.
+    Delivered(Box<Delivery>),
 }
 
 impl Ending {
@@ -132,6 +184,7 @@ impl Ending {
             Self::Expired => "expired",
             Self::Cancelled => "cancelled",
             Self::Empty => "empty",
+            Self::Direct(_) | Self::Delivered(_) => "direct",
         }
     }
 }
@@ -150,11 +203,50 @@ pub enum Change {
     },
     /// A bundle closed.
     Closed(ClosedBundle),
+    /// A deposit was opened.
+    Deposited(OpenDeposit),
+    /// A deposit was accepted, or went back.
+    DepositClosed(PaymentId),
 }
 
 impl Change {
-    /// The event of an instruction that was executed at some time.
-    pub fn of(event: Event, instruction: PaymentId, time: Timestamp) -> Self {
+    /// The changes of a transaction, given its events with the indexes of their instructions.
+    pub fn all_of(
+        transaction: TransactionId,
+        time: Timestamp,
+        of_bundles: Vec<(u8, Event)>,
+        of_accounts: &[(u8, direct::Event)],
+    ) -> Vec<Self> {
+        let at = |instruction: u8| PaymentId { transaction, instruction };
+        let mut changes: Vec<Self> =
+            of_bundles.into_iter().map(|(index, event)| Self::of(event, at(index), time)).collect();
+        let mut credits = Vec::new();
+        for (index, event) in of_accounts {
+            match event {
+                direct::Event::Credited { code, .. } => {
+                    credits.push((*index, code.as_ref().map(|code| code.as_str().parse().unwrap_or(Reason::MS03))));
+                }
+                direct::Event::Opened { .. } => changes.extend(OpenDeposit::of(event, at(*index)).map(Self::Deposited)),
+                direct::Event::Closed { deposit, .. } => changes.push(Self::DepositClosed(*deposit)),
+                direct::Event::Delivered { .. } => {
+                    changes.extend(
+                        Delivery::of(event, at(*index)).map(|own| Self::Closed(ClosedBundle::delivered(own, time))),
+                    );
+                }
+            }
+        }
+        // The ledger takes credits only in a transaction that begins with their bundle.
+        if let [Self::Sent { .. }, Self::Closed(bundle), ..] = changes.as_mut_slice()
+            && bundle.ending == Ending::Empty
+            && bundle.sent == at(0)
+            && !credits.is_empty()
+        {
+            bundle.ending = Ending::Direct(credits);
+        }
+        changes
+    }
+
+    fn of(event: Event, instruction: PaymentId, time: Timestamp) -> Self {
         match event {
             Event::Sent { channel, sequence, previous_bookmark, bookmark, .. } => Self::Sent {
                 bundle: OpenBundle { channel, sequence, sent: instruction },
@@ -176,11 +268,13 @@ impl Change {
         }
     }
 
-    /// The channel.
-    pub const fn channel(&self) -> Channel {
+    /// Whether it may matter to a bank's gateway.
+    pub fn concerns(&self, bank: InstitutionCode) -> bool {
         match self {
-            Self::Sent { bundle, .. } => bundle.channel,
-            Self::Closed(bundle) => bundle.closing.channel,
+            Self::Sent { bundle, .. } => [bundle.channel.from, bundle.channel.to].contains(&bank),
+            Self::Closed(bundle) => bundle.is_from(bank) || bundle.closing.channel.to == bank,
+            Self::Deposited(deposit) => deposit.payee.institution == bank,
+            Self::DepositClosed(_) => true,
         }
     }
 }

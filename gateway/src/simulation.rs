@@ -4,9 +4,11 @@
 //! how jobs interleave, which calls fail or lose their answer, and at which `await` a gateway crashes or freezes.
 
 mod api_tests;
+mod direct_tests;
 mod model;
 mod ports;
 mod restore_tests;
+mod shared_accounts;
 mod tests;
 mod world;
 

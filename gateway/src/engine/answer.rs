@@ -71,15 +71,28 @@ impl Engine {
         let channel = opened.id().channel;
         let (enquiries, payments): (Vec<Line>, Vec<Line>) =
             opened.lines().iter().cloned().partition(|line| line.kind == LineKind::Enquiry);
-        let (payments, enquiries) =
-            futures::join!(self.judge_payments(channel, &payments), self.judge_enquiries(channel, &enquiries));
+        let (payments, enquiries, ambiguous) = futures::join!(
+            self.judge_payments(Source::Bundle(channel.from), channel, &payments),
+            self.judge_enquiries(channel, &enquiries),
+            self.ambiguous_payees(channel, opened.lines())
+        );
         let (mut payments, mut enquiries) = (payments?.into_iter(), enquiries?.into_iter());
-        let verdict = |line: &Line| if line.kind == LineKind::Enquiry { enquiries.next() } else { payments.next() };
+        let ambiguous = ambiguous?;
+        let verdict = |line: &Line| {
+            let verdict = if line.kind == LineKind::Enquiry { enquiries.next() } else { payments.next() }?;
+            let is_ambiguous = line.kind.subject().is_none() && ambiguous.contains(&line.payee.account);
+            Some(if is_ambiguous { Verdict::Rejected(Reason::AC01) } else { verdict })
+        };
         let verdicts: Option<Vec<Verdict>> = opened.lines().iter().map(verdict).collect();
         verdicts.ok_or_else(|| Fault::unavailable("the books did not check every line"))
     }
 
-    async fn judge_payments(&self, channel: Channel, lines: &[Line]) -> Result<Vec<Verdict>, Fault> {
+    pub(super) async fn judge_payments(
+        &self,
+        source: Source<'_>,
+        channel: Channel,
+        lines: &[Line],
+    ) -> Result<Vec<Verdict>, Fault> {
         if lines.is_empty() {
             return Ok(Vec::new());
         }
@@ -88,7 +101,7 @@ impl Engine {
         for (line, reason) in lines.iter().zip(&mut checked) {
             *reason = reason.or_else(|| crate::attachment::verified(line, channel.currency, decimals).err());
         }
-        let screened = self.screen(Source::Bundle(channel.from), channel.currency, lines, &checked).await?;
+        let screened = self.screen(source, channel.currency, lines, &checked).await?;
         let reasons = checked.into_iter().zip(screened).map(|(checked, screened)| checked.or(screened));
         Ok(reasons.map(|reason| reason.map_or(Verdict::Accepted, Verdict::Rejected)).collect())
     }

@@ -2,30 +2,48 @@
 //! alone, so every gateway writes the same, however often.
 
 use super::Engine;
+use super::direct::check_credits;
+use super::state::Unbooked;
 use crate::bookmark::Bookmark;
 use crate::books::{Outcome, Outgoing, Queue, is_temporary};
 use crate::fault::Fault;
 use crate::shared::{ClosedBundle, Ending};
 use syndic_client::api::name::NameMatch;
 use syndic_client::interbank::{Line, LineKind, Opened, Reason, Sealed, Verdict};
+use syndic_types::families::direct::Subject;
 use syndic_types::families::interbank::{Channel, Instruction, LINES_MAX};
+
+/// The most deposits that are booked at the same time.
+const DEPOSITS_AT_ONCE: usize = 64;
 
 impl Engine {
     pub(super) async fn book(&self, channel: Channel) -> Result<(), Fault> {
-        let first = self.with(|state| state.unbooked.iter().find(|own| own.bundle.closing.channel == channel).cloned());
-        let Some(first) = first else { return Ok(()) };
-        self.book_closing(&first.bundle).await?;
-        self.with(|state| {
-            let place = state.unbooked.iter().position(|own| own.bundle.closing == first.bundle.closing);
-            if let Some(place) = place {
-                state.unbooked.remove(place);
-            }
-            state.last_booked = state.last_booked.max(Some(first.resume));
+        let oldest: Vec<Unbooked> = self.with(|state| {
+            let waiting = state.unbooked.iter().filter(|own| own.bundle.closing.channel == channel);
+            let count = waiting.clone().take(DEPOSITS_AT_ONCE).take_while(|own| is_plain_deposit(&own.bundle)).count();
+            waiting.take(count.max(1)).cloned().collect()
         });
-        Ok(())
+        let mut result = Ok(());
+        let bookings: Vec<_> = oldest.iter().map(|own| self.book_closing(&own.bundle)).collect();
+        for (own, booked) in oldest.iter().zip(futures::future::join_all(bookings).await) {
+            match booked {
+                Ok(()) => self.with(|state| {
+                    state.unbooked.retain(|other| other.bundle.closing != own.bundle.closing);
+                    state.last_booked = state.last_booked.max(Some(own.resume));
+                }),
+                Err(Fault::Stopped(_)) => return booked,
+                Err(Fault::Unavailable(_)) => result = booked,
+            }
+        }
+        result
     }
 
     pub(super) async fn book_closing(&self, bundle: &ClosedBundle) -> Result<(), Fault> {
+        if let Ending::Delivered(delivery) = &bundle.ending {
+            let line = self.delivered_line(bundle, **delivery).await?;
+            self.verify_witness().await?;
+            return self.credit(bundle, vec![(line, Verdict::Accepted)]).await;
+        }
         let (send, verified) = futures::join!(self.parts.shared.instruction(bundle.sent), self.verify_witness());
         verified?;
         let send = send?;
@@ -45,6 +63,9 @@ impl Engine {
     ) -> Result<Vec<(Line, Verdict)>, Fault> {
         if send.bundle() != (bundle.closing.channel, bundle.closing.sequence) {
             return Err(difference(bundle, "the node returned the instruction of another bundle"));
+        }
+        if let Ending::Direct(results) = &bundle.ending {
+            return self.credited_lines(bundle, results).await;
         }
         let id = self.bundle_id(bundle.closing.channel, bundle.closing.sequence)?;
         let opened = Sealed::of(send).map(|sealed| sealed.open(id, &self.parts.keys)).transpose();
@@ -68,6 +89,7 @@ impl Engine {
             Ending::Rejected(reason) => return Ok(all_rejected(*reason)),
             Ending::Expired => return Ok(all_rejected(Reason::AB05)),
             Ending::Cancelled | Ending::Empty => return Ok(all_rejected(Reason::AG01)),
+            Ending::Direct(_) | Ending::Delivered(_) => return Err(difference(bundle, "it cannot have a body")),
         };
         // The note has only reason codes and the results of enquiries, which the receiver does not need.
         let has_enquiry = opened.lines().iter().any(|line| line.kind == LineKind::Enquiry);
@@ -113,6 +135,7 @@ impl Engine {
             return Err(difference(bundle, "the node returned an instruction that did not send it"));
         };
         let bookmark = self.open_bookmark(channel, sequence, bookmark)?;
+        check_credits(bundle, bookmark)?;
         let (enquiries, sent): (Vec<_>, Vec<_>) =
             lines.into_iter().partition(|(line, _)| line.kind == LineKind::Enquiry);
         self.note_answers(&enquiries);
@@ -190,13 +213,18 @@ impl Engine {
         }
     }
 
-    fn count_payments(&self, direction: &str, outcome: &str, count: usize) {
+    pub(super) fn count_payments(&self, direction: &str, outcome: &str, count: usize) {
         self.parts.metrics.payments.with_label_values(&[direction, outcome]).inc_by(count as u64);
     }
 }
 
+/// Whether it is a payment from a shared account, whose booking depends on no other.
+fn is_plain_deposit(bundle: &ClosedBundle) -> bool {
+    matches!(&bundle.ending, Ending::Delivered(own) if own.subject == Subject::Payment && !own.amount.is_zero())
+}
+
 fn is_queued_again(line: &Line, outcome: Outcome) -> bool {
-    line.kind != LineKind::Payment && matches!(outcome, Outcome::Returned(reason) if is_temporary(reason))
+    line.kind.subject().is_some() && matches!(outcome, Outcome::Returned(reason) if is_temporary(reason))
 }
 
 /// Whether two lines are the same payment. Names and addresses may have changed in the books since it was sent.
@@ -205,7 +233,7 @@ fn is_same(left: &Line, right: &Line) -> bool {
     essentials(left) == essentials(right)
 }
 
-fn difference(bundle: &ClosedBundle, report: &str) -> Fault {
+pub(super) fn difference(bundle: &ClosedBundle, report: &str) -> Fault {
     let closing = bundle.closing;
     Fault::stopped(format!(
         "cannot book bundle {} of {}, which closed in transaction {}: {report}",

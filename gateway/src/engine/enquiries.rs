@@ -7,6 +7,7 @@
 use std::collections::BTreeMap;
 use syndic_client::api::name::NameMatch;
 use syndic_client::interbank::{Line, LineKind, Reason, Uetr};
+use syndic_types::account::AccountId;
 use syndic_types::families::interbank::Channel;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::Actor;
@@ -92,6 +93,14 @@ impl Enquiries {
     pub(super) fn admit(&mut self, bank: InstitutionCode, result: NameMatch, limit: u32, now: Timestamp) -> bool {
         self.open_window(now);
         self.count(Actor::Institution(bank), u32::from(result != NameMatch::Match), limit)
+    }
+
+    /// The same for an account of the shared ledger.
+    pub(super) fn admit_account(&mut self, account: AccountId, result: NameMatch, limit: u32, now: Timestamp) -> bool {
+        self.open_window(now);
+        // The other half is kept for the bank's own customers.
+        self.counts.len() < ASKERS_MAX / 2
+            && self.count(Actor::Account(account), u32::from(result != NameMatch::Match), limit)
     }
 
     /// The enquiries for a channel's next bundle.

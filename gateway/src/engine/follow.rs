@@ -26,6 +26,7 @@ impl Engine {
         }
         self.chain.get_or_init(|| chain);
         self.own_key().await?;
+        self.read_directory().await?;
         Ok(recorded)
     }
 
@@ -108,7 +109,7 @@ impl Engine {
                  `shared.all_events = true`"
             )));
         }
-        self.with(|state| state.update(channel, |lane| lane.advance(next_sequence, bookmark.end, heartbeat_at)));
+        self.with(|state| state.advance(channel, next_sequence, bookmark, heartbeat_at));
         Ok(())
     }
 
@@ -125,8 +126,7 @@ impl Engine {
         let resume = self.with(|state| state.cursor);
         let changes = self.parts.shared.changes(resume).await?;
         let heartbeat_at = self.now().saturating_add(HEARTBEAT_MILLISECONDS);
-        let is_own = |change: &Change| [change.channel().from, change.channel().to].contains(&self.bank());
-        for change in changes.changes.into_iter().filter(is_own) {
+        for change in changes.changes.into_iter().filter(|change| change.concerns(self.bank())) {
             match change {
                 Change::Sent { bundle, bookmark, .. } if bundle.channel.from == self.bank() => {
                     let next_sequence = bundle.sequence.saturating_add(1);
@@ -138,6 +138,12 @@ impl Engine {
                     }
                 }),
                 Change::Closed(bundle) => self.note_closing(bundle, resume)?,
+                Change::Deposited(deposit) => self.with(|state| {
+                    if changes.cursor > state.snapshot {
+                        state.deposits.add(deposit);
+                    }
+                }),
+                Change::DepositClosed(id) => self.with(|state| _ = state.deposits.open.remove(&id)),
             }
         }
         self.with(|state| state.cursor = changes.cursor);
@@ -147,6 +153,9 @@ impl Engine {
     /// Checks that no acceptance is missing between the channel's previous closing and this one.
     pub(super) fn check_order(&self, bundle: &ClosedBundle) -> Result<(), Fault> {
         let (channel, sequence) = (bundle.closing.channel, bundle.closing.sequence);
+        if matches!(bundle.ending, Ending::Delivered(_)) {
+            return self.with(|state| state.deposits.check_order(sequence));
+        }
         let is_accepted = matches!(bundle.ending, Ending::Accepted(_));
         let earlier = self.with(|state| state.accepted.insert(channel, bundle.accepted));
         if earlier.is_some_and(|earlier| earlier.saturating_add(u64::from(is_accepted)) != bundle.accepted) {
@@ -161,14 +170,13 @@ impl Engine {
     fn note_closing(&self, bundle: ClosedBundle, resume: Cursor) -> Result<(), Fault> {
         self.check_order(&bundle)?;
         let (channel, sequence) = (bundle.closing.channel, bundle.closing.sequence);
-        let (is_outgoing, is_accepted) = (channel.from == self.bank(), matches!(bundle.ending, Ending::Accepted(_)));
-        let direction = if is_outgoing { "outgoing" } else { "incoming" };
+        let direction = if bundle.is_from(self.bank()) { "outgoing" } else { "incoming" };
         self.parts.metrics.bundles.with_label_values(&[direction, bundle.ending.label()]).inc();
         self.with(|state| {
             state.open.remove(&(channel, sequence));
             // The channel may have been full, or its funds reserved.
             state.wake(channel);
-            if is_outgoing || is_accepted {
+            if bundle.is_booked_by(self.bank()) {
                 state.unbooked.push_back(Unbooked { resume, bundle });
             }
         });

@@ -1,10 +1,12 @@
 //! Which of a queue's waiting payments go into the next bundle.
 //!
 //! - a plan covers a prefix of the queue, and each covered payment is either a line or withheld, and then returned;
-//! - a bookmark has room for one reason, so the prefix ends before a valid payment that is withheld for a second reason.
+//! - a bookmark has room for one reason, so the prefix ends before a valid payment that is withheld for a second reason;
+//! - all lines take one route, so it also ends before a payment that takes the other.
 
+use super::route::Route;
 use crate::books::Outgoing;
-use syndic_client::interbank::{Line, Reason, fitting};
+use syndic_client::interbank::{Line, Reason, direct, fitting};
 use syndic_types::families::interbank::Channel;
 use syndic_types::numbers::{Amount, Timestamp};
 
@@ -22,6 +24,8 @@ pub(super) struct Waiting<'a> {
     pub(super) payments: &'a [Outgoing],
     /// For each payment, why it must not be sent: screening rejected it, it is a repeat, or its payer is frozen.
     pub(super) screened: &'a [Option<Reason>],
+    /// Each payment's route.
+    pub(super) routes: &'a [Route],
     /// A payment that entered the books up to this time waits no longer for liquidity.
     pub(super) overdue: Timestamp,
 }
@@ -33,6 +37,7 @@ pub(super) struct Plan {
     /// The enquiries, followed by the payments that are sent.
     pub(super) lines: Vec<Line>,
     pub(super) withheld: Option<Reason>,
+    pub(super) route: Route,
 }
 
 impl Plan {
@@ -42,12 +47,18 @@ impl Plan {
 }
 
 impl Waiting<'_> {
-    pub(super) fn plan(&self, enquiries: &[Line], refused: Option<Refused>) -> Plan {
-        let mut plan = Plan { lines: enquiries.to_vec(), ..Plan::default() };
+    /// The route of the first line. Enquiries travel in bundles.
+    pub(super) fn first_route(&self, enquiries: &[Line]) -> Route {
+        let first = self.routes.iter().zip(self.screened).find(|(_, screened)| screened.is_none());
+        first.filter(|_| enquiries.is_empty()).map_or(Route::Bundle, |(route, _)| *route)
+    }
+
+    pub(super) fn plan(&self, route: Route, enquiries: &[Line], refused: Option<Refused>) -> Plan {
+        let mut plan = Plan { lines: enquiries.to_vec(), route, ..Plan::default() };
         // For each line, the number of payments before it.
         let mut places = vec![0; enquiries.len()];
         let mut total = Amount::ZERO;
-        for (payment, screened) in self.payments.iter().zip(self.screened) {
+        for ((payment, screened), own_route) in self.payments.iter().zip(self.screened).zip(self.routes) {
             let amount = payment.line.amount;
             if payment.line.check(self.channel).is_err() {
                 // Its reason is found again when it is returned.
@@ -55,7 +66,7 @@ impl Waiting<'_> {
                 continue;
             }
             let too_large = refused.filter(|refused| amount >= refused.total).map(|refused| refused.reason);
-            if screened.is_none() && too_large.is_some() && payment.time > self.overdue {
+            if screened.is_none() && (*own_route != route || (too_large.is_some() && payment.time > self.overdue)) {
                 break;
             }
             if let Some(reason) = screened.or(too_large) {
@@ -73,7 +84,7 @@ impl Waiting<'_> {
             }
             plan.covered += 1;
         }
-        let count = fitting(&plan.lines);
+        let count = if route == Route::Direct { direct::fitting(&plan.lines) } else { fitting(&plan.lines) };
         if let Some(place) = places.get(count) {
             plan.covered = *place;
             plan.lines.truncate(count);
@@ -102,7 +113,11 @@ mod tests {
         let (from, to) = ("AB".parse().unwrap(), "CD".parse().unwrap());
         let channel = Channel { currency: "EUR".parse().unwrap(), from, to, lane: 0 };
         let refused = refused.map(|total| Refused { total: Amount::new(total), reason: Reason::AM04 });
-        Waiting { channel, payments, screened, overdue: Timestamp::new(5) }.plan(&[], refused)
+        Waiting { channel, payments, screened, routes: &[Route::Bundle; 128], overdue: Timestamp::new(5) }.plan(
+            Route::Bundle,
+            &[],
+            refused,
+        )
     }
 
     /// A payment is its amount, followed by `!` if it is overdue, or by `/` and the code of its screening.

@@ -6,10 +6,11 @@
 //! - a payment after the last intact bookmark is settled if a lost bundle paid it, and otherwise returned. It is never sent;
 //! - gateways stop until every channel has a new bookmark and the progress is recorded, so any step can be repeated.
 
+use super::direct::check_credits;
 use super::state::State;
 use super::wait::final_reason;
 use super::{Engine, VALIDITY_MILLISECONDS};
-use crate::bookmark::Bookmark;
+use crate::bookmark::{Bookmark, Format};
 use crate::books::{Closing, Cursor, Mark, Outcome, Outgoing, Position, Progress, Queue, is_temporary};
 use crate::fault::Fault;
 use crate::shared::{Change, ClosedBundle, Ending, OpenBundle, Submitted};
@@ -130,7 +131,8 @@ impl Engine {
         }
         for gap in survey.gaps.iter().filter(|gap| gap.until.is_none()) {
             let (sequence, last) = (gap.last.0.saturating_add(1), gap.last.1);
-            let fence = Bookmark { start: last.end.position, withheld: None, resumed_at: 0, ..last };
+            let format = last.format.min(Format::Version2);
+            let fence = Bookmark { format, start: last.end.position, withheld: None, resumed_at: 0, ..last };
             self.send_empty(gap.channel, sequence, fence).await?;
             fences.insert((gap.channel, sequence));
         }
@@ -175,7 +177,7 @@ impl Engine {
         // These are in the books again, but are reported as `assess_loss` found them.
         if self.has_core_system() {
             loss.settled = loss.settled.saturating_sub(readmitted.len());
-            loss.missing.extend(readmitted);
+            loss.missing.extend(readmitted.into_iter().filter(|own| own.line.kind.moves_money()));
         }
         Ok(loss)
     }
@@ -206,7 +208,7 @@ impl Engine {
         let mut open: BTreeMap<(Channel, u64), usize> = BTreeMap::new();
         while survey.cursor < present || !open.is_empty() {
             let changes = self.parts.shared.changes(survey.cursor).await?;
-            for change in changes.changes {
+            for change in changes.changes.into_iter().filter(|change| change.concerns(self.bank())) {
                 match change {
                     Change::Sent { bundle, previous, bookmark } if bundle.channel.from == self.bank() => {
                         let gap = self.place(&mut survey.gaps, bundle, &previous, &bookmark).await?;
@@ -216,7 +218,7 @@ impl Engine {
                         let gap = open.remove(&(bundle.closing.channel, bundle.closing.sequence));
                         self.add_closing(&mut survey, bundle, gap).await?;
                     }
-                    Change::Sent { .. } => {}
+                    Change::Sent { .. } | Change::Deposited(_) | Change::DepositClosed(_) => {}
                 }
             }
             survey.cursor = changes.cursor;
@@ -267,12 +269,9 @@ impl Engine {
     }
 
     async fn add_closing(&self, survey: &mut Survey, bundle: ClosedBundle, gap: Option<usize>) -> Result<(), Fault> {
-        let Channel { from, to, .. } = bundle.closing.channel;
-        if from != self.bank() && to != self.bank() {
-            return Ok(());
-        }
         self.check_order(&bundle)?;
         if let Some(gap) = gap.and_then(|index| survey.gaps.get_mut(index)) {
+            gap.open.get(&bundle.closing.sequence).map_or(Ok(()), |bookmark| check_credits(&bundle, *bookmark))?;
             if bundle.ending != Ending::Empty {
                 let send = self.parts.shared.instruction(bundle.sent).await?;
                 let lines = self.decided_lines(&bundle, &send).await?.into_iter();
@@ -282,7 +281,7 @@ impl Engine {
             let bookmark = gap.open.remove(&bundle.closing.sequence).filter(|own| own.withheld.is_some());
             gap.withholding.extend(bookmark.map(|bookmark| (bundle.closing, bookmark)));
             gap.first.get_or_insert(bundle.closing);
-        } else if from == self.bank() || matches!(bundle.ending, Ending::Accepted(_)) {
+        } else if bundle.is_booked_by(self.bank()) {
             survey.intact.push(bundle);
         }
         Ok(())
@@ -445,6 +444,6 @@ impl Loss {
         self.channels.insert(gap.channel);
         self.settled += settled;
         self.returned += matched.outcomes.len() - settled;
-        self.missing.extend(matched.missing);
+        self.missing.extend(matched.missing.into_iter().filter(|own| own.line.kind.moves_money()));
     }
 }

@@ -2,14 +2,15 @@
 
 use super::plan::{Plan, Refused, Waiting};
 use super::review::Source;
+use super::route::Route;
 use super::{Engine, HEARTBEAT_MILLISECONDS};
-use crate::bookmark::Bookmark;
+use crate::bookmark::{Bookmark, Format};
 use crate::books::{Mark, Outgoing, Page, Position, Queue, lane_key};
 use crate::fault::Fault;
 use crate::shared::{Submitted, reason_of_refusal};
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_client::api::name::NameMatch;
-use syndic_client::interbank::{Line, LineKind, Reason, seal};
+use syndic_client::interbank::{Line, LineKind, Reason, SealError, seal};
 use syndic_client::sealing::Opener;
 use syndic_types::codec::Bytes;
 use syndic_types::families::interbank::{Channel, Instruction, LINES_MAX};
@@ -23,7 +24,7 @@ const REST_MILLISECONDS: u64 = 1000;
 const SCREENING_VALIDITY_MILLISECONDS: u64 = 60 * 1000;
 
 /// The bank's published key and a bundle's readers. The ledger refuses the bundle if the readers have changed since.
-type Keys<'a> = (&'a Opener, BTreeSet<SealingKey>);
+pub(super) type Keys<'a> = (&'a Opener, BTreeSet<SealingKey>);
 
 /// The place of the next bundle, and the payments that it may cover.
 struct Draft {
@@ -58,7 +59,7 @@ impl Engine {
             self.postpone(channel, until);
             return Ok(());
         }
-        let has_only_returns = !payments.is_empty() && payments.iter().all(|own| own.line.kind != LineKind::Payment);
+        let has_only_returns = !payments.is_empty() && payments.iter().all(|own| own.line.kind.subject().is_some());
         let until =
             self.with(|state| state.lanes.get(&channel).map_or(Timestamp::ZERO, |lane| lane.returns_wait_until));
         if has_only_returns && enquiries.is_empty() && payments.len() < LINES_MAX && now < until {
@@ -66,7 +67,7 @@ impl Engine {
             return Ok(());
         }
         // After the reading, so that the page is known to continue the history of the last bookmark and of every booking.
-        let (continues, has_bookings, repeats, blocked, keys) = futures::join!(
+        let (continues, has_bookings, repeats, blocked, keys, payees) = futures::join!(
             self.verify(draft.after),
             async {
                 self.witness_bookmarks(!payments.is_empty()).await?;
@@ -74,11 +75,21 @@ impl Engine {
             },
             self.parts.books.repeats(channel, payments),
             self.parts.books.blocked(channel, payments),
-            self.readers(channel.to)
+            self.readers(channel.to),
+            self.find_payees(payments, &enquiries)
         );
         let (repeats, blocked) = (continues.and(has_bookings).and(repeats)?, blocked?);
+        let payees = payees?;
+        let enquiries = self.answer_locally(enquiries, &payees).await?;
+        if payments.is_empty() && enquiries.is_empty() && !draft.is_heartbeat_due {
+            return Ok(());
+        }
         let mut screened = self.screen_waiting(channel, payments).await?;
-        for (payment, reason) in payments.iter().zip(&mut screened) {
+        let (mut payments, mut routes) = (payments.clone(), Vec::new());
+        for (payment, reason) in payments.iter_mut().zip(&mut screened) {
+            let route = self.route(&mut payment.line, &payees).await?;
+            routes.push(route.unwrap_or_default());
+            *reason = route.err().or(*reason);
             if repeats.contains(&payment.mark.position) {
                 *reason = Some(Reason::AM05);
             } else if blocked.contains(&payment.mark.position) {
@@ -86,7 +97,8 @@ impl Engine {
             }
         }
         let overdue = self.now().saturating_sub(self.settings.max_wait_milliseconds);
-        self.propose(&draft, Waiting { channel, payments, screened: &screened, overdue }, enquiries, &keys?).await
+        let waiting = Waiting { channel, payments: &payments, screened: &screened, routes: &routes, overdue };
+        self.propose(&draft, waiting, enquiries, &keys?).await
     }
 
     /// Makes the witness cover the bookmarks of all channels. Any of them may be the only evidence of a rejection that a core
@@ -196,8 +208,9 @@ impl Engine {
         keys: &Keys<'_>,
     ) -> Result<(), Fault> {
         let (channel, mut refused) = (draft.channel, None::<Refused>);
+        let route = waiting.first_route(&enquiries);
         loop {
-            let plan = waiting.plan(&enquiries, refused);
+            let plan = waiting.plan(route, &enquiries, refused);
             if plan.covered == 0 && plan.lines.is_empty() && !draft.is_heartbeat_due {
                 self.rest(channel);
                 return Ok(());
@@ -207,7 +220,9 @@ impl Engine {
             };
             match code.as_str() {
                 "interbank_wrong_sequence" => return self.resume_after(draft, &message).await,
-                "interbank_wrong_readers" | "unauthorised" | "key_expired" => return Err(Fault::unavailable(message)),
+                "interbank_wrong_readers" | "direct_wrong_readers" | "unauthorised" | "key_expired" => {
+                    return Err(Fault::unavailable(message));
+                }
                 // A closing wakes the lane.
                 "interbank_channel_full" => {
                     self.postpone(channel, self.now().saturating_add(REST_MILLISECONDS));
@@ -219,7 +234,7 @@ impl Engine {
                 _ => {}
             }
             let (total, reason) = (plan.total(), reason_of_refusal(&code));
-            if total.is_zero() {
+            if total.is_zero() && !enquiries.is_empty() {
                 let (answer, now) = ((NameMatch::NotAvailable, Some(reason)), self.now());
                 self.with(|state| enquiries.iter().for_each(|line| state.enquiries.answer(line.uetr, answer, now)));
                 self.booked.send_replace(());
@@ -235,26 +250,37 @@ impl Engine {
         let (channel, sequence) = (draft.channel, draft.sequence);
         let id = self.bundle_id(channel, sequence)?;
         let (own, readers) = (keys.0, &keys.1);
-        let (total, root, note, body) = if plan.lines.is_empty() {
+        // The other bank has published an unusable key. Its payments wait, and are then returned.
+        let unsealed = |error: SealError| Ok(Submitted::Refused { code: String::new(), message: error.to_string() });
+        let mut format = if self.with(|state| state.is_version_2) { Format::Version2 } else { Format::Version1 };
+        let mut instructions = Vec::new();
+        if plan.route == Route::Direct && !plan.lines.is_empty() {
+            match self.seal_credits(channel.currency, &plan.lines, keys).await? {
+                Ok(credits) => (format, instructions) = (Format::WithCredits, credits),
+                Err(error) => return unsealed(error),
+            }
+        }
+        let (total, root, note, body) = if plan.lines.is_empty() || plan.route == Route::Direct {
             (Amount::ZERO, Digest::ZERO, None, Bytes::default())
         } else {
             match seal(id, &plan.lines, readers, own) {
                 Ok(sealed) => (sealed.total, sealed.root, Some(sealed.note), sealed.body),
-                // The other bank has published an unusable key. Its payments wait, and are then returned.
-                Err(error) => return Ok(Submitted::Refused { code: String::new(), message: error.to_string() }),
+                Err(error) => return unsealed(error),
             }
         };
         let (start, end) = draft.range(plan.covered);
         let (lanes, account) = (self.settings.lanes, lane_key(self.settings.settlement_account));
-        let bookmark = Bookmark { start, end, withheld: plan.withheld, lanes, account, resumed_at: 0 }.seal(id, own)?;
+        let range = Bookmark { format, start, end, withheld: plan.withheld, lanes, account, resumed_at: 0 };
+        let bookmark = range.seal(id, own)?;
         let (mode, expires) = (self.settings.mode, self.now().saturating_add(self.settings.lifetime_milliseconds));
         let send = Instruction::Send { channel, sequence, total, root, mode, expires, bookmark, note, body };
-        let submitted = self.parts.shared.submit(send.into(), expires).await?;
+        instructions.insert(0, send.into());
+        let submitted = self.parts.shared.submit_all(instructions, expires).await?;
         if submitted == Submitted::Applied {
             let heartbeat_at = self.now().saturating_add(HEARTBEAT_MILLISECONDS);
             self.with(|state| {
                 state.enquiries.note_sent(&plan.lines);
-                state.update(channel, |lane| lane.advance(sequence.saturating_add(1), end, heartbeat_at));
+                state.advance(channel, sequence.saturating_add(1), range, heartbeat_at);
             });
             // Screening is down, and the next payments may be spared if they wait a moment.
             if plan.withheld == Some(Reason::AB06) && self.with(|state| !state.failing_hooks.is_empty()) {

@@ -1,15 +1,19 @@
 //! What the engine remembers between jobs, and which jobs are due. None of it needs to survive a restart.
 
+use super::deposits::Deposits;
 use super::enquiries::Enquiries;
 use super::wait::Waits;
 use super::{HEARTBEAT_MILLISECONDS, Job};
+use crate::bookmark::{Bookmark, Format};
 use crate::books::{Cursor, Mark, Position};
 use crate::fault::Fault;
 use crate::metrics::Metrics;
 use crate::settings::Settings;
 use crate::shared::{ClosedBundle, OpenBundle};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::sync::Arc;
 use syndic_client::interbank::Reason;
+use syndic_types::families::directory::Directory;
 use syndic_types::families::interbank::{Channel, FIRST_SEQUENCE};
 use syndic_types::numbers::Timestamp;
 
@@ -37,6 +41,8 @@ pub(super) struct Lane {
     pub(super) next_sequence: u64,
     /// The end of the last bookmark, if there is one.
     pub(super) end: Option<Mark>,
+    /// Whether the last bookmark is one that stops a gateway of release 0.3.0.
+    is_upgraded: bool,
     /// The queue has no payment between the last bookmark and this mark.
     pub(super) scanned: Mark,
     /// When an empty bundle next moves the bookmark.
@@ -93,6 +99,12 @@ pub(super) struct State {
     /// Each channel's count of accepted bundles at its last closing.
     pub(super) accepted: BTreeMap<Channel, u64>,
     pub(super) enquiries: Enquiries,
+    pub(super) deposits: Deposits,
+    /// The directory that the books know, and when it is read again.
+    pub(super) directory: Option<Arc<Directory>>,
+    pub(super) directory_at: Timestamp,
+    /// Whether the directory or a bookmark has shown that the bank has line version 2.
+    pub(super) is_version_2: bool,
     pub(super) recorded: Cursor,
     pub(super) recorded_at: Timestamp,
     /// The cursor before the latest closing that was booked.
@@ -114,11 +126,9 @@ pub(super) struct State {
 impl State {
     pub(super) fn new(settings: &Settings) -> Self {
         let (membership, mut lanes) = (&settings.membership, BTreeMap::new());
-        for (currency, to) in membership
-            .currencies
-            .keys()
-            .flat_map(|currency| membership.other_banks.iter().map(move |to| (*currency, *to)))
-        {
+        for (currency, to) in membership.currencies.keys().flat_map(|currency| {
+            membership.other_banks.iter().chain([&membership.bank]).map(move |to| (*currency, *to))
+        }) {
             for lane in 0..settings.lanes {
                 lanes.insert(Channel { currency, from: membership.bank, to, lane }, Lane::new());
             }
@@ -136,6 +146,10 @@ impl State {
             unbooked: VecDeque::new(),
             accepted: BTreeMap::new(),
             enquiries: Enquiries::default(),
+            deposits: Deposits::default(),
+            directory: None,
+            directory_at: Timestamp::ZERO,
+            is_version_2: false,
             recorded: Cursor::default(),
             recorded_at: Timestamp::ZERO,
             last_booked: None,
@@ -159,7 +173,7 @@ impl State {
 
     pub(super) fn take_due(&mut self, now: Timestamp) -> Vec<Job> {
         let mut due = self.wanted(now);
-        due.retain(|job| !self.running.contains(job) && self.failing.get(job).is_none_or(|own| own.retry_at <= now));
+        due.retain(|job| self.is_ready(job, now));
         self.running.extend(due.iter().copied());
         if due.contains(&Job::Watch) {
             self.watching_since.get_or_insert(now);
@@ -181,7 +195,7 @@ impl State {
         jobs.extend(self.bookable().into_iter().map(Job::Book));
         // Lane 0 goes first: its first bookmark fixes the number of lanes for every gateway.
         let has_bookmark = |channel: Channel| self.lanes.get(&channel).is_some_and(|lane| lane.end.is_some());
-        for (channel, lane) in &self.lanes {
+        for (channel, lane) in self.lanes.iter().filter(|(channel, _)| self.is_usable(**channel)) {
             let may_send = channel.lane == 0 || has_bookmark(Channel { lane: 0, ..*channel });
             jobs.extend((may_send && lane.due_at.max(lane.paused_until) <= now).then_some(Job::Send(*channel)));
         }
@@ -189,10 +203,11 @@ impl State {
         if self.lanes.values().any(|lane| lane.end.is_some()) {
             let answers = self.open.keys().map(|(channel, sequence)| Job::Answer(*channel, *sequence));
             let running = self.running.iter().filter(|job| matches!(job, Job::Answer(..))).count();
-            let is_ready =
-                |job: &Job| !self.running.contains(job) && self.failing.get(job).is_none_or(|own| own.retry_at <= now);
-            jobs.extend(answers.filter(is_ready).take(ANSWERS_MAX.saturating_sub(running)));
+            jobs.extend(answers.filter(|job| self.is_ready(job, now)).take(ANSWERS_MAX.saturating_sub(running)));
         }
+        jobs.extend(self.due_deposits(now));
+        jobs.extend((self.is_version_2 && self.deposits.needs_listing()).then_some(Job::ListDeposits));
+        jobs.extend((self.directory_at <= now).then_some(Job::Directory));
         let has_booked = self.last_booked.is_some_and(|cursor| self.recorded <= cursor);
         let interval = if has_booked { RECORD_MILLISECONDS } else { HEARTBEAT_MILLISECONDS };
         jobs.extend((self.recorded_at.saturating_add(interval) <= now).then_some(Job::Record));
@@ -200,6 +215,66 @@ impl State {
         jobs.extend((self.sweep_at <= now).then_some(Job::Sweep));
         jobs.extend((self.waits.due_at <= now).then_some(Job::Wait));
         jobs
+    }
+
+    fn is_ready(&self, job: &Job, now: Timestamp) -> bool {
+        !self.running.contains(job) && self.failing.get(job).is_none_or(|own| own.retry_at <= now)
+    }
+
+    /// A deposit waits until the lanes to its payer's bank are upgraded, so whichever gateway returns it knows of version 2.
+    fn due_deposits(&self, now: Timestamp) -> Vec<Job> {
+        if self.deposits.open.is_empty() || !self.is_version_2 {
+            return Vec::new();
+        }
+        let behind: BTreeSet<_> = self
+            .lanes
+            .iter()
+            .filter(|(_, lane)| !lane.is_upgraded)
+            .map(|(channel, _)| (channel.currency, channel.to))
+            .collect();
+        let due = self
+            .deposits
+            .open
+            .values()
+            .filter(|(own, due_at)| *due_at <= now && !behind.contains(&(own.currency, own.payer.institution)));
+        let running = self.running.iter().filter(|job| matches!(job, Job::Deposit(_))).count();
+        due.map(|(own, _)| Job::Deposit(own.id))
+            .filter(|job| self.is_ready(job, now))
+            .take(ANSWERS_MAX.saturating_sub(running))
+            .collect()
+    }
+
+    /// The lanes to the bank's own shared accounts need line version 2.
+    pub(super) fn is_usable(&self, channel: Channel) -> bool {
+        self.is_version_2 || channel.from != channel.to
+    }
+
+    /// Changes to line version 2, and has every lane say so in a bookmark.
+    pub(super) fn upgrade(&mut self) {
+        if !std::mem::replace(&mut self.is_version_2, true) {
+            self.lanes
+                .values_mut()
+                .for_each(|lane| (lane.heartbeat_at, lane.due_at) = (Timestamp::ZERO, Timestamp::ZERO));
+        }
+    }
+
+    /// Notes that the bundle before `next_sequence` is on the ledger.
+    pub(super) fn advance(
+        &mut self,
+        channel: Channel,
+        next_sequence: u64,
+        bookmark: Bookmark,
+        heartbeat_at: Timestamp,
+    ) {
+        let is_upgraded = bookmark.format != Format::Version1;
+        if is_upgraded {
+            self.upgrade();
+        }
+        let heartbeat_at = if self.is_version_2 && !is_upgraded { Timestamp::ZERO } else { heartbeat_at };
+        self.update(channel, |lane| {
+            lane.is_upgraded |= is_upgraded;
+            lane.advance(next_sequence, bookmark.end, heartbeat_at);
+        });
     }
 
     /// The channels whose oldest closing can be booked now. An incoming bundle waits for the outgoing ones to its sender that
@@ -244,9 +319,10 @@ impl State {
                 }
             }
         }
-        let open = &self.open;
+        let (open, deposits) = (&self.open, &self.deposits.open);
         self.failing.retain(|job, _| match job {
             Job::Answer(channel, sequence) => open.contains_key(&(*channel, *sequence)),
+            Job::Deposit(id) => deposits.contains_key(id),
             _ => true,
         });
     }
@@ -323,7 +399,7 @@ impl State {
         metrics.shared_height.set(gauge(self.cursor.height));
         metrics.unbooked_bundles.set(gauge(self.unbooked.len() as u64));
         metrics.unanswered_bundles.set(gauge(self.open.len() as u64));
-        for (channel, lane) in &self.lanes {
+        for (channel, lane) in self.lanes.iter().filter(|(channel, _)| self.is_usable(**channel)) {
             let (name, age) = (channel.to_string(), lane.oldest.map_or(0, |oldest| now.since(oldest) / 1000));
             metrics.oldest_queued_seconds.with_label_values(&[name.as_str()]).set(gauge(age));
             metrics.waiting_for_liquidity.with_label_values(&[name.as_str()]).set(i64::from(lane.refusal.is_some()));
@@ -346,6 +422,7 @@ impl Lane {
         Self {
             next_sequence: FIRST_SEQUENCE,
             end: None,
+            is_upgraded: false,
             scanned: Mark::START,
             heartbeat_at: Timestamp::ZERO,
             due_at: Timestamp::ZERO,
@@ -367,7 +444,7 @@ impl Lane {
     }
 
     /// Notes that the bundle before `next_sequence` is on the ledger, unless a later one is known.
-    pub(super) fn advance(&mut self, next_sequence: u64, end: Mark, heartbeat_at: Timestamp) {
+    fn advance(&mut self, next_sequence: u64, end: Mark, heartbeat_at: Timestamp) {
         if next_sequence > self.next_sequence {
             (self.next_sequence, self.end, self.heartbeat_at) = (next_sequence, Some(end), heartbeat_at);
             (self.due_at, self.refusal) = (Timestamp::ZERO, None);
@@ -393,7 +470,7 @@ mod tests {
     #[test]
     fn an_incoming_bundle_is_booked_after_the_earlier_outgoing_ones_to_its_sender() {
         let mut state = State::new(&crate::simulation::settings(0));
-        let sent = *state.lanes.keys().next().unwrap();
+        let sent = *state.lanes.keys().next_back().unwrap();
         let received = Channel { from: sent.to, to: sent.from, ..sent };
         let unrelated = Channel { from: "EF".parse().unwrap(), ..received };
         let transaction = TransactionId(Digest::ZERO);

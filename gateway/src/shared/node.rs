@@ -9,20 +9,27 @@ use std::collections::{BTreeSet, VecDeque};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
+use syndic_client::api::account::{AccountStatus, AccountsAnswer, AccountsRequest};
 use syndic_client::api::event::{Event, EventsQuery};
+use syndic_client::api::families::direct::views::{DEPOSITS, DepositStatus};
 use syndic_client::api::families::interbank::views::InterbankQuery;
 use syndic_client::api::families::sealed::{SEALING_KEYS, SealingKeyList};
 use syndic_client::api::families::settlement::views::{Clearing, SETTLEMENT, SettlementQuery};
 use syndic_client::api::mirror::Read;
+use syndic_client::api::name::{AccountName, NAMES_CHECK, NameCheckAnswer, NameCheckRequest, NameMatch};
 use syndic_client::api::problem::ProblemKind;
-use syndic_client::api::text::{AssetText, InstitutionText};
+use syndic_client::api::routes::ACCOUNTS_QUERY;
+use syndic_client::api::text::{AccountText, AssetText, InstitutionText};
 use syndic_client::api::transaction::{TransactionState, TransactionStatus};
 use syndic_client::client::{Client, ClientError};
-use syndic_client::interbank::{BundleId, Sealed, Uetr};
+use syndic_client::interbank::direct::OpenDeposit;
+use syndic_client::interbank::{BundleId, Party, Reason, Sealed, Uetr};
 use syndic_client::sealing::{Opener, published_keys};
 use syndic_client::signer::{Signer, sign};
 use syndic_client::submission::{SubmitError, build, fresh_reference, now};
 use syndic_types::account::AccountId;
+use syndic_types::asset::AssetCode;
+use syndic_types::families::direct;
 use syndic_types::families::directory::Directory;
 use syndic_types::families::interbank::{self, Channel};
 use syndic_types::families::sealed::SealingKey;
@@ -250,9 +257,9 @@ impl SharedNodes {
         if let (Some(id), Some(TransactionState::Applied)) = (&event.transaction, event.state) {
             let transaction =
                 id.parse::<TransactionId>().map_err(|_| Fault::unavailable("an event has an invalid id"))?;
-            for (instruction, own) in self.client.interbank_events(&event.events).map_err(unavailable)? {
-                changes.push(Change::of(own, PaymentId { transaction, instruction }, Timestamp::new(event.time.0)));
-            }
+            let of_bundles = self.client.interbank_events(&event.events).map_err(unavailable)?;
+            let of_accounts = self.client.direct_events(&event.events).map_err(unavailable)?;
+            changes = Change::all_of(transaction, Timestamp::new(event.time.0), of_bundles, &of_accounts);
         }
         feed.cursor = cursor;
         Ok(changes)
@@ -386,11 +393,64 @@ impl SharedLedger for SharedNodes {
         Ok([first?, second?])
     }
 
-    async fn submit(&self, instruction: Instruction, valid_until: Timestamp) -> Result<Submitted, Fault> {
+    async fn direct_instructions(&self, id: TransactionId) -> Result<Vec<(u8, direct::Instruction)>, Fault> {
+        self.client.direct_instructions(id).await.map_err(unavailable)?.ok_or_else(|| {
+            self.client.use_next_node();
+            Fault::unavailable(format!(
+                "the node does not have transaction {id}; add a node with that history to `shared.nodes`"
+            ))
+        })
+    }
+
+    async fn open_deposits(&self) -> Result<Vec<OpenDeposit>, Fault> {
+        self.client.open_deposits(self.settings.membership.bank).await.map_err(unavailable)
+    }
+
+    async fn is_deposit(&self, uetr: Uetr, payer: AccountId) -> Result<bool, Fault> {
+        let found: Result<DepositStatus, _> = self.client.fetch(&format!("{DEPOSITS}/{uetr}"), &()).await;
+        match found {
+            Ok(deposit) => Ok(deposit.payer.0 == payer),
+            Err(ClientError::Problem(problem)) if problem.code == ProblemKind::NotFound => Ok(false),
+            Err(error) => Err(unavailable(error)),
+        }
+    }
+
+    async fn existing(&self, accounts: &BTreeSet<AccountId>) -> Result<BTreeSet<AccountId>, Fault> {
+        let request = AccountsRequest { accounts: accounts.iter().copied().map(AccountText).collect() };
+        let answer: AccountsAnswer = self.client.query(ACCOUNTS_QUERY, &request).await.map_err(unavailable)?;
+        if !answer.hidden.is_empty() {
+            return Err(Fault::unavailable(
+                "cannot tell which payees are on the shared ledger: `shared.token_file` needs the scope `all`",
+            ));
+        }
+        Ok(accounts.iter().copied().filter(|account| !answer.missing.contains(&AccountText(*account))).collect())
+    }
+
+    async fn confirm(&self, payee: &Party) -> Result<(NameMatch, Option<Reason>), Fault> {
+        if self.client.account(&payee.account.to_string()).await.map_err(unavailable)?.status == AccountStatus::Closed {
+            return Ok((NameMatch::NotAvailable, Some(Reason::AC04)));
+        }
+        let payees = vec![AccountName { account: AccountText(payee.account), name: payee.name.as_str().to_owned() }];
+        let answer: NameCheckAnswer =
+            self.client.query(NAMES_CHECK, &NameCheckRequest { payees }).await.map_err(unavailable)?;
+        Ok((answer.results.first().copied().unwrap_or(NameMatch::NotAvailable), None))
+    }
+
+    async fn settlement_account(&self, currency: AssetCode) -> Result<AccountId, Fault> {
+        if !self.settings.reads_all_events {
+            return Ok(self.settings.settlement_account);
+        }
+        let query = SettlementQuery { currency: AssetText(currency) };
+        let clearing: Clearing = self.client.fetch(SETTLEMENT, &query).await.map_err(unavailable)?;
+        let member = clearing.members.iter().find(|member| member.institution.0 == self.settings.membership.bank);
+        Ok(member.map_or(self.settings.settlement_account, |member| member.forecast.account.0))
+    }
+
+    async fn submit_all(&self, instructions: Vec<Instruction>, valid_until: Timestamp) -> Result<Submitted, Fault> {
         let chain = self.chain().await?;
         let signed = {
             let signer: &dyn Signer = &self.key;
-            let built = build(chain, vec![instruction], &[signer.public()], fresh_reference(valid_until), valid_until);
+            let built = build(chain, instructions, &[signer.public()], fresh_reference(valid_until), valid_until);
             sign(built.map_err(Fault::unavailable)?, &[signer]).map_err(Fault::unavailable)?
         };
         let (refusal, report) = match self.client.submit(&signed, PATIENCE).await {

@@ -4,8 +4,11 @@ use crate::books::{Closing, Mark, Outcome, Outgoing, Position, Progress, is_temp
 use std::collections::BTreeMap;
 use syndic_client::interbank::{Line, LineKind, Reason, Uetr};
 use syndic_types::families::interbank::Channel;
-use syndic_types::numbers::Timestamp;
+use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::transaction::TransactionId;
+
+/// What the books pay for any pull.
+pub(super) const PULLED: u64 = 64;
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct Model {
@@ -13,7 +16,7 @@ pub(super) struct Model {
     marks: Vec<Mark>,
     pub(super) payments: Vec<Outgoing>,
     pub(super) decided: BTreeMap<Position, (Outcome, TransactionId)>,
-    credits: BTreeMap<(Channel, u64, u8), Line>,
+    pub(super) credits: BTreeMap<(Channel, u64, u8), Line>,
     pub(super) progress: Option<Progress>,
     pub(super) log: Vec<(Vec<u8>, Vec<Mark>)>,
     /// The position of the last rejection on arrival, and the furthest bookmark that the engine has reported.
@@ -67,7 +70,7 @@ impl Model {
             return;
         }
         self.write(payment.line.uetr);
-        if payment.line.kind != LineKind::Payment && matches!(outcome, Outcome::Returned(why) if is_temporary(why)) {
+        if payment.line.kind.subject().is_some() && matches!(outcome, Outcome::Returned(why) if is_temporary(why)) {
             self.enqueue(payment.line.clone(), now);
         }
     }
@@ -78,11 +81,17 @@ impl Model {
             return;
         }
         self.write(line.uetr);
-        if !is_deliverable && line.kind == LineKind::Payment {
-            let kind = LineKind::Return { original: line.uetr, reason: Reason::AC04 };
-            let (payer, payee) = (line.payee.clone(), line.payer.clone());
-            self.enqueue(Line::new(Uetr::of_return(line.uetr), kind, line.amount, payer, payee), now);
-        }
+        let (kind, amount) = match line.kind {
+            LineKind::Payment if !is_deliverable => {
+                (LineKind::Return { original: line.uetr, reason: Reason::AC04 }, line.amount)
+            }
+            LineKind::Pull => (LineKind::Payment, Amount::new(PULLED)),
+            LineKind::Recall { original, .. } => (LineKind::Refusal { original, reason: Reason::CUST }, Amount::ZERO),
+            _ => return,
+        };
+        let mut answer = Line::new(Uetr::of_return(line.uetr), kind, amount, line.payee.clone(), line.payer.clone());
+        answer.details.answers = (line.kind == LineKind::Pull).then_some(line.uetr);
+        self.enqueue(answer, now);
     }
 
     pub(super) fn outcomes(&self) -> Vec<Option<Outcome>> {

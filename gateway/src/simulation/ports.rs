@@ -1,7 +1,7 @@
 //! A gateway's connections to the simulated world. Each call can fail before its effect, or lose its answer after it.
 
 use super::world::{
-    CHAIN, CLOSED, CLOSING, LISTED_BY_RECEIVER, LISTED_BY_SENDER, OPEN, World, account, code, currency,
+    CHAIN, CLOSED, CLOSING, LISTED_BY_RECEIVER, LISTED_BY_SENDER, OPEN, SETTLEMENT, World, account, code, currency,
 };
 use super::world::{EMPLOYER, HELD_BY_RECEIVER, HELD_BY_SENDER, UNDECIDED};
 use crate::books::{Books, Closing, Cursor, Mark, Outcome, Outgoing, Page, Position, Progress, Queue};
@@ -14,8 +14,12 @@ use std::sync::{Arc, Mutex};
 use std::task::Poll;
 use syndic_client::api::name::NameMatch;
 use syndic_client::api::name_matching;
-use syndic_client::interbank::{Line, Reason};
+use syndic_client::interbank::direct::OpenDeposit;
+use syndic_client::interbank::{Line, Party, Reason, Uetr};
+use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
+use syndic_types::families::direct::{self, Status};
+use syndic_types::families::directory::Directory;
 use syndic_types::families::interbank::{self, Channel, Key, State};
 use syndic_types::families::sealed::{self, SealingKey};
 use syndic_types::genesis::ChainId;
@@ -23,6 +27,7 @@ use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::{Instruction, PaymentId};
 use syndic_types::numbers::Timestamp;
 use syndic_types::state::{StateKey, StateValue};
+use syndic_types::transaction::TransactionId;
 
 pub(super) struct Port {
     pub(super) bank: usize,
@@ -93,7 +98,65 @@ impl SharedLedger for Port {
     }
 
     async fn instruction(&self, id: PaymentId) -> Result<interbank::Instruction, Fault> {
-        self.call(|world| Ok(world.instructions[&id.transaction].clone())).await
+        self.call(|world| {
+            let Instruction::Interbank(own) = &world.transactions[&id.transaction][usize::from(id.instruction)] else {
+                panic!("{id} is no interbank instruction")
+            };
+            Ok((**own).clone())
+        })
+        .await
+    }
+
+    async fn directory(&self) -> Result<Arc<Directory>, Fault> {
+        self.call(|world| {
+            let profiles = world.ledger.state().iter().filter_map(|entry| {
+                let (StateKey::Directory(key), StateValue::Directory(state)) = entry else { return None };
+                Some((key.0, state.profile.clone()))
+            });
+            Ok(Arc::new(profiles.collect()))
+        })
+        .await
+    }
+
+    async fn direct_instructions(&self, id: TransactionId) -> Result<Vec<(u8, direct::Instruction)>, Fault> {
+        let all = self.call(|world| Ok(world.transactions[&id].clone())).await?;
+        Ok((0..=u8::MAX)
+            .zip(all)
+            .filter_map(|(index, any)| if let Instruction::Direct(own) = any { Some((index, *own)) } else { None })
+            .collect())
+    }
+
+    async fn open_deposits(&self) -> Result<Vec<OpenDeposit>, Fault> {
+        self.call(|world| {
+            let open =
+                world.deposits().filter(|own| own.status == Status::Open && own.payee.institution == code(self.bank));
+            Ok(open.map(OpenDeposit::from).collect())
+        })
+        .await
+    }
+
+    async fn is_deposit(&self, uetr: Uetr, payer: AccountId) -> Result<bool, Fault> {
+        self.call(|world| Ok(world.deposits().any(|own| (direct::uetr_of(own.id), own.payer) == (uetr.0, payer)))).await
+    }
+
+    async fn existing(&self, accounts: &BTreeSet<AccountId>) -> Result<BTreeSet<AccountId>, Fault> {
+        self.call(|world| {
+            Ok(accounts
+                .iter()
+                .copied()
+                .filter(|own| world.ledger.state().contains_key(&StateKey::Account(*own)))
+                .collect())
+        })
+        .await
+    }
+
+    /// As a node without customer records answers.
+    async fn confirm(&self, _payee: &Party) -> Result<(NameMatch, Option<Reason>), Fault> {
+        self.call(|_| Ok((NameMatch::NotAvailable, None))).await
+    }
+
+    async fn settlement_account(&self, _currency: AssetCode) -> Result<AccountId, Fault> {
+        Ok(account(self.bank, SETTLEMENT))
     }
 
     async fn keys(&self, bank: InstitutionCode) -> Result<Option<(SealingKey, Option<SealingKey>)>, Fault> {
@@ -104,13 +167,13 @@ impl SharedLedger for Port {
         .await
     }
 
-    async fn submit(&self, instruction: Instruction, valid_until: Timestamp) -> Result<Submitted, Fault> {
+    async fn submit_all(&self, instructions: Vec<Instruction>, valid_until: Timestamp) -> Result<Submitted, Fault> {
         self.call(move |world| {
             if !world.is_halted && !world.is_unlucky() {
-                return Ok(world.execute(instruction));
+                return Ok(world.execute(instructions));
             }
             let due = world.now().saturating_add(world.below(2000) as u64);
-            world.delayed.push((due, valid_until, instruction));
+            world.delayed.push((due, valid_until, instructions));
             Err(Fault::unavailable("it is queued, but not yet in a block"))
         })
         .await

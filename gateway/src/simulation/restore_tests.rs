@@ -19,8 +19,8 @@ fn started() -> Simulation {
 }
 
 /// Runs `syndic-gateway resume` for AB, and kills it after a number of steps.
-fn resume(simulation: &Simulation, accepts_loss: bool, steps: usize) -> Option<Loss> {
-    let engine = simulation.process(AB, settings(AB)).engine;
+pub(super) fn resume(simulation: &Simulation, accepts_loss: bool, steps: usize) -> Option<Loss> {
+    let engine = simulation.process(AB, simulation.gateways[AB].settings.clone()).engine;
     let mut command = Box::pin(async {
         if !accepts_loss {
             return engine.assess_loss().await;

@@ -9,22 +9,28 @@ use syndic_client::sealing::Opener;
 use syndic_ledger::Sandbox;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
-use syndic_types::families::{interbank, sealed, settlement};
+use syndic_types::families::{sealed, settlement};
 use syndic_types::genesis::ChainId;
 use syndic_types::hash::Digest;
 use syndic_types::institution::InstitutionCode;
-use syndic_types::instruction::{Instruction, PaymentId};
+use syndic_types::instruction::Instruction;
 use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::receipt::{self, EventKind, Receipt};
 use syndic_types::transaction::TransactionId;
 
 pub(super) const AB: usize = 0;
 pub(super) const CD: usize = 1;
+/// A bank without books of its own.
+pub(super) const EF: usize = 2;
 pub(super) const CHAIN: ChainId = ChainId(Digest::ZERO);
 /// Each bank's opening balance, and its credit line with the other.
 pub(super) const FUNDS: u64 = 10_000;
 
 pub(super) const SETTLEMENT: u64 = 9000;
+/// An account of the shared ledger at each bank.
+pub(super) const SHOP: u64 = 4001;
+/// One at CD whose number is also among that bank's private numbers.
+pub(super) const AMBIGUOUS: u64 = 3001;
 /// A payee who can be paid, and whose name is Bob Smith.
 pub(super) const OPEN: u64 = 2002;
 pub(super) const CLOSED: u64 = 2003;
@@ -42,7 +48,7 @@ pub(super) const UNDECIDED: u64 = 2109;
 pub(super) const EMPLOYER: u64 = 1900;
 
 pub(super) fn code(bank: usize) -> InstitutionCode {
-    ["AB", "CD"][bank].parse().unwrap()
+    ["AB", "CD", "EF"][bank].parse().unwrap()
 }
 
 pub(super) fn account(bank: usize, number: u64) -> AccountId {
@@ -63,9 +69,9 @@ pub(super) struct World {
     pub(super) ledger: Sandbox,
     /// The events of each applied transaction. Block `n` is at index `n - 1`.
     pub(super) blocks: Vec<Vec<Change>>,
-    pub(super) instructions: BTreeMap<TransactionId, interbank::Instruction>,
+    pub(super) transactions: BTreeMap<TransactionId, Vec<Instruction>>,
     /// Submissions whose sender got no answer: when each is executed, and until when it is valid.
-    pub(super) delayed: Vec<(Timestamp, Timestamp, Instruction)>,
+    pub(super) delayed: Vec<(Timestamp, Timestamp, Vec<Instruction>)>,
     pub(super) books: [Model; 2],
     /// The chance of each kind of fault, in thousandths.
     pub(super) fault_rate: usize,
@@ -79,12 +85,13 @@ pub(super) struct World {
 impl World {
     pub(super) fn new(seed: u64) -> Self {
         let (now, currency) = (Timestamp::new(1_800_000_000_000), currency());
-        let accounts = BTreeSet::from([account(AB, SETTLEMENT), account(CD, SETTLEMENT)]);
+        let mut accounts = BTreeSet::from([account(AB, SETTLEMENT), account(CD, SETTLEMENT), account(CD, AMBIGUOUS)]);
+        accounts.extend([AB, CD, EF].map(|bank| account(bank, SHOP)));
         let mut world = Self {
             random: blake3::Hasher::new().update(&seed.to_le_bytes()).finalize_xof(),
             ledger: Sandbox::new(now, &accounts, &[], &BTreeMap::from([(currency, 2)]), Amount::new(FUNDS)),
             blocks: Vec::new(),
-            instructions: BTreeMap::new(),
+            transactions: BTreeMap::new(),
             delayed: Vec::new(),
             books: Default::default(),
             fault_rate: 0,
@@ -130,38 +137,39 @@ impl World {
         for (time, receipt) in self.ledger.advance(now).unwrap() {
             self.record(&receipt, time);
         }
-        for (due, valid_until, instruction) in std::mem::take(&mut self.delayed) {
+        for (due, valid_until, instructions) in std::mem::take(&mut self.delayed) {
             if now < due {
-                self.delayed.push((due, valid_until, instruction));
+                self.delayed.push((due, valid_until, instructions));
             } else if now < valid_until {
-                self.execute(instruction);
+                self.execute(instructions);
             }
         }
     }
 
     pub(super) fn apply(&mut self, instruction: impl Into<Instruction>) {
-        assert_eq!(self.execute(instruction.into()), Submitted::Applied);
+        assert_eq!(self.execute(vec![instruction.into()]), Submitted::Applied);
     }
 
-    pub(super) fn execute(&mut self, instruction: Instruction) -> Submitted {
-        let receipt = self.ledger.run(vec![instruction.clone()]).unwrap();
+    pub(super) fn execute(&mut self, instructions: Vec<Instruction>) -> Submitted {
+        let receipt = self.ledger.run(instructions.clone()).unwrap();
         if let receipt::Outcome::Refused(refusal) = &receipt.outcome {
             return Submitted::Refused { code: refusal.reason.code().to_owned(), message: format!("{refusal:?}") };
         }
-        if let Instruction::Interbank(own) = instruction {
-            self.instructions.insert(receipt.transaction, *own);
-        }
+        self.transactions.insert(receipt.transaction, instructions);
         self.record(&receipt, self.ledger.now());
         Submitted::Applied
     }
 
     fn record(&mut self, receipt: &Receipt, time: Timestamp) {
-        let changes = receipt.events.iter().filter_map(|event| {
-            let EventKind::Interbank(own) = &event.kind else { return None };
-            let id = PaymentId { transaction: receipt.transaction, instruction: event.instruction };
-            Some(Change::of(own.clone(), id, time))
-        });
-        self.blocks.push(changes.collect());
+        let (mut of_bundles, mut of_accounts) = (Vec::new(), Vec::new());
+        for event in receipt.events.iter() {
+            if let EventKind::Interbank(own) = &event.kind {
+                of_bundles.push((event.instruction, own.clone()));
+            } else if let EventKind::Direct(own) = &event.kind {
+                of_accounts.push((event.instruction, own.clone()));
+            }
+        }
+        self.blocks.push(Change::all_of(receipt.transaction, time, of_bundles, &of_accounts));
     }
 
     pub(super) fn pay(&mut self, bank: usize, payer: u64, payee: u64, amount: u64) -> Uetr {
@@ -175,9 +183,7 @@ impl World {
     /// The amounts and endings of a bank's closed bundles, by the shared ledger's events.
     pub(super) fn closings(&self, bank: usize) -> Vec<(u64, Ending)> {
         let closings = self.blocks.iter().flatten().filter_map(|change| match change {
-            Change::Closed(own) if own.closing.channel.from == code(bank) => {
-                Some((own.settled.get(), own.ending.clone()))
-            }
+            Change::Closed(own) if own.is_from(code(bank)) => Some((own.settled.get(), own.ending.clone())),
             _ => None,
         });
         closings.collect()

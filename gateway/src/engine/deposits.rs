@@ -1,0 +1,184 @@
+//! What accounts of the shared ledger send to the bank's customers.
+//!
+//! - a deposit is accepted or rejected on the shared ledger, once. Answering books nothing;
+//! - only the ledger's numbered deliveries are booked, and progress never passes one that is not;
+//! - a gateway of release 0.3.0 would skip them, so no deposit is answered before a bookmark has stopped such gateways.
+
+use super::book::difference;
+use super::review::Source;
+use super::{Engine, VALIDITY_MILLISECONDS};
+use crate::books::{DEPOSIT_LANE, PENDING};
+use crate::fault::Fault;
+use crate::shared::{ClosedBundle, Submitted, reason_of_refusal};
+use std::collections::BTreeMap;
+use syndic_client::api::name::NameMatch;
+use syndic_client::interbank::direct::{Delivery, OpenDeposit};
+use syndic_client::interbank::{Line, LineKind, OpenError, Reason, Verdict};
+use syndic_types::families::direct::Instruction;
+use syndic_types::families::interbank::Channel;
+use syndic_types::instruction::PaymentId;
+use syndic_types::numbers::Timestamp;
+
+/// The most open deposits in memory. The others are listed again when there is room.
+const DEPOSITS_MAX: usize = 4096;
+/// How often a deposit that is held for review is looked at, in milliseconds.
+const REVIEW_MILLISECONDS: u64 = 3000;
+
+/// The deposits that wait for the bank's answer.
+#[derive(Debug, Default)]
+pub(super) struct Deposits {
+    /// Each with the time of its next attempt.
+    pub(super) open: BTreeMap<PaymentId, (OpenDeposit, Timestamp)>,
+    is_listed: bool,
+    /// How many found no room since the last listing began.
+    dropped: u64,
+    /// The number of the last delivery that was read.
+    delivered: Option<u64>,
+}
+
+impl Deposits {
+    pub(super) fn add(&mut self, deposit: OpenDeposit) {
+        if self.open.len() < DEPOSITS_MAX {
+            self.open.entry(deposit.id).or_insert((deposit, Timestamp::ZERO));
+        } else {
+            self.dropped += 1;
+        }
+    }
+
+    pub(super) fn needs_listing(&self) -> bool {
+        !self.is_listed || (self.dropped > 0 && self.open.len() <= DEPOSITS_MAX / 2)
+    }
+
+    /// Checks that no delivery is missing before this one.
+    pub(super) fn check_order(&mut self, number: u64) -> Result<(), Fault> {
+        if self.delivered.replace(number).is_some_and(|earlier| earlier.saturating_add(1) != number) {
+            return Err(Fault::stopped(format!(
+                "the node left out a delivery before number {number}; check the node's history and the scope of the \
+                 gateway's credential"
+            )));
+        }
+        Ok(())
+    }
+}
+
+impl Engine {
+    pub(super) async fn list_deposits(&self) -> Result<(), Fault> {
+        let dropped = self.with(|state| state.deposits.dropped);
+        let listed = self.parts.shared.open_deposits().await?;
+        self.with(|state| {
+            state.deposits.is_listed = true;
+            state.deposits.dropped -= dropped;
+            listed.into_iter().for_each(|deposit| state.deposits.add(deposit));
+        });
+        Ok(())
+    }
+
+    pub(super) async fn answer_deposit(&self, id: PaymentId) -> Result<(), Fault> {
+        let Some((deposit, _)) = self.with(|state| state.deposits.open.get(&id).copied()) else { return Ok(()) };
+        let verdict = self.judge_deposit(deposit).await?;
+        let now = self.now();
+        if verdict == Verdict::Rejected(PENDING) {
+            self.with(|state| match state.deposits.open.get_mut(&id) {
+                Some((_, due_at)) if now < deposit.expires => *due_at = now.saturating_add(REVIEW_MILLISECONDS),
+                _ => _ = state.deposits.open.remove(&id),
+            });
+            return Ok(());
+        }
+        self.verify_witness().await?;
+        let mut refusal = self.close_deposit(deposit, verdict).await?;
+        if let Some((reason, message)) = refusal.as_ref().filter(|_| verdict == Verdict::Accepted) {
+            tracing::warn!("rejecting deposit {id} with {reason}: {message}");
+            refusal = self.close_deposit(deposit, Verdict::Rejected(*reason)).await?;
+        }
+        if let Some((_, message)) = refusal {
+            return Err(Fault::unavailable(format!("the shared ledger refused the rejection: {message}")));
+        }
+        self.with(|state| state.deposits.open.remove(&id));
+        Ok(())
+    }
+
+    async fn judge_deposit(&self, deposit: OpenDeposit) -> Result<Verdict, Fault> {
+        let (channel, membership) = (Channel { lane: DEPOSIT_LANE, ..deposit.channel() }, &self.settings.membership);
+        if channel.from != self.bank() && !membership.other_banks.contains(&channel.from) {
+            return Ok(Verdict::Rejected(Reason::RC01));
+        }
+        if !membership.currencies.contains_key(&channel.currency) {
+            return Ok(Verdict::Rejected(Reason::AM03));
+        }
+        let sealed = self.direct_instruction(deposit.sealed).await?;
+        let line = match deposit.open(self.chain()?, &sealed, &self.parts.keys) {
+            Ok(line) => line,
+            Err(error) => {
+                if error == OpenError::NoKey {
+                    // A gateway that lacks the published key leaves the deposit to another.
+                    self.own_key().await?;
+                }
+                return Ok(Verdict::Rejected(error.reason()));
+            }
+        };
+        if line.kind == LineKind::Enquiry {
+            return self.judge_enquiry(line).await;
+        }
+        self.judge_payments(Source::Deposit(deposit.expires), channel, &[line]).await?.pop().ok_or_else(unchecked)
+    }
+
+    /// Its payer has a limit of its own, so one account cannot use up that of its bank.
+    async fn judge_enquiry(&self, line: Line) -> Result<Verdict, Fault> {
+        let payer = line.payer.account;
+        let (result, reason) = self.parts.books.confirm(&[line]).await?.pop().ok_or_else(unchecked)?;
+        let (now, settings) = (self.now(), &self.settings);
+        let is_allowed = self.with(|state| {
+            state.enquiries.admit_account(payer, result, settings.enquiries_per_customer, now)
+                && state.enquiries.admit(payer.institution, result, settings.enquiries_per_bank, now)
+        });
+        Ok(if is_allowed { Verdict::Answered(result, reason) } else { Verdict::Rejected(Reason::AG01) })
+    }
+
+    /// Returns the refusal, unless the deposit is now closed or has expired.
+    async fn close_deposit(&self, deposit: OpenDeposit, verdict: Verdict) -> Result<Option<(Reason, String)>, Fault> {
+        let code = match &verdict {
+            Verdict::Accepted => None,
+            Verdict::Rejected(reason) | Verdict::Answered(NameMatch::NotAvailable, Some(reason)) => {
+                Some(reason.as_str())
+            }
+            Verdict::Answered(NameMatch::Match, _) => Some("MTCH"),
+            Verdict::Answered(NameMatch::CloseMatch, _) => Some("CMTC"),
+            Verdict::Answered(NameMatch::NoMatch, _) => Some("NMTC"),
+            Verdict::Answered(NameMatch::NotAvailable, None) => Some("NOAP"),
+        };
+        let answer = match code.map(str::parse) {
+            None => Instruction::Accept { deposit: deposit.id },
+            Some(Ok(code)) => Instruction::Reject { deposit: deposit.id, code },
+            Some(Err(_)) => return Err(Fault::stopped("a reason code is not a valid text")),
+        };
+        let valid_until = self.now().saturating_add(VALIDITY_MILLISECONDS);
+        let Submitted::Refused { code, message } = self.parts.shared.submit(answer.into(), valid_until).await? else {
+            if verdict != Verdict::Accepted && !deposit.amount.is_zero() {
+                self.count_payments("incoming", "returned", 1);
+            }
+            return Ok(None);
+        };
+        match code.as_str() {
+            "direct_deposit_closed" | "direct_deposit_expired" => Ok(None),
+            // The node lags.
+            "direct_no_deposit" => Err(Fault::Unavailable(message)),
+            _ => Ok(Some((reason_of_refusal(&code), message))),
+        }
+    }
+
+    pub(super) async fn delivered_line(&self, bundle: &ClosedBundle, delivery: Delivery) -> Result<Line, Fault> {
+        let sealed = self.direct_instruction(delivery.sealed).await?;
+        let line = delivery.line(self.chain()?, &sealed, &self.parts.keys);
+        line.map_err(|error| difference(bundle, &format!("{error}; check `sealing_key_files`")))
+    }
+
+    async fn direct_instruction(&self, id: PaymentId) -> Result<Instruction, Fault> {
+        let all = self.parts.shared.direct_instructions(id.transaction).await?;
+        let found = all.into_iter().find_map(|(index, own)| (index == id.instruction).then_some(own));
+        found.ok_or_else(|| Fault::unavailable(format!("the node does not show instruction {id}")))
+    }
+}
+
+fn unchecked() -> Fault {
+    Fault::unavailable("the books did not check the deposit")
+}

@@ -1,0 +1,144 @@
+//! Whether an outgoing line travels in a bundle, or as a direct credit to an account of the shared ledger.
+//!
+//! The route only decides what is proposed. Both routes take the channel's next sequence number, so gateways that disagree
+//! cannot both pay.
+
+use super::Engine;
+use crate::books::Outgoing;
+use crate::fault::Fault;
+use std::collections::BTreeSet;
+use std::sync::Arc;
+use syndic_client::api::name::NameMatch;
+use syndic_client::interbank::{Line, LineKind, Reason};
+use syndic_types::account::AccountId;
+use syndic_types::families::directory::{Directory, Location};
+use syndic_types::families::interbank::Channel;
+use syndic_types::institution::InstitutionCode;
+
+/// How often the directory is read, in milliseconds.
+const DIRECTORY_MILLISECONDS: u64 = 1000;
+
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub(super) enum Route {
+    #[default]
+    Bundle,
+    Direct,
+}
+
+/// Where the payees of some lines are.
+pub(super) struct Payees {
+    sender: InstitutionCode,
+    directory: Arc<Directory>,
+    /// Those that exist on the shared ledger.
+    shared: BTreeSet<AccountId>,
+}
+
+impl Payees {
+    /// With line version 1, a bank knows only other banks' books.
+    fn locate(&self, payee: AccountId) -> Location {
+        if !self.directory.reads_v2(self.sender) {
+            return Location::Books;
+        }
+        match self.directory.locate(payee, self.shared.contains(&payee)) {
+            Location::Books if payee.institution == self.sender => Location::Unknown,
+            location => location,
+        }
+    }
+}
+
+impl Engine {
+    /// Tells the books about a changed directory, and follows the bank to line version 2.
+    pub(super) async fn read_directory(&self) -> Result<(), Fault> {
+        let directory = self.parts.shared.directory().await?;
+        if self.with(|state| state.directory.as_ref() != Some(&directory)) {
+            self.parts.books.note_directory(&directory).await?;
+        }
+        let next = self.now().saturating_add(DIRECTORY_MILLISECONDS);
+        self.with(|state| {
+            if directory.reads_v2(self.bank()) {
+                state.upgrade();
+            }
+            (state.directory, state.directory_at) = (Some(directory), next);
+        });
+        Ok(())
+    }
+
+    pub(super) async fn find_payees(&self, payments: &[Outgoing], enquiries: &[Line]) -> Result<Payees, Fault> {
+        let lines = payments.iter().map(|payment| &payment.line).chain(enquiries);
+        let accounts: BTreeSet<AccountId> = lines.map(|line| line.payee.account).collect();
+        let mut payees = Payees { sender: self.bank(), directory: Arc::default(), shared: BTreeSet::new() };
+        if accounts.is_empty() {
+            return Ok(payees);
+        }
+        payees.directory = self.parts.shared.directory().await?;
+        if payees.directory.reads_v2(self.bank()) {
+            self.with(super::State::upgrade);
+            payees.shared = self.parts.shared.existing(&accounts).await?;
+        } else if self.with(|state| state.is_version_2) {
+            return Err(Fault::unavailable("the shared ledger's node has an outdated bank directory"));
+        }
+        Ok(payees)
+    }
+
+    /// A line's route, or the reason to return it. A line for a bank with version 1 is converted.
+    pub(super) async fn route(&self, line: &mut Line, payees: &Payees) -> Result<Result<Route, Reason>, Fault> {
+        let (from, to) = (self.bank(), line.payee.account.institution);
+        let original = line.kind.subject().map(|(original, _)| original).or(line.details.answers);
+        let route = match (payees.locate(line.payee.account), original) {
+            (Location::Books, _) => Route::Bundle,
+            (Location::Shared, _) => Route::Direct,
+            // The id may have two holders, so an answer goes where its original came from.
+            (Location::Ambiguous, Some(original)) => {
+                if from == to || self.parts.shared.is_deposit(original, line.payee.account).await? {
+                    Route::Direct
+                } else {
+                    Route::Bundle
+                }
+            }
+            _ => return Ok(Err(Reason::AC01)),
+        };
+        Ok(match route {
+            Route::Direct if line.kind == LineKind::Pull => Err(Reason::AG03),
+            Route::Bundle if !(payees.directory.reads_v2(from) && payees.directory.reads_v2(to)) => {
+                crate::attachment::for_version_1(line).map(|converted| {
+                    *line = converted;
+                    route
+                })
+            }
+            _ => Ok(route),
+        })
+    }
+
+    /// Answers the enquiries that no other gateway can answer, and returns the rest.
+    pub(super) async fn answer_locally(&self, enquiries: Vec<Line>, payees: &Payees) -> Result<Vec<Line>, Fault> {
+        let mut rest = Vec::new();
+        for line in enquiries {
+            let answer = match payees.locate(line.payee.account) {
+                Location::Books => {
+                    rest.push(line);
+                    continue;
+                }
+                Location::Shared => self.parts.shared.confirm(&line.payee).await?,
+                _ => (NameMatch::NotAvailable, Some(Reason::AC01)),
+            };
+            let now = self.now();
+            self.with(|state| state.enquiries.answer(line.uetr, answer, now));
+            self.booked.send_replace(());
+        }
+        Ok(rest)
+    }
+
+    /// The payees of an incoming bundle whose id also exists on the shared ledger, if its sender does not check that itself.
+    pub(super) async fn ambiguous_payees(
+        &self,
+        channel: Channel,
+        lines: &[Line],
+    ) -> Result<BTreeSet<AccountId>, Fault> {
+        let directory = self.with(|state| state.directory.clone()).unwrap_or_default();
+        if !directory.reads_v2(channel.to) || directory.reads_v2(channel.from) {
+            return Ok(BTreeSet::new());
+        }
+        let payees = lines.iter().map(|line| line.payee.account).collect();
+        self.parts.shared.existing(&payees).await
+    }
+}
