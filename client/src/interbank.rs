@@ -9,6 +9,7 @@ pub mod private_ledger;
 
 mod answer;
 mod bundle;
+mod described;
 mod details;
 mod document;
 mod envelopes;

@@ -14,6 +14,7 @@ mod currencies;
 mod customer_returns;
 mod deferred;
 mod directory;
+mod details;
 mod history;
 mod incoming;
 mod keys;
@@ -119,7 +120,8 @@ impl PrivateBooks {
         self.membership.other_banks.contains(&account.institution) || self.is_own_proxy(account)
     }
 
-    /// Fills in the parties' names and addresses. An account's label stands in for a missing record.
+    /// Fills in the parties' names and addresses. An account's label stands in for a missing record, or for a name
+    /// that the payer did not give.
     async fn name_parties(&self, payments: &mut [Outgoing]) -> Result<(), Fault> {
         let records = self.records.current().await;
         let mut unnamed = Vec::new();
@@ -128,12 +130,12 @@ impl PrivateBooks {
                 Some(party) => payment.line.payer = party,
                 None => unnamed.push(payment.line.payer.account),
             }
-            unnamed.push(payment.line.payee.account);
+            unnamed.extend(payment.line.payee.name.as_str().is_empty().then_some(payment.line.payee.account));
         }
         let accounts = self.ledger.accounts(&unnamed, None).await?;
         for party in payments.iter_mut().flat_map(|payment| [&mut payment.line.payer, &mut payment.line.payee]) {
-            if let Some(found) = accounts.get(&party.account) {
-                *party = Party::new(party.account, &found.label);
+            if let Some(found) = accounts.get(&party.account).filter(|_| party.name.as_str().is_empty()) {
+                party.name = Party::new(party.account, &found.label).name;
             }
         }
         Ok(())

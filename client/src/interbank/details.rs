@@ -7,7 +7,7 @@ use syndic_types::instruction::PaymentId;
 /// The longest attachment, in bytes.
 pub const ATTACHMENT_BYTES_MAX: usize = 16 * 1024;
 /// The longest structured remittance information, in bytes.
-const REMITTANCE_BYTES_MAX: usize = 4096;
+pub(super) const REMITTANCE_BYTES_MAX: usize = 4096;
 /// The longest content of a pull, in bytes.
 pub const OBJECT_BYTES_MAX: usize = 8 * 1024;
 

@@ -40,7 +40,7 @@ pub(super) struct Credit {
     pub(super) amount: Amount,
     /// The currency of its channel.
     pub(super) carrier: AssetCode,
-    /// Without names. A payment that must not be sent has a line that fails its check, so the engine returns it.
+    /// Without the payer's name. A payment that must not be sent has a line that fails its check, so the engine returns it.
     pub(super) outgoing: Outgoing,
 }
 
@@ -309,6 +309,8 @@ impl PrivateBooks {
         let ids = records.iter().map(id_of).collect::<Result<Vec<OutboundId>, Fault>>()?;
         let transactions: Vec<TransactionId> = ids.iter().map(|id| id.0.instruction.transaction).collect();
         let (chain, locations) = (self.ledger.chain().await?, self.ledger.locate(&transactions).await?);
+        let details = self.ledger.details(&Vec::from_iter(ids.iter().map(|id| id.0.instruction))).await?;
+        let details: BTreeMap<_, _> = details.into_iter().map(|each| (each.payment.0, each.details)).collect();
         let mut credits = Vec::new();
         for (id, record) in ids.into_iter().zip(records) {
             let at = locations.get(&id.0.instruction.transaction).copied().filter(|at| at.height == record.height.0);
@@ -316,6 +318,9 @@ impl PrivateBooks {
             let (asset, amount, time) = (record.asset.0, Amount::new(record.amount.0), Timestamp::new(record.time.0));
             let carrier = self.carrier_of(asset, time).await?;
             let Some(mut line) = self.line_of(chain, id, &record) else { continue };
+            if let Some(given) = details.get(&id.0.instruction) {
+                super::details::describe(&mut line, given.as_ref());
+            }
             self.describe_return(&record, &mut line).await?;
             if carrier != asset {
                 line.amount = Amount::ZERO;

@@ -30,6 +30,7 @@ struct Incoming<'a> {
     books: &'a PrivateBooks,
     closing: &'a Closing,
     index: u8,
+    has_details: bool,
     line: &'a Line,
     /// For a return, the settled payment that it names.
     original: Option<&'a PaymentRecord>,
@@ -102,6 +103,9 @@ impl Entry for Incoming<'_> {
             ways.push(vec![park.clone(), money.transfer(books.suspense, proxy, reference, &order.to_string())]);
         }
         ways.push(vec![park]);
+        if self.has_details {
+            super::details::attach(&mut ways, line);
+        }
         ways
     }
 
@@ -116,6 +120,7 @@ impl PrivateBooks {
         let asked: Vec<AccountId> = lines.iter().map(|line| line.payee.account).chain([self.position]).collect();
         let accounts = self.ledger.accounts(&asked, Some(currency)).await?;
         let mut funds = accounts.get(&self.position).map_or(0, |position| position.available);
+        let has_details = self.ledger.has_details().await?;
         let objection = |line: &Line| {
             let payee = line.payee.account;
             let reason = match accounts.get(&payee).filter(|_| self.is_customer(payee)) {
@@ -125,6 +130,7 @@ impl PrivateBooks {
                 Some(found) if found.status == AccountStatus::Closed => Some(Reason::AC04),
                 Some(found) => found.is_blocked.then_some(Reason::AC06),
             };
+            let reason = reason.or_else(|| super::details::objection(line, has_details));
             if reason.is_some() {
                 return reason;
             }
@@ -152,6 +158,7 @@ impl PrivateBooks {
         let returned: Vec<Uetr> = lines.iter().filter_map(|(_, line)| original_of(line)).collect();
         let originals = self.settled_payments(&returned).await?;
         let named = lines.iter().filter_map(|(_, line)| request_of(line)).collect();
+        let has_details = self.ledger.has_details().await?;
         let (requests, mut entries) = (self.requests(named).await?, Vec::new());
         for (index, line) in lines {
             if !line.kind.moves_money() {
@@ -168,7 +175,7 @@ impl PrivateBooks {
             entries.push(Incoming {
                 books: self,
                 closing,
-                index: *index,
+                index: *index, has_details,
                 line,
                 original,
                 sequence: AtomicU32::new(1),

@@ -7,6 +7,7 @@ use syndic_client::api::account::AccountStatus;
 use syndic_client::api::booking::BookingsQuery;
 use syndic_client::api::families::notice::NoticePage;
 pub(super) use syndic_client::api::gateway::fact;
+use syndic_client::api::payment_details::DetailedPayment;
 use syndic_client::api::payment_record::PaymentPage;
 use syndic_client::api::request::RequestStatus;
 use syndic_types::account::AccountId;
@@ -62,6 +63,12 @@ pub(super) trait Ledger: Send + Sync {
 
     /// Submits a transaction that a customer's key has signed.
     async fn relay(&self, signed: &SignedTransaction) -> Result<Verdict, Fault>;
+
+    /// Whether the protocol in force lets a payment have details.
+    async fn has_details(&self) -> Result<bool, Fault>;
+
+    /// Those of some payments that have details.
+    async fn details(&self, payments: &[PaymentId]) -> Result<Vec<DetailedPayment>, Fault>;
 
     /// Where each of some applied transactions is.
     async fn locate(&self, transactions: &[TransactionId]) -> Result<BTreeMap<TransactionId, Location>, Fault>;

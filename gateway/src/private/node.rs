@@ -6,7 +6,7 @@ use crate::connection::read_key;
 use crate::fault::Fault;
 use async_trait::async_trait;
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use std::time::{Duration, Instant};
 use syndic_client::api::account::FreezeGrade;
@@ -18,9 +18,10 @@ use syndic_client::api::instruction::{actor_text, document_text};
 use syndic_client::api::mirror::Read;
 use syndic_client::api::page::BeforeQuery;
 use syndic_client::api::payment_check::{KeyToCheck, PAYERS, PayerQuery, PayerState, PayersAnswer, PayersRequest};
+use syndic_client::api::payment_details::{DETAILS_PER_REQUEST_MAX, DetailedPayment, PAYMENT_DETAILS, PaymentDetailsAnswer, PaymentDetailsRequest};
 use syndic_client::api::payment_record::{PAYMENTS, PaymentPage};
 use syndic_client::api::problem::ProblemKind;
-use syndic_client::api::text::{AccountText, AssetText};
+use syndic_client::api::text::{AccountText, AssetText, PaymentText};
 use syndic_client::api::transaction::{BATCH_SUBMIT_MAX, TransactionState, TransactionStatus};
 use syndic_client::client::{Client, ClientError};
 use syndic_client::{signer, submission};
@@ -32,6 +33,7 @@ use syndic_types::genesis::ChainId;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::{Actor, DocumentHash, Instruction, PaymentId};
 use syndic_types::numbers::{Amount, Timestamp};
+use syndic_types::protocol::ProtocolConfig;
 use syndic_types::scheme::AnySecretKey;
 use syndic_types::signature::PublicKey;
 use syndic_types::transaction::{SignedTransaction, TransactionId};
@@ -53,6 +55,7 @@ pub(super) struct Nodes {
     /// Never waits for a height, so it still answers after the ledger was restored to a lower one.
     probe: Arc<Client>,
     required: AtomicU64,
+    has_details: AtomicBool,
     key: AnySecretKey,
     /// The height of the newest block event. The task behind it starts at the first use.
     heights: OnceLock<watch::Receiver<u64>>,
@@ -77,6 +80,7 @@ impl Nodes {
             client,
             probe,
             required: AtomicU64::new(0),
+            has_details: AtomicBool::new(false),
             key,
             heights: OnceLock::new(),
             retention: Mutex::default(),
@@ -310,6 +314,34 @@ impl Ledger for Nodes {
     async fn relay(&self, signed: &SignedTransaction) -> Result<Verdict, Fault> {
         let mut verdicts = self.submit_batch(&[(signed.content.id(), codec::encode(signed))]).await?;
         verdicts.pop().ok_or_else(|| unavailable("the node gave no result"))
+    }
+
+    async fn has_details(&self) -> Result<bool, Fault> {
+        if self.has_details.load(Ordering::Relaxed) {
+            return Ok(true);
+        }
+        let required = self.required_height();
+        let status = self.client.status().await.map_err(unavailable)?;
+        let is_in_force = ProtocolConfig::for_version(status.protocol.in_force).notes_carry_details;
+        if !is_in_force && status.height.0 < required {
+            return Err(self.give_up(format!("the node has not reached block {required}")));
+        }
+        self.has_details.fetch_or(is_in_force, Ordering::Relaxed);
+        Ok(is_in_force)
+    }
+
+    async fn details(&self, payments: &[PaymentId]) -> Result<Vec<DetailedPayment>, Fault> {
+        let mut found = Vec::new();
+        if payments.is_empty() || !self.has_details().await? {
+            return Ok(found);
+        }
+        for some in payments.chunks(DETAILS_PER_REQUEST_MAX) {
+            let mut request = PaymentDetailsRequest::default();
+            request.payments = some.iter().copied().map(PaymentText).collect();
+            let answer: PaymentDetailsAnswer = self.client.query(PAYMENT_DETAILS, &request).await.map_err(unavailable)?;
+            found.extend(answer.payments);
+        }
+        Ok(found)
     }
 
     async fn locate(&self, transactions: &[TransactionId]) -> Result<BTreeMap<TransactionId, Location>, Fault> {

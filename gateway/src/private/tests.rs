@@ -1,4 +1,5 @@
 mod directory;
+mod details;
 mod memory;
 mod recovery;
 mod returns;

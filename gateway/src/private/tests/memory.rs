@@ -9,6 +9,8 @@ use syndic_client::api::account::AccountStatus;
 use syndic_client::api::booking::BookingsQuery;
 use syndic_client::api::families::checkout::CheckoutStatus;
 use syndic_client::api::families::notice::{Notice, NoticePage};
+use syndic_client::api::payment_details::DetailedPayment;
+use syndic_client::api::payment_details::files::{Reader, Recorded};
 use syndic_client::api::payment_record::{PaymentPage, PaymentRecord};
 use syndic_client::api::refusal::Refusal;
 use syndic_client::api::request::RequestStatus;
@@ -36,6 +38,7 @@ const PAGE_MAX: usize = 3;
 #[derive(Clone)]
 pub(super) struct History {
     sandbox: Sandbox,
+    contents: BTreeMap<TransactionId, Recorded>,
     /// From the genesis on, each with its transaction.
     blocks: Vec<(block::Block, Option<TransactionId>)>,
     pub(super) payments: Vec<PaymentRecord>,
@@ -81,6 +84,7 @@ impl History {
         self.payments.extend(payments.into_iter().filter_map(|payment| PaymentRecord::of(&block, payment, |_| true)));
         self.notices.extend(Notice::all_of(&block, receipt, &instructions));
         let location = Location { height: block.height.get(), position: 0, block: block.digest() };
+        self.contents.insert(receipt.transaction, (location.height, instructions));
         self.blocks.push((block, Some(receipt.transaction)));
         Verdict::Applied(receipt.transaction, Some(location))
     }
@@ -102,6 +106,7 @@ impl Memory {
         let sandbox = Sandbox::new(now, &accounts, &[other], &assets, Amount::new(funds));
         let history = History {
             sandbox,
+            contents: BTreeMap::new(),
             blocks: vec![(block::Block::genesis(CHAIN, now), None)],
             payments: Vec::new(),
             notices: Vec::new(),
@@ -208,6 +213,15 @@ impl Ledger for Memory {
         history.wait(1);
         let receipt = history.sandbox.run_transaction(&signed.content).unwrap();
         Ok(history.append(&receipt, signed.content.instructions.to_vec()))
+    }
+
+    async fn has_details(&self) -> Result<bool, Fault> {
+        Ok(true)
+    }
+
+    async fn details(&self, payments: &[PaymentId]) -> Result<Vec<DetailedPayment>, Fault> {
+        let mut reader = Reader::new(|id| Ok::<_, Fault>(self.history().contents.get(&id).cloned()));
+        payments.iter().filter_map(|payment| reader.details(*payment, |_| true).transpose()).collect()
     }
 
     async fn locate(&self, transactions: &[TransactionId]) -> Result<BTreeMap<TransactionId, Location>, Fault> {
