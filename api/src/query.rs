@@ -21,6 +21,7 @@ pub(crate) mod ledger_view;
 mod merged_history;
 pub(crate) mod order_keys;
 pub(crate) mod other_banks;
+pub(crate) mod outbound_deposits;
 pub(crate) mod outcome;
 pub(crate) mod outstanding;
 pub(crate) mod pagination;

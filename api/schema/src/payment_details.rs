@@ -25,6 +25,9 @@ pub const PAYMENT_DETAILS: &str = "/v1/payment-details";
 pub const DETAILS_PER_REQUEST_MAX: usize = 1_000;
 /// The most bytes that an open note holds.
 pub const NOTE_BYTES_MAX: usize = READERS_MAX * CIPHERTEXT_BYTES_MAX;
+/// How the text of a deposit's transfer begins: a keyed hash of the sealed payee and text follows. Internal to Syndic's crates.
+#[doc(hidden)]
+pub const SEALED_TEXT: &str = "sealed ";
 /// The reader of an open note. Nothing can be sealed to it.
 const ANYBODY: SealingKey = [0; 32];
 

@@ -6,7 +6,7 @@ use super::openapi::Problems;
 use crate::access::caller::{Caller, Scope};
 use crate::access::gateways::{Forwarded, Gateways};
 use crate::query::other_banks::other_banks;
-use crate::query::{Api, WAITS_MAX};
+use crate::query::{Api, WAITS_MAX, outbound_deposits};
 use crate::server::error::{Failure, parsed};
 use crate::server::extract::{Arguments, JsonBody, Segment};
 use axum::Json;
@@ -89,7 +89,8 @@ pub(crate) async fn get_payee(
 
 /// Returns the state of a payment to another bank.
 ///
-/// The receipt on this ledger is not the outcome: the payment is pending until it is `settled` or `returned`.
+/// The receipt on this ledger is not the outcome: the payment is pending until it is `settled` or `returned`. On the
+/// shared ledger it is a deposit, and `payee` is the settlement account of the sealed payee's bank.
 #[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = OUTBOUND,
@@ -104,6 +105,11 @@ pub(crate) async fn get_outbound(
     Arguments(query): Arguments<OutboundQuery>,
 ) -> Result<Json<OutboundPayment>, Failure> {
     let id = parsed("payment", &id)?;
+    if api.access.gateways.is_none()
+        && let Some(deposit) = outbound_deposits::awaited(&api, &caller.scope, vec![id], query.wait).await?.pop()
+    {
+        return Ok(Json(deposit));
+    }
     // The wait itself would reveal a payment outside the scope.
     if !caller.scope.is_all() {
         let payment = visible(&api, &caller.scope, id, None).await?;
@@ -130,6 +136,13 @@ pub(crate) async fn query_outbound(
     if request.payments.len() > OUTBOUND_PER_REQUEST_MAX {
         let detail = format!("payments: at most {OUTBOUND_PER_REQUEST_MAX} are allowed per request");
         return Err(Failure::malformed(detail).with_field("payments"));
+    }
+    if api.access.gateways.is_none() {
+        let ids = request.payments.iter().map(|payment| payment.0).collect();
+        let deposits = outbound_deposits::awaited(&api, &caller.scope, ids, request.wait).await?;
+        if !deposits.is_empty() {
+            return Ok(Json(OutboundAnswer::new(deposits)));
+        }
     }
     if !caller.scope.is_all() {
         let known = all_visible(&api, &caller.scope, &request, None).await?;
