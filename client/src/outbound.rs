@@ -33,12 +33,21 @@ pub struct Delivery {
     pub answer: Option<OutboundPayment>,
     /// Why the latest request got no answer.
     pub error: Option<String>,
+    /// The account that this ledger paid: the payee, or the settlement account that takes a deposit for it.
+    credited: AccountId,
 }
 
 impl Delivery {
     /// A payment about which the gateway has not been asked.
     pub const fn new(payment: OutboundId, payee: AccountId) -> Self {
-        Self { payment, payee, answer: None, error: None }
+        Self { payment, payee, answer: None, error: None, credited: payee }
+    }
+
+    /// The same for a payment that credits another account on this ledger. Internal to Syndic's crates.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn through(self, credited: AccountId) -> Self {
+        Self { credited, ..self }
     }
 
     /// Whether the payee's bank has accepted it.
@@ -220,7 +229,7 @@ fn take(deliveries: &mut [Delivery], answers: Vec<OutboundPayment>) {
     let answers: BTreeMap<OutboundId, OutboundPayment> =
         answers.into_iter().map(|answer| (answer.payment.0, answer)).collect();
     for delivery in deliveries.iter_mut().filter(|delivery| delivery.is_pending()) {
-        if let Some(answer) = answers.get(&delivery.payment).filter(|answer| answer.payee.0 == delivery.payee) {
+        if let Some(answer) = answers.get(&delivery.payment).filter(|answer| answer.payee.0 == delivery.credited) {
             delivery.answer = Some(answer.clone());
             delivery.error = None;
         }

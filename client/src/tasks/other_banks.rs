@@ -7,13 +7,18 @@ use super::result::{TaskOutcome, TaskResult};
 use super::run::Call;
 use crate::client::{Client, ClientError};
 use crate::outbound::Delivery;
+use super::error::TaskError;
+use crate::routing::{PayerSecret, Route, RouteError, Routes};
 use std::time::Duration;
-use syndic_api_schema::gateway::{GatewayInfo, OutboundId};
+use syndic_api_schema::gateway::OutboundId;
 use syndic_api_schema::order::{OrderQuery, OrderState};
 use syndic_types::account::AccountId;
-use syndic_types::instruction::{PaymentId, RUN_LABEL_BYTES_MAX};
+use syndic_types::instruction::{Instruction, PaymentId, RUN_LABEL_BYTES_MAX};
 
 const NO_ACCOUNT: &str = "no_account";
+/// The ledger compares a deposit's payee by a hash that depends on the signer.
+pub(super) const OTHER_SIGNER: &str = "the idempotency key was used for another request, or for this one with other signers: \
+                                       repeat the first call with its signers; a new key would make a second payment";
 const UNIDENTIFIED: &str = "pending (the node does not name the transaction that paid)";
 
 /// Whether a payment was refused because an account, such as a proxy account, is not open.
@@ -26,7 +31,45 @@ fn payment_of(state: &OrderState) -> Option<OutboundId> {
     Some(PaymentId { transaction, instruction: state.instruction? }.into())
 }
 
+impl From<RouteError> for TaskError {
+    fn from(error: RouteError) -> Self {
+        match error {
+            RouteError::Client(error) => error.into(),
+            other => Self::input("payee", other),
+        }
+    }
+}
+
+impl Call<'_> {
+    /// The secret with which the signers seal deposits, whatever their order.
+    pub(super) fn secret(&self) -> Result<PayerSecret, TaskError> {
+        let signer = self.signers.iter().min_by_key(|signer| (signer.public().is_fingerprint(), signer.public()));
+        let signer = signer.ok_or_else(|| TaskError::input("signers", "there is none"))?;
+        let derive = || signer.sign(&PayerSecret::challenge()).map(|signature| PayerSecret::of(&signature));
+        let secret = derive()?;
+        if signer.public().is_fingerprint() && derive()? != secret {
+            let reason = "a sealed payment needs a key with deterministic signatures, such as an Ed25519 key";
+            return Err(TaskError::input("signers", reason));
+        }
+        Ok(secret)
+    }
+}
+
 impl Client {
+    /// Pays the lines that need deposits, one by one, and gives them their results. It stops at an unknown outcome.
+    pub(super) async fn deposit_lines(&self, call: &Call<'_>, deposits: Vec<(Vec<Instruction>, &mut Option<TaskResult>)>) {
+        let mut is_stopped = false;
+        for (instructions, result) in deposits {
+            let sent = async { self.perform(call, self.moment().await?, instructions, false).await };
+            let own = match is_stopped {
+                true => TaskResult::unknown(None, "not sent after an earlier line's unknown outcome"),
+                false => sent.await.unwrap_or_else(|error| TaskResult::unknown(None, error)),
+            };
+            is_stopped = own.outcome == TaskOutcome::Unknown;
+            *result = Some(own);
+        }
+    }
+
     /// Whether the payee is a customer of another bank, who is paid through the gateway.
     pub(super) async fn is_proxy(&self, payer: AccountId, payee: AccountId) -> Result<bool, ClientError> {
         Ok(self.gateway_for(&[(payer, payee)]).await?.is_some_and(|gateway| gateway.is_proxy(payee)))
@@ -60,17 +103,19 @@ impl Client {
     /// Completes the results of a list's lines to other banks. Lines have been paid, so it does not fail.
     pub(super) async fn deliver_lines(
         &self,
-        gateway: &GatewayInfo,
+        routes: &Routes,
         (request, call): (PayOut<'_>, Call<'_>),
         results: &mut [LineResult],
     ) {
         let mut outbound = Vec::new();
         for (line, own) in request.lines.iter().zip(results) {
-            if gateway.is_proxy(line.payee) {
-                outbound.push((*line, &mut own.result));
+            if let Some(route) = routes.get(&(line.payee, request.asset)) {
+                outbound.push((PayoutLine { payee: route.credited(line.payee), ..*line }, &mut own.result));
             }
         }
-        self.pay_new_payees(request, call, &mut outbound).await;
+        if !routes.values().any(Route::is_deposit) {
+            self.pay_new_payees(request, call, &mut outbound).await;
+        }
         outbound.retain(|(_, result)| result.is_done());
         let (mut deliveries, mut awaited) = (Vec::new(), Vec::new());
         let run = call.short_key::<RUN_LABEL_BYTES_MAX>().map(|run| run.to_string()).unwrap_or_default();
@@ -114,7 +159,7 @@ impl Client {
             return;
         }
         let paid = match self.open_payees(&parties, call.timeout).await {
-            Ok(()) => self.pay_list(&PayOut::new(request.payer, request.asset, &lines), &call, false).await,
+            Ok(()) => self.pay_list(&PayOut::new(request.payer, request.asset, &lines), &call, &Routes::new(), false).await,
             Err(error) => Err(error.into()),
         };
         match paid {

@@ -1,13 +1,15 @@
 //! The tasks for accounts, payments, holds and returns.
 
 use super::error::TaskError;
-use super::other_banks::lacks_account;
+use super::other_banks::{OTHER_SIGNER, lacks_account};
 use super::requests::{Capture, Hold, OpenAccount, Pay, Release, ReturnPayment, Split};
-use super::result::TaskResult;
+use super::result::{TaskOutcome, TaskResult};
 use super::run::{Call, Moment};
 use super::values::{milliseconds, optional, required};
 use crate::client::Client;
 use crate::client::deadline::within;
+use crate::routing::Route;
+use syndic_api_schema::payment_details::PaymentDetails;
 use std::time::Duration;
 use syndic_api_schema::booking::BookingsQuery;
 use syndic_api_schema::families::hold::{HOLD, HoldDetails, HoldQuery, HoldStatus};
@@ -57,21 +59,31 @@ impl Client {
     /// Nothing was sent; see [`TaskError`].
     pub async fn pay(&self, request: Pay<'_>, call: Call<'_>) -> Result<TaskResult, TaskError> {
         within(call.timeout, async {
-            let (Pay { payer, payee, .. }, instruction) = (request, self.transfer_of(request).await?);
-            let is_proxy = self.is_proxy(payer, payee).await?;
-            let mut result = self.run_fixed(&call, Actor::Account(payer), instruction.clone()).await?;
-            if is_proxy && lacks_account(&result) {
+            let (Pay { payer, payee, asset, .. }, transfer) = (request, self.transfer_of(request).await?);
+            let (mut instructions, mut details) = (vec![call.claim(Actor::Account(payer))?], PaymentDetails::default());
+            let route = self.route(payee, asset).await?;
+            if route != Route::Local {
+                request.payee_name.unwrap_or_default().clone_into(&mut details.payee_name);
+                request.payer_name.unwrap_or_default().clone_into(&mut details.payer_name);
+            }
+            let secret = route.is_deposit().then(|| call.secret()).transpose()?;
+            instructions.extend(route.instructions(transfer, &details, secret.as_ref())?);
+            let mut result = self.perform(&call, self.moment().await?, instructions.clone(), false).await?;
+            if matches!(route, Route::Proxy { .. }) && lacks_account(&result) {
                 self.confirm_payee(payer, payee, None, call.left()).await?;
-                result = self.run_fixed(&call, Actor::Account(payer), instruction).await?;
+                result = self.perform(&call, self.moment().await?, instructions, false).await?;
+            }
+            if route.is_deposit() && result.outcome == TaskOutcome::KeyConflict {
+                OTHER_SIGNER.clone_into(&mut result.message);
             }
             // The transfer follows the claim of the key.
-            Ok(if is_proxy { self.delivered(&call, result, (1, payee)).await } else { result })
+            Ok(if route == Route::Local { result } else { self.delivered(&call, result, (1, route.credited(payee))).await })
         })
         .await
     }
 
-    async fn transfer_of(&self, request: Pay<'_>) -> Result<Instruction, TaskError> {
-        Ok(Instruction::Transfer(Transfer {
+    async fn transfer_of(&self, request: Pay<'_>) -> Result<Transfer, TaskError> {
+        Ok(Transfer {
             from: request.payer,
             to: request.payee,
             asset: request.asset,
@@ -80,7 +92,7 @@ impl Client {
             end_to_end_id: optional("end_to_end_id", request.end_to_end_id)?,
             remittance: optional("remittance", request.remittance)?,
             refundable_until: None,
-        }))
+        })
     }
 
     /// Pays several payees, all or none. Each part is a payment of its own, which its payee can return.
@@ -101,7 +113,7 @@ impl Client {
                 }
                 parties.push((payer, payee));
                 instructions
-                    .push(self.transfer_of(Pay { payer, payee, asset, amount, remittance, end_to_end_id }).await?);
+                    .push(Instruction::Transfer(self.transfer_of(Pay { remittance, end_to_end_id, ..Pay::new(payer, payee, asset, amount) }).await?));
             }
             if self
                 .gateway_for(&parties)

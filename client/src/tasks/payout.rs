@@ -8,6 +8,8 @@ use super::run::Call;
 use super::values::{amount, optional, required};
 use crate::client::deadline::each_step_within;
 use crate::client::{Client, ClientError};
+use crate::routing::{Route, Routes, transfer_of};
+use syndic_api_schema::payment_details::PaymentDetails;
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_api_schema::families::EventDetail;
 use syndic_api_schema::families::payout::EventJson;
@@ -187,11 +189,11 @@ impl Client {
     /// Nothing was paid; see [`TaskError`].
     pub async fn pay_out(&self, request: PayOut<'_>, call: Call<'_>) -> Result<PayoutResult, TaskError> {
         each_step_within(call.timeout, async {
-            let parties: Vec<_> = request.lines.iter().map(|line| (request.payer, line.payee)).collect();
-            let gateway = self.gateway_for(&parties).await?;
-            let mut lines = self.pay_list(&request, &call, true).await?;
-            if let Some(gateway) = gateway {
-                self.deliver_lines(&gateway, (request, call), &mut lines).await;
+            let payees = request.lines.iter().map(|line| (line.payee, request.asset)).collect();
+            let routes = self.routes(payees).await?;
+            let mut lines = self.pay_list(&request, &call, &routes, true).await?;
+            if !routes.is_empty() {
+                self.deliver_lines(&routes, (request, call), &mut lines).await;
             }
             let worst = PRECEDENCE.into_iter().find(|outcome| lines.iter().any(|line| line.result.outcome == *outcome));
             Ok(PayoutResult { outcome: worst.unwrap_or(TaskOutcome::AlreadyDone), lines })
@@ -204,22 +206,40 @@ impl Client {
         &self,
         request: &PayOut<'_>,
         call: &Call<'_>,
+        routes: &Routes,
         is_whole_list: bool,
     ) -> Result<Vec<LineResult>, TaskError> {
-        let lines = lines_of(request, call, self.decimals_of(request.asset).await?)?;
+        let (mut lines, mut sealed) = (Vec::new(), Vec::new());
+        let secret = routes.values().any(Route::is_deposit).then(|| call.secret()).transpose()?;
+        for line in lines_of(request, call, self.decimals_of(request.asset).await?)? {
+            let route = routes.get(&(line.payee, line.asset)).unwrap_or(&Route::Local);
+            let seal = || route.instructions(transfer_of(line.clone()), &PaymentDetails::default(), secret.as_ref());
+            sealed.push(route.is_deposit().then(seal).transpose()?);
+            lines.push(route.public_line(line, secret.as_ref()));
+        }
         let mut results = self.check_lines(&lines).await?;
         if is_whole_list {
             self.check_decisions(&lines, &mut results).await?;
             self.check_renamed(&lines, &mut results).await?;
         }
         if !results.iter().flatten().any(|result| result.outcome == TaskOutcome::KeyConflict) {
-            let unpaid = lines.iter().zip(&results).filter(|(_, result)| result.is_none());
-            let unpaid: Vec<Line> = unpaid.map(|(line, _)| line.clone()).collect();
+            let (mut unpaid, mut open, mut deposits) = (Vec::new(), Vec::new(), Vec::new());
+            for ((line, deposit), result) in lines.iter().zip(sealed).zip(&mut results) {
+                match deposit {
+                    _ if result.is_some() => {}
+                    Some(instructions) => deposits.push((instructions, result)),
+                    None => {
+                        unpaid.push(line.clone());
+                        open.push(result);
+                    }
+                }
+            }
             let mut paid = self.pay_lines(call, &unpaid).await?;
             self.compare_repeats(&unpaid, &mut paid).await;
-            for (result, paid) in results.iter_mut().filter(|result| result.is_none()).zip(paid) {
+            for (result, paid) in open.into_iter().zip(paid) {
                 *result = Some(paid);
             }
+            self.deposit_lines(call, deposits).await;
         }
         let not_sent =
             || TaskResult::refused("not_sent", "not sent, because another line has a key conflict".to_owned());

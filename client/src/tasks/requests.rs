@@ -70,6 +70,10 @@ requests! {
         remittance: &'a str,
         /// The payer's reference, which reaches the payee unchanged.
         end_to_end_id: &'a str,
+        /// The payee's name. It is sent only if the payment leaves this ledger.
+        payee_name: &'a str,
+        /// The payer's name. It is sent only if the payment leaves the shared ledger.
+        payer_name: &'a str,
     }
 
     /// One payment of a list.
