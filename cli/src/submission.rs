@@ -6,6 +6,7 @@ pub(crate) mod duplicates;
 pub(crate) mod ordering;
 pub(crate) mod outbound;
 pub(crate) mod outcomes;
+pub(crate) mod paying;
 pub(crate) mod reference;
 pub(crate) mod retrying;
 pub(crate) mod sending;

@@ -10,8 +10,8 @@ use futures::future::try_join_all;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use syndic_api_schema::location::{AccountLocation, LOCATION};
-use syndic_api_schema::routes::path;
 use syndic_api_schema::payment_details::{DetailsError, PaymentDetails, SEALED_TEXT};
+use syndic_api_schema::routes::path;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::calendar::DAY;
@@ -176,7 +176,10 @@ impl Route {
             }
             Self::Proxy { has_details: true } => {
                 check_details(&transfer, details)?;
-                return Ok([Instruction::Transfer(transfer)].into_iter().chain(details.attach(payer, payee)?).collect());
+                return Ok([Instruction::Transfer(transfer)]
+                    .into_iter()
+                    .chain(details.attach(payer, payee)?)
+                    .collect());
             }
         };
         let (TransferAmount::Exact(amount), None) = (transfer.amount, transfer.refundable_until) else {
@@ -246,9 +249,11 @@ impl Client {
     async fn address_of(&self, payee: AccountId, asset: AssetCode) -> Result<DepositAddress, RouteError> {
         match self.deposit_address(payee.institution, asset).await {
             Ok((account, readers)) => Ok(DepositAddress { chain: self.chain().await?, account, readers }),
-            Err(error) if error.problem().is_some_and(|problem| problem.status == 404) => Err(RouteError::Unsupported(
-                format!("there is no account {payee} on this ledger, and its bank takes no {asset} for customers in its own books"),
-            )),
+            Err(error) if error.problem().is_some_and(|problem| problem.status == 404) => {
+                Err(RouteError::Unsupported(format!(
+                    "there is no account {payee} on this ledger, and its bank takes no {asset} for customers in its own books"
+                )))
+            }
             Err(error) => Err(error.into()),
         }
     }

@@ -14,7 +14,9 @@ use tokio_util::sync::CancellationToken;
 /// The deposit that a payment made, if it made one. Its payee is the bank's settlement account.
 pub(crate) fn deposit(api: &Api, id: OutboundId) -> Result<Option<OutboundPayment>, Failure> {
     let uetr = uetr_of(id.0.instruction);
-    let Some(StateValue::Direct(entry)) = api.shared.store.state(&StateKey::Direct(Key::Deposit(uetr)))? else { return Ok(None) };
+    let Some(StateValue::Direct(entry)) = api.shared.store.state(&StateKey::Direct(Key::Deposit(uetr)))? else {
+        return Ok(None);
+    };
     let (State::Deposit(own), 0) = (*entry, id.0.part) else { return Ok(None) };
     let mut payment = OutboundPayment::queued(id, own.payer, own.payee, own.currency, own.amount);
     payment.uetr = Some(Uetr(uetr).to_string());
@@ -34,13 +36,15 @@ pub(crate) async fn awaited(
     wait: Option<u32>,
 ) -> Result<Vec<OutboundPayment>, Failure> {
     let wait = Duration::from_millis(wait.unwrap_or_default().min(GATEWAY_WAIT_MILLISECONDS_MAX).into());
-    let (started, mut executed, must_go) = (tokio::time::Instant::now(), api.shared.executed.clone(), CancellationToken::new());
+    let (started, mut executed, must_go) =
+        (tokio::time::Instant::now(), api.shared.executed.clone(), CancellationToken::new());
     let mut stopping = api.shared.stopping.clone();
     let _place = (!wait.is_zero()).then(|| api.waits.enter_within(WAITS_MAX, must_go.clone()));
     loop {
         executed.mark_unchanged();
         let ids = ids.clone();
-        let read = move |api: &Api| ids.iter().filter_map(|id| deposit(api, *id).transpose()).collect::<Result<Vec<_>, _>>();
+        let read =
+            move |api: &Api| ids.iter().filter_map(|id| deposit(api, *id).transpose()).collect::<Result<Vec<_>, _>>();
         let mut found = api.long_read(read).await?;
         found.retain(|payment| scope.has(payment.payer.0));
         if started.elapsed() >= wait || found.iter().all(|payment| payment.state.is_final()) {

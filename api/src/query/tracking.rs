@@ -312,7 +312,9 @@ impl<'a> Tracker<'a> {
             if let Some(part) = each.part.filter(|_| self.leaves(payer, payee)) {
                 let conclusions = self.conclusions(PaymentRecordId { instruction: each.instruction, part })?;
                 each.conclude(conclusions);
-            } else if super::outbound_deposits::deposit(self.api, each.instruction.into())?.is_some_and(|own| !own.state.is_final()) {
+            } else if super::outbound_deposits::deposit(self.api, each.instruction.into())?
+                .is_some_and(|own| !own.state.is_final())
+            {
                 each.conclude(Vec::new());
             }
         }

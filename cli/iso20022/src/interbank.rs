@@ -18,6 +18,7 @@ use crate::decimal::Decimal;
 
 pub use attachment::{Attachment, structured_remittance};
 pub use read::{TRANSACTIONS_MAX, read, read_attachment, read_whole};
+pub(crate) use write::write_address;
 pub use write::{
     Header, Original, TransactionStatus, write_recall, write_refusal, write_resolution, write_return, write_statuses,
     write_transfer,

@@ -8,6 +8,8 @@
 pub mod initiation;
 #[doc(hidden)]
 pub mod interbank;
+#[doc(hidden)]
+pub mod particulars;
 pub mod reasons;
 pub mod report;
 pub mod statement;

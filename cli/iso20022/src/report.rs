@@ -1,5 +1,6 @@
 //! Writing a statement (camt.053.001.08) or a notification (camt.054.001.08).
 
+use crate::interbank::{Address, structured_remittance, write_address};
 use crate::writing::Writer;
 use std::io::{self, Write};
 
@@ -113,6 +114,16 @@ pub struct Conversion<'a> {
 pub struct EntryDetails<'a> {
     /// The counterparty's name.
     pub name: &'a str,
+    /// Its street, building, post code, town and country, and the rest of its address.
+    pub address: [&'a str; 6],
+    /// The payment's UETR.
+    pub uetr: &'a str,
+    /// The ultimate debtor's name.
+    pub ultimate_debtor: &'a str,
+    /// The ultimate creditor's name.
+    pub ultimate_creditor: &'a str,
+    /// The `Strd` elements of the remittance information, as XML.
+    pub structured: &'a str,
     /// The id of the payment that it returns.
     pub returns: &'a str,
     /// The reason for that return in words.
@@ -259,7 +270,7 @@ impl<'a, W: Write> Report<'a, W> {
 
 /// The ledger has the run, the order id and the end-to-end id. It lacks the `PmtInfId` of a pain.001, and has its `InstrId` only
 /// within an order id that was made from both.
-fn references(writer: &mut Writer<impl Write>, entry: &Entry<'_>) -> io::Result<()> {
+fn references(writer: &mut Writer<impl Write>, entry: &Entry<'_>, uetr: &str) -> io::Result<()> {
     let (order, end_to_end_id) = (entry.order, entry.end_to_end_id);
     let is_hash = order
         .strip_prefix('h')
@@ -273,6 +284,7 @@ fn references(writer: &mut Writer<impl Write>, entry: &Entry<'_>) -> io::Result<
         writer.id("InstrId", order)?;
     }
     writer.id("EndToEndId", if end_to_end_id.is_empty() { "NOTPROVIDED" } else { end_to_end_id })?;
+    writer.value("UETR", uetr)?;
     writer.id("MndtId", entry.mandate)?;
     if !order.is_empty() {
         writer.open("Prtry")?;
@@ -323,7 +335,33 @@ fn creditor_reference(text: &str) -> Option<(&str, &str)> {
     (remainder == 1).then(|| (word, rest.trim_start()))
 }
 
-fn remittance(writer: &mut Writer<impl Write>, text: &str) -> io::Result<()> {
+fn counterparty(
+    writer: &mut Writer<impl Write>,
+    role: &'static str,
+    entry: &Entry<'_>,
+    more: &EntryDetails<'_>,
+) -> io::Result<()> {
+    if more.address == [""; 6] {
+        writer.text(&format!("{role}/Pty/Nm"), more.name, 140)?;
+    } else {
+        [role, "Pty"].into_iter().try_for_each(|name| writer.open(name))?;
+        writer.text("Nm", more.name, 140)?;
+        let [street, building, post_code, town, country, other] = more.address.map(str::to_owned);
+        write_address(writer, &Address { street, building, post_code, town, country, other })?;
+        (0..2).try_for_each(|_| writer.close())?;
+    }
+    writer.text(&format!("{role}Acct/Id/Othr/Id"), entry.counterparty, 34)
+}
+
+fn remittance(writer: &mut Writer<impl Write>, text: &str, structured: &str) -> io::Result<()> {
+    if !structured.is_empty()
+        && let Ok(valid) = structured_remittance(structured)
+    {
+        writer.open("RmtInf")?;
+        writer.text("Ustrd", text, 140)?;
+        writer.elements(&valid)?;
+        return writer.close();
+    }
     let Some((reference, rest)) = creditor_reference(text) else { return writer.text("RmtInf/Ustrd", text, 140) };
     writer.open("RmtInf")?;
     writer.text("Ustrd", rest, 140)?;
@@ -341,7 +379,7 @@ fn details(
     more: &EntryDetails<'_>,
     currency: &str,
 ) -> io::Result<()> {
-    references(writer, entry)?;
+    references(writer, entry, more.uetr)?;
     writer.amount(entry.amount, currency)?;
     writer.value("CdtDbtInd", if entry.is_credit { "CRDT" } else { "DBIT" })?;
     more.conversion.iter().try_for_each(|conversion| amounts(writer, entry, conversion, currency))?;
@@ -350,11 +388,17 @@ fn details(
     if !entry.counterparty.is_empty() {
         let is_creditor = entry.is_credit == is_return;
         writer.open("RltdPties")?;
-        writer.text(if is_creditor { "Cdtr/Pty/Nm" } else { "Dbtr/Pty/Nm" }, more.name, 140)?;
-        writer.text(if is_creditor { "CdtrAcct/Id/Othr/Id" } else { "DbtrAcct/Id/Othr/Id" }, entry.counterparty, 34)?;
+        if !is_creditor {
+            counterparty(writer, "Dbtr", entry, more)?;
+        }
+        writer.text("UltmtDbtr/Pty/Nm", more.ultimate_debtor, 140)?;
+        if is_creditor {
+            counterparty(writer, "Cdtr", entry, more)?;
+        }
+        writer.text("UltmtCdtr/Pty/Nm", more.ultimate_creditor, 140)?;
         writer.close()?;
     }
-    remittance(writer, entry.remittance)?;
+    remittance(writer, entry.remittance, more.structured)?;
     writer.value("RltdDts/TxDtTm", entry.time)?;
     if is_return {
         let code = match entry.reason_code {

@@ -17,6 +17,7 @@ use std::path::Path;
 use syndic_client::api::booking::{Booking, BookingKind, BookingsQuery};
 use syndic_client::api::coverage::MISSING_HISTORY_HINT;
 use syndic_client::api::number::Whole;
+use syndic_client::api::payment_details::PaymentDetails;
 use syndic_client::api::transaction::Direction;
 use syndic_client::client::Client;
 use syndic_types::numbers::{Amount, Timestamp};
@@ -160,6 +161,11 @@ impl Entry {
 
     pub(crate) fn of(booking: Booking, decimals: u8, zone: &Zone) -> Self {
         let decimal = |units: Whole| Amount::new(units.0).to_decimal(decimals);
+        let details = booking.sealed.as_ref().and_then(PaymentDetails::of_sealed);
+        let (is_sealed, booked) =
+            (booking.sealed.is_some() && details.is_none(), booking.end_to_end_id.unwrap_or_default());
+        // The ledger's field holds 36 bytes.
+        let whole = details.and_then(Result::ok).map(|own| own.end_to_end_id).filter(|id| id.starts_with(&booked));
         Self {
             time: zone.text(booking.time.0),
             account: booking.account.0.to_string(),
@@ -169,13 +175,10 @@ impl Entry {
             balance: decimal(booking.balance),
             kind: booking.kind,
             counterparty: booking.counterparty.map(|account| account.0.to_string()).unwrap_or_default(),
-            end_to_end_id: booking.end_to_end_id.unwrap_or_default(),
+            end_to_end_id: whole.unwrap_or(booked),
             run: booking.run.unwrap_or_default(),
             order: booking.order.unwrap_or_default(),
-            remittance: booking
-                .remittance
-                .or_else(|| booking.sealed.map(|_| "[sealed]".to_owned()))
-                .unwrap_or_default(),
+            remittance: booking.remittance.or_else(|| is_sealed.then(|| "[sealed]".to_owned())).unwrap_or_default(),
             mandate: booking.mandate.unwrap_or_default(),
             returns: booking.returns.map(|payment| payment.0.to_string()).unwrap_or_default(),
             reason_code: booking.reason_code.unwrap_or_default(),

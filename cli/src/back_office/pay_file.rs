@@ -25,6 +25,7 @@ pub(crate) mod outputs;
 pub(crate) mod paid;
 pub(crate) mod payouts;
 pub(crate) mod report;
+pub(crate) mod routes;
 pub(crate) mod sending;
 pub(crate) mod status_report;
 

@@ -5,6 +5,7 @@
 
 pub(crate) mod bai2;
 mod camt;
+mod details;
 pub(crate) mod fetching;
 mod formats;
 mod ids;

@@ -4,6 +4,7 @@ mod checking;
 mod deciding;
 mod judging;
 mod rejection;
+mod sealed;
 mod stored;
 
 use crate::back_office::names::{PayeeCheckArguments, check_payees};
@@ -365,7 +366,7 @@ impl PayFile {
             return sender.send(orders).await;
         }
         let mode = if self.all_or_nothing { Mode::AllOrNothing } else { Mode::LineByLine };
-        orders.sort_unstable_by_key(|(place, order)| (order.payer, *place));
+        orders.sort_unstable_by_key(|(place, order)| (order.payer, order.is_deposit(), *place));
         let (groups, mut singles) = payouts::divide(orders, mode, |payer| !accounts.delegated.contains_key(payer));
         if self.all_or_nothing && !singles.is_empty() {
             return Err(Failure::usage(

@@ -4,10 +4,12 @@ use crate::clock::valid_for;
 use crate::context::{AssetBook, GlobalArguments, amount_text};
 use crate::signing::sealing::{Details, keys_of};
 use crate::submission::acting::{Signed, SigningArguments, act_signed, parse, with_reference};
+use crate::submission::paying;
 use crate::terminal::failure::Failure;
 use clap::Args;
 use std::collections::BTreeSet;
 use std::time::Duration;
+use syndic_client::api::payment_details::PaymentDetails;
 use syndic_client::client::Client;
 use syndic_types::codec::Text;
 use syndic_types::families::sealed;
@@ -49,12 +51,18 @@ pub(crate) struct Transfer {
     /// Encrypt the remittance text and the names, so that only the two institutions and their auditors can read them
     #[arg(long)]
     seal: bool,
-    /// The payer's name, at most 140 characters
-    #[arg(long, value_name = "NAME", requires = "seal")]
+    /// The payer's name, at most 140 characters; with --seal, or for a payment that leaves the shared ledger
+    #[arg(long, value_name = "NAME")]
     payer_name: Option<String>,
-    /// The payee's name, at most 140 characters
-    #[arg(long, value_name = "NAME", requires = "seal")]
+    /// The payee's name, at most 140 characters; with --seal, or for a payment that leaves the ledger
+    #[arg(long, value_name = "NAME")]
     payee_name: Option<String>,
+    /// For a payment that leaves the ledger: the party on whose behalf the payer pays
+    #[arg(long, value_name = "NAME", conflicts_with = "seal")]
+    ultimate_payer: Option<String>,
+    /// For a payment that leaves the ledger: the party on whose behalf the payee is paid
+    #[arg(long, value_name = "NAME", conflicts_with = "seal")]
+    ultimate_payee: Option<String>,
     /// Allow the payee to refund the payment with `syndic refund` for this many days
     #[arg(long, value_name = "DAYS")]
     refundable_days: Option<u64>,
@@ -75,12 +83,7 @@ pub(crate) async fn run(global: &GlobalArguments, transfer: &Transfer) -> Result
             _ => None,
         },
         end_to_end_id: transfer.end_to_end_id.as_ref().map(|id| parse("--end-to-end-id", id)).transpose()?,
-        remittance: transfer
-            .remittance
-            .as_ref()
-            .filter(|_| !transfer.seal)
-            .map(|text| parse("--remittance", text))
-            .transpose()?,
+        remittance: transfer.remittance.as_ref().map(|text| parse("--remittance", text)).transpose()?,
         refundable_until: None,
     };
     // The time for refunds follows from the reference. An order is paid once whatever that is.
@@ -88,13 +91,16 @@ pub(crate) async fn run(global: &GlobalArguments, transfer: &Transfer) -> Result
     let signing =
         if needs_reference { with_reference(&client, &transfer.signing).await? } else { transfer.signing.clone() };
     payment.refundable_until = transfer.refundable_days.map(|days| refundable_until(days, &signing));
+    if !transfer.seal || client.route(payment.to, payment.asset).await?.is_deposit() {
+        let mut details = PaymentDetails::default();
+        [details.payer_name, details.payee_name, details.ultimate_payer, details.ultimate_payee] =
+            [&transfer.payer_name, &transfer.payee_name, &transfer.ultimate_payer, &transfer.ultimate_payee]
+                .map(|name| name.clone().unwrap_or_default());
+        return paying::pay(global, &client, &signing, &book, payment, &details).await.map(drop);
+    }
     let keys = signing.keys()?;
-    let note = if transfer.seal {
-        Some(sealed_note(&client, transfer, &payment, &signing.secret(&keys)?).await?)
-    } else {
-        None
-    };
-    let instructions = std::iter::once(Instruction::Transfer(payment)).chain(note).collect();
+    let note = sealed_note(&client, transfer, &payment, &signing.secret(&keys)?).await?;
+    let instructions = vec![Instruction::Transfer(instruction::Transfer { remittance: None, ..payment }), note];
     act_signed(global, &client, &Signed { signing: &signing, keys, secret: None }, &book, instructions).await.map(drop)
 }
 

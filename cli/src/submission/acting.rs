@@ -75,6 +75,10 @@ pub(crate) struct SigningArguments {
     #[arg(skip)]
     pub(crate) pays: Option<Intended>,
 
+    /// The payee that the command's deposit names under seal.
+    #[arg(skip)]
+    pub(crate) sealed_payee: Option<syndic_types::account::AccountId>,
+
     /// Whether this command made the reference, so that nobody has its transaction yet.
     #[arg(skip)]
     pub(crate) is_new: bool,

@@ -10,6 +10,7 @@ use syndic_client::api::instruction::InstructionFields;
 use syndic_client::api::number::Whole;
 use syndic_client::api::order::{OrderQuery, OrderState, OrdersRequest};
 use syndic_client::api::payment_check::{KeyCheck, KeyStatus};
+use syndic_client::api::payment_details::SEALED_TEXT;
 use syndic_client::api::refusal::ORDER_REPEATED;
 use syndic_client::api::transaction::{Direction, Posting, TransactionState, TransactionStatus};
 use syndic_client::client::Client;
@@ -129,8 +130,10 @@ impl Repeated {
             let end_to_end = paid.end_to_end_id.as_ref().map(|id| format!(", end-to-end id {id}"));
             format!("{}{}", remittance.unwrap_or_default(), end_to_end.unwrap_or_default())
         });
+        let is_sealed = transfer.remittance.as_ref().is_some_and(|text| text.as_str().starts_with(SEALED_TEXT));
+        let sealed = if is_sealed { ", or sealed with another key" } else { "" };
         let error = format!(
-            "{} was already paid with different details: {}{}, in transaction {}; no new payment was made",
+            "{} was already paid with different details{sealed}: {}{}, in transaction {}; no new payment was made",
             order.unwrap_or_default(),
             self.payment.text(assets),
             texts.unwrap_or_default(),

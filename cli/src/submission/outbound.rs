@@ -1,4 +1,4 @@
-//! The payments of a transaction that go from a private ledger to customers of other banks.
+//! The payments of a transaction that leave its ledger: to proxy accounts, or as deposits.
 //!
 //! The receipt only shows that the payer was debited, so a command reports success only once the gateway says `settled`.
 
@@ -19,7 +19,7 @@ use syndic_client::client::Client;
 use syndic_client::interbank::private_ledger::{position_account, suspense_account};
 use syndic_client::outbound::Delivery;
 use syndic_types::account::AccountId;
-use syndic_types::families::{fx, payment_order, payment_return, standing_order};
+use syndic_types::families::{direct, fx, payment_order, payment_return, standing_order};
 use syndic_types::instruction::{Instruction, PaymentId};
 use syndic_types::payment_record::PaymentRecordId;
 use syndic_types::transaction::TransactionId;
@@ -59,6 +59,15 @@ fn scheduled_by(instruction: &Instruction) -> Option<Parties> {
             let payment_order::Instruction::CreateDated { order, terms, .. } = &**own;
             Some((order.payer, terms.payee))
         }
+        _ => None,
+    }
+}
+
+/// The instruction, part and settlement account of the deposit that the instruction at an index makes.
+fn deposit_of((index, instruction): (u8, &Instruction)) -> Option<(u8, u16, AccountId)> {
+    let Instruction::Direct(own) = instruction else { return None };
+    match **own {
+        direct::Instruction::Deposit { payee, .. } => Some((index.checked_sub(1)?, 0, payee)),
         _ => None,
     }
 }
@@ -155,11 +164,17 @@ pub(crate) struct Proxies {
     parties: Vec<Parties>,
     /// The instruction, part and payee of each payment that is made at once.
     payments: Vec<(u8, u16, AccountId)>,
+    /// The payee of a deposit, of which the ledger shows only the bank.
+    pub(crate) sealed_payee: Option<AccountId>,
 }
 
 impl Proxies {
     /// Asks the node which of the payees are at other banks.
     pub(crate) async fn of(client: &Client, instructions: &[Instruction]) -> Result<Self, Failure> {
+        let payments: Vec<_> = (0..=u8::MAX).zip(instructions).filter_map(deposit_of).collect();
+        if !payments.is_empty() {
+            return Ok(Self { payments, ..Self::default() });
+        }
         let gateway = client.gateway_for(&parties_of(instructions)).await?;
         Ok(gateway.map(|gateway| Self::at(&gateway, instructions)).unwrap_or_default())
     }
@@ -177,7 +192,7 @@ impl Proxies {
                 payments.extend(gateway.is_proxy(payee).then_some((index, part, payee)));
             }
         }
-        Self { parties, payments }
+        Self { parties, payments, sealed_payee: None }
     }
 
     /// Opens those that do not exist. A payment to an open one needs no gateway to be accepted.
@@ -236,7 +251,8 @@ impl Proxies {
     fn deliveries(&self, transaction: TransactionId) -> Vec<Delivery> {
         let delivery = |&(instruction, part, payee): &(u8, u16, AccountId)| {
             let instruction = PaymentId { transaction, instruction };
-            Delivery::new(OutboundId(PaymentRecordId { instruction, part }), payee)
+            Delivery::new(OutboundId(PaymentRecordId { instruction, part }), self.sealed_payee.unwrap_or(payee))
+                .through(payee)
         };
         self.payments.iter().map(delivery).collect()
     }

@@ -138,6 +138,7 @@ pub(crate) async fn submit(
         instructions = first.as_slice();
         proxies = Proxies::of(client, instructions).await?;
     }
+    proxies.sealed_payee = signing.sealed_payee;
     // So that what the command asks next is answered with its effects, by whichever node.
     client.require_height(status.height.unwrap_or_default().0);
     let transaction = status.id.parse().unwrap_or_else(|_| signed.content.id());

@@ -41,7 +41,11 @@ impl Line {
         self.details.ultimate_payee = clean_text(&details.ultimate_payee);
         self.details.structured_remittance.clone_from(&details.structured_remittance);
         (self.details.request, self.details.answers) = (details.request.parse().ok(), details.answers.parse().ok());
-        if self.details.is_within_limits() { Ok(()) } else { Err(DetailsError::TooLarge(super::details::REMITTANCE_BYTES_MAX)) }
+        if self.details.is_within_limits() {
+            Ok(())
+        } else {
+            Err(DetailsError::TooLarge(super::details::REMITTANCE_BYTES_MAX))
+        }
     }
 
     /// What its payee is shown. The attachment is not read.

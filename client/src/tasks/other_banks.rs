@@ -1,5 +1,6 @@
 //! The tasks that pay, when the payee is a customer of another bank: they are done only once the payment is settled.
 
+use super::error::TaskError;
 use super::keys::order_states;
 use super::payout::LineResult;
 use super::requests::{PayOut, PayoutLine};
@@ -7,7 +8,6 @@ use super::result::{TaskOutcome, TaskResult};
 use super::run::Call;
 use crate::client::{Client, ClientError};
 use crate::outbound::Delivery;
-use super::error::TaskError;
 use crate::routing::{PayerSecret, Route, RouteError, Routes};
 use std::time::Duration;
 use syndic_api_schema::gateway::OutboundId;
@@ -57,7 +57,11 @@ impl Call<'_> {
 
 impl Client {
     /// Pays the lines that need deposits, one by one, and gives them their results. It stops at an unknown outcome.
-    pub(super) async fn deposit_lines(&self, call: &Call<'_>, deposits: Vec<(Vec<Instruction>, &mut Option<TaskResult>)>) {
+    pub(super) async fn deposit_lines(
+        &self,
+        call: &Call<'_>,
+        deposits: Vec<(Vec<Instruction>, &mut Option<TaskResult>)>,
+    ) {
         let mut is_stopped = false;
         for (instructions, result) in deposits {
             let sent = async { self.perform(call, self.moment().await?, instructions, false).await };
@@ -159,7 +163,9 @@ impl Client {
             return;
         }
         let paid = match self.open_payees(&parties, call.timeout).await {
-            Ok(()) => self.pay_list(&PayOut::new(request.payer, request.asset, &lines), &call, &Routes::new(), false).await,
+            Ok(()) => {
+                self.pay_list(&PayOut::new(request.payer, request.asset, &lines), &call, &Routes::new(), false).await
+            }
             Err(error) => Err(error.into()),
         };
         match paid {

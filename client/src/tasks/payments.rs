@@ -9,11 +9,11 @@ use super::values::{milliseconds, optional, required};
 use crate::client::Client;
 use crate::client::deadline::within;
 use crate::routing::Route;
-use syndic_api_schema::payment_details::PaymentDetails;
 use std::time::Duration;
 use syndic_api_schema::booking::BookingsQuery;
 use syndic_api_schema::families::hold::{HOLD, HoldDetails, HoldQuery, HoldStatus};
 use syndic_api_schema::number::Whole;
+use syndic_api_schema::payment_details::PaymentDetails;
 use syndic_api_schema::payment_record::{PAYMENTS, PaymentPage, PaymentRecord};
 use syndic_api_schema::text::{AccountText, DigestText};
 use syndic_types::account::{AccountId, KeySet, Label};
@@ -77,7 +77,11 @@ impl Client {
                 OTHER_SIGNER.clone_into(&mut result.message);
             }
             // The transfer follows the claim of the key.
-            Ok(if route == Route::Local { result } else { self.delivered(&call, result, (1, route.credited(payee))).await })
+            Ok(if route == Route::Local {
+                result
+            } else {
+                self.delivered(&call, result, (1, route.credited(payee))).await
+            })
         })
         .await
     }
@@ -112,8 +116,10 @@ impl Client {
                     return Err(TaskError::input("parts", format!("{payee} has two parts: add them up")));
                 }
                 parties.push((payer, payee));
-                instructions
-                    .push(Instruction::Transfer(self.transfer_of(Pay { remittance, end_to_end_id, ..Pay::new(payer, payee, asset, amount) }).await?));
+                instructions.push(Instruction::Transfer(
+                    self.transfer_of(Pay { remittance, end_to_end_id, ..Pay::new(payer, payee, asset, amount) })
+                        .await?,
+                ));
             }
             if self
                 .gateway_for(&parties)

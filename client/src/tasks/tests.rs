@@ -142,9 +142,9 @@ async fn only_the_paid_lines_to_other_banks_take_the_outcome_of_their_own_paymen
         json!({"payments": [payment(2, "returned"), payment(4, "settled")]}),
     ];
     let (client, _) = serving(answers.iter().map(Value::to_string).collect());
-    let gateway = syndic_api_schema::gateway::GatewayInfo::new(alice.institution, [bob.institution]);
+    let routes = [((bob, "DEM".parse().unwrap()), crate::routing::Route::Proxy { has_details: false })].into();
     let request = PayOut::new(alice, "DEM".parse().unwrap(), &lines);
-    client.deliver_lines(&gateway, (request, Call::new("k", &[])), &mut results).await;
+    client.deliver_lines(&routes, (request, Call::new("k", &[])), &mut results).await;
     let outcomes: Vec<String> = results.iter().map(|line| line.result.outcome.to_string()).collect();
     assert_eq!(outcomes, ["done", "returned", "refused", "done"]);
     assert_eq!(results[1].result.code.as_deref(), Some("MS03"));

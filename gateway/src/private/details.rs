@@ -29,7 +29,8 @@ fn details_of(line: &Line) -> PaymentDetails {
 /// Why the details of an incoming payment could not reach its payee whole.
 pub(super) fn objection(line: &Line, has_notes: bool) -> Option<Reason> {
     let own = (line.kind == LineKind::Payment).then(|| details_of(line))?;
-    let is_plain = [&own.ultimate_payer, &own.ultimate_payee, &own.structured_remittance].iter().all(|text| text.is_empty());
+    let is_plain =
+        [&own.ultimate_payer, &own.ultimate_payee, &own.structured_remittance].iter().all(|text| text.is_empty());
     let fits = if has_notes { own.check().is_ok() } else { is_plain };
     (!fits).then_some(Reason::ERIN)
 }

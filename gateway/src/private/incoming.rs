@@ -175,7 +175,8 @@ impl PrivateBooks {
             entries.push(Incoming {
                 books: self,
                 closing,
-                index: *index, has_details,
+                index: *index,
+                has_details,
                 line,
                 original,
                 sequence: AtomicU32::new(1),

@@ -18,7 +18,9 @@ use syndic_client::api::instruction::{actor_text, document_text};
 use syndic_client::api::mirror::Read;
 use syndic_client::api::page::BeforeQuery;
 use syndic_client::api::payment_check::{KeyToCheck, PAYERS, PayerQuery, PayerState, PayersAnswer, PayersRequest};
-use syndic_client::api::payment_details::{DETAILS_PER_REQUEST_MAX, DetailedPayment, PAYMENT_DETAILS, PaymentDetailsAnswer, PaymentDetailsRequest};
+use syndic_client::api::payment_details::{
+    DETAILS_PER_REQUEST_MAX, DetailedPayment, PAYMENT_DETAILS, PaymentDetailsAnswer, PaymentDetailsRequest,
+};
 use syndic_client::api::payment_record::{PAYMENTS, PaymentPage};
 use syndic_client::api::problem::ProblemKind;
 use syndic_client::api::text::{AccountText, AssetText, PaymentText};
@@ -338,7 +340,8 @@ impl Ledger for Nodes {
         for some in payments.chunks(DETAILS_PER_REQUEST_MAX) {
             let mut request = PaymentDetailsRequest::default();
             request.payments = some.iter().copied().map(PaymentText).collect();
-            let answer: PaymentDetailsAnswer = self.client.query(PAYMENT_DETAILS, &request).await.map_err(unavailable)?;
+            let answer: PaymentDetailsAnswer =
+                self.client.query(PAYMENT_DETAILS, &request).await.map_err(unavailable)?;
             found.extend(answer.payments);
         }
         Ok(found)

@@ -1,5 +1,5 @@
-mod directory;
 mod details;
+mod directory;
 mod memory;
 mod recovery;
 mod returns;

@@ -118,7 +118,7 @@ fn write_original<W: Write>(writer: &mut Writer<W>, payment: &Transaction) -> io
     writer.close()
 }
 
-fn write_address<W: Write>(writer: &mut Writer<W>, address: &Address) -> io::Result<()> {
+pub(crate) fn write_address<W: Write>(writer: &mut Writer<W>, address: &Address) -> io::Result<()> {
     if *address == Address::default() {
         return Ok(());
     }

@@ -325,6 +325,7 @@ mod tests {
             debit: None,
             execution: None,
             payee_name: name.map(Box::from),
+            routed: None,
         }
     }
 

@@ -108,6 +108,11 @@ impl Accounts {
             }
         }
         progress.finish();
+        // Only their own bank knows them.
+        for order in orders.iter().filter(|order| order.is_deposit() && !payers.contains(&order.payee)) {
+            accounts.missing.remove(&order.payee);
+            accounts.hidden.insert(order.payee);
+        }
         if !keys.is_empty() && orders.iter().all(|order| order.debit.is_none()) {
             accounts.find_delegated(client, orders, keys).await?;
         }
@@ -309,6 +314,7 @@ mod tests {
             debit: None,
             execution: None,
             payee_name: None,
+            routed: None,
         };
         let missing = BTreeSet::from([account(2), account(3)]);
         let mut accounts = Accounts { missing, ..Accounts::default() };

@@ -283,6 +283,7 @@ mod tests {
             debit: None,
             execution: None,
             payee_name: None,
+            routed: None,
         }
     }
 

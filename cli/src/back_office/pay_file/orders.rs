@@ -9,6 +9,8 @@ use super::naming::{Directory, Part};
 use crate::back_office::tables::rows::Row;
 use std::cell::RefCell;
 use std::collections::HashMap;
+use syndic_client::api::payment_details::PaymentDetails;
+use syndic_client::routing::{PayerSecret, Route, RouteError, transfer_of};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::codec::{self, Text};
@@ -16,8 +18,7 @@ use syndic_types::families::mandate::{self, Collect, MANDATE_REFERENCE_BYTES_MAX
 use syndic_types::families::payout::Line;
 use syndic_types::hash::{self, Context, Digest};
 use syndic_types::instruction::{
-    Instruction, ORDER_ID_BYTES_MAX, Order as OrderKey, REMITTANCE_BYTES_MAX, RUN_LABEL_BYTES_MAX, Transfer,
-    TransferAmount,
+    Instruction, ORDER_ID_BYTES_MAX, Order as OrderKey, REMITTANCE_BYTES_MAX, RUN_LABEL_BYTES_MAX,
 };
 use syndic_types::numbers::{Amount, DecimalError};
 
@@ -40,8 +41,18 @@ pub(crate) struct Order {
     pub(crate) debit: Option<Box<Debit>>,
     /// When the file wants it executed. `None` is as soon as possible.
     pub(crate) execution: Option<Execution>,
-    /// The name that the file gives for `payee`. It never goes on the chain.
+    /// The name that the file gives for `payee`. It is sent only with an order that leaves the ledger.
     pub(crate) payee_name: Option<Box<str>>,
+    pub(crate) routed: Option<Box<Routed>>,
+}
+
+/// What only an order has that leaves the ledger.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Routed {
+    pub(crate) route: Route,
+    pub(crate) details: PaymentDetails,
+    /// For a deposit, unless this is a dry run without keys.
+    pub(crate) secret: Option<PayerSecret>,
 }
 
 /// What only a direct debit has.
@@ -84,22 +95,32 @@ impl Order {
 
     /// The payment by itself, which the ledger makes once per run and id.
     pub(crate) fn instruction(&self, run: &Text<RUN_LABEL_BYTES_MAX>) -> Instruction {
-        let Line { payer, payee, asset, amount, order, end_to_end_id, remittance } = self.payout_line(run);
-        if let Some(id) = self.mandate() {
-            let collect = Collect { payee, asset, amount, order, end_to_end_id, remittance };
-            return mandate::Instruction::Mandate(id, mandate::Action::Collect(collect)).into();
-        }
-        let (amount, order) = (TransferAmount::Exact(amount), Some(order));
-        Instruction::Transfer(Transfer {
-            from: payer,
-            to: payee,
-            asset,
-            amount,
-            order,
-            end_to_end_id,
-            remittance,
-            refundable_until: None,
-        })
+        let Some(id) = self.mandate() else { return Instruction::Transfer(transfer_of(self.payout_line(run))) };
+        let Line { payee, asset, amount, order, end_to_end_id, remittance, .. } = self.payout_line(run);
+        let collect = Collect { payee, asset, amount, order, end_to_end_id, remittance };
+        mandate::Instruction::Mandate(id, mandate::Action::Collect(collect)).into()
+    }
+
+    /// The transaction that pays it by its route.
+    pub(crate) fn instructions(&self, run: &Text<RUN_LABEL_BYTES_MAX>) -> Result<Vec<Instruction>, RouteError> {
+        let Some(own) = &self.routed else { return Ok(vec![self.instruction(run)]) };
+        own.route.instructions(transfer_of(self.payout_line(run)), &own.details, own.secret.as_ref())
+    }
+
+    /// The order as the ledger sees it, which cannot read the payee and the text of a deposit.
+    pub(crate) fn public_line(&self, run: &Text<RUN_LABEL_BYTES_MAX>) -> Line {
+        let Some(own) = &self.routed else { return self.payout_line(run) };
+        own.route.public_line(self.payout_line(run), own.secret.as_ref())
+    }
+
+    /// The account that the ledger shows in place of one of its parties.
+    pub(crate) fn shown(&self, payee: AccountId) -> AccountId {
+        self.routed.as_ref().map_or(payee, |own| own.route.credited(payee))
+    }
+
+    /// Whether it goes from the shared ledger into a bank's own books. No payout can have such a line.
+    pub(crate) fn is_deposit(&self) -> bool {
+        self.routed.as_ref().is_some_and(|own| own.route.is_deposit())
     }
 
     /// Whether the end-to-end id only repeats the order id. Releases up to 0.3.0 may have sent the same row without one.
@@ -236,6 +257,7 @@ impl Cells<'_> {
             end_to_end_id: self
                 .text(layout.end_to_end_id.as_ref(), self.columns.text(row, layout.end_to_end_id.as_ref()))?,
             debit: None,
+            routed: None,
             execution: self.columns.execution(row)?,
             payee_name: Some(self.columns.text(row, layout.payee_name.as_ref()))
                 .filter(|name| !name.is_empty())

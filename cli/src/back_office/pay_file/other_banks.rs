@@ -14,7 +14,6 @@ use crate::terminal::progress::Progress;
 use std::collections::BTreeMap;
 use std::path::Path;
 use std::time::Duration;
-use syndic_client::api::gateway::GatewayInfo;
 use syndic_client::api::order::{ORDERS_QUERY_MAX, OrderState};
 use syndic_client::client::{Client, ClientError};
 use syndic_client::interbank::Reason;
@@ -103,16 +102,18 @@ async fn open(client: &Client, payers: BTreeMap<AccountId, AccountId>, timeout: 
     Ok(())
 }
 
-/// Waits for the orders that were paid to proxy accounts, and changes the outcomes of those that are not settled. `known`
+/// Waits for the orders that were paid to proxy accounts or as deposits, and changes the outcomes of those that are not settled. `known`
 /// has the payments of some orders; the others are found by their keys.
 pub(crate) async fn follow(
-    (payments, gateway): (&Payments<'_>, &GatewayInfo),
+    (payments, accounts): (&Payments<'_>, &Accounts),
     (orders, known): (&[Order], &[(usize, PaymentId)]),
     outcomes: &mut BTreeMap<usize, Outcome>,
     timeout: Duration,
 ) {
     let mut paid: Vec<(usize, &Order)> = Vec::new();
-    for (place, order) in orders.iter().enumerate().filter(|(_, order)| gateway.is_proxy(credited(order))) {
+    for (place, order) in
+        orders.iter().enumerate().filter(|(_, order)| accounts.pays_other_bank(order) || order.is_deposit())
+    {
         if matches!(outcomes.get(&place), Some(Outcome::Paid { .. } | Outcome::PaidBefore { .. })) {
             paid.push((place, order));
         }
@@ -127,7 +128,7 @@ pub(crate) async fn follow(
     for (place, order) in paid {
         if let Some(id) = ids.get(&place) {
             places.push(place);
-            deliveries.push(Delivery::new((*id).into(), credited(order)));
+            deliveries.push(Delivery::new((*id).into(), credited(order)).through(order.shown(credited(order))));
         } else if let Some(outcome) = outcomes.get_mut(&place) {
             unsettle(outcome, format!("pending ({reason})"), None);
         }
@@ -235,6 +236,7 @@ mod tests {
             debit: None,
             execution: None,
             payee_name: None,
+            routed: None,
         }
     }
 

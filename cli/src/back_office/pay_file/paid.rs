@@ -63,6 +63,8 @@ fn has_other_form(order: &Order, paid: &KnownPayment) -> bool {
 fn only_lacks_texts(order: &Order, paid: &KnownPayment, differs: &[String]) -> bool {
     let is_lacking = |name: &String| match name.as_str() {
         "end_to_end_id" => order.end_to_end_id.is_none() || paid.end_to_end_id.is_none(),
+        // A deposit's text stands for its payee too.
+        "remittance" if order.is_deposit() => order.routed.as_ref().is_some_and(|own| own.secret.is_none()),
         "remittance" => order.remittance.is_none() || paid.remittance_digest.is_none() || has_other_form(order, paid),
         _ => false,
     };
@@ -101,7 +103,7 @@ impl Payments<'_> {
     }
 
     fn key_of(&self, order: &Order) -> KeyToCheck {
-        order_key(order.payout_line(self.run), order.debit.is_some().then_some(order.payer))
+        order_key(order.public_line(self.run), order.debit.is_some().then_some(order.payer))
     }
 
     /// Notes the check of an order's key, and says whether that decides it. `last` is the transaction id of the order
@@ -127,7 +129,13 @@ impl Payments<'_> {
                     Payment { payee: first.counterparty.0, asset: first.asset.0, amount: Amount::new(first.amount.0) };
                 let detail = self.difference(order, &payment).unwrap_or_else(|| {
                     let is_payee = check.differs.iter().any(|name| name == "payee");
-                    String::from(if is_payee { "the collection was credited to another account" } else { TEXTS_DIFFER })
+                    String::from(match is_payee {
+                        true => "the collection was credited to another account",
+                        false if order.is_deposit() => {
+                            "the payment's sealed payee or one of its texts differs from the file"
+                        }
+                        false => TEXTS_DIFFER,
+                    })
                 });
                 Outcome::PaidOtherwise { transaction, height, payment: Box::new(payment), detail }
             }
@@ -152,7 +160,7 @@ impl Payments<'_> {
 
     /// How the parties or the amount of a payment differ from an order's.
     fn difference(&self, order: &Order, payment: &Payment) -> Option<String> {
-        let wanted = Payment { payee: order.payee, asset: order.asset, amount: order.amount };
+        let wanted = Payment { payee: order.shown(order.payee), asset: order.asset, amount: order.amount };
         (*payment != wanted).then(|| {
             let [wanted, paid] = [&wanted, payment].map(|each| match order.debit {
                 Some(_) => each.text(self.assets).replace(" to ", " from "),
@@ -229,6 +237,9 @@ impl Payments<'_> {
         };
         let detail = if let Some(difference) = self.difference(order, &payment) {
             difference
+        } else if order.is_deposit() {
+            let detail = format!("already paid in transaction {transaction}, but its sealed payee cannot be compared");
+            return Outcome::Unknown { transaction: None, detail };
         } else if is_unchanged == Some(false) {
             TEXTS_DIFFER.to_owned()
         } else {

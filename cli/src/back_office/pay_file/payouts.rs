@@ -5,6 +5,7 @@
 
 use super::orders::Order;
 use super::outcome::Outcome;
+use super::routes::publish;
 use super::sending::{Delivered, Parcel, Placed, Sender};
 use crate::clock::now;
 use crate::signing::signing_key::{SigningKey, random};
@@ -35,18 +36,19 @@ pub(crate) struct Group<'a> {
     orders: &'a [Placed<'a>],
 }
 
-/// Divides orders, which must be sorted by payer, into payouts and orders that go alone. Only some payers can sign a payout.
+/// Divides orders, which must be sorted by payer and with deposits last, into payouts and orders that go alone. Only some payers can sign a payout.
 pub(crate) fn divide<'a>(
     orders: &'a [Placed<'a>],
     mode: Mode,
     can_sign: impl Fn(&AccountId) -> bool,
 ) -> (Vec<Group<'a>>, Vec<Placed<'a>>) {
     let (mut groups, mut singles) = (Vec::new(), Vec::new());
-    for orders in orders.chunk_by(|one, next| one.1.payer == next.1.payer) {
+    for orders in orders.chunk_by(|one, next| (one.1.payer, one.1.is_deposit()) == (next.1.payer, next.1.is_deposit()))
+    {
         let fits = (orders.len() >= ORDERS_MIN || mode == Mode::AllOrNothing)
             && payout_totals(orders.iter().map(|(_, order)| (order.asset, order.amount))).is_some();
         match orders.first() {
-            Some((_, Order { payer, debit: None, .. })) if fits && can_sign(payer) => {
+            Some((_, first @ Order { payer, debit: None, .. })) if fits && !first.is_deposit() && can_sign(payer) => {
                 groups.push(Group { payer: *payer, orders })
             }
             _ => singles.extend_from_slice(orders),
@@ -113,12 +115,24 @@ impl Sender<'_> {
                 mode,
             );
             let (header, roots) = made.ok_or_else(|| Failure::usage(format!("the orders of {payer} fit no payout")))?;
-            parcels.push(Parcel::Control(payer, Box::new(Instruction::Open(header).into())));
-            paths.push(ReceiptPath::all(&roots));
+            let keys = self.signers.get(&payer).map(Vec::as_slice).unwrap_or_default();
+            let index =
+                publish(self.client, (payer, keys), orders.iter().map(|(_, order)| *order), self.patience).await;
+            // Other orders are on their way, so the command must go on to report them.
+            let index = match index {
+                Ok(index) => index,
+                Err(failure) => {
+                    let detail = format!("not sent: {}", failure.error);
+                    outcomes.extend(for_all(orders, &Outcome::Unknown { transaction: None, detail }));
+                    continue;
+                }
+            };
+            parcels.push(Parcel::Control(payer, [vec![Instruction::Open(header).into()], index].concat()));
+            paths.push((payer, orders, ReceiptPath::all(&roots)));
         }
         let mut opened = Vec::new();
         let take = |place: usize, Delivered { outcome, .. }| {
-            let (Some(&Group { payer, orders }), Some(paths)) = (groups.get(place), paths.get_mut(place)) else {
+            let Some(&mut (payer, orders, ref mut paths)) = paths.get_mut(place) else {
                 return;
             };
             let outcome = match outcome {
@@ -184,7 +198,7 @@ impl Sender<'_> {
 
     /// Says whether the payout is cancelled.
     async fn cancel(&self, id: PayoutId) -> Result<bool, Failure> {
-        let (parcel, mut is_cancelled) = (Parcel::Control(id.payer, Box::new(Instruction::Cancel(id).into())), false);
+        let (parcel, mut is_cancelled) = (Parcel::Control(id.payer, vec![Instruction::Cancel(id).into()]), false);
         let take = |_, Delivered { outcome, .. }| {
             is_cancelled = match outcome {
                 Outcome::Refused { code, .. } => code.as_deref() == Some("payout_cancelled"),

@@ -75,8 +75,8 @@ pub(crate) type Placed<'a> = (usize, &'a Order);
 pub(crate) enum Parcel<'a> {
     /// One order, signed by its payer.
     Single(&'a Placed<'a>),
-    /// An instruction about a payout, signed by this payer.
-    Control(AccountId, Box<Instruction>),
+    /// Instructions about a payout, signed by this payer.
+    Control(AccountId, Vec<Instruction>),
     /// The lines of a payout's chunk, signed by a key that has no rights.
     Chunk(payout::Chunk, &'a [Placed<'a>], &'a SigningKey),
 }
@@ -265,8 +265,8 @@ impl Sender<'_> {
         for item in items.iter_mut().filter(|item| item.outcome.is_none() && item.signed.is_none()) {
             let keys_of = |payer| self.signers.get(payer).map(Vec::as_slice).unwrap_or_default();
             let (keys, instructions) = match item.parcel {
-                Parcel::Single((_, order)) => (keys_of(&order.payer), vec![order.instruction(self.run)]),
-                Parcel::Control(payer, instruction) => (keys_of(payer), vec![(**instruction).clone()]),
+                Parcel::Single((_, order)) => (keys_of(&order.payer), order.instructions(self.run)?),
+                Parcel::Control(payer, instructions) => (keys_of(payer), instructions.clone()),
                 Parcel::Chunk(chunk, orders, key) => {
                     let lines = orders.iter().map(|(_, order)| payout::Instruction::Line(order.payout_line(self.run)));
                     let all = std::iter::once(payout::Instruction::Chunk(chunk.clone())).chain(lines);

@@ -45,7 +45,13 @@ fn iso_entry<'a>(line: &'a Line<'_>) -> (report::Entry<'a>, EntryDetails<'a>) {
         remittance,
         reason_code: &entry.reason_code,
     };
+    let [uetr, ultimate_debtor, ultimate_creditor, structured] = line.carried();
     let details = EntryDetails {
+        address: line.address(),
+        uetr,
+        ultimate_debtor,
+        ultimate_creditor,
+        structured,
         name: line.name,
         returns: &entry.returns,
         reason: if entry.returns.is_empty() { "" } else { &entry.remittance },

@@ -17,6 +17,7 @@ use syndic_client::api::booking::{
 };
 use syndic_client::api::coverage::MISSING_HISTORY_HINT;
 use syndic_client::api::number::Whole;
+use syndic_client::api::payment_details::PaymentDetails;
 use syndic_client::api::payment_record::PaymentRecordKind;
 use syndic_client::api::text::{AccountText, AssetText, DigestText};
 use syndic_client::api::transaction::Direction;
@@ -199,8 +200,10 @@ impl Request<'_> {
             wanted.transactions.extend(all.map(|booking| (booking.height.0, booking.payment.0.transaction)));
         }
         let chain = self.client.chain().await?;
+        wanted.background.details.extend(super::details::read(self.client, &mut entries, self.openers).await?);
         for booking in entries.iter_mut().filter(|_| !self.openers.is_empty()) {
-            let Some((note, payment)) = booking.sealed.as_ref().zip(booking.original()) else { continue };
+            let note = booking.sealed.as_ref().filter(|note| PaymentDetails::of_sealed(note).is_none());
+            let Some((note, payment)) = note.zip(booking.original()) else { continue };
             let opened = Details::open(note, (chain, payment.payer, payment.payee), self.openers);
             if let Ok(details) = &opened {
                 let name =

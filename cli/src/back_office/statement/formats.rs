@@ -8,7 +8,7 @@ use crate::terminal::showing::{table, text};
 use std::io::{self, Write};
 
 /// The columns that follow those of the journal.
-const FURTHER_HEADINGS: [&str; 9] = [
+const FURTHER_HEADINGS: [&str; 13] = [
     "entry_id",
     "counterparty_name",
     "original_run",
@@ -18,6 +18,10 @@ const FURTHER_HEADINGS: [&str; 9] = [
     "received_amount",
     "received_asset",
     "exchange_rate",
+    "uetr",
+    "ultimate_payer",
+    "ultimate_payee",
+    "structured_remittance",
 ];
 
 fn headings() -> Vec<&'static str> {
@@ -44,7 +48,7 @@ impl Line<'_> {
             "counterparty" => Cell::Text(&self.counterparty),
             _ => cell,
         });
-        booked.chain(texts).chain(exchange)
+        booked.chain(texts).chain(exchange).chain(self.carried().map(Cell::Text))
     }
 
     /// The entry's text for people.

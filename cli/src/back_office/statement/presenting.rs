@@ -11,6 +11,7 @@ use jiff::civil::Date;
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_client::api::booking::BookingKind;
 use syndic_client::api::number::Whole;
+use syndic_client::api::payment_details::PaymentDetails;
 use syndic_client::api::payment_status::TrackedPayment;
 use syndic_client::api::text::AssetText;
 use syndic_client::api::transaction::Direction;
@@ -29,6 +30,8 @@ pub(crate) struct Background {
     pub(crate) available: BTreeMap<AssetCode, u64>,
     /// The counterparties' names in the sealed notes that were opened, by payment.
     pub(crate) sealed_names: BTreeMap<String, String>,
+    /// The details of payments to and from other banks, by payment.
+    pub(crate) details: BTreeMap<String, PaymentDetails>,
     pub(crate) names: Names,
     /// The payments that entries return, and the conversions.
     pub(crate) payments: BTreeMap<PaymentId, TrackedPayment>,
@@ -86,6 +89,7 @@ pub(crate) struct Line<'a> {
     is_capture: bool,
     /// The counterparty's name, or empty.
     pub(crate) name: &'a str,
+    details: Option<&'a PaymentDetails>,
     /// The payment that it returns.
     pub(crate) original: Option<&'a TrackedPayment>,
     pub(crate) exchange: Option<Exchange>,
@@ -114,6 +118,21 @@ impl Line<'_> {
             ]
             .map(String::as_str),
         }
+    }
+
+    /// The UETR, the ultimate payer, the ultimate payee and the structured remittance information.
+    pub(crate) fn carried(&self) -> [&str; 4] {
+        self.details.map_or([""; 4], |own| {
+            [&own.uetr, &own.ultimate_payer, &own.ultimate_payee, &own.structured_remittance].map(String::as_str)
+        })
+    }
+
+    /// The counterparty's street, building, post code, town and country, and the rest of its address.
+    pub(crate) fn address(&self) -> [&str; 6] {
+        self.details.map_or([""; 6], |details| {
+            let own = if self.is_credit() { &details.payer_address } else { &details.payee_address };
+            [&own.street, &own.building, &own.post_code, &own.town, &own.country, &own.other].map(String::as_str)
+        })
     }
 
     /// The end-to-end id, or else the order id.
@@ -160,8 +179,12 @@ impl Background {
             (is_payer && payer != payee).then(|| payee.to_string())
         });
         let counterparty = beneficiary.unwrap_or_else(|| entry.counterparty.clone());
-        let named = counterparty.parse().ok().and_then(|account| self.names.of(account));
+        let details = self.details.get(&entry.payment);
+        let sent =
+            details.map(|own| if entry.direction == Direction::Debit { &*own.payee_name } else { &*own.payer_name });
+        let named = sent.filter(|name| !name.is_empty()).or_else(|| self.names.of(counterparty.parse().ok()?));
         Line {
+            details,
             entry,
             id,
             counterparty,

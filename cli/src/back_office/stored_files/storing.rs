@@ -9,6 +9,7 @@ use super::replacing::{cancellation, is_released};
 use super::{FileSummary, approval_reference, cancel_command};
 use crate::back_office::calendar::local_text;
 use crate::back_office::pay_file::outcome::Outcome;
+use crate::back_office::pay_file::routes::publish;
 use crate::context::AssetBook;
 use crate::signing::signing_key::{SigningKey, random};
 use crate::submission::acting::parse;
@@ -87,6 +88,13 @@ impl Storer<'_> {
             division.warnings.iter().for_each(|warning| output::note(format_args!("warning: {warning}")));
             stored.outcomes.extend(division.paid.iter().cloned());
             for group in &division.groups {
+                if let Some(Row { order, .. }) = group.rows.iter().find(|row| row.order.is_deposit()) {
+                    return Err(Failure::usage(format!(
+                        "order {}: a stored file cannot pay {}, which is in its bank's own books; nothing was paid or stored",
+                        order.id, order.payee
+                    ))
+                    .hint("put such rows into a file of their own, and pay it on its date with the payer's keys"));
+                }
                 let header = match &group.found {
                     Some(file) => file.header.read().map_err(Failure::usage)?,
                     None => self.header(group, stored_lines_max(parameters.state_entries_max.0), latest)?,
@@ -207,8 +215,9 @@ impl Storer<'_> {
             Some(file) => (file.id(), file.status),
             None => {
                 let prepare = Instruction::Prepare { header: job.header.clone(), by: job.preparer.public() };
-                let sent =
-                    send(self.client, std::slice::from_ref(&job.preparer), prepare.into(), self.patience).await?;
+                let (keys, orders) = (std::slice::from_ref(&job.preparer), job.group.rows.iter().map(|row| row.order));
+                let index = publish(self.client, (job.group.payer, keys), orders, self.patience).await?;
+                let sent = send_all(self.client, keys, [vec![prepare.into()], index].concat(), self.patience).await?;
                 (
                     PayoutId { payer: job.group.payer, opened: parse("transaction", &sent.id)? },
                     StoredFileStatus::Preparing,

@@ -17,7 +17,7 @@ use syndic_types::numbers::Timestamp;
 
 #[derive(Debug, Args)]
 pub(crate) struct Status {
-    /// Payments of a private ledger, as TRANSACTION:INSTRUCTION. Exit status 0 means that all are settled, 4 that one is
+    /// Payments that leave the node's ledger, as TRANSACTION:INSTRUCTION. Exit status 0 means that all are settled, 4 that one is
     /// pending, and otherwise 1 that one was returned
     #[arg(value_name = "PAYMENT")]
     payments: Vec<OutboundId>,

@@ -8,7 +8,6 @@ use crate::back_office::pay_file::columns::Fault;
 use crate::back_office::pay_file::input::{Input, Reading, save_layout};
 use crate::back_office::pay_file::journal::Noted;
 use crate::back_office::pay_file::layout::LayoutError;
-use crate::back_office::pay_file::left_out;
 use crate::back_office::pay_file::message::Message;
 use crate::back_office::pay_file::naming::{Directory, is_rounded};
 use crate::back_office::pay_file::orders::{self, Known, Order, OrderFile};
@@ -16,6 +15,7 @@ use crate::back_office::pay_file::other_banks::credited;
 use crate::back_office::pay_file::outcome::Outcome;
 use crate::back_office::pay_file::paid::Payments;
 use crate::back_office::pay_file::report::beside;
+use crate::back_office::pay_file::{left_out, routes};
 use crate::back_office::tables::excerpt;
 use crate::clock::now;
 use crate::context::AssetBook;
@@ -138,8 +138,7 @@ impl PayFile {
         for title in reading.headed.title_rows().map_err(|error| self.input.fault(error))? {
             output::note(format_args!("note:  line {} is read as a title: {:?}", title.line, excerpt(&title.text())));
         }
-        let payments = Payments { client, run: &run, noted: &Noted::default(), assets: book };
-        keep_used_ids(&payments, &mut orders, &shared).await?;
+        warnings.extend(routes::assign(client, input, (&mut orders, &mut faults), self.open_accounts).await?);
         if orders.is_empty() && faults.is_empty() {
             warnings.push(format!("{} has a header row but no orders", self.input.file.display()));
         }
@@ -149,12 +148,16 @@ impl PayFile {
         }
         let keys = self.keys().map_err(|failure| failure.code(SIGNING_KEY))?;
         let mut accounts = Accounts::look_up(client, &orders, &keys).await?;
-        if self.all_or_nothing && orders.iter().any(|order| accounts.pays_other_bank(order)) {
+        if self.all_or_nothing && orders.iter().any(|order| accounts.pays_other_bank(order) || order.is_deposit()) {
             return Err(self.input.fault(
                 "--all-or-nothing cannot cover payees at other banks, which may return single orders; nothing was paid",
             ));
         }
-        let able: BTreeSet<AccountId> = accounts.signers(&orders, &keys).into_keys().collect();
+        let signers = accounts.signers(&orders, &keys);
+        routes::seal_with(&mut orders, &signers)?;
+        let payments = Payments { client, run: &run, noted: &Noted::default(), assets: book };
+        keep_used_ids(&payments, &mut orders, &shared).await?;
+        let able: BTreeSet<AccountId> = signers.into_keys().collect();
         orders.retain(|order| {
             let fault = self.fault_of(order, &accounts, &keys, &able);
             fault.map(|reason| faults.push(Fault::on_line(order.line, "", reason))).is_none()

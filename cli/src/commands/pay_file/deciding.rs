@@ -107,7 +107,7 @@ impl PayFile {
     ) -> Result<Findings, Failure> {
         let row = |place: usize| {
             let order = orders.get(place)?;
-            let mut row = IntendedPayment::from(&Intended::of_line(&order.payout_line(payments.run)));
+            let mut row = IntendedPayment::from(&Intended::of_line(&order.public_line(payments.run)));
             row.creditor = order.debit.as_ref().map(|_| AccountText(order.payer));
             row.due = self.stored.day_of(order, plan).filter(|_| !self.early).map(|day| Whole(day.get()));
             Some(row)
@@ -125,7 +125,16 @@ impl PayFile {
             patience: Duration::from_secs(self.timeout),
             accepts_gaps: self.allow_similar,
         };
-        checker.check_reviving(options, &row, self.revive).await
+        let mut findings = checker.check_reviving(options.clone(), &row, self.revive).await?;
+        if orders.iter().any(Order::is_deposit) {
+            let untagged = |place: usize| {
+                let mut row = row(place)?;
+                row.remittance.take_if(|_| orders.get(place).is_some_and(Order::is_deposit));
+                Some(row)
+            };
+            super::sealed::reconsider(orders, &mut findings, checker.check(&options, &untagged).await?);
+        }
+        Ok(findings)
     }
 
     /// The answer that the options give. `has_moved` says that the row and its payment have lost their ids to other rows.

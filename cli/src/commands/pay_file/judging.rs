@@ -56,6 +56,9 @@ impl PayFile {
         context @ (input, plan, _): (&Input<'_>, &Plan, &Path),
     ) -> Result<Judged, Failure> {
         let checked = self.find_duplicates(payments, orders, (input, plan)).await;
+        if let Ok(findings) = &checked {
+            super::sealed::check_key(payments.client, orders, findings).await?;
+        }
         let may_be_used = |place: &usize| match &checked {
             Ok(all) => {
                 all.used.contains(place)
@@ -176,9 +179,11 @@ impl PayFile {
         outcomes: &mut BTreeMap<usize, Outcome>,
         earlier: &mut EarlierRows,
     ) {
-        let Some(gateway) = &accounts.gateway else { return };
+        if accounts.gateway.is_none() && !orders.iter().any(Order::is_deposit) {
+            return;
+        }
         let timeout = if self.dry_run { Duration::ZERO } else { Duration::from_secs(self.timeout) };
-        other_banks::follow((payments, gateway), (orders, earlier.payments.as_slice()), outcomes, timeout).await;
+        other_banks::follow((payments, accounts), (orders, earlier.payments.as_slice()), outcomes, timeout).await;
         other_banks::keep_final(result, orders, outcomes);
         earlier.payments.retain(|(place, _)| {
             !matches!(outcomes.get(place), Some(Outcome::InTransit { .. } | Outcome::Returned { .. }))

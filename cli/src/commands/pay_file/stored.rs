@@ -362,6 +362,7 @@ mod tests {
             debit: None,
             execution: execution(requested).ok(),
             payee_name: None,
+            routed: None,
         };
         let now = calendar::instant("2027-01-01T12:00".parse().unwrap(), &zone).unwrap();
         let Dates { later, warnings } = options.dates(&[order], &zone, now).unwrap();

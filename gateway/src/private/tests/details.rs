@@ -15,7 +15,10 @@ fn pay_with(bank: &Bank, details: serde_json::Value) {
 async fn a_line_has_the_details_of_its_own_payment_but_no_payer_name_that_the_customer_chose() {
     let bank = Bank::new().await;
     bank.books.name_payee(foreign(1), "Harmless Ltd").await.unwrap();
-    pay_with(&bank, serde_json::json!({"payee_name": "Embargoed Ltd", "payer_name": "Somebody Else", "ultimate_payer": "Parent"}));
+    pay_with(
+        &bank,
+        serde_json::json!({"payee_name": "Embargoed Ltd", "payer_name": "Somebody Else", "ultimate_payer": "Parent"}),
+    );
     pay_with(&bank, serde_json::json!({"payee_address": {"town": "Rotterdam"}, "structured_remittance": STRUCTURED}));
     pay_with(&bank, serde_json::json!({"structured_remittance": STRUCTURED.repeat(100)}));
     let all = queued(&bank.books, "EUR", 100).await;

@@ -213,6 +213,7 @@ fn order(id: usize, amount: u64) -> Order {
         debit: None,
         execution: None,
         payee_name: None,
+        routed: None,
     }
 }
 

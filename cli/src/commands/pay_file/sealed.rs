@@ -1,0 +1,74 @@
+//! The duplicate check of deposits. The node cannot read their payees, and compares tags that depend on the signing key.
+//!
+//! - a run is continued only with the key that began it;
+//! - where tags differ, only a person decides that a row is an earlier payment, or a new one.
+
+use crate::back_office::pay_file::orders::Order;
+use crate::submission::duplicates::rows::Findings;
+use crate::submission::retrying::instructions_of;
+use crate::terminal::failure::Failure;
+use std::collections::BTreeMap;
+use syndic_client::api::duplicates::{PaymentCheck, PaymentCheckReason as Reason, PaymentCheckStatus as Status};
+use syndic_client::api::payment_details::SEALED_TEXT;
+use syndic_client::client::Client;
+use syndic_types::instruction::Instruction;
+
+fn has_other_tag(check: &PaymentCheck) -> bool {
+    check.differs.iter().any(|name| name == "remittance")
+}
+
+/// Fails if another key has sealed the payment that has a row's order key: every paid row would then look new.
+pub(super) async fn check_key(client: &Client, orders: &[Order], findings: &Findings) -> Result<(), Failure> {
+    for (place, check) in findings.checks.iter().filter(|(_, check)| has_other_tag(check)) {
+        let Some(order) =
+            orders.get(*place).filter(|_| check.status == Status::KeyConflict || check.free_order.is_some())
+        else {
+            continue;
+        };
+        let Some(secret) = order.routed.as_ref().and_then(|routed| routed.secret) else { continue };
+        let Some(paid) = check.payment.as_ref().and_then(|other| other.payment.as_ref()) else { continue };
+        let is_comparable =
+            match instructions_of(client, paid.0.transaction).await?.get(usize::from(paid.0.instruction)) {
+                Some(Instruction::Transfer(own)) => own.remittance.as_ref().is_none_or(|text| {
+                    !text.as_str().starts_with(SEALED_TEXT) || text.as_str().starts_with(&secret.mark())
+                }),
+                other => other.is_some(),
+            };
+        if !is_comparable {
+            let error = format!(
+                "order {} was already paid, but these keys cannot compare its sealed payee; no new payment was made",
+                order.id
+            );
+            return Err(Failure::usage(error).code("sealed_with_other_key").hint(
+                "repeat the command with the keys that began this run, at a node with its history; or put only the unpaid \
+                 rows into a file of their own",
+            ));
+        }
+    }
+    Ok(())
+}
+
+/// Corrects the findings, and adds the questions of a check that was made without tags.
+pub(super) fn reconsider(orders: &[Order], findings: &mut Findings, untagged: Findings) {
+    let deposit = |place: &usize| orders.get(*place).filter(|order| order.is_deposit());
+    let mut counts = BTreeMap::new();
+    for order in orders.iter().filter(|order| order.is_deposit()) {
+        *counts.entry((order.payer, order.payee, order.amount)).or_insert(0_usize) += 1;
+    }
+    findings.checks.retain(|place, check| {
+        let Some(order) = deposit(place) else { return true };
+        if check.status == Status::Resembles && has_other_tag(check) {
+            check.reason = Some(Reason::Amount);
+        }
+        let is_only_one = counts.get(&(order.payer, order.payee, order.amount)) == Some(&1);
+        !(check.reason == Some(Reason::RepeatedRow) && check.free_order.is_none() && is_only_one)
+    });
+    for (place, mut check) in untagged.checks {
+        let is_new =
+            !findings.used.contains(&place) && findings.checks.get(&place).is_none_or(|own| own.status == Status::New);
+        if is_new && deposit(&place).is_some() && check.status == Status::Resembles && check.payment.is_some() {
+            check.reason = Some(Reason::Amount);
+            findings.checks.insert(place, check);
+        }
+    }
+}
