@@ -2,6 +2,7 @@ mod details;
 mod directory;
 mod memory;
 mod recovery;
+mod retail;
 mod returns;
 
 use super::ledger::Verdict;
