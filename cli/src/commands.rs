@@ -40,6 +40,7 @@ pub(crate) mod kyc;
 pub(crate) mod mandate;
 pub(crate) mod notarise;
 pub(crate) mod offer;
+mod other_ledger;
 pub(crate) mod pay_file;
 pub(crate) mod payee;
 pub(crate) mod payment_return;

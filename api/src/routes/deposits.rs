@@ -155,6 +155,6 @@ fn entry(snapshot: &StateSnapshot<'_>, key: Key) -> Result<Option<Entry>, Failur
     Ok(if let Some(StateValue::Direct(entry)) = snapshot.get(&StateKey::Direct(key))? { Some(*entry) } else { None })
 }
 
-fn find(snapshot: &StateSnapshot<'_>, uetr: UetrBytes) -> Result<Option<DepositStatus>, Failure> {
+pub(super) fn find(snapshot: &StateSnapshot<'_>, uetr: UetrBytes) -> Result<Option<DepositStatus>, Failure> {
     Ok(if let Some(Entry::Deposit(own)) = entry(snapshot, Key::Deposit(uetr))? { Some((&own).into()) } else { None })
 }

@@ -18,6 +18,7 @@ use syndic_api_schema::problem::ProblemKind;
 use syndic_api_schema::text::{AccountText, DigestText};
 use syndic_api_schema::uetr::Uetr;
 use syndic_types::account::AccountId;
+use syndic_types::families::direct;
 use syndic_types::instruction::PaymentId;
 use syndic_types::numbers::Timestamp;
 use syndic_types::receipt::Outcome;
@@ -102,6 +103,10 @@ pub(crate) async fn get_pull(
 }
 
 fn refusal_of(api: &Api, id: PaymentId, shop: AccountId) -> Result<Option<String>, Failure> {
+    let deposit = super::deposits::find(&api.shared.store.snapshot()?, direct::uetr_of(id))?;
+    if let Some(message) = deposit.filter(|own| own.payer.0 == shop) {
+        return Ok(message.refusal.or(message.code).map(|code| code.0.to_string()));
+    }
     let own = || BookingsQuery {
         account: Some(AccountText(shop)),
         limit: Some(BOOKINGS_LIMIT_MAX),

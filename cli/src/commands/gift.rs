@@ -1,5 +1,6 @@
 //! `syndic gift`: give to whoever has a link.
 
+use super::other_ledger;
 use crate::context::{AssetBook, GlobalArguments, amount_text, pages_url};
 use crate::submission::acting::{
     Secret, Signed, SigningArguments, act, act_signed, may_take_effect, parse, with_reference,
@@ -109,11 +110,12 @@ pub(crate) async fn run(global: &GlobalArguments, command: &GiftCommand) -> Resu
     match command {
         GiftCommand::Create(create) => make(global, &client, create).await,
         GiftCommand::Show { link } => {
+            let client = ledger_of(client, link).await?;
             let (gift, book) = (client.gift(&key_of(link)?).await?, AssetBook::load(&client).await?);
             global.answer(&gift, || describe(&gift, &book));
             Ok(())
         }
-        GiftCommand::Claim(arguments) => claim(global, &client, arguments).await,
+        GiftCommand::Claim(arguments) => claim(global, &ledger_of(client, &arguments.link).await?, arguments).await,
         GiftCommand::Cancel { link, signing } => {
             let instruction = Instruction::GiftReturn { gift: key_of(link)? };
             act(global, &client, signing, &AssetBook::load(&client).await?, vec![instruction]).await
@@ -143,6 +145,14 @@ pub(crate) fn secret_of(link: &str) -> Result<SecretKey, Failure> {
 
 pub(super) fn key_of(link: &str) -> Result<PublicKey, Failure> {
     if link.starts_with("ed25519:") { parse("the gift", link) } else { secret_of(link).map(|secret| secret.public()) }
+}
+
+/// A client of the ledger that has a gift.
+async fn ledger_of(own: Client, link: &str) -> Result<Client, Failure> {
+    if !other_ledger::is_missing(&own.gift(&key_of(link)?).await) {
+        return Ok(own);
+    }
+    Ok(other_ledger::of_link(&own, link).await?.unwrap_or(own))
 }
 
 async fn make(global: &GlobalArguments, client: &Client, create: &Create) -> Result<(), Failure> {
@@ -192,10 +202,23 @@ async fn claim(global: &GlobalArguments, client: &Client, claim: &Claim) -> Resu
         (None, None) => return Err(Failure::usage("specify the receiving account with --to or --open-for")),
     };
     let account = to.account();
-    let instruction = Instruction::GiftClaim { gift: secret.public(), to };
-    let signing = SigningArguments { timeout: claim.timeout, valid_for: 300, ..SigningArguments::default() };
+    let instruction = match to {
+        Receiver::Account(account) => other_ledger::claim_for(client, &secret, account).await?,
+        Receiver::New { .. } => Instruction::GiftClaim { gift: secret.public(), to },
+    };
+    let signing =
+        SigningArguments { timeout: claim.timeout, valid_for: 300, is_idempotent: true, ..SigningArguments::default() };
     let signed = Signed { signing: &signing, keys: vec![secret.into()], secret: None };
-    act_signed(global, client, &signed, &book, vec![instruction]).await?;
+    let is_deposit = matches!(instruction, Instruction::Direct(_));
+    let id = act_signed(global, client, &signed, &book, vec![instruction]).await?;
+    if is_deposit {
+        other_ledger::await_claim(client, parse("claim", &format!("{id}:0"))?, claim.timeout).await?;
+    } else if client.gateway().await.is_ok_and(|gateway| gateway.is_some_and(|own| own.is_proxy(account))) {
+        // A claimant may not read the sender's payments, so the receipt is all that it learns here.
+        output::note(format_args!(
+            "note:  {account} is on another ledger: check its balance there. If its bank rejects the share, it goes back to the sender"
+        ));
+    }
     if claim.open_for.is_some() && !global.json {
         output::note(format_args!("note:  the gift was credited to the new account {account}"));
     }

@@ -2,6 +2,7 @@
 
 mod granting;
 mod listing;
+mod pulling;
 
 use super::pay_file::{self, PayFile, Purpose};
 use super::standing_order::moment;
@@ -16,6 +17,7 @@ use granting::{Grant, LimitArguments};
 use syndic_client::api::families::mandate::{MANDATES, MandatePage, MandatesQuery};
 use syndic_client::api::text::{AccountText, IdText};
 use syndic_client::client::Client;
+use syndic_client::routing::Route;
 use syndic_client::tasks::keys::order_of_command;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
@@ -57,6 +59,9 @@ pub(crate) enum MandateCommand {
         /// Sub-merchant that receives the money [default: the creditor]
         #[arg(long, value_name = "ACCOUNT")]
         to: Option<AccountId>,
+        /// Asset code; needed if the payer is on another bank's private ledger [default: the mandate's]
+        #[arg(long)]
+        asset: Option<AssetCode>,
         /// The creditor's reference
         #[arg(long, value_name = "ID")]
         end_to_end_id: Option<String>,
@@ -180,6 +185,19 @@ impl Name {
         Ok(MandateId { payer: self.payer, creditor: self.creditor, reference: parse("mandate", &self.mandate)? })
     }
 
+    /// The asset of a collection, and the way to its payer.
+    async fn route(&self, client: &Client, asset: Option<AssetCode>) -> Result<(AssetCode, Route), Failure> {
+        if let Some(asset) = asset {
+            return Ok((asset, client.route(self.payer, asset).await?));
+        }
+        match self.asset(client).await {
+            Err(failure) if failure.has_code("no_mandate") && pulling::can_pull(client, &self.id()?).await? => {
+                Err(failure.hint("this ledger does not know the mandates of another: to collect there, add --asset"))
+            }
+            asset => Ok((asset?, Route::Local)),
+        }
+    }
+
     /// The asset of the mandate.
     async fn asset(&self, client: &Client) -> Result<AssetCode, Failure> {
         let MandateId { payer, creditor, reference } = self.id()?;
@@ -239,8 +257,8 @@ pub(crate) async fn run(global: &GlobalArguments, command: &MandateCommand) -> R
                 Action::Announce(order.of(name)?, book.amount(amount, asset.as_str())?, moment("--due", date, &zone)?),
             )
         }
-        MandateCommand::Collect { due: Due { name, amount, order }, to, end_to_end_id, remittance } => {
-            let asset = name.asset(&client).await?;
+        MandateCommand::Collect { due: Due { name, amount, order }, to, asset, end_to_end_id, remittance } => {
+            let (asset, route) = name.route(&client, *asset).await?;
             let mut collect = Collect {
                 payee: to.unwrap_or(name.creditor),
                 asset,
@@ -249,6 +267,10 @@ pub(crate) async fn run(global: &GlobalArguments, command: &MandateCommand) -> R
                 end_to_end_id: end_to_end_id.as_deref().map(|id| parse("--end-to-end-id", id)).transpose()?,
                 remittance: remittance.as_deref().map(|text| parse("--remittance", text)).transpose()?,
             };
+            if route != Route::Local {
+                let pull = pulling::Pull { client: &client, signing: &name.signing, route, id: name.id()?, collect };
+                return pull.run(global, &book).await;
+            }
             if let Some(claim) = &name.signing.idempotency_key {
                 collect.order = order_of_command(&client, claim, &name.id()?, &collect).await?;
             }

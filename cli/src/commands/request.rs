@@ -2,6 +2,7 @@
 
 mod checkout;
 
+use super::other_ledger;
 use crate::context::{AssetBook, GlobalArguments, amount_text, pages_url};
 use crate::submission::acting::{SigningArguments, act, act_for_id, parse, with_reference};
 use crate::submission::retrying::place_in;
@@ -132,13 +133,13 @@ pub(crate) async fn run(global: &GlobalArguments, command: &RequestCommand) -> R
             Ok(())
         }
         RequestCommand::Show { request } => {
-            let request = client.request(&id_of(request)?).await?;
+            let (request, _) = find(&client, request).await?;
             global.answer(&request, || describe(&request, &book));
             Ok(())
         }
         RequestCommand::Pay(pay) => {
             let id = id_of(&pay.request)?;
-            let request = client.request(&id).await?;
+            let (request, is_elsewhere) = find(&client, &pay.request).await?;
             let amount = match (&pay.amount, request.amount) {
                 (Some(amount), _) => book.amount(amount, &request.asset)?,
                 (None, Some(amount)) => Amount::new(amount.0),
@@ -147,6 +148,9 @@ pub(crate) async fn run(global: &GlobalArguments, command: &RequestCommand) -> R
                 }
             };
             let by = parse("--by", &pay.by)?;
+            if is_elsewhere {
+                return other_ledger::pay_request(global, (&client, &book), &pay.signing, &request, (by, amount)).await;
+            }
             let pays = payment_of(&request, by, amount)?;
             let instruction = Instruction::RequestPay { request: id, by, amount };
             act(
@@ -165,8 +169,12 @@ pub(crate) async fn run(global: &GlobalArguments, command: &RequestCommand) -> R
         }
         RequestCommand::Accept { request, by, signing } => {
             let id = id_of(request)?;
-            let offered = client.checkout(&id.to_string()).await?;
-            let instructions = checkout::acceptance(id, &offered, parse("--by", by)?)?;
+            let offered = client.checkout(&id.to_string()).await;
+            if other_ledger::is_missing(&offered) && other_ledger::of_link(&client, request).await?.is_some() {
+                return Err(Failure::usage("a checkout for a hold or a mandate works only on its own ledger")
+                    .hint("ask the shop for a payment request, or use `syndic mandate grant`"));
+            }
+            let instructions = checkout::acceptance(id, &offered?, parse("--by", by)?)?;
             act(global, &client, signing, &book, instructions).await
         }
         RequestCommand::Cancel { request, signing } => {
@@ -183,6 +191,18 @@ pub(super) fn payment_of(request: &PaymentRequest, by: AccountId, amount: Amount
     let payment = Intended::new(PaymentKind::Request, by, Some(to), asset, Some(amount));
     let is_new = request.status == RequestStatus::Open && request.paid == 0;
     Ok(request.reference.as_deref().filter(|_| is_new).map(|invoice| payment.described(invoice, "")))
+}
+
+/// The request of a link or an id, and whether it is on another ledger.
+async fn find(client: &Client, link: &str) -> Result<(PaymentRequest, bool), Failure> {
+    let id = id_of(link)?;
+    let found = client.request(&id).await;
+    if other_ledger::is_missing(&found)
+        && let Some(other) = other_ledger::of_link(client, link).await?
+    {
+        return Ok((other.request(&id).await?, true));
+    }
+    Ok((found?, false))
 }
 
 /// The id, which stands in a link behind `#pay=`.

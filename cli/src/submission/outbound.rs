@@ -19,7 +19,7 @@ use syndic_client::client::Client;
 use syndic_client::interbank::private_ledger::{position_account, suspense_account};
 use syndic_client::outbound::Delivery;
 use syndic_types::account::AccountId;
-use syndic_types::families::{direct, fx, payment_order, payment_return, standing_order};
+use syndic_types::families::{direct, fx, mandate, payment_order, payment_return, standing_order};
 use syndic_types::instruction::{Instruction, PaymentId};
 use syndic_types::payment_record::PaymentRecordId;
 use syndic_types::transaction::TransactionId;
@@ -48,7 +48,7 @@ fn paid_by(instruction: &Instruction) -> Vec<Parties> {
     }
 }
 
-/// The parties of the standing order that an instruction creates.
+/// The parties of the standing order or mandate that an instruction creates.
 fn scheduled_by(instruction: &Instruction) -> Option<Parties> {
     match instruction {
         Instruction::StandingOrder(own) => match &own.action {
@@ -59,6 +59,10 @@ fn scheduled_by(instruction: &Instruction) -> Option<Parties> {
             let payment_order::Instruction::CreateDated { order, terms, .. } = &**own;
             Some((order.payer, terms.payee))
         }
+        Instruction::Mandate(own) => match &**own {
+            mandate::Instruction::Mandate(id, mandate::Action::Grant(..)) => Some((id.payer, id.creditor)),
+            _ => None,
+        },
         _ => None,
     }
 }

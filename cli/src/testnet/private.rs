@@ -22,6 +22,7 @@ use std::os::unix::fs::OpenOptionsExt;
 use std::path::Path;
 use syndic_client::interbank::private_ledger::{position_account, suspense_account};
 use syndic_client::test_network::first_payment::{PAYEE, PAYER};
+use syndic_types::families::mandate::guarantee_account;
 
 const DIRECTORY_PREFIX: &str = "private-";
 /// The first private ledger's ports begin this far above those of the shared network.
@@ -34,6 +35,8 @@ const SETTLEMENT_NUMBER: u64 = 9000;
 /// What each settlement account and each position account gets, in DEM.
 const SETTLEMENT_FUNDS: &str = "100000000";
 const POSITION_FUNDS: &str = "10000000000";
+/// What a bank sets aside for the refunds of creditors at other banks, in DEM.
+const GUARANTEE_FUNDS: &str = "100000";
 
 /// A bank's private ledger, which may not exist yet.
 #[derive(Debug)]
@@ -325,6 +328,10 @@ customers_file = "../customers.csv"
         steps.open("position", &operator, [&position, &holder, "Interbank position"])?;
         steps.open("suspense", &operator, [&suspense, &holder, "Interbank suspense"])?;
         steps.once("position-funds", &[&operator], &["asset", "mint", "DEM", POSITION_FUNDS, "--to", &position])?;
+        let (guarantee, owner) =
+            (guarantee_account(bank).to_string(), public_key(&self.network, programs, &self.bank)?);
+        steps.open("guarantee", &operator, [&guarantee, &owner, "Direct debit guarantee"])?;
+        steps.once("guarantee-funds", &[&operator], &["asset", "mint", "DEM", GUARANTEE_FUNDS, "--to", &guarantee])?;
         self.first_gateway().run_command(programs, "setup")
     }
 }

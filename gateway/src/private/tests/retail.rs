@@ -46,7 +46,8 @@ impl Bank {
     fn grant(&self, guaranteed: u64) {
         let (institution, profile) = (own(1).institution, Profile::new(BooksKind::PrivateLedger, 2));
         self.made(directory::Instruction::Adopt { institution, profile, is_final: false });
-        let (account, keys) = (guarantee_account(institution), syndic_types::account::KeySet::single(self.ledger.key()));
+        let (account, keys) =
+            (guarantee_account(institution), syndic_types::account::KeySet::single(self.ledger.key()));
         self.made(Instruction::AccountOpen { account, keys, label: Text::default() });
         self.made(Instruction::AssetMint { asset: asset("EUR"), to: account, amount: Amount::new(guaranteed) });
         let kind = checkout::Kind::Mandate { period: Period::Month };

@@ -1,0 +1,190 @@
+//! Collecting from a customer on another bank's private ledger.
+//!
+//! An attempt is a payment request and a pull that names it. Both claim idempotency keys that follow from the collection, so
+//! a repeated command finds them, and makes a new attempt only after the last one has ended unpaid.
+
+use crate::clock::now;
+use crate::commands::other_ledger::{POLL_INTERVAL, is_missing, line_between, sealed};
+use crate::context::{AssetBook, GlobalArguments};
+use crate::submission::acting::{SigningArguments, parse};
+use crate::submission::paying::secret_of;
+use crate::terminal::failure::{Exit, Failure};
+use serde_json::json;
+use std::time::Duration;
+use syndic_client::api::families::notice::{PULL, PullStatus};
+use syndic_client::api::request::RequestStatus;
+use syndic_client::api::routes::path;
+use syndic_client::client::Client;
+use syndic_client::interbank::direct::Source;
+use syndic_client::interbank::{LineKind, Reason};
+use syndic_client::routing::Route;
+use syndic_client::signer::Signer;
+use syndic_client::submission::{SubmitError, fresh_reference};
+use syndic_types::codec::{self, Text};
+use syndic_types::families::directory::BooksKind;
+use syndic_types::families::mandate::{Collect, MandateId};
+use syndic_types::families::{direct, idempotency, notice};
+use syndic_types::hash::{self, Context};
+use syndic_types::instruction::{Actor, Instruction, PaymentId};
+use syndic_types::request::PaymentRequest;
+use tokio::time::Instant;
+
+/// How long the payer's bank has for an attempt, in milliseconds.
+const LASTS: u64 = 24 * 60 * 60 * 1000;
+const ATTEMPTS_MAX: u32 = 100;
+
+/// Whether the bank of a mandate's payer has a private ledger.
+pub(super) async fn can_pull(client: &Client, id: &MandateId) -> Result<bool, Failure> {
+    Ok(client.directory().await?.get(id.payer.institution).is_some_and(|own| own.books == BooksKind::PrivateLedger))
+}
+
+pub(super) struct Pull<'a> {
+    pub(super) client: &'a Client,
+    pub(super) signing: &'a SigningArguments,
+    pub(super) route: Route,
+    pub(super) id: MandateId,
+    pub(super) collect: Collect,
+}
+
+impl Pull<'_> {
+    pub(super) async fn run(&self, global: &GlobalArguments, book: &AssetBook) -> Result<(), Failure> {
+        let Self { client, signing, id, collect, .. } = self;
+        if signing.is_deferred() || signing.idempotency_key.is_some() || collect.payee != id.creditor {
+            return Err(Failure::usage(format!(
+                "{} is on another ledger, so --to, --unsigned, --for-approval and --idempotency-key cannot be used",
+                id.payer
+            )));
+        }
+        if !can_pull(client, id).await? {
+            return Err(Failure::usage(format!("{} is on no private ledger, so it has no mandate here", id.payer))
+                .hint("send it a payment request"));
+        }
+        let (request, was_paid) = self.request().await?;
+        if !was_paid {
+            let unknown = |failure: Failure| match failure.exit {
+                Exit::Unreachable => pending(&failure.error),
+                _ => failure,
+            };
+            let pull =
+                self.once(&format!("pull {:.32}", request.to_string()), self.instruction(request).await?).await?;
+            self.await_payment(request, pull).await.map_err(unknown)?;
+        }
+        let (amount, earlier) =
+            (book.text(collect.amount.get(), collect.asset.as_str()), if was_paid { "already " } else { "" });
+        let answer = json!({"state": "settled", "request": request.to_string(), "is_repeat": was_paid});
+        global.answer_done(&answer, || format!("{earlier}collected {amount} from {}, as request {request}", id.payer));
+        Ok(())
+    }
+
+    /// The request that is open or paid, and whether it is paid.
+    async fn request(&self) -> Result<(PaymentId, bool), Failure> {
+        let Collect { payee: to, asset, amount, ref order, .. } = self.collect;
+        // The key is public on the shared ledger, and must not reveal the payer.
+        let secret = secret_of(&self.signing.keys()?)?.map(|secret| secret.0);
+        let name = hash::hash_of(Context::Name, &(secret, &self.id, order, asset, amount)).to_string();
+        let reference = self.collect.end_to_end_id.as_ref().unwrap_or(&order.id).clone();
+        let (amount, until, note) = (Some(amount), now().saturating_add(LASTS), Text::default());
+        let terms = PaymentRequest { to, asset, amount, from: None, times: Some(1), until, reference, note };
+        for attempt in 1..=ATTEMPTS_MAX {
+            let create = Instruction::RequestCreate(Box::new(terms.clone()));
+            let request = self.once(&format!("collect {name:.32} {attempt}"), create).await?;
+            let found = self.client.request(&request).await;
+            let status = if is_missing(&found) { RequestStatus::Over } else { found?.status };
+            if status != RequestStatus::Over {
+                return Ok((request, status == RequestStatus::Paid));
+            }
+        }
+        Err(Failure::usage(format!("this collection has been tried {ATTEMPTS_MAX} times")).hint("ask the payer to pay"))
+    }
+
+    async fn instruction(&self, request: PaymentId) -> Result<Instruction, Failure> {
+        let MandateId { payer: to, creditor: from, reference: mandate } = self.id.clone();
+        let Collect { asset, amount, order, end_to_end_id, remittance, .. } = self.collect.clone();
+        let (run, order) = (order.run, order.id);
+        let pull = notice::Instruction::PullMandate {
+            from,
+            to,
+            asset,
+            amount,
+            request,
+            mandate,
+            run,
+            order,
+            end_to_end_id,
+            remittance,
+        };
+        if !self.route.is_deposit() {
+            self.client.confirm_payee(from, to, None, Duration::from_secs(self.signing.timeout)).await?;
+            return Ok(pull.into());
+        }
+        let mut line = line_between(LineKind::Pull, from, to);
+        line.details.object = codec::encode(&pull);
+        let (payee, line) = sealed(self.client, Source::Account(from), asset, &line).await?;
+        let reference = Text::default();
+        Ok(direct::Instruction::Message { payer: from, payee, currency: asset, reference, lasts: LASTS, line }.into())
+    }
+
+    /// Runs an instruction unless its key is claimed, and gives the id under which it ran.
+    async fn once(&self, key: &str, instruction: Instruction) -> Result<PaymentId, Failure> {
+        let claim = idempotency::Instruction::Claim { by: Actor::Account(self.id.creditor), key: parse("key", key)? };
+        let (keys, until) = (self.signing.keys()?, now().saturating_add(self.signing.valid_for.saturating_mul(1000)));
+        let signers: Vec<&dyn Signer> = keys.iter().map(|key| key as &dyn Signer).collect();
+        let instructions = vec![claim.into(), instruction];
+        let signed = self.client.build_and_sign(instructions, &signers, fresh_reference(until), until).await?;
+        let transaction = match self.client.submit(&signed, Duration::from_secs(self.signing.timeout)).await {
+            Ok(status) => {
+                self.client.require_height(status.height.unwrap_or_default().0);
+                signed.content.id()
+            }
+            Err(error) => {
+                let refusal = match &error {
+                    SubmitError::RefusedBeforeSending(problem) => problem.refusal.as_ref(),
+                    SubmitError::Refused(status) => status.refusal.as_ref(),
+                    _ => None,
+                };
+                let first = refusal.and_then(|refusal| refusal.payment_transaction.as_ref()?.parse().ok());
+                first.ok_or(error)?
+            }
+        };
+        Ok(PaymentId { transaction, instruction: 1 })
+    }
+
+    async fn await_payment(&self, request: PaymentId, pull: PaymentId) -> Result<(), Failure> {
+        let (started, query) = (Instant::now(), json!({"account": self.id.creditor.to_string()}));
+        loop {
+            let answer: PullStatus = self.client.fetch(&path(PULL, &pull.to_string()), &query).await?;
+            let reason = answer.reason_code.and_then(|code| code.parse::<Reason>().ok());
+            if reason.is_some() {
+                // Whether or not this is applied, the request then tells the outcome.
+                let key = format!("cancel {:.32}", request.to_string());
+                let _ = self.once(&key, Instruction::RequestCancel { request }).await;
+            }
+            match self.client.request(&request).await?.status {
+                RequestStatus::Paid => return Ok(()),
+                RequestStatus::Over => return Err(declined(reason.unwrap_or(Reason::TM01))),
+                RequestStatus::Open if started.elapsed().as_secs() >= self.signing.timeout => {
+                    return Err(pending("the payer's bank has not answered yet"));
+                }
+                RequestStatus::Open => tokio::time::sleep(POLL_INTERVAL).await,
+            }
+        }
+    }
+}
+
+fn pending(reason: &str) -> Failure {
+    Failure::new(Exit::Unknown, format!("the collection is pending: {reason}"))
+        .code("payment_pending")
+        .hint("run the same command again, which waits for it and does not collect twice")
+}
+
+fn declined(reason: Reason) -> Failure {
+    let again = "once the cause is removed, run the same command again";
+    let (meaning, hint) = match reason {
+        Reason::AM04 => ("insufficient funds", again),
+        Reason::AM05 => ("this order id was used before", "use a new order id only if the statement lacks its payment"),
+        _ => (reason.meaning(), again),
+    };
+    Failure::new(Exit::Refused, format!("the collection was declined with {reason}: {meaning}"))
+        .code("collection_declined")
+        .hint(hint)
+}
