@@ -142,6 +142,22 @@ fn a_customer_sees_each_outcome_and_a_restored_private_ledger_stops_its_gateway_
     banks.transfer("1", BOB, 120).done();
     banks.await_balances([97_900, 2_400]);
     check_key_replacement(&banks);
+    check_shared_accounts(&banks);
+}
+
+/// Alice deals with shops on the shared ledger: at her own bank, at the other private one, and at one without a gateway.
+fn check_shared_accounts(banks: &Banks) {
+    let shared = |arguments: &str| banks.0.run(&format!("syndic --json {arguments}")).done().json();
+    let holder = text(&shared("keys new --unprotected --out shop.key"), "public");
+    for bank in ["AB", "CD", "EF"] {
+        let shop = AccountId { institution: bank.parse().unwrap(), number: 4004u64.into() }.to_string();
+        shared(&format!("account open {shop} --holder {holder} --key testnet/keys/{bank}.key"));
+        let paid = banks.transfer("8", &shop, 120).done().json();
+        shared(&format!("return {}:1 1 --key shop.key", text(&paid["outbound"][0], "shared_transaction")));
+        shared(&format!("transfer 2 DEM --from {shop} --to {ALICE} --key shop.key --timeout 120"));
+        assert_eq!(number(&shared(&format!("balance {shop} DEM"))["balances"][0], "available"), Some(500));
+    }
+    banks.await_balances([95_400, 3_400]);
 }
 
 /// Replaces AB's `gateway.key` while a payment waits in a proxy account. It shares the network, which is slow to start.
