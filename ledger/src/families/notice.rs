@@ -63,3 +63,6 @@ impl Family for Rules {
         Ok(())
     }
 }
+
+#[cfg(test)]
+mod tests;

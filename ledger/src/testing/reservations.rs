@@ -67,6 +67,15 @@ pub(super) fn instruction(values: &BTreeMap<StateKey, StateValue>, words: &[&str
         ["answer", by, units] => {
             Instruction::RequestPay { request: request_id(values), by: account(by), amount: amount(units) }
         }
+        ["pull", from, to, units] => syndic_types::families::notice::Instruction::PullCode {
+            from: account(from),
+            to: account(to),
+            asset: "CZK".parse().unwrap(),
+            amount: amount(units),
+            request: request_id(values),
+            transfer: vec![1].try_into().unwrap(),
+        }
+        .into(),
         ["cancel"] => Instruction::RequestCancel { request: request_id(values) },
         ["checkout", payee, kind, ref url @ ..] => {
             let return_url = url.concat().parse().unwrap();

@@ -4,6 +4,7 @@ use super::*;
 use syndic_types::asset::{Power, Powers};
 use syndic_types::auction::{Auction, AuctionKind};
 use syndic_types::families::checkout::{self, Kind};
+use syndic_types::families::notice;
 use syndic_types::gift::{Gift, GiftDivision, Receiver};
 use syndic_types::instruction::{Share, SplitPart};
 use syndic_types::offer::{Leg, Offer};
@@ -168,7 +169,35 @@ fn any_request_or_split(dice: &Dice, ledger: &Ledger) -> Vec<Any> {
     }]
 }
 
+/// A notice from the payee of a request that can be paid once.
+fn any_notice(dice: &Dice, ledger: &Ledger) -> Option<Any> {
+    let single = select!(ledger, Request, (id, own) if own.request.times == Some(1) => (id, own.request.clone()));
+    let (request, asked) = dice.among(single)?;
+    let (from, to, asset, amount) = (asked.to, dice.other_than(asked.to), asked.asset, asked.amount?);
+    let (mandate, run, order, transfer) = (text("m"), text("r"), text("1"), vec![1].try_into().unwrap());
+    let notice = match dice.below(3) {
+        0 => notice::Instruction::PullCode { from, to, asset, amount, request, transfer },
+        1 => notice::Instruction::PullMandate {
+            from,
+            to,
+            asset,
+            amount,
+            request,
+            mandate,
+            run,
+            order,
+            end_to_end_id: None,
+            remittance: None,
+        },
+        _ => notice::Instruction::Refuse { from, to, asset, original: [1; 16], code: text("CUST"), reason: text("") },
+    };
+    Some(notice.into())
+}
+
 fn any_checkout(dice: &Dice, ledger: &Ledger) -> Vec<Any> {
+    if let Some(notice) = any_notice(dice, ledger).filter(|_| dice.chance(35)) {
+        return vec![notice];
+    }
     let open = select!(ledger, Checkout, (checkout::Key(id), own) if ledger.now < own.until.get() => (id, own.kind));
     if let Some((request, kind)) = dice.among(open).filter(|_| dice.chance(70))
         && let Some(StateValue::Request(state)) = ledger.value(StateKey::Request(request))

@@ -14,6 +14,14 @@ pub(super) fn all() -> Vec<Permission> {
 /// Whether an instruction is of the kinds for which a permission exists.
 pub(super) fn is_for(permission: Permission, any: &Any) -> bool {
     let family = any.family();
+    if let Any::Notice(own) = any {
+        return permission
+            == match **own {
+                families::notice::Instruction::PullCode { .. } => Permission::Request,
+                families::notice::Instruction::PullMandate { .. } => Permission::Collect,
+                families::notice::Instruction::Refuse { .. } => Permission::Refund,
+            };
+    }
     match permission {
         Permission::Read | Permission::Capped => false,
         Permission::Transfer => {
@@ -101,6 +109,9 @@ pub(super) fn allows(
             let Some(StateValue::Approvals(state)) = before.value(StateKey::Approvals(own.key())) else { return false };
             state.submitted_by == signer.key || permission == Officer && is_for_officers(&state.terms)
         }
+        // A payment code also signs its transfer's note.
+        _ if permission == Permission::PayOnce && step.before.protocol >= 5
+            && matches!(any.family(), Family::Sealed(families::sealed::Instruction::Attach { payer, payee, .. }) if payer != payee) => true,
         _ if !is_for(permission, any) => false,
         (_, Family::Approvals(approvals::Instruction::Approve { terms, .. })) => is_for_officers(terms),
         (_, Family::Payout(payout::Instruction::Cancel(id))) => {

@@ -59,6 +59,9 @@ pub(super) fn promised(any: &Any) -> Vec<(AssetCode, u64)> {
         Family::Interbank(interbank::Instruction::Send { channel, total, mode: interbank::Mode::Net, .. }) => {
             vec![(channel.currency, total.get())]
         }
+        Family::Notice(families::notice::Instruction::PullMandate { asset, amount, .. }) => {
+            vec![(*asset, amount.get())]
+        }
         Family::Mandate(Mandate(_, Collect(own))) => vec![(own.asset, own.amount.get())],
         Family::Payout(payout::Instruction::Open(header)) => {
             header.totals.iter().map(|each| (each.0, each.1.get())).collect()
@@ -209,7 +212,7 @@ impl Checker {
         }
         if terms.permissions.contains(&Permission::PayOnce) {
             self.grants.remove(&signer);
-            if places.len() > 1 {
+            if places.iter().filter(|place| !matches!(sent.all[usize::from(**place)], Any::Sealed(_))).count() > 1 {
                 after.report(GUARANTEE, "a payment code signed twice", &owner.to_string());
             }
         }
