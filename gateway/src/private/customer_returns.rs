@@ -1,11 +1,13 @@
 //! A customer's return of an incoming payment.
 //!
-//! - a full return of a payment is a return line. Anything else is a payment whose text names the original, because a core
-//!   system takes only full returns of payments. A private ledger books that payment as a return of the original;
+//! - the return of a payment is a return line. Line version 1 has only full ones, so there a partial return is a payment whose
+//!   text names the original, like the return of a return. A private ledger books that payment as a return of the original;
+//! - the version is that under which the original was booked, so an upgrade changes no line that is in a queue;
 //! - either keeps the UETR of its own payment, and goes back to the customer if it fails;
 //! - the line follows from final blocks alone, so every gateway derives the same one.
 
 use super::PrivateBooks;
+use crate::books::{Closing, DEPOSIT_LANE};
 use crate::fault::Fault;
 use syndic_client::api::booked::ReturnText;
 use syndic_client::api::booking::{BOOKINGS_LIMIT_MAX, BookingsQuery};
@@ -14,6 +16,9 @@ use syndic_client::api::text::DigestText;
 use syndic_client::interbank::private_ledger::PositionEntry;
 use syndic_client::interbank::{Line, LineKind, Reason, Uetr, clean_text};
 use syndic_types::instruction::PaymentId;
+
+/// Ends the text of an incoming line's payment from the position account, if its sender takes partial return lines.
+pub(super) const VERSION_2: &str = " v2";
 
 /// Whether an outgoing line is paid by its payer, and is not the bank's return of a payment that it could not credit.
 pub(super) fn is_customer_order(line: &Line) -> bool {
@@ -24,6 +29,11 @@ pub(super) fn is_customer_order(line: &Line) -> bool {
 }
 
 impl PrivateBooks {
+    /// Whether the sender of some incoming lines sends and takes every return as a return line.
+    pub(super) fn has_typed_returns(&self, Closing { channel, .. }: &Closing) -> bool {
+        channel.lane == DEPOSIT_LANE || (self.directory.reads_v2(channel.from) && self.directory.reads_v2(channel.to))
+    }
+
     /// Adds the original and the reason to the line of a payment, if that is a customer's return.
     pub(super) async fn describe_return(&self, record: &PaymentRecord, line: &mut Line) -> Result<(), Fault> {
         if record.kind != PaymentRecordKind::Return || line.kind != LineKind::Payment {
@@ -32,13 +42,12 @@ impl PrivateBooks {
         let code = record.reason_code.as_deref().and_then(|code| code.parse::<Reason>().ok());
         let reason = code.unwrap_or(Reason::MS02);
         let words = record.remittance.as_deref().unwrap_or_default();
-        let Some((original, credit)) = self.returned_credit(record).await? else {
+        let Some((original, credit, is_typed)) = self.returned_credit(record).await? else {
             line.remittance = clean_text(format!("return: {reason} {words}").trim_end());
             return Ok(());
         };
-        let is_payment = credit.kind == PaymentRecordKind::Transfer
-            && !credit.remittance.as_deref().is_some_and(ReturnText::resembles);
-        if is_payment && credit.amount.0 == record.amount.0 {
+        let is_payment = credit.kind == PaymentRecordKind::Request || (credit.kind == PaymentRecordKind::Transfer && !credit.remittance.as_deref().is_some_and(ReturnText::resembles));
+        if is_payment && (is_typed || credit.amount.0 == record.amount.0) {
             line.kind = LineKind::Return { original, reason };
         } else {
             line.remittance = clean_text(&ReturnText { original, reason, words }.to_string());
@@ -46,8 +55,8 @@ impl PrivateBooks {
         Ok(())
     }
 
-    /// The credit that a return gives back, and the UETR of its line; none if no incoming line made that payment.
-    async fn returned_credit(&self, record: &PaymentRecord) -> Result<Option<(Uetr, PaymentRecord)>, Fault> {
+    /// The UETR and the credit of the incoming line that a return gives back, and whether it was booked under version 2.
+    async fn returned_credit(&self, record: &PaymentRecord) -> Result<Option<(Uetr, PaymentRecord, bool)>, Fault> {
         let named = record.returns.as_deref().and_then(|id| id.split('.').next()?.parse::<PaymentId>().ok());
         let Some(named) = named else { return Ok(None) };
         self.ledger.require_height(record.height.0);
@@ -71,6 +80,7 @@ impl PrivateBooks {
             && credit.asset.0 == record.asset.0
             && credit.originator == record.beneficiary
             && credit.beneficiary == record.originator;
-        Ok(is_reversed.then(|| (original, credit.clone())))
+let is_typed = receipt.remittance.as_deref().is_some_and(|text| text.ends_with(VERSION_2));
+ Ok(is_reversed.then(|| (original, credit.clone(), is_typed)))
     }
 }

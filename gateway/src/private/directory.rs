@@ -12,6 +12,7 @@ use syndic_types::account::{AccountId, KeySet, Label};
 use syndic_types::families::directory::{
     Directory, Home, Instruction, NumberRange, Profile, contains, covers, shared_numbers,
 };
+use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::Instruction as Any;
 
 #[derive(Default)]
@@ -24,6 +25,10 @@ pub(super) struct Known {
 }
 
 impl Known {
+    pub(super) fn reads_v2(&self, bank: InstitutionCode) -> bool {
+ self.published.lock().unwrap_or_else(PoisonError::into_inner).reads_v2(bank)
+ }
+
     pub(super) fn is_adopted(&self) -> bool {
         self.is_adopted.load(Ordering::Relaxed)
     }

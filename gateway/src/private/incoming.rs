@@ -5,6 +5,7 @@
 
 use super::PrivateBooks;
 use super::booking::{Entry, Money, fitted, note_parked};
+use super::customer_returns::VERSION_2;
 use super::ledger::Verdict;
 use super::retail::{is_collection, request_of};
 use crate::books::{Closing, Mark};
@@ -57,7 +58,8 @@ impl Entry for Incoming<'_> {
         let Self { books, closing, line, .. } = *self;
         let (proxy, payee) = (line.payer.account, line.payee.account);
         let (money, uetr) = (Money(closing.channel.currency, line.amount), line.uetr.to_string());
-        let (reference, shared) = (line.end_to_end_id.as_str(), closing.transaction.to_string());
+        let version = if books.has_typed_returns(closing) { VERSION_2 } else { "" };
+ let (reference, shared) = (line.end_to_end_id.as_str(), format!("{}{version}", closing.transaction));
         let receive = money.transfer(books.position, proxy, &uetr, &shared);
         let returns = match line.kind {
             LineKind::Return { original, reason } => Some((original, reason)),
@@ -148,6 +150,12 @@ impl PrivateBooks {
     }
 
     pub(super) async fn book_credits(&self, closing: &Closing, lines: &[(u8, Line)]) -> Result<Mark, Fault> {
+        let mut lines = lines.to_vec();
+        if self.has_typed_returns(closing) {
+            for (_, line) in &mut lines {
+                line.remittance = ReturnText::escape(std::mem::take(&mut line.remittance));
+            }
+        }
         let lines: Vec<&(u8, Line)> = lines.iter().filter(|(_, line)| line.kind != LineKind::Enquiry).collect();
         let payers: Vec<Party> = lines.iter().map(|(_, line)| line.payer.clone()).collect();
         if let Some(stranger) = payers.iter().find(|payer| !self.is_proxy(payer.account)) {

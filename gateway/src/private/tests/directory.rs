@@ -4,7 +4,7 @@ use super::*;
 use syndic_types::account::KeySet;
 use syndic_types::families::directory::{BooksKind, Profile};
 
-fn published(numbers: &str, line_version: u8) -> Directory {
+pub(super) fn published(numbers: &str, line_version: u8) -> Directory {
     let private_numbers = vec![numbers.parse().unwrap()].try_into().unwrap();
     let profile = Profile { private_numbers, ..Profile::new(BooksKind::PrivateLedger, line_version) };
     [own(1), foreign(1)].into_iter().map(|account| (account.institution, profile.clone())).collect()

@@ -147,3 +147,20 @@ async fn a_payers_own_text_does_not_make_its_payment_a_return() {
     assert_eq!((credit.returns, credit.reason_code), (None, None));
     assert_eq!(credit.remittance, Some(format!("Return of {original}: AC04")));
 }
+
+#[tokio::test]
+async fn a_partial_return_is_a_return_line_if_its_payment_arrived_under_version_2() {
+    let bank = Bank::new().await;
+    let (_, earlier) = receive(&bank).await;
+    bank.books.note_directory(&super::directory::published("1-9", 2)).await.unwrap();
+    let (index, line) = incoming(1, LineKind::Payment, 30, own(1));
+    let (original, remittance) = (line.uetr, clean_text(&format!("return of {}: AC04", line.uetr)));
+    bank.books.credit(&bank.received(2), &[(index, Line { remittance, ..line })]).await.unwrap();
+    let later = last_payment(&bank);
+    assert_eq!(later.remittance, Some(format!("Return of {original}: AC04")));
+    give_back(&bank, &earlier, 10, 1);
+    give_back(&bank, &later, 10, 1);
+    // A gateway that has not read the directory yet derives the same lines.
+    let kinds: Vec<_> = queued(&bank.restarted(), "EUR", 100).await.iter().map(|payment| payment.line.kind).collect();
+    assert_eq!(kinds, [LineKind::Payment, LineKind::Return { original, reason: Reason::AM05 }]);
+}
