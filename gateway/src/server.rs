@@ -271,8 +271,10 @@ async fn prove_outbound(State(api): State<Arc<Api>>, Path(id): Path<String>) -> 
         return Err(Failure::new(ProblemKind::NotReady, format!("payment {id} is pending, so it has no proof yet")));
     };
     let unsent = || {
-        let detail =
-            format!("payment {id} was returned without leaving the bank, so the shared ledger has no proof of it");
+        let detail = format!(
+            "payment {id} was in no bundle, so it has no proof: its payee is on the shared ledger and sees it there, or it \
+             was returned without leaving the bank"
+        );
         Failure::new(ProblemKind::NotFound, detail)
     };
     let (line, closed) = (&tracked.payment.line, closed.ok_or_else(unsent)?);

@@ -1,6 +1,8 @@
 //! `syndic interbank`: follow, read, prove and audit the payments that banks exchange in bundles.
 
 mod audit;
+mod direct;
+mod recalls;
 mod held;
 mod history;
 mod open;
@@ -20,6 +22,12 @@ pub(crate) enum InterbankCommand {
     Held(held::Held),
     /// Decrypt a bundle with the sealing key of one of its banks or auditors, and show its payments
     Open(open::Open),
+    /// Show the outcome of a payment between an account of the shared ledger and a bank's customer, and decrypt it
+    Direct(direct::Direct),
+    /// List the recalls and refusals that an account of a private ledger has sent and received
+    Recalls(recalls::Recalls),
+    /// Decline another bank's recall of a payment; the payee signs. `syndic return --code FOCR` grants it
+    Refuse(Box<recalls::Refuse>),
     /// Fetch the proof of one payment's outcome, which `syndic verify` checks against the shared ledger's genesis
     Proof(proof::Proof),
     /// Match a bank's bundles with its settlement account and its private ledger; exit status 1 means findings
@@ -31,6 +39,9 @@ pub(crate) async fn run(global: &GlobalArguments, command: &InterbankCommand) ->
         InterbankCommand::Status(command) => status::run(global, command).await,
         InterbankCommand::Held(command) => held::run(global, command).await,
         InterbankCommand::Open(command) => open::run(global, command).await,
+InterbankCommand::Direct(command) => direct::run(global, command).await,
+InterbankCommand::Recalls(command) => recalls::list(global, command).await,
+InterbankCommand::Refuse(command) => recalls::refuse(global, command).await,
         InterbankCommand::Proof(command) => proof::run(global, command).await,
         InterbankCommand::Audit(command) => audit::run(global, command).await,
     }

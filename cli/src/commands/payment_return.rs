@@ -5,10 +5,13 @@ use crate::context::{AssetBook, GlobalArguments, amount_text};
 use crate::coverage;
 use crate::signing::signing_key::SigningKey;
 use crate::statuses::is_unknown_route;
-use crate::submission::acting::{SigningArguments, act, parse};
+use crate::submission::acting::{SigningArguments, act_for_id, parse};
 use crate::submission::retrying::first_request;
 use crate::submission::retrying::instructions_of;
-use crate::terminal::failure::Failure;
+use crate::terminal::failure::{Exit, Failure};
+use std::time::Duration;
+use syndic_client::api::gateway::OutboundId;
+use syndic_client::outbound::Delivery;
 use crate::terminal::output;
 use clap::Args;
 use syndic_client::api::bank_records::{BankCase, CASES};
@@ -26,6 +29,8 @@ use syndic_types::payment_record::PaymentRecordId;
 
 /// The protocol from which a return can name a part.
 const PARTS_SINCE: u32 = 4;
+/// Longer than a bundle stays open by default.
+const NOTICE_PATIENCE: Duration = Duration::from_secs(30);
 
 /// A payment, and why it should go back.
 #[derive(Debug, Args)]
@@ -287,7 +292,10 @@ impl Reasoned {
             reason: parse("--reason", &reason)?,
         };
         let signing = SigningArguments { is_idempotent: action != Action::Recall, ..self.signing.clone() };
-        let Err(failure) = act(global, &client, &signing, &book, vec![instruction.into()]).await else { return Ok(()) };
+        let failure = match act_for_id(global, &client, &signing, &book, vec![instruction.into()]).await {
+Ok(sent) if returning.is_none() => return await_notice(&client, &signing, &sent, (chosen.original.payer, chosen.original.payee)).await,
+Ok(_) => return Ok(()),
+Err(failure) => failure, };
         if failure.code.as_deref() == Some("return_repeated") {
             let text = |units: u64| book.text(units, chosen.original.asset.as_str());
             let so_far = chosen.rest(&client).await.ok().map(|(rest, count)| (rest.get(), count));
@@ -296,6 +304,28 @@ impl Reasoned {
         Err(failure
             .hint_for("return_exceeds_payment", "give the amount after the payment: `syndic return PAYMENT AMOUNT`"))
     }
+}
+
+/// Waits until a recall or a refusal that a private ledger has applied reaches the other bank.
+pub(super) async fn await_notice(client: &Client, signing: &SigningArguments, sent: &str, (from, to): (AccountId, AccountId)) -> Result<(), Failure> {
+    use syndic_types::instruction::Instruction::{Notice, PaymentReturn};
+    let Some(transaction) = sent.parse().ok().filter(|_| signing.unsigned.is_none()) else { return Ok(()) };
+    if !client.gateway_for(&[(from, to)]).await?.is_some_and(|gateway| gateway.is_proxy(to)) {
+        return Ok(());
+    }
+    let applied = instructions_of(client, transaction).await?;
+    let notices = (0..=u8::MAX).zip(&applied).filter(|(_, each)| matches!(each, Notice(_) | PaymentReturn(_)));
+    let id = |instruction| OutboundId(PaymentRecordId { instruction: PaymentId { transaction, instruction }, part: 0 });
+    let mut deliveries: Vec<Delivery> = notices.map(|(index, _)| Delivery::new(id(index), to)).collect();
+    client.await_deliveries(&mut deliveries, NOTICE_PATIENCE).await;
+    let Some(delivery) = deliveries.first() else { return Ok(()) };
+    if delivery.is_settled() {
+        output::note(format_args!("note:  delivered to {}; `syndic interbank recalls {from}` lists recalls and refusals", to.institution));
+        return Ok(());
+    }
+    let exit = if delivery.is_returned() { Exit::Refused } else { Exit::Unknown };
+    output::note(format_args!("error: the message has not reached {to}: it is {delivery}"));
+    Err(Failure::reported(exit))
 }
 
 /// Refuses to return the debit of a pay-out that staff have begun to pay, or to give back under the case's own key.

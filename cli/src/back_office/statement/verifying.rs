@@ -170,7 +170,7 @@ fn proven_bookings(all: &[TransactionEvidence], account: AccountId, given: &Trus
             // These take their references from other transactions.
             let instruction = instructions.and_then(|all| all.get(usize::from(booking.payment.0.instruction)));
             if matches!(booking.kind, BookingKind::Agreement | BookingKind::Contract | BookingKind::Other)
-                || matches!(instruction, None | Some(Instruction::RequestPay { .. }))
+                || matches!(instruction, None | Some(Instruction::RequestPay { .. } | Instruction::Direct(_)))
             {
                 unproven.insert(booking.payment.0.to_string());
             }

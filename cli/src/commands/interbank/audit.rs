@@ -4,6 +4,7 @@
 //! - if it cannot read everything in its period, it fails instead of reporting on a part.
 
 mod books;
+mod direct;
 mod matching;
 mod report;
 mod shared;

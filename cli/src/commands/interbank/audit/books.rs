@@ -7,6 +7,9 @@ use crate::coverage::{missing_through, not_in_history};
 use crate::terminal::failure::Failure;
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_client::api::booking::{BOOKINGS_LIMIT_MAX, BookingsQuery};
+use syndic_client::api::gateway::GatewayInfo;
+use syndic_client::api::booked::Parked;
+use syndic_types::families::mandate::guarantee_account;
 use syndic_client::api::number::Whole;
 use syndic_client::api::payment_record::{PAYMENTS, PaymentPage, PaymentRecord};
 use syndic_client::client::Client;
@@ -25,6 +28,8 @@ pub(super) struct Books {
     pub(super) bank: InstitutionCode,
     /// The institutions whose accounts are proxy accounts.
     pub(super) other_banks: BTreeSet<InstitutionCode>,
+    /// Tells which of the bank's own numbers are proxies of its accounts on the shared ledger.
+    pub(super) gateway: Option<GatewayInfo>,
 }
 
 /// One pass over its payments, oldest first.
@@ -47,7 +52,7 @@ impl Books {
                 format!("check that the private node serves the ledger of {bank}, which has its position account");
             return Err(Failure::from(error).hint(hint));
         }
-        Ok(Self { chain: client.chain().await?, bank, other_banks })
+        Ok(Self { chain: client.chain().await?, bank, other_banks, gateway: client.gateway().await? })
     }
 
     /// Reads every payment from a time on.
@@ -101,7 +106,14 @@ impl Books {
     }
 
     fn is_proxy(&self, account: AccountId) -> bool {
-        self.other_banks.contains(&account.institution)
+        self.other_banks.contains(&account.institution) || self.gateway.as_ref().is_some_and(|gateway| gateway.is_proxy(account))
+    }
+
+    /// Also knows the settlements of payments to the bank's own shared accounts, whose proxies have its own code.
+    fn position_entry(&self, payment: &PaymentRecord) -> Option<PositionEntry> {
+        let (entry, [from, _]) = (PositionEntry::of(self.bank, payment)?, parties_of(payment));
+        let uetr = payment.end_to_end_id.as_deref().and_then(|id| id.parse().ok());
+        Some(uetr.filter(|_| from.is_some_and(|from| self.is_proxy(from))).map_or(entry, PositionEntry::Settled))
     }
 
     /// Whether only the gateway may debit an account.
@@ -112,6 +124,13 @@ impl Books {
 
 fn parties_of(payment: &PaymentRecord) -> [Option<AccountId>; 2] {
     [&payment.originator, &payment.beneficiary].map(|party| party.as_ref().map(|party| party.0))
+}
+
+/// The customer of an incoming line's credit. The return of a refunded direct debit repays the bank's guarantee instead.
+fn payee_of(credit: &PaymentRecord) -> Option<AccountId> {
+    let account = credit.beneficiary.as_ref()?.0;
+    let repaid = credit.remittance.as_deref().and_then(Parked::read).filter(|text| text.returns.is_some());
+    Some(repaid.filter(|_| account == guarantee_account(account.institution)).map_or(account, |text| text.payee))
 }
 
 fn key_of(payment: &PaymentRecord, uetr: Uetr) -> Key {
@@ -130,7 +149,7 @@ impl Pass<'_> {
             if debited.any(|account| Some(account) != from && self.books.is_gateways(account)) {
                 self.unexplained(id);
             }
-            match (PositionEntry::of(self.books.bank, payment), from, to) {
+            match (self.books.position_entry(payment), from, to) {
                 (Some(PositionEntry::Received(uetr)), _, Some(via)) => {
                     let is_delivery = |next: &&PaymentRecord| {
                         next.record_id().is_some_and(|next| next.instruction.transaction == id.instruction.transaction)
@@ -139,8 +158,7 @@ impl Pass<'_> {
                     };
                     // Whatever follows a payment to suspense is an order of its own.
                     let parties = (via != suspense_account(self.books.bank)).then(|| {
-                        let payee = rest.next_if(is_delivery).and_then(|delivery| delivery.beneficiary.as_ref());
-                        (via, payee.map_or(via, |payee| payee.0))
+                        (via, rest.next_if(is_delivery).and_then(payee_of).unwrap_or(via))
                     });
                     self.matching.credited(key_of(payment, uetr), time, parties);
                     add(&mut self.totals(payment).booked_received, Amount::new(payment.amount.0));

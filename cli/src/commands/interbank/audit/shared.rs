@@ -3,6 +3,9 @@
 use super::matching::{Key, Matching, Period, Step};
 use super::report::{Report, add};
 use crate::commands::interbank::history::{Bundle, History, clearing, transaction_of};
+use crate::statuses::is_unknown_route;
+use syndic_client::api::asset::AssetKind;
+use syndic_client::api::families::direct::views::{DEPOSITS, DepositPage};
 use crate::terminal::failure::Failure;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -39,6 +42,8 @@ pub(super) struct Reader<'a> {
     acceptances: BTreeMap<Channel, BTreeSet<u64>>,
     /// The payments that were accepted, by their sender.
     paid: BTreeSet<(InstitutionCode, Uetr)>,
+    /// The numbers of the deliveries that were found.
+    deliveries: BTreeSet<u64>,
     anchors: Anchors,
 }
 
@@ -58,8 +63,8 @@ impl<'a> Reader<'a> {
         report: &'a mut Report,
         matching: &'a mut Matching,
     ) -> Self {
-        let (closed, open, acceptances, paid, anchors) = Default::default();
-        Self { client, keys, bank, report, matching, closed, open, acceptances, paid, anchors }
+        let (closed, open, acceptances, paid, deliveries, anchors) = Default::default();
+        Self { client, keys, bank, report, matching, closed, open, acceptances, paid, deliveries, anchors }
     }
 
     /// Reads the present settlement accounts and the former ones, from a time on.
@@ -67,7 +72,11 @@ impl<'a> Reader<'a> {
         let query = InterbankQuery { institution: Some(InstitutionText(self.bank)), ..InterbankQuery::default() };
         let channels = self.client.interbank_channels(&query).await?.channels;
         let mut accounts: BTreeSet<AccountId> = former.iter().copied().collect();
-        let currencies: BTreeSet<AssetCode> = channels.iter().map(|status| status.channel.currency.0).collect();
+        let mut currencies: BTreeSet<AssetCode> = channels.iter().map(|status| status.channel.currency.0).collect();
+        let delivered = self.last_delivery().await?;
+        if delivered > 0 {
+            currencies.extend(self.deposit_currencies().await?);
+        }
         for currency in currencies {
             accounts.extend(self.read_member(currency).await?);
         }
@@ -88,7 +97,32 @@ impl<'a> Reader<'a> {
             }
         }
         channels.iter().try_for_each(|status| self.check_complete(status, start == Timestamp::ZERO))?;
+        let first = if start == Timestamp::ZERO { Some(1) } else { self.deliveries.first().copied() };
+        if let Some(number) = first.and_then(|first| (first..=delivered).find(|number| !self.deliveries.contains(number))) {
+            return Err(Failure::usage(format!("delivery number {number} is in none of the accounts' histories"))
+                .hint("name the bank's former settlement accounts with --settlement-account"));
+        }
         Ok(self.anchors)
+    }
+
+    async fn last_delivery(&self) -> Result<u64, Failure> {
+        match self.client.fetch::<DepositPage>(DEPOSITS, &serde_json::json!({"bank": self.bank.to_string()})).await {
+            Err(error) if is_unknown_route(&error) => Ok(0),
+            page => Ok(page?.deliveries.0),
+        }
+    }
+
+    /// The currencies in which the bank takes deposits. Those need no channel.
+    async fn deposit_currencies(&self) -> Result<Vec<AssetCode>, Failure> {
+        let (assets, mut found) = (self.client.assets().await?.assets, Vec::new());
+        let currencies = assets.iter().filter(|asset| asset.kind == AssetKind::Currency);
+        for currency in currencies.filter_map(|asset| asset.asset.parse().ok()) {
+            match self.client.deposit_address(self.bank, currency).await {
+                Err(error) if error.problem().is_some_and(|problem| problem.status == 404) => {}
+                address => found.push(address.map(|_| currency)?),
+            }
+        }
+        Ok(found)
     }
 
     /// Notes the bank's balance and debt in a clearing, and gives its settlement account.
@@ -109,6 +143,12 @@ impl<'a> Reader<'a> {
         if entry.state == TransactionState::Applied && entry.events.is_empty() && entry.postings.is_empty() {
             return self.read_anchors(account, entry).await;
         }
+        let Self { client, keys, report, matching, deliveries, .. } = self;
+        let lines = (report.lines_sent, report.lines_received);
+        super::direct::Reader { client, keys, report, matching, deliveries }.read(account, entry).await?;
+        if lines != (self.report.lines_sent, self.report.lines_received) {
+            self.anchors.note_activity(Timestamp::new(entry.time.0));
+        }
         for bundle in Bundle::all_of(self.client, entry)? {
             let place = (bundle.channel, bundle.sequence);
             if ![bundle.channel.from, bundle.channel.to].contains(&self.bank) {
@@ -122,8 +162,7 @@ impl<'a> Reader<'a> {
             };
             if closed.closing == Closing::Accepted {
                 self.acceptances.entry(bundle.channel).or_default().insert(closed.accepted);
-                let (first, last) = self.anchors.active.unwrap_or((bundle.time, bundle.time));
-                self.anchors.active = Some((first.min(bundle.time), last.max(bundle.time)));
+                self.anchors.note_activity(bundle.time);
                 let totals = self.report.totals(bundle.channel.currency);
                 for posting in entry.postings.iter().filter(|posting| posting.instruction == closed.by.instruction) {
                     let total = match posting.direction {
@@ -177,7 +216,7 @@ impl<'a> Reader<'a> {
         let (Channel { currency, from, .. }, mut accepted) = (bundle.channel, Whole(0));
         let is_outgoing = from == self.bank;
         self.report.bundles.0 += 1;
-        for (index, line) in (0..=u8::MAX).zip(opened.lines()).filter(|(_, line)| line.kind != LineKind::Enquiry) {
+        for (index, line) in (0..=u8::MAX).zip(opened.lines()).filter(|(_, line)| line.kind.moves_money()) {
             let key = Key { uetr: line.uetr, asset: currency, amount: line.amount };
             let (payer, payee) = (line.payer.account, line.payee.account);
             let step = match bundle.outcome(index).map(LineOutcome::is_paid) {
@@ -238,6 +277,11 @@ pub(super) async fn balance_of(client: &Client, account: AccountId, asset: &str)
 }
 
 impl Anchors {
+    fn note_activity(&mut self, time: Timestamp) {
+ let (first, last) = self.active.unwrap_or((time, time));
+ self.active = Some((first.min(time), last.max(time)));
+ }
+
     /// Compares each anchor with the private ledger's block.
     pub(super) async fn check(&self, private: &Client, period: &Period, report: &mut Report) -> Result<(), Failure> {
         let (head, mut matched) = (private.status().await?.height, 0);

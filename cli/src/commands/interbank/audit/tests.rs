@@ -84,7 +84,7 @@ fn audit(lines: &str, transactions: &str, since: u64, recent: (u64, u64)) -> (Ve
             transaction.split(',').enumerate().map(|(index, words)| payment(&instruction(number, index), words)),
         );
     }
-    let books = Books { chain: CHAIN, bank, other_banks: ["CD".parse().unwrap()].into() };
+    let books = Books { chain: CHAIN, bank, gateway: None, other_banks: ["CD".parse().unwrap()].into() };
     books.pass(&mut report, &mut matching).add(&payments).unwrap();
     let period = Period { since: Timestamp::new(since), recent: Timestamp::new(recent.0)..=Timestamp::new(recent.1) };
     let (findings, in_transit) = matching.differences(&period, &AssetBook::default());
