@@ -12,11 +12,11 @@ use syndic_api_schema::text::AccountText;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::families::payment_return::{Action, Original};
-use syndic_types::families::{mandate, payout, standing_order};
+use syndic_types::families::{direct, mandate, payment_return, payout, standing_order};
 use syndic_types::instruction::{Instruction, PaymentId, TransferAmount};
 use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::payment_record::{Payment, PaymentKind, PaymentRecordId, References};
-use syndic_types::receipt::{EventKind, Outcome};
+use syndic_types::receipt::{Event, EventKind, Outcome};
 
 /// The code of a payment that was refused because of another instruction of its transaction.
 const TRANSACTION_REFUSED: &str = "transaction_refused";
@@ -50,7 +50,10 @@ impl Reversal {
         };
         let time = posted.block.timestamp;
         let mut all: Vec<Self> = instructions.iter().filter_map(|each| Self::recall(each, time)).collect();
-        if instructions.iter().any(|each| each.purpose().is_some_and(|purpose| purpose.original.is_some())) {
+        all.extend(posted.receipt.events.iter().filter_map(|event| Self::direct_recall(event, instructions, time)));
+        if instructions.iter().any(|each| {
+            each.purpose().is_some_and(|purpose| purpose.original.is_some() || purpose.kind == PaymentKind::Return)
+        }) {
             all.extend(posted.payments().into_iter().flatten().filter_map(|each| Self::of(each, instructions, time)));
         }
         all
@@ -72,6 +75,31 @@ impl Reversal {
             time,
             code: given(own.code.as_str()),
             reason: given(own.reason.as_str()),
+        })
+    }
+
+    /// A bank recalls a direct credit by its UETR, so only the event names the payment.
+    fn direct_recall(event: &Event, instructions: &[Instruction], time: Timestamp) -> Option<Self> {
+        let EventKind::PaymentReturn(payment_return::Event { payment, payer, payee, action: Action::Recall }) =
+            event.kind
+        else {
+            return None;
+        };
+        let Instruction::Direct(own) = instructions.get(usize::from(event.instruction))? else { return None };
+        let direct::Instruction::Credit { currency, code, .. } = &**own else { return None };
+        Some(Self {
+            original: payment,
+            part: None,
+            by: None,
+            payer,
+            payee,
+            creditor: None,
+            asset: *currency,
+            stated: None,
+            returned: None,
+            time,
+            code: code.as_ref().map(ToString::to_string),
+            reason: None,
         })
     }
 

@@ -2,11 +2,11 @@
 
 mod audit;
 mod direct;
-mod recalls;
 mod held;
 mod history;
 mod open;
 pub(crate) mod proof;
+mod recalls;
 mod status;
 
 use crate::context::GlobalArguments;
@@ -39,9 +39,9 @@ pub(crate) async fn run(global: &GlobalArguments, command: &InterbankCommand) ->
         InterbankCommand::Status(command) => status::run(global, command).await,
         InterbankCommand::Held(command) => held::run(global, command).await,
         InterbankCommand::Open(command) => open::run(global, command).await,
-InterbankCommand::Direct(command) => direct::run(global, command).await,
-InterbankCommand::Recalls(command) => recalls::list(global, command).await,
-InterbankCommand::Refuse(command) => recalls::refuse(global, command).await,
+        InterbankCommand::Direct(command) => direct::run(global, command).await,
+        InterbankCommand::Recalls(command) => recalls::list(global, command).await,
+        InterbankCommand::Refuse(command) => recalls::refuse(global, command).await,
         InterbankCommand::Proof(command) => proof::run(global, command).await,
         InterbankCommand::Audit(command) => audit::run(global, command).await,
     }

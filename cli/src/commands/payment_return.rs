@@ -9,17 +9,17 @@ use crate::submission::acting::{SigningArguments, act_for_id, parse};
 use crate::submission::retrying::first_request;
 use crate::submission::retrying::instructions_of;
 use crate::terminal::failure::{Exit, Failure};
-use std::time::Duration;
-use syndic_client::api::gateway::OutboundId;
-use syndic_client::outbound::Delivery;
 use crate::terminal::output;
 use clap::Args;
+use std::time::Duration;
 use syndic_client::api::bank_records::{BankCase, CASES};
 use syndic_client::api::booking::{Booking, BookingKind, BookingsQuery};
+use syndic_client::api::gateway::OutboundId;
 use syndic_client::api::number::Whole;
 use syndic_client::api::payment_record::{PAYMENTS, PaymentPage};
 use syndic_client::api::text::{AccountText, DigestText};
 use syndic_client::client::Client;
+use syndic_client::outbound::Delivery;
 use syndic_types::account::AccountId;
 use syndic_types::families::payment_return::{Action, Instruction, Original};
 use syndic_types::families::staff::is_cash;
@@ -293,9 +293,12 @@ impl Reasoned {
         };
         let signing = SigningArguments { is_idempotent: action != Action::Recall, ..self.signing.clone() };
         let failure = match act_for_id(global, &client, &signing, &book, vec![instruction.into()]).await {
-Ok(sent) if returning.is_none() => return await_notice(&client, &signing, &sent, (chosen.original.payer, chosen.original.payee)).await,
-Ok(_) => return Ok(()),
-Err(failure) => failure, };
+            Ok(sent) if returning.is_none() => {
+                return await_notice(&client, &signing, &sent, (chosen.original.payer, chosen.original.payee)).await;
+            }
+            Ok(_) => return Ok(()),
+            Err(failure) => failure,
+        };
         if failure.code.as_deref() == Some("return_repeated") {
             let text = |units: u64| book.text(units, chosen.original.asset.as_str());
             let so_far = chosen.rest(&client).await.ok().map(|(rest, count)| (rest.get(), count));
@@ -307,7 +310,12 @@ Err(failure) => failure, };
 }
 
 /// Waits until a recall or a refusal that a private ledger has applied reaches the other bank.
-pub(super) async fn await_notice(client: &Client, signing: &SigningArguments, sent: &str, (from, to): (AccountId, AccountId)) -> Result<(), Failure> {
+pub(super) async fn await_notice(
+    client: &Client,
+    signing: &SigningArguments,
+    sent: &str,
+    (from, to): (AccountId, AccountId),
+) -> Result<(), Failure> {
     use syndic_types::instruction::Instruction::{Notice, PaymentReturn};
     let Some(transaction) = sent.parse().ok().filter(|_| signing.unsigned.is_none()) else { return Ok(()) };
     if !client.gateway_for(&[(from, to)]).await?.is_some_and(|gateway| gateway.is_proxy(to)) {
@@ -320,7 +328,10 @@ pub(super) async fn await_notice(client: &Client, signing: &SigningArguments, se
     client.await_deliveries(&mut deliveries, NOTICE_PATIENCE).await;
     let Some(delivery) = deliveries.first() else { return Ok(()) };
     if delivery.is_settled() {
-        output::note(format_args!("note:  delivered to {}; `syndic interbank recalls {from}` lists recalls and refusals", to.institution));
+        output::note(format_args!(
+            "note:  delivered to {}; `syndic interbank recalls {from}` lists recalls and refusals",
+            to.institution
+        ));
         return Ok(());
     }
     let exit = if delivery.is_returned() { Exit::Refused } else { Exit::Unknown };

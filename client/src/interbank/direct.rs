@@ -6,6 +6,7 @@ use super::envelopes::{self, LENGTH_BYTES, NoteFault, TAG_BYTES};
 use super::{Details, Line, LineKind, LinesError, OpenError, Reason, SealError, Uetr};
 use crate::client::{Client, ClientError};
 use crate::sealing::Opener;
+use syndic_api_schema::booked::ReturnText;
 use syndic_api_schema::families::direct::views::{DEPOSITS, DepositPage, DepositStatus};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
@@ -213,6 +214,7 @@ impl OpenDeposit {
             return Err(OpenError::Malformed);
         }
         (line.uetr, line.payer.account, line.amount) = (Uetr(uetr_of(self.id)), self.payer, self.amount);
+        line.remittance = ReturnText::escape(line.remittance);
         line.check(self.channel()).map_err(|fault| LinesError::Line(0, fault))?;
         Ok(line)
     }
@@ -328,3 +330,6 @@ impl Delivery {
         Ok(Line { uetr, kind, amount, remittance, details: Details::default(), ..earlier })
     }
 }
+
+#[cfg(test)]
+mod tests;

@@ -46,7 +46,9 @@ impl PrivateBooks {
             line.remittance = clean_text(format!("return: {reason} {words}").trim_end());
             return Ok(());
         };
-        let is_payment = credit.kind == PaymentRecordKind::Request || (credit.kind == PaymentRecordKind::Transfer && !credit.remittance.as_deref().is_some_and(ReturnText::resembles));
+        let is_payment = credit.kind == PaymentRecordKind::Request
+            || (credit.kind == PaymentRecordKind::Transfer
+                && !credit.remittance.as_deref().is_some_and(ReturnText::resembles));
         if is_payment && (is_typed || credit.amount.0 == record.amount.0) {
             line.kind = LineKind::Return { original, reason };
         } else {
@@ -80,7 +82,7 @@ impl PrivateBooks {
             && credit.asset.0 == record.asset.0
             && credit.originator == record.beneficiary
             && credit.beneficiary == record.originator;
-let is_typed = receipt.remittance.as_deref().is_some_and(|text| text.ends_with(VERSION_2));
- Ok(is_reversed.then(|| (original, credit.clone(), is_typed)))
+        let is_typed = receipt.remittance.as_deref().is_some_and(|text| text.ends_with(VERSION_2));
+        Ok(is_reversed.then(|| (original, credit.clone(), is_typed)))
     }
 }

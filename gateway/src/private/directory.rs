@@ -26,8 +26,8 @@ pub(super) struct Known {
 
 impl Known {
     pub(super) fn reads_v2(&self, bank: InstitutionCode) -> bool {
- self.published.lock().unwrap_or_else(PoisonError::into_inner).reads_v2(bank)
- }
+        self.published.lock().unwrap_or_else(PoisonError::into_inner).reads_v2(bank)
+    }
 
     pub(super) fn is_adopted(&self) -> bool {
         self.is_adopted.load(Ordering::Relaxed)

@@ -59,7 +59,7 @@ impl Entry for Incoming<'_> {
         let (proxy, payee) = (line.payer.account, line.payee.account);
         let (money, uetr) = (Money(closing.channel.currency, line.amount), line.uetr.to_string());
         let version = if books.has_typed_returns(closing) { VERSION_2 } else { "" };
- let (reference, shared) = (line.end_to_end_id.as_str(), format!("{}{version}", closing.transaction));
+        let (reference, shared) = (line.end_to_end_id.as_str(), format!("{}{version}", closing.transaction));
         let receive = money.transfer(books.position, proxy, &uetr, &shared);
         let returns = match line.kind {
             LineKind::Return { original, reason } => Some((original, reason)),

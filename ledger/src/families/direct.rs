@@ -319,3 +319,6 @@ impl Expiry for Rules {
         execution.put_deposit(Deposit { reserved: Amount::ZERO, ..deposit })
     }
 }
+
+#[cfg(test)]
+mod tests;

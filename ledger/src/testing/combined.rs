@@ -11,11 +11,11 @@
 //! - `file A B 5CZK prepare FROM UNTIL` begins a stored file of one line, which `store` and `release` continue;
 //! - `approval A B 5CZK submit UNTIL` requests a transfer, and `approve` approves it;
 //! - `return B A 5CZK` returns a payment of A's in full, and takes `part 1`;
-//! - `permit A till transfer 5CZK` grants a restricted key, which may also be for `gift`, `hold` or `interbank`;
+//! - `permit A till transfer 5CZK` grants a restricted key, which may also be for `gift`, `hold`, `interbank` or `direct`;
 //! - `recover A KEY` starts a key recovery that `recovered A` completes after three days;
 //! - `alias A TEXT`; `consent A E` and `rely E A DOCUMENTS` share a customer check.
 
-use super::families::{agreement, card, contract, distribution, fx, interbank, settlement};
+use super::families::{agreement, card, contract, direct, distribution, fx, interbank, settlement};
 use super::reservations::UNKNOWN;
 use super::{Script, account, actor, after, asset, key, money, option, payment_of_step};
 use crate::execution::listed;
@@ -53,6 +53,7 @@ fn verbs(words: &[&str]) -> Option<Instruction> {
 
 pub(super) fn instruction(values: &Values, words: &[&str]) -> Option<Instruction> {
     of_assets(values, words)
+        .or_else(|| direct::instruction(values, words))
         .or_else(|| of_accounts(words))
         .or_else(|| of_payments(words))
         .or_else(|| of_mandates(values, words))
@@ -98,10 +99,11 @@ fn of_assets(values: &Values, words: &[&str]) -> Option<Instruction> {
 fn of_accounts(words: &[&str]) -> Option<Instruction> {
     Some(match *words {
         ["suspend", name] => authority::Instruction::Suspend { account: account(name) }.into(),
-        ["permit", owner, name, permission @ ("transfer" | "gift" | "hold" | "interbank"), sum] => {
+        ["permit", owner, name, permission @ ("transfer" | "gift" | "hold" | "interbank" | "direct"), sum] => {
             let permission = match permission {
                 "gift" => restricted_key::Permission::Gift,
                 "hold" => restricted_key::Permission::Hold,
+                "direct" => restricted_key::Permission::Direct,
                 "interbank" => restricted_key::Permission::Interbank,
                 _ => restricted_key::Permission::Transfer,
             };

@@ -3,6 +3,7 @@
 pub(crate) mod agreement;
 pub(crate) mod card;
 pub(crate) mod contract;
+pub(crate) mod direct;
 pub(crate) mod distribution;
 pub(crate) mod fx;
 pub(crate) mod interbank;

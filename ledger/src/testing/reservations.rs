@@ -170,7 +170,7 @@ fn checkout_kind(word: &str) -> Kind {
 }
 
 /// The newest request.
-fn request_id(values: &BTreeMap<StateKey, StateValue>) -> PaymentId {
+pub(super) fn request_id(values: &BTreeMap<StateKey, StateValue>) -> PaymentId {
     let all = values.iter().filter_map(|(key, value)| match (key, value) {
         (StateKey::Request(id), StateValue::Request(state)) => Some((state.created, *id)),
         _ => None,

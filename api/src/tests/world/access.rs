@@ -193,7 +193,7 @@ const PUBLIC: &str = "/v1/checkouts/{request} /v1/cards/{card} /v1/gifts/{gift}/
     /v1/status /v1/transactions /v1/transactions/prepare /v1/transactions/{transaction} /v1/assets \
     /v1/assets/{asset} /v1/proofs/steps /v1/gifts/{gift} /v1/offers /v1/offers/{offer} /v1/vouchers /v1/vouchers/{asset} \
     /v1/requests/{request} /v1/shown/{code} /v1/auctions /v1/auctions/{auction} /v1/sealing-keys /v1/wallets/{key} \
-    /v1/bank/top-up-instructions /v1/banks /v1/locations/{account} \
+    /v1/bank/top-up-instructions /v1/banks /v1/locations/{account} /v1/deposit-address /v1/deposits/{deposit} \
     /openapi.json /v1/gateway /v1/bank /v1/bank-requests/{request} /v1/shops /v1/key-recoveries";
 const FOR_ANY_CREDENTIAL: &str = "/v1/accounts /v1/blocks /v1/blocks/{height} /v1/election /v1/institutions /v1/orders/query \
     /v1/parameters /v1/proofs/receipt /v1/proposals /v1/proposals/trial /v1/proposals/{proposal} /v1/records \
@@ -204,7 +204,7 @@ const FOR_ANY_CREDENTIAL: &str = "/v1/accounts /v1/blocks /v1/blocks/{height} /v
     /v1/payment-checks /v1/payment-checks/keys /v1/payment-checks/recent/query /v1/payment-checks/payers \
     /v1/payment-details \
     /v1/history /v1/names/check /v1/names/query /v1/payment-statuses /v1/open-items /v1/agreements/awards /v1/node \
-    /v1/interbank/channels /v1/interbank/bundles";
+    /v1/interbank/channels /v1/interbank/bundles /v1/deposits /v1/direct/{id}";
 
 #[tokio::test]
 async fn every_route_refuses_a_missing_wrong_expired_or_revoked_credential() {

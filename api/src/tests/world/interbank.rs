@@ -120,3 +120,32 @@ async fn the_events_of_bundles_are_only_in_a_field_that_released_clients_ignore(
     assert!(kinds(&history["entries"][0]["all_events"]).contains(&"interbank-sent".to_owned()), "{history}");
     assert!(!history["entries"][0]["events"].to_string().contains("interbank"), "{history}");
 }
+
+#[tokio::test]
+async fn a_bank_reads_a_deposit_but_not_the_rest_of_its_transaction_and_released_clients_get_no_new_event() {
+    let mut doors = two_banks().await;
+    let address: Value = doors.world.get("/v1/deposit-address?bank=BB&currency=CZK").await;
+    let (payer, bank) = (account(1).to_string(), settlement_account("BB").to_string());
+    assert_eq!(address, json!({"account": bank, "readers": ["bb".repeat(32)]}));
+    let pay = |to: &str| json!({"kind": "transfer", "from": payer, "to": to, "asset": "CZK", "amount": "5"});
+    let line = json!({"note": send(0, 1)["note"], "body": "c3"});
+    let deposit = json!({"kind": "direct-deposit", "payer": payer, "payee": bank, "lasts": "600000", "line": line});
+    let id = apply(&mut doors.world, json!([pay(&account(2).to_string()), pay(&bank), deposit])).await;
+    for (scope, count) in [(bank.as_str(), 1), ("CC", 0)] {
+        let token = doors.token(Role::Reader, scope, |_| {});
+        for (route, list) in [("/v1/deposits?bank=BB", "deposits"), (&format!("/v1/direct/{id}"), "instructions")] {
+            let answer: Value = serde_json::from_str(&ask(&doors.api, &token, route, None).await.1).unwrap();
+            assert_eq!(answer[list].as_array().unwrap().len(), count, "{scope} {route}");
+        }
+    }
+
+    let reject = json!({"kind": "direct-reject", "deposit": format!("{id}:1"), "code": "AC04"});
+    let closed = apply(&mut doors.world, json!([reject])).await;
+    let found: Value = doors.world.get(&format!("/v1/deposits/{id}:1")).await;
+    assert_eq!((&found["status"], &found["code"]), (&json!("rejected"), &json!("AC04")));
+    assert_eq!(doors.world.get::<Value>(&format!("/v1/deposits/{}", found["uetr"].as_str().unwrap())).await, found);
+    let status: Value = doors.world.get(&routes::path(routes::TRANSACTION, &closed)).await;
+    let has_it = ["events", "all_events", "events_v5"].map(|list| status[list].to_string().contains("direct-closed"));
+    assert_eq!(has_it, [false, false, true]);
+    assert_eq!(serde_json::from_value::<TransactionStatus>(status).unwrap().events.len(), 2);
+}

@@ -68,9 +68,13 @@ pub(super) async fn run(global: &GlobalArguments, command: &Direct) -> Result<()
         None => credit_outcome(&client, id).await?,
     };
     let reason = code.as_ref().map(|code| format!(" ({code})")).unwrap_or_default();
-    let mut text = vec![format!("{} {id}: {state}{reason}", if deposit.is_some() { "deposit" } else { "direct credit" })];
+    let mut text =
+        vec![format!("{} {id}: {state}{reason}", if deposit.is_some() { "deposit" } else { "direct credit" })];
     if let Some(own) = &deposit {
-        text.extend((own.returned.0 > 0).then(|| format!("{} was returned", book.text(own.returned.0, own.currency.0.as_str()))));
+        text.extend(
+            (own.returned.0 > 0)
+                .then(|| format!("{} was returned", book.text(own.returned.0, own.currency.0.as_str()))),
+        );
         text.extend(own.recalled.then(|| "a recall awaits its answer".to_owned()));
         text.extend(own.refusal.as_ref().map(|code| format!("its recall or pull was declined ({})", code.0)));
     }
@@ -90,10 +94,16 @@ pub(super) async fn run(global: &GlobalArguments, command: &Direct) -> Result<()
         let party = |party: &Party| format!("{} {:?}", party.account, party.name.as_str());
         let amount = book.text(line.amount.get(), currency.as_str());
         text.push(format!("{} of {amount} from {} to {}", line.kind.name(), party(&line.payer), party(&line.payee)));
-        text.push(format!("UETR {}, end-to-end id {:?}, text {:?}", line.uetr, line.end_to_end_id.as_str(), line.remittance.as_str()));
+        text.push(format!(
+            "UETR {}, end-to-end id {:?}, text {:?}",
+            line.uetr,
+            line.end_to_end_id.as_str(),
+            line.remittance.as_str()
+        ));
         document = Some(LineDocument::of(&line, currency));
     }
-    let report = json!({"payment": id.to_string(), "state": state, "reason_code": code, "deposit": deposit, "line": document});
+    let report =
+        json!({"payment": id.to_string(), "state": state, "reason_code": code, "deposit": deposit, "line": document});
     global.answer(&report, || text.join("\n  "));
     Ok(())
 }

@@ -42,8 +42,9 @@ pub(crate) struct Refuse {
 pub(super) async fn list(global: &GlobalArguments, command: &Recalls) -> Result<(), Failure> {
     let (client, mut all) = (global.client()?, Vec::new());
     if client.gateway().await?.is_none() {
-        return Err(Failure::usage("this node serves no private ledger")
-            .hint("on the shared ledger, `syndic exceptions` lists recalls, and `syndic interbank direct` shows an answer"));
+        return Err(Failure::usage("this node serves no private ledger").hint(
+            "on the shared ledger, `syndic exceptions` lists recalls, and `syndic interbank direct` shows an answer",
+        ));
     }
     let (account, from) = (Some(AccountText(command.account)), command.since.map(|time| Whole(time.get())));
     let mut query = BookingsQuery { account, from, ..BookingsQuery::default() };
@@ -69,7 +70,9 @@ pub(super) async fn list(global: &GlobalArguments, command: &Recalls) -> Result<
             notice.payment.as_ref().map(|id| id.0.to_string()).or_else(|| notice.original.clone()).unwrap_or_default(),
         ]);
     }
-    global.answer(&serde_json::json!({"notices": all}), || if all.is_empty() { "no recalls".to_owned() } else { text(&rows) });
+    global.answer(&serde_json::json!({"notices": all}), || {
+        if all.is_empty() { "no recalls".to_owned() } else { text(&rows) }
+    });
     Ok(())
 }
 
@@ -91,7 +94,8 @@ pub(super) async fn refuse(global: &GlobalArguments, command: &Refuse) -> Result
         let refusal = direct::Instruction::Refuse { credit: id, by: paid.payee, code };
         return act(global, &client, &command.signing, &book, vec![refusal.into()]).await;
     };
-    let uetr = booked.iter().find_map(|own| PaymentDetails::of_sealed(own.sealed.as_ref()?)?.ok()?.uetr.parse::<Uetr>().ok());
+    let uetr =
+        booked.iter().find_map(|own| PaymentDetails::of_sealed(own.sealed.as_ref()?)?.ok()?.uetr.parse::<Uetr>().ok());
     let original = uetr.filter(|_| gateway.is_proxy(paid.payer)).ok_or_else(unknown)?.0;
     let (from, to, asset, reason) = (paid.payee, paid.payer, paid.asset, Default::default());
     let refusal = notice::Instruction::Refuse { from, to, asset, original, code, reason };

@@ -55,6 +55,7 @@ const REFERENCES: &[&str] = &[
     "Approvals.Approve.keys",
     "Approvals.Reject.by",
     "Approvals.Submit.by",
+    "Direct.Claim.gift",
     "Card.Cancel.card",
     "Card.Convert.card",
     "Card.Issue.till",

@@ -22,7 +22,7 @@ fn sealing_key(name: &str) -> SealingKey {
     *key(name).as_bytes()
 }
 
-fn note(readers: &str) -> Note {
+pub(super) fn note(readers: &str) -> Note {
     let envelope = |name: &str| Envelope { reader: sealing_key(name), ciphertext: vec![9; 80].try_into().unwrap() };
     Note { commitment: Digest::ZERO, envelopes: listed(readers.split(',').map(envelope)) }
 }

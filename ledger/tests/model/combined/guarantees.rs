@@ -29,6 +29,7 @@ mod bundles;
 mod completion;
 mod coverage;
 mod delegation;
+mod deposits;
 mod exchanges;
 mod faults;
 mod findings;
@@ -56,8 +57,8 @@ use findings::{Findings, Guarantee};
 use ledger::{Ledger, Sent, Step};
 use syndic_types::families::restricted_key::Permission;
 use syndic_types::families::{
-    agreement, alias, approval, approvals, authority, card, contract, distribution, entitlement, firm_quote, fx, hold,
-    interbank, key_recovery, mandate, payment_order, payment_return, payout, policy, restricted_key, rights,
+    agreement, alias, approval, approvals, authority, card, contract, direct, distribution, entitlement, firm_quote,
+    fx, hold, interbank, key_recovery, mandate, payment_order, payment_return, payout, policy, restricted_key, rights,
     settlement, standing_order,
 };
 use syndic_types::governance::Change;

@@ -29,7 +29,7 @@ macro_rules! kinds {
                 ) => None,
                 // The checkers of the guarantees cover what protocols 4 and 5 add.
                 Family::Authority(_) | Family::Entitlement(_) | Family::FirmQuote(_) | Family::Interbank(_)
-                | Family::Rights(_) | Family::Card(_)
+                | Family::Rights(_) | Family::Card(_) | Family::Direct(_)
                 | Family::Agreement(agreement::Instruction::Refund { .. })
                 | Family::Distribution(distribution::Instruction::Limit { .. })
                 | Family::Checkout(_) | Family::Directory(_) | Family::Notice(_)

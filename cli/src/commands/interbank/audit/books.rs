@@ -6,16 +6,16 @@ use super::shared::balance_of;
 use crate::coverage::{missing_through, not_in_history};
 use crate::terminal::failure::Failure;
 use std::collections::{BTreeMap, BTreeSet};
+use syndic_client::api::booked::Parked;
 use syndic_client::api::booking::{BOOKINGS_LIMIT_MAX, BookingsQuery};
 use syndic_client::api::gateway::GatewayInfo;
-use syndic_client::api::booked::Parked;
-use syndic_types::families::mandate::guarantee_account;
 use syndic_client::api::number::Whole;
 use syndic_client::api::payment_record::{PAYMENTS, PaymentPage, PaymentRecord};
 use syndic_client::client::Client;
 use syndic_client::interbank::Uetr;
 use syndic_client::interbank::private_ledger::{PositionEntry, ReturnOrder, position_account, suspense_account};
 use syndic_types::account::AccountId;
+use syndic_types::families::mandate::guarantee_account;
 use syndic_types::genesis::ChainId;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::PaymentId;
@@ -106,7 +106,8 @@ impl Books {
     }
 
     fn is_proxy(&self, account: AccountId) -> bool {
-        self.other_banks.contains(&account.institution) || self.gateway.as_ref().is_some_and(|gateway| gateway.is_proxy(account))
+        self.other_banks.contains(&account.institution)
+            || self.gateway.as_ref().is_some_and(|gateway| gateway.is_proxy(account))
     }
 
     /// Also knows the settlements of payments to the bank's own shared accounts, whose proxies have its own code.
@@ -157,9 +158,8 @@ impl Pass<'_> {
                             && key_of(next, uetr) == key_of(payment, uetr)
                     };
                     // Whatever follows a payment to suspense is an order of its own.
-                    let parties = (via != suspense_account(self.books.bank)).then(|| {
-                        (via, rest.next_if(is_delivery).and_then(payee_of).unwrap_or(via))
-                    });
+                    let parties = (via != suspense_account(self.books.bank))
+                        .then(|| (via, rest.next_if(is_delivery).and_then(payee_of).unwrap_or(via)));
                     self.matching.credited(key_of(payment, uetr), time, parties);
                     add(&mut self.totals(payment).booked_received, Amount::new(payment.amount.0));
                 }

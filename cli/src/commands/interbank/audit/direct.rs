@@ -59,14 +59,25 @@ impl Reader<'_> {
         }
     }
 
-    async fn add_credit(&mut self, id: PaymentId, credit: &Instruction, is_paid: bool, entry: &HistoryEntry) -> Result<(), Failure> {
+    async fn add_credit(
+        &mut self,
+        id: PaymentId,
+        credit: &Instruction,
+        is_paid: bool,
+        entry: &HistoryEntry,
+    ) -> Result<(), Failure> {
         let Instruction::Credit { currency, .. } = *credit else { return Ok(()) };
-        for debit in entry.postings.iter().filter(|own| own.instruction == id.instruction && own.direction == Direction::Debit) {
+        for debit in
+            entry.postings.iter().filter(|own| own.instruction == id.instruction && own.direction == Direction::Debit)
+        {
             add(&mut self.report.totals(currency).settlement_debits, Amount::new(debit.amount.0));
         }
         let opened = open_credit(self.client.chain().await?, credit, self.keys);
         let Some(line) = self.payment(id, opened)? else { return Ok(()) };
-        let (key, step) = (Key { uetr: line.uetr, asset: currency, amount: line.amount }, if is_paid { Step::Paid } else { Step::Unpaid });
+        let (key, step) = (
+            Key { uetr: line.uetr, asset: currency, amount: line.amount },
+            if is_paid { Step::Paid } else { Step::Unpaid },
+        );
         self.matching.outgoing(key, Timestamp::new(entry.time.0), step, Some(line.payer.account), line.payee.account);
         if is_paid {
             self.report.lines_sent.0 += 1;
@@ -82,7 +93,8 @@ impl Reader<'_> {
         }
         // A deposit was posted when it opened, which may have been before the period.
         add(&mut self.report.totals(delivery.currency).settlement_credits, delivery.amount);
-        let opened = delivery.line(self.client.chain().await?, &sealed_at(self.client, delivery.sealed).await?, self.keys);
+        let opened =
+            delivery.line(self.client.chain().await?, &sealed_at(self.client, delivery.sealed).await?, self.keys);
         let Some(line) = self.payment(delivery.payment, opened)? else { return Ok(()) };
         let key = Key { uetr: line.uetr, asset: delivery.currency, amount: line.amount };
         self.matching.accepted(key, time, (line.payer.account, line.payee.account));

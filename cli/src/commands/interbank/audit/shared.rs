@@ -4,12 +4,12 @@ use super::matching::{Key, Matching, Period, Step};
 use super::report::{Report, add};
 use crate::commands::interbank::history::{Bundle, History, clearing, transaction_of};
 use crate::statuses::is_unknown_route;
-use syndic_client::api::asset::AssetKind;
-use syndic_client::api::families::direct::views::{DEPOSITS, DepositPage};
 use crate::terminal::failure::Failure;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 use syndic_client::api::account::HistoryEntry;
+use syndic_client::api::asset::AssetKind;
+use syndic_client::api::families::direct::views::{DEPOSITS, DepositPage};
 use syndic_client::api::families::interbank::views::{ChannelStatus, InterbankQuery};
 use syndic_client::api::number::Whole;
 use syndic_client::api::text::InstitutionText;
@@ -98,7 +98,9 @@ impl<'a> Reader<'a> {
         }
         channels.iter().try_for_each(|status| self.check_complete(status, start == Timestamp::ZERO))?;
         let first = if start == Timestamp::ZERO { Some(1) } else { self.deliveries.first().copied() };
-        if let Some(number) = first.and_then(|first| (first..=delivered).find(|number| !self.deliveries.contains(number))) {
+        if let Some(number) =
+            first.and_then(|first| (first..=delivered).find(|number| !self.deliveries.contains(number)))
+        {
             return Err(Failure::usage(format!("delivery number {number} is in none of the accounts' histories"))
                 .hint("name the bank's former settlement accounts with --settlement-account"));
         }
@@ -278,9 +280,9 @@ pub(super) async fn balance_of(client: &Client, account: AccountId, asset: &str)
 
 impl Anchors {
     fn note_activity(&mut self, time: Timestamp) {
- let (first, last) = self.active.unwrap_or((time, time));
- self.active = Some((first.min(time), last.max(time)));
- }
+        let (first, last) = self.active.unwrap_or((time, time));
+        self.active = Some((first.min(time), last.max(time)));
+    }
 
     /// Compares each anchor with the private ledger's block.
     pub(super) async fn check(&self, private: &Client, period: &Period, report: &mut Report) -> Result<(), Failure> {

@@ -184,6 +184,9 @@ fn shown_by_added_family(before: &Ledger, after: &Ledger, own: Subject, any: &An
             let voucher::Shown::Redeemed(sale) = &state.shown else { return vec![] };
             (own, sale.by, before.voucher(state.asset).unwrap().currency, total(amount))
         }
+        Family::Direct(direct::Instruction::Credit { payer, currency, amount, .. }) => {
+            (own, *payer, *currency, total(amount))
+        }
         Family::Fx(fx::Instruction::Pay { from, asset, pay, .. }) => (own, *from, *asset, total(pay)),
         Family::Settlement(settlement::Instruction::Convert { account, from_asset, amount, .. }) => {
             (own, *account, *from_asset, total(amount))
@@ -222,6 +225,7 @@ fn invoked(id: PaymentId, up_to: &[Any]) -> Vec<Subject> {
             vec![Subject::Instruction(*created)]
         }
         (_, Family::Card(card::Instruction::Pay { card, .. })) => vec![Subject::Link(*card)],
+        (_, Family::Direct(direct::Instruction::Claim { gift, .. })) => vec![Subject::Link(*gift)],
         (_, Family::Hold(own)) => vec![Subject::Entry(StateKey::Hold(own.hold.key()))],
         (_, Family::Mandate(mandate::Instruction::Mandate(own, _))) => {
             vec![Subject::Entry(StateKey::Mandate(own.key()))]
@@ -271,6 +275,10 @@ fn is_declared(Step { before, after, .. }: Step<'_>, any: &Any, from: AccountId,
     match any.family() {
         Family::Policy(policy::Instruction::ClawBack { .. }) => terms.is_some_and(|terms| terms.can_claw_back),
         Family::Policy(policy::Instruction::Expire { .. }) => sum <= before.expired(from, asset),
+        Family::Direct(direct::Instruction::Reject { deposit, .. } | direct::Instruction::Expire { deposit }) => {
+            deposits::open(before, *deposit)
+                .is_some_and(|own| (own.payee, own.currency, own.amount.get()) == (from, asset, sum))
+        }
         Family::Distribution(_) | Family::Entitlement(_) => terms.is_some_and(|terms| terms.redemption.is_some()),
         Family::Mandate(mandate::Instruction::Mandate(_, mandate::Action::Refund(_))) => true,
         Family::Settlement(settlement::Instruction::Close { .. } | settlement::Instruction::CloseOut { .. }) => {

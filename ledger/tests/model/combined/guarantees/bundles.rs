@@ -21,7 +21,7 @@ pub(super) fn accounts(ledger: &Ledger, channel: Channel) -> [Option<AccountId>;
 }
 
 /// Each channel with its next sequence number.
-fn channels(ledger: &Ledger) -> Vec<(Channel, u64)> {
+pub(super) fn channels(ledger: &Ledger) -> Vec<(Channel, u64)> {
     select!(ledger, Interbank, (Key::Channel(channel), State::Channel(own)) => (channel, own.next_sequence))
 }
 
@@ -29,7 +29,10 @@ fn open_bundles(ledger: &Ledger) -> Vec<(Channel, u64, Bundle)> {
     select!(ledger, Interbank, (Key::Bundle(channel, sequence), State::Bundle(own)) => (channel, sequence, *own))
 }
 
-fn sealing_keys(ledger: &Ledger, bank: InstitutionCode) -> Option<(sealed::SealingKey, Option<sealed::SealingKey>)> {
+pub(super) fn sealing_keys(
+    ledger: &Ledger,
+    bank: InstitutionCode,
+) -> Option<(sealed::SealingKey, Option<sealed::SealingKey>)> {
     select!(ledger, Sealed, (sealed::Key(code), own) if code == bank => (own.key, own.auditor)).pop()
 }
 
@@ -45,7 +48,7 @@ fn tree(total: Amount) -> Tree {
     Tree::new(&std::array::from_fn(|index| leaf(line_amount(total, index as u8), inner(&[index as u8]))))
 }
 
-fn empty(channel: Channel, sequence: u64) -> Any {
+pub(super) fn empty(channel: Channel, sequence: u64) -> Any {
     let (total, root, mode, expires) = (Amount::ZERO, Digest::ZERO, Mode::Gross, Timestamp::ZERO);
     let (bookmark, body) = Default::default();
     Instruction::Send { channel, sequence, total, root, mode, expires, bookmark, note: None, body }.into()

@@ -157,6 +157,11 @@ impl Ledger {
         for any in all {
             match any {
                 Any::GiftClaim { gift: link, .. } | Any::VoucherAccept { code: link, .. } => signers.push(*link),
+                Any::Direct(own) => {
+                    if let direct::Instruction::Claim { gift, .. } = **own {
+                        signers.push(gift);
+                    }
+                }
                 Any::Card(own) => {
                     if let card::Instruction::Pay { card, .. } | card::Instruction::Convert { card, .. } = **own {
                         signers.push(card);

@@ -14,6 +14,17 @@ pub(super) fn all() -> Vec<Permission> {
 /// Whether an instruction is of the kinds for which a permission exists.
 pub(super) fn is_for(permission: Permission, any: &Any) -> bool {
     let family = any.family();
+    if let Family::Direct(own) = family {
+        use direct::Instruction::{Accept, Credit, Deposit, Message, Refuse, Reject};
+        return matches!(
+            (permission, own),
+            (Permission::Direct, Credit { .. })
+                | (Permission::Transfer, Deposit { .. })
+                | (Permission::Transfer | Permission::Request | Permission::Collect, Message { .. })
+                | (Permission::Interbank, Accept { .. } | Reject { .. })
+                | (Permission::Refund, Refuse { .. })
+        );
+    }
     if let Any::Notice(own) = any {
         return permission
             == match **own {
@@ -23,7 +34,7 @@ pub(super) fn is_for(permission: Permission, any: &Any) -> bool {
             };
     }
     match permission {
-        Permission::Read | Permission::Capped => false,
+        Permission::Read | Permission::Capped | Permission::Direct => false,
         Permission::Transfer => {
             matches!(any, Any::Transfer(_) | Any::Split { .. } | Any::RequestPay { .. })
                 || matches!(

@@ -24,6 +24,9 @@ pub(super) fn observe(Step { after, sent, .. }: Step<'_>) {
             report("the record offers no return");
             continue;
         };
+        // Until it is accepted, a deposit goes back by its rejection.
+        let deposit = deposits::open(after, payment.id.instruction).map(|own| own.id);
+        let back = deposit.map_or(back, |deposit| direct::Instruction::Reject { deposit, code: text("MS03") }.into());
         let copy: &mut Ledger = copy.get_or_insert_with(|| after.clone());
         let (asset, amount) = (payment.asset, payment.amount);
         if !copy.accepts(pay(beneficiary, originator, asset, amount)) {

@@ -164,6 +164,7 @@ impl<'a> Run<'a> {
         returns::observe(step);
         self.names.observe(step);
         bundles::observe(step);
+        deposits::observe(step);
     }
 
     /// Draws a transaction, and sends it only if it is valid and of a new kind. Rare kinds then need few programs.
@@ -266,6 +267,11 @@ pub(super) fn program(seed: u64, protocols: [u32; 2], findings: &Rc<Findings>, c
         run.set_time(dice, next_time(dice, run.ledger.now, cues.is_empty()));
         if cues.is_empty() && dice.chance(7) {
             for cue in dice.pick(&scenes::UNBROKEN)(dice, &run.ledger) {
+                run.play(dice, cue);
+            }
+        }
+        if run.ledger.protocol >= 5 && cues.is_empty() && dice.chance(1) {
+            for cue in deposits::scene(dice, &run.ledger) {
                 run.play(dice, cue);
             }
         }

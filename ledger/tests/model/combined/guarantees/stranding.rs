@@ -100,6 +100,7 @@ pub(super) fn check_wind_down(ledger: &Ledger) {
             StateKey::Interbank(
                 interbank::Key::Bundle(..) | interbank::Key::Charge(..) | interbank::Key::Spender(..),
             )
+            | StateKey::Direct(direct::Key::Open(..))
             | StateKey::StandingOrder(_) => true,
             // Nodes would go on sending it.
             StateKey::Payout(_) => syndic_ledger::reservation(&key, value).is_some(),

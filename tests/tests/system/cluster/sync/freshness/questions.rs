@@ -7,15 +7,15 @@ use serde_json::Value;
 
 /// The values of required parameters, by name or by `ROUTE NAME`. `$NAME` stands for an object on the ledger.
 const PARAMETERS: &[(&str, &str)] = &[
-    ("/v1/agreements/awards id", "$TRANSACTION"),
+    ("/v1/agreements/awards id|/v1/direct/{id} id", "$TRANSACTION"),
     ("/v1/bank-requests/{request} request", "$TRANSACTION"),
     ("document", "sha256:$TRANSACTION"),
     ("account|accounts|payer|owner|author|provider", "$PAYER"),
     ("payee", "$PAYEE"),
     ("asset|currency|from_asset|to_asset", "PTS"),
-    ("institution|debtor", "AB"),
+    ("institution|bank|debtor", "AB"),
     ("transaction|module|contract", "$TRANSACTION"),
-    ("payment|pull|payout|auction", "$TRANSACTION:0"),
+    ("payment|deposit|pull|payout|auction", "$TRANSACTION:0"),
     ("offer", "$OFFER:0"),
     ("request", "$REQUEST:0"),
     ("key|gift|card|code", "$KEY"),
