@@ -70,7 +70,8 @@ pub(crate) async fn list_reservations(
     let read = move |api: &Api| {
         let (keys, next) = api.shared.reservations.of_account(&api.shared.store, query.account.0, after, limit)?;
         let (mut reservations, mut last) = (Vec::new(), None);
-        for key in keys.iter().filter(|key| !is_waiting_work(key)) {
+        // Clients of release 0.3.0 cannot read the expiry of a deposit, and deposits have a list of their own.
+        for key in keys.iter().filter(|key| !is_waiting_work(key) && !matches!(key, StateKey::Direct(_))) {
             let open = api.shared.store.state(key)?.and_then(|value| syndic_ledger::reservation(key, &value));
             // Clients of release 0.2.0 cannot read the instructions of protocol 4. A deferred capture repeats its hold.
             // A gift card would pass for a gift that can be taken back.
