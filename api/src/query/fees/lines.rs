@@ -12,7 +12,7 @@ use crate::query::incidents::Reversal;
 use crate::query::search::{reversal_term, reversed_term};
 use crate::query::tracking::Place;
 use crate::server::error::{Failure, unreadable};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use syndic_api_schema::fees::{FeeLine, credit};
 use syndic_api_schema::number::Whole;
 use syndic_types::account::AccountId;
@@ -46,6 +46,8 @@ struct Content {
     payments: Vec<Payment>,
     /// The shop's refunds in the tariff's asset.
     refunds: Vec<Reversal>,
+    /// A fee account's returns to the shop, one for each returned payment.
+    waivers: Vec<Reversal>,
 }
 
 pub(super) struct Itemiser<'a> {
@@ -59,6 +61,8 @@ pub(super) struct Itemiser<'a> {
     pub(super) reads: usize,
     /// The day of the oldest refunded sale. The lines are right only if the history is complete from then on.
     pub(super) oldest_day: u64,
+    /// Off while a waiver is checked, which would otherwise read a chain of earlier days.
+    pub(super) bills_excess_waivers: bool,
 }
 
 impl<'a> Itemiser<'a> {
@@ -71,18 +75,23 @@ impl<'a> Itemiser<'a> {
             lowered: BTreeMap::new(),
             reads: 0,
             oldest_day: u64::MAX,
+            bills_excess_waivers: true,
         }
     }
 
     /// The lines of one transaction.
     pub(super) fn lines_at(&mut self, place: Place) -> Result<Vec<FeeLine>, Failure> {
         let (tariffs, mut lines) = (self.tariffs, Vec::new());
-        let Some(Content { time, payments, refunds }) = self.read(place)? else { return Ok(lines) };
+        let Some(Content { time, payments, refunds, waivers }) = self.read(place)? else { return Ok(lines) };
         for payment in payments {
             let refund = refunds.iter().find(|refund| refund.by == Some(payment.id));
+            let waiver = waivers.iter().find(|waiver| self.bills_excess_waivers && waiver.by == Some(payment.id));
             let (sold, fee, returns) = if let Some(refund) = refund {
                 let Some(Credit { sale, sold, fee }) = self.credit_for(refund, payment.id)? else { continue };
                 (sold, self.after_waivers(tariffs.day_of(sold), payment.id)?.unwrap_or(fee), Some(sale.to_string()))
+            } else if let Some(waiver) = waiver {
+                let excess @ 1.. = self.api.excess_waiver(tariffs, waiver, place)? else { continue };
+                (time, excess, None)
             } else {
                 let Some(fee) = self.fee(&payment, time)? else { continue };
                 (time, fee, None)
@@ -91,7 +100,7 @@ impl<'a> Itemiser<'a> {
                 payment: payment.id.to_string(),
                 time: Whole(time.get()),
                 date: date_of(tariffs.day_of(time)),
-                amount: Whole(payment.amount.get()),
+                amount: Whole(waiver.map_or(payment.amount.get(), |_| 0)),
                 fee: Whole(fee),
                 tariff: tariffs.at(sold).map(|tariff| tariff.text.clone()),
                 returns,
@@ -141,11 +150,18 @@ impl<'a> Itemiser<'a> {
 
     fn read(&mut self, place: Place) -> Result<Option<Content>, Failure> {
         let (shop, asset) = (self.tariffs.shop, self.tariffs.first.asset);
+        let accounts = &self.tariffs.accounts;
         self.reads += 1;
         let content_of = |posted: &Posted<'_>| {
             let mut refunds = Reversal::all_of(posted);
-            refunds.retain(|refund| refund.asset == asset && (refund.payee == shop || refund.creditor == Some(shop)));
-            Some(Content { time: posted.block.timestamp, payments: posted.payments()?, refunds })
+            refunds.retain(|refund| refund.asset == asset);
+            let (refunds, mut waivers): (Vec<_>, Vec<_>) =
+                refunds.into_iter().partition(|refund| refund.payee == shop || refund.creditor == Some(shop));
+            let mut seen = BTreeSet::new();
+            waivers.retain(|each| {
+                each.by.is_some() && each.payer == shop && accounts.contains(&each.payee) && seen.insert(each.original)
+            });
+            Some(Content { time: posted.block.timestamp, payments: posted.payments()?, refunds, waivers })
         };
         let Some(content) = self.reader.at(place, |account| account == shop, content_of)? else {
             return Ok(self.reader.any_at(place, content_of)?.flatten().filter(|content| !content.refunds.is_empty()));

@@ -16,7 +16,7 @@ use crate::server::error::Failure;
 use syndic_api_schema::fees::FeeSettlement;
 use syndic_api_schema::instruction::amount_text;
 use syndic_types::families::payment_return::Original;
-use syndic_types::instruction::Actor;
+use syndic_types::instruction::{Actor, PaymentId};
 use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::state::{StateKey, StateValue};
 
@@ -58,9 +58,7 @@ fn is_paid_twice(api: &Api, tariffs: &Tariffs, day: u64, payments: &[BillPayment
 impl Api {
     /// Refuses to return fees of a collected bill that refunds have already credited.
     pub(crate) fn check_waiver(&self, original: &Original, amount: Amount, sequence: u32) -> Result<(), Failure> {
-        let Some(at) = self.locate(&original.id.transaction)? else { return Ok(()) };
-        let found = BookingReader::new(self).any_at((at.height, at.position), BillPayment::all_of)?.flatten();
-        let Some(bill) = found.into_iter().flatten().find(|each| each.id == original.id && !each.is_credit) else {
+        let Some(bill) = self.collected_bill(original.id)? else {
             return self.check_separate_payment(original);
         };
         let Some(tariffs) = Tariffs::read(self, original.payer, original.asset)? else { return Ok(()) };
@@ -73,21 +71,7 @@ impl Api {
         {
             return Ok(());
         }
-        let mut itemiser = Itemiser::new(self, &tariffs);
-        let credits: Vec<_> = itemiser.credits_of_day(day)?.into_iter().map(|(_, credit)| credit).collect();
-        if credits.is_empty() {
-            return Ok(());
-        }
-        let (mut cursor, mut reads) = (Cursor { day, ..Cursor::default() }, 0);
-        while !self.itemise_day(&tariffs, &mut itemiser, &mut cursor, &mut Vec::new())? {
-            reads += std::mem::take(&mut itemiser.reads);
-            if reads > READS_MAX {
-                return Err(Failure::malformed("the bill has too many payments to check a waiver"));
-            }
-        }
-        tariffs.check_known(self, day)?;
-        let [_, fees, ..] = cursor.sums;
-        let left = kept(fees, &earlier, &credits);
+        let left = self.waivable(&tariffs, day, &earlier, (tariffs.heights.end, 0))?;
         if amount.get() > left {
             let left = amount_text(Amount::new(left), original.asset, self.decimals_of(original.asset));
             return Err(Failure::malformed(format!(
@@ -95,6 +79,44 @@ impl Api {
             )));
         }
         Ok(())
+    }
+
+    /// By how much a transaction's returns of a bill exceed what could be waived. That happens if a refund is committed
+    /// between [`Self::check_waiver`] and the waiver.
+    pub(super) fn excess_waiver(&self, tariffs: &Tariffs, waiver: &Reversal, place: Place) -> Result<u64, Failure> {
+        let is_past = |bill: &BillPayment| bill.day < tariffs.day_of(waiver.time);
+        let Some(BillPayment { day, .. }) = self.collected_bill(waiver.original)?.filter(is_past) else { return Ok(0) };
+        let (own, earlier): (Vec<_>, Vec<_>) =
+            waivers(self, tariffs, day)?.into_iter().filter(|each| each.0 <= place).partition(|each| each.0 == place);
+        let waived = own.iter().map(|each| each.1).fold(0, u64::saturating_add);
+        Ok(if waived == 0 { 0 } else { waived.saturating_sub(self.waivable(tariffs, day, &earlier, place)?) })
+    }
+
+    fn collected_bill(&self, id: PaymentId) -> Result<Option<BillPayment>, Failure> {
+        let Some(at) = self.locate(&id.transaction)? else { return Ok(None) };
+        let found = BookingReader::new(self).any_at((at.height, at.position), BillPayment::all_of)?.flatten();
+        Ok(found.into_iter().flatten().find(|each| each.id == id && !each.is_credit))
+    }
+
+    /// The most of a day's bill that can be waived at a place. Without an earlier refund, only the ledger limits it.
+    fn waivable(&self, tariffs: &Tariffs, day: u64, earlier: &[(Place, u64)], place: Place) -> Result<u64, Failure> {
+        let mut itemiser = Itemiser::new(self, tariffs);
+        let credits = itemiser.credits_of_day(day)?.into_iter().map(|(_, credit)| credit);
+        let credits: Vec<_> = credits.filter(|credit| credit.0 < place).collect();
+        if credits.is_empty() {
+            return Ok(u64::MAX);
+        }
+        itemiser.bills_excess_waivers = false;
+        let (mut cursor, mut reads) = (Cursor { day, ..Cursor::default() }, 0);
+        while !self.itemise_day(tariffs, &mut itemiser, &mut cursor, &mut Vec::new())? {
+            reads += std::mem::take(&mut itemiser.reads);
+            if reads > READS_MAX {
+                return Err(Failure::malformed("the bill has too many payments to check a waiver"));
+            }
+        }
+        tariffs.check_known(self, day)?;
+        let [_, fees, ..] = cursor.sums;
+        Ok(kept(fees, earlier, &credits))
     }
 
     /// Refuses to return what may have paid a bill separately. No record links the two, so no credit is lowered.

@@ -291,6 +291,28 @@ fn a_waived_fee_is_not_credited_again() {
 }
 
 #[test]
+fn a_waiver_that_a_refund_overtakes_is_billed_again() {
+    let bank = Bank::open();
+    bank.run("sell first 190");
+    bank.office.advance_days(1);
+    let report = bank.run("syndic billing $D0 --bank CD --collect $CD --json");
+    let report: serde_json::Value = serde_json::from_str(&report).unwrap();
+    let (bill, sale) = (text(&report["bills"][0], "transaction"), bank.office.payment("first"));
+    bank.run(&format!(
+        "curl -fsS -X POST $SYNDIC_NODE/dev/blocks/pause
+         queued() {{ until curl -fsS $SYNDIC_NODE/metrics | grep \"waiting_to_seal $1$\"; do kill -0 $! || exit 1; sleep 0.1; done; }}
+         syndic return {sale} 95 $BOB & queued 1
+         syndic return {bill}:0 1.50 $CD & queued 2
+         curl -fsS -X POST $SYNDIC_NODE/dev/blocks/resume
+         wait"
+    ));
+    assert_eq!(bank.earned(), 50);
+    bank.office.advance_days(1);
+    bank.check("$D1 --collect $CD", true, &["50-100 settled"]);
+    assert_eq!(bank.earned(), 0);
+}
+
+#[test]
 fn giving_up_a_bill_lowers_credits_by_its_amount_and_changes_no_paid_bill() {
     let bank = Bank::open();
     bank.run("sell first 170");
