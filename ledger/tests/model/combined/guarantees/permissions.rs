@@ -79,6 +79,11 @@ pub(super) fn is_for(permission: Permission, any: &Any) -> bool {
         Permission::Payout => {
             matches!(family, Family::Payout(payout::Instruction::Open(header)) if header.mode == payout::Mode::LineByLine)
         }
+        Permission::Interbank
+            if matches!(family, Family::Directory(families::directory::Instruction::Announce { .. })) =>
+        {
+            true
+        }
         Permission::Interbank => matches!(any, Any::Interbank(_)),
         Permission::PayOnce => {
             matches!(any, Any::Transfer(Transfer { amount: TransferAmount::Exact(_), order: None, .. }))

@@ -142,6 +142,7 @@ fn a_customer_sees_each_outcome_and_a_restored_private_ledger_stops_its_gateway_
     banks.transfer("1", BOB, 120).done();
     banks.await_balances([97_900, 2_400]);
     check_key_replacement(&banks);
+    check_directory(&banks);
     check_shared_accounts(&banks);
 }
 
@@ -195,5 +196,27 @@ fn check_key_replacement(banks: &Banks) {
 
     banks.0.run("syndic testnet gateway start AB").done();
     banks.transfer("6", BOB, 120).done();
+    banks.await_balances([96_900, 3_400]);
+}
+
+/// An id has one holder, and Alice pays her own bank's shared account by its IBAN. It pays the same amount back.
+fn check_directory(banks: &Banks) {
+    let shop = AccountId { institution: "AB".parse().unwrap(), number: 4321u64.into() }.to_string();
+    let (shared, holder) = (100, banks.0.run("syndic keys show testnet/keys/bob.key --json").done().json());
+    let open = |api: u16, account: &str, ledger: &str| {
+        banks.at(api, &format!("account open {account} --holder {} --key {ledger}/keys/AB.key", holder["public"]))
+    };
+    for (said, code) in [
+        (open(shared, ALICE, "testnet"), "number_is_private"),
+        (open(AB_API, &shop, "testnet/private-AB"), "number_is_shared"),
+    ] {
+        assert!(said.status != 0 && said.out.contains(code), "{said:?}");
+    }
+    open(shared, &shop, "testnet").done();
+    let paid = banks.transfer("2", "DE39100000010000004321", 120).done().json();
+    assert_eq!(paid["outbound"][0]["state"], "settled", "{paid}");
+    banks
+        .at(shared, &format!("transfer 2 DEM --from {shop} --to {ALICE} --key testnet/keys/bob.key --timeout 120"))
+        .done();
     banks.await_balances([96_900, 3_400]);
 }
