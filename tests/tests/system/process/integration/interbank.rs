@@ -144,6 +144,8 @@ fn a_customer_sees_each_outcome_and_a_restored_private_ledger_stops_its_gateway_
     check_key_replacement(&banks);
     check_directory(&banks);
     check_shared_accounts(&banks);
+    std::fs::write(banks.0.path("payers.sh"), include_str!("interbank_payers.sh")).unwrap();
+    banks.0.run(&format!("bash payers.sh {}", [100, AB_API, CD_API].map(|api| banks.url(api)).join(" "))).done();
 }
 
 /// Alice deals with shops on the shared ledger: at her own bank, at the other private one, and at one without a gateway.
