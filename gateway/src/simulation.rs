@@ -10,9 +10,10 @@ mod ports;
 mod restore_tests;
 mod shared_accounts;
 mod tests;
+mod waiting_tests;
 mod world;
 
-use crate::books::{Membership, Outcome};
+use crate::books::{Books, LOG_ENTRY_BYTES_MAX, Position, Membership, Outcome};
 use crate::engine::{Engine, Job, Parts};
 use crate::fault::Fault;
 use crate::metrics::Metrics;
@@ -69,6 +70,25 @@ pub(crate) fn settings(bank: usize) -> Settings {
         enquiries_per_customer: 3,
         enquiries_per_bank: 100,
     }
+}
+
+/// Checks that real books keep their log as the model does, through the connections of two gateways.
+pub(crate) async fn check_log(one: &dyn Books, other: &dyn Books) {
+    let longest: Vec<u8> = (0..=u8::MAX).cycle().take(LOG_ENTRY_BYTES_MAX).collect();
+    let mut last = one.head(Position(0)).await.unwrap();
+    let _ = one.append_log(1, b"after a gap", 1).await;
+    for (number, content, places) in [(0, longest, 128), (1, vec![0], 1), (2, vec![7, 0], 2)] {
+        assert_eq!(other.read_log(number).await.unwrap(), None);
+        one.append_log(number, &content, places).await.unwrap();
+        other.append_log(number, b"too late", 1).await.unwrap();
+        let (read, marks) = other.read_log(number).await.unwrap().unwrap();
+        assert_eq!((read, marks.len()), (content, usize::from(places)));
+        for mark in marks {
+            assert!(std::mem::replace(&mut last, mark).position < mark.position);
+            one.verify(mark).await.unwrap();
+        }
+    }
+    assert!(last.position <= one.head(Position(0)).await.unwrap().position);
 }
 
 impl Simulation {

@@ -2,6 +2,7 @@
 
 mod attachments;
 mod batches;
+mod log;
 mod others;
 mod recalls;
 mod rejections;

@@ -4,7 +4,7 @@
 use super::Engine;
 use super::direct::check_credits;
 use super::state::Unbooked;
-use crate::bookmark::Bookmark;
+use crate::bookmark::{Bookmark, Format};
 use crate::books::{Outcome, Outgoing, Queue, is_temporary};
 use crate::fault::Fault;
 use crate::shared::{ClosedBundle, Ending};
@@ -49,7 +49,8 @@ impl Engine {
         let send = send?;
         let lines = self.decided_lines(bundle, &send).await?;
         if bundle.closing.channel.from == self.bank() {
-            self.conclude(bundle, self.outcomes_of(bundle, &send, lines).await?).await
+            let (outcomes, may_wait) = self.outcomes_of(bundle, &send, lines).await?;
+ self.conclude(bundle, outcomes, may_wait).await
         } else {
             self.credit(bundle, lines).await
         }
@@ -123,13 +124,14 @@ impl Engine {
         Ok(())
     }
 
-    /// What an outgoing bundle decided for each payment in its range.
+    /// What an outgoing bundle decided for each payment in its range, and whether they may wait. They may not if a gateway
+    /// of release 0.3.0 can read the bookmark, because it would refund them.
     pub(super) async fn outcomes_of(
         &self,
         bundle: &ClosedBundle,
         send: &Instruction,
         lines: Vec<(Line, Verdict)>,
-    ) -> Result<Vec<(Outgoing, Outcome)>, Fault> {
+    ) -> Result<(Vec<(Outgoing, Outcome)>, bool), Fault> {
         let (channel, sequence) = (bundle.closing.channel, bundle.closing.sequence);
         let Instruction::Send { bookmark, .. } = send else {
             return Err(difference(bundle, "the node returned an instruction that did not send it"));
@@ -156,10 +158,10 @@ impl Engine {
             let report = format!("the books do not have its payment {}; they were restored or changed", line.uetr);
             return Err(difference(bundle, &report));
         }
-        Ok(outcomes)
+        Ok((outcomes, bookmark.format != Format::Version1))
     }
 
-    async fn conclude(&self, bundle: &ClosedBundle, outcomes: Vec<(Outgoing, Outcome)>) -> Result<(), Fault> {
+    async fn conclude(&self, bundle: &ClosedBundle, outcomes: Vec<(Outgoing, Outcome)>, may_wait: bool) -> Result<(), Fault> {
         let channel = bundle.closing.channel;
         // Before the booking, which queues such a return again.
         if outcomes.iter().any(|(payment, outcome)| is_queued_again(&payment.line, *outcome)) {
@@ -168,7 +170,7 @@ impl Engine {
         } else if outcomes.iter().any(|(_, outcome)| *outcome == Outcome::Settled) {
             self.with(|state| state.update(channel, |lane| lane.return_pause = 0));
         }
-        let outcomes = self.conclude_attempts(&bundle.closing, &outcomes, true).await?;
+        let outcomes = self.conclude_attempts(&bundle.closing, &outcomes, may_wait).await?;
         let settled = outcomes.iter().filter(|(_, outcome)| *outcome == Outcome::Settled).count();
         self.count_payments("outgoing", "settled", settled);
         self.count_payments("outgoing", "returned", outcomes.len() - settled);

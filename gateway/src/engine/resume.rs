@@ -109,12 +109,12 @@ impl Engine {
         let mut waiting = self.between_attempts(gap.channel).await?;
         for bundle in survey.intact.iter().filter(|bundle| bundle.closing.channel == gap.channel) {
             let send = self.parts.shared.instruction(bundle.sent).await?;
-            let outcomes = self.outcomes_of(bundle, &send, self.decided_lines(bundle, &send).await?).await?;
+            let (outcomes, may_wait) = self.outcomes_of(bundle, &send, self.decided_lines(bundle, &send).await?).await?;
             for ((attempt, _), (payment, until)) in
                 outcomes.iter().zip(self.deadlines(&bundle.closing, &outcomes).await?)
             {
                 let is_latest = self.log(|log| log.place_of(payment.mark.position) == Some(attempt.mark.position));
-                waiting.extend((is_latest && until.is_some()).then_some(payment));
+                waiting.extend((may_wait && is_latest && until.is_some()).then_some(payment));
             }
         }
         Ok(waiting.iter().map(|payment| identity(&payment.line)).collect())

@@ -8,7 +8,7 @@ use crate::fault::Fault;
 use crate::screening::{Direction, Screened};
 use crate::waiting::{Event, Hold, HoldId, Log, Particulars, REVIEW_MILLISECONDS, key_of};
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use syndic_client::api::held::{HeldPayment, HeldPayments, HeldStatus};
 use syndic_client::interbank::{Line, LineKind, Reason};
 use syndic_types::asset::AssetCode;
@@ -31,12 +31,16 @@ pub(super) enum Source<'a> {
     Deposit(Timestamp),
 }
 
+fn hold_of<'a>(log: &'a Log, currency: AssetCode, line: &Line) -> Option<&'a Hold> {
+    if log.holds.is_empty() { None } else { log.holds.get(&key_of(currency, line)) }
+}
+
 /// The result for a line, given the hook's and any earlier hold; none if the line must now be held.
 fn result_of(log: &Log, currency: AssetCode, line: &Line, hook: &Screened, now: Timestamp) -> Option<Option<Reason>> {
-    let hold = if log.holds.is_empty() { None } else { log.holds.get(&key_of(currency, line)) };
+    let hold = hold_of(log, currency, line);
     Some(match (hold.map(|hold| hold.status(now)), hook) {
         (Some(HeldStatus::Rejected | HeldStatus::Expired), _) => Some(Reason::MS03),
-        (Some(HeldStatus::Held), _) => Some(PENDING),
+        (Some(HeldStatus::Held), _) | (Some(HeldStatus::Released), Screened::Unknown) => Some(PENDING),
         (_, Screened::Accept) => None,
         (_, Screened::Reject(reason)) => Some(*reason),
         (_, Screened::Unknown) => Some(Reason::AB06),
@@ -61,15 +65,21 @@ impl Engine {
         }
         let direction = if matches!(source, Source::Queue(_)) { Direction::Outgoing } else { Direction::Incoming };
         // An outgoing line's page was read together with the log.
-        let read = async { if direction == Direction::Incoming { self.read_log().await } else { Ok(()) } };
-        let (mut answers, read) = futures::join!(self.ask_hook(direction, currency, lines), read);
-        read?;
+        if direction == Direction::Incoming {
+            self.read_log().await?;
+        }
+        let now = self.now();
+        let is_held = |line: &Line| self.log(|log| hold_of(log, currency, line).is_some_and(|own| own.is_undecided(now)));
+        let held: Vec<bool> = lines.iter().map(is_held).collect();
+        let asked: Vec<Line> = lines.iter().zip(&held).filter(|(_, held)| !**held).map(|(line, _)| line.clone()).collect();
+        let mut given = self.ask_hook(direction, currency, &asked).await.into_iter();
+        let answer = |is_held: bool| if is_held { Screened::Unknown } else { given.next().unwrap_or(Screened::Unknown) };
+        let mut answers: Vec<Screened> = held.into_iter().map(answer).collect();
         for (answer, objection) in answers.iter_mut().zip(objections) {
             if let Some(reason) = objection {
                 *answer = Screened::Reject(*reason);
             }
         }
-        let now = self.now();
         let results = |log: &Log| -> Vec<Option<Option<Reason>>> {
             lines.iter().zip(&answers).map(|(line, hook)| result_of(log, currency, line, hook, now)).collect()
         };
@@ -82,7 +92,13 @@ impl Engine {
             })
             .await?;
         }
-        let results = self.log(results);
+        let (mut results, mut seen) = (self.log(results), BTreeSet::new());
+        // One release does not cover copies of its line.
+        for (line, result) in lines.iter().zip(&mut results).filter(|(_, result)| **result == Some(None)) {
+            if self.log(|log| hold_of(log, currency, line).is_some_and(|hold| !seen.insert(hold.id))) {
+                *result = Some(Some(Reason::AM05));
+            }
+        }
         if results.contains(&None) {
             self.parts.metrics.screening_failures.with_label_values(&[direction.label()]).inc();
             tracing::warn!(
@@ -121,6 +137,9 @@ impl Engine {
     }
 
     async fn ask_hook(&self, direction: Direction, currency: AssetCode, lines: &[Line]) -> Vec<Screened> {
+        if lines.is_empty() {
+            return Vec::new();
+        }
         let (label, metrics) = (direction.label(), &self.parts.metrics);
         let failure = match self.parts.screening.screen(direction, currency, lines).await {
             Ok(results) if results.len() == lines.len() => {

@@ -34,7 +34,7 @@ pub(super) struct Waits {
 
 /// A payer never sees the code of a review.
 pub(super) fn final_reason(reason: Reason) -> Reason {
-    if reason == PENDING { Reason::AB06 } else { reason }
+    if reason == PENDING { Reason::MS03 } else { reason }
 }
 
 fn repeated(mut origins: Vec<Position>) -> Vec<Event> {

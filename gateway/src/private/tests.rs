@@ -1,5 +1,6 @@
 mod details;
 mod directory;
+mod log;
 mod memory;
 mod recovery;
 mod retail;

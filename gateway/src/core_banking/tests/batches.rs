@@ -20,14 +20,14 @@ async fn a_batch_of_128_payments_takes_as_many_statements_as_one_payment() {
         let all = |codes: &str| format!("200 {}", vec![codes; size].join(" "));
         let payments = joined("CdtTrfTxInf", (0..count).map(|number| pacs_008(&order(number))));
         assert_eq!(gateway.submit(payments.clone()).await, all("ACTC"));
-        assert_eq!(statements(&gateway), 8, "{count} payments");
+        assert_eq!(statements(&gateway), 9, "{count} payments");
 
         let outcomes: Vec<_> = gateway.queued().await.into_iter().map(|own| (own, Outcome::Settled)).collect();
         statements(&gateway);
         gateway.books.conclude(&closing("AB", "CD", 1), &outcomes).await.unwrap();
         assert_eq!(statements(&gateway), 10, "{count} outcomes");
         assert_eq!(gateway.submit(payments).await, all("ACSC AM05"));
-        assert_eq!(statements(&gateway), 5, "{count} repetitions");
+        assert_eq!(statements(&gateway), 6, "{count} repetitions");
 
         let credits: Vec<(u8, Line)> = (0..count).map(|index| (index, incoming(128 + index, 1))).collect();
         gateway.books.credit(&closing("CD", "AB", 1), &credits).await.unwrap();
