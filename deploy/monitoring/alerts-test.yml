@@ -1021,6 +1021,25 @@ tests:
               summary: "The gateway bad rejected incoming payments because screening gave no result"
               runbook: docs/operate/alerts.md#syndicgatewayscreeningfailing
 
+  - name: SyndicGatewayPaymentHeld
+    interval: 1m
+    input_series:
+      - series: syndic_gateway_oldest_held_seconds{job="syndic-gateway", instance="bad"}
+        values: 3500+60x5
+      - series: syndic_gateway_oldest_held_seconds{job="syndic-gateway", instance="good"}
+        values: 3500 3560 0x3
+    alert_rule_test:
+      - alertname: SyndicGatewayPaymentHeld
+        eval_time: 1m
+        exp_alerts: []
+      - alertname: SyndicGatewayPaymentHeld
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: syndic-gateway, instance: bad}
+            exp_annotations:
+              summary: "A payment at bad has waited for a review for over an hour"
+              runbook: docs/operate/alerts.md#syndicgatewaypaymentheld
+
   - name: SyndicGatewayBundlesFailing
     interval: 1m
     input_series:

@@ -454,6 +454,14 @@ groups:
           summary: "The gateway {{ $labels.instance }} rejected {{ $labels.direction }} payments because screening gave no result"
           runbook: docs/operate/alerts.md#syndicgatewayscreeningfailing
 
+      - alert: SyndicGatewayPaymentHeld
+        expr: syndic_gateway_oldest_held_seconds{job="syndic-gateway"} > 3600
+        labels:
+          severity: warning
+        annotations:
+          summary: "A payment at {{ $labels.instance }} has waited for a review for over an hour"
+          runbook: docs/operate/alerts.md#syndicgatewaypaymentheld
+
       - alert: SyndicGatewayBundlesFailing
         expr: increase(syndic_gateway_bundles_total{job="syndic-gateway", outcome=~"rejected|expired|cancelled"}[10m]) > 0
         labels:
