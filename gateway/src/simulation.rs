@@ -13,7 +13,7 @@ mod tests;
 mod waiting_tests;
 mod world;
 
-use crate::books::{Books, LOG_ENTRY_BYTES_MAX, Position, Membership, Outcome};
+use crate::books::{Books, LOG_ENTRY_BYTES_MAX, Membership, Outcome, Position};
 use crate::engine::{Engine, Job, Parts};
 use crate::fault::Fault;
 use crate::metrics::Metrics;

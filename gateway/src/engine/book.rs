@@ -50,7 +50,7 @@ impl Engine {
         let lines = self.decided_lines(bundle, &send).await?;
         if bundle.closing.channel.from == self.bank() {
             let (outcomes, may_wait) = self.outcomes_of(bundle, &send, lines).await?;
- self.conclude(bundle, outcomes, may_wait).await
+            self.conclude(bundle, outcomes, may_wait).await
         } else {
             self.credit(bundle, lines).await
         }
@@ -161,7 +161,12 @@ impl Engine {
         Ok((outcomes, bookmark.format != Format::Version1))
     }
 
-    async fn conclude(&self, bundle: &ClosedBundle, outcomes: Vec<(Outgoing, Outcome)>, may_wait: bool) -> Result<(), Fault> {
+    async fn conclude(
+        &self,
+        bundle: &ClosedBundle,
+        outcomes: Vec<(Outgoing, Outcome)>,
+        may_wait: bool,
+    ) -> Result<(), Fault> {
         let channel = bundle.closing.channel;
         // Before the booking, which queues such a return again.
         if outcomes.iter().any(|(payment, outcome)| is_queued_again(&payment.line, *outcome)) {

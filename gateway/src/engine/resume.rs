@@ -109,7 +109,8 @@ impl Engine {
         let mut waiting = self.between_attempts(gap.channel).await?;
         for bundle in survey.intact.iter().filter(|bundle| bundle.closing.channel == gap.channel) {
             let send = self.parts.shared.instruction(bundle.sent).await?;
-            let (outcomes, may_wait) = self.outcomes_of(bundle, &send, self.decided_lines(bundle, &send).await?).await?;
+            let (outcomes, may_wait) =
+                self.outcomes_of(bundle, &send, self.decided_lines(bundle, &send).await?).await?;
             for ((attempt, _), (payment, until)) in
                 outcomes.iter().zip(self.deadlines(&bundle.closing, &outcomes).await?)
             {

@@ -69,11 +69,14 @@ impl Engine {
             self.read_log().await?;
         }
         let now = self.now();
-        let is_held = |line: &Line| self.log(|log| hold_of(log, currency, line).is_some_and(|own| own.is_undecided(now)));
+        let is_held =
+            |line: &Line| self.log(|log| hold_of(log, currency, line).is_some_and(|own| own.is_undecided(now)));
         let held: Vec<bool> = lines.iter().map(is_held).collect();
-        let asked: Vec<Line> = lines.iter().zip(&held).filter(|(_, held)| !**held).map(|(line, _)| line.clone()).collect();
+        let asked: Vec<Line> =
+            lines.iter().zip(&held).filter(|(_, held)| !**held).map(|(line, _)| line.clone()).collect();
         let mut given = self.ask_hook(direction, currency, &asked).await.into_iter();
-        let answer = |is_held: bool| if is_held { Screened::Unknown } else { given.next().unwrap_or(Screened::Unknown) };
+        let answer =
+            |is_held: bool| if is_held { Screened::Unknown } else { given.next().unwrap_or(Screened::Unknown) };
         let mut answers: Vec<Screened> = held.into_iter().map(answer).collect();
         for (answer, objection) in answers.iter_mut().zip(objections) {
             if let Some(reason) = objection {

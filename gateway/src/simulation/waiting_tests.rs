@@ -1,8 +1,10 @@
 //! Files that wait out an outage, and payments that wait for a person.
 
 use super::restore_tests::resume;
-use super::world::{AB, CD, EMPLOYER, HELD_BY_RECEIVER, HELD_BY_SENDER, OPEN, UNDECIDED, SETTLEMENT, account, currency};
 use super::shared_accounts::DEPOSIT_MILLISECONDS;
+use super::world::{
+    AB, CD, EMPLOYER, HELD_BY_RECEIVER, HELD_BY_SENDER, OPEN, SETTLEMENT, UNDECIDED, account, currency,
+};
 use super::{LIFETIME_MILLISECONDS, STEPS_MAX, Simulation};
 use crate::engine::Job;
 use crate::waiting::{Entry, REVIEW_MILLISECONDS};

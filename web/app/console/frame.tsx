@@ -13,6 +13,7 @@ import { Approvals, ApprovalScreen } from './approvals.tsx';
 import { CaseScreen } from './case.tsx';
 import { Cases } from './cases.tsx';
 import { Exceptions } from './exceptions.tsx';
+import { HeldPayments, HeldScreen } from './held.tsx';
 import { Liquidity } from './liquidity.tsx';
 import { Log } from './log.tsx';
 import { Overview } from './overview.tsx';
@@ -49,7 +50,7 @@ const TABS = [
 ] as const;
 
 /** The screens that the overview leads to. */
-const REPORTS = ['liquidity', 'exceptions', 'staff', 'shops', 'log'];
+const REPORTS = ['held', 'liquidity', 'exceptions', 'staff', 'shops', 'log'];
 
 function decoded(text: string): string {
   try {
@@ -70,6 +71,8 @@ function screenOf([section, name, reference]: string[]): ComponentChildren {
       return name ? <AccountScreen account={name} /> : <Accounts />;
     case 'cases':
       return name ? <CaseScreen id={name} /> : <Cases />;
+    case 'held':
+      return name ? <HeldScreen id={name} /> : <HeldPayments />;
     case 'shops':
       return <Shops />;
     case 'log':

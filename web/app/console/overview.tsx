@@ -6,6 +6,7 @@ import { useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { ledgerNow } from '../shared/ledger.ts';
 import { ErrorNotice, Loaded, Notice, Row } from '../shared/ui/index.ts';
+import { HeldWork } from './held.tsx';
 import { loadPositions, POSITIONS_REFRESH, Shortfall } from './liquidity.tsx';
 import { Current, NodeText, PAGE, PartialNotice, REFRESH, Section } from './parts.tsx';
 import { awaits, openApprovals } from './queues.ts';
@@ -131,6 +132,7 @@ export function Overview() {
       <Alerts />
       <div class="grid">
         <Section title={t.work}>
+          <HeldWork />
           <StoredWork />
           <Loaded of={work}>
             {({ approvals, blocked, votes }) => (
