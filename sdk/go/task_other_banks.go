@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
+	"strings"
 	"time"
 
 	"syndic.local/sdk/wire"
@@ -117,30 +118,37 @@ func pauseForGateway(ctx context.Context) bool {
 	}
 }
 
-// otherBanks lists the institutions whose accounts on a private ledger are proxy accounts.
-type otherBanks []wire.Institution
+// otherBanks says which accounts of a private ledger are proxy accounts.
+type otherBanks struct {
+	Bank       wire.Institution   `json:"bank"`
+	OtherBanks []wire.Institution `json:"other_banks"`
+	// SharedNumbers has the ranges, such as "4000-4999", of the bank's own accounts on the shared ledger.
+	SharedNumbers []string `json:"shared_numbers"`
+}
 
-func (b otherBanks) has(account wire.AccountID) bool { return slices.Contains(b, account.Institution) }
+func (b otherBanks) has(account wire.AccountID) bool {
+	if account.Institution != b.Bank {
+		return slices.Contains(b.OtherBanks, account.Institution)
+	}
+	isAtMost := func(x, y string) bool { return len(x) < len(y) || len(x) == len(y) && x <= y }
+	return slices.ContainsFunc(b.SharedNumbers, func(numbers string) bool {
+		first, last, _ := strings.Cut(numbers, "-")
+		return isAtMost(first, string(account.Number)) && isAtMost(string(account.Number), cmp.Or(last, first))
+	})
+}
 
-// otherBanksFor asks the node only if a payee is at another institution than the payer. The answer is never cached,
-// because a bank can be added at any time.
-func (c *Client) otherBanksFor(ctx context.Context, payer wire.AccountID, payees ...wire.AccountID) (otherBanks, error) {
-	if !slices.ContainsFunc(payees, func(payee wire.AccountID) bool { return payee.Institution != payer.Institution }) {
-		return nil, nil
-	}
-	type gateway struct {
-		OtherBanks otherBanks `json:"other_banks"`
-	}
-	found, err := read(ctx, c, request{path: "/v1/gateway"}, func(g gateway) error {
-		if g.OtherBanks == nil {
+// readOtherBanks never caches the answer, because a bank can be added at any time.
+func (c *Client) readOtherBanks(ctx context.Context) (otherBanks, error) {
+	found, err := read(ctx, c, request{path: "/v1/gateway"}, func(b otherBanks) error {
+		if b.OtherBanks == nil {
 			return errors.New("it has no list of banks")
 		}
 		return nil
 	})
 	if problem := asProblem(err); problem != nil && problem.Code == ProblemNotFound {
-		return nil, nil
+		return otherBanks{}, nil
 	}
-	return found.OtherBanks, err
+	return found, err
 }
 
 func (r TaskResult) lacksAccount() bool { return r.Outcome == TaskRefused && r.Code == codeNoAccount }

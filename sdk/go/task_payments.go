@@ -71,7 +71,7 @@ func (c *Client) Pay(ctx context.Context, r PayRequest) (TaskResult, error) {
 		transfer.Remittance, transfer.EndToEndID = optional(r.Remittance), optional(r.EndToEndID)
 		return only(transfer)
 	}
-	banks, err := c.otherBanksFor(ctx, r.Payer, r.Payee)
+	banks, err := c.readOtherBanks(ctx)
 	if err != nil {
 		return TaskResult{}, err
 	}
@@ -135,7 +135,7 @@ func (c *Client) Split(ctx context.Context, r SplitRequest) (TaskResult, error) 
 		transfer.Remittance, transfer.EndToEndID = optional(r.Remittance), optional(r.EndToEndID)
 		payees, transfers = append(payees, part.Payee), append(transfers, transfer)
 	}
-	banks, err := c.otherBanksFor(ctx, r.Payer, payees...)
+	banks, err := c.readOtherBanks(ctx)
 	if err != nil {
 		return TaskResult{}, err
 	}
@@ -199,7 +199,7 @@ func (c *Client) ReturnPayment(ctx context.Context, r ReturnPaymentRequest) (Tas
 			return only(wire.InstructionPaymentReturn{Original: named, Action: action, Code: r.ReasonCode, Reason: r.Reason})
 		}
 	}
-	banks, err := c.otherBanksFor(ctx, r.Payee, record.Originator)
+	banks, err := c.readOtherBanks(ctx)
 	if err != nil {
 		return TaskResult{}, err
 	}

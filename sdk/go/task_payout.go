@@ -95,11 +95,7 @@ func (c *Client) PayOut(ctx context.Context, r PayOutRequest) (PayoutResult, err
 	items, err := c.payoutItems(ctx, r, result.Lines)
 	var banks otherBanks
 	if err == nil {
-		var payees []wire.AccountID
-		for _, line := range r.Lines {
-			payees = append(payees, line.Payee)
-		}
-		banks, err = c.otherBanksFor(ctx, r.Payer, payees...)
+		banks, err = c.readOtherBanks(ctx)
 	}
 	if err == nil {
 		err = c.checkLines(ctx, items, func(item payoutItem, checked TaskResult) { *item.result = checked })

@@ -51,6 +51,15 @@ def test_a_payment_is_done_only_once_it_is_settled(
     assert json.loads(node.requests[-1].body)["payments"] == [f"{result.transaction}:{0 if code else 1}.0"]
 
 
+@pytest.mark.parametrize(("numbers", "outcome"), [("900-5002", "returned"), ("900-5001", "done")])
+def test_an_own_shared_account_is_a_proxy(node: ScriptedNode, client: Client, numbers: str, outcome: str) -> None:
+    node.gateway = (200, {"bank": "AB", "other_banks": ["CD"], "shared_numbers": [numbers]})
+    node.responses = [ASSET, STATUS, executed(), outbound("returned", payee="AB42-5002")]
+    payment = PAYMENT.copy()
+    payment["payee"] = "AB42-5002"
+    assert client.pay(**payment).outcome == outcome
+
+
 def test_a_first_payment_opens_the_proxy_account(node: ScriptedNode, client: Client) -> None:
     node.responses = [ASSET, STATUS, refusal("no_account"), OPENED, STATUS, executed(), outbound("settled")]
     assert client.pay(**PAYMENT).outcome == "done"

@@ -83,7 +83,7 @@ class Tasks(CheckoutTasks, MandateTasks):
             payer, payee, asset, units, remittance=remittance or None, end_to_end_id=end_to_end_id or None
         )
         debtor, creditor = AccountId.parse(payer), AccountId.parse(payee)
-        if not await other_banks.proxies(self, debtor, [creditor]):
+        if not await other_banks.proxies(self, [creditor]):
             return await call.perform(payer, payment)
         if other_banks.lacks_account(result := await call.perform(payer, payment)):
             await other_banks.confirm_payee(self, debtor, creditor, None, call.timeout)
@@ -119,7 +119,7 @@ class Tasks(CheckoutTasks, MandateTasks):
             )
         if not 1 <= len(transfers) <= PARTS_MAX:
             raise ValueError(f"parts: expected 1 to {PARTS_MAX}, got {len(transfers)}")
-        if await other_banks.proxies(self, debtor, transfers):
+        if await other_banks.proxies(self, transfers):
             raise ValueError("parts: a payee is at another bank, which may return its part: use pay_out")
         return await call.perform(debtor, *transfers.values())
 

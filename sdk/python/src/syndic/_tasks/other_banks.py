@@ -24,7 +24,16 @@ UNIDENTIFIED = "the node does not name the transaction that paid"
 
 @dataclass(frozen=True, kw_only=True)
 class _Gateway:
+    bank: str
     other_banks: tuple[str, ...]
+    #: The ranges, such as `4000-4999`, of the bank's own accounts on the shared ledger.
+    shared_numbers: tuple[str, ...] = ()
+
+    def is_proxy(self, account: AccountId) -> bool:
+        if account.institution != self.bank:
+            return account.institution in self.other_banks
+        ranges = (each.split("-") for each in self.shared_numbers)
+        return any(int(ends[0]) <= account.number <= int(ends[-1]) for ends in ranges)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -67,17 +76,15 @@ def _returned(result: TaskResult, code: str) -> TaskResult:
     return replace(result, outcome=TaskOutcome.RETURNED, code=code, message=message)
 
 
-async def proxies(session: Session, payer: AccountId, payees: Iterable[AccountId]) -> set[AccountId]:
+async def proxies(session: Session, payees: Iterable[AccountId]) -> set[AccountId]:
     """Those of the payees that are paid through a gateway. Never cached, because a bank can be added at any time."""
-    if not (foreign := {payee for payee in payees if payee.institution != payer.institution}):
-        return set()
     try:
         gateway = await session._transport.read("/v1/gateway", {}, partial(_json.parse, _Gateway))
     except ApiError as error:
         if error.code == "not-found":
             return set()
         raise
-    return {payee for payee in foreign if payee.institution in gateway.other_banks}
+    return {payee for payee in payees if gateway.is_proxy(payee)}
 
 
 async def confirm_payee(

@@ -186,7 +186,7 @@ class Payout:
 
     async def run(self) -> PayoutResult:
         payees = (line.payee for line in self._lines.values())
-        proxies = await other_banks.proxies(self._call.session, self._payer, payees)
+        proxies = await other_banks.proxies(self._call.session, payees)
         self._results = await self._check(list(self._lines.values()))
         with earlier.if_offered():
             taken = [name for name, result in self._results.items() if result.outcome is TaskOutcome.KEY_CONFLICT]

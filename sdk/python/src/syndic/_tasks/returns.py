@@ -103,7 +103,7 @@ async def return_payment(
         fields = wire.PaymentReturnInstruction(original=named, action=action, code=code, reason=reason)
         return [wire.InstructionPaymentReturn(fields)]
 
-    is_proxy = await other_banks.proxies(call.session, payee, [original.payer])
+    is_proxy = await other_banks.proxies(call.session, [original.payer])
     rest, count = record.amount, 0
     # The ledger checks both values, so a node that cannot search its history only costs further attempts.
     with suppress(SyndicError):

@@ -3,6 +3,7 @@ package org.syndic;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -39,16 +40,14 @@ record OtherBanks(Transport transport) {
     }
 
     /** Returns the payees that are paid through a gateway. It caches nothing, because banks can be added. */
-    Set<AccountId> proxies(AccountId payer, Collection<AccountId> payees) {
-        if (payees.stream().allMatch(payee -> payee.institution().equals(payer.institution()))) {
-            return Set.of();
-        }
-        List<String> banks = transport.find(Request.get("/v1/gateway"), OtherBanks::banks).orElse(List.of());
-        return payees.stream().filter(payee -> banks.contains(payee.institution().code())).collect(Collectors.toSet());
+    Set<AccountId> proxies(Collection<AccountId> payees) {
+        return transport.find(Request.get("/v1/gateway"),
+                json -> payees.stream().filter(payee -> lists(json, payee)).collect(Collectors.toSet()))
+                .orElse(Set.of());
     }
 
-    boolean isProxy(AccountId payer, AccountId payee) {
-        return !proxies(payer, List.of(payee)).isEmpty();
+    boolean isProxy(AccountId payee) {
+        return !proxies(List.of(payee)).isEmpty();
     }
 
     /** Opens a proxy account, and with a name waits for the answer of the payee's bank. */
@@ -193,6 +192,20 @@ record OtherBanks(Transport transport) {
         return error instanceof ProblemException failed
                 ? Transport.isTemporary(failed.problem())
                 : error instanceof NoResponseException || error instanceof UnreachableException;
+    }
+
+    /** Returns whether an account is at another bank, or is one of the bank's own accounts on the shared ledger. */
+    private static boolean lists(JsonNode gateway, AccountId account) {
+        String bank = account.institution().code();
+        for (JsonNode range : gateway.path("shared_numbers")) {
+            String[] ends = range.asText().split("-");
+            if (bank.equals(gateway.path("bank").asText())
+                    && account.number().compareTo(new BigInteger(ends[0])) >= 0
+                    && account.number().compareTo(new BigInteger(ends[ends.length - 1])) <= 0) {
+                return true;
+            }
+        }
+        return banks(gateway).contains(bank);
     }
 
     private static List<String> banks(JsonNode json) {

@@ -78,7 +78,7 @@ public final class PayRequest extends TaskRequest<PayRequest> {
         remittance.ifPresent(transfer::remittance);
         endToEndId.ifPresent(transfer::endToEndId);
         OtherBanks banks = task.otherBanks();
-        boolean isProxy = banks.isProxy(payer, payee);
+        boolean isProxy = banks.isProxy(payee);
         TaskResult result = task.run(new Wire.Actor.Account(payer), transfer.build());
         if (isProxy && OtherBanks.lacksAccount(result)) {
             banks.confirm(payer, payee, Optional.empty());

@@ -52,8 +52,7 @@ final class Payout {
     }
 
     PayoutResult run() {
-        Set<AccountId> proxies =
-                task.otherBanks().proxies(lines.get(0).payer(), lines.stream().map(Wire.PayoutLine::payee).toList());
+        Set<AccountId> proxies = task.otherBanks().proxies(lines.stream().map(Wire.PayoutLine::payee).toList());
         results.putAll(OrderChecks.check(task.context().transport(), lines));
         results.putAll(EarlierPayments.decided(task.context().client(), lines, results));
         results.putAll(EarlierPayments.renamed(task.context().transport(), withoutResult(), lines));

@@ -95,7 +95,7 @@ public final class ReturnPaymentRequest extends TaskRequest<ReturnPaymentRequest
             return List.of(new Wire.Instruction.PaymentReturn(new Wire.PaymentReturnInstruction(
                     sequence == 0 ? original : named, action, reasonCode.orElse(""), reason.orElse(""))));
         };
-        boolean isProxy = task.otherBanks().isProxy(payee, original.payer());
+        boolean isProxy = task.otherBanks().isProxy(original.payer());
         List<Wire.Instruction> unvarying = instructions.apply(stated, 0);
         List<PaymentRecord> earlier = knownReturns(task.context(), found);
         Amount left = rest(found, earlier);

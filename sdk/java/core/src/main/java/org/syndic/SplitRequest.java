@@ -80,7 +80,7 @@ public final class SplitRequest extends TaskRequest<SplitRequest> {
             endToEndId.ifPresent(transfer::endToEndId);
             transfers.add(transfer.build());
         });
-        var proxy = task.otherBanks().proxies(payer, parts.keySet()).stream().findAny();
+        var proxy = task.otherBanks().proxies(parts.keySet()).stream().findAny();
         if (proxy.isPresent()) {
             throw new IllegalArgumentException(
                     proxy.get() + " is at another bank, which could return its part alone: use pay or payOut");
