@@ -109,7 +109,7 @@ impl Found {
             ),
             (
                 self.cut,
-                "the remittance text of this transaction, and perhaps of later ones, is cut to 140 characters; structured references are kept whole",
+                "the remittance text of this transaction, and perhaps of later ones, is cut to 140 characters on this ledger; structured references are kept whole",
             ),
             (
                 self.bank_instructions,

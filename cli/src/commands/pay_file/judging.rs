@@ -56,9 +56,6 @@ impl PayFile {
         context @ (input, plan, _): (&Input<'_>, &Plan, &Path),
     ) -> Result<Judged, Failure> {
         let checked = self.find_duplicates(payments, orders, (input, plan)).await;
-        if let Ok(findings) = &checked {
-            super::sealed::check_key(payments.client, orders, findings).await?;
-        }
         let may_be_used = |place: &usize| match &checked {
             Ok(all) => {
                 all.used.contains(place)
@@ -69,6 +66,7 @@ impl PayFile {
         let mut found =
             payments.find(&Vec::from_iter(orders.iter().enumerate().filter(|(place, _)| may_be_used(place)))).await?;
         self.check_compared(&found)?;
+        super::sealed::check_key(payments.client, orders, &found.outcomes).await?;
         // A file that is paid in full under its own keys needs no check.
         let paid =
             found.outcomes.values().filter(|own| matches!(own, Outcome::PaidBefore { .. } | Outcome::Unknown { .. }));

@@ -4,9 +4,11 @@
 //! - where tags differ, only a person decides that a row is an earlier payment, or a new one.
 
 use crate::back_office::pay_file::orders::Order;
+use crate::back_office::pay_file::outcome::Outcome;
 use crate::submission::duplicates::rows::Findings;
 use crate::submission::retrying::instructions_of;
 use crate::terminal::failure::Failure;
+use crate::terminal::output;
 use std::collections::BTreeMap;
 use syndic_client::api::duplicates::{PaymentCheck, PaymentCheckReason as Reason, PaymentCheckStatus as Status};
 use syndic_client::api::payment_details::SEALED_TEXT;
@@ -18,23 +20,17 @@ fn has_other_tag(check: &PaymentCheck) -> bool {
 }
 
 /// Fails if another key has sealed the payment that has a row's order key: every paid row would then look new.
-pub(super) async fn check_key(client: &Client, orders: &[Order], findings: &Findings) -> Result<(), Failure> {
-    for (place, check) in findings.checks.iter().filter(|(_, check)| has_other_tag(check)) {
-        let Some(order) =
-            orders.get(*place).filter(|_| check.status == Status::KeyConflict || check.free_order.is_some())
-        else {
-            continue;
-        };
+pub(super) async fn check_key(
+    client: &Client,
+    orders: &[Order],
+    outcomes: &BTreeMap<usize, Outcome>,
+) -> Result<(), Failure> {
+    for (place, outcome) in outcomes {
+        let (Some(order), Outcome::PaidOtherwise { transaction, .. }) = (orders.get(*place), outcome) else { continue };
         let Some(secret) = order.routed.as_ref().and_then(|routed| routed.secret) else { continue };
-        let Some(paid) = check.payment.as_ref().and_then(|other| other.payment.as_ref()) else { continue };
-        let is_comparable =
-            match instructions_of(client, paid.0.transaction).await?.get(usize::from(paid.0.instruction)) {
-                Some(Instruction::Transfer(own)) => own.remittance.as_ref().is_none_or(|text| {
-                    !text.as_str().starts_with(SEALED_TEXT) || text.as_str().starts_with(&secret.mark())
-                }),
-                other => other.is_some(),
-            };
-        if !is_comparable {
+        let paid = instructions_of(client, transaction.parse().map_err(Failure::usage)?).await?;
+        let mut texts = paid.iter().flat_map(Instruction::intended).filter_map(|payment| payment.remittance);
+        if paid.is_empty() || texts.any(|text| text.starts_with(SEALED_TEXT) && !text.starts_with(&secret.mark())) {
             let error = format!(
                 "order {} was already paid, but these keys cannot compare its sealed payee; no new payment was made",
                 order.id
@@ -70,5 +66,10 @@ pub(super) fn reconsider(orders: &[Order], findings: &mut Findings, untagged: Fi
             check.reason = Some(Reason::Amount);
             findings.checks.insert(place, check);
         }
+    }
+    if findings.checks.iter().any(|(place, check)| check.status == Status::Resembles && deposit(place).is_some()) {
+        output::note(
+            "note:  a payment to a bank's settlement account may have been for any of its customers: check your own records",
+        );
     }
 }

@@ -74,7 +74,7 @@ done
 shows "$cd" $carol 'Parent WAGES 2' 'Stated Name'
 expect 2 'keys that began this run' "$shared" pay-file WAGES.xml --only-new --key second.key
 message DATED $shop wages $bob
-expect 2 'a stored file cannot pay' "$shared" pay-file DATED.xml --for-approval "${by_shop[@]}"
+expect 2 'a stored file cannot pay' "$shared" pay-file DATED.xml --for-approval --allow-similar "${by_shop[@]}"
 
 # Rows without references: another payee is no repeat, and another key does not hide one.
 printf 'id,payer,payee,amount,currency\n1,%s,%s,7.00,DEM\n' $shop $bob > rows.csv
