@@ -1,6 +1,6 @@
 //! A credit transfer with every element that its sender gave it, valid against pacs.008.001.08.
 
-use super::schema::{REMITTANCE, TRANSACTION, conform};
+use super::schema::{REMITTANCE, TRANSACTION, conform, sort};
 use super::tree::{BYTES_MAX, Builder, Node, too_long};
 use super::{Fault, Kind, Transaction};
 use crate::initiation::electronic_reference;
@@ -26,6 +26,7 @@ impl Attachment {
                 node.children.push(default.clone());
             }
         }
+        sort(&mut node, TRANSACTION);
         conform(&mut node, TRANSACTION)?;
         if node.to_xml().len() > BYTES_MAX { Err(too_long()) } else { Ok(Self(node)) }
     }
@@ -60,7 +61,7 @@ impl Attachment {
         node.to_xml()
     }
 
-    /// Fills in the texts that are joined from several elements, in the schema's order and without a limit.
+    /// Fills in the texts that are joined from several elements, without a limit.
     pub(super) fn summarise(&self, transaction: &mut Transaction) {
         let Transaction { debtor, creditor, remittance, ultimate_debtor, ultimate_creditor, .. } = transaction;
         remittance.clear();

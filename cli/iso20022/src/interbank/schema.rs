@@ -41,7 +41,18 @@ static MODELS: LazyLock<BTreeMap<&'static str, Model>> = LazyLock::new(|| {
     models
 });
 
-/// Checks an element against a type. It first puts children in order, and gives BICs of older versions their present names.
+impl Model {
+    fn place(&self, child: &Node) -> Option<usize> {
+        self.members.iter().position(|member| member.name == child.name)
+    }
+}
+
+/// Puts an element's children in the order of a type.
+pub(super) fn sort(node: &mut Node, content: &str) {
+    node.children.sort_by_cached_key(|child| MODELS.get(content)?.place(child));
+}
+
+/// Checks an element against a type. It first gives BICs of older versions their present names.
 pub(super) fn conform(node: &mut Node, content: &str) -> Result<(), Fault> {
     let checked = match (node.attributes.as_slice(), content) {
         ([(key, currency)], "amount") if key == "Ccy" && is_valid_currency(currency) => conform_text(node, content),
@@ -86,7 +97,9 @@ fn conform_children(node: &mut Node, model: &Model) -> Result<(), Fault> {
     if model.is_choice {
         return if node.children.len() == 1 { Ok(()) } else { Err(Fault::new("CH16", " must contain one element")) };
     }
-    node.children.sort_by_key(|child| model.members.iter().position(|member| member.name == child.name));
+    if !node.children.is_sorted_by_key(|child| model.place(child)) {
+        return Err(Fault::new("CH16", " has its elements in another order than the schema"));
+    }
     for Member { name, occurs, .. } in &model.members {
         match node.children.iter().filter(|child| child.name == *name).count() {
             count if occurs.contains(&count) => {}

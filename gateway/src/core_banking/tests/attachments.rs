@@ -181,10 +181,10 @@ async fn the_transaction_of_every_accepted_sample_arrives_element_for_element() 
         documents.len()
     );
 
-    // The rejected samples have an empty BIC, no debtor's account, a repeated agent or a wrong total.
+    // Five rejected samples are invalid against the schema. The others lack a debtor's account or name, or have a wrong total.
     rejected.sort();
     assert_eq!(
         (transactions.len() / 2, rejected.join(" ").replace("RJCT ", "").as_str()),
-        (20, "AC02 AC02 AM10 CH16 CH16 CH17")
+        (17, "AC02 AM10 CH16 CH16 CH16 CH16 CH17 RR02 RR02")
     );
 }
