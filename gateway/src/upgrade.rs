@@ -75,7 +75,7 @@ impl Upgrade {
         Ok(report)
     }
 
-    /// Publishes for a bank that has never sent or received a bundle. A gateway works without it, so a failure is only logged.
+    /// Publishes for a bank that has never sent a bundle. A gateway works without it, so a failure is only logged.
     pub(crate) async fn at_start(&self) {
         let late = |_| Err(Fault::unavailable("no node answered in time"));
         if let Err(fault) = tokio::time::timeout(START_TIMEOUT, self.publish_if_new()).await.unwrap_or_else(late) {
@@ -87,12 +87,10 @@ impl Upgrade {
         if self.client.directory().await.map_err(Fault::unavailable)?.reads_v2(self.bank) {
             return Ok(());
         }
-        let bank = Some(InstitutionText(self.bank));
-        for (from, to) in [(bank.clone(), None), (None, bank)] {
-            let query = InterbankQuery { from, to, ..InterbankQuery::default() };
-            if !self.client.interbank_channels(&query).await.map_err(Fault::unavailable)?.channels.is_empty() {
-                return Err(Fault::stopped("the bank may still have a gateway of release 0.3.0"));
-            }
+        // Every gateway sends empty bundles when it starts, also to banks that have none yet.
+        let query = InterbankQuery { from: Some(InstitutionText(self.bank)), ..InterbankQuery::default() };
+        if !self.client.interbank_channels(&query).await.map_err(Fault::unavailable)?.channels.is_empty() {
+            return Err(Fault::stopped("the bank may still have a gateway of release 0.3.0"));
         }
         let report = self.publish().await?;
         tracing::info!("{report}");
