@@ -29,8 +29,8 @@ fn id(index: u8) -> OutboundId {
 
 #[async_trait]
 impl Customers for Port {
-    async fn open_payee(&self, payer: AccountId, _payee: AccountId) -> Result<Option<u64>, Fault> {
-        Ok((payer == account(self.bank, 1001)).then_some(7))
+    async fn open_payee(&self, payer: AccountId, payee: AccountId) -> Result<Option<u64>, Fault> {
+        Ok((payer == account(self.bank, 1001) && payee.institution != payer.institution).then_some(7))
     }
 
     async fn payments(&self, ids: &[OutboundId]) -> Result<Vec<Tracked>, Fault> {

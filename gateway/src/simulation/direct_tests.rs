@@ -130,12 +130,15 @@ fn a_shared_accounts_refunds_recall_and_pull_arrive_once_through_any_crash_or_re
     let deposit = simulation.world().deposit(Payment, shop(), alice(), 4);
     simulation.reconcile();
     simulation.world().order(Recall { original, reason: Reason::CUST }, alice(), shop(), 0);
+    simulation.reconcile();
+    simulation.world().refuse_recall(original, shop());
+    simulation.world().order(Recall { original, reason: Reason::CUST }, alice(), shop(), 0);
     simulation.world().refund(AB, original, 1, 1);
     simulation.world().refund(AB, original, 2, 2);
     simulation.world().recall(deposit);
     simulation.world().deposit(Pull, shop(), alice(), 0);
-    let expected = "payment 64 settled, payment 8 settled, recall 0 settled, refusal 0 settled | \
-                    payment 4, pull 0, recall 0, return 1, return 2 | [0, 0, 65]";
+    let expected = "payment 64 settled, payment 8 settled, recall 0 settled, recall 0 settled, refusal 0 settled | \
+                    payment 4, pull 0, recall 0, refusal 0, return 1, return 2 | [0, 0, 65]";
     survives_crashes_and_restores(&simulation, expected);
     simulation.reconcile();
     let world = simulation.world();

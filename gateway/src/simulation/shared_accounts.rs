@@ -117,6 +117,14 @@ impl World {
         self.act_on(id, (payer, payee), amount, Action::Recall);
     }
 
+    /// The payee of one of AB's direct credits declines its recall.
+    pub(super) fn refuse_recall(&mut self, uetr: Uetr, by: AccountId) {
+        let Some(&State::Used(credit)) = self.direct_state(Key::Used(code(AB), uetr.0)) else {
+            panic!("{uetr} was not paid")
+        };
+        self.apply(direct::Instruction::Refuse { credit, by, code: "CUST".parse().unwrap() });
+    }
+
     fn act_on(&mut self, id: PaymentId, (payer, payee): (AccountId, AccountId), amount: Amount, action: Action) {
         let original =
             Original { id, payer, payee, asset: currency(), amount, time: self.ledger.now(), end_to_end_id: None };
