@@ -3867,6 +3867,974 @@ func decodeDigest(d *decoder) (v Digest) {
 	return Digest(getArray32(d))
 }
 
+func (v DirectCredit) encode(e *encoder) {
+	putByte(1, e)
+	put(e, "Payer", v.Payer, AccountID.encode)
+	put(e, "Payee", v.Payee, AccountID.encode)
+	put(e, "Currency", v.Currency, putAsset)
+	put(e, "Amount", v.Amount, Amount.encode)
+	put(e, "Uetr", v.Uetr, putArray16)
+	put(e, "IsRecalled", v.IsRecalled, putBool)
+	put(e, "Until", v.Until, Timestamp.encode)
+}
+
+func decodeDirectCredit(d *decoder) (v DirectCredit) {
+	d.version(1)
+	v.Payer = decodeAccountID(d)
+	v.Payee = decodeAccountID(d)
+	v.Currency = getAsset(d)
+	v.Amount = decodeAmount(d)
+	v.Uetr = getArray16(d)
+	v.IsRecalled = getBool(d)
+	v.Until = decodeTimestamp(d)
+	return v
+}
+
+func (v DirectDeposit) encode(e *encoder) {
+	putByte(1, e)
+	put(e, "ID", v.ID, PaymentID.encode)
+	put(e, "Sealed", v.Sealed, PaymentID.encode)
+	put(e, "Payer", v.Payer, AccountID.encode)
+	put(e, "Payee", v.Payee, AccountID.encode)
+	put(e, "Currency", v.Currency, putAsset)
+	put(e, "Amount", v.Amount, Amount.encode)
+	put(e, "Reserved", v.Reserved, Amount.encode)
+	put(e, "Reference", v.Reference, putText(36))
+	put(e, "Expires", v.Expires, Timestamp.encode)
+	put(e, "Status", v.Status, DirectStatus.encode)
+	put(e, "Code", v.Code, putOption(putText(4)))
+	put(e, "Returned", v.Returned, Amount.encode)
+	put(e, "IsRecalled", v.IsRecalled, putBool)
+	put(e, "Refusal", v.Refusal, putOption(putText(4)))
+	put(e, "Answer", v.Answer, putOption(PaymentID.encode))
+	put(e, "Until", v.Until, Timestamp.encode)
+}
+
+func decodeDirectDeposit(d *decoder) (v DirectDeposit) {
+	d.version(1)
+	v.ID = decodePaymentID(d)
+	v.Sealed = decodePaymentID(d)
+	v.Payer = decodeAccountID(d)
+	v.Payee = decodeAccountID(d)
+	v.Currency = getAsset(d)
+	v.Amount = decodeAmount(d)
+	v.Reserved = decodeAmount(d)
+	v.Reference = getText(36)(d)
+	v.Expires = decodeTimestamp(d)
+	v.Status = decodeDirectStatus(d)
+	v.Code = getOption(getText(4))(d)
+	v.Returned = decodeAmount(d)
+	v.IsRecalled = getBool(d)
+	v.Refusal = getOption(getText(4))(d)
+	v.Answer = getOption(decodePaymentID)(d)
+	v.Until = decodeTimestamp(d)
+	return v
+}
+
+func (v DirectEventCredited) encode(e *encoder) {
+	putUint[uint32](0, e)
+	put(e, "Payer", v.Payer, AccountID.encode)
+	put(e, "Payee", v.Payee, AccountID.encode)
+	put(e, "Code", v.Code, putOption(putText(4)))
+}
+
+func decodeDirectEventCredited(d *decoder) (v DirectEventCredited) {
+	v.Payer = decodeAccountID(d)
+	v.Payee = decodeAccountID(d)
+	v.Code = getOption(getText(4))(d)
+	return v
+}
+
+func (DirectEventCredited) isDirectEvent() {
+}
+
+func (v DirectEventOpened) encode(e *encoder) {
+	putUint[uint32](1, e)
+	put(e, "Deposit", v.Deposit, PaymentID.encode)
+	put(e, "Payer", v.Payer, AccountID.encode)
+	put(e, "Payee", v.Payee, AccountID.encode)
+	put(e, "Currency", v.Currency, putAsset)
+	put(e, "Amount", v.Amount, Amount.encode)
+	put(e, "Expires", v.Expires, Timestamp.encode)
+}
+
+func decodeDirectEventOpened(d *decoder) (v DirectEventOpened) {
+	v.Deposit = decodePaymentID(d)
+	v.Payer = decodeAccountID(d)
+	v.Payee = decodeAccountID(d)
+	v.Currency = getAsset(d)
+	v.Amount = decodeAmount(d)
+	v.Expires = decodeTimestamp(d)
+	return v
+}
+
+func (DirectEventOpened) isDirectEvent() {
+}
+
+func (v DirectEventClosed) encode(e *encoder) {
+	putUint[uint32](2, e)
+	put(e, "Deposit", v.Deposit, PaymentID.encode)
+	put(e, "Payer", v.Payer, AccountID.encode)
+	put(e, "Payee", v.Payee, AccountID.encode)
+	put(e, "Currency", v.Currency, putAsset)
+	put(e, "Code", v.Code, putOption(putText(4)))
+}
+
+func decodeDirectEventClosed(d *decoder) (v DirectEventClosed) {
+	v.Deposit = decodePaymentID(d)
+	v.Payer = decodeAccountID(d)
+	v.Payee = decodeAccountID(d)
+	v.Currency = getAsset(d)
+	v.Code = getOption(getText(4))(d)
+	return v
+}
+
+func (DirectEventClosed) isDirectEvent() {
+}
+
+func (v DirectEventDelivered) encode(e *encoder) {
+	putUint[uint32](3, e)
+	put(e, "Delivery", v.Delivery, putUint[uint64])
+	put(e, "Subject", v.Subject, DirectSubject.encode)
+	put(e, "Payment", v.Payment, PaymentID.encode)
+	put(e, "Sealed", v.Sealed, PaymentID.encode)
+	put(e, "Payer", v.Payer, AccountID.encode)
+	put(e, "Payee", v.Payee, AccountID.encode)
+	put(e, "Currency", v.Currency, putAsset)
+	put(e, "Amount", v.Amount, Amount.encode)
+	put(e, "Code", v.Code, putOption(putText(4)))
+}
+
+func decodeDirectEventDelivered(d *decoder) (v DirectEventDelivered) {
+	v.Delivery = getUint[uint64](d)
+	v.Subject = decodeDirectSubject(d)
+	v.Payment = decodePaymentID(d)
+	v.Sealed = decodePaymentID(d)
+	v.Payer = decodeAccountID(d)
+	v.Payee = decodeAccountID(d)
+	v.Currency = getAsset(d)
+	v.Amount = decodeAmount(d)
+	v.Code = getOption(getText(4))(d)
+	return v
+}
+
+func (DirectEventDelivered) isDirectEvent() {
+}
+
+func decodeDirectEvent(d *decoder) DirectEvent {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	case 0:
+		return decodeDirectEventCredited(d)
+	case 1:
+		return decodeDirectEventOpened(d)
+	case 2:
+		return decodeDirectEventClosed(d)
+	case 3:
+		return decodeDirectEventDelivered(d)
+	default:
+		d.fail(checkTag("DirectEvent", tag))
+		return nil
+	}
+}
+
+func (v DirectInstructionCredit) encode(e *encoder) {
+	putUint[uint32](0, e)
+	put(e, "Payer", v.Payer, AccountID.encode)
+	put(e, "Payee", v.Payee, AccountID.encode)
+	put(e, "Currency", v.Currency, putAsset)
+	put(e, "Amount", v.Amount, Amount.encode)
+	put(e, "Uetr", v.Uetr, putArray16)
+	put(e, "Subject", v.Subject, DirectSubject.encode)
+	put(e, "Original", v.Original, putOption(putArray16))
+	put(e, "Code", v.Code, putOption(putText(4)))
+	put(e, "Request", v.Request, putOption(PaymentID.encode))
+	put(e, "Line", v.Line, DirectSealedLine.encode)
+}
+
+func decodeDirectInstructionCredit(d *decoder) (v DirectInstructionCredit) {
+	v.Payer = decodeAccountID(d)
+	v.Payee = decodeAccountID(d)
+	v.Currency = getAsset(d)
+	v.Amount = decodeAmount(d)
+	v.Uetr = getArray16(d)
+	v.Subject = decodeDirectSubject(d)
+	v.Original = getOption(getArray16)(d)
+	v.Code = getOption(getText(4))(d)
+	v.Request = getOption(decodePaymentID)(d)
+	v.Line = decodeDirectSealedLine(d)
+	return v
+}
+
+func (DirectInstructionCredit) isDirectInstruction() {
+}
+
+func (v DirectInstructionDeposit) encode(e *encoder) {
+	putUint[uint32](1, e)
+	put(e, "Payer", v.Payer, AccountID.encode)
+	put(e, "Payee", v.Payee, AccountID.encode)
+	put(e, "Lasts", v.Lasts, putUint[uint64])
+	put(e, "Line", v.Line, DirectSealedLine.encode)
+}
+
+func decodeDirectInstructionDeposit(d *decoder) (v DirectInstructionDeposit) {
+	v.Payer = decodeAccountID(d)
+	v.Payee = decodeAccountID(d)
+	v.Lasts = getUint[uint64](d)
+	v.Line = decodeDirectSealedLine(d)
+	return v
+}
+
+func (DirectInstructionDeposit) isDirectInstruction() {
+}
+
+func (v DirectInstructionMessage) encode(e *encoder) {
+	putUint[uint32](2, e)
+	put(e, "Payer", v.Payer, AccountID.encode)
+	put(e, "Payee", v.Payee, AccountID.encode)
+	put(e, "Currency", v.Currency, putAsset)
+	put(e, "Reference", v.Reference, putText(36))
+	put(e, "Lasts", v.Lasts, putUint[uint64])
+	put(e, "Line", v.Line, DirectSealedLine.encode)
+}
+
+func decodeDirectInstructionMessage(d *decoder) (v DirectInstructionMessage) {
+	v.Payer = decodeAccountID(d)
+	v.Payee = decodeAccountID(d)
+	v.Currency = getAsset(d)
+	v.Reference = getText(36)(d)
+	v.Lasts = getUint[uint64](d)
+	v.Line = decodeDirectSealedLine(d)
+	return v
+}
+
+func (DirectInstructionMessage) isDirectInstruction() {
+}
+
+func (v DirectInstructionClaim) encode(e *encoder) {
+	putUint[uint32](3, e)
+	put(e, "Gift", v.Gift, PublicKey.encode)
+	put(e, "Claimant", v.Claimant, Digest.encode)
+	put(e, "Payee", v.Payee, AccountID.encode)
+	put(e, "Lasts", v.Lasts, putUint[uint64])
+	put(e, "Line", v.Line, DirectSealedLine.encode)
+}
+
+func decodeDirectInstructionClaim(d *decoder) (v DirectInstructionClaim) {
+	v.Gift = decodePublicKey(d)
+	v.Claimant = decodeDigest(d)
+	v.Payee = decodeAccountID(d)
+	v.Lasts = getUint[uint64](d)
+	v.Line = decodeDirectSealedLine(d)
+	return v
+}
+
+func (DirectInstructionClaim) isDirectInstruction() {
+}
+
+func (v DirectInstructionAccept) encode(e *encoder) {
+	putUint[uint32](4, e)
+	put(e, "Deposit", v.Deposit, PaymentID.encode)
+}
+
+func decodeDirectInstructionAccept(d *decoder) (v DirectInstructionAccept) {
+	v.Deposit = decodePaymentID(d)
+	return v
+}
+
+func (DirectInstructionAccept) isDirectInstruction() {
+}
+
+func (v DirectInstructionReject) encode(e *encoder) {
+	putUint[uint32](5, e)
+	put(e, "Deposit", v.Deposit, PaymentID.encode)
+	put(e, "Code", v.Code, putText(4))
+}
+
+func decodeDirectInstructionReject(d *decoder) (v DirectInstructionReject) {
+	v.Deposit = decodePaymentID(d)
+	v.Code = getText(4)(d)
+	return v
+}
+
+func (DirectInstructionReject) isDirectInstruction() {
+}
+
+func (v DirectInstructionExpire) encode(e *encoder) {
+	putUint[uint32](6, e)
+	put(e, "Deposit", v.Deposit, PaymentID.encode)
+}
+
+func decodeDirectInstructionExpire(d *decoder) (v DirectInstructionExpire) {
+	v.Deposit = decodePaymentID(d)
+	return v
+}
+
+func (DirectInstructionExpire) isDirectInstruction() {
+}
+
+func (v DirectInstructionRefuse) encode(e *encoder) {
+	putUint[uint32](7, e)
+	put(e, "Credit", v.Credit, PaymentID.encode)
+	put(e, "By", v.By, AccountID.encode)
+	put(e, "Code", v.Code, putText(4))
+}
+
+func decodeDirectInstructionRefuse(d *decoder) (v DirectInstructionRefuse) {
+	v.Credit = decodePaymentID(d)
+	v.By = decodeAccountID(d)
+	v.Code = getText(4)(d)
+	return v
+}
+
+func (DirectInstructionRefuse) isDirectInstruction() {
+}
+
+func decodeDirectInstruction(d *decoder) DirectInstruction {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	case 0:
+		return decodeDirectInstructionCredit(d)
+	case 1:
+		return decodeDirectInstructionDeposit(d)
+	case 2:
+		return decodeDirectInstructionMessage(d)
+	case 3:
+		return decodeDirectInstructionClaim(d)
+	case 4:
+		return decodeDirectInstructionAccept(d)
+	case 5:
+		return decodeDirectInstructionReject(d)
+	case 6:
+		return decodeDirectInstructionExpire(d)
+	case 7:
+		return decodeDirectInstructionRefuse(d)
+	default:
+		d.fail(checkTag("DirectInstruction", tag))
+		return nil
+	}
+}
+
+func (v DirectKeyDeposit) encode(e *encoder) {
+	putUint[uint32](0, e)
+	put(e, "Value", v.Value, putArray16)
+}
+
+func decodeDirectKeyDeposit(d *decoder) (v DirectKeyDeposit) {
+	v.Value = getArray16(d)
+	return v
+}
+
+func (DirectKeyDeposit) isDirectKey() {
+}
+
+func (v DirectKeyOpen) encode(e *encoder) {
+	putUint[uint32](1, e)
+	put(e, "Institution", v.Institution, putInstitution)
+	put(e, "Value", v.Value, putArray16)
+}
+
+func decodeDirectKeyOpen(d *decoder) (v DirectKeyOpen) {
+	v.Institution = getInstitution(d)
+	v.Value = getArray16(d)
+	return v
+}
+
+func (DirectKeyOpen) isDirectKey() {
+}
+
+func (v DirectKeyDepositor) encode(e *encoder) {
+	putUint[uint32](2, e)
+	AccountID.encode(AccountID(v), e)
+}
+
+func decodeDirectKeyDepositor(d *decoder) (v DirectKeyDepositor) {
+	return DirectKeyDepositor(decodeAccountID(d))
+}
+
+func (DirectKeyDepositor) isDirectKey() {
+}
+
+func (v DirectKeyDeliveries) encode(e *encoder) {
+	putUint[uint32](3, e)
+	put(e, "Value", v.Value, putInstitution)
+}
+
+func decodeDirectKeyDeliveries(d *decoder) (v DirectKeyDeliveries) {
+	v.Value = getInstitution(d)
+	return v
+}
+
+func (DirectKeyDeliveries) isDirectKey() {
+}
+
+func (v DirectKeyCredit) encode(e *encoder) {
+	putUint[uint32](4, e)
+	PaymentID.encode(PaymentID(v), e)
+}
+
+func decodeDirectKeyCredit(d *decoder) (v DirectKeyCredit) {
+	return DirectKeyCredit(decodePaymentID(d))
+}
+
+func (DirectKeyCredit) isDirectKey() {
+}
+
+func (v DirectKeyUsed) encode(e *encoder) {
+	putUint[uint32](5, e)
+	put(e, "Institution", v.Institution, putInstitution)
+	put(e, "Value", v.Value, putArray16)
+}
+
+func decodeDirectKeyUsed(d *decoder) (v DirectKeyUsed) {
+	v.Institution = getInstitution(d)
+	v.Value = getArray16(d)
+	return v
+}
+
+func (DirectKeyUsed) isDirectKey() {
+}
+
+func decodeDirectKey(d *decoder) DirectKey {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	case 0:
+		return decodeDirectKeyDeposit(d)
+	case 1:
+		return decodeDirectKeyOpen(d)
+	case 2:
+		return decodeDirectKeyDepositor(d)
+	case 3:
+		return decodeDirectKeyDeliveries(d)
+	case 4:
+		return decodeDirectKeyCredit(d)
+	case 5:
+		return decodeDirectKeyUsed(d)
+	default:
+		d.fail(checkTag("DirectKey", tag))
+		return nil
+	}
+}
+
+func (v DirectRefusalMalformed) encode(e *encoder) {
+	putUint[uint32](0, e)
+}
+
+func decodeDirectRefusalMalformed(d *decoder) (v DirectRefusalMalformed) {
+	return v
+}
+
+func (DirectRefusalMalformed) isDirectRefusal() {
+}
+
+func (v DirectRefusalNotSettlementAccount) encode(e *encoder) {
+	putUint[uint32](1, e)
+	AccountID.encode(AccountID(v), e)
+}
+
+func decodeDirectRefusalNotSettlementAccount(d *decoder) (v DirectRefusalNotSettlementAccount) {
+	return DirectRefusalNotSettlementAccount(decodeAccountID(d))
+}
+
+func (DirectRefusalNotSettlementAccount) isDirectRefusal() {
+}
+
+func (v DirectRefusalWrongReaders) encode(e *encoder) {
+	putUint[uint32](2, e)
+	put(e, "Value", v.Value, putInstitution)
+}
+
+func decodeDirectRefusalWrongReaders(d *decoder) (v DirectRefusalWrongReaders) {
+	v.Value = getInstitution(d)
+	return v
+}
+
+func (DirectRefusalWrongReaders) isDirectRefusal() {
+}
+
+func (v DirectRefusalNoDeposit) encode(e *encoder) {
+	putUint[uint32](3, e)
+}
+
+func decodeDirectRefusalNoDeposit(d *decoder) (v DirectRefusalNoDeposit) {
+	return v
+}
+
+func (DirectRefusalNoDeposit) isDirectRefusal() {
+}
+
+func (v DirectRefusalClosed) encode(e *encoder) {
+	putUint[uint32](4, e)
+}
+
+func decodeDirectRefusalClosed(d *decoder) (v DirectRefusalClosed) {
+	return v
+}
+
+func (DirectRefusalClosed) isDirectRefusal() {
+}
+
+func (v DirectRefusalExpired) encode(e *encoder) {
+	putUint[uint32](5, e)
+	Timestamp.encode(Timestamp(v), e)
+}
+
+func decodeDirectRefusalExpired(d *decoder) (v DirectRefusalExpired) {
+	return DirectRefusalExpired(decodeTimestamp(d))
+}
+
+func (DirectRefusalExpired) isDirectRefusal() {
+}
+
+func (v DirectRefusalStillOpen) encode(e *encoder) {
+	putUint[uint32](6, e)
+	Timestamp.encode(Timestamp(v), e)
+}
+
+func decodeDirectRefusalStillOpen(d *decoder) (v DirectRefusalStillOpen) {
+	return DirectRefusalStillOpen(decodeTimestamp(d))
+}
+
+func (DirectRefusalStillOpen) isDirectRefusal() {
+}
+
+func (v DirectRefusalHasDeposits) encode(e *encoder) {
+	putUint[uint32](7, e)
+	AccountID.encode(AccountID(v), e)
+}
+
+func decodeDirectRefusalHasDeposits(d *decoder) (v DirectRefusalHasDeposits) {
+	return DirectRefusalHasDeposits(decodeAccountID(d))
+}
+
+func (DirectRefusalHasDeposits) isDirectRefusal() {
+}
+
+func (v DirectRefusalNoRecall) encode(e *encoder) {
+	putUint[uint32](8, e)
+}
+
+func decodeDirectRefusalNoRecall(d *decoder) (v DirectRefusalNoRecall) {
+	return v
+}
+
+func (DirectRefusalNoRecall) isDirectRefusal() {
+}
+
+func decodeDirectRefusal(d *decoder) DirectRefusal {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	case 0:
+		return decodeDirectRefusalMalformed(d)
+	case 1:
+		return decodeDirectRefusalNotSettlementAccount(d)
+	case 2:
+		return decodeDirectRefusalWrongReaders(d)
+	case 3:
+		return decodeDirectRefusalNoDeposit(d)
+	case 4:
+		return decodeDirectRefusalClosed(d)
+	case 5:
+		return decodeDirectRefusalExpired(d)
+	case 6:
+		return decodeDirectRefusalStillOpen(d)
+	case 7:
+		return decodeDirectRefusalHasDeposits(d)
+	case 8:
+		return decodeDirectRefusalNoRecall(d)
+	default:
+		d.fail(checkTag("DirectRefusal", tag))
+		return nil
+	}
+}
+
+func (v DirectSealedLine) encode(e *encoder) {
+	put(e, "Note", v.Note, SealedNote.encode)
+	put(e, "Body", v.Body, putBytes(49152))
+}
+
+func decodeDirectSealedLine(d *decoder) (v DirectSealedLine) {
+	v.Note = decodeSealedNote(d)
+	v.Body = getBytes(49152)(d)
+	return v
+}
+
+func (v DirectStateDeposit) encode(e *encoder) {
+	putUint[uint32](0, e)
+	DirectDeposit.encode(DirectDeposit(v), e)
+}
+
+func decodeDirectStateDeposit(d *decoder) (v DirectStateDeposit) {
+	return DirectStateDeposit(decodeDirectDeposit(d))
+}
+
+func (DirectStateDeposit) isDirectState() {
+}
+
+func (v DirectStateOpen) encode(e *encoder) {
+	putUint[uint32](1, e)
+}
+
+func decodeDirectStateOpen(d *decoder) (v DirectStateOpen) {
+	return v
+}
+
+func (DirectStateOpen) isDirectState() {
+}
+
+func (v DirectStateCount) encode(e *encoder) {
+	putUint[uint32](2, e)
+	put(e, "Value", v.Value, putUint[uint64])
+}
+
+func decodeDirectStateCount(d *decoder) (v DirectStateCount) {
+	v.Value = getUint[uint64](d)
+	return v
+}
+
+func (DirectStateCount) isDirectState() {
+}
+
+func (v DirectStateCredit) encode(e *encoder) {
+	putUint[uint32](3, e)
+	DirectCredit.encode(DirectCredit(v), e)
+}
+
+func decodeDirectStateCredit(d *decoder) (v DirectStateCredit) {
+	return DirectStateCredit(decodeDirectCredit(d))
+}
+
+func (DirectStateCredit) isDirectState() {
+}
+
+func (v DirectStateUsed) encode(e *encoder) {
+	putUint[uint32](4, e)
+	PaymentID.encode(PaymentID(v), e)
+}
+
+func decodeDirectStateUsed(d *decoder) (v DirectStateUsed) {
+	return DirectStateUsed(decodePaymentID(d))
+}
+
+func (DirectStateUsed) isDirectState() {
+}
+
+func decodeDirectState(d *decoder) DirectState {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	case 0:
+		return decodeDirectStateDeposit(d)
+	case 1:
+		return decodeDirectStateOpen(d)
+	case 2:
+		return decodeDirectStateCount(d)
+	case 3:
+		return decodeDirectStateCredit(d)
+	case 4:
+		return decodeDirectStateUsed(d)
+	default:
+		d.fail(checkTag("DirectState", tag))
+		return nil
+	}
+}
+
+func (v DirectStatus) encode(e *encoder) {
+	e.fail(checkTag("DirectStatus", v, 0, 1, 2))
+	putUint(v, e)
+}
+
+func decodeDirectStatus(d *decoder) (v DirectStatus) {
+	v = getUint[DirectStatus](d)
+	d.fail(checkTag("DirectStatus", v, 0, 1, 2))
+	return v
+}
+
+func (v DirectSubject) encode(e *encoder) {
+	e.fail(checkTag("DirectSubject", v, 0, 1, 2, 3))
+	putUint(v, e)
+}
+
+func decodeDirectSubject(d *decoder) (v DirectSubject) {
+	v = getUint[DirectSubject](d)
+	d.fail(checkTag("DirectSubject", v, 0, 1, 2, 3))
+	return v
+}
+
+func (v DirectoryBooksKind) encode(e *encoder) {
+	e.fail(checkTag("DirectoryBooksKind", v, 0, 1, 2))
+	putUint(v, e)
+}
+
+func decodeDirectoryBooksKind(d *decoder) (v DirectoryBooksKind) {
+	v = getUint[DirectoryBooksKind](d)
+	d.fail(checkTag("DirectoryBooksKind", v, 0, 1, 2))
+	return v
+}
+
+func decodeDirectoryEvent(d *decoder) DirectoryEvent {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	default:
+		d.fail(checkTag("DirectoryEvent", tag))
+		return nil
+	}
+}
+
+func (v DirectoryHome) encode(e *encoder) {
+	put(e, "Numbers", v.Numbers, putList(32, DirectoryNumberRange.encode))
+	put(e, "IsFinal", v.IsFinal, putBool)
+}
+
+func decodeDirectoryHome(d *decoder) (v DirectoryHome) {
+	v.Numbers = getList(32, decodeDirectoryNumberRange)(d)
+	v.IsFinal = getBool(d)
+	return v
+}
+
+func (v DirectoryInstructionPublish) encode(e *encoder) {
+	putUint[uint32](0, e)
+	put(e, "Institution", v.Institution, putInstitution)
+	put(e, "Profile", v.Profile, DirectoryProfile.encode)
+}
+
+func decodeDirectoryInstructionPublish(d *decoder) (v DirectoryInstructionPublish) {
+	v.Institution = getInstitution(d)
+	v.Profile = decodeDirectoryProfile(d)
+	return v
+}
+
+func (DirectoryInstructionPublish) isDirectoryInstruction() {
+}
+
+func (v DirectoryInstructionAnnounce) encode(e *encoder) {
+	putUint[uint32](1, e)
+	put(e, "Institution", v.Institution, putInstitution)
+	put(e, "Currency", v.Currency, putAsset)
+	put(e, "Books", v.Books, DirectoryBooksKind.encode)
+	put(e, "LineVersion", v.LineVersion, putByte)
+	put(e, "Bic", v.Bic, putOption(putText(34)))
+	put(e, "Iban", v.Iban, putOption(putText(34)))
+}
+
+func decodeDirectoryInstructionAnnounce(d *decoder) (v DirectoryInstructionAnnounce) {
+	v.Institution = getInstitution(d)
+	v.Currency = getAsset(d)
+	v.Books = decodeDirectoryBooksKind(d)
+	v.LineVersion = getByte(d)
+	v.Bic = getOption(getText(34))(d)
+	v.Iban = getOption(getText(34))(d)
+	return v
+}
+
+func (DirectoryInstructionAnnounce) isDirectoryInstruction() {
+}
+
+func (v DirectoryInstructionAdopt) encode(e *encoder) {
+	putUint[uint32](2, e)
+	put(e, "Institution", v.Institution, putInstitution)
+	put(e, "Profile", v.Profile, DirectoryProfile.encode)
+	put(e, "IsFinal", v.IsFinal, putBool)
+}
+
+func decodeDirectoryInstructionAdopt(d *decoder) (v DirectoryInstructionAdopt) {
+	v.Institution = getInstitution(d)
+	v.Profile = decodeDirectoryProfile(d)
+	v.IsFinal = getBool(d)
+	return v
+}
+
+func (DirectoryInstructionAdopt) isDirectoryInstruction() {
+}
+
+func (v DirectoryInstructionOpenProxy) encode(e *encoder) {
+	putUint[uint32](3, e)
+	put(e, "Account", v.Account, AccountID.encode)
+	put(e, "Label", v.Label, putText(70))
+}
+
+func decodeDirectoryInstructionOpenProxy(d *decoder) (v DirectoryInstructionOpenProxy) {
+	v.Account = decodeAccountID(d)
+	v.Label = getText(70)(d)
+	return v
+}
+
+func (DirectoryInstructionOpenProxy) isDirectoryInstruction() {
+}
+
+func decodeDirectoryInstruction(d *decoder) DirectoryInstruction {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	case 0:
+		return decodeDirectoryInstructionPublish(d)
+	case 1:
+		return decodeDirectoryInstructionAnnounce(d)
+	case 2:
+		return decodeDirectoryInstructionAdopt(d)
+	case 3:
+		return decodeDirectoryInstructionOpenProxy(d)
+	default:
+		d.fail(checkTag("DirectoryInstruction", tag))
+		return nil
+	}
+}
+
+func (v DirectoryKey) encode(e *encoder) {
+	putInstitution(Institution(v), e)
+}
+
+func decodeDirectoryKey(d *decoder) (v DirectoryKey) {
+	return DirectoryKey(getInstitution(d))
+}
+
+func (v DirectoryNumberRange) encode(e *encoder) {
+	put(e, "First", v.First, putAccountNumber)
+	put(e, "Last", v.Last, putAccountNumber)
+}
+
+func decodeDirectoryNumberRange(d *decoder) (v DirectoryNumberRange) {
+	v.First = getAccountNumber(d)
+	v.Last = getAccountNumber(d)
+	return v
+}
+
+func (v DirectoryProfile) encode(e *encoder) {
+	put(e, "Books", v.Books, DirectoryBooksKind.encode)
+	put(e, "LineVersion", v.LineVersion, putByte)
+	put(e, "PrivateNumbers", v.PrivateNumbers, putList(32, DirectoryNumberRange.encode))
+	put(e, "Bic", v.Bic, putOption(putText(34)))
+	put(e, "Ibans", v.Ibans, putList(8, putText(34)))
+	put(e, "PublicUrl", v.PublicUrl, putOption(putText(140)))
+	put(e, "SharedUrl", v.SharedUrl, putOption(putText(140)))
+}
+
+func decodeDirectoryProfile(d *decoder) (v DirectoryProfile) {
+	v.Books = decodeDirectoryBooksKind(d)
+	v.LineVersion = getByte(d)
+	v.PrivateNumbers = getList(32, decodeDirectoryNumberRange)(d)
+	v.Bic = getOption(getText(34))(d)
+	v.Ibans = getList(8, getText(34))(d)
+	v.PublicUrl = getOption(getText(140))(d)
+	v.SharedUrl = getOption(getText(140))(d)
+	return v
+}
+
+func (v DirectoryRefusalLineVersion) encode(e *encoder) {
+	putUint[uint32](0, e)
+}
+
+func decodeDirectoryRefusalLineVersion(d *decoder) (v DirectoryRefusalLineVersion) {
+	return v
+}
+
+func (DirectoryRefusalLineVersion) isDirectoryRefusal() {
+}
+
+func (v DirectoryRefusalNumbers) encode(e *encoder) {
+	putUint[uint32](1, e)
+}
+
+func decodeDirectoryRefusalNumbers(d *decoder) (v DirectoryRefusalNumbers) {
+	return v
+}
+
+func (DirectoryRefusalNumbers) isDirectoryRefusal() {
+}
+
+func (v DirectoryRefusalName) encode(e *encoder) {
+	putUint[uint32](2, e)
+}
+
+func decodeDirectoryRefusalName(d *decoder) (v DirectoryRefusalName) {
+	return v
+}
+
+func (DirectoryRefusalName) isDirectoryRefusal() {
+}
+
+func (v DirectoryRefusalUrl) encode(e *encoder) {
+	putUint[uint32](3, e)
+}
+
+func decodeDirectoryRefusalUrl(d *decoder) (v DirectoryRefusalUrl) {
+	return v
+}
+
+func (DirectoryRefusalUrl) isDirectoryRefusal() {
+}
+
+func (v DirectoryRefusalIbansTaken) encode(e *encoder) {
+	putUint[uint32](4, e)
+	put(e, "Value", v.Value, putInstitution)
+}
+
+func decodeDirectoryRefusalIbansTaken(d *decoder) (v DirectoryRefusalIbansTaken) {
+	v.Value = getInstitution(d)
+	return v
+}
+
+func (DirectoryRefusalIbansTaken) isDirectoryRefusal() {
+}
+
+func (v DirectoryRefusalPrivateNumber) encode(e *encoder) {
+	putUint[uint32](5, e)
+	AccountID.encode(AccountID(v), e)
+}
+
+func decodeDirectoryRefusalPrivateNumber(d *decoder) (v DirectoryRefusalPrivateNumber) {
+	return DirectoryRefusalPrivateNumber(decodeAccountID(d))
+}
+
+func (DirectoryRefusalPrivateNumber) isDirectoryRefusal() {
+}
+
+func (v DirectoryRefusalSharedNumber) encode(e *encoder) {
+	putUint[uint32](6, e)
+	AccountID.encode(AccountID(v), e)
+}
+
+func decodeDirectoryRefusalSharedNumber(d *decoder) (v DirectoryRefusalSharedNumber) {
+	return DirectoryRefusalSharedNumber(decodeAccountID(d))
+}
+
+func (DirectoryRefusalSharedNumber) isDirectoryRefusal() {
+}
+
+func decodeDirectoryRefusal(d *decoder) DirectoryRefusal {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	case 0:
+		return decodeDirectoryRefusalLineVersion(d)
+	case 1:
+		return decodeDirectoryRefusalNumbers(d)
+	case 2:
+		return decodeDirectoryRefusalName(d)
+	case 3:
+		return decodeDirectoryRefusalUrl(d)
+	case 4:
+		return decodeDirectoryRefusalIbansTaken(d)
+	case 5:
+		return decodeDirectoryRefusalPrivateNumber(d)
+	case 6:
+		return decodeDirectoryRefusalSharedNumber(d)
+	default:
+		d.fail(checkTag("DirectoryRefusal", tag))
+		return nil
+	}
+}
+
+func (v DirectoryState) encode(e *encoder) {
+	putByte(1, e)
+	put(e, "Profile", v.Profile, DirectoryProfile.encode)
+	put(e, "Home", v.Home, putOption(DirectoryHome.encode))
+}
+
+func decodeDirectoryState(d *decoder) (v DirectoryState) {
+	d.version(1)
+	v.Profile = decodeDirectoryProfile(d)
+	v.Home = getOption(decodeDirectoryHome)(d)
+	return v
+}
+
 func (v DistributionEventAnnounced) encode(e *encoder) {
 	putUint[uint32](0, e)
 	put(e, "Asset", v.Asset, putAsset)
@@ -5231,6 +6199,45 @@ func decodeEventKindCard(d *decoder) (v EventKindCard) {
 func (EventKindCard) isEventKind() {
 }
 
+func (v EventKindDirectory) encode(e *encoder) {
+	putUint[uint32](29, e)
+	put(e, "Value", v.Value, putVariant[DirectoryEvent])
+}
+
+func decodeEventKindDirectory(d *decoder) (v EventKindDirectory) {
+	v.Value = decodeDirectoryEvent(d)
+	return v
+}
+
+func (EventKindDirectory) isEventKind() {
+}
+
+func (v EventKindNotice) encode(e *encoder) {
+	putUint[uint32](30, e)
+	put(e, "Value", v.Value, putVariant[NoticeEvent])
+}
+
+func decodeEventKindNotice(d *decoder) (v EventKindNotice) {
+	v.Value = decodeNoticeEvent(d)
+	return v
+}
+
+func (EventKindNotice) isEventKind() {
+}
+
+func (v EventKindDirect) encode(e *encoder) {
+	putUint[uint32](31, e)
+	put(e, "Value", v.Value, putVariant[DirectEvent])
+}
+
+func decodeEventKindDirect(d *decoder) (v EventKindDirect) {
+	v.Value = decodeDirectEvent(d)
+	return v
+}
+
+func (EventKindDirect) isEventKind() {
+}
+
 func decodeEventKind(d *decoder) EventKind {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -5292,6 +6299,12 @@ func decodeEventKind(d *decoder) EventKind {
 		return decodeEventKindCheckout(d)
 	case 28:
 		return decodeEventKindCard(d)
+	case 29:
+		return decodeEventKindDirectory(d)
+	case 30:
+		return decodeEventKindNotice(d)
+	case 31:
+		return decodeEventKindDirect(d)
 	default:
 		d.fail(checkTag("EventKind", tag))
 		return nil
@@ -8101,6 +9114,45 @@ func decodeInstructionCard(d *decoder) (v InstructionCard) {
 func (InstructionCard) isInstruction() {
 }
 
+func (v InstructionDirectory) encode(e *encoder) {
+	putUint[uint32](72, e)
+	put(e, "Value", v.Value, putVariant[DirectoryInstruction])
+}
+
+func decodeInstructionDirectory(d *decoder) (v InstructionDirectory) {
+	v.Value = decodeDirectoryInstruction(d)
+	return v
+}
+
+func (InstructionDirectory) isInstruction() {
+}
+
+func (v InstructionNotice) encode(e *encoder) {
+	putUint[uint32](73, e)
+	put(e, "Value", v.Value, putVariant[NoticeInstruction])
+}
+
+func decodeInstructionNotice(d *decoder) (v InstructionNotice) {
+	v.Value = decodeNoticeInstruction(d)
+	return v
+}
+
+func (InstructionNotice) isInstruction() {
+}
+
+func (v InstructionDirect) encode(e *encoder) {
+	putUint[uint32](74, e)
+	put(e, "Value", v.Value, putVariant[DirectInstruction])
+}
+
+func decodeInstructionDirect(d *decoder) (v InstructionDirect) {
+	v.Value = decodeDirectInstruction(d)
+	return v
+}
+
+func (InstructionDirect) isInstruction() {
+}
+
 func decodeInstruction(d *decoder) Instruction {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -8248,6 +9300,12 @@ func decodeInstruction(d *decoder) Instruction {
 		return decodeInstructionCheckout(d)
 	case 71:
 		return decodeInstructionCard(d)
+	case 72:
+		return decodeInstructionDirectory(d)
+	case 73:
+		return decodeInstructionNotice(d)
+	case 74:
+		return decodeInstructionDirect(d)
 	default:
 		d.fail(checkTag("Instruction", tag))
 		return nil
@@ -10610,6 +11668,136 @@ func decodeMandateTerms(d *decoder) (v MandateTerms) {
 	v.DormantAfter = getUint[uint64](d)
 	v.KYCLevel = getByte(d)
 	return v
+}
+
+func decodeNoticeEvent(d *decoder) NoticeEvent {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	default:
+		d.fail(checkTag("NoticeEvent", tag))
+		return nil
+	}
+}
+
+func (v NoticeInstructionPullCode) encode(e *encoder) {
+	putUint[uint32](0, e)
+	put(e, "From", v.From, AccountID.encode)
+	put(e, "To", v.To, AccountID.encode)
+	put(e, "Asset", v.Asset, putAsset)
+	put(e, "Amount", v.Amount, Amount.encode)
+	put(e, "Request", v.Request, PaymentID.encode)
+	put(e, "Transfer", v.Transfer, putBytes(2048))
+}
+
+func decodeNoticeInstructionPullCode(d *decoder) (v NoticeInstructionPullCode) {
+	v.From = decodeAccountID(d)
+	v.To = decodeAccountID(d)
+	v.Asset = getAsset(d)
+	v.Amount = decodeAmount(d)
+	v.Request = decodePaymentID(d)
+	v.Transfer = getBytes(2048)(d)
+	return v
+}
+
+func (NoticeInstructionPullCode) isNoticeInstruction() {
+}
+
+func (v NoticeInstructionPullMandate) encode(e *encoder) {
+	putUint[uint32](1, e)
+	put(e, "From", v.From, AccountID.encode)
+	put(e, "To", v.To, AccountID.encode)
+	put(e, "Asset", v.Asset, putAsset)
+	put(e, "Amount", v.Amount, Amount.encode)
+	put(e, "Request", v.Request, PaymentID.encode)
+	put(e, "Mandate", v.Mandate, putText(36))
+	put(e, "Run", v.Run, putText(35))
+	put(e, "Order", v.Order, putText(36))
+	put(e, "EndToEndID", v.EndToEndID, putOption(putText(36)))
+	put(e, "Remittance", v.Remittance, putOption(putText(560)))
+}
+
+func decodeNoticeInstructionPullMandate(d *decoder) (v NoticeInstructionPullMandate) {
+	v.From = decodeAccountID(d)
+	v.To = decodeAccountID(d)
+	v.Asset = getAsset(d)
+	v.Amount = decodeAmount(d)
+	v.Request = decodePaymentID(d)
+	v.Mandate = getText(36)(d)
+	v.Run = getText(35)(d)
+	v.Order = getText(36)(d)
+	v.EndToEndID = getOption(getText(36))(d)
+	v.Remittance = getOption(getText(560))(d)
+	return v
+}
+
+func (NoticeInstructionPullMandate) isNoticeInstruction() {
+}
+
+func (v NoticeInstructionRefuse) encode(e *encoder) {
+	putUint[uint32](2, e)
+	put(e, "From", v.From, AccountID.encode)
+	put(e, "To", v.To, AccountID.encode)
+	put(e, "Asset", v.Asset, putAsset)
+	put(e, "Original", v.Original, putArray16)
+	put(e, "Code", v.Code, putText(4))
+	put(e, "Reason", v.Reason, putText(140))
+}
+
+func decodeNoticeInstructionRefuse(d *decoder) (v NoticeInstructionRefuse) {
+	v.From = decodeAccountID(d)
+	v.To = decodeAccountID(d)
+	v.Asset = getAsset(d)
+	v.Original = getArray16(d)
+	v.Code = getText(4)(d)
+	v.Reason = getText(140)(d)
+	return v
+}
+
+func (NoticeInstructionRefuse) isNoticeInstruction() {
+}
+
+func decodeNoticeInstruction(d *decoder) NoticeInstruction {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	case 0:
+		return decodeNoticeInstructionPullCode(d)
+	case 1:
+		return decodeNoticeInstructionPullMandate(d)
+	case 2:
+		return decodeNoticeInstructionRefuse(d)
+	default:
+		d.fail(checkTag("NoticeInstruction", tag))
+		return nil
+	}
+}
+
+func decodeNoticeKey(d *decoder) NoticeKey {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	default:
+		d.fail(checkTag("NoticeKey", tag))
+		return nil
+	}
+}
+
+func (v NoticeRefusal) encode(e *encoder) {
+	e.fail(checkTag("NoticeRefusal", v, 0))
+	putUint(v, e)
+}
+
+func decodeNoticeRefusal(d *decoder) (v NoticeRefusal) {
+	v = getUint[NoticeRefusal](d)
+	d.fail(checkTag("NoticeRefusal", v, 0))
+	return v
+}
+
+func decodeNoticeState(d *decoder) NoticeState {
+	defer d.leave()
+	switch tag := d.enter(); tag {
+	default:
+		d.fail(checkTag("NoticeState", tag))
+		return nil
+	}
 }
 
 func (v Offence) encode(e *encoder) {
@@ -15175,6 +16363,44 @@ func decodeRefusalReasonCard(d *decoder) (v RefusalReasonCard) {
 func (RefusalReasonCard) isRefusalReason() {
 }
 
+func (v RefusalReasonDirectory) encode(e *encoder) {
+	putUint[uint32](133, e)
+	put(e, "Value", v.Value, putVariant[DirectoryRefusal])
+}
+
+func decodeRefusalReasonDirectory(d *decoder) (v RefusalReasonDirectory) {
+	v.Value = decodeDirectoryRefusal(d)
+	return v
+}
+
+func (RefusalReasonDirectory) isRefusalReason() {
+}
+
+func (v RefusalReasonNotice) encode(e *encoder) {
+	putUint[uint32](134, e)
+	NoticeRefusal.encode(NoticeRefusal(v), e)
+}
+
+func decodeRefusalReasonNotice(d *decoder) (v RefusalReasonNotice) {
+	return RefusalReasonNotice(decodeNoticeRefusal(d))
+}
+
+func (RefusalReasonNotice) isRefusalReason() {
+}
+
+func (v RefusalReasonDirect) encode(e *encoder) {
+	putUint[uint32](135, e)
+	put(e, "Value", v.Value, putVariant[DirectRefusal])
+}
+
+func decodeRefusalReasonDirect(d *decoder) (v RefusalReasonDirect) {
+	v.Value = decodeDirectRefusal(d)
+	return v
+}
+
+func (RefusalReasonDirect) isRefusalReason() {
+}
+
 func decodeRefusalReason(d *decoder) RefusalReason {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -15444,6 +16670,12 @@ func decodeRefusalReason(d *decoder) RefusalReason {
 		return decodeRefusalReasonCheckout(d)
 	case 132:
 		return decodeRefusalReasonCard(d)
+	case 133:
+		return decodeRefusalReasonDirectory(d)
+	case 134:
+		return decodeRefusalReasonNotice(d)
+	case 135:
+		return decodeRefusalReasonDirect(d)
 	default:
 		d.fail(checkTag("RefusalReason", tag))
 		return nil
@@ -15637,13 +16869,13 @@ func decodeRestrictedKeyLimit(d *decoder) (v RestrictedKeyLimit) {
 }
 
 func (v RestrictedKeyPermission) encode(e *encoder) {
-	e.fail(checkTag("RestrictedKeyPermission", v, 0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19))
+	e.fail(checkTag("RestrictedKeyPermission", v, 0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20))
 	putUint(v, e)
 }
 
 func decodeRestrictedKeyPermission(d *decoder) (v RestrictedKeyPermission) {
 	v = getUint[RestrictedKeyPermission](d)
-	d.fail(checkTag("RestrictedKeyPermission", v, 0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19))
+	d.fail(checkTag("RestrictedKeyPermission", v, 0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20))
 	return v
 }
 
@@ -18846,6 +20078,44 @@ func decodeStateKeyCard(d *decoder) (v StateKeyCard) {
 func (StateKeyCard) isStateKey() {
 }
 
+func (v StateKeyDirectory) encode(e *encoder) {
+	putUint[uint32](58, e)
+	DirectoryKey.encode(DirectoryKey(v), e)
+}
+
+func decodeStateKeyDirectory(d *decoder) (v StateKeyDirectory) {
+	return StateKeyDirectory(decodeDirectoryKey(d))
+}
+
+func (StateKeyDirectory) isStateKey() {
+}
+
+func (v StateKeyNotice) encode(e *encoder) {
+	putUint[uint32](59, e)
+	put(e, "Value", v.Value, putVariant[NoticeKey])
+}
+
+func decodeStateKeyNotice(d *decoder) (v StateKeyNotice) {
+	v.Value = decodeNoticeKey(d)
+	return v
+}
+
+func (StateKeyNotice) isStateKey() {
+}
+
+func (v StateKeyDirect) encode(e *encoder) {
+	putUint[uint32](60, e)
+	put(e, "Value", v.Value, putVariant[DirectKey])
+}
+
+func decodeStateKeyDirect(d *decoder) (v StateKeyDirect) {
+	v.Value = decodeDirectKey(d)
+	return v
+}
+
+func (StateKeyDirect) isStateKey() {
+}
+
 func decodeStateKey(d *decoder) StateKey {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -18965,6 +20235,12 @@ func decodeStateKey(d *decoder) StateKey {
 		return decodeStateKeyCheckout(d)
 	case 57:
 		return decodeStateKeyCard(d)
+	case 58:
+		return decodeStateKeyDirectory(d)
+	case 59:
+		return decodeStateKeyNotice(d)
+	case 60:
+		return decodeStateKeyDirect(d)
 	default:
 		d.fail(checkTag("StateKey", tag))
 		return nil
@@ -19697,6 +20973,44 @@ func decodeStateValueCard(d *decoder) (v StateValueCard) {
 func (StateValueCard) isStateValue() {
 }
 
+func (v StateValueDirectory) encode(e *encoder) {
+	putUint[uint32](58, e)
+	DirectoryState.encode(DirectoryState(v), e)
+}
+
+func decodeStateValueDirectory(d *decoder) (v StateValueDirectory) {
+	return StateValueDirectory(decodeDirectoryState(d))
+}
+
+func (StateValueDirectory) isStateValue() {
+}
+
+func (v StateValueNotice) encode(e *encoder) {
+	putUint[uint32](59, e)
+	put(e, "Value", v.Value, putVariant[NoticeState])
+}
+
+func decodeStateValueNotice(d *decoder) (v StateValueNotice) {
+	v.Value = decodeNoticeState(d)
+	return v
+}
+
+func (StateValueNotice) isStateValue() {
+}
+
+func (v StateValueDirect) encode(e *encoder) {
+	putUint[uint32](60, e)
+	put(e, "Value", v.Value, putVariant[DirectState])
+}
+
+func decodeStateValueDirect(d *decoder) (v StateValueDirect) {
+	v.Value = decodeDirectState(d)
+	return v
+}
+
+func (StateValueDirect) isStateValue() {
+}
+
 func decodeStateValue(d *decoder) StateValue {
 	defer d.leave()
 	switch tag := d.enter(); tag {
@@ -19816,6 +21130,12 @@ func decodeStateValue(d *decoder) StateValue {
 		return decodeStateValueCheckout(d)
 	case 57:
 		return decodeStateValueCard(d)
+	case 58:
+		return decodeStateValueDirectory(d)
+	case 59:
+		return decodeStateValueNotice(d)
+	case 60:
+		return decodeStateValueDirect(d)
 	default:
 		d.fail(checkTag("StateValue", tag))
 		return nil
@@ -20499,6 +21819,44 @@ func decodeInto(d *decoder, target any) {
 		*target = decodeDeepTreeState(d)
 	case *Digest:
 		*target = decodeDigest(d)
+	case *DirectCredit:
+		*target = decodeDirectCredit(d)
+	case *DirectDeposit:
+		*target = decodeDirectDeposit(d)
+	case *DirectEvent:
+		*target = decodeDirectEvent(d)
+	case *DirectInstruction:
+		*target = decodeDirectInstruction(d)
+	case *DirectKey:
+		*target = decodeDirectKey(d)
+	case *DirectRefusal:
+		*target = decodeDirectRefusal(d)
+	case *DirectSealedLine:
+		*target = decodeDirectSealedLine(d)
+	case *DirectState:
+		*target = decodeDirectState(d)
+	case *DirectStatus:
+		*target = decodeDirectStatus(d)
+	case *DirectSubject:
+		*target = decodeDirectSubject(d)
+	case *DirectoryBooksKind:
+		*target = decodeDirectoryBooksKind(d)
+	case *DirectoryEvent:
+		*target = decodeDirectoryEvent(d)
+	case *DirectoryHome:
+		*target = decodeDirectoryHome(d)
+	case *DirectoryInstruction:
+		*target = decodeDirectoryInstruction(d)
+	case *DirectoryKey:
+		*target = decodeDirectoryKey(d)
+	case *DirectoryNumberRange:
+		*target = decodeDirectoryNumberRange(d)
+	case *DirectoryProfile:
+		*target = decodeDirectoryProfile(d)
+	case *DirectoryRefusal:
+		*target = decodeDirectoryRefusal(d)
+	case *DirectoryState:
+		*target = decodeDirectoryState(d)
 	case *DistributionEvent:
 		*target = decodeDistributionEvent(d)
 	case *DistributionInstruction:
@@ -20737,6 +22095,16 @@ func decodeInto(d *decoder, target any) {
 		*target = decodeMandateStatus(d)
 	case *MandateTerms:
 		*target = decodeMandateTerms(d)
+	case *NoticeEvent:
+		*target = decodeNoticeEvent(d)
+	case *NoticeInstruction:
+		*target = decodeNoticeInstruction(d)
+	case *NoticeKey:
+		*target = decodeNoticeKey(d)
+	case *NoticeRefusal:
+		*target = decodeNoticeRefusal(d)
+	case *NoticeState:
+		*target = decodeNoticeState(d)
 	case *Offence:
 		*target = decodeOffence(d)
 	case *Offer:

@@ -1858,6 +1858,452 @@ func (v *Digest) UnmarshalText(text []byte) error {
 	return parseHex("", v[:], text)
 }
 
+// DirectCredit: A direct credit that was paid. Internal to Syndic's crates.
+type DirectCredit struct {
+	// The settlement account.
+	Payer AccountID
+	// The account that was paid.
+	Payee AccountID
+	// The currency.
+	Currency Asset
+	// The amount.
+	Amount Amount
+	// Its UETR.
+	Uetr [16]byte
+	// Whether a recall awaits its answer.
+	IsRecalled bool
+	// Until when it is kept (exclusive).
+	Until Timestamp
+}
+
+// DirectDeposit: A deposit. Internal to Syndic's crates.
+type DirectDeposit struct {
+	// Its transfer, claim or message.
+	ID PaymentID
+	// The instruction that has its line.
+	Sealed PaymentID
+	// The account that paid.
+	Payer AccountID
+	// The settlement account.
+	Payee AccountID
+	// The currency.
+	Currency Asset
+	// The amount; zero for a message.
+	Amount Amount
+	// What it reserves: its amount until it closes, or until a claw-back ends the reservation.
+	Reserved Amount
+	// The transfer's end-to-end id, or the message's reference.
+	Reference string
+	// When it expires (exclusive).
+	Expires Timestamp
+	// What has become of it.
+	Status DirectStatus
+	// The reason of its rejection, or of the last return.
+	Code *string
+	// How much credits have returned since it was accepted.
+	Returned Amount
+	// Whether a recall awaits its answer.
+	IsRecalled bool
+	// The reason for which its pull or its last recall was declined.
+	Refusal *string
+	// The last credit that returned it, or paid its pull.
+	Answer *PaymentID
+	// Until when it is kept once it has closed (exclusive).
+	Until Timestamp
+}
+
+// DirectEvent: An event. It is one of [DirectEventCredited], [DirectEventOpened], [DirectEventClosed],
+// [DirectEventDelivered].
+type DirectEvent interface {
+	Value
+	isDirectEvent()
+}
+
+// DirectEventCredited: A credit was made, or failed for the reason `code`.
+type DirectEventCredited struct {
+	Payer AccountID
+	Payee AccountID
+	Code  *string
+}
+
+// DirectEventOpened: A deposit was opened. The event's instruction has its line.
+type DirectEventOpened struct {
+	Deposit  PaymentID
+	Payer    AccountID
+	Payee    AccountID
+	Currency Asset
+	Amount   Amount
+	Expires  Timestamp
+}
+
+// DirectEventClosed: A deposit was accepted, or went back for the reason `code`.
+type DirectEventClosed struct {
+	Deposit  PaymentID
+	Payer    AccountID
+	Payee    AccountID
+	Currency Asset
+	Code     *string
+}
+
+// DirectEventDelivered: The bank of the settlement account `payee` must book something for a customer: an accepted
+// deposit, its recall, the return of a credit, or the refusal to return it. `payment` is that deposit or credit,
+// and `sealed` the instruction with its line. A bank's deliveries are numbered from 1.
+type DirectEventDelivered struct {
+	Delivery uint64
+	Subject  DirectSubject
+	Payment  PaymentID
+	Sealed   PaymentID
+	Payer    AccountID
+	Payee    AccountID
+	Currency Asset
+	Amount   Amount
+	Code     *string
+}
+
+// DirectInstruction: An instruction. It is one of [DirectInstructionCredit], [DirectInstructionDeposit],
+// [DirectInstructionMessage], [DirectInstructionClaim], [DirectInstructionAccept], [DirectInstructionReject],
+// [DirectInstructionExpire], [DirectInstructionRefuse].
+type DirectInstruction interface {
+	Value
+	isDirectInstruction()
+}
+
+// DirectInstructionCredit: Pays an account from the settlement account `payer`, which signs. The transaction must
+// begin with that bank's bundle to the payee's bank. A fault of the payee or the request fails only this credit.
+// `original` is the deposit that it returns, answers or declines, or the credit that it recalls.
+type DirectInstructionCredit struct {
+	Payer    AccountID
+	Payee    AccountID
+	Currency Asset
+	Amount   Amount
+	Uetr     [16]byte
+	Subject  DirectSubject
+	Original *[16]byte
+	Code     *string
+	Request  *PaymentID
+	Line     DirectSealedLine
+}
+
+// DirectInstructionDeposit: Makes a deposit of the transfer before it, which pays the settlement account `payee`.
+// The payer signs. It stays open for `lasts` milliseconds.
+type DirectInstructionDeposit struct {
+	Payer AccountID
+	Payee AccountID
+	Lasts uint64
+	Line  DirectSealedLine
+}
+
+// DirectInstructionMessage: A deposit without an amount: a payee enquiry or a pull. The payer signs.
+type DirectInstructionMessage struct {
+	Payer     AccountID
+	Payee     AccountID
+	Currency  Asset
+	Reference string
+	Lasts     uint64
+	Line      DirectSealedLine
+}
+
+// DirectInstructionClaim: Deposits a share of a gift. The link's key signs. Each `claimant` claims once.
+type DirectInstructionClaim struct {
+	Gift     PublicKey
+	Claimant Digest
+	Payee    AccountID
+	Lasts    uint64
+	Line     DirectSealedLine
+}
+
+// DirectInstructionAccept: The bank takes an open deposit for its customer. The settlement account that received
+// it signs.
+type DirectInstructionAccept struct {
+	Deposit PaymentID
+}
+
+// DirectInstructionReject: The bank sends an open deposit back. The same account signs.
+type DirectInstructionReject struct {
+	Deposit PaymentID
+	Code    string
+}
+
+// DirectInstructionExpire: Sends an expired deposit back. No party signs: nodes send it.
+type DirectInstructionExpire struct {
+	Deposit PaymentID
+}
+
+// DirectInstructionRefuse: The payee of a credit declines its recall, and signs.
+type DirectInstructionRefuse struct {
+	Credit PaymentID
+	By     AccountID
+	Code   string
+}
+
+// DirectKey: A state key. It is one of [DirectKeyDeposit], [DirectKeyOpen], [DirectKeyDepositor],
+// [DirectKeyDeliveries], [DirectKeyCredit], [DirectKeyUsed].
+type DirectKey interface {
+	Value
+	isDirectKey()
+}
+
+// DirectKeyDeposit: A deposit, by its UETR.
+type DirectKeyDeposit struct {
+	Value [16]byte
+}
+
+// DirectKeyOpen: Lists an open deposit under its bank.
+type DirectKeyOpen struct {
+	Institution Institution
+	Value       [16]byte
+}
+
+// DirectKeyDepositor: The number of an account's open deposits, if it has any.
+type DirectKeyDepositor AccountID
+
+// DirectKeyDeliveries: The number of deliveries to a bank. It is never deleted.
+type DirectKeyDeliveries struct {
+	Value Institution
+}
+
+// DirectKeyCredit: A credit that was paid, by its instruction.
+type DirectKeyCredit PaymentID
+
+// DirectKeyUsed: The UETR of such a credit, under its sender.
+type DirectKeyUsed struct {
+	Institution Institution
+	Value       [16]byte
+}
+
+// DirectRefusal: Why an instruction is refused. It is one of [DirectRefusalMalformed],
+// [DirectRefusalNotSettlementAccount], [DirectRefusalWrongReaders], [DirectRefusalNoDeposit],
+// [DirectRefusalClosed], [DirectRefusalExpired], [DirectRefusalStillOpen], [DirectRefusalHasDeposits],
+// [DirectRefusalNoRecall].
+type DirectRefusal interface {
+	Value
+	isDirectRefusal()
+}
+
+// DirectRefusalMalformed: The instruction can't work.
+type DirectRefusalMalformed struct{}
+
+// DirectRefusalNotSettlementAccount: This account is not its bank's settlement account in the currency.
+type DirectRefusalNotSettlementAccount AccountID
+
+// DirectRefusalWrongReaders: The line is not sealed to this bank and its auditor.
+type DirectRefusalWrongReaders struct {
+	Value Institution
+}
+
+// DirectRefusalNoDeposit: There is no such deposit.
+type DirectRefusalNoDeposit struct{}
+
+// DirectRefusalClosed: The deposit is closed.
+type DirectRefusalClosed struct{}
+
+// DirectRefusalExpired: The deposit expired at this time.
+type DirectRefusalExpired Timestamp
+
+// DirectRefusalStillOpen: The deposit is open until this time.
+type DirectRefusalStillOpen Timestamp
+
+// DirectRefusalHasDeposits: The account has open deposits, which may still come back.
+type DirectRefusalHasDeposits AccountID
+
+// DirectRefusalNoRecall: No recall of this credit to this account awaits an answer.
+type DirectRefusalNoRecall struct{}
+
+// DirectSealedLine: One encrypted line. Internal to Syndic's crates.
+type DirectSealedLine struct {
+	// The body's key, for each reader.
+	Note SealedNote
+	// The ciphertext.
+	Body []byte
+}
+
+// DirectState: A state entry. It is one of [DirectStateDeposit], [DirectStateOpen], [DirectStateCount],
+// [DirectStateCredit], [DirectStateUsed].
+type DirectState interface {
+	Value
+	isDirectState()
+}
+
+// DirectStateDeposit: Of `Key::Deposit`.
+type DirectStateDeposit DirectDeposit
+
+// DirectStateOpen: Of `Key::Open`.
+type DirectStateOpen struct{}
+
+// DirectStateCount: Of `Key::Depositor` and `Key::Deliveries`.
+type DirectStateCount struct {
+	Value uint64
+}
+
+// DirectStateCredit: Of `Key::Credit`.
+type DirectStateCredit DirectCredit
+
+// DirectStateUsed: Of `Key::Used`: the credit's instruction.
+type DirectStateUsed PaymentID
+
+// DirectStatus: What has become of a deposit.
+type DirectStatus uint32
+
+// The values of DirectStatus.
+const (
+	// The bank has not answered. The amount is reserved in its settlement account.
+	DirectStatusOpen DirectStatus = 0
+	// The bank took it for its customer.
+	DirectStatusAccepted DirectStatus = 1
+	// It went back to the payer.
+	DirectStatusRejected DirectStatus = 2
+)
+
+// DirectSubject: What a line is.
+type DirectSubject uint32
+
+// The values of DirectSubject.
+const (
+	// A payment; in a delivery, any accepted deposit.
+	DirectSubjectPayment DirectSubject = 0
+	// Gives back all or part of a payment.
+	DirectSubjectReturn DirectSubject = 1
+	// Asks for a payment back. It has no amount.
+	DirectSubjectRecall DirectSubject = 2
+	// Declines a recall or a pull. It has no amount.
+	DirectSubjectRefusal DirectSubject = 3
+)
+
+// DirectoryBooksKind: Where a bank keeps customers besides the shared ledger.
+type DirectoryBooksKind uint32
+
+// The values of DirectoryBooksKind.
+const (
+	// Nowhere, so it has no gateway.
+	DirectoryBooksKindNone DirectoryBooksKind = 0
+	// On a private ledger.
+	DirectoryBooksKindPrivateLedger DirectoryBooksKind = 1
+	// In a core banking system.
+	DirectoryBooksKindCore DirectoryBooksKind = 2
+)
+
+// DirectoryEvent: There are none. It has no values.
+type DirectoryEvent interface {
+	Value
+	isDirectoryEvent()
+}
+
+// DirectoryHome: The numbers of a private ledger's customers.
+type DirectoryHome struct {
+	// The ranges in which accounts are opened; empty for no limit.
+	Numbers []DirectoryNumberRange
+	// Whether the bank's other numbers are proxy accounts. The ranges then never change, because that would change
+	// which past payments left the ledger.
+	IsFinal bool
+}
+
+// DirectoryInstruction: An instruction. It is one of [DirectoryInstructionPublish],
+// [DirectoryInstructionAnnounce], [DirectoryInstructionAdopt], [DirectoryInstructionOpenProxy].
+type DirectoryInstruction interface {
+	Value
+	isDirectoryInstruction()
+}
+
+// DirectoryInstructionPublish: An institution replaces its profile.
+type DirectoryInstructionPublish struct {
+	Institution Institution
+	Profile     DirectoryProfile
+}
+
+// DirectoryInstructionAnnounce: A gateway, as the settlement account in a currency, sets its bank's kind of books
+// and line version. It can also add a BIC and an IBAN pattern.
+type DirectoryInstructionAnnounce struct {
+	Institution Institution
+	Currency    Asset
+	Books       DirectoryBooksKind
+	LineVersion uint8
+	Bic         *string
+	Iban        *string
+}
+
+// DirectoryInstructionAdopt: A gateway, as the position account, copies its own bank's profile to the bank's
+// private ledger.
+type DirectoryInstructionAdopt struct {
+	Institution Institution
+	Profile     DirectoryProfile
+	IsFinal     bool
+}
+
+// DirectoryInstructionOpenProxy: A gateway opens an account without keys, which stands for an account elsewhere.
+type DirectoryInstructionOpenProxy struct {
+	Account AccountID
+	Label   string
+}
+
+// DirectoryKey: The state key of a bank's entry.
+type DirectoryKey Institution
+
+// DirectoryNumberRange: Account numbers, written `FIRST-LAST`.
+type DirectoryNumberRange struct {
+	// The lowest.
+	First AccountNumber
+	// The highest.
+	Last AccountNumber
+}
+
+// DirectoryProfile: What a bank publishes about itself.
+type DirectoryProfile struct {
+	// Its own books.
+	Books DirectoryBooksKind
+	// The newest line format that all its gateways read.
+	LineVersion uint8
+	// The numbers of the accounts in its own books.
+	PrivateNumbers []DirectoryNumberRange
+	// Its BIC.
+	Bic *string
+	// Its `IbanPattern`s.
+	Ibans []string
+	// The public listener at which its customers have their wallets.
+	PublicUrl *string
+	// Its public listener on the shared ledger, if that is another.
+	SharedUrl *string
+}
+
+// DirectoryRefusal: Why an instruction is refused. It is one of [DirectoryRefusalLineVersion],
+// [DirectoryRefusalNumbers], [DirectoryRefusalName], [DirectoryRefusalUrl], [DirectoryRefusalIbansTaken],
+// [DirectoryRefusalPrivateNumber], [DirectoryRefusalSharedNumber].
+type DirectoryRefusal interface {
+	Value
+	isDirectoryRefusal()
+}
+
+// DirectoryRefusalLineVersion: The line version is unknown or lower than before, or a gateway says that there is
+// none.
+type DirectoryRefusalLineVersion struct{}
+
+// DirectoryRefusalNumbers: A range is empty, or a number is no longer private.
+type DirectoryRefusalNumbers struct{}
+
+// DirectoryRefusalName: The BIC or an IBAN pattern is malformed.
+type DirectoryRefusalName struct{}
+
+// DirectoryRefusalUrl: A URL is malformed.
+type DirectoryRefusalUrl struct{}
+
+// DirectoryRefusalIbansTaken: An IBAN pattern overlaps one of this institution.
+type DirectoryRefusalIbansTaken struct {
+	Value Institution
+}
+
+// DirectoryRefusalPrivateNumber: The number is reserved for the bank's own books.
+type DirectoryRefusalPrivateNumber AccountID
+
+// DirectoryRefusalSharedNumber: The number is reserved for the shared ledger.
+type DirectoryRefusalSharedNumber AccountID
+
+// DirectoryState: A bank's entry.
+type DirectoryState struct {
+	// Its profile.
+	Profile DirectoryProfile
+	// Present if this ledger is the bank's private ledger.
+	Home *DirectoryHome
+}
+
 // DistributionEvent: An event. It is one of [DistributionEventAnnounced], [DistributionEventUnfunded],
 // [DistributionEventUnpaid], [DistributionEventPaid], [DistributionEventCancelled].
 type DistributionEvent interface {
@@ -2319,7 +2765,8 @@ type Event struct {
 // [EventKindSettlement], [EventKindFX], [EventKindPolicy], [EventKindDistribution], [EventKindKYC],
 // [EventKindSealed], [EventKindContract], [EventKindCampaign], [EventKindAuthority], [EventKindEntitlement],
 // [EventKindFirmQuote], [EventKindApprovals], [EventKindPaymentOrder], [EventKindStandby], [EventKindInterbank],
-// [EventKindRights], [EventKindCheckout], [EventKindCard].
+// [EventKindRights], [EventKindCheckout], [EventKindCard], [EventKindDirectory], [EventKindNotice],
+// [EventKindDirect].
 type EventKind interface {
 	Value
 	isEventKind()
@@ -2458,6 +2905,21 @@ type EventKindCheckout struct {
 // EventKindCard: Of `card`.
 type EventKindCard struct {
 	Value CardEvent
+}
+
+// EventKindDirectory: Of `directory`.
+type EventKindDirectory struct {
+	Value DirectoryEvent
+}
+
+// EventKindNotice: Of `notice`.
+type EventKindNotice struct {
+	Value NoticeEvent
+}
+
+// EventKindDirect: Of `direct`.
+type EventKindDirect struct {
+	Value DirectEvent
 }
 
 // Failure: Why a payment failed in a transaction that was applied all the same: a line of a payout, or a date of a
@@ -3375,7 +3837,7 @@ const (
 // [InstructionDistribution], [InstructionKYC], [InstructionSealed], [InstructionContract], [InstructionCampaign],
 // [InstructionAuthority], [InstructionEntitlement], [InstructionFirmQuote], [InstructionApprovals],
 // [InstructionPaymentOrder], [InstructionStandby], [InstructionInterbank], [InstructionRights],
-// [InstructionCheckout], [InstructionCard].
+// [InstructionCheckout], [InstructionCard], [InstructionDirectory], [InstructionNotice], [InstructionDirect].
 type Instruction interface {
 	Value
 	isInstruction()
@@ -3878,6 +4340,21 @@ type InstructionCheckout struct {
 // InstructionCard: An instruction of `card`.
 type InstructionCard struct {
 	Value CardInstruction
+}
+
+// InstructionDirectory: An instruction of `directory`.
+type InstructionDirectory struct {
+	Value DirectoryInstruction
+}
+
+// InstructionNotice: An instruction of `notice`.
+type InstructionNotice struct {
+	Value NoticeInstruction
+}
+
+// InstructionDirect: An instruction of `direct`.
+type InstructionDirect struct {
+	Value DirectInstruction
 }
 
 // InterbankBundle: An open bundle.
@@ -4937,6 +5414,96 @@ type MandateTerms struct {
 	DormantAfter uint64
 	// The level of customer check that the payer needs at each collection; 0 for none.
 	KYCLevel uint8
+}
+
+// NoticeEvent: There are none. It has no values.
+type NoticeEvent interface {
+	Value
+	isNoticeEvent()
+}
+
+// NoticeInstruction: An instruction. The keys of `from` sign. It is one of [NoticeInstructionPullCode],
+// [NoticeInstructionPullMandate], [NoticeInstructionRefuse].
+type NoticeInstruction interface {
+	Value
+	isNoticeInstruction()
+}
+
+// NoticeInstructionPullCode: Asks the customer's bank to pay a request with a payment code.
+type NoticeInstructionPullCode struct {
+	// The shop.
+	From AccountID
+	// The customer.
+	To AccountID
+	// The currency.
+	Asset Asset
+	// The amount.
+	Amount Amount
+	// The shop's payment request.
+	Request PaymentID
+	// The transaction for the customer's ledger, signed by the code's key.
+	Transfer []byte
+}
+
+// NoticeInstructionPullMandate: Asks the customer's bank to pay a request under a mandate.
+type NoticeInstructionPullMandate struct {
+	// The creditor.
+	From AccountID
+	// The customer.
+	To AccountID
+	// The currency.
+	Asset Asset
+	// The amount.
+	Amount Amount
+	// The creditor's payment request.
+	Request PaymentID
+	// The mandate's reference.
+	Mandate string
+	// The run of the collection's order key.
+	Run string
+	// The order id.
+	Order string
+	// The creditor's reference.
+	EndToEndID *string
+	// A text for the customer.
+	Remittance *string
+}
+
+// NoticeInstructionRefuse: Declines a recall or a pull.
+type NoticeInstructionRefuse struct {
+	// The account that was asked.
+	From AccountID
+	// The account that asked.
+	To AccountID
+	// The currency.
+	Asset Asset
+	// The UETR of the recalled payment, or of the pull.
+	Original [16]byte
+	// The ISO 20022 reason code.
+	Code string
+	// The explanation; empty for none.
+	Reason string
+}
+
+// NoticeKey: There are none: only the history has notices. It has no values.
+type NoticeKey interface {
+	Value
+	isNoticeKey()
+}
+
+// NoticeRefusal: Why an instruction is refused.
+type NoticeRefusal uint32
+
+// The values of NoticeRefusal.
+const (
+	// The customer could not pay the pull's request.
+	NoticeRefusalRequestDiffers NoticeRefusal = 0
+)
+
+// NoticeState: There are none. It has no values.
+type NoticeState interface {
+	Value
+	isNoticeState()
 }
 
 // Offence: Where a validator contradicted itself.
@@ -6443,7 +7010,8 @@ type Refusal struct {
 // [RefusalReasonKYC], [RefusalReasonSealed], [RefusalReasonContract], [RefusalReasonCampaign],
 // [RefusalReasonAuthority], [RefusalReasonEntitlement], [RefusalReasonFirmQuote], [RefusalReasonApprovals],
 // [RefusalReasonPaymentOrder], [RefusalReasonStandby], [RefusalReasonInterbank], [RefusalReasonRights],
-// [RefusalReasonCheckout], [RefusalReasonCard].
+// [RefusalReasonCheckout], [RefusalReasonCard], [RefusalReasonDirectory], [RefusalReasonNotice],
+// [RefusalReasonDirect].
 type RefusalReason interface {
 	Value
 	isRefusalReason()
@@ -7111,6 +7679,19 @@ type RefusalReasonCard struct {
 	Value CardRefusal
 }
 
+// RefusalReasonDirectory: Of `directory`.
+type RefusalReasonDirectory struct {
+	Value DirectoryRefusal
+}
+
+// RefusalReasonNotice: Of `notice`.
+type RefusalReasonNotice NoticeRefusal
+
+// RefusalReasonDirect: Of `direct`.
+type RefusalReasonDirect struct {
+	Value DirectRefusal
+}
+
 // RequestState: A request as the ledger keeps it.
 type RequestState struct {
 	// What is asked for.
@@ -7258,6 +7839,8 @@ const (
 	RestrictedKeyPermissionCollect RestrictedKeyPermission = 18
 	// Opening payouts that pay line by line, and end within two hours. From protocol 5.
 	RestrictedKeyPermissionPayout RestrictedKeyPermission = 19
+	// Beside `Interbank`: paying accounts of this ledger by direct credits. From protocol 5.
+	RestrictedKeyPermissionDirect RestrictedKeyPermission = 20
 )
 
 // RestrictedKeyRefusal: Why a restricted key can't be used, granted or revoked. It is one of
@@ -8366,7 +8949,7 @@ type StandingOrderTerms struct {
 // [StateKeySettlement], [StateKeyFX], [StateKeyPolicy], [StateKeyDistribution], [StateKeyKYC], [StateKeySealed],
 // [StateKeyContract], [StateKeyCampaign], [StateKeyAuthority], [StateKeyEntitlement], [StateKeyFirmQuote],
 // [StateKeyApprovals], [StateKeyPaymentOrder], [StateKeyStandby], [StateKeyInterbank], [StateKeyRights],
-// [StateKeyCheckout], [StateKeyCard].
+// [StateKeyCheckout], [StateKeyCard], [StateKeyDirectory], [StateKeyNotice], [StateKeyDirect].
 type StateKey interface {
 	Value
 	isStateKey()
@@ -8615,6 +9198,19 @@ type StateKeyCard struct {
 	Value CardKey
 }
 
+// StateKeyDirectory: Of `directory`.
+type StateKeyDirectory DirectoryKey
+
+// StateKeyNotice: Of `notice`.
+type StateKeyNotice struct {
+	Value NoticeKey
+}
+
+// StateKeyDirect: Of `direct`.
+type StateKeyDirect struct {
+	Value DirectKey
+}
+
 // StateProof: What the state says about one key, and the way to the state root.
 type StateProof struct {
 	// The key.
@@ -8640,7 +9236,8 @@ type StateProof struct {
 // [StateValueFX], [StateValuePolicy], [StateValueDistribution], [StateValueKYC], [StateValueSealed],
 // [StateValueContract], [StateValueCampaign], [StateValueAuthority], [StateValueEntitlement],
 // [StateValueFirmQuote], [StateValueApprovals], [StateValuePaymentOrder], [StateValueStandby],
-// [StateValueInterbank], [StateValueRights], [StateValueCheckout], [StateValueCard].
+// [StateValueInterbank], [StateValueRights], [StateValueCheckout], [StateValueCard], [StateValueDirectory],
+// [StateValueNotice], [StateValueDirect].
 type StateValue interface {
 	Value
 	isStateValue()
@@ -8848,6 +9445,19 @@ type StateValueCheckout CheckoutState
 // StateValueCard: Of `card`.
 type StateValueCard struct {
 	Value CardState
+}
+
+// StateValueDirectory: Of `directory`.
+type StateValueDirectory DirectoryState
+
+// StateValueNotice: Of `notice`.
+type StateValueNotice struct {
+	Value NoticeState
+}
+
+// StateValueDirect: Of `direct`.
+type StateValueDirect struct {
+	Value DirectState
 }
 
 // Statement: What a proof is about. It is one of [StatementState], [StatementReceipt], [StatementLine].

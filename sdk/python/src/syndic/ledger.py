@@ -21,6 +21,9 @@ from syndic.wire import (
     CONTRACT_DEPOSIT,
     CONTRACT_TERMS,
     DIGEST,
+    DIRECT_SUBJECT,
+    DIRECTORY_NUMBER_RANGE,
+    DIRECTORY_PROFILE,
     DISTRIBUTION_TERMS,
     DOCUMENT_HASH,
     ENTITLEMENT_CLAIM_ID,
@@ -82,6 +85,9 @@ from syndic.wire import (
     ContractDeposit,
     ContractTerms,
     Digest,
+    DirectoryNumberRange,
+    DirectoryProfile,
+    DirectSubject,
     DistributionTerms,
     DocumentHash,
     EntitlementClaimId,
@@ -2265,6 +2271,504 @@ DEEP_TREE_STATE: codec.Codec[DeepTreeState] = codec.Struct(DeepTreeState, versio
 
 
 @dataclass(frozen=True, kw_only=True)
+class DirectCredit:
+    """A direct credit that was paid. Internal to Syndic's crates."""
+
+    #: The settlement account.
+    payer: AccountId
+    #: The account that was paid.
+    payee: AccountId
+    #: The currency.
+    currency: str
+    #: The amount.
+    amount: Amount
+    #: Its UETR.
+    uetr: bytes
+    #: Whether a recall awaits its answer.
+    is_recalled: bool
+    #: Until when it is kept (exclusive).
+    until: Timestamp
+
+
+DIRECT_CREDIT: codec.Codec[DirectCredit] = codec.Struct(
+    DirectCredit,
+    version=codec.Version(1),
+    payer=ACCOUNT_ID,
+    payee=ACCOUNT_ID,
+    currency=codec.ASSET,
+    amount=AMOUNT,
+    uetr=codec.Fixed(16),
+    is_recalled=codec.BOOL,
+    until=TIMESTAMP,
+)
+
+
+class DirectStatus(enum.Enum):
+    """What has become of a deposit."""
+
+    #: The bank has not answered. The amount is reserved in its settlement account.
+    OPEN = 0
+    #: The bank took it for its customer.
+    ACCEPTED = 1
+    #: It went back to the payer.
+    REJECTED = 2
+
+
+DIRECT_STATUS: codec.Codec[DirectStatus] = codec.Enum(DirectStatus)
+
+
+@dataclass(frozen=True, kw_only=True)
+class DirectDeposit:
+    """A deposit. Internal to Syndic's crates."""
+
+    #: Its transfer, claim or message.
+    id: PaymentId
+    #: The instruction that has its line.
+    sealed: PaymentId
+    #: The account that paid.
+    payer: AccountId
+    #: The settlement account.
+    payee: AccountId
+    #: The currency.
+    currency: str
+    #: The amount; zero for a message.
+    amount: Amount
+    #: What it reserves: its amount until it closes, or until a claw-back ends the reservation.
+    reserved: Amount
+    #: The transfer's end-to-end id, or the message's reference.
+    reference: str
+    #: When it expires (exclusive).
+    expires: Timestamp
+    #: What has become of it.
+    status: DirectStatus
+    #: The reason of its rejection, or of the last return.
+    code: str | None = None
+    #: How much credits have returned since it was accepted.
+    returned: Amount
+    #: Whether a recall awaits its answer.
+    is_recalled: bool
+    #: The reason for which its pull or its last recall was declined.
+    refusal: str | None = None
+    #: The last credit that returned it, or paid its pull.
+    answer: PaymentId | None = None
+    #: Until when it is kept once it has closed (exclusive).
+    until: Timestamp
+
+
+DIRECT_DEPOSIT: codec.Codec[DirectDeposit] = codec.Struct(
+    DirectDeposit,
+    version=codec.Version(1),
+    id=PAYMENT_ID,
+    sealed=PAYMENT_ID,
+    payer=ACCOUNT_ID,
+    payee=ACCOUNT_ID,
+    currency=codec.ASSET,
+    amount=AMOUNT,
+    reserved=AMOUNT,
+    reference=codec.Text(36),
+    expires=TIMESTAMP,
+    status=DIRECT_STATUS,
+    code=codec.Option(codec.Text(4)),
+    returned=AMOUNT,
+    is_recalled=codec.BOOL,
+    refusal=codec.Option(codec.Text(4)),
+    answer=codec.Option(PAYMENT_ID),
+    until=TIMESTAMP,
+)
+
+
+@dataclass(frozen=True, kw_only=True)
+class DirectEventCredited:
+    """A credit was made, or failed for the reason `code`."""
+
+    payer: AccountId
+    payee: AccountId
+    code: str | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class DirectEventOpened:
+    """A deposit was opened. The event's instruction has its line."""
+
+    deposit: PaymentId
+    payer: AccountId
+    payee: AccountId
+    currency: str
+    amount: Amount
+    expires: Timestamp
+
+
+@dataclass(frozen=True, kw_only=True)
+class DirectEventClosed:
+    """A deposit was accepted, or went back for the reason `code`."""
+
+    deposit: PaymentId
+    payer: AccountId
+    payee: AccountId
+    currency: str
+    code: str | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class DirectEventDelivered:
+    """The bank of the settlement account `payee` must book something for a customer: an accepted deposit, its
+    recall, the return of a credit, or the refusal to return it. `payment` is that deposit or credit, and `sealed`
+    the instruction with its line. A bank's deliveries are numbered from 1.
+    """
+
+    delivery: int
+    subject: DirectSubject
+    payment: PaymentId
+    sealed: PaymentId
+    payer: AccountId
+    payee: AccountId
+    currency: str
+    amount: Amount
+    code: str | None = None
+
+
+#: An event.
+DirectEvent: TypeAlias = DirectEventCredited | DirectEventOpened | DirectEventClosed | DirectEventDelivered
+DIRECT_EVENT: codec.Codec[DirectEvent] = codec.Union(
+    "DirectEvent",
+    {
+        0: codec.Struct(DirectEventCredited, payer=ACCOUNT_ID, payee=ACCOUNT_ID, code=codec.Option(codec.Text(4))),
+        1: codec.Struct(
+            DirectEventOpened,
+            deposit=PAYMENT_ID,
+            payer=ACCOUNT_ID,
+            payee=ACCOUNT_ID,
+            currency=codec.ASSET,
+            amount=AMOUNT,
+            expires=TIMESTAMP,
+        ),
+        2: codec.Struct(
+            DirectEventClosed,
+            deposit=PAYMENT_ID,
+            payer=ACCOUNT_ID,
+            payee=ACCOUNT_ID,
+            currency=codec.ASSET,
+            code=codec.Option(codec.Text(4)),
+        ),
+        3: codec.Struct(
+            DirectEventDelivered,
+            delivery=codec.U64,
+            subject=DIRECT_SUBJECT,
+            payment=PAYMENT_ID,
+            sealed=PAYMENT_ID,
+            payer=ACCOUNT_ID,
+            payee=ACCOUNT_ID,
+            currency=codec.ASSET,
+            amount=AMOUNT,
+            code=codec.Option(codec.Text(4)),
+        ),
+    },
+)
+
+
+@dataclass(frozen=True)
+class DirectKeyDeposit:
+    """A deposit, by its UETR."""
+
+    value: bytes
+
+
+@dataclass(frozen=True, kw_only=True)
+class DirectKeyOpen:
+    """Lists an open deposit under its bank."""
+
+    institution: str
+    value: bytes
+
+
+@dataclass(frozen=True)
+class DirectKeyDepositor:
+    """The number of an account's open deposits, if it has any."""
+
+    value: AccountId
+
+
+@dataclass(frozen=True)
+class DirectKeyDeliveries:
+    """The number of deliveries to a bank. It is never deleted."""
+
+    value: str
+
+
+@dataclass(frozen=True)
+class DirectKeyCredit:
+    """A credit that was paid, by its instruction."""
+
+    value: PaymentId
+
+
+@dataclass(frozen=True, kw_only=True)
+class DirectKeyUsed:
+    """The UETR of such a credit, under its sender."""
+
+    institution: str
+    value: bytes
+
+
+#: A state key.
+DirectKey: TypeAlias = (
+    DirectKeyDeposit | DirectKeyOpen | DirectKeyDepositor | DirectKeyDeliveries | DirectKeyCredit | DirectKeyUsed
+)
+DIRECT_KEY: codec.Codec[DirectKey] = codec.Union(
+    "DirectKey",
+    {
+        0: codec.Struct(DirectKeyDeposit, value=codec.Fixed(16)),
+        1: codec.Struct(DirectKeyOpen, institution=codec.INSTITUTION, value=codec.Fixed(16)),
+        2: codec.Struct(DirectKeyDepositor, value=ACCOUNT_ID),
+        3: codec.Struct(DirectKeyDeliveries, value=codec.INSTITUTION),
+        4: codec.Struct(DirectKeyCredit, value=PAYMENT_ID),
+        5: codec.Struct(DirectKeyUsed, institution=codec.INSTITUTION, value=codec.Fixed(16)),
+    },
+)
+
+
+@dataclass(frozen=True)
+class DirectRefusalMalformed:
+    """The instruction can't work."""
+
+
+@dataclass(frozen=True)
+class DirectRefusalNotSettlementAccount:
+    """This account is not its bank's settlement account in the currency."""
+
+    value: AccountId
+
+
+@dataclass(frozen=True)
+class DirectRefusalWrongReaders:
+    """The line is not sealed to this bank and its auditor."""
+
+    value: str
+
+
+@dataclass(frozen=True)
+class DirectRefusalNoDeposit:
+    """There is no such deposit."""
+
+
+@dataclass(frozen=True)
+class DirectRefusalClosed:
+    """The deposit is closed."""
+
+
+@dataclass(frozen=True)
+class DirectRefusalExpired:
+    """The deposit expired at this time."""
+
+    value: Timestamp
+
+
+@dataclass(frozen=True)
+class DirectRefusalStillOpen:
+    """The deposit is open until this time."""
+
+    value: Timestamp
+
+
+@dataclass(frozen=True)
+class DirectRefusalHasDeposits:
+    """The account has open deposits, which may still come back."""
+
+    value: AccountId
+
+
+@dataclass(frozen=True)
+class DirectRefusalNoRecall:
+    """No recall of this credit to this account awaits an answer."""
+
+
+#: Why an instruction is refused.
+DirectRefusal: TypeAlias = (
+    DirectRefusalMalformed
+    | DirectRefusalNotSettlementAccount
+    | DirectRefusalWrongReaders
+    | DirectRefusalNoDeposit
+    | DirectRefusalClosed
+    | DirectRefusalExpired
+    | DirectRefusalStillOpen
+    | DirectRefusalHasDeposits
+    | DirectRefusalNoRecall
+)
+DIRECT_REFUSAL: codec.Codec[DirectRefusal] = codec.Union(
+    "DirectRefusal",
+    {
+        0: codec.Struct(DirectRefusalMalformed),
+        1: codec.Struct(DirectRefusalNotSettlementAccount, value=ACCOUNT_ID),
+        2: codec.Struct(DirectRefusalWrongReaders, value=codec.INSTITUTION),
+        3: codec.Struct(DirectRefusalNoDeposit),
+        4: codec.Struct(DirectRefusalClosed),
+        5: codec.Struct(DirectRefusalExpired, value=TIMESTAMP),
+        6: codec.Struct(DirectRefusalStillOpen, value=TIMESTAMP),
+        7: codec.Struct(DirectRefusalHasDeposits, value=ACCOUNT_ID),
+        8: codec.Struct(DirectRefusalNoRecall),
+    },
+)
+
+
+@dataclass(frozen=True)
+class DirectStateDeposit:
+    """Of `Key::Deposit`."""
+
+    value: DirectDeposit
+
+
+@dataclass(frozen=True)
+class DirectStateOpen:
+    """Of `Key::Open`."""
+
+
+@dataclass(frozen=True)
+class DirectStateCount:
+    """Of `Key::Depositor` and `Key::Deliveries`."""
+
+    value: int
+
+
+@dataclass(frozen=True)
+class DirectStateCredit:
+    """Of `Key::Credit`."""
+
+    value: DirectCredit
+
+
+@dataclass(frozen=True)
+class DirectStateUsed:
+    """Of `Key::Used`: the credit's instruction."""
+
+    value: PaymentId
+
+
+#: A state entry.
+DirectState: TypeAlias = DirectStateDeposit | DirectStateOpen | DirectStateCount | DirectStateCredit | DirectStateUsed
+DIRECT_STATE: codec.Codec[DirectState] = codec.Union(
+    "DirectState",
+    {
+        0: codec.Struct(DirectStateDeposit, value=DIRECT_DEPOSIT),
+        1: codec.Struct(DirectStateOpen),
+        2: codec.Struct(DirectStateCount, value=codec.U64),
+        3: codec.Struct(DirectStateCredit, value=DIRECT_CREDIT),
+        4: codec.Struct(DirectStateUsed, value=PAYMENT_ID),
+    },
+)
+
+
+#: There are none.
+DirectoryEvent: TypeAlias = NoReturn
+DIRECTORY_EVENT: codec.Codec[DirectoryEvent] = codec.Union("DirectoryEvent", {})
+
+
+@dataclass(frozen=True, kw_only=True)
+class DirectoryHome:
+    """The numbers of a private ledger's customers."""
+
+    #: The ranges in which accounts are opened; empty for no limit.
+    numbers: Sequence[DirectoryNumberRange]
+    #: Whether the bank's other numbers are proxy accounts. The ranges then never change, because that would change
+    #: which past payments left the ledger.
+    is_final: bool
+
+
+DIRECTORY_HOME: codec.Codec[DirectoryHome] = codec.Struct(
+    DirectoryHome,
+    numbers=codec.List(32, DIRECTORY_NUMBER_RANGE),
+    is_final=codec.BOOL,
+)
+
+
+#: The state key of a bank's entry.
+DirectoryKey: TypeAlias = str
+DIRECTORY_KEY: codec.Codec[DirectoryKey] = codec.INSTITUTION
+
+
+@dataclass(frozen=True)
+class DirectoryRefusalLineVersion:
+    """The line version is unknown or lower than before, or a gateway says that there is none."""
+
+
+@dataclass(frozen=True)
+class DirectoryRefusalNumbers:
+    """A range is empty, or a number is no longer private."""
+
+
+@dataclass(frozen=True)
+class DirectoryRefusalName:
+    """The BIC or an IBAN pattern is malformed."""
+
+
+@dataclass(frozen=True)
+class DirectoryRefusalUrl:
+    """A URL is malformed."""
+
+
+@dataclass(frozen=True)
+class DirectoryRefusalIbansTaken:
+    """An IBAN pattern overlaps one of this institution."""
+
+    value: str
+
+
+@dataclass(frozen=True)
+class DirectoryRefusalPrivateNumber:
+    """The number is reserved for the bank's own books."""
+
+    value: AccountId
+
+
+@dataclass(frozen=True)
+class DirectoryRefusalSharedNumber:
+    """The number is reserved for the shared ledger."""
+
+    value: AccountId
+
+
+#: Why an instruction is refused.
+DirectoryRefusal: TypeAlias = (
+    DirectoryRefusalLineVersion
+    | DirectoryRefusalNumbers
+    | DirectoryRefusalName
+    | DirectoryRefusalUrl
+    | DirectoryRefusalIbansTaken
+    | DirectoryRefusalPrivateNumber
+    | DirectoryRefusalSharedNumber
+)
+DIRECTORY_REFUSAL: codec.Codec[DirectoryRefusal] = codec.Union(
+    "DirectoryRefusal",
+    {
+        0: codec.Struct(DirectoryRefusalLineVersion),
+        1: codec.Struct(DirectoryRefusalNumbers),
+        2: codec.Struct(DirectoryRefusalName),
+        3: codec.Struct(DirectoryRefusalUrl),
+        4: codec.Struct(DirectoryRefusalIbansTaken, value=codec.INSTITUTION),
+        5: codec.Struct(DirectoryRefusalPrivateNumber, value=ACCOUNT_ID),
+        6: codec.Struct(DirectoryRefusalSharedNumber, value=ACCOUNT_ID),
+    },
+)
+
+
+@dataclass(frozen=True, kw_only=True)
+class DirectoryState:
+    """A bank's entry."""
+
+    #: Its profile.
+    profile: DirectoryProfile
+    #: Present if this ledger is the bank's private ledger.
+    home: DirectoryHome | None = None
+
+
+DIRECTORY_STATE: codec.Codec[DirectoryState] = codec.Struct(
+    DirectoryState,
+    version=codec.Version(1),
+    profile=DIRECTORY_PROFILE,
+    home=codec.Option(DIRECTORY_HOME),
+)
+
+
+@dataclass(frozen=True, kw_only=True)
 class DistributionEventAnnounced:
     """A distribution was announced."""
 
@@ -3136,6 +3640,11 @@ RIGHTS_KEY: codec.Codec[RightsKey] = codec.Union(
 )
 
 
+#: There are none: only the history has notices.
+NoticeKey: TypeAlias = NoReturn
+NOTICE_KEY: codec.Codec[NoticeKey] = codec.Union("NoticeKey", {})
+
+
 @dataclass(frozen=True)
 class StateKeyParameters:
     """The consortium's parameters."""
@@ -3540,6 +4049,27 @@ class StateKeyCard:
     value: CardKey
 
 
+@dataclass(frozen=True)
+class StateKeyDirectory:
+    """Of `directory`."""
+
+    value: DirectoryKey
+
+
+@dataclass(frozen=True)
+class StateKeyNotice:
+    """Of `notice`."""
+
+    value: NoticeKey
+
+
+@dataclass(frozen=True)
+class StateKeyDirect:
+    """Of `direct`."""
+
+    value: DirectKey
+
+
 #: What a value of the state is about. The tags are part of the format.
 StateKey: TypeAlias = (
     StateKeyParameters
@@ -3600,6 +4130,9 @@ StateKey: TypeAlias = (
     | StateKeyRights
     | StateKeyCheckout
     | StateKeyCard
+    | StateKeyDirectory
+    | StateKeyNotice
+    | StateKeyDirect
 )
 STATE_KEY: codec.Codec[StateKey] = codec.Union(
     "StateKey",
@@ -3662,6 +4195,9 @@ STATE_KEY: codec.Codec[StateKey] = codec.Union(
         55: codec.Struct(StateKeyRights, value=RIGHTS_KEY),
         56: codec.Struct(StateKeyCheckout, value=CHECKOUT_KEY),
         57: codec.Struct(StateKeyCard, value=CARD_KEY),
+        58: codec.Struct(StateKeyDirectory, value=DIRECTORY_KEY),
+        59: codec.Struct(StateKeyNotice, value=NOTICE_KEY),
+        60: codec.Struct(StateKeyDirect, value=DIRECT_KEY),
     },
 )
 
@@ -4782,6 +5318,11 @@ RightsEvent: TypeAlias = NoReturn
 RIGHTS_EVENT: codec.Codec[RightsEvent] = codec.Union("RightsEvent", {})
 
 
+#: There are none.
+NoticeEvent: TypeAlias = NoReturn
+NOTICE_EVENT: codec.Codec[NoticeEvent] = codec.Union("NoticeEvent", {})
+
+
 @dataclass(frozen=True)
 class EventKindIdempotency:
     """Of `idempotency`."""
@@ -4985,6 +5526,27 @@ class EventKindCard:
     value: CardEvent
 
 
+@dataclass(frozen=True)
+class EventKindDirectory:
+    """Of `directory`."""
+
+    value: DirectoryEvent
+
+
+@dataclass(frozen=True)
+class EventKindNotice:
+    """Of `notice`."""
+
+    value: NoticeEvent
+
+
+@dataclass(frozen=True)
+class EventKindDirect:
+    """Of `direct`."""
+
+    value: DirectEvent
+
+
 #: An event, by its family.
 EventKind: TypeAlias = (
     EventKindIdempotency
@@ -5016,6 +5578,9 @@ EventKind: TypeAlias = (
     | EventKindRights
     | EventKindCheckout
     | EventKindCard
+    | EventKindDirectory
+    | EventKindNotice
+    | EventKindDirect
 )
 EVENT_KIND: codec.Codec[EventKind] = codec.Union(
     "EventKind",
@@ -5049,6 +5614,9 @@ EVENT_KIND: codec.Codec[EventKind] = codec.Union(
         26: codec.Struct(EventKindRights, value=RIGHTS_EVENT),
         27: codec.Struct(EventKindCheckout, value=CHECKOUT_EVENT),
         28: codec.Struct(EventKindCard, value=CARD_EVENT),
+        29: codec.Struct(EventKindDirectory, value=DIRECTORY_EVENT),
+        30: codec.Struct(EventKindNotice, value=NOTICE_EVENT),
+        31: codec.Struct(EventKindDirect, value=DIRECT_EVENT),
     },
 )
 
@@ -6683,6 +7251,21 @@ MANDATE_STATE: codec.Codec[MandateState] = codec.Union(
         3: codec.Struct(MandateStateGuarantee, account=ACCOUNT_ID, amount=AMOUNT),
     },
 )
+
+
+class NoticeRefusal(enum.Enum):
+    """Why an instruction is refused."""
+
+    #: The customer could not pay the pull's request.
+    REQUEST_DIFFERS = 0
+
+
+NOTICE_REFUSAL: codec.Codec[NoticeRefusal] = codec.Enum(NoticeRefusal)
+
+
+#: There are none.
+NoticeState: TypeAlias = NoReturn
+NOTICE_STATE: codec.Codec[NoticeState] = codec.Union("NoticeState", {})
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -8507,6 +9090,27 @@ class RefusalReasonCard:
     value: CardRefusal
 
 
+@dataclass(frozen=True)
+class RefusalReasonDirectory:
+    """Of `directory`."""
+
+    value: DirectoryRefusal
+
+
+@dataclass(frozen=True)
+class RefusalReasonNotice:
+    """Of `notice`."""
+
+    value: NoticeRefusal
+
+
+@dataclass(frozen=True)
+class RefusalReasonDirect:
+    """Of `direct`."""
+
+    value: DirectRefusal
+
+
 #: Why the ledger refused an instruction. The tags are part of the format: new ones are added at the end.
 RefusalReason: TypeAlias = (
     RefusalReasonUnauthorised
@@ -8642,6 +9246,9 @@ RefusalReason: TypeAlias = (
     | RefusalReasonRights
     | RefusalReasonCheckout
     | RefusalReasonCard
+    | RefusalReasonDirectory
+    | RefusalReasonNotice
+    | RefusalReasonDirect
 )
 REFUSAL_REASON: codec.Codec[RefusalReason] = codec.Union(
     "RefusalReason",
@@ -8791,6 +9398,9 @@ REFUSAL_REASON: codec.Codec[RefusalReason] = codec.Union(
         130: codec.Struct(RefusalReasonRights, value=RIGHTS_REFUSAL),
         131: codec.Struct(RefusalReasonCheckout, value=CHECKOUT_REFUSAL),
         132: codec.Struct(RefusalReasonCard, value=CARD_REFUSAL),
+        133: codec.Struct(RefusalReasonDirectory, value=DIRECTORY_REFUSAL),
+        134: codec.Struct(RefusalReasonNotice, value=NOTICE_REFUSAL),
+        135: codec.Struct(RefusalReasonDirect, value=DIRECT_REFUSAL),
     },
 )
 
@@ -10757,6 +11367,27 @@ class StateValueCard:
     value: CardState
 
 
+@dataclass(frozen=True)
+class StateValueDirectory:
+    """Of `directory`."""
+
+    value: DirectoryState
+
+
+@dataclass(frozen=True)
+class StateValueNotice:
+    """Of `notice`."""
+
+    value: NoticeState
+
+
+@dataclass(frozen=True)
+class StateValueDirect:
+    """Of `direct`."""
+
+    value: DirectState
+
+
 #: A value of the state.
 StateValue: TypeAlias = (
     StateValueParameters
@@ -10817,6 +11448,9 @@ StateValue: TypeAlias = (
     | StateValueRights
     | StateValueCheckout
     | StateValueCard
+    | StateValueDirectory
+    | StateValueNotice
+    | StateValueDirect
 )
 STATE_VALUE: codec.Codec[StateValue] = codec.Union(
     "StateValue",
@@ -10879,5 +11513,8 @@ STATE_VALUE: codec.Codec[StateValue] = codec.Union(
         55: codec.Struct(StateValueRights, value=RIGHTS_STATE),
         56: codec.Struct(StateValueCheckout, value=CHECKOUT_STATE),
         57: codec.Struct(StateValueCard, value=CARD_STATE),
+        58: codec.Struct(StateValueDirectory, value=DIRECTORY_STATE),
+        59: codec.Struct(StateValueNotice, value=NOTICE_STATE),
+        60: codec.Struct(StateValueDirect, value=DIRECT_STATE),
     },
 )

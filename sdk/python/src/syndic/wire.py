@@ -1357,6 +1357,8 @@ class RestrictedKeyPermission(enum.Enum):
     COLLECT = 18
     #: Opening payouts that pay line by line, and end within two hours. From protocol 5.
     PAYOUT = 19
+    #: Beside `Interbank`: paying accounts of this ledger by direct credits. From protocol 5.
+    DIRECT = 20
 
 
 RESTRICTED_KEY_PERMISSION: codec.Codec[RestrictedKeyPermission] = codec.Enum(RestrictedKeyPermission)
@@ -4260,6 +4262,418 @@ CARD_INSTRUCTION: codec.Codec[CardInstruction] = codec.Union(
 )
 
 
+class DirectoryBooksKind(enum.Enum):
+    """Where a bank keeps customers besides the shared ledger."""
+
+    #: Nowhere, so it has no gateway.
+    NONE = 0
+    #: On a private ledger.
+    PRIVATE_LEDGER = 1
+    #: In a core banking system.
+    CORE = 2
+
+
+DIRECTORY_BOOKS_KIND: codec.Codec[DirectoryBooksKind] = codec.Enum(DirectoryBooksKind)
+
+
+@dataclass(frozen=True, kw_only=True)
+class DirectoryNumberRange:
+    """Account numbers, written `FIRST-LAST`."""
+
+    #: The lowest.
+    first: int
+    #: The highest.
+    last: int
+
+
+DIRECTORY_NUMBER_RANGE: codec.Codec[DirectoryNumberRange] = codec.Struct(
+    DirectoryNumberRange,
+    first=codec.ACCOUNT_NUMBER,
+    last=codec.ACCOUNT_NUMBER,
+)
+
+
+@dataclass(frozen=True, kw_only=True)
+class DirectoryProfile:
+    """What a bank publishes about itself."""
+
+    #: Its own books.
+    books: DirectoryBooksKind
+    #: The newest line format that all its gateways read.
+    line_version: int
+    #: The numbers of the accounts in its own books.
+    private_numbers: Sequence[DirectoryNumberRange]
+    #: Its BIC.
+    bic: str | None = None
+    #: Its `IbanPattern`s.
+    ibans: Sequence[str]
+    #: The public listener at which its customers have their wallets.
+    public_url: str | None = None
+    #: Its public listener on the shared ledger, if that is another.
+    shared_url: str | None = None
+
+
+DIRECTORY_PROFILE: codec.Codec[DirectoryProfile] = codec.Struct(
+    DirectoryProfile,
+    books=DIRECTORY_BOOKS_KIND,
+    line_version=codec.U8,
+    private_numbers=codec.List(32, DIRECTORY_NUMBER_RANGE),
+    bic=codec.Option(codec.Text(34)),
+    ibans=codec.List(8, codec.Text(34)),
+    public_url=codec.Option(codec.Text(140)),
+    shared_url=codec.Option(codec.Text(140)),
+)
+
+
+@dataclass(frozen=True, kw_only=True)
+class DirectoryInstructionPublish:
+    """An institution replaces its profile."""
+
+    institution: str
+    profile: DirectoryProfile
+
+
+@dataclass(frozen=True, kw_only=True)
+class DirectoryInstructionAnnounce:
+    """A gateway, as the settlement account in a currency, sets its bank's kind of books and line version. It can
+    also add a BIC and an IBAN pattern.
+    """
+
+    institution: str
+    currency: str
+    books: DirectoryBooksKind
+    line_version: int
+    bic: str | None = None
+    iban: str | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class DirectoryInstructionAdopt:
+    """A gateway, as the position account, copies its own bank's profile to the bank's private ledger."""
+
+    institution: str
+    profile: DirectoryProfile
+    is_final: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class DirectoryInstructionOpenProxy:
+    """A gateway opens an account without keys, which stands for an account elsewhere."""
+
+    account: AccountId
+    label: str
+
+
+#: An instruction.
+DirectoryInstruction: TypeAlias = (
+    DirectoryInstructionPublish
+    | DirectoryInstructionAnnounce
+    | DirectoryInstructionAdopt
+    | DirectoryInstructionOpenProxy
+)
+DIRECTORY_INSTRUCTION: codec.Codec[DirectoryInstruction] = codec.Union(
+    "DirectoryInstruction",
+    {
+        0: codec.Struct(DirectoryInstructionPublish, institution=codec.INSTITUTION, profile=DIRECTORY_PROFILE),
+        1: codec.Struct(
+            DirectoryInstructionAnnounce,
+            institution=codec.INSTITUTION,
+            currency=codec.ASSET,
+            books=DIRECTORY_BOOKS_KIND,
+            line_version=codec.U8,
+            bic=codec.Option(codec.Text(34)),
+            iban=codec.Option(codec.Text(34)),
+        ),
+        2: codec.Struct(
+            DirectoryInstructionAdopt,
+            institution=codec.INSTITUTION,
+            profile=DIRECTORY_PROFILE,
+            is_final=codec.BOOL,
+        ),
+        3: codec.Struct(DirectoryInstructionOpenProxy, account=ACCOUNT_ID, label=codec.Text(70)),
+    },
+)
+
+
+@dataclass(frozen=True, kw_only=True)
+class NoticeInstructionPullCode:
+    """Asks the customer's bank to pay a request with a payment code."""
+
+    #: The shop.
+    from_: AccountId
+    #: The customer.
+    to: AccountId
+    #: The currency.
+    asset: str
+    #: The amount.
+    amount: Amount
+    #: The shop's payment request.
+    request: PaymentId
+    #: The transaction for the customer's ledger, signed by the code's key.
+    transfer: bytes
+
+
+@dataclass(frozen=True, kw_only=True)
+class NoticeInstructionPullMandate:
+    """Asks the customer's bank to pay a request under a mandate."""
+
+    #: The creditor.
+    from_: AccountId
+    #: The customer.
+    to: AccountId
+    #: The currency.
+    asset: str
+    #: The amount.
+    amount: Amount
+    #: The creditor's payment request.
+    request: PaymentId
+    #: The mandate's reference.
+    mandate: str
+    #: The run of the collection's order key.
+    run: str
+    #: The order id.
+    order: str
+    #: The creditor's reference.
+    end_to_end_id: str | None = None
+    #: A text for the customer.
+    remittance: str | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class NoticeInstructionRefuse:
+    """Declines a recall or a pull."""
+
+    #: The account that was asked.
+    from_: AccountId
+    #: The account that asked.
+    to: AccountId
+    #: The currency.
+    asset: str
+    #: The UETR of the recalled payment, or of the pull.
+    original: bytes
+    #: The ISO 20022 reason code.
+    code: str
+    #: The explanation; empty for none.
+    reason: str
+
+
+#: An instruction. The keys of `from` sign.
+NoticeInstruction: TypeAlias = NoticeInstructionPullCode | NoticeInstructionPullMandate | NoticeInstructionRefuse
+NOTICE_INSTRUCTION: codec.Codec[NoticeInstruction] = codec.Union(
+    "NoticeInstruction",
+    {
+        0: codec.Struct(
+            NoticeInstructionPullCode,
+            from_=ACCOUNT_ID,
+            to=ACCOUNT_ID,
+            asset=codec.ASSET,
+            amount=AMOUNT,
+            request=PAYMENT_ID,
+            transfer=codec.Bytes(2048),
+        ),
+        1: codec.Struct(
+            NoticeInstructionPullMandate,
+            from_=ACCOUNT_ID,
+            to=ACCOUNT_ID,
+            asset=codec.ASSET,
+            amount=AMOUNT,
+            request=PAYMENT_ID,
+            mandate=codec.Text(36),
+            run=codec.Text(35),
+            order=codec.Text(36),
+            end_to_end_id=codec.Option(codec.Text(36)),
+            remittance=codec.Option(codec.Text(560)),
+        ),
+        2: codec.Struct(
+            NoticeInstructionRefuse,
+            from_=ACCOUNT_ID,
+            to=ACCOUNT_ID,
+            asset=codec.ASSET,
+            original=codec.Fixed(16),
+            code=codec.Text(4),
+            reason=codec.Text(140),
+        ),
+    },
+)
+
+
+class DirectSubject(enum.Enum):
+    """What a line is."""
+
+    #: A payment; in a delivery, any accepted deposit.
+    PAYMENT = 0
+    #: Gives back all or part of a payment.
+    RETURN = 1
+    #: Asks for a payment back. It has no amount.
+    RECALL = 2
+    #: Declines a recall or a pull. It has no amount.
+    REFUSAL = 3
+
+
+DIRECT_SUBJECT: codec.Codec[DirectSubject] = codec.Enum(DirectSubject)
+
+
+@dataclass(frozen=True, kw_only=True)
+class DirectSealedLine:
+    """One encrypted line. Internal to Syndic's crates."""
+
+    #: The body's key, for each reader.
+    note: SealedNote
+    #: The ciphertext.
+    body: bytes
+
+
+DIRECT_SEALED_LINE: codec.Codec[DirectSealedLine] = codec.Struct(
+    DirectSealedLine,
+    note=SEALED_NOTE,
+    body=codec.Bytes(49152),
+)
+
+
+@dataclass(frozen=True, kw_only=True)
+class DirectInstructionCredit:
+    """Pays an account from the settlement account `payer`, which signs. The transaction must begin with that bank's
+    bundle to the payee's bank. A fault of the payee or the request fails only this credit. `original` is the deposit
+    that it returns, answers or declines, or the credit that it recalls.
+    """
+
+    payer: AccountId
+    payee: AccountId
+    currency: str
+    amount: Amount
+    uetr: bytes
+    subject: DirectSubject
+    original: bytes | None = None
+    code: str | None = None
+    request: PaymentId | None = None
+    line: DirectSealedLine
+
+
+@dataclass(frozen=True, kw_only=True)
+class DirectInstructionDeposit:
+    """Makes a deposit of the transfer before it, which pays the settlement account `payee`. The payer signs. It
+    stays open for `lasts` milliseconds.
+    """
+
+    payer: AccountId
+    payee: AccountId
+    lasts: int
+    line: DirectSealedLine
+
+
+@dataclass(frozen=True, kw_only=True)
+class DirectInstructionMessage:
+    """A deposit without an amount: a payee enquiry or a pull. The payer signs."""
+
+    payer: AccountId
+    payee: AccountId
+    currency: str
+    reference: str
+    lasts: int
+    line: DirectSealedLine
+
+
+@dataclass(frozen=True, kw_only=True)
+class DirectInstructionClaim:
+    """Deposits a share of a gift. The link's key signs. Each `claimant` claims once."""
+
+    gift: PublicKey
+    claimant: Digest
+    payee: AccountId
+    lasts: int
+    line: DirectSealedLine
+
+
+@dataclass(frozen=True)
+class DirectInstructionAccept:
+    """The bank takes an open deposit for its customer. The settlement account that received it signs."""
+
+    deposit: PaymentId
+
+
+@dataclass(frozen=True, kw_only=True)
+class DirectInstructionReject:
+    """The bank sends an open deposit back. The same account signs."""
+
+    deposit: PaymentId
+    code: str
+
+
+@dataclass(frozen=True)
+class DirectInstructionExpire:
+    """Sends an expired deposit back. No party signs: nodes send it."""
+
+    deposit: PaymentId
+
+
+@dataclass(frozen=True, kw_only=True)
+class DirectInstructionRefuse:
+    """The payee of a credit declines its recall, and signs."""
+
+    credit: PaymentId
+    by: AccountId
+    code: str
+
+
+#: An instruction.
+DirectInstruction: TypeAlias = (
+    DirectInstructionCredit
+    | DirectInstructionDeposit
+    | DirectInstructionMessage
+    | DirectInstructionClaim
+    | DirectInstructionAccept
+    | DirectInstructionReject
+    | DirectInstructionExpire
+    | DirectInstructionRefuse
+)
+DIRECT_INSTRUCTION: codec.Codec[DirectInstruction] = codec.Union(
+    "DirectInstruction",
+    {
+        0: codec.Struct(
+            DirectInstructionCredit,
+            payer=ACCOUNT_ID,
+            payee=ACCOUNT_ID,
+            currency=codec.ASSET,
+            amount=AMOUNT,
+            uetr=codec.Fixed(16),
+            subject=DIRECT_SUBJECT,
+            original=codec.Option(codec.Fixed(16)),
+            code=codec.Option(codec.Text(4)),
+            request=codec.Option(PAYMENT_ID),
+            line=DIRECT_SEALED_LINE,
+        ),
+        1: codec.Struct(
+            DirectInstructionDeposit,
+            payer=ACCOUNT_ID,
+            payee=ACCOUNT_ID,
+            lasts=codec.U64,
+            line=DIRECT_SEALED_LINE,
+        ),
+        2: codec.Struct(
+            DirectInstructionMessage,
+            payer=ACCOUNT_ID,
+            payee=ACCOUNT_ID,
+            currency=codec.ASSET,
+            reference=codec.Text(36),
+            lasts=codec.U64,
+            line=DIRECT_SEALED_LINE,
+        ),
+        3: codec.Struct(
+            DirectInstructionClaim,
+            gift=PUBLIC_KEY,
+            claimant=DIGEST,
+            payee=ACCOUNT_ID,
+            lasts=codec.U64,
+            line=DIRECT_SEALED_LINE,
+        ),
+        4: codec.Struct(DirectInstructionAccept, deposit=PAYMENT_ID),
+        5: codec.Struct(DirectInstructionReject, deposit=PAYMENT_ID, code=codec.Text(4)),
+        6: codec.Struct(DirectInstructionExpire, deposit=PAYMENT_ID),
+        7: codec.Struct(DirectInstructionRefuse, credit=PAYMENT_ID, by=ACCOUNT_ID, code=codec.Text(4)),
+    },
+)
+
+
 @dataclass(frozen=True, kw_only=True)
 class InstructionAccountOpen:
     """An institution opens an account under its code."""
@@ -4924,6 +5338,27 @@ class InstructionCard:
     value: CardInstruction
 
 
+@dataclass(frozen=True)
+class InstructionDirectory:
+    """An instruction of `directory`."""
+
+    value: DirectoryInstruction
+
+
+@dataclass(frozen=True)
+class InstructionNotice:
+    """An instruction of `notice`."""
+
+    value: NoticeInstruction
+
+
+@dataclass(frozen=True)
+class InstructionDirect:
+    """An instruction of `direct`."""
+
+    value: DirectInstruction
+
+
 #: What a transaction asks for. The order of the variants is part of the wire format.
 Instruction: TypeAlias = (
     InstructionAccountOpen
@@ -4998,6 +5433,9 @@ Instruction: TypeAlias = (
     | InstructionRights
     | InstructionCheckout
     | InstructionCard
+    | InstructionDirectory
+    | InstructionNotice
+    | InstructionDirect
 )
 INSTRUCTION: codec.Codec[Instruction] = codec.Union(
     "Instruction",
@@ -5124,6 +5562,9 @@ INSTRUCTION: codec.Codec[Instruction] = codec.Union(
         69: codec.Struct(InstructionRights, value=RIGHTS_INSTRUCTION),
         70: codec.Struct(InstructionCheckout, value=CHECKOUT_INSTRUCTION),
         71: codec.Struct(InstructionCard, value=CARD_INSTRUCTION),
+        72: codec.Struct(InstructionDirectory, value=DIRECTORY_INSTRUCTION),
+        73: codec.Struct(InstructionNotice, value=NOTICE_INSTRUCTION),
+        74: codec.Struct(InstructionDirect, value=DIRECT_INSTRUCTION),
     },
 )
 

@@ -848,6 +848,234 @@ export const Digest: c.Codec<t.Digest> = /* @__PURE__ */ c.lazy(() =>
   w.digest,
 );
 
+export const DirectCredit: c.Codec<t.DirectCredit> = /* @__PURE__ */ c.lazy(() =>
+  c.struct({
+    version: c.version(1),
+    payer: AccountId,
+    payee: AccountId,
+    currency: w.asset,
+    amount: Amount,
+    uetr: c.fixed(16),
+    isRecalled: c.bool,
+    until: Timestamp,
+  }),
+);
+
+export const DirectDeposit: c.Codec<t.DirectDeposit> = /* @__PURE__ */ c.lazy(() =>
+  c.struct({
+    version: c.version(1),
+    id: PaymentId,
+    sealed: PaymentId,
+    payer: AccountId,
+    payee: AccountId,
+    currency: w.asset,
+    amount: Amount,
+    reserved: Amount,
+    reference: c.text(36),
+    expires: Timestamp,
+    status: DirectStatus,
+    code: c.option(c.text(4)),
+    returned: Amount,
+    isRecalled: c.bool,
+    refusal: c.option(c.text(4)),
+    answer: c.option(PaymentId),
+    until: Timestamp,
+  }),
+);
+
+export const DirectEvent: c.Codec<t.DirectEvent> = /* @__PURE__ */ c.lazy(() =>
+  c.union({
+    Credited: [0, c.struct({ payer: AccountId, payee: AccountId, code: c.option(c.text(4)) })],
+    Opened: [1, c.struct({
+      deposit: PaymentId,
+      payer: AccountId,
+      payee: AccountId,
+      currency: w.asset,
+      amount: Amount,
+      expires: Timestamp,
+    })],
+    Closed: [2, c.struct({
+      deposit: PaymentId,
+      payer: AccountId,
+      payee: AccountId,
+      currency: w.asset,
+      code: c.option(c.text(4)),
+    })],
+    Delivered: [3, c.struct({
+      delivery: c.u64,
+      subject: DirectSubject,
+      payment: PaymentId,
+      sealed: PaymentId,
+      payer: AccountId,
+      payee: AccountId,
+      currency: w.asset,
+      amount: Amount,
+      code: c.option(c.text(4)),
+    })],
+  }),
+);
+
+export const DirectInstruction: c.Codec<t.DirectInstruction> = /* @__PURE__ */ c.lazy(() =>
+  c.union({
+    Credit: [0, c.struct({
+      payer: AccountId,
+      payee: AccountId,
+      currency: w.asset,
+      amount: Amount,
+      uetr: c.fixed(16),
+      subject: DirectSubject,
+      original: c.option(c.fixed(16)),
+      code: c.option(c.text(4)),
+      request: c.option(PaymentId),
+      line: DirectSealedLine,
+    })],
+    Deposit: [1, c.struct({
+      payer: AccountId,
+      payee: AccountId,
+      lasts: c.u64,
+      line: DirectSealedLine,
+    })],
+    Message: [2, c.struct({
+      payer: AccountId,
+      payee: AccountId,
+      currency: w.asset,
+      reference: c.text(36),
+      lasts: c.u64,
+      line: DirectSealedLine,
+    })],
+    Claim: [3, c.struct({
+      gift: PublicKey,
+      claimant: Digest,
+      payee: AccountId,
+      lasts: c.u64,
+      line: DirectSealedLine,
+    })],
+    Accept: [4, c.struct({ deposit: PaymentId })],
+    Reject: [5, c.struct({ deposit: PaymentId, code: c.text(4) })],
+    Expire: [6, c.struct({ deposit: PaymentId })],
+    Refuse: [7, c.struct({ credit: PaymentId, by: AccountId, code: c.text(4) })],
+  }),
+);
+
+export const DirectKey: c.Codec<t.DirectKey> = /* @__PURE__ */ c.lazy(() =>
+  c.union({
+    Deposit: [0, c.struct({ value: c.fixed(16) })],
+    Open: [1, c.struct({ institution: w.institution, value: c.fixed(16) })],
+    Depositor: [2, c.struct({ value: AccountId })],
+    Deliveries: [3, c.struct({ value: w.institution })],
+    Credit: [4, c.struct({ value: PaymentId })],
+    Used: [5, c.struct({ institution: w.institution, value: c.fixed(16) })],
+  }),
+);
+
+export const DirectRefusal: c.Codec<t.DirectRefusal> = /* @__PURE__ */ c.lazy(() =>
+  c.union({
+    Malformed: [0],
+    NotSettlementAccount: [1, c.struct({ value: AccountId })],
+    WrongReaders: [2, c.struct({ value: w.institution })],
+    NoDeposit: [3],
+    Closed: [4],
+    Expired: [5, c.struct({ value: Timestamp })],
+    StillOpen: [6, c.struct({ value: Timestamp })],
+    HasDeposits: [7, c.struct({ value: AccountId })],
+    NoRecall: [8],
+  }),
+);
+
+export const DirectSealedLine: c.Codec<t.DirectSealedLine> = /* @__PURE__ */ c.lazy(() =>
+  c.struct({ note: SealedNote, body: c.bytes(49152) }),
+);
+
+export const DirectState: c.Codec<t.DirectState> = /* @__PURE__ */ c.lazy(() =>
+  c.union({
+    Deposit: [0, DirectDeposit],
+    Open: [1],
+    Count: [2, c.struct({ value: c.u64 })],
+    Credit: [3, DirectCredit],
+    Used: [4, c.struct({ value: PaymentId })],
+  }),
+);
+
+export const DirectStatus: c.Codec<t.DirectStatus> = /* @__PURE__ */ c.lazy(() =>
+  c.names({ Open: 0, Accepted: 1, Rejected: 2 }),
+);
+
+export const DirectSubject: c.Codec<t.DirectSubject> = /* @__PURE__ */ c.lazy(() =>
+  c.names({ Payment: 0, Return: 1, Recall: 2, Refusal: 3 }),
+);
+
+export const DirectoryBooksKind: c.Codec<t.DirectoryBooksKind> = /* @__PURE__ */ c.lazy(() =>
+  c.names({ None: 0, PrivateLedger: 1, Core: 2 }),
+);
+
+export const DirectoryEvent: c.Codec<t.DirectoryEvent> = /* @__PURE__ */ c.lazy(() =>
+  c.names({}),
+);
+
+export const DirectoryHome: c.Codec<t.DirectoryHome> = /* @__PURE__ */ c.lazy(() =>
+  c.struct({ numbers: c.list(32, DirectoryNumberRange), isFinal: c.bool }),
+);
+
+export const DirectoryInstruction: c.Codec<t.DirectoryInstruction> = /* @__PURE__ */ c.lazy(() =>
+  c.union({
+    Publish: [0, c.struct({ institution: w.institution, profile: DirectoryProfile })],
+    Announce: [1, c.struct({
+      institution: w.institution,
+      currency: w.asset,
+      books: DirectoryBooksKind,
+      lineVersion: c.u8,
+      bic: c.option(c.text(34)),
+      iban: c.option(c.text(34)),
+    })],
+    Adopt: [2, c.struct({
+      institution: w.institution,
+      profile: DirectoryProfile,
+      isFinal: c.bool,
+    })],
+    OpenProxy: [3, c.struct({ account: AccountId, label: c.text(70) })],
+  }),
+);
+
+export const DirectoryKey: c.Codec<t.DirectoryKey> = /* @__PURE__ */ c.lazy(() =>
+  w.institution,
+);
+
+export const DirectoryNumberRange: c.Codec<t.DirectoryNumberRange> = /* @__PURE__ */ c.lazy(() =>
+  c.struct({ first: w.accountNumber, last: w.accountNumber }),
+);
+
+export const DirectoryProfile: c.Codec<t.DirectoryProfile> = /* @__PURE__ */ c.lazy(() =>
+  c.struct({
+    books: DirectoryBooksKind,
+    lineVersion: c.u8,
+    privateNumbers: c.list(32, DirectoryNumberRange),
+    bic: c.option(c.text(34)),
+    ibans: c.list(8, c.text(34)),
+    publicUrl: c.option(c.text(140)),
+    sharedUrl: c.option(c.text(140)),
+  }),
+);
+
+export const DirectoryRefusal: c.Codec<t.DirectoryRefusal> = /* @__PURE__ */ c.lazy(() =>
+  c.union({
+    LineVersion: [0],
+    Numbers: [1],
+    Name: [2],
+    Url: [3],
+    IbansTaken: [4, c.struct({ value: w.institution })],
+    PrivateNumber: [5, c.struct({ value: AccountId })],
+    SharedNumber: [6, c.struct({ value: AccountId })],
+  }),
+);
+
+export const DirectoryState: c.Codec<t.DirectoryState> = /* @__PURE__ */ c.lazy(() =>
+  c.struct({
+    version: c.version(1),
+    profile: DirectoryProfile,
+    home: c.option(DirectoryHome),
+  }),
+);
+
 export const DistributionEvent: c.Codec<t.DistributionEvent> = /* @__PURE__ */ c.lazy(() =>
   c.union({
     Announced: [0, c.struct({ asset: w.asset, payer: AccountId, recordDate: Timestamp })],
@@ -1085,6 +1313,9 @@ export const EventKind: c.Codec<t.EventKind> = /* @__PURE__ */ c.lazy(() =>
     Rights: [26, c.struct({ value: RightsEvent })],
     Checkout: [27, c.struct({ value: CheckoutEvent })],
     Card: [28, c.struct({ value: CardEvent })],
+    Directory: [29, c.struct({ value: DirectoryEvent })],
+    Notice: [30, c.struct({ value: NoticeEvent })],
+    Direct: [31, c.struct({ value: DirectEvent })],
   }),
 );
 
@@ -1599,6 +1830,9 @@ export const Instruction: c.Codec<t.Instruction> = /* @__PURE__ */ c.lazy(() =>
     Rights: [69, c.struct({ value: RightsInstruction })],
     Checkout: [70, c.struct({ value: CheckoutInstruction })],
     Card: [71, c.struct({ value: CardInstruction })],
+    Directory: [72, c.struct({ value: DirectoryInstruction })],
+    Notice: [73, c.struct({ value: NoticeInstruction })],
+    Direct: [74, c.struct({ value: DirectInstruction })],
   }),
 );
 
@@ -2096,6 +2330,55 @@ export const MandateTerms: c.Codec<t.MandateTerms> = /* @__PURE__ */ c.lazy(() =
     dormantAfter: c.u64,
     kycLevel: c.u8,
   }),
+);
+
+export const NoticeEvent: c.Codec<t.NoticeEvent> = /* @__PURE__ */ c.lazy(() =>
+  c.names({}),
+);
+
+export const NoticeInstruction: c.Codec<t.NoticeInstruction> = /* @__PURE__ */ c.lazy(() =>
+  c.union({
+    PullCode: [0, c.struct({
+      from: AccountId,
+      to: AccountId,
+      asset: w.asset,
+      amount: Amount,
+      request: PaymentId,
+      transfer: c.bytes(2048),
+    })],
+    PullMandate: [1, c.struct({
+      from: AccountId,
+      to: AccountId,
+      asset: w.asset,
+      amount: Amount,
+      request: PaymentId,
+      mandate: c.text(36),
+      run: c.text(35),
+      order: c.text(36),
+      endToEndId: c.option(c.text(36)),
+      remittance: c.option(c.text(560)),
+    })],
+    Refuse: [2, c.struct({
+      from: AccountId,
+      to: AccountId,
+      asset: w.asset,
+      original: c.fixed(16),
+      code: c.text(4),
+      reason: c.text(140),
+    })],
+  }),
+);
+
+export const NoticeKey: c.Codec<t.NoticeKey> = /* @__PURE__ */ c.lazy(() =>
+  c.names({}),
+);
+
+export const NoticeRefusal: c.Codec<t.NoticeRefusal> = /* @__PURE__ */ c.lazy(() =>
+  c.names({ RequestDiffers: 0 }),
+);
+
+export const NoticeState: c.Codec<t.NoticeState> = /* @__PURE__ */ c.lazy(() =>
+  c.names({}),
 );
 
 export const Offence: c.Codec<t.Offence> = /* @__PURE__ */ c.lazy(() =>
@@ -2940,6 +3223,9 @@ export const RefusalReason: c.Codec<t.RefusalReason> = /* @__PURE__ */ c.lazy(()
     Rights: [130, c.struct({ value: RightsRefusal })],
     Checkout: [131, c.struct({ value: CheckoutRefusal })],
     Card: [132, c.struct({ value: CardRefusal })],
+    Directory: [133, c.struct({ value: DirectoryRefusal })],
+    Notice: [134, c.struct({ value: NoticeRefusal })],
+    Direct: [135, c.struct({ value: DirectRefusal })],
   }),
 );
 
@@ -3005,6 +3291,7 @@ export const RestrictedKeyPermission: c.Codec<t.RestrictedKeyPermission> = /* @_
     Capped: 17,
     Collect: 18,
     Payout: 19,
+    Direct: 20,
   }),
 );
 
@@ -3623,6 +3910,9 @@ export const StateKey: c.Codec<t.StateKey> = /* @__PURE__ */ c.lazy(() =>
     Rights: [55, c.struct({ value: RightsKey })],
     Checkout: [56, c.struct({ value: CheckoutKey })],
     Card: [57, c.struct({ value: CardKey })],
+    Directory: [58, c.struct({ value: DirectoryKey })],
+    Notice: [59, c.struct({ value: NoticeKey })],
+    Direct: [60, c.struct({ value: DirectKey })],
   }),
 );
 
@@ -3695,6 +3985,9 @@ export const StateValue: c.Codec<t.StateValue> = /* @__PURE__ */ c.lazy(() =>
     Rights: [55, c.struct({ value: RightsState })],
     Checkout: [56, CheckoutState],
     Card: [57, c.struct({ value: CardState })],
+    Directory: [58, DirectoryState],
+    Notice: [59, c.struct({ value: NoticeState })],
+    Direct: [60, c.struct({ value: DirectState })],
   }),
 );
 

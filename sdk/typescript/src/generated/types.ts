@@ -1587,6 +1587,419 @@ export interface DeepTreeState {
 /** A BLAKE3 hash of 32 bytes. */
 export type Digest = string;
 
+/** A direct credit that was paid. Internal to Syndic's crates. */
+export interface DirectCredit {
+  /** The settlement account. */
+  payer: AccountId;
+  /** The account that was paid. */
+  payee: AccountId;
+  /** The currency. */
+  currency: string;
+  /** The amount. */
+  amount: Amount;
+  /** Its UETR. */
+  uetr: Uint8Array;
+  /** Whether a recall awaits its answer. */
+  isRecalled: boolean;
+  /** Until when it is kept (exclusive). */
+  until: Timestamp;
+}
+
+/** A deposit. Internal to Syndic's crates. */
+export interface DirectDeposit {
+  /** Its transfer, claim or message. */
+  id: PaymentId;
+  /** The instruction that has its line. */
+  sealed: PaymentId;
+  /** The account that paid. */
+  payer: AccountId;
+  /** The settlement account. */
+  payee: AccountId;
+  /** The currency. */
+  currency: string;
+  /** The amount; zero for a message. */
+  amount: Amount;
+  /** What it reserves: its amount until it closes, or until a claw-back ends the reservation. */
+  reserved: Amount;
+  /** The transfer's end-to-end id, or the message's reference. */
+  reference: string;
+  /** When it expires (exclusive). */
+  expires: Timestamp;
+  /** What has become of it. */
+  status: DirectStatus;
+  /** The reason of its rejection, or of the last return. */
+  code?: string | undefined;
+  /** How much credits have returned since it was accepted. */
+  returned: Amount;
+  /** Whether a recall awaits its answer. */
+  isRecalled: boolean;
+  /** The reason for which its pull or its last recall was declined. */
+  refusal?: string | undefined;
+  /** The last credit that returned it, or paid its pull. */
+  answer?: PaymentId | undefined;
+  /** Until when it is kept once it has closed (exclusive). */
+  until: Timestamp;
+}
+
+/** An event. */
+export type DirectEvent =
+  /** A credit was made, or failed for the reason `code`. */
+  | {
+      type: 'Credited';
+      payer: AccountId;
+      payee: AccountId;
+      code?: string | undefined;
+    }
+  /** A deposit was opened. The event's instruction has its line. */
+  | {
+      type: 'Opened';
+      deposit: PaymentId;
+      payer: AccountId;
+      payee: AccountId;
+      currency: string;
+      amount: Amount;
+      expires: Timestamp;
+    }
+  /** A deposit was accepted, or went back for the reason `code`. */
+  | {
+      type: 'Closed';
+      deposit: PaymentId;
+      payer: AccountId;
+      payee: AccountId;
+      currency: string;
+      code?: string | undefined;
+    }
+  /**
+   * The bank of the settlement account `payee` must book something for a customer: an accepted deposit, its recall, the
+   * return of a credit, or the refusal to return it. `payment` is that deposit or credit, and `sealed` the instruction
+   * with its line. A bank's deliveries are numbered from 1.
+   */
+  | {
+      type: 'Delivered';
+      delivery: bigint;
+      subject: DirectSubject;
+      payment: PaymentId;
+      sealed: PaymentId;
+      payer: AccountId;
+      payee: AccountId;
+      currency: string;
+      amount: Amount;
+      code?: string | undefined;
+    };
+
+/** An instruction. */
+export type DirectInstruction =
+  /**
+   * Pays an account from the settlement account `payer`, which signs. The transaction must begin with that bank's
+   * bundle to the payee's bank. A fault of the payee or the request fails only this credit. `original` is the deposit
+   * that it returns, answers or declines, or the credit that it recalls.
+   */
+  | {
+      type: 'Credit';
+      payer: AccountId;
+      payee: AccountId;
+      currency: string;
+      amount: Amount;
+      uetr: Uint8Array;
+      subject: DirectSubject;
+      original?: Uint8Array | undefined;
+      code?: string | undefined;
+      request?: PaymentId | undefined;
+      line: DirectSealedLine;
+    }
+  /**
+   * Makes a deposit of the transfer before it, which pays the settlement account `payee`. The payer signs. It stays
+   * open for `lasts` milliseconds.
+   */
+  | {
+      type: 'Deposit';
+      payer: AccountId;
+      payee: AccountId;
+      lasts: bigint;
+      line: DirectSealedLine;
+    }
+  /** A deposit without an amount: a payee enquiry or a pull. The payer signs. */
+  | {
+      type: 'Message';
+      payer: AccountId;
+      payee: AccountId;
+      currency: string;
+      reference: string;
+      lasts: bigint;
+      line: DirectSealedLine;
+    }
+  /** Deposits a share of a gift. The link's key signs. Each `claimant` claims once. */
+  | {
+      type: 'Claim';
+      gift: PublicKey;
+      claimant: Digest;
+      payee: AccountId;
+      lasts: bigint;
+      line: DirectSealedLine;
+    }
+  /** The bank takes an open deposit for its customer. The settlement account that received it signs. */
+  | {
+      type: 'Accept';
+      deposit: PaymentId;
+    }
+  /** The bank sends an open deposit back. The same account signs. */
+  | {
+      type: 'Reject';
+      deposit: PaymentId;
+      code: string;
+    }
+  /** Sends an expired deposit back. No party signs: nodes send it. */
+  | {
+      type: 'Expire';
+      deposit: PaymentId;
+    }
+  /** The payee of a credit declines its recall, and signs. */
+  | {
+      type: 'Refuse';
+      credit: PaymentId;
+      by: AccountId;
+      code: string;
+    };
+
+/** A state key. */
+export type DirectKey =
+  /** A deposit, by its UETR. */
+  | {
+      type: 'Deposit';
+      value: Uint8Array;
+    }
+  /** Lists an open deposit under its bank. */
+  | {
+      type: 'Open';
+      institution: string;
+      value: Uint8Array;
+    }
+  /** The number of an account's open deposits, if it has any. */
+  | {
+      type: 'Depositor';
+      value: AccountId;
+    }
+  /** The number of deliveries to a bank. It is never deleted. */
+  | {
+      type: 'Deliveries';
+      value: string;
+    }
+  /** A credit that was paid, by its instruction. */
+  | {
+      type: 'Credit';
+      value: PaymentId;
+    }
+  /** The UETR of such a credit, under its sender. */
+  | {
+      type: 'Used';
+      institution: string;
+      value: Uint8Array;
+    };
+
+/** Why an instruction is refused. */
+export type DirectRefusal =
+  /** The instruction can't work. */
+  | { type: 'Malformed' }
+  /** This account is not its bank's settlement account in the currency. */
+  | {
+      type: 'NotSettlementAccount';
+      value: AccountId;
+    }
+  /** The line is not sealed to this bank and its auditor. */
+  | {
+      type: 'WrongReaders';
+      value: string;
+    }
+  /** There is no such deposit. */
+  | { type: 'NoDeposit' }
+  /** The deposit is closed. */
+  | { type: 'Closed' }
+  /** The deposit expired at this time. */
+  | {
+      type: 'Expired';
+      value: Timestamp;
+    }
+  /** The deposit is open until this time. */
+  | {
+      type: 'StillOpen';
+      value: Timestamp;
+    }
+  /** The account has open deposits, which may still come back. */
+  | {
+      type: 'HasDeposits';
+      value: AccountId;
+    }
+  /** No recall of this credit to this account awaits an answer. */
+  | { type: 'NoRecall' };
+
+/** One encrypted line. Internal to Syndic's crates. */
+export interface DirectSealedLine {
+  /** The body's key, for each reader. */
+  note: SealedNote;
+  /** The ciphertext. */
+  body: Uint8Array;
+}
+
+/** A state entry. */
+export type DirectState =
+  /** Of `Key::Deposit`. */
+  | ({ type: 'Deposit' } & DirectDeposit)
+  /** Of `Key::Open`. */
+  | { type: 'Open' }
+  /** Of `Key::Depositor` and `Key::Deliveries`. */
+  | {
+      type: 'Count';
+      value: bigint;
+    }
+  /** Of `Key::Credit`. */
+  | ({ type: 'Credit' } & DirectCredit)
+  /** Of `Key::Used`: the credit's instruction. */
+  | {
+      type: 'Used';
+      value: PaymentId;
+    };
+
+/** What has become of a deposit. */
+export type DirectStatus =
+  /** The bank has not answered. The amount is reserved in its settlement account. */
+  | 'Open'
+  /** The bank took it for its customer. */
+  | 'Accepted'
+  /** It went back to the payer. */
+  | 'Rejected';
+
+/** What a line is. */
+export type DirectSubject =
+  /** A payment; in a delivery, any accepted deposit. */
+  | 'Payment'
+  /** Gives back all or part of a payment. */
+  | 'Return'
+  /** Asks for a payment back. It has no amount. */
+  | 'Recall'
+  /** Declines a recall or a pull. It has no amount. */
+  | 'Refusal';
+
+/** Where a bank keeps customers besides the shared ledger. */
+export type DirectoryBooksKind =
+  /** Nowhere, so it has no gateway. */
+  | 'None'
+  /** On a private ledger. */
+  | 'PrivateLedger'
+  /** In a core banking system. */
+  | 'Core';
+
+/** There are none. */
+export type DirectoryEvent = never;
+
+/** The numbers of a private ledger's customers. */
+export interface DirectoryHome {
+  /** The ranges in which accounts are opened; empty for no limit. */
+  numbers: readonly DirectoryNumberRange[];
+  /**
+   * Whether the bank's other numbers are proxy accounts. The ranges then never change, because that would change which
+   * past payments left the ledger.
+   */
+  isFinal: boolean;
+}
+
+/** An instruction. */
+export type DirectoryInstruction =
+  /** An institution replaces its profile. */
+  | {
+      type: 'Publish';
+      institution: string;
+      profile: DirectoryProfile;
+    }
+  /**
+   * A gateway, as the settlement account in a currency, sets its bank's kind of books and line version. It can also add
+   * a BIC and an IBAN pattern.
+   */
+  | {
+      type: 'Announce';
+      institution: string;
+      currency: string;
+      books: DirectoryBooksKind;
+      lineVersion: number;
+      bic?: string | undefined;
+      iban?: string | undefined;
+    }
+  /** A gateway, as the position account, copies its own bank's profile to the bank's private ledger. */
+  | {
+      type: 'Adopt';
+      institution: string;
+      profile: DirectoryProfile;
+      isFinal: boolean;
+    }
+  /** A gateway opens an account without keys, which stands for an account elsewhere. */
+  | {
+      type: 'OpenProxy';
+      account: AccountId;
+      label: string;
+    };
+
+/** The state key of a bank's entry. */
+export type DirectoryKey = string;
+
+/** Account numbers, written `FIRST-LAST`. */
+export interface DirectoryNumberRange {
+  /** The lowest. */
+  first: bigint;
+  /** The highest. */
+  last: bigint;
+}
+
+/** What a bank publishes about itself. */
+export interface DirectoryProfile {
+  /** Its own books. */
+  books: DirectoryBooksKind;
+  /** The newest line format that all its gateways read. */
+  lineVersion: number;
+  /** The numbers of the accounts in its own books. */
+  privateNumbers: readonly DirectoryNumberRange[];
+  /** Its BIC. */
+  bic?: string | undefined;
+  /** Its `IbanPattern`s. */
+  ibans: readonly string[];
+  /** The public listener at which its customers have their wallets. */
+  publicUrl?: string | undefined;
+  /** Its public listener on the shared ledger, if that is another. */
+  sharedUrl?: string | undefined;
+}
+
+/** Why an instruction is refused. */
+export type DirectoryRefusal =
+  /** The line version is unknown or lower than before, or a gateway says that there is none. */
+  | { type: 'LineVersion' }
+  /** A range is empty, or a number is no longer private. */
+  | { type: 'Numbers' }
+  /** The BIC or an IBAN pattern is malformed. */
+  | { type: 'Name' }
+  /** A URL is malformed. */
+  | { type: 'Url' }
+  /** An IBAN pattern overlaps one of this institution. */
+  | {
+      type: 'IbansTaken';
+      value: string;
+    }
+  /** The number is reserved for the bank's own books. */
+  | {
+      type: 'PrivateNumber';
+      value: AccountId;
+    }
+  /** The number is reserved for the shared ledger. */
+  | {
+      type: 'SharedNumber';
+      value: AccountId;
+    };
+
+/** A bank's entry. */
+export interface DirectoryState {
+  /** Its profile. */
+  profile: DirectoryProfile;
+  /** Present if this ledger is the bank's private ledger. */
+  home?: DirectoryHome | undefined;
+}
+
 /** An event. */
 export type DistributionEvent =
   /** A distribution was announced. */
@@ -2116,6 +2529,21 @@ export type EventKind =
   | {
       type: 'Card';
       value: CardEvent;
+    }
+  /** Of `directory`. */
+  | {
+      type: 'Directory';
+      value: DirectoryEvent;
+    }
+  /** Of `notice`. */
+  | {
+      type: 'Notice';
+      value: NoticeEvent;
+    }
+  /** Of `direct`. */
+  | {
+      type: 'Direct';
+      value: DirectEvent;
     };
 
 /**
@@ -3404,6 +3832,21 @@ export type Instruction =
   | {
       type: 'Card';
       value: CardInstruction;
+    }
+  /** An instruction of `directory`. */
+  | {
+      type: 'Directory';
+      value: DirectoryInstruction;
+    }
+  /** An instruction of `notice`. */
+  | {
+      type: 'Notice';
+      value: NoticeInstruction;
+    }
+  /** An instruction of `direct`. */
+  | {
+      type: 'Direct';
+      value: DirectInstruction;
     };
 
 /** An open bundle. */
@@ -4365,6 +4808,79 @@ export interface MandateTerms {
   /** The level of customer check that the payer needs at each collection; 0 for none. */
   kycLevel: number;
 }
+
+/** There are none. */
+export type NoticeEvent = never;
+
+/** An instruction. The keys of `from` sign. */
+export type NoticeInstruction =
+  /** Asks the customer's bank to pay a request with a payment code. */
+  | {
+      type: 'PullCode';
+      /** The shop. */
+      from: AccountId;
+      /** The customer. */
+      to: AccountId;
+      /** The currency. */
+      asset: string;
+      /** The amount. */
+      amount: Amount;
+      /** The shop's payment request. */
+      request: PaymentId;
+      /** The transaction for the customer's ledger, signed by the code's key. */
+      transfer: Uint8Array;
+    }
+  /** Asks the customer's bank to pay a request under a mandate. */
+  | {
+      type: 'PullMandate';
+      /** The creditor. */
+      from: AccountId;
+      /** The customer. */
+      to: AccountId;
+      /** The currency. */
+      asset: string;
+      /** The amount. */
+      amount: Amount;
+      /** The creditor's payment request. */
+      request: PaymentId;
+      /** The mandate's reference. */
+      mandate: string;
+      /** The run of the collection's order key. */
+      run: string;
+      /** The order id. */
+      order: string;
+      /** The creditor's reference. */
+      endToEndId?: string | undefined;
+      /** A text for the customer. */
+      remittance?: string | undefined;
+    }
+  /** Declines a recall or a pull. */
+  | {
+      type: 'Refuse';
+      /** The account that was asked. */
+      from: AccountId;
+      /** The account that asked. */
+      to: AccountId;
+      /** The currency. */
+      asset: string;
+      /** The UETR of the recalled payment, or of the pull. */
+      original: Uint8Array;
+      /** The ISO 20022 reason code. */
+      code: string;
+      /** The explanation; empty for none. */
+      reason: string;
+    };
+
+/** There are none: only the history has notices. */
+export type NoticeKey = never;
+
+/** Why an instruction is refused. */
+export type NoticeRefusal =
+  /** The customer could not pay the pull's request. */
+  | 'RequestDiffers';
+
+/** There are none. */
+export type NoticeState = never;
 
 /** Where a validator contradicted itself. */
 export interface Offence {
@@ -6393,6 +6909,21 @@ export type RefusalReason =
   | {
       type: 'Card';
       value: CardRefusal;
+    }
+  /** Of `directory`. */
+  | {
+      type: 'Directory';
+      value: DirectoryRefusal;
+    }
+  /** Of `notice`. */
+  | {
+      type: 'Notice';
+      value: NoticeRefusal;
+    }
+  /** Of `direct`. */
+  | {
+      type: 'Direct';
+      value: DirectRefusal;
     };
 
 /** A request as the ledger keeps it. */
@@ -6525,7 +7056,9 @@ export type RestrictedKeyPermission =
   /** Announcing and collecting direct debits, and surrendering mandates. From protocol 5. */
   | 'Collect'
   /** Opening payouts that pay line by line, and end within two hours. From protocol 5. */
-  | 'Payout';
+  | 'Payout'
+  /** Beside `Interbank`: paying accounts of this ledger by direct credits. From protocol 5. */
+  | 'Direct';
 
 /** Why a restricted key can't be used, granted or revoked. */
 export type RestrictedKeyRefusal =
@@ -7783,6 +8316,21 @@ export type StateKey =
   | {
       type: 'Card';
       value: CardKey;
+    }
+  /** Of `directory`. */
+  | {
+      type: 'Directory';
+      value: DirectoryKey;
+    }
+  /** Of `notice`. */
+  | {
+      type: 'Notice';
+      value: NoticeKey;
+    }
+  /** Of `direct`. */
+  | {
+      type: 'Direct';
+      value: DirectKey;
     };
 
 /** What the state says about one key, and the way to the state root. */
@@ -7959,6 +8507,18 @@ export type StateValue =
   | {
       type: 'Card';
       value: CardState;
+    }
+  /** Of `directory`. */
+  | ({ type: 'Directory' } & DirectoryState)
+  /** Of `notice`. */
+  | {
+      type: 'Notice';
+      value: NoticeState;
+    }
+  /** Of `direct`. */
+  | {
+      type: 'Direct';
+      value: DirectState;
     };
 
 /** What a proof is about. */

@@ -5015,6 +5015,1319 @@ public final class Wire {
         }
     }
 
+    /**
+     * A direct credit that was paid. Internal to Syndic's crates.
+     *
+     * @param payer The settlement account.
+     * @param payee The account that was paid.
+     * @param currency The currency.
+     * @param amount The amount.
+     * @param uetr Its UETR.
+     * @param isRecalled Whether a recall awaits its answer.
+     * @param until Until when it is kept (exclusive).
+     */
+    public record DirectCredit(
+            AccountId payer,
+            AccountId payee,
+            AssetCode currency,
+            Amount amount,
+            Bytes uetr,
+            boolean isRecalled,
+            Instant until) implements Encodable {
+        public static final Codec<DirectCredit> CODEC = Codec.of(DirectCredit::read);
+
+        private static DirectCredit read(Decoder in) {
+            return new DirectCredit(
+                    AccountId.CODEC.read(in.version(1)),
+                    AccountId.CODEC.read(in),
+                    AssetCode.CODEC.read(in),
+                    Amount.CODEC.read(in),
+                    Codecs.fixed(16).read(in),
+                    Codecs.BOOL.read(in),
+                    Codecs.TIME.read(in));
+        }
+
+        public DirectCredit {
+            payer = AccountId.CODEC.check("payer", payer);
+            payee = AccountId.CODEC.check("payee", payee);
+            currency = AssetCode.CODEC.check("currency", currency);
+            amount = Amount.CODEC.check("amount", amount);
+            uetr = Codecs.fixed(16).check("uetr", uetr);
+            isRecalled = Codecs.BOOL.check("isRecalled", isRecalled);
+            until = Codecs.TIME.check("until", until);
+        }
+
+        @Override
+        public void write(Encoder out) {
+            out.octet(1);
+            AccountId.CODEC.write(out, this.payer);
+            AccountId.CODEC.write(out, this.payee);
+            AssetCode.CODEC.write(out, this.currency);
+            Amount.CODEC.write(out, this.amount);
+            Codecs.fixed(16).write(out, this.uetr);
+            Codecs.BOOL.write(out, this.isRecalled);
+            Codecs.TIME.write(out, this.until);
+        }
+    }
+
+    /**
+     * A deposit. Internal to Syndic's crates.
+     *
+     * @param id Its transfer, claim or message.
+     * @param sealed The instruction that has its line.
+     * @param payer The account that paid.
+     * @param payee The settlement account.
+     * @param currency The currency.
+     * @param amount The amount; zero for a message.
+     * @param reserved What it reserves: its amount until it closes, or until a claw-back ends the reservation.
+     * @param reference The transfer's end-to-end id, or the message's reference.
+     * @param expires When it expires (exclusive).
+     * @param status What has become of it.
+     * @param code The reason of its rejection, or of the last return.
+     * @param returned How much credits have returned since it was accepted.
+     * @param isRecalled Whether a recall awaits its answer.
+     * @param refusal The reason for which its pull or its last recall was declined.
+     * @param answer The last credit that returned it, or paid its pull.
+     * @param until Until when it is kept once it has closed (exclusive).
+     */
+    public record DirectDeposit(
+            PaymentId id,
+            PaymentId sealed,
+            AccountId payer,
+            AccountId payee,
+            AssetCode currency,
+            Amount amount,
+            Amount reserved,
+            String reference,
+            Instant expires,
+            DirectStatus status,
+            Optional<String> code,
+            Amount returned,
+            boolean isRecalled,
+            Optional<String> refusal,
+            Optional<PaymentId> answer,
+            Instant until) implements Encodable {
+        public static final Codec<DirectDeposit> CODEC = Codec.of(DirectDeposit::read);
+
+        private static DirectDeposit read(Decoder in) {
+            return new DirectDeposit(
+                    PaymentId.CODEC.read(in.version(1)),
+                    PaymentId.CODEC.read(in),
+                    AccountId.CODEC.read(in),
+                    AccountId.CODEC.read(in),
+                    AssetCode.CODEC.read(in),
+                    Amount.CODEC.read(in),
+                    Amount.CODEC.read(in),
+                    Codecs.text(36).read(in),
+                    Codecs.TIME.read(in),
+                    DirectStatus.CODEC.read(in),
+                    Codecs.option(Codecs.text(4)).read(in),
+                    Amount.CODEC.read(in),
+                    Codecs.BOOL.read(in),
+                    Codecs.option(Codecs.text(4)).read(in),
+                    Codecs.option(PaymentId.CODEC).read(in),
+                    Codecs.TIME.read(in));
+        }
+
+        public DirectDeposit {
+            id = PaymentId.CODEC.check("id", id);
+            sealed = PaymentId.CODEC.check("sealed", sealed);
+            payer = AccountId.CODEC.check("payer", payer);
+            payee = AccountId.CODEC.check("payee", payee);
+            currency = AssetCode.CODEC.check("currency", currency);
+            amount = Amount.CODEC.check("amount", amount);
+            reserved = Amount.CODEC.check("reserved", reserved);
+            reference = Codecs.text(36).check("reference", reference);
+            expires = Codecs.TIME.check("expires", expires);
+            status = DirectStatus.CODEC.check("status", status);
+            code = Codecs.option(Codecs.text(4)).check("code", code);
+            returned = Amount.CODEC.check("returned", returned);
+            isRecalled = Codecs.BOOL.check("isRecalled", isRecalled);
+            refusal = Codecs.option(Codecs.text(4)).check("refusal", refusal);
+            answer = Codecs.option(PaymentId.CODEC).check("answer", answer);
+            until = Codecs.TIME.check("until", until);
+        }
+
+        @Override
+        public void write(Encoder out) {
+            out.octet(1);
+            PaymentId.CODEC.write(out, this.id);
+            PaymentId.CODEC.write(out, this.sealed);
+            AccountId.CODEC.write(out, this.payer);
+            AccountId.CODEC.write(out, this.payee);
+            AssetCode.CODEC.write(out, this.currency);
+            Amount.CODEC.write(out, this.amount);
+            Amount.CODEC.write(out, this.reserved);
+            Codecs.text(36).write(out, this.reference);
+            Codecs.TIME.write(out, this.expires);
+            DirectStatus.CODEC.write(out, this.status);
+            Codecs.option(Codecs.text(4)).write(out, this.code);
+            Amount.CODEC.write(out, this.returned);
+            Codecs.BOOL.write(out, this.isRecalled);
+            Codecs.option(Codecs.text(4)).write(out, this.refusal);
+            Codecs.option(PaymentId.CODEC).write(out, this.answer);
+            Codecs.TIME.write(out, this.until);
+        }
+    }
+
+    /** An event. */
+    public sealed interface DirectEvent extends Encodable {
+        Codec<DirectEvent> CODEC = Codec.of(DirectEvent::read);
+
+        private static DirectEvent read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> new Credited(
+                        AccountId.CODEC.read(in),
+                        AccountId.CODEC.read(in),
+                        Codecs.option(Codecs.text(4)).read(in));
+                case 1 -> new Opened(
+                        PaymentId.CODEC.read(in),
+                        AccountId.CODEC.read(in),
+                        AccountId.CODEC.read(in),
+                        AssetCode.CODEC.read(in),
+                        Amount.CODEC.read(in),
+                        Codecs.TIME.read(in));
+                case 2 -> new Closed(
+                        PaymentId.CODEC.read(in),
+                        AccountId.CODEC.read(in),
+                        AccountId.CODEC.read(in),
+                        AssetCode.CODEC.read(in),
+                        Codecs.option(Codecs.text(4)).read(in));
+                case 3 -> new Delivered(
+                        Codecs.U64.read(in),
+                        DirectSubject.CODEC.read(in),
+                        PaymentId.CODEC.read(in),
+                        PaymentId.CODEC.read(in),
+                        AccountId.CODEC.read(in),
+                        AccountId.CODEC.read(in),
+                        AssetCode.CODEC.read(in),
+                        Amount.CODEC.read(in),
+                        Codecs.option(Codecs.text(4)).read(in));
+                default -> throw Decoder.unknownTag("DirectEvent", tag);
+            };
+        }
+
+        /** A credit was made, or failed for the reason <code>code</code>. */
+        record Credited(AccountId payer, AccountId payee, Optional<String> code) implements DirectEvent {
+            public Credited {
+                payer = AccountId.CODEC.check("payer", payer);
+                payee = AccountId.CODEC.check("payee", payee);
+                code = Codecs.option(Codecs.text(4)).check("code", code);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(0);
+                AccountId.CODEC.write(out, this.payer);
+                AccountId.CODEC.write(out, this.payee);
+                Codecs.option(Codecs.text(4)).write(out, this.code);
+            }
+        }
+
+        /** A deposit was opened. The event's instruction has its line. */
+        record Opened(
+                PaymentId deposit,
+                AccountId payer,
+                AccountId payee,
+                AssetCode currency,
+                Amount amount,
+                Instant expires) implements DirectEvent {
+            public Opened {
+                deposit = PaymentId.CODEC.check("deposit", deposit);
+                payer = AccountId.CODEC.check("payer", payer);
+                payee = AccountId.CODEC.check("payee", payee);
+                currency = AssetCode.CODEC.check("currency", currency);
+                amount = Amount.CODEC.check("amount", amount);
+                expires = Codecs.TIME.check("expires", expires);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(1);
+                PaymentId.CODEC.write(out, this.deposit);
+                AccountId.CODEC.write(out, this.payer);
+                AccountId.CODEC.write(out, this.payee);
+                AssetCode.CODEC.write(out, this.currency);
+                Amount.CODEC.write(out, this.amount);
+                Codecs.TIME.write(out, this.expires);
+            }
+        }
+
+        /** A deposit was accepted, or went back for the reason <code>code</code>. */
+        record Closed(
+                PaymentId deposit,
+                AccountId payer,
+                AccountId payee,
+                AssetCode currency,
+                Optional<String> code) implements DirectEvent {
+            public Closed {
+                deposit = PaymentId.CODEC.check("deposit", deposit);
+                payer = AccountId.CODEC.check("payer", payer);
+                payee = AccountId.CODEC.check("payee", payee);
+                currency = AssetCode.CODEC.check("currency", currency);
+                code = Codecs.option(Codecs.text(4)).check("code", code);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(2);
+                PaymentId.CODEC.write(out, this.deposit);
+                AccountId.CODEC.write(out, this.payer);
+                AccountId.CODEC.write(out, this.payee);
+                AssetCode.CODEC.write(out, this.currency);
+                Codecs.option(Codecs.text(4)).write(out, this.code);
+            }
+        }
+
+        /**
+         * The bank of the settlement account <code>payee</code> must book something for a customer: an accepted
+         * deposit, its recall, the return of a credit, or the refusal to return it. <code>payment</code> is that
+         * deposit or credit, and <code>sealed</code> the instruction with its line. A bank's deliveries are numbered
+         * from 1.
+         */
+        record Delivered(
+                long delivery,
+                DirectSubject subject,
+                PaymentId payment,
+                PaymentId sealed,
+                AccountId payer,
+                AccountId payee,
+                AssetCode currency,
+                Amount amount,
+                Optional<String> code) implements DirectEvent {
+            public Delivered {
+                delivery = Codecs.U64.check("delivery", delivery);
+                subject = DirectSubject.CODEC.check("subject", subject);
+                payment = PaymentId.CODEC.check("payment", payment);
+                sealed = PaymentId.CODEC.check("sealed", sealed);
+                payer = AccountId.CODEC.check("payer", payer);
+                payee = AccountId.CODEC.check("payee", payee);
+                currency = AssetCode.CODEC.check("currency", currency);
+                amount = Amount.CODEC.check("amount", amount);
+                code = Codecs.option(Codecs.text(4)).check("code", code);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(3);
+                Codecs.U64.write(out, this.delivery);
+                DirectSubject.CODEC.write(out, this.subject);
+                PaymentId.CODEC.write(out, this.payment);
+                PaymentId.CODEC.write(out, this.sealed);
+                AccountId.CODEC.write(out, this.payer);
+                AccountId.CODEC.write(out, this.payee);
+                AssetCode.CODEC.write(out, this.currency);
+                Amount.CODEC.write(out, this.amount);
+                Codecs.option(Codecs.text(4)).write(out, this.code);
+            }
+        }
+    }
+
+    /** An instruction. */
+    public sealed interface DirectInstruction extends Encodable {
+        Codec<DirectInstruction> CODEC = Codec.of(DirectInstruction::read);
+
+        private static DirectInstruction read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> new Credit(
+                        AccountId.CODEC.read(in),
+                        AccountId.CODEC.read(in),
+                        AssetCode.CODEC.read(in),
+                        Amount.CODEC.read(in),
+                        Codecs.fixed(16).read(in),
+                        DirectSubject.CODEC.read(in),
+                        Codecs.option(Codecs.fixed(16)).read(in),
+                        Codecs.option(Codecs.text(4)).read(in),
+                        Codecs.option(PaymentId.CODEC).read(in),
+                        DirectSealedLine.CODEC.read(in));
+                case 1 -> new Deposit(
+                        AccountId.CODEC.read(in),
+                        AccountId.CODEC.read(in),
+                        Codecs.U64.read(in),
+                        DirectSealedLine.CODEC.read(in));
+                case 2 -> new Message(
+                        AccountId.CODEC.read(in),
+                        AccountId.CODEC.read(in),
+                        AssetCode.CODEC.read(in),
+                        Codecs.text(36).read(in),
+                        Codecs.U64.read(in),
+                        DirectSealedLine.CODEC.read(in));
+                case 3 -> new Claim(
+                        PublicKey.CODEC.read(in),
+                        Digest.CODEC.read(in),
+                        AccountId.CODEC.read(in),
+                        Codecs.U64.read(in),
+                        DirectSealedLine.CODEC.read(in));
+                case 4 -> new Accept(PaymentId.CODEC.read(in));
+                case 5 -> new Reject(PaymentId.CODEC.read(in), Codecs.text(4).read(in));
+                case 6 -> new Expire(PaymentId.CODEC.read(in));
+                case 7 -> new Refuse(PaymentId.CODEC.read(in), AccountId.CODEC.read(in), Codecs.text(4).read(in));
+                default -> throw Decoder.unknownTag("DirectInstruction", tag);
+            };
+        }
+
+        /**
+         * Pays an account from the settlement account <code>payer</code>, which signs. The transaction must begin with
+         * that bank's bundle to the payee's bank. A fault of the payee or the request fails only this credit.
+         * <code>original</code> is the deposit that it returns, answers or declines, or the credit that it recalls.
+         */
+        record Credit(
+                AccountId payer,
+                AccountId payee,
+                AssetCode currency,
+                Amount amount,
+                Bytes uetr,
+                DirectSubject subject,
+                Optional<Bytes> original,
+                Optional<String> code,
+                Optional<PaymentId> request,
+                DirectSealedLine line) implements DirectInstruction {
+            public Credit {
+                payer = AccountId.CODEC.check("payer", payer);
+                payee = AccountId.CODEC.check("payee", payee);
+                currency = AssetCode.CODEC.check("currency", currency);
+                amount = Amount.CODEC.check("amount", amount);
+                uetr = Codecs.fixed(16).check("uetr", uetr);
+                subject = DirectSubject.CODEC.check("subject", subject);
+                original = Codecs.option(Codecs.fixed(16)).check("original", original);
+                code = Codecs.option(Codecs.text(4)).check("code", code);
+                request = Codecs.option(PaymentId.CODEC).check("request", request);
+                line = DirectSealedLine.CODEC.check("line", line);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(0);
+                AccountId.CODEC.write(out, this.payer);
+                AccountId.CODEC.write(out, this.payee);
+                AssetCode.CODEC.write(out, this.currency);
+                Amount.CODEC.write(out, this.amount);
+                Codecs.fixed(16).write(out, this.uetr);
+                DirectSubject.CODEC.write(out, this.subject);
+                Codecs.option(Codecs.fixed(16)).write(out, this.original);
+                Codecs.option(Codecs.text(4)).write(out, this.code);
+                Codecs.option(PaymentId.CODEC).write(out, this.request);
+                DirectSealedLine.CODEC.write(out, this.line);
+            }
+        }
+
+        /**
+         * Makes a deposit of the transfer before it, which pays the settlement account <code>payee</code>. The payer
+         * signs. It stays open for <code>lasts</code> milliseconds.
+         */
+        record Deposit(
+                AccountId payer,
+                AccountId payee,
+                long lasts,
+                DirectSealedLine line) implements DirectInstruction {
+            public Deposit {
+                payer = AccountId.CODEC.check("payer", payer);
+                payee = AccountId.CODEC.check("payee", payee);
+                lasts = Codecs.U64.check("lasts", lasts);
+                line = DirectSealedLine.CODEC.check("line", line);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(1);
+                AccountId.CODEC.write(out, this.payer);
+                AccountId.CODEC.write(out, this.payee);
+                Codecs.U64.write(out, this.lasts);
+                DirectSealedLine.CODEC.write(out, this.line);
+            }
+        }
+
+        /** A deposit without an amount: a payee enquiry or a pull. The payer signs. */
+        record Message(
+                AccountId payer,
+                AccountId payee,
+                AssetCode currency,
+                String reference,
+                long lasts,
+                DirectSealedLine line) implements DirectInstruction {
+            public Message {
+                payer = AccountId.CODEC.check("payer", payer);
+                payee = AccountId.CODEC.check("payee", payee);
+                currency = AssetCode.CODEC.check("currency", currency);
+                reference = Codecs.text(36).check("reference", reference);
+                lasts = Codecs.U64.check("lasts", lasts);
+                line = DirectSealedLine.CODEC.check("line", line);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(2);
+                AccountId.CODEC.write(out, this.payer);
+                AccountId.CODEC.write(out, this.payee);
+                AssetCode.CODEC.write(out, this.currency);
+                Codecs.text(36).write(out, this.reference);
+                Codecs.U64.write(out, this.lasts);
+                DirectSealedLine.CODEC.write(out, this.line);
+            }
+        }
+
+        /** Deposits a share of a gift. The link's key signs. Each <code>claimant</code> claims once. */
+        record Claim(
+                PublicKey gift,
+                Digest claimant,
+                AccountId payee,
+                long lasts,
+                DirectSealedLine line) implements DirectInstruction {
+            public Claim {
+                gift = PublicKey.CODEC.check("gift", gift);
+                claimant = Digest.CODEC.check("claimant", claimant);
+                payee = AccountId.CODEC.check("payee", payee);
+                lasts = Codecs.U64.check("lasts", lasts);
+                line = DirectSealedLine.CODEC.check("line", line);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(3);
+                PublicKey.CODEC.write(out, this.gift);
+                Digest.CODEC.write(out, this.claimant);
+                AccountId.CODEC.write(out, this.payee);
+                Codecs.U64.write(out, this.lasts);
+                DirectSealedLine.CODEC.write(out, this.line);
+            }
+        }
+
+        /** The bank takes an open deposit for its customer. The settlement account that received it signs. */
+        record Accept(PaymentId deposit) implements DirectInstruction {
+            public Accept {
+                deposit = PaymentId.CODEC.check("deposit", deposit);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(4);
+                PaymentId.CODEC.write(out, this.deposit);
+            }
+        }
+
+        /** The bank sends an open deposit back. The same account signs. */
+        record Reject(PaymentId deposit, String code) implements DirectInstruction {
+            public Reject {
+                deposit = PaymentId.CODEC.check("deposit", deposit);
+                code = Codecs.text(4).check("code", code);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(5);
+                PaymentId.CODEC.write(out, this.deposit);
+                Codecs.text(4).write(out, this.code);
+            }
+        }
+
+        /** Sends an expired deposit back. No party signs: nodes send it. */
+        record Expire(PaymentId deposit) implements DirectInstruction {
+            public Expire {
+                deposit = PaymentId.CODEC.check("deposit", deposit);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(6);
+                PaymentId.CODEC.write(out, this.deposit);
+            }
+        }
+
+        /** The payee of a credit declines its recall, and signs. */
+        record Refuse(PaymentId credit, AccountId by, String code) implements DirectInstruction {
+            public Refuse {
+                credit = PaymentId.CODEC.check("credit", credit);
+                by = AccountId.CODEC.check("by", by);
+                code = Codecs.text(4).check("code", code);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(7);
+                PaymentId.CODEC.write(out, this.credit);
+                AccountId.CODEC.write(out, this.by);
+                Codecs.text(4).write(out, this.code);
+            }
+        }
+    }
+
+    /** A state key. */
+    public sealed interface DirectKey extends Encodable {
+        Codec<DirectKey> CODEC = Codec.of(DirectKey::read);
+
+        private static DirectKey read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> new Deposit(Codecs.fixed(16).read(in));
+                case 1 -> new Open(InstitutionCode.CODEC.read(in), Codecs.fixed(16).read(in));
+                case 2 -> new Depositor(AccountId.CODEC.read(in));
+                case 3 -> new Deliveries(InstitutionCode.CODEC.read(in));
+                case 4 -> new Credit(PaymentId.CODEC.read(in));
+                case 5 -> new Used(InstitutionCode.CODEC.read(in), Codecs.fixed(16).read(in));
+                default -> throw Decoder.unknownTag("DirectKey", tag);
+            };
+        }
+
+        /** A deposit, by its UETR. */
+        record Deposit(Bytes value) implements DirectKey {
+            public Deposit {
+                value = Codecs.fixed(16).check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(0);
+                Codecs.fixed(16).write(out, this.value);
+            }
+        }
+
+        /** Lists an open deposit under its bank. */
+        record Open(InstitutionCode institution, Bytes value) implements DirectKey {
+            public Open {
+                institution = InstitutionCode.CODEC.check("institution", institution);
+                value = Codecs.fixed(16).check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(1);
+                InstitutionCode.CODEC.write(out, this.institution);
+                Codecs.fixed(16).write(out, this.value);
+            }
+        }
+
+        /** The number of an account's open deposits, if it has any. */
+        record Depositor(AccountId value) implements DirectKey {
+            public Depositor {
+                value = AccountId.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(2);
+                AccountId.CODEC.write(out, this.value);
+            }
+        }
+
+        /** The number of deliveries to a bank. It is never deleted. */
+        record Deliveries(InstitutionCode value) implements DirectKey {
+            public Deliveries {
+                value = InstitutionCode.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(3);
+                InstitutionCode.CODEC.write(out, this.value);
+            }
+        }
+
+        /** A credit that was paid, by its instruction. */
+        record Credit(PaymentId value) implements DirectKey {
+            public Credit {
+                value = PaymentId.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(4);
+                PaymentId.CODEC.write(out, this.value);
+            }
+        }
+
+        /** The UETR of such a credit, under its sender. */
+        record Used(InstitutionCode institution, Bytes value) implements DirectKey {
+            public Used {
+                institution = InstitutionCode.CODEC.check("institution", institution);
+                value = Codecs.fixed(16).check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(5);
+                InstitutionCode.CODEC.write(out, this.institution);
+                Codecs.fixed(16).write(out, this.value);
+            }
+        }
+    }
+
+    /** Why an instruction is refused. */
+    public sealed interface DirectRefusal extends Encodable {
+        Codec<DirectRefusal> CODEC = Codec.of(DirectRefusal::read);
+
+        private static DirectRefusal read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> new Malformed();
+                case 1 -> new NotSettlementAccount(AccountId.CODEC.read(in));
+                case 2 -> new WrongReaders(InstitutionCode.CODEC.read(in));
+                case 3 -> new NoDeposit();
+                case 4 -> new Closed();
+                case 5 -> new Expired(Codecs.TIME.read(in));
+                case 6 -> new StillOpen(Codecs.TIME.read(in));
+                case 7 -> new HasDeposits(AccountId.CODEC.read(in));
+                case 8 -> new NoRecall();
+                default -> throw Decoder.unknownTag("DirectRefusal", tag);
+            };
+        }
+
+        /** The instruction can't work. */
+        record Malformed() implements DirectRefusal {
+            @Override
+            public void write(Encoder out) {
+                out.integer(0);
+            }
+        }
+
+        /** This account is not its bank's settlement account in the currency. */
+        record NotSettlementAccount(AccountId value) implements DirectRefusal {
+            public NotSettlementAccount {
+                value = AccountId.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(1);
+                AccountId.CODEC.write(out, this.value);
+            }
+        }
+
+        /** The line is not sealed to this bank and its auditor. */
+        record WrongReaders(InstitutionCode value) implements DirectRefusal {
+            public WrongReaders {
+                value = InstitutionCode.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(2);
+                InstitutionCode.CODEC.write(out, this.value);
+            }
+        }
+
+        /** There is no such deposit. */
+        record NoDeposit() implements DirectRefusal {
+            @Override
+            public void write(Encoder out) {
+                out.integer(3);
+            }
+        }
+
+        /** The deposit is closed. */
+        record Closed() implements DirectRefusal {
+            @Override
+            public void write(Encoder out) {
+                out.integer(4);
+            }
+        }
+
+        /** The deposit expired at this time. */
+        record Expired(Instant value) implements DirectRefusal {
+            public Expired {
+                value = Codecs.TIME.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(5);
+                Codecs.TIME.write(out, this.value);
+            }
+        }
+
+        /** The deposit is open until this time. */
+        record StillOpen(Instant value) implements DirectRefusal {
+            public StillOpen {
+                value = Codecs.TIME.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(6);
+                Codecs.TIME.write(out, this.value);
+            }
+        }
+
+        /** The account has open deposits, which may still come back. */
+        record HasDeposits(AccountId value) implements DirectRefusal {
+            public HasDeposits {
+                value = AccountId.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(7);
+                AccountId.CODEC.write(out, this.value);
+            }
+        }
+
+        /** No recall of this credit to this account awaits an answer. */
+        record NoRecall() implements DirectRefusal {
+            @Override
+            public void write(Encoder out) {
+                out.integer(8);
+            }
+        }
+    }
+
+    /**
+     * One encrypted line. Internal to Syndic's crates.
+     *
+     * @param note The body's key, for each reader.
+     * @param body The ciphertext.
+     */
+    public record DirectSealedLine(SealedNote note, Bytes body) implements Encodable {
+        public static final Codec<DirectSealedLine> CODEC = Codec.of(DirectSealedLine::read);
+
+        private static DirectSealedLine read(Decoder in) {
+            return new DirectSealedLine(SealedNote.CODEC.read(in), Codecs.bytes(49152).read(in));
+        }
+
+        public DirectSealedLine {
+            note = SealedNote.CODEC.check("note", note);
+            body = Codecs.bytes(49152).check("body", body);
+        }
+
+        @Override
+        public void write(Encoder out) {
+            SealedNote.CODEC.write(out, this.note);
+            Codecs.bytes(49152).write(out, this.body);
+        }
+    }
+
+    /** A state entry. */
+    public sealed interface DirectState extends Encodable {
+        Codec<DirectState> CODEC = Codec.of(DirectState::read);
+
+        private static DirectState read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> new Deposit(DirectDeposit.CODEC.read(in));
+                case 1 -> new Open();
+                case 2 -> new Count(Codecs.U64.read(in));
+                case 3 -> new Credit(DirectCredit.CODEC.read(in));
+                case 4 -> new Used(PaymentId.CODEC.read(in));
+                default -> throw Decoder.unknownTag("DirectState", tag);
+            };
+        }
+
+        /** Of <code>Key::Deposit</code>. */
+        record Deposit(DirectDeposit value) implements DirectState {
+            public Deposit {
+                value = DirectDeposit.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(0);
+                DirectDeposit.CODEC.write(out, this.value);
+            }
+        }
+
+        /** Of <code>Key::Open</code>. */
+        record Open() implements DirectState {
+            @Override
+            public void write(Encoder out) {
+                out.integer(1);
+            }
+        }
+
+        /** Of <code>Key::Depositor</code> and <code>Key::Deliveries</code>. */
+        record Count(long value) implements DirectState {
+            public Count {
+                value = Codecs.U64.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(2);
+                Codecs.U64.write(out, this.value);
+            }
+        }
+
+        /** Of <code>Key::Credit</code>. */
+        record Credit(DirectCredit value) implements DirectState {
+            public Credit {
+                value = DirectCredit.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(3);
+                DirectCredit.CODEC.write(out, this.value);
+            }
+        }
+
+        /** Of <code>Key::Used</code>: the credit's instruction. */
+        record Used(PaymentId value) implements DirectState {
+            public Used {
+                value = PaymentId.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(4);
+                PaymentId.CODEC.write(out, this.value);
+            }
+        }
+    }
+
+    /** What has become of a deposit. */
+    public enum DirectStatus implements Encodable {
+        /** The bank has not answered. The amount is reserved in its settlement account. */
+        OPEN(0),
+        /** The bank took it for its customer. */
+        ACCEPTED(1),
+        /** It went back to the payer. */
+        REJECTED(2);
+
+        public static final Codec<DirectStatus> CODEC = Codec.of(DirectStatus::read);
+
+        private static DirectStatus read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> OPEN;
+                case 1 -> ACCEPTED;
+                case 2 -> REJECTED;
+                default -> throw Decoder.unknownTag("DirectStatus", tag);
+            };
+        }
+
+        private final int tag;
+
+        DirectStatus(int tag) {
+            this.tag = tag;
+        }
+
+        @Override
+        public void write(Encoder out) {
+            out.integer(tag);
+        }
+    }
+
+    /** What a line is. */
+    public enum DirectSubject implements Encodable {
+        /** A payment; in a delivery, any accepted deposit. */
+        PAYMENT(0),
+        /** Gives back all or part of a payment. */
+        RETURN(1),
+        /** Asks for a payment back. It has no amount. */
+        RECALL(2),
+        /** Declines a recall or a pull. It has no amount. */
+        REFUSAL(3);
+
+        public static final Codec<DirectSubject> CODEC = Codec.of(DirectSubject::read);
+
+        private static DirectSubject read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> PAYMENT;
+                case 1 -> RETURN;
+                case 2 -> RECALL;
+                case 3 -> REFUSAL;
+                default -> throw Decoder.unknownTag("DirectSubject", tag);
+            };
+        }
+
+        private final int tag;
+
+        DirectSubject(int tag) {
+            this.tag = tag;
+        }
+
+        @Override
+        public void write(Encoder out) {
+            out.integer(tag);
+        }
+    }
+
+    /** Where a bank keeps customers besides the shared ledger. */
+    public enum DirectoryBooksKind implements Encodable {
+        /** Nowhere, so it has no gateway. */
+        NONE(0),
+        /** On a private ledger. */
+        PRIVATE_LEDGER(1),
+        /** In a core banking system. */
+        CORE(2);
+
+        public static final Codec<DirectoryBooksKind> CODEC = Codec.of(DirectoryBooksKind::read);
+
+        private static DirectoryBooksKind read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> NONE;
+                case 1 -> PRIVATE_LEDGER;
+                case 2 -> CORE;
+                default -> throw Decoder.unknownTag("DirectoryBooksKind", tag);
+            };
+        }
+
+        private final int tag;
+
+        DirectoryBooksKind(int tag) {
+            this.tag = tag;
+        }
+
+        @Override
+        public void write(Encoder out) {
+            out.integer(tag);
+        }
+    }
+
+    /** There are none. */
+    public enum DirectoryEvent implements Encodable {
+        ;
+
+        public static final Codec<DirectoryEvent> CODEC = Codec.of(DirectoryEvent::read);
+
+        private static DirectoryEvent read(Decoder in) {
+            int tag = in.tag();
+            throw Decoder.unknownTag("DirectoryEvent", tag);
+        }
+
+        private final int tag;
+
+        DirectoryEvent(int tag) {
+            this.tag = tag;
+        }
+
+        @Override
+        public void write(Encoder out) {
+            out.integer(tag);
+        }
+    }
+
+    /**
+     * The numbers of a private ledger's customers.
+     *
+     * @param numbers The ranges in which accounts are opened; empty for no limit.
+     * @param isFinal Whether the bank's other numbers are proxy accounts. The ranges then never change, because that
+     *     would change which past payments left the ledger.
+     */
+    public record DirectoryHome(List<DirectoryNumberRange> numbers, boolean isFinal) implements Encodable {
+        public static final Codec<DirectoryHome> CODEC = Codec.of(DirectoryHome::read);
+
+        private static DirectoryHome read(Decoder in) {
+            return new DirectoryHome(Codecs.list(32, DirectoryNumberRange.CODEC).read(in), Codecs.BOOL.read(in));
+        }
+
+        public DirectoryHome {
+            numbers = Codecs.list(32, DirectoryNumberRange.CODEC).check("numbers", numbers);
+            isFinal = Codecs.BOOL.check("isFinal", isFinal);
+        }
+
+        @Override
+        public void write(Encoder out) {
+            Codecs.list(32, DirectoryNumberRange.CODEC).write(out, this.numbers);
+            Codecs.BOOL.write(out, this.isFinal);
+        }
+    }
+
+    /** An instruction. */
+    public sealed interface DirectoryInstruction extends Encodable {
+        Codec<DirectoryInstruction> CODEC = Codec.of(DirectoryInstruction::read);
+
+        private static DirectoryInstruction read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> new Publish(InstitutionCode.CODEC.read(in), DirectoryProfile.CODEC.read(in));
+                case 1 -> new Announce(
+                        InstitutionCode.CODEC.read(in),
+                        AssetCode.CODEC.read(in),
+                        DirectoryBooksKind.CODEC.read(in),
+                        Codecs.U8.read(in),
+                        Codecs.option(Codecs.text(34)).read(in),
+                        Codecs.option(Codecs.text(34)).read(in));
+                case 2 -> new Adopt(
+                        InstitutionCode.CODEC.read(in),
+                        DirectoryProfile.CODEC.read(in),
+                        Codecs.BOOL.read(in));
+                case 3 -> new OpenProxy(AccountId.CODEC.read(in), Codecs.text(70).read(in));
+                default -> throw Decoder.unknownTag("DirectoryInstruction", tag);
+            };
+        }
+
+        /** An institution replaces its profile. */
+        record Publish(InstitutionCode institution, DirectoryProfile profile) implements DirectoryInstruction {
+            public Publish {
+                institution = InstitutionCode.CODEC.check("institution", institution);
+                profile = DirectoryProfile.CODEC.check("profile", profile);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(0);
+                InstitutionCode.CODEC.write(out, this.institution);
+                DirectoryProfile.CODEC.write(out, this.profile);
+            }
+        }
+
+        /**
+         * A gateway, as the settlement account in a currency, sets its bank's kind of books and line version. It can
+         * also add a BIC and an IBAN pattern.
+         */
+        record Announce(
+                InstitutionCode institution,
+                AssetCode currency,
+                DirectoryBooksKind books,
+                int lineVersion,
+                Optional<String> bic,
+                Optional<String> iban) implements DirectoryInstruction {
+            public Announce {
+                institution = InstitutionCode.CODEC.check("institution", institution);
+                currency = AssetCode.CODEC.check("currency", currency);
+                books = DirectoryBooksKind.CODEC.check("books", books);
+                lineVersion = Codecs.U8.check("lineVersion", lineVersion);
+                bic = Codecs.option(Codecs.text(34)).check("bic", bic);
+                iban = Codecs.option(Codecs.text(34)).check("iban", iban);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(1);
+                InstitutionCode.CODEC.write(out, this.institution);
+                AssetCode.CODEC.write(out, this.currency);
+                DirectoryBooksKind.CODEC.write(out, this.books);
+                Codecs.U8.write(out, this.lineVersion);
+                Codecs.option(Codecs.text(34)).write(out, this.bic);
+                Codecs.option(Codecs.text(34)).write(out, this.iban);
+            }
+        }
+
+        /** A gateway, as the position account, copies its own bank's profile to the bank's private ledger. */
+        record Adopt(
+                InstitutionCode institution,
+                DirectoryProfile profile,
+                boolean isFinal) implements DirectoryInstruction {
+            public Adopt {
+                institution = InstitutionCode.CODEC.check("institution", institution);
+                profile = DirectoryProfile.CODEC.check("profile", profile);
+                isFinal = Codecs.BOOL.check("isFinal", isFinal);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(2);
+                InstitutionCode.CODEC.write(out, this.institution);
+                DirectoryProfile.CODEC.write(out, this.profile);
+                Codecs.BOOL.write(out, this.isFinal);
+            }
+        }
+
+        /** A gateway opens an account without keys, which stands for an account elsewhere. */
+        record OpenProxy(AccountId account, String label) implements DirectoryInstruction {
+            public OpenProxy {
+                account = AccountId.CODEC.check("account", account);
+                label = Codecs.text(70).check("label", label);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(3);
+                AccountId.CODEC.write(out, this.account);
+                Codecs.text(70).write(out, this.label);
+            }
+        }
+    }
+
+    /**
+     * Account numbers, written <code>FIRST-LAST</code>.
+     *
+     * @param first The lowest.
+     * @param last The highest.
+     */
+    public record DirectoryNumberRange(java.math.BigInteger first, java.math.BigInteger last) implements Encodable {
+        public static final Codec<DirectoryNumberRange> CODEC = Codec.of(DirectoryNumberRange::read);
+
+        private static DirectoryNumberRange read(Decoder in) {
+            return new DirectoryNumberRange(Codecs.ACCOUNT_NUMBER.read(in), Codecs.ACCOUNT_NUMBER.read(in));
+        }
+
+        public DirectoryNumberRange {
+            first = Codecs.ACCOUNT_NUMBER.check("first", first);
+            last = Codecs.ACCOUNT_NUMBER.check("last", last);
+        }
+
+        @Override
+        public void write(Encoder out) {
+            Codecs.ACCOUNT_NUMBER.write(out, this.first);
+            Codecs.ACCOUNT_NUMBER.write(out, this.last);
+        }
+    }
+
+    /**
+     * What a bank publishes about itself.
+     *
+     * @param books Its own books.
+     * @param lineVersion The newest line format that all its gateways read.
+     * @param privateNumbers The numbers of the accounts in its own books.
+     * @param bic Its BIC.
+     * @param ibans Its <code>IbanPattern</code>s.
+     * @param publicUrl The public listener at which its customers have their wallets.
+     * @param sharedUrl Its public listener on the shared ledger, if that is another.
+     */
+    public record DirectoryProfile(
+            DirectoryBooksKind books,
+            int lineVersion,
+            List<DirectoryNumberRange> privateNumbers,
+            Optional<String> bic,
+            List<String> ibans,
+            Optional<String> publicUrl,
+            Optional<String> sharedUrl) implements Encodable {
+        public static final Codec<DirectoryProfile> CODEC = Codec.of(DirectoryProfile::read);
+
+        private static DirectoryProfile read(Decoder in) {
+            return new DirectoryProfile(
+                    DirectoryBooksKind.CODEC.read(in),
+                    Codecs.U8.read(in),
+                    Codecs.list(32, DirectoryNumberRange.CODEC).read(in),
+                    Codecs.option(Codecs.text(34)).read(in),
+                    Codecs.list(8, Codecs.text(34)).read(in),
+                    Codecs.option(Codecs.text(140)).read(in),
+                    Codecs.option(Codecs.text(140)).read(in));
+        }
+
+        public DirectoryProfile {
+            books = DirectoryBooksKind.CODEC.check("books", books);
+            lineVersion = Codecs.U8.check("lineVersion", lineVersion);
+            privateNumbers = Codecs.list(32, DirectoryNumberRange.CODEC).check("privateNumbers", privateNumbers);
+            bic = Codecs.option(Codecs.text(34)).check("bic", bic);
+            ibans = Codecs.list(8, Codecs.text(34)).check("ibans", ibans);
+            publicUrl = Codecs.option(Codecs.text(140)).check("publicUrl", publicUrl);
+            sharedUrl = Codecs.option(Codecs.text(140)).check("sharedUrl", sharedUrl);
+        }
+
+        @Override
+        public void write(Encoder out) {
+            DirectoryBooksKind.CODEC.write(out, this.books);
+            Codecs.U8.write(out, this.lineVersion);
+            Codecs.list(32, DirectoryNumberRange.CODEC).write(out, this.privateNumbers);
+            Codecs.option(Codecs.text(34)).write(out, this.bic);
+            Codecs.list(8, Codecs.text(34)).write(out, this.ibans);
+            Codecs.option(Codecs.text(140)).write(out, this.publicUrl);
+            Codecs.option(Codecs.text(140)).write(out, this.sharedUrl);
+        }
+    }
+
+    /** Why an instruction is refused. */
+    public sealed interface DirectoryRefusal extends Encodable {
+        Codec<DirectoryRefusal> CODEC = Codec.of(DirectoryRefusal::read);
+
+        private static DirectoryRefusal read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> new LineVersion();
+                case 1 -> new Numbers();
+                case 2 -> new Name();
+                case 3 -> new Url();
+                case 4 -> new IbansTaken(InstitutionCode.CODEC.read(in));
+                case 5 -> new PrivateNumber(AccountId.CODEC.read(in));
+                case 6 -> new SharedNumber(AccountId.CODEC.read(in));
+                default -> throw Decoder.unknownTag("DirectoryRefusal", tag);
+            };
+        }
+
+        /** The line version is unknown or lower than before, or a gateway says that there is none. */
+        record LineVersion() implements DirectoryRefusal {
+            @Override
+            public void write(Encoder out) {
+                out.integer(0);
+            }
+        }
+
+        /** A range is empty, or a number is no longer private. */
+        record Numbers() implements DirectoryRefusal {
+            @Override
+            public void write(Encoder out) {
+                out.integer(1);
+            }
+        }
+
+        /** The BIC or an IBAN pattern is malformed. */
+        record Name() implements DirectoryRefusal {
+            @Override
+            public void write(Encoder out) {
+                out.integer(2);
+            }
+        }
+
+        /** A URL is malformed. */
+        record Url() implements DirectoryRefusal {
+            @Override
+            public void write(Encoder out) {
+                out.integer(3);
+            }
+        }
+
+        /** An IBAN pattern overlaps one of this institution. */
+        record IbansTaken(InstitutionCode value) implements DirectoryRefusal {
+            public IbansTaken {
+                value = InstitutionCode.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(4);
+                InstitutionCode.CODEC.write(out, this.value);
+            }
+        }
+
+        /** The number is reserved for the bank's own books. */
+        record PrivateNumber(AccountId value) implements DirectoryRefusal {
+            public PrivateNumber {
+                value = AccountId.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(5);
+                AccountId.CODEC.write(out, this.value);
+            }
+        }
+
+        /** The number is reserved for the shared ledger. */
+        record SharedNumber(AccountId value) implements DirectoryRefusal {
+            public SharedNumber {
+                value = AccountId.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(6);
+                AccountId.CODEC.write(out, this.value);
+            }
+        }
+    }
+
+    /**
+     * A bank's entry.
+     *
+     * @param profile Its profile.
+     * @param home Present if this ledger is the bank's private ledger.
+     */
+    public record DirectoryState(DirectoryProfile profile, Optional<DirectoryHome> home) implements Encodable {
+        public static final Codec<DirectoryState> CODEC = Codec.of(DirectoryState::read);
+
+        private static DirectoryState read(Decoder in) {
+            return new DirectoryState(
+                    DirectoryProfile.CODEC.read(in.version(1)),
+                    Codecs.option(DirectoryHome.CODEC).read(in));
+        }
+
+        public DirectoryState {
+            profile = DirectoryProfile.CODEC.check("profile", profile);
+            home = Codecs.option(DirectoryHome.CODEC).check("home", home);
+        }
+
+        @Override
+        public void write(Encoder out) {
+            out.octet(1);
+            DirectoryProfile.CODEC.write(out, this.profile);
+            Codecs.option(DirectoryHome.CODEC).write(out, this.home);
+        }
+    }
+
     /** An event. */
     public sealed interface DistributionEvent extends Encodable {
         Codec<DistributionEvent> CODEC = Codec.of(DistributionEvent::read);
@@ -6301,6 +7614,9 @@ public final class Wire {
                 case 26 -> new Rights(RightsEvent.CODEC.read(in));
                 case 27 -> new Checkout(CheckoutEvent.CODEC.read(in));
                 case 28 -> new Card(CardEvent.CODEC.read(in));
+                case 29 -> new Directory(DirectoryEvent.CODEC.read(in));
+                case 30 -> new Notice(NoticeEvent.CODEC.read(in));
+                case 31 -> new Direct(DirectEvent.CODEC.read(in));
                 default -> throw Decoder.unknownTag("EventKind", tag);
             };
         }
@@ -6679,6 +7995,45 @@ public final class Wire {
             public void write(Encoder out) {
                 out.integer(28);
                 CardEvent.CODEC.write(out, this.value);
+            }
+        }
+
+        /** Of <code>directory</code>. */
+        record Directory(DirectoryEvent value) implements EventKind {
+            public Directory {
+                value = DirectoryEvent.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(29);
+                DirectoryEvent.CODEC.write(out, this.value);
+            }
+        }
+
+        /** Of <code>notice</code>. */
+        record Notice(NoticeEvent value) implements EventKind {
+            public Notice {
+                value = NoticeEvent.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(30);
+                NoticeEvent.CODEC.write(out, this.value);
+            }
+        }
+
+        /** Of <code>direct</code>. */
+        record Direct(DirectEvent value) implements EventKind {
+            public Direct {
+                value = DirectEvent.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(31);
+                DirectEvent.CODEC.write(out, this.value);
             }
         }
     }
@@ -9290,6 +10645,9 @@ public final class Wire {
                 case 69 -> new Rights(RightsInstruction.CODEC.read(in));
                 case 70 -> new Checkout(CheckoutInstruction.CODEC.read(in));
                 case 71 -> new Card(CardInstruction.CODEC.read(in));
+                case 72 -> new Directory(DirectoryInstruction.CODEC.read(in));
+                case 73 -> new Notice(NoticeInstruction.CODEC.read(in));
+                case 74 -> new Direct(DirectInstruction.CODEC.read(in));
                 default -> throw Decoder.unknownTag("Instruction", tag);
             };
         }
@@ -10573,6 +11931,45 @@ public final class Wire {
             public void write(Encoder out) {
                 out.integer(71);
                 CardInstruction.CODEC.write(out, this.value);
+            }
+        }
+
+        /** An instruction of <code>directory</code>. */
+        record Directory(DirectoryInstruction value) implements Instruction {
+            public Directory {
+                value = DirectoryInstruction.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(72);
+                DirectoryInstruction.CODEC.write(out, this.value);
+            }
+        }
+
+        /** An instruction of <code>notice</code>. */
+        record Notice(NoticeInstruction value) implements Instruction {
+            public Notice {
+                value = NoticeInstruction.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(73);
+                NoticeInstruction.CODEC.write(out, this.value);
+            }
+        }
+
+        /** An instruction of <code>direct</code>. */
+        record Direct(DirectInstruction value) implements Instruction {
+            public Direct {
+                value = DirectInstruction.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(74);
+                DirectInstruction.CODEC.write(out, this.value);
             }
         }
     }
@@ -13613,6 +15010,269 @@ public final class Wire {
             Codecs.U64.write(out, this.interval);
             Codecs.U64.write(out, this.dormantAfter);
             Codecs.U8.write(out, this.kycLevel);
+        }
+    }
+
+    /** There are none. */
+    public enum NoticeEvent implements Encodable {
+        ;
+
+        public static final Codec<NoticeEvent> CODEC = Codec.of(NoticeEvent::read);
+
+        private static NoticeEvent read(Decoder in) {
+            int tag = in.tag();
+            throw Decoder.unknownTag("NoticeEvent", tag);
+        }
+
+        private final int tag;
+
+        NoticeEvent(int tag) {
+            this.tag = tag;
+        }
+
+        @Override
+        public void write(Encoder out) {
+            out.integer(tag);
+        }
+    }
+
+    /** An instruction. The keys of <code>from</code> sign. */
+    public sealed interface NoticeInstruction extends Encodable {
+        Codec<NoticeInstruction> CODEC = Codec.of(NoticeInstruction::read);
+
+        private static NoticeInstruction read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> new PullCode(
+                        AccountId.CODEC.read(in),
+                        AccountId.CODEC.read(in),
+                        AssetCode.CODEC.read(in),
+                        Amount.CODEC.read(in),
+                        PaymentId.CODEC.read(in),
+                        Codecs.bytes(2048).read(in));
+                case 1 -> new PullMandate(
+                        AccountId.CODEC.read(in),
+                        AccountId.CODEC.read(in),
+                        AssetCode.CODEC.read(in),
+                        Amount.CODEC.read(in),
+                        PaymentId.CODEC.read(in),
+                        Codecs.text(36).read(in),
+                        Codecs.text(35).read(in),
+                        Codecs.text(36).read(in),
+                        Codecs.option(Codecs.text(36)).read(in),
+                        Codecs.option(Codecs.text(560)).read(in));
+                case 2 -> new Refuse(
+                        AccountId.CODEC.read(in),
+                        AccountId.CODEC.read(in),
+                        AssetCode.CODEC.read(in),
+                        Codecs.fixed(16).read(in),
+                        Codecs.text(4).read(in),
+                        Codecs.text(140).read(in));
+                default -> throw Decoder.unknownTag("NoticeInstruction", tag);
+            };
+        }
+
+        /**
+         * Asks the customer's bank to pay a request with a payment code.
+         *
+         * @param from The shop.
+         * @param to The customer.
+         * @param asset The currency.
+         * @param amount The amount.
+         * @param request The shop's payment request.
+         * @param transfer The transaction for the customer's ledger, signed by the code's key.
+         */
+        record PullCode(
+                AccountId from,
+                AccountId to,
+                AssetCode asset,
+                Amount amount,
+                PaymentId request,
+                Bytes transfer) implements NoticeInstruction {
+            public PullCode {
+                from = AccountId.CODEC.check("from", from);
+                to = AccountId.CODEC.check("to", to);
+                asset = AssetCode.CODEC.check("asset", asset);
+                amount = Amount.CODEC.check("amount", amount);
+                request = PaymentId.CODEC.check("request", request);
+                transfer = Codecs.bytes(2048).check("transfer", transfer);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(0);
+                AccountId.CODEC.write(out, this.from);
+                AccountId.CODEC.write(out, this.to);
+                AssetCode.CODEC.write(out, this.asset);
+                Amount.CODEC.write(out, this.amount);
+                PaymentId.CODEC.write(out, this.request);
+                Codecs.bytes(2048).write(out, this.transfer);
+            }
+        }
+
+        /**
+         * Asks the customer's bank to pay a request under a mandate.
+         *
+         * @param from The creditor.
+         * @param to The customer.
+         * @param asset The currency.
+         * @param amount The amount.
+         * @param request The creditor's payment request.
+         * @param mandate The mandate's reference.
+         * @param run The run of the collection's order key.
+         * @param order The order id.
+         * @param endToEndId The creditor's reference.
+         * @param remittance A text for the customer.
+         */
+        record PullMandate(
+                AccountId from,
+                AccountId to,
+                AssetCode asset,
+                Amount amount,
+                PaymentId request,
+                String mandate,
+                String run,
+                String order,
+                Optional<String> endToEndId,
+                Optional<String> remittance) implements NoticeInstruction {
+            public PullMandate {
+                from = AccountId.CODEC.check("from", from);
+                to = AccountId.CODEC.check("to", to);
+                asset = AssetCode.CODEC.check("asset", asset);
+                amount = Amount.CODEC.check("amount", amount);
+                request = PaymentId.CODEC.check("request", request);
+                mandate = Codecs.text(36).check("mandate", mandate);
+                run = Codecs.text(35).check("run", run);
+                order = Codecs.text(36).check("order", order);
+                endToEndId = Codecs.option(Codecs.text(36)).check("endToEndId", endToEndId);
+                remittance = Codecs.option(Codecs.text(560)).check("remittance", remittance);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(1);
+                AccountId.CODEC.write(out, this.from);
+                AccountId.CODEC.write(out, this.to);
+                AssetCode.CODEC.write(out, this.asset);
+                Amount.CODEC.write(out, this.amount);
+                PaymentId.CODEC.write(out, this.request);
+                Codecs.text(36).write(out, this.mandate);
+                Codecs.text(35).write(out, this.run);
+                Codecs.text(36).write(out, this.order);
+                Codecs.option(Codecs.text(36)).write(out, this.endToEndId);
+                Codecs.option(Codecs.text(560)).write(out, this.remittance);
+            }
+        }
+
+        /**
+         * Declines a recall or a pull.
+         *
+         * @param from The account that was asked.
+         * @param to The account that asked.
+         * @param asset The currency.
+         * @param original The UETR of the recalled payment, or of the pull.
+         * @param code The ISO 20022 reason code.
+         * @param reason The explanation; empty for none.
+         */
+        record Refuse(
+                AccountId from,
+                AccountId to,
+                AssetCode asset,
+                Bytes original,
+                String code,
+                String reason) implements NoticeInstruction {
+            public Refuse {
+                from = AccountId.CODEC.check("from", from);
+                to = AccountId.CODEC.check("to", to);
+                asset = AssetCode.CODEC.check("asset", asset);
+                original = Codecs.fixed(16).check("original", original);
+                code = Codecs.text(4).check("code", code);
+                reason = Codecs.text(140).check("reason", reason);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(2);
+                AccountId.CODEC.write(out, this.from);
+                AccountId.CODEC.write(out, this.to);
+                AssetCode.CODEC.write(out, this.asset);
+                Codecs.fixed(16).write(out, this.original);
+                Codecs.text(4).write(out, this.code);
+                Codecs.text(140).write(out, this.reason);
+            }
+        }
+    }
+
+    /** There are none: only the history has notices. */
+    public enum NoticeKey implements Encodable {
+        ;
+
+        public static final Codec<NoticeKey> CODEC = Codec.of(NoticeKey::read);
+
+        private static NoticeKey read(Decoder in) {
+            int tag = in.tag();
+            throw Decoder.unknownTag("NoticeKey", tag);
+        }
+
+        private final int tag;
+
+        NoticeKey(int tag) {
+            this.tag = tag;
+        }
+
+        @Override
+        public void write(Encoder out) {
+            out.integer(tag);
+        }
+    }
+
+    /** Why an instruction is refused. */
+    public enum NoticeRefusal implements Encodable {
+        /** The customer could not pay the pull's request. */
+        REQUEST_DIFFERS(0);
+
+        public static final Codec<NoticeRefusal> CODEC = Codec.of(NoticeRefusal::read);
+
+        private static NoticeRefusal read(Decoder in) {
+            int tag = in.tag();
+            return switch (tag) {
+                case 0 -> REQUEST_DIFFERS;
+                default -> throw Decoder.unknownTag("NoticeRefusal", tag);
+            };
+        }
+
+        private final int tag;
+
+        NoticeRefusal(int tag) {
+            this.tag = tag;
+        }
+
+        @Override
+        public void write(Encoder out) {
+            out.integer(tag);
+        }
+    }
+
+    /** There are none. */
+    public enum NoticeState implements Encodable {
+        ;
+
+        public static final Codec<NoticeState> CODEC = Codec.of(NoticeState::read);
+
+        private static NoticeState read(Decoder in) {
+            int tag = in.tag();
+            throw Decoder.unknownTag("NoticeState", tag);
+        }
+
+        private final int tag;
+
+        NoticeState(int tag) {
+            this.tag = tag;
+        }
+
+        @Override
+        public void write(Encoder out) {
+            out.integer(tag);
         }
     }
 
@@ -17883,6 +19543,9 @@ public final class Wire {
                 case 130 -> new Rights(RightsRefusal.CODEC.read(in));
                 case 131 -> new Checkout(CheckoutRefusal.CODEC.read(in));
                 case 132 -> new Card(CardRefusal.CODEC.read(in));
+                case 133 -> new Directory(DirectoryRefusal.CODEC.read(in));
+                case 134 -> new Notice(NoticeRefusal.CODEC.read(in));
+                case 135 -> new Direct(DirectRefusal.CODEC.read(in));
                 default -> throw Decoder.unknownTag("RefusalReason", tag);
             };
         }
@@ -19754,6 +21417,45 @@ public final class Wire {
                 CardRefusal.CODEC.write(out, this.value);
             }
         }
+
+        /** Of <code>directory</code>. */
+        record Directory(DirectoryRefusal value) implements RefusalReason {
+            public Directory {
+                value = DirectoryRefusal.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(133);
+                DirectoryRefusal.CODEC.write(out, this.value);
+            }
+        }
+
+        /** Of <code>notice</code>. */
+        record Notice(NoticeRefusal value) implements RefusalReason {
+            public Notice {
+                value = NoticeRefusal.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(134);
+                NoticeRefusal.CODEC.write(out, this.value);
+            }
+        }
+
+        /** Of <code>direct</code>. */
+        record Direct(DirectRefusal value) implements RefusalReason {
+            public Direct {
+                value = DirectRefusal.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(135);
+                DirectRefusal.CODEC.write(out, this.value);
+            }
+        }
     }
 
     /**
@@ -20080,7 +21782,9 @@ public final class Wire {
         /** Announcing and collecting direct debits, and surrendering mandates. From protocol 5. */
         COLLECT(18),
         /** Opening payouts that pay line by line, and end within two hours. From protocol 5. */
-        PAYOUT(19);
+        PAYOUT(19),
+        /** Beside <code>Interbank</code>: paying accounts of this ledger by direct credits. From protocol 5. */
+        DIRECT(20);
 
         public static final Codec<RestrictedKeyPermission> CODEC = Codec.of(RestrictedKeyPermission::read);
 
@@ -20107,6 +21811,7 @@ public final class Wire {
                 case 17 -> CAPPED;
                 case 18 -> COLLECT;
                 case 19 -> PAYOUT;
+                case 20 -> DIRECT;
                 default -> throw Decoder.unknownTag("RestrictedKeyPermission", tag);
             };
         }
@@ -23369,6 +25074,9 @@ public final class Wire {
                 case 55 -> new Rights(RightsKey.CODEC.read(in));
                 case 56 -> new Checkout(PaymentId.CODEC.read(in));
                 case 57 -> new Card(CardKey.CODEC.read(in));
+                case 58 -> new Directory(InstitutionCode.CODEC.read(in));
+                case 59 -> new Notice(NoticeKey.CODEC.read(in));
+                case 60 -> new Direct(DirectKey.CODEC.read(in));
                 default -> throw Decoder.unknownTag("StateKey", tag);
             };
         }
@@ -24118,6 +25826,45 @@ public final class Wire {
                 CardKey.CODEC.write(out, this.value);
             }
         }
+
+        /** Of <code>directory</code>. */
+        record Directory(InstitutionCode value) implements StateKey {
+            public Directory {
+                value = InstitutionCode.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(58);
+                InstitutionCode.CODEC.write(out, this.value);
+            }
+        }
+
+        /** Of <code>notice</code>. */
+        record Notice(NoticeKey value) implements StateKey {
+            public Notice {
+                value = NoticeKey.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(59);
+                NoticeKey.CODEC.write(out, this.value);
+            }
+        }
+
+        /** Of <code>direct</code>. */
+        record Direct(DirectKey value) implements StateKey {
+            public Direct {
+                value = DirectKey.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(60);
+                DirectKey.CODEC.write(out, this.value);
+            }
+        }
     }
 
     /**
@@ -24224,6 +25971,9 @@ public final class Wire {
                 case 55 -> new Rights(RightsState.CODEC.read(in));
                 case 56 -> new Checkout(CheckoutState.CODEC.read(in));
                 case 57 -> new Card(CardState.CODEC.read(in));
+                case 58 -> new Directory(DirectoryState.CODEC.read(in));
+                case 59 -> new Notice(NoticeState.CODEC.read(in));
+                case 60 -> new Direct(DirectState.CODEC.read(in));
                 default -> throw Decoder.unknownTag("StateValue", tag);
             };
         }
@@ -24979,6 +26729,45 @@ public final class Wire {
             public void write(Encoder out) {
                 out.integer(57);
                 CardState.CODEC.write(out, this.value);
+            }
+        }
+
+        /** Of <code>directory</code>. */
+        record Directory(DirectoryState value) implements StateValue {
+            public Directory {
+                value = DirectoryState.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(58);
+                DirectoryState.CODEC.write(out, this.value);
+            }
+        }
+
+        /** Of <code>notice</code>. */
+        record Notice(NoticeState value) implements StateValue {
+            public Notice {
+                value = NoticeState.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(59);
+                NoticeState.CODEC.write(out, this.value);
+            }
+        }
+
+        /** Of <code>direct</code>. */
+        record Direct(DirectState value) implements StateValue {
+            public Direct {
+                value = DirectState.CODEC.check("value", value);
+            }
+
+            @Override
+            public void write(Encoder out) {
+                out.integer(60);
+                DirectState.CODEC.write(out, this.value);
             }
         }
     }
