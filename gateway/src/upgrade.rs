@@ -19,6 +19,8 @@ use syndic_types::institution::InstitutionCode;
 const VALIDITY: Duration = Duration::from_secs(60);
 /// How long a starting gateway tries to publish.
 const START_TIMEOUT: Duration = Duration::from_secs(20);
+/// How long other banks' gateways take to read and copy a new profile. Until then, they may reject payments to this bank.
+const SPREADING: Duration = Duration::from_secs(3);
 
 /// What a gateway publishes for its bank.
 pub struct Upgrade {
@@ -94,6 +96,7 @@ impl Upgrade {
         }
         let report = self.publish().await?;
         tracing::info!("{report}");
+        tokio::time::sleep(SPREADING).await;
         Ok(())
     }
 

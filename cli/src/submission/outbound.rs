@@ -210,7 +210,7 @@ impl Proxies {
                         .await
                         .map_err(|error| not_opened(error.into()))?;
                     output::note(format_args!(
-                        "note:  {payee} is a new payee at another bank; `syndic payee add --name` checks a payee's name"
+                        "note:  {payee} is a new payee outside this ledger; `syndic payee add --name` checks a payee's name"
                     ));
                 }
                 // The credential may not read the account. If it is missing, the ledger refuses the payment.
