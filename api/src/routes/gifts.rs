@@ -112,7 +112,10 @@ fn describe(api: &Api, key: PublicKey, state: &GiftState) -> Result<Gift, Failur
 /// The name that a wallet chose for itself. Anyone can claim a share into any account, so the name of an account that a bank
 /// opened must not be shown.
 fn nickname(api: &Api, account: AccountId) -> Result<Option<String>, Failure> {
-    let state = api.account_state(account)?;
+    // A claim for a customer in a bank's own books is listed under an id that is no account.
+    let Some(StateValue::Account(state)) = api.shared.store.state(&StateKey::Account(account))? else {
+        return Ok(None);
+    };
     let is_wallet = Receiver::New { institution: account.institution, keys: state.keys }.account() == account;
     Ok(Some(state.label.to_string()).filter(|label| is_wallet && !label.is_empty()))
 }
