@@ -64,3 +64,16 @@ test('an enquiry is repeated until the bank answers', async () => {
   const client = privateLedger([opened, (request) => ({ ...opened(request), result: 'close-match' })]);
   assert.equal((await client.confirmPayee({ payer: ALICE, payee: BOB, name: 'Bob' })).result, 'close-match');
 });
+
+test('a payment to one of the own bank’s shared accounts can be returned too', async () => {
+  const gateway = { bank: 'AB', other_banks: [], shared_numbers: ['4000-4999'] };
+  for (const [number, outcome] of [
+    [4999n, 'returned'],
+    [5000n, 'done'],
+  ] as const) {
+    const payee = sdk.accountId('AB', number);
+    const answers = [applied, outbound(['returned'], payee)];
+    const { client } = scriptedClient((request) => (answers.shift() ?? denied)(request), undefined, gateway);
+    assert.equal((await client.pay({ ...payment, payee })).outcome, outcome);
+  }
+});

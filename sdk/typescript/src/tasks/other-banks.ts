@@ -4,6 +4,7 @@ import { parseAccount } from '../account-id.js';
 import type { Api } from '../api.js';
 import type { Client } from '../client.js';
 import { ConnectionError, ProblemError, messageOf } from '../errors.js';
+import { isProxy } from '../proxies.js';
 import { sleep, throwIfAborted } from '../timing.js';
 import { isTransient } from '../transport.js';
 import { transactionOf } from './earlier.js';
@@ -41,16 +42,10 @@ export const lacksAccount = (result: TaskResult | undefined): boolean =>
   result?.outcome === 'refused' && result.code === 'no_account';
 
 /** The payees that are paid through a gateway. Nothing is cached, because a bank can be added at any time. */
-export async function proxiesOf(
-  client: Client,
-  payer: string,
-  payees: readonly string[],
-  signal?: AbortSignal,
-): Promise<Set<string>> {
-  const bankOf = (account: string): string => parseAccount(account).institution;
-  if (payees.every((payee) => bankOf(payee) === bankOf(payer))) return new Set();
+export async function proxiesOf(client: Client, payees: readonly string[], signal?: AbortSignal): Promise<Set<string>> {
+  payees.forEach((payee) => parseAccount(payee));
   const gateway = await client.find('/v1/gateway', { signal });
-  return new Set(payees.filter((payee) => gateway?.other_banks.includes(bankOf(payee))));
+  return new Set(payees.filter((payee) => gateway && isProxy(gateway, payee)));
 }
 
 export async function confirmPayee(ledger: Ledger, request: ConfirmPayeeRequest): Promise<PayeeCheck> {

@@ -34,7 +34,7 @@ export async function pay(ledger: Ledger, request: requests.PayRequest): Promise
   const { payer, payee, asset } = request;
   const amount = await task.units('amount', request.amount, asset);
   const instruction = transfer({ from: payer, to: payee, asset, amount, ...referencesOf(request) });
-  const proxies = await proxiesOf(ledger.client, payer, [payee], request.signal);
+  const proxies = await proxiesOf(ledger.client, [payee], request.signal);
   let result = await task.claim(payer, instruction);
   if (proxies.size === 0) return result;
   if (lacksAccount(result)) {
@@ -57,7 +57,7 @@ export async function split(ledger: Ledger, request: requests.SplitRequest): Pro
     const amount = await task.units(`parts[${index}]`, part.amount, asset);
     transfers.set(part.payee, transfer({ from: payer, to: part.payee, asset, amount, ...referencesOf(request) }));
   }
-  const [proxy] = await proxiesOf(ledger.client, payer, [...transfers.keys()], request.signal);
+  const [proxy] = await proxiesOf(ledger.client, [...transfers.keys()], request.signal);
   if (proxy) invalid(`parts: ${proxy} is at another bank, which could return its part alone: use pay or payOut`);
   return task.claim(payer, ...transfers.values());
 }

@@ -255,7 +255,7 @@ export async function payOut(ledger: Ledger, request: PayOutRequest): Promise<Pa
   if (count < 1 || count > LINES_MAX) invalid(`lines: expected a list of 1 to ${LINES_MAX} lines`);
   const lines = linesOf(request, await decimalsOf(ledger, request.asset, signal));
   const payees = lines.map(({ wire }) => wire.payee);
-  const proxies = await proxiesOf(ledger.client, request.payer, payees, signal);
+  const proxies = await proxiesOf(ledger.client, payees, signal);
   await check(ledger, lines, signal, () => true).catch((error: unknown) => {
     // Nodes of release 0.2.0 lack this route. The ledger still refuses each line that is paid.
     if (!(error instanceof ProblemError && error.status === 404)) throw error;

@@ -61,7 +61,7 @@ export async function returnPayment(ledger: Ledger, request: ReturnPaymentReques
   const [id = '', part = '0'] = record.id.split('.');
   const original = { id, payer, payee, asset, amount: BigInt(record.amount), time: BigInt(record.time) };
   const stated = request.amount === undefined ? undefined : await task.units('amount', request.amount, asset);
-  const proxies = await proxiesOf(ledger.client, payee, [payer], request.signal);
+  const proxies = await proxiesOf(ledger.client, [payer], request.signal);
   // The ledger checks both values, so a node that cannot search its history only costs further attempts.
   const [left, count] = await restOf(ledger, record, request.signal).catch(() => [0n, 0] as const);
   const { end_to_end_id: endToEndId } = record;
