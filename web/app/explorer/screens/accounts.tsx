@@ -160,7 +160,7 @@ function firstLines<Item>(items: Item[], line: (item: Item) => ComponentChildren
 function sentencesOf(entry: Api['HistoryEntry'], outcome: Api['TransactionStatus'], account: string): VNode[] {
   const all = mainInstructions(outcome.content);
   const own = all.filter((instruction) => JSON.stringify(instruction).includes(`"${account}"`));
-  const events = entry.all_events ?? entry.events ?? [];
+  const events = entry.events_v5 ?? entry.all_events ?? entry.events ?? [];
   if (own.length === 0 && events.length > 0) {
     return events.map(({ detail }) => <EventLine event={detail} transaction={entry.transaction} />);
   }

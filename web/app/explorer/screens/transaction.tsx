@@ -169,7 +169,7 @@ function Refusal({ refusal }: { refusal: Api['Refusal'] }): VNode {
 function Outcome({ outcome }: { outcome: Api['TransactionStatus'] }): VNode {
   const session = useSession();
   const { id, state, height, time, refusal, content, postings = [], events = [] } = outcome;
-  const allEvents = outcome.all_events ?? events;
+  const allEvents = outcome.events_v5 ?? outcome.all_events ?? events;
   return (
     <>
       {state === 'unknown' && <Notice tone="warning">{t.unknown}</Notice>}

@@ -84,6 +84,59 @@ export const CONSORTIUM: Templates = {
     '{@account} converts {money amount from_asset} to at least {money receive to_asset}',
     '{@account} 将 {money amount from_asset} 兑换为至少 {money receive to_asset}',
   ],
+  'directory-publish': [
+    '{institution} publishes its entry in the bank directory',
+    '{institution} 发布其在银行目录中的信息',
+  ],
+  'directory-announce': [
+    'The gateway of {institution} announces line version {line_version}',
+    '{institution} 的网关登记支付明细格式版本 {line_version}',
+  ],
+  'directory-adopt': ['This ledger becomes the private ledger of {institution}', '本账本设为 {institution} 的私有账本'],
+  'directory-open-proxy': ['Open the proxy account {@account}', '开立代理账户 {@account}'],
+  'direct-credit subject=recall': [
+    '{@payer} asks {@payee} to give a customer’s payment back',
+    '{@payer} 请求 {@payee} 退回客户的付款',
+  ],
+  'direct-credit subject=refusal': [
+    '{@payer} declines a request of {@payee} for a customer[ with the reason code {code}]',
+    '{@payer} 代客户拒绝 {@payee} 的请求[，原因代码 {code}]',
+  ],
+  'direct-credit': [
+    '{@payer} sends {money amount currency} to {@payee} for a customer',
+    '{@payer} 代客户向 {@payee} 转出 {money amount currency}',
+  ],
+  'direct-deposit': [
+    'The payment from {@payer} to {@payee} is for a customer whose account is sealed',
+    '{@payer} 付给 {@payee} 的款项转交其客户，账号已加密',
+  ],
+  'direct-message': [
+    '{@payer} sends a sealed enquiry or collection to {@payee}',
+    '{@payer} 向 {@payee} 发送加密的查询或扣款请求',
+  ],
+  'direct-claim': ['A share of a gift goes to {@payee} for a customer', '一份红包经 {@payee} 转交其客户'],
+  'direct-accept': ['The bank accepts deposit {id deposit}', '银行接收转入款 {id deposit}'],
+  'direct-reject': [
+    'The bank closes deposit {id deposit} with the code {code}',
+    '银行关闭转入款 {id deposit}，代码 {code}',
+  ],
+  'direct-expire': ['Send the expired deposit {id deposit} back', '退回到期的转入款 {id deposit}'],
+  'direct-refuse': [
+    '{@by} declines the recall of payment {id credit} with the reason code {code}',
+    '{@by} 拒绝退回付款 {id credit}，原因代码 {code}',
+  ],
+  'notice-pull-code': [
+    '{@from} asks for {money amount} with the payment code of {@to}',
+    '{@from} 凭 {@to} 的付款码请求扣款 {money amount}',
+  ],
+  'notice-pull-mandate': [
+    '{@from} asks for {money amount} under a mandate of {@to}',
+    '{@from} 凭 {@to} 的授权请求扣款 {money amount}',
+  ],
+  'notice-refuse': [
+    '{@from} declines a request of {@to} with the reason code {code}',
+    '{@from} 拒绝 {@to} 的请求，原因代码 {code}',
+  ],
   'interbank-send': [
     '{channel.from} sends bundle {sequence} of {money total channel.currency} to {channel.to}, settled {word mode}',
     '{channel.from} 向 {channel.to} 发送第 {sequence} 号支付包，合计 {money total channel.currency}，' +

@@ -197,6 +197,21 @@ export const EVENTS: Templates = {
   'sealed-registered': ['{institution} published a sealing key', '{institution} 已发布加密公钥'],
   'campaign-paused': ['{@by} paused the claims of its {asset} gifts', '{@by} 已暂停 {asset} 的领取'],
   'campaign-resumed': ['{@by} resumed the claims of its {asset} gifts', '{@by} 已恢复 {asset} 的领取'],
+  'direct-credited code=': ['The line from {@payer} reached {@payee}', '{@payer} 的明细已送达 {@payee}'],
+  'direct-credited': [
+    'The line from {@payer} to {@payee} failed with the reason code {code}',
+    '{@payer} 发往 {@payee} 的明细未成功，原因代码 {code}',
+  ],
+  'direct-opened': [
+    'Deposit {id deposit} of {money amount currency} waits for {@payee} until {time expires}',
+    '转入款 {id deposit}（{money amount currency}）等待 {@payee} 在 {time expires} 前处理',
+  ],
+  'direct-closed code=': ['Deposit {id deposit} was accepted', '转入款 {id deposit} 已接收'],
+  'direct-closed': ['Deposit {id deposit} was closed with the code {code}', '转入款 {id deposit} 已关闭，代码 {code}'],
+  'direct-delivered': [
+    'Delivery {delivery} from {@payer} to {@payee}[: {positive amount currency}]',
+    '{@payer} 发往 {@payee} 的第 {delivery} 号来账[：{positive amount currency}]',
+  ],
   'interbank-sent': [
     '{channel.from} sent bundle {bundle} of {money total channel.currency} to {channel.to}',
     '{channel.from} 已向 {channel.to} 发送第 {bundle} 号支付包，合计 {money total channel.currency}',

@@ -286,7 +286,7 @@ export const PAYMENTS: Templates = {
     '{@provider} 的 {from_asset} 兑 {to_asset} 确定报价到期，释放预留资金',
   ],
   'sealed-attach': [
-    'Attach encrypted details to the payment from {@payer} to {@payee}',
-    '为 {@payer} 付给 {@payee} 的款项附加加密信息',
+    'Attach details to the payment from {@payer} to {@payee}',
+    '为 {@payer} 付给 {@payee} 的款项附加信息',
   ],
 };

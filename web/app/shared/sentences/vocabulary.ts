@@ -41,6 +41,7 @@ export const PERMISSIONS: Vocabulary = {
   reverse: ['reverse redemptions', '撤销核销'],
   record: ['notarize', '存证'],
   campaign: ['campaigns', '发券活动'],
+  direct: ['payments to shared accounts', '向共享账本账户付款'],
   interbank: ['interbank bundles', '跨行支付'],
   payonce: ['pay once', '单次付款'],
   teller: ['teller', '柜员'],
