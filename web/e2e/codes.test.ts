@@ -37,8 +37,8 @@ test('a code is paid on its own network, which the private ledgers of a consorti
   assert.equal(read(writePaymentCode(payee, { chain: first.chain }), first).account, payee.account);
   assert.throws(() => read(own, { chain: first.chain }), /another payment network/);
   assert.throws(() => read(privateCode, { ...second, sharedChain: 'd4'.repeat(32) }), /another payment network/);
-  assert.throws(() => read(privateCode), /another ledger/);
-  assert.throws(() => read(own, first), /another ledger/);
+  assert.equal(read(privateCode).tier, 'private');
+  assert.equal(read(own, first).tier, 'shared');
 
   const template = checkedFields(own)?.get('26') ?? '';
   assert.deepEqual(read(changed(own, { 26: OTHER, 51: template.toUpperCase() })), read(own));

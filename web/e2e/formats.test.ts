@@ -123,7 +123,7 @@ test('payment codes are EMVCo codes to another parser', () => {
   const here = { chain: '1'.repeat(64), sharedChain: '2'.repeat(64) };
   const code = { account, asset: 'EUR', request, amount: '12.50', name: '街角咖啡', reference: 'S-17' };
   const payload = writePaymentCode(code, here);
-  assert.deepEqual(readPaymentCode(payload, here), code);
+  assert.deepEqual(readPaymentCode(payload, here), { ...code, tier: 'private' });
   const fields = emvqr.decode(payload);
   assert.deepEqual(
     ['00', '01', '53', '54'].map((id) => fields[id]?.data),

@@ -9,6 +9,7 @@ import { isPaymentCode, readPaymentCode } from '../shared/payment-code.ts';
 import { readRedemptionCode } from '../shared/redemption-code.ts';
 import { publicKeyOf, randomSeed, toHex } from '../shared/secrets.ts';
 import { type AmountFault, amountFault, type AmountName, doubtfulAmount } from './amounts.ts';
+import { needsPull } from './pull.ts';
 import { atStep, byteLength, dueOf, type Sale, SALE_NUMBER_BYTES_MAX, type Step } from './sale.ts';
 import type { Till } from './session.ts';
 import { ifUnchanged } from './standing.ts';
@@ -42,11 +43,15 @@ async function checkNumber(till: Till, sale: Sale): Promise<void> {
 }
 
 /** The step that a scanned or typed code begins. */
-async function stepOfCode(sale: Sale, text: string): Promise<Step> {
+async function stepOfCode(till: Till, sale: Sale, text: string): Promise<Step> {
   if (text.trim() === '') throw new UserError(t.codeMissing);
   if (dueOf(sale) <= 0n) throw new UserError(t.nothingDue);
   const chain = await chainId();
-  if (isPaymentCode(text)) return { name: 'collecting', code: readPaymentCode(text, chain).text, attempt: Date.now() };
+  if (isPaymentCode(text)) {
+    const [{ account, text: code }, attempt] = [readPaymentCode(text, chain), Date.now()];
+    const isPulled = await needsPull(till, sale, account);
+    return isPulled ? { name: 'requesting', attempt, pull: code } : { name: 'collecting', code, attempt };
+  }
   const card = readCardSecret(text);
   if (card) return { name: 'redeeming', secret: toHex(card), purchase: publicKeyOf(randomSeed()) };
   return { name: 'redeeming', secret: toHex(readRedemptionCode(text, chain)) };
@@ -90,7 +95,7 @@ export function useSteps({ till, sale, advance }: SaleProps, focus: (name: Amoun
     submitCode: (typed: Sale, text: string, onTaken: () => void): void => {
       if (isFaulty(typed, !isPaymentCode(text) || typed.cards.length === 0)) return;
       action.run(async () => {
-        const step = await stepOfCode(typed, text);
+        const step = await stepOfCode(till, typed, text);
         await take(typed, (each) => atStep(each, step));
         onTaken();
       });

@@ -1,5 +1,6 @@
 // Payment at the counter: a payment request, shown as an EMVCo merchant-presented QR code until it is paid.
 // Above the limit of a customer's payment code, the request goes to that customer's wallet instead.
+// The code of a customer on another ledger pays the request through a pull.
 import { type Api, type Instruction, paymentId } from '@syndic/sdk';
 import { type CodeNetwork, writePaymentCode } from '../shared/emv.ts';
 import { isOffline } from '../shared/errors.ts';
@@ -11,7 +12,8 @@ import { ownNetwork } from '../shared/network.ts';
 import { acknowledge, submitOnce } from '../shared/once.ts';
 import { Button, ErrorNotice, Icon, Notice, ResultScreen } from '../shared/ui/index.ts';
 import { QrCode } from '../shared/ui/qr.tsx';
-import { atBill, chargeOf, type CodeHolder, type Sale } from './sale.ts';
+import { followPull } from './pull.ts';
+import { atBill, atStep, chargeOf, type CodeHolder, type Sale } from './sale.ts';
 import type { Till } from './session.ts';
 import { ifUnchanged, withWalletPayment } from './standing.ts';
 import { requestingStep, type SaleProps } from './tenders.tsx';
@@ -28,6 +30,9 @@ const t = defineMessages(
     again: 'Show a new code',
     confirm: 'Ask the customer to confirm on their phone',
     aboveLimit: (until: string) => `The amount is above the limit of the payment code. Waiting until ${until}.`,
+    pulling: 'Waiting for the customer’s bank…',
+    pullingHint: 'If you stop waiting, a payment that arrives later goes back to the customer.',
+    scanInstead: 'The amount is above the limit of the payment code. Ask the customer to scan this code instead.',
     stop: 'Stop waiting',
     stopped: 'This payment was stopped in another tab or on another device, and nothing was paid.',
     unconfirmed: 'The customer did not confirm in time, and nothing was paid.',
@@ -42,6 +47,9 @@ const t = defineMessages(
     again: '重新生成收款码',
     confirm: '请顾客在手机上确认付款',
     aboveLimit: (until) => `金额超过付款码的免确认限额，请顾客在 ${until} 前确认。`,
+    pulling: '等待顾客的银行处理…',
+    pullingHint: '取消收款后，迟到的款项将自动退还顾客。',
+    scanInstead: '金额超过付款码的免确认限额，请顾客改扫此收款码。',
     stop: '取消收款',
     stopped: '本次收款已在其他标签页或设备上取消，没有付款。',
     unconfirmed: '顾客未及时确认，没有付款。',
@@ -71,21 +79,21 @@ const afterPayment = (till: Till, sale: Sale, request: Api['Checkout']): Promise
     reference: request.reference,
   });
 
-type ChargeProps = SaleProps & { holder?: CodeHolder };
+type ChargeProps = SaleProps & { holder?: CodeHolder; pull?: string; isAboveLimit?: boolean };
 
-export function Requesting({ till, sale, advance, attempt, holder }: ChargeProps & { attempt: number }) {
+export function Requesting({ till, sale, advance, attempt, holder, pull }: ChargeProps & { attempt: number }) {
   const work = useLoad(async () => {
     const id = `charge:${sale.number}:${attempt}`;
     const build = () => ({ instructions: [requestFor(till, sale, holder)], signers: [till.signer] });
     const outcome = await submitOnce({ scope: 'cashier', id, since: attempt, build });
     if (outcome.state === 'applied') {
-      await advance({ ...sale, step: { name: 'waiting', request: paymentId(outcome.transaction, 0), holder } });
+      await advance({ ...sale, step: { name: 'waiting', request: paymentId(outcome.transaction, 0), holder, pull } });
     }
     await acknowledge('cashier', id);
     if (outcome.state !== 'applied') throw outcome.error;
   }, [attempt]);
   return (
-    <ResultScreen tone="pending" title={t.preparing}>
+    <ResultScreen tone="pending" title={pull ? t.pulling : t.preparing}>
       <ErrorNotice error={work.error} onRetry={work.reload} />
       {work.error !== undefined && !isOffline(work.error) && (
         <Button block onClick={() => void advance(atBill(sale))}>
@@ -96,49 +104,59 @@ export function Requesting({ till, sale, advance, attempt, holder }: ChargeProps
   );
 }
 
-export function Waiting({ till, sale, advance, request, holder }: ChargeProps & { request: string }) {
+/** Continues with `unpaid` once the request can no longer be paid. */
+async function cancelRequest({ till, sale, advance }: SaleProps, request: string, unpaid: Sale): Promise<void> {
+  const id = `cancel:${request}`;
+  const outcome = await submitOnce({
+    scope: 'cashier',
+    id,
+    build: () => ({ instructions: [{ type: 'RequestCancel', request }], signers: [till.signer] }),
+  });
+  await acknowledge('cashier', id);
+  if (outcome.state === 'applied') return advance(unpaid);
+  // The customer may have paid just before the cancellation.
+  const state = await loadOutcome(till, request);
+  if (state.status === 'open') throw outcome.error;
+  await advance(state.status === 'done' ? await afterPayment(till, sale, state) : unpaid);
+}
+
+export function Waiting(props: ChargeProps & { request: string }) {
+  const { till, sale, advance, request, holder, pull, isAboveLimit } = props;
   const network = useLoad(ownNetwork, []);
   const watched = useLoad(
     async () => {
       const state = await loadOutcome(till, request);
       if (state.status === 'done') await advance(await afterPayment(till, sale, state));
+      const decline = pull && state.status === 'open' && (await followPull(till, sale, request, pull));
+      if (!decline) return state;
+      if (decline.reason === 'limit') await advance(atStep(sale, { name: 'waiting', request, isAboveLimit: true }));
+      else await cancelRequest(props, request, atStep(sale, { name: 'declined', decline }));
       return state;
     },
     [request],
     { every: 1000 },
   );
-  const cancel = useAction(async () => {
-    const id = `cancel:${request}`;
-    const outcome = await submitOnce({
-      scope: 'cashier',
-      id,
-      build: () => ({ instructions: [{ type: 'RequestCancel', request }], signers: [till.signer] }),
-    });
-    await acknowledge('cashier', id);
-    if (outcome.state === 'applied') return advance(atBill(sale));
-    // The customer may have paid just before the cancellation.
-    const state = await loadOutcome(till, request);
-    if (state.status === 'open') throw outcome.error;
-    await advance(state.status === 'done' ? await afterPayment(till, sale, state) : atBill(sale));
-  });
+  const cancel = useAction(() => cancelRequest(props, request, atBill(sale)));
 
   const isStopped = watched.data?.status === 'cancelled';
   if ((isStopped || watched.data?.status === 'expired') && !cancel.busy) {
     return <Expired till={till} sale={sale} advance={advance} holder={holder} isStopped={isStopped} />;
   }
   const until = watched.data && time(watched.data.until);
+  const [showsCode, heading] = [!holder && !pull, holder ? t.confirm : t.scan];
   return (
     <section class="card stack center till-narrow till-waiting">
-      <h2>{holder ? t.confirm : t.scan}</h2>
+      {isAboveLimit && <Notice tone="warning">{t.scanInstead}</Notice>}
+      <h2>{pull ? t.pulling : heading}</h2>
       <p class="amount">{money(chargeOf(sale), sale.unit)}</p>
-      {holder && <Icon name="clock" />}
-      {!holder && network.data && <QrCode text={codeOf(till, sale, request, network.data)} label={t.code} />}
+      {!showsCode && <Icon name="clock" />}
+      {showsCode && network.data && <QrCode text={codeOf(till, sale, request, network.data)} label={t.code} />}
       <p class="muted" role="status">
-        {until && (holder ? t.aboveLimit : t.waiting)(until)}
+        {pull ? t.pullingHint : until && (holder ? t.aboveLimit : t.waiting)(until)}
       </p>
       <ErrorNotice error={cancel.error ?? watched.error ?? network.error} />
       <Button kind="secondary" block busy={cancel.busy} onClick={() => cancel.run()}>
-        {holder ? t.stop : t.cancel}
+        {showsCode ? t.cancel : t.stop}
       </Button>
     </section>
   );

@@ -115,9 +115,9 @@ function Steps({ till, onRefused, units, first }: CheckoutProps & { units: SaleU
     case 'refused':
       return <Refused {...shared} refusal={step.refusal} voucher={step.voucher} />;
     case 'requesting':
-      return <Requesting {...shared} attempt={step.attempt} holder={step.holder} />;
+      return <Requesting {...shared} {...step} />;
     case 'waiting':
-      return <Waiting {...shared} request={step.request} holder={step.holder} />;
+      return <Waiting {...shared} {...step} />;
     case 'collecting':
       return <Collecting {...shared} step={step} />;
     case 'declined':

@@ -3,7 +3,7 @@ import { useState } from 'preact/hooks';
 import { assetText, decimalText, money, parseAmount, type Unit } from '../shared/format.ts';
 import { useAction, useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { isAt, otherBanks } from '../shared/other-banks.ts';
+import { isProxyAccount } from '../shared/other-banks.ts';
 import { SimilarPaymentError } from '../shared/similar.ts';
 import { ConfirmSheet, type Fact, Field, Notice, ResultScreen, Text } from '../shared/ui/index.ts';
 import { SimilarQuestion } from '../shared/ui/similar-question.tsx';
@@ -99,7 +99,7 @@ async function refund(
     return 'recorded';
   }
   const payer = target.payment.counterparty ?? till.account;
-  const isOutbound = isAt(await otherBanks(till.client, till.account, [payer]), payer);
+  const isOutbound = await isProxyAccount(till.client, payer);
   await undo(till, { vouchers: [], cards, refunds: [{ ...target, amount }] }, accepted);
   return isOutbound ? 'sent' : 'refunded';
 }

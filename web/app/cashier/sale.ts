@@ -89,16 +89,17 @@ export interface CollectingStep {
 /** Why a payment code did not pay. `earlier` is its payment to this shop, if it made one. */
 export type Decline =
   | { reason: 'used'; earlier?: { amount: string; unit: Unit; at: string; sale?: string } }
-  | { reason: 'expired' | 'short' | 'limit' | 'not-sent' }
+  | { reason: 'expired' | 'short' | 'limit' | 'not-sent' | 'no-answer' }
   | { reason: 'ledger'; code: string };
 
+/** `pull` is the payment code of a customer on another ledger, which is to pay the request. */
 export type Step =
   | { name: 'bill' }
   | RedeemingStep
   | { name: 'accepted'; voucher: AppliedVoucher }
   | { name: 'refused'; refusal: Refusal; voucher?: string }
-  | { name: 'requesting'; attempt: number; holder?: CodeHolder }
-  | { name: 'waiting'; request: string; holder?: CodeHolder }
+  | { name: 'requesting'; attempt: number; holder?: CodeHolder; pull?: string }
+  | { name: 'waiting'; request: string; holder?: CodeHolder; pull?: string; isAboveLimit?: boolean }
   | CollectingStep
   | { name: 'declined'; decline: Decline }
   | { name: 'issuing'; card: SoldCard }

@@ -3,7 +3,7 @@ import { useState } from 'preact/hooks';
 import { money } from '../shared/format.ts';
 import { useAction, useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { isAt, otherBanks } from '../shared/other-banks.ts';
+import { proxiesAmong } from '../shared/other-banks.ts';
 import { SimilarPaymentError } from '../shared/similar.ts';
 import { Button, ErrorNotice, Facts, Loaded, Notice, ResultScreen, Sheet, Text } from '../shared/ui/index.ts';
 import { SimilarQuestion } from '../shared/ui/similar-question.tsx';
@@ -85,8 +85,7 @@ async function loadPlan(till: Till, sale: Sale): Promise<VoidPlan & { isOutbound
   const own = sale.step.name === 'paid' ? sale : { ...sale, id: `${sale.id}:void:${newNonce()}` };
   const plan = await planVoid(till, (await loadRecord(till.account, own)) ?? newRecord(own));
   const payers = plan.refunds.map(({ payment }) => payment.counterparty ?? till.account);
-  const banks = await otherBanks(till.client, till.account, payers);
-  return { ...plan, isOutbound: payers.some((payer) => isAt(banks, payer)) };
+  return { ...plan, isOutbound: (await proxiesAmong(till.client, payers)).size > 0 };
 }
 
 interface VoidProps {

@@ -4,6 +4,7 @@ import { isChatBrowser } from '../shared/chat-browser.ts';
 import { dateTime, money, shortAccount, unitName } from '../shared/format.ts';
 import { type Action, useAction } from '../shared/hooks.ts';
 import { giftSuffix, giftUrl } from '../shared/ledger.ts';
+import { withMark } from '../shared/ledgers.ts';
 import {
   Button,
   ErrorNotice,
@@ -18,13 +19,16 @@ import {
 } from '../shared/ui/index.ts';
 import { HandOff } from '../shared/ui/hand-off.tsx';
 import { ShareButtons } from '../shared/ui/share.tsx';
+import { routeOn } from '../shared/voucher-keys.ts';
 import { Claims } from './claims.tsx';
+import type { Claimant } from './elsewhere.ts';
 import { claim, type GiftView, loadGift } from './gift.ts';
 import { t } from './messages.ts';
 
-type Claiming = Action<[typedAccount?: string]>;
+type Claiming = Action<[typedAccount?: string, pin?: string]>;
 
-const canUseWallet = ({ gift, accounts }: GiftView): boolean => accounts.length > 0 || gift.accounts_sponsored > 0;
+const canUseWallet = ({ on, gift, accounts }: GiftView): boolean =>
+  accounts.length > 0 || (!on.id && gift.accounts_sponsored > 0);
 
 function Voucher({ view: { gift, voucher, card, share, state }, from }: { view: GiftView; from: string }) {
   if (!voucher) return null;
@@ -107,6 +111,8 @@ function Offer({ path, view, claiming }: { path: string; view: GiftView; claimin
     accounts: [account],
   } = view;
   const [isTyping, setTyping] = useState(false);
+  const [pin, setPin] = useState('');
+  const intoWallet = view.on.id && voucher ? () => t.intoWalletUnlinked : t.intoWallet;
   const toggle = (): void => {
     claiming.clear();
     setTyping(!isTyping);
@@ -115,9 +121,13 @@ function Offer({ path, view, claiming }: { path: string; view: GiftView; claimin
     <>
       {card && <Notice>{t.cardUse}</Notice>}
       {!isTyping && <ErrorNotice error={claiming.error} />}
-      {!canUseWallet(view) && <Notice>{t.notSponsored}</Notice>}
+      {!canUseWallet(view) && <Notice>{view.on.id ? t.noWallet : t.notSponsored}</Notice>}
+      {view.isPublic && <Notice>{t.isPublic}</Notice>}
+      {view.needsPin && (
+        <Field label={t.pin} type="password" inputMode="numeric" autocomplete="off" value={pin} onValue={setPin} />
+      )}
       {voucher && canUseWallet(view) && (
-        <Button class="gift-claim" block busy={claiming.busy} onClick={() => claiming.run()}>
+        <Button class="gift-claim" block busy={claiming.busy} onClick={() => claiming.run(undefined, pin)}>
           {card ? t.cardMove : t.claim}
         </Button>
       )}
@@ -126,7 +136,7 @@ function Offer({ path, view, claiming }: { path: string; view: GiftView; claimin
           {gift.shares > 1 && `${t.left(gift.shares_left, gift.shares)} · `}
           {card ? t.cardMoveEffect : t.claimBy(dateTime(gift.until))}
         </p>
-        {canUseWallet(view) && <p>{account ? t.intoWallet(account) : t.intoNew}</p>}
+        {canUseWallet(view) && <p>{account ? intoWallet(account) : t.intoNew}</p>}
       </div>
       {!account && <HandOff path={path} />}
       {!account && isChatBrowser() && <Notice>{t.chatWallet}</Notice>}
@@ -138,20 +148,28 @@ function Offer({ path, view, claiming }: { path: string; view: GiftView; claimin
   );
 }
 
-function Received({ view: { gift, voucher, accounts }, account }: { view: GiftView; account: string }) {
+function Received({ view, by, account, isSent }: Claimant & { view: GiftView }) {
+  const { on, gift, voucher, accounts, delivery } = view;
   const heading = useRef<HTMLHeadingElement>(null);
   // The button that had the focus is gone.
   useLayoutEffect(() => heading.current?.focus(), []);
   const isInWallet = accounts.includes(account);
+  const isOnItsWay = isSent && delivery !== 'accepted';
+  const arrived = isInWallet ? t.inWallet : t.inAccount(account);
+  if (delivery === 'rejected') return <Notice tone="danger">{t.rejected(account)}</Notice>;
   return (
     <section class="card stack center">
       <h2 ref={heading} class="gift-received" tabIndex={-1}>
         <Icon name="check" />
-        {isInWallet ? t.inWallet : t.inAccount(account)}
+        {isOnItsWay ? t.sent(account) : arrived}
       </h2>
+      {isOnItsWay && <p class="muted small">{t.sentHint}</p>}
       {isInWallet && (
         <>
-          <a class="button button-primary" href={voucher ? `wallet#/card/${gift.asset}` : 'wallet'}>
+          <a
+            class="button button-primary"
+            href={voucher ? `wallet#/${routeOn(on, by, `card/${gift.asset}`)}` : 'wallet'}
+          >
             {voucher ? t.useIt : t.openWallet}
           </a>
           <p class="muted small">
@@ -168,13 +186,13 @@ export function GiftScreen(props: { secret: Uint8Array; sender: string; view: Gi
   // The button stays busy until the claimed share can be shown.
   const [claimed, setClaimed] = useState<GiftView | null>(null);
   const view = props.view.share ? props.view : (claimed ?? props.view);
-  const { gift, card, state, share } = view;
+  const { on, gift, card, state, share, claimant } = view;
   // A link cannot rename an account that has a name on the ledger, such as a shop's.
   const from = gift.from_label || sender || shortAccount(gift.from);
-  const claiming: Claiming = useAction(async (typed?: string) => {
+  const claiming: Claiming = useAction(async (typed?: string, pin?: string) => {
     try {
-      await claim(secret, gift, typed === undefined ? undefined : normalizeAccount(typed));
-      const after = await loadGift(secret);
+      await claim(secret, view, typed === undefined ? undefined : normalizeAccount(typed), pin);
+      const after = await loadGift(secret, on.id);
       if (after?.share) setClaimed(after);
     } finally {
       reload();
@@ -189,8 +207,10 @@ export function GiftScreen(props: { secret: Uint8Array; sender: string; view: Gi
   return (
     <>
       {view.voucher ? <Voucher view={view} from={from} /> : <Packet view={view} from={from} claiming={claiming} />}
-      {state === 'open' && <Offer path={`gift${giftSuffix(secret, sender)}`} view={view} claiming={claiming} />}
-      {share && <Received view={view} account={share.by} />}
+      {state === 'open' && (
+        <Offer path={withMark(`gift${giftSuffix(secret, sender)}`, on.id)} view={view} claiming={claiming} />
+      )}
+      {claimant && <Received view={view} {...claimant} />}
       {state === 'own' && <Notice>{t.own}</Notice>}
       {state === 'paused' && <Notice tone="warning">{t.paused}</Notice>}
       {card && (state === 'empty' || state === 'over') && <Notice tone="warning">{t.cardOver(card.status)}</Notice>}
@@ -200,7 +220,7 @@ export function GiftScreen(props: { secret: Uint8Array; sender: string; view: Gi
         <div class="gift-forward stack">
           {state === 'open' && <p class="muted small center">{t.forward}</p>}
           {isChatBrowser() && <p class="muted small center">{t.chatForward}</p>}
-          <ShareButtons url={giftUrl(secret, sender)} title={title} text={card ? undefined : gift.note} />
+          <ShareButtons url={giftUrl(secret, sender, on)} title={title} text={card ? undefined : gift.note} />
         </div>
       )}
       {!card && gift.claimed.length > 0 && (gift.shares > 1 || !share) && <Claims view={view} />}

@@ -1,17 +1,23 @@
 // Reads and claims a gift. The ledger gives an account only one share, so repeating a claim is always safe.
-import { type Api, derivedAccount, parseAccount, singleKey } from '@syndic/sdk';
+import { type Api, derivedAccount, parseAccount, paymentId } from '@syndic/sdk';
 import { type Card, findCard } from '../shared/cards.ts';
+import { findDeposit } from '../shared/deposits.ts';
 import { CodedError, RefusalError, UserError } from '../shared/errors.ts';
 import { addAccount, ensureKey, loadKey } from '../shared/keystore.ts';
-import { chainId, ledger, ledgerNow } from '../shared/ledger.ts';
+import { chainId, type Ledger, ledgerNow, ownLedger } from '../shared/ledger.ts';
+import { ledgerAt, SHARED, speaksFor } from '../shared/ledgers.ts';
+import { ownNetwork } from '../shared/network.ts';
 import { publicKeyOf, signerOf } from '../shared/secrets.ts';
 import { local } from '../shared/store.ts';
 import { isExpired, loadVoucher, type VoucherInfo } from '../shared/voucher.ts';
+import { type Claim, type Claimant, claimFor, claimInto, claimIntoNew, claimVoucher } from './elsewhere.ts';
 import { t } from './messages.ts';
 
 export type GiftState = 'open' | 'received' | 'own' | 'paused' | 'empty' | 'over';
 
 export interface GiftView {
+  /** The gift's ledger. */
+  on: Ledger;
   gift: Api['Gift'];
   state: GiftState;
   voucher?: VoucherInfo;
@@ -21,21 +27,35 @@ export interface GiftView {
   share?: Api['ClaimedShare'];
   /** The accounts of this browser's wallet. */
   accounts: string[];
+  claimant?: Claimant;
+  /** What the claimant's bank has done with a deposited share. */
+  delivery?: Api['DepositStatus']['status'];
+  /** Only the wallet's seed gives its key on another ledger. */
+  needsPin: boolean;
+  /** A share for the wallet passes between the shared ledger and a private one. */
+  isPublic: boolean;
 }
 
 const institutionOf = (gift: Api['Gift']): string => parseAccount(gift.from).institution;
 
-/** The accounts that were typed in, by gift. localStorage has them too, unless it is blocked. */
-const typedAccounts = new Map<string, string>();
-const typedAccountName = (gift: string): string => `syndic.gift.${gift}`;
+/** This browser's claims, by gift. localStorage has them too, unless it is blocked. */
+const claimants = new Map<string, Claimant>();
+const claimantName = (gift: string): string => `syndic.gift.${gift}`;
 
-function rememberTypedAccount(gift: string, account: string): void {
-  typedAccounts.set(gift, account);
+function rememberClaimant(gift: string, claimant: Claimant): void {
+  claimants.set(gift, claimant);
   try {
-    local.set(typedAccountName(gift), account);
+    local.set(claimantName(gift), JSON.stringify(claimant));
   } catch {
     // After a reload, the share is then listed without being marked as the visitor's.
   }
+}
+
+/** Release 0.3.0 stored only the account. */
+function storedClaimant(gift: string): Claimant | undefined {
+  const text = local.get(claimantName(gift));
+  if (!text) return undefined;
+  return text.startsWith('{') ? (JSON.parse(text) as Claimant) : { by: text, account: text };
 }
 
 /** Also records an account that a claim of this gift opened, even if the answer to that claim was lost. */
@@ -48,46 +68,61 @@ async function walletAccounts(gift: Api['Gift']): Promise<string[]> {
   return [opened, ...key.accounts];
 }
 
-function stateOf({ gift, voucher, share, accounts }: Omit<GiftView, 'state'>): GiftState {
+function stateOf({ on, gift, voucher, share, accounts }: Omit<GiftView, 'state'>): GiftState {
   if (share) return 'received';
   if (gift.status === 'claimed') return 'empty';
   if (gift.status === 'over' || Number(gift.until) <= ledgerNow() || (voucher && isExpired(voucher))) return 'over';
-  if (accounts.includes(gift.from)) return 'own';
+  if (on === ownLedger && accounts.includes(gift.from)) return 'own';
   return gift.is_paused ? 'paused' : 'open';
 }
 
-/** Returns null if the ledger has no such gift. */
-export async function loadGift(secret: Uint8Array): Promise<GiftView | null> {
-  const key = publicKeyOf(secret);
-  const [gift] = await Promise.all([ledger.find('/v1/gifts/{gift}', { path: { gift: key } }), chainId()]);
-  if (!gift) return null;
-  const [voucher, accounts] = await Promise.all([loadVoucher(gift.asset), walletAccounts(gift)]);
-  const typed = typedAccounts.get(key) ?? local.get(typedAccountName(key));
-  const share = gift.claimed.find(({ by }) => by === typed || accounts.includes(by));
-  const found = voucher && voucher.terms.worth === undefined ? await findCard(key) : undefined;
-  const view = { gift, voucher, card: found?.is_link ? undefined : found, share, accounts };
+/** Returns null if the ledger with the id `at` has no such gift. */
+export async function loadGift(secret: Uint8Array, at: string): Promise<GiftView | null> {
+  const [key, on] = [publicKeyOf(secret), await ledgerAt(at)];
+  const [gift] = await Promise.all([on.client.find('/v1/gifts/{gift}', { path: { gift: key } }), chainId()]);
+  if (!gift || !speaksFor(on, gift.from)) return null;
+  const [voucher, wallet] = await Promise.all([loadVoucher(gift.asset, on), loadKey('wallet')]);
+  const accounts = on === ownLedger ? await walletAccounts(gift) : (wallet?.accounts ?? []);
+  const known = claimants.get(key) ?? storedClaimant(key);
+  const share = gift.claimed.find(({ by }) => by === known?.by || (on.id !== SHARED && accounts.includes(by)));
+  const claimant = share && (share.by === known?.by ? known : { by: share.by, account: share.by, isSent: !!on.id });
+  const delivery = claimant?.deposit ? (await findDeposit(claimant.deposit, on.client))?.status : undefined;
+  const found = voucher && voucher.terms.worth === undefined ? await findCard(key, on.client) : undefined;
+  const needsPin = on !== ownLedger && voucher !== undefined && wallet?.hasPin === true;
+  const isPublic = on !== ownLedger && !voucher && (on.id === SHARED || !(await ownNetwork()).sharedChain);
+  const view = {
+    on,
+    gift,
+    voucher,
+    card: found?.is_link ? undefined : found,
+    share,
+    accounts,
+    claimant,
+    delivery,
+    needsPin,
+    isPublic,
+  };
   return { ...view, state: stateOf(view) };
 }
 
-/** The wallet's account, or a new one. A new key is stored before anything is sent to it. */
-async function walletRecipient(gift: Api['Gift']) {
-  const {
-    publicKey,
-    accounts: [account],
-  } = await ensureKey('wallet');
-  return account
-    ? ({ type: 'Account', value: account } as const)
-    : ({ type: 'New', institution: institutionOf(gift), keys: singleKey(publicKey) } as const);
+/** For the wallet's account, or a new one. A new key is stored before anything is sent to it. */
+async function walletClaim({ on, gift, voucher }: GiftView, pin: string | undefined): Promise<Claim> {
+  const { publicKey, accounts } = await ensureKey('wallet');
+  const [account] = accounts;
+  if (on === ownLedger) return account ? claimInto(gift, account) : claimIntoNew(gift, publicKey);
+  if (!account) throw new UserError(t.noWallet);
+  return voucher ? claimVoucher(on, gift, account, pin) : claimFor(on, gift, account, true);
 }
 
 /** Claims a share into the given account, or into this browser's wallet. */
-export async function claim(secret: Uint8Array, gift: Api['Gift'], account?: string): Promise<void> {
-  const to = account ? ({ type: 'Account', value: account } as const) : await walletRecipient(gift);
-  if (account) rememberTypedAccount(gift.gift, account);
-  const outcome = await ledger.send([{ type: 'GiftClaim', gift: gift.gift, to }], [await signerOf(secret)], {
-    validFor: 60_000,
-    patience: 20_000,
-  });
+export async function claim(secret: Uint8Array, view: GiftView, account?: string, pin?: string): Promise<void> {
+  const { on, gift } = view;
+  const { instruction, ...claimant } = await (account ? claimFor(on, gift, account, false) : walletClaim(view, pin));
+  if (account || on !== ownLedger) rememberClaimant(gift.gift, claimant);
+  const outcome = await on.client.send([instruction], [await signerOf(secret)], { validFor: 60_000, patience: 20_000 });
+  if (outcome.state === 'applied' && instruction.type === 'Direct') {
+    rememberClaimant(gift.gift, { ...claimant, deposit: paymentId(outcome.status.id, 0) });
+  }
   if (outcome.state === 'refused' && outcome.refusal.code !== 'gift_claimed') throw new RefusalError(outcome.refusal);
   if (outcome.state === 'expired') throw new CodedError('expired');
   if (outcome.state === 'unknown') throw new UserError(t.noAnswer);

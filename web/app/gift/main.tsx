@@ -2,6 +2,7 @@ import { useState } from 'preact/hooks';
 import { readCardCode } from '../shared/cards.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { giftSuffix } from '../shared/ledger.ts';
+import { ledgerOfLink, markedLedger, withMark } from '../shared/ledgers.ts';
 import { type LinkFault, readGiftLink, readGiftSender } from '../shared/links.ts';
 import { mount } from '../shared/mount.tsx';
 import { toHex } from '../shared/secrets.ts';
@@ -36,9 +37,10 @@ function BadLink({ title, reason, onLink }: { title: string; reason: string; onL
   );
 }
 
-function Gift({ secret, sender, onLink }: { secret: Uint8Array; sender: string; onLink: (link: string) => void }) {
-  useAddress(giftSuffix(secret, sender));
-  const load = useLoad(() => loadGift(secret), [], { every: REFRESH_INTERVAL });
+function Gift({ secret, link, onLink }: { secret: Uint8Array; link: string; onLink: (link: string) => void }) {
+  const sender = readGiftSender(link);
+  const load = useLoad(async () => loadGift(secret, await ledgerOfLink(link)), [link], { every: REFRESH_INTERVAL });
+  useAddress(withMark(giftSuffix(secret, sender), load.data?.on.id ?? markedLedger(link)));
   return (
     <Loaded of={load}>
       {(view) =>
@@ -60,7 +62,7 @@ function App() {
     <Page title={t.title}>
       {'secret' in read ? (
         // Another link gets a new component, so nothing of the previous gift remains.
-        <Gift key={toHex(read.secret)} secret={read.secret} sender={readGiftSender(link)} onLink={open} />
+        <Gift key={toHex(read.secret)} secret={read.secret} link={link} onLink={open} />
       ) : (
         <BadLink title={t.brokenLink} reason={faultText(read)} onLink={open} />
       )}

@@ -7,7 +7,7 @@ import { type Refundable, refundableOf } from '../cashier/standing.ts';
 import { collect, DAY, isSalePayment, loadBookings, saleNumberOf } from '../cashier/takings.ts';
 import { loadNames, loadTillRecords, salesIn } from '../cashier/till-records.ts';
 import { cancelCard, type Card, cardSecretOf, findCard, newCardCode } from '../shared/cards.ts';
-import { isAt, otherBanks } from '../shared/other-banks.ts';
+import { isProxyAccount } from '../shared/other-banks.ts';
 import { publicKeyOf } from '../shared/secrets.ts';
 import { store } from '../shared/store.ts';
 import { cardText } from './card-words.ts';
@@ -61,7 +61,7 @@ export async function findPurchase(shop: Shop, card: Card): Promise<Refundable |
   const counterparty = paid?.counterparty;
   if (!paid || !counterparty || others.length > 0) return undefined;
   // A bank on another ledger could refuse the refund after the card is cancelled.
-  if (isAt(await otherBanks(client, account, [counterparty]), counterparty)) return undefined;
+  if (await isProxyAccount(client, counterparty)) return undefined;
   const payment = { ...paid, unit: { asset, decimals: card.decimals } };
   const found = refundableOf(payment, await loadBookings(shop, { asset, counterparty, from }));
   return found.left >= BigInt(card.left) ? found : undefined;

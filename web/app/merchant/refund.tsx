@@ -9,7 +9,7 @@ import { UserError } from '../shared/errors.ts';
 import { dateTime, decimalText, money } from '../shared/format.ts';
 import { useAction, useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { isAt, otherBanks } from '../shared/other-banks.ts';
+import { isProxyAccount } from '../shared/other-banks.ts';
 import { checkSimilar, SimilarPaymentError } from '../shared/similar.ts';
 import { ConfirmSheet, Field, Notice, Text, toast } from '../shared/ui/index.ts';
 import { Party } from '../shared/ui/party.tsx';
@@ -82,16 +82,13 @@ export function RefundSheet({ shop, refundable, onClose }: Props) {
     if (obstacle) return;
     const { counterparty: to = '', asset, end_to_end_id: endToEndId } = payment;
     const pays = { from: shop.account, to, asset, amount, endToEndId, counted };
-    const isOutbound = isAt(await otherBanks(shop.client, shop.account, [to]), to);
+    const isOutbound = await isProxyAccount(shop.client, to);
     const state = await applyOrPropose(shop, {
       id: `refund:${payment.payment}:${sequence}:${amount}${returned.map(({ gift }) => `:${gift}`).join('')}`,
       since,
       route: 'sales',
       check: () => checkSimilar(shop.client, [pays], accepted),
-      instructions: [
-        ...cancel.map(cancellation),
-        refundInstruction(shop.account, { payment, sequence, amount }),
-      ],
+      instructions: [...cancel.map(cancellation), refundInstruction(shop.account, { payment, sequence, amount })],
     });
     if (state === 'applied') toast((isOutbound ? t.pending : t.done)(money(amount, payment.unit)));
     onClose();

@@ -31,8 +31,8 @@ export function readCardSecret(text: string): Uint8Array | undefined {
   return 'secret' in link ? link.secret : undefined;
 }
 
-export const findCard = (card: string): Promise<Card | undefined> =>
-  ledger.find('/v1/cards/{card}', { path: { card } });
+export const findCard = (card: string, client = ledger): Promise<Card | undefined> =>
+  client.find('/v1/cards/{card}', { path: { card } });
 
 interface Purchase {
   code: string;

@@ -3,7 +3,8 @@ import type { Api, Client } from '@syndic/sdk';
 import { UserError } from './errors.ts';
 import { money, type Unit, unitName } from './format.ts';
 import { defineMessages } from './i18n.ts';
-import { chainId, ledger, unitOf } from './ledger.ts';
+import { chainId, ledger, ownLedger, unitOn } from './ledger.ts';
+import { speaksFor } from './ledgers.ts';
 import { currentShopName } from './shops.ts';
 
 const t = defineMessages(
@@ -23,11 +24,11 @@ export type Checkout = Api['Checkout'] & {
 export const CHECKOUT_REFRESH = 2000;
 
 /** Only a client that reads for one of the two parties learns the payer. */
-export async function loadCheckout(request: string, client: Client = ledger): Promise<Checkout> {
+export async function loadCheckout(request: string, client: Client = ledger, on = ownLedger): Promise<Checkout> {
   // The chain's status also gives the node's clock and public address.
   const [found] = await Promise.all([client.find('/v1/checkouts/{request}', { path: { request } }), chainId()]);
-  if (!found) throw new UserError(t.unknown);
-  const [unit, shop] = await Promise.all([unitOf(found.asset), currentShopName(found.to)]);
+  if (!found || !speaksFor(on, found.to)) throw new UserError(t.unknown);
+  const [unit, shop] = await Promise.all([unitOn(on, found.asset), currentShopName(found.to, on.client)]);
   return { ...found, unit, shop };
 }
 

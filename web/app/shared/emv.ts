@@ -30,6 +30,8 @@ type Extra = { kind: 'tip' } | { kind: 'fixed' | 'percent'; value: string };
 
 export interface ScannedCode extends PaymentCode {
   extra?: Extra;
+  /** Present if the account may be on another ledger of the consortium than the reader's. */
+  tier?: 'shared' | 'private';
   /** The payer is to enter the reference. */
   asksReference?: true;
   /** The code is from release 0.3.0 or earlier, and could belong to any network. */
@@ -97,22 +99,26 @@ export function payeesOf(fields: Fields, { chain, sharedChain }: CodeNetwork) {
     id !== undefined && payee.get('03')?.toLowerCase() === cut(id, CHAIN_DIGITS);
   const isOwn = (payee: Fields): boolean =>
     payee.has('04') ? payee.get('04') === PRIVATE_TIER && names(payee, sharedChain) : names(payee, chain);
+  const isOfConsortium = (payee: Fields): boolean =>
+    (payee.get('04') ?? PRIVATE_TIER) === PRIVATE_TIER && names(payee, sharedChain ?? chain);
   return {
     own: all.filter(isOwn),
+    otherTier: all.filter((payee) => !isOwn(payee) && isOfConsortium(payee)),
     unnamed: all.filter((payee) => !payee.has('03')),
-    isOfConsortium: all.some((payee) => names(payee, sharedChain ?? chain)),
   };
 }
 
 function payeeOf(fields: Fields, network: CodeNetwork): ScannedCode {
-  const { own, unnamed, isOfConsortium } = payeesOf(fields, network);
-  const [payee, second] = own.length > 0 ? own : unnamed;
-  if (!payee) throw new UserError(isOfConsortium ? t.otherTier : t.foreign);
+  const { own, otherTier, unnamed } = payeesOf(fields, network);
+  const [payee, second] = [own, otherTier, unnamed].find((some) => some.length > 0) ?? [];
+  if (!payee) throw new UserError(t.foreign);
   if (second) throw new UserError(t.ambiguous);
   const asset = payee.get('02');
   if (!asset) throw new UserError(t.damaged);
+  const tier = payee.has('04') ? 'private' : otherTier.includes(payee) && 'shared';
   try {
-    return { account: normalizeAccount(payee.get('01') ?? ''), asset, ...(own.length === 0 && { lacksNetwork: true }) };
+    const account = normalizeAccount(payee.get('01') ?? '');
+    return { account, asset, ...(tier && { tier }), ...(!payee.has('03') && { lacksNetwork: true }) };
   } catch {
     throw new UserError(t.damaged);
   }

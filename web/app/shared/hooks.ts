@@ -130,3 +130,10 @@ let lastId = 0;
 
 /** An id that is unique in the document. */
 export const useElementId = (): string => useState(() => `element-${++lastId}`)[0];
+
+/** The last value that was defined, so that a refresh does not empty the screen. */
+export function useLatest<T>(value: T | undefined): T | undefined {
+  const latest = useRef(value);
+  if (value !== undefined) latest.current = value;
+  return latest.current;
+}

@@ -90,15 +90,30 @@ export const chainId = (): Promise<string> =>
 /** The time by the node's clock. A phone's own clock can be minutes off. */
 export const ledgerNow = (): number => Date.now() + clockOffset;
 
+/** The ledger that served the page, or another of the consortium. */
+export interface Ledger {
+  /** Empty for the page's own. */
+  id: string;
+  /** Absent for the page's own. */
+  url?: string;
+  client: Client;
+  chain: () => Promise<string>;
+}
+
+export const ownLedger: Ledger = { id: '', client: ledger, chain: chainId };
+
 const units = new Map<string, Promise<Unit>>();
 
-export const unitOf = (asset: string, client: Client = ledger): Promise<Unit> =>
-  cached(units, asset, async () => {
+export const unitOf = (asset: string, client: Client = ledger): Promise<Unit> => unitOn({ id: '', client }, asset);
+
+/** Two ledgers can have different assets with the same code. */
+export const unitOn = ({ id, client }: Pick<Ledger, 'id' | 'client'>, asset: string): Promise<Unit> =>
+  cached(units, `${id} ${asset}`, async () => {
     const { decimals, name, kind } = await client.get('/v1/assets/{asset}', { path: { asset } });
     const voucher = kind === 'voucher' ? await client.find('/v1/vouchers/{asset}', { path: { asset } }) : undefined;
     const worthIn = voucher?.terms.worth === undefined ? voucher?.terms.currency : undefined;
     const unit = { asset, decimals, name, kind, worthIn };
-    loadedUnits.set(asset, unit);
+    if (!id) loadedUnits.set(asset, unit);
     return unit;
   });
 
@@ -117,4 +132,5 @@ export function pageUrl(page: PageName, fragment?: string): string {
 export const giftSuffix = (secret: Uint8Array, sender = ''): string =>
   `?g=${publicKeyOf(secret).replace('ed25519:', '')}&l=${language()}#${toHex(secret)}${senderPart(sender)}`;
 
-export const giftUrl = (secret: Uint8Array, sender = ''): string => pageUrl('gift') + giftSuffix(secret, sender);
+export const giftUrl = (secret: Uint8Array, sender = '', { url } = ownLedger): string =>
+  (url ? `${url}/gift` : pageUrl('gift')) + giftSuffix(secret, sender);

@@ -4,7 +4,7 @@ import { type Api, type Instruction, ProblemError, type Signed, type Signer } fr
 import { CodedError, RefusalError, UserError } from './errors.ts';
 import { currentRoute } from './hooks.ts';
 import { defineMessages } from './i18n.ts';
-import { chainId, ledger, ledgerNow } from './ledger.ts';
+import { chainId, type Ledger, ledgerNow, ownLedger } from './ledger.ts';
 import { legacyTransaction } from './legacy-submission.ts';
 import type { Refusal } from './refusals.ts';
 import { store, withLock } from './store.ts';
@@ -28,6 +28,8 @@ export interface Submission<Note = unknown> {
   since?: number;
   /** JSON that the result screen needs after a reload. */
   note?: Note;
+  /** The default is the page's own ledger. */
+  on?: Ledger;
   build: () => Draft | Promise<Draft>;
 }
 
@@ -68,7 +70,7 @@ const VALID_FOR = 90_000;
 const NODE_MEMORY = 3 * 3_600_000;
 const KEEP_ACKNOWLEDGED = 24 * 3_600_000;
 
-const prefixOf = async (scope: string): Promise<string> => `once.${await chainId()}.${scope}.`;
+const prefixOf = async (scope: string, on: Ledger): Promise<string> => `once.${await on.chain()}.${scope}.`;
 const pause = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 1000));
 
 /** Whether an entry answers a new call for its id, so that nothing may be signed. */
@@ -87,9 +89,13 @@ async function edit(key: string, entry: Entry, change: (stored: Entry) => Entry)
 }
 
 /** One round of sending. A result that is not final holds only if no other copy of the transaction was sent. */
-async function attempt(signed: Signed, isFirst: boolean): Promise<{ result?: Result; isFinal?: boolean }> {
+async function attempt(
+  { client }: Ledger,
+  signed: Signed,
+  isFirst: boolean,
+): Promise<{ result?: Result; isFinal?: boolean }> {
   try {
-    const outcome = await (isFirst ? ledger.submit(signed) : ledger.resubmit(signed));
+    const outcome = await (isFirst ? client.submit(signed) : client.resubmit(signed));
     switch (outcome.state) {
       case 'applied':
         return { result: { state: 'applied', status: outcome.status }, isFinal: true };
@@ -104,19 +110,19 @@ async function attempt(signed: Signed, isFirst: boolean): Promise<{ result?: Res
     if (isFirst && error instanceof ProblemError) return { result: { state: 'failed', code: error.code } };
   }
   const isForgotten =
-    ledgerNow() > signed.validUntil + NODE_MEMORY && (await ledger.status().then(Boolean, () => false));
+    ledgerNow() > signed.validUntil + NODE_MEMORY && (await client.status().then(Boolean, () => false));
   return isForgotten ? { result: { state: 'unknown' }, isFinal: true } : {};
 }
 
 /** Sends the transaction until it has a result. The lock only saves requests; `senders` keeps this safe without it. */
-function settle(key: string, pending: Entry): Promise<Entry> {
+function settle(on: Ledger, key: string, pending: Entry): Promise<Entry> {
   return withLock(key, async () => {
     const count = (stored: Entry): Entry => ({ ...stored, senders: stored.senders + 1 });
     // The transaction is already stored, so a later visit would send it. A failed write must not report it as unsent.
     const counted = await edit(key, pending, count).catch(() => undefined);
     let entry = counted ?? pending;
     for (let isFirst = counted?.senders === 1; !entry.result; isFirst = false) {
-      const { result, isFinal } = await attempt(entry.signed, isFirst);
+      const { result, isFinal } = await attempt(on, entry.signed, isFirst);
       const finish = (stored: Entry): Entry =>
         result && !stored.result && (isFinal || (isFirst && stored.senders === 1))
           ? { ...stored, result, finishedAt: Date.now() }
@@ -132,11 +138,17 @@ function settle(key: string, pending: Entry): Promise<Entry> {
 /** What this tab is sending, by transaction id. */
 const settling = new Map<string, Promise<Entry>>();
 
-async function outcomeOf<Note>(scope: string, key: string, entry: Entry, isRepeat: boolean): Promise<Outcome<Note>> {
+async function outcomeOf<Note>(
+  on: Ledger,
+  scope: string,
+  key: string,
+  entry: Entry,
+  isRepeat: boolean,
+): Promise<Outcome<Note>> {
   const transaction = entry.signed.id;
   let { result } = entry;
   if (!result) {
-    const running = settling.get(transaction) ?? settle(key, entry).finally(() => settling.delete(transaction));
+    const running = settling.get(transaction) ?? settle(on, key, entry).finally(() => settling.delete(transaction));
     settling.set(transaction, running);
     ({ result } = await running);
   }
@@ -155,22 +167,22 @@ async function outcomeOf<Note>(scope: string, key: string, entry: Entry, isRepea
 
 /** Signs the intent unless it is already pending or done, and waits for its outcome. Rejects only if nothing was sent. */
 export async function submitOnce<Note = unknown>(submission: Submission<Note>): Promise<Outcome<Note>> {
-  const { scope, id, note, since = Date.now() } = submission;
+  const { scope, id, note, since = Date.now(), on = ownLedger } = submission;
   const route = currentRoute();
-  const key = (await prefixOf(scope)) + id;
+  const key = (await prefixOf(scope, on)) + id;
   const earlier = await store.get<Entry>(key);
-  if (answers(earlier, since)) return outcomeOf(scope, key, earlier, true);
+  if (answers(earlier, since)) return outcomeOf(on, scope, key, earlier, true);
   const { instructions, signers } = await submission.build();
-  const signed = await ledger.sign(instructions, signers, { validFor: VALID_FOR });
+  const signed = await on.client.sign(instructions, signers, { validFor: VALID_FOR });
   // If another call has stored its transaction in the meantime, this one is dropped without ever being sent.
   const fresh = { id, note, route, signed, senders: 0 };
   const entry = await store.update<Entry>(key, (old) => (answers(old, since) ? old : fresh));
-  return outcomeOf(scope, key, entry, entry.signed.id !== signed.id);
+  return outcomeOf(on, scope, key, entry, entry.signed.id !== signed.id);
 }
 
 /** Records that the user has seen the result. The same intent can then be submitted again. */
-export async function acknowledge(scope: string, id: string): Promise<void> {
-  await store.update<Entry | undefined>((await prefixOf(scope)) + id, (entry) =>
+export async function acknowledge(scope: string, id: string, on = ownLedger): Promise<void> {
+  await store.update<Entry | undefined>((await prefixOf(scope, on)) + id, (entry) =>
     entry?.result ? { ...entry, isAcknowledged: true } : entry,
   );
 }
@@ -178,7 +190,7 @@ export async function acknowledge(scope: string, id: string): Promise<void> {
 /** Submits an action that has no result screen. Throws unless it was applied. */
 export async function submitNow(submission: Submission): Promise<Api['TransactionStatus']> {
   const { status, error } = await submitOnce(submission);
-  await acknowledge(submission.scope, submission.id);
+  await acknowledge(submission.scope, submission.id, submission.on);
   if (!status) throw error;
   return status;
 }
@@ -198,9 +210,9 @@ function precedesLink({ route }: Entry): boolean {
 }
 
 /** Resumes every submission of a page whose result the user has not seen. */
-export async function unfinished<Note = unknown>(scope: string): Promise<Unfinished<Note>[]> {
-  const prefix = await prefixOf(scope);
-  const legacy = legacyTransaction(scope, await chainId());
+export async function unfinished<Note = unknown>(scope: string, on = ownLedger): Promise<Unfinished<Note>[]> {
+  const prefix = await prefixOf(scope, on);
+  const legacy = on === ownLedger && legacyTransaction(scope, await chainId());
   if (legacy) {
     await store.set(`${prefix}legacy`, { id: 'legacy', note: undefined, signed: legacy.signed, senders: 1 });
     legacy.remove();
@@ -211,7 +223,7 @@ export async function unfinished<Note = unknown>(scope: string): Promise<Unfinis
   for (const [key, entry] of await store.entries<Entry>(prefix)) {
     if (isStale(entry)) await store.update<Entry | undefined>(key, (old) => (isStale(old) ? undefined : old));
     if (entry.isAcknowledged) continue;
-    const outcome = outcomeOf<Note>(scope, key, entry, true);
+    const outcome = outcomeOf<Note>(on, scope, key, entry, true);
     found.push({ id: entry.id, note: entry.note as Note, outcome, precedesLink: precedesLink(entry) });
   }
   return found;

@@ -117,15 +117,18 @@ export interface Outgoing {
   asset: string;
   amount: bigint;
   endToEndId: string | undefined;
+  /** For a deposit, the reference for which `endToEndId` stands. */
+  sealedReference?: string | undefined;
   /** Earlier refunds that were subtracted from what is left to refund, which therefore are not duplicates. */
   counted?: string[];
 }
 
-function describe(check: Check): string {
+function describe(check: Check, outgoing: readonly Outgoing[]): string {
   const { payment: other, differs = [] } = check;
   if (!other) return t.repeat;
   const amount = differs.includes('amount') || differs.includes('asset') ? t.other : t.same;
-  const reference = other.end_to_end_id ?? other.order ?? '';
+  const sealed = outgoing.find(({ endToEndId }) => endToEndId === other.end_to_end_id)?.sealedReference;
+  const reference = sealed ?? other.end_to_end_id ?? other.order ?? '';
   return wasPaid(check) && other.time ? t.paid(amount, reference, dateTime(other.time)) : t.waiting(amount, reference);
 }
 
@@ -149,9 +152,9 @@ export async function checkSimilar(
       ({ reason, payment }) => reason !== 'repeated-row' && !counted.includes(payment?.payment ?? ''),
     );
     const stops = checks.filter(({ status }) => status !== 'new');
-    if (stops[0]) throw new SimilarPaymentError(describe(stops[0]), JSON.stringify(stops.map(otherOf)));
+    if (stops[0]) throw new SimilarPaymentError(describe(stops[0], outgoing), JSON.stringify(stops.map(otherOf)));
     const older = checks.find(({ reason }) => reason === 'reference');
-    return older && describe(older);
+    return older && describe(older, outgoing);
   } catch (error) {
     if (asStop(error).finding !== accepted) throw error;
     return undefined;

@@ -1,7 +1,7 @@
 import type { Api } from '@syndic/sdk';
 import { date, dateTime, money, percentOff, type Unit, type Whole } from './format.ts';
 import { defineMessages } from './i18n.ts';
-import { cached, ledger, ledgerNow, unitOf } from './ledger.ts';
+import { cached, ledgerNow, ownLedger, unitOn } from './ledger.ts';
 
 const t = defineMessages(
   {
@@ -55,18 +55,19 @@ export interface VoucherInfo {
 /** Completes a voucher, or a presented one, as the API gives it. */
 export async function voucherInfo(
   voucher: Omit<VoucherInfo, 'currency' | 'shops'> & { shops?: Shop[] },
+  on = ownLedger,
 ): Promise<VoucherInfo> {
   const { asset, name, decimals, terms, shops = terms.redeemers.map((account) => ({ account })) } = voucher;
-  return { asset, name, decimals, terms, shops, currency: await unitOf(terms.currency) };
+  return { asset, name, decimals, terms, shops, currency: await unitOn(on, terms.currency) };
 }
 
 const vouchers = new Map<string, Promise<VoucherInfo | undefined>>();
 
 /** Returns undefined for an asset that is not a voucher. Terms never change, so the result is cached. */
-export const loadVoucher = (asset: string): Promise<VoucherInfo | undefined> =>
-  cached(vouchers, asset, async () => {
-    const voucher = await ledger.find('/v1/vouchers/{asset}', { path: { asset } });
-    return voucher && voucherInfo(voucher);
+export const loadVoucher = (asset: string, on = ownLedger): Promise<VoucherInfo | undefined> =>
+  cached(vouchers, `${on.id} ${asset}`, async () => {
+    const voucher = await on.client.find('/v1/vouchers/{asset}', { path: { asset } });
+    return voucher && voucherInfo(voucher, on);
   });
 
 const price = (units: Whole, { currency }: VoucherInfo): string => money(units, currency, { trim: true });

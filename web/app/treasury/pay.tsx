@@ -10,6 +10,7 @@ import { asStop, checkSimilar, UncheckedError } from '../shared/similar.ts';
 import { Button, Empty, ErrorNotice, Field, Form, Notice, Select, Text } from '../shared/ui/index.ts';
 import { optionOf } from '../wallet/assets.ts';
 import { fileWords } from './file-words.ts';
+import { noticesFor } from './file/other-ledgers.ts';
 import { openPayees } from './file/storing.ts';
 import { loadLabels } from './labels.ts';
 import { propose, requestRoute, type Treasury, useTreasury } from './session.ts';
@@ -75,6 +76,7 @@ async function askToSubmit(treasury: Treasury, draft: Draft, decimals: number): 
   const payment = { from, to, asset: draft.asset, amount, endToEndId };
   const found = await checkSimilar(client, [payment]).catch(asStop);
   const similar = found instanceof Error ? found : undefined;
+  const notices = await noticesFor(treasury, [to], false);
   const [disputed] = await openPayees(treasury, [{ payee: to, payeeName: '' }]);
   if (disputed) throw new UserError(fileWords.disputed(to));
   const labels = await loadLabels([draft.asset], [to]);
@@ -90,6 +92,9 @@ async function askToSubmit(treasury: Treasury, draft: Draft, decimals: number): 
     details: (
       <>
         <Notice>{words.submitRule}</Notice>
+        {notices.map((notice) => (
+          <Notice key={notice}>{notice}</Notice>
+        ))}
         {typeof found === 'string' && <Notice tone="warning">{found}</Notice>}
         {similar && <Notice tone="danger">{similar.message}</Notice>}
       </>

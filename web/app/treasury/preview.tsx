@@ -9,6 +9,7 @@ import { Notice, Select, Text, toast } from '../shared/ui/index.ts';
 import { fileWords as t } from './file-words.ts';
 import { type Answers, type Plan, planOf, stateOf } from './file/answers.ts';
 import { totalsOf } from './file/orders.ts';
+import { noticesFor } from './file/other-ledgers.ts';
 import { basisOf, type Review, review, type Subject } from './file/review.ts';
 import { byDate, openPayees, recordDecisions, storeOrders } from './file/storing.ts';
 import { faults } from './file/words.ts';
@@ -95,6 +96,8 @@ function factsOf({ subject, rows, replaced, labels }: Reviewed, { orders, decisi
 async function askToSubmit(treasury: Treasury, reviewed: Reviewed, plan: Plan, reload: () => void): Promise<void> {
   const { subject, replaced, labels } = reviewed;
   const { orders, decisions } = plan;
+  const payees = orders.map(({ payee }) => payee);
+  const notices = await noticesFor(treasury, payees, true);
   const disputed = await openPayees(treasury, orders);
   const names = disputed.map(({ payee, payeeName }) => `${payee} ${payeeName}`).join('; ');
   const pays = orders.length > 0;
@@ -106,6 +109,9 @@ async function askToSubmit(treasury: Treasury, reviewed: Reviewed, plan: Plan, r
     details: (
       <>
         {pays && <Notice>{words.submitRule}</Notice>}
+        {notices.map((notice) => (
+          <Notice key={notice}>{notice}</Notice>
+        ))}
         {decisions.length > 0 && <Notice>{t.recordRule}</Notice>}
         {replaced.some(({ status }) => status === 'scheduled') && <Notice tone="warning">{t.replaceLaterRule}</Notice>}
         {replaced.some(({ status }) => status !== 'scheduled') && <Notice tone="warning">{t.replaceNowRule}</Notice>}

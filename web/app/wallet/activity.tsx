@@ -7,14 +7,17 @@ import { useLoad } from '../shared/hooks.ts';
 import { common, defineMessages } from '../shared/i18n.ts';
 import { instructionsOf } from '../shared/instructions.ts';
 import { accountText, isCashAccount } from '../shared/internal-accounts.ts';
-import { cached } from '../shared/ledger.ts';
-import { isAt, otherBanks } from '../shared/other-banks.ts';
+import { cached, ledger } from '../shared/ledger.ts';
+import { bankOf, proxiesAmong } from '../shared/other-banks.ts';
+import { nameInNote } from '../shared/payment-details.ts';
 import { shopNames } from '../shared/shops.ts';
 import { Button, Empty, Facts, Loaded, Row, Sheet, Text } from '../shared/ui/index.ts';
 import { loadSum, shortSumText, type Sum, sumText } from './assets.ts';
 import { DAY, useWallet } from './context.ts';
 import { refundIntent } from './mandates.tsx';
 import { OutboundBadge } from './other-bank.tsx';
+import { reasons } from './reasons.ts';
+import { sealedPartOf } from './remote-payment.ts';
 import { Tab } from './screen.tsx';
 import { words } from './words.ts';
 
@@ -24,6 +27,8 @@ const t = defineMessages(
     none: 'No activity yet',
     incomplete: 'Older activity is no longer available here. Ask your institution for a statement.',
     otherAccount: 'Other account',
+    name: 'Name',
+    customerOf: (bank: string) => `A customer of bank ${bank}`,
     balance: 'Balance afterwards',
     claims: 'Who got what',
     refund: 'Get this debit refunded',
@@ -33,6 +38,8 @@ const t = defineMessages(
     none: '暂无账单',
     incomplete: '更早的账单已无法在此查询，请向开户机构索取对账单。',
     otherAccount: '对方账号',
+    name: '对方户名',
+    customerOf: (bank) => `${bank} 银行的客户`,
     balance: '交易后余额',
     claims: '查看领取记录',
     refund: '申请退回这笔扣款',
@@ -95,25 +102,69 @@ interface Entry {
   gift?: string | undefined;
   /** The counterparty's public name, if it is a shop. */
   shop?: string | undefined;
+  /** The name of a counterparty on another ledger. */
+  name?: string | undefined;
+  /** The bank of a counterparty whose account is sealed. */
+  bank?: string | undefined;
+  /** How a debit went to another ledger. */
+  leaves?: 'proxy' | 'deposit' | undefined;
 }
 
-type Instruction = { kind?: string; gift?: string } | undefined;
-const instructions = new Map<string, Promise<Instruction>>();
+type Instructions = { kind?: string; gift?: string }[];
+const instructions = new Map<string, Promise<Instructions>>();
 
-function instructionOf(client: Client, payment: string): Promise<Instruction> {
+/** A payment's instruction, and those after it. */
+function instructionsFrom(client: Client, payment: string): Promise<Instructions> {
   return cached(instructions, payment, async () => {
     const [transaction = '', index] = payment.split(':');
     const status = await client.find('/v1/transactions/{transaction}', { path: { transaction } });
-    return instructionsOf(status?.content)[Number(index)] as Instruction;
+    return instructionsOf(status?.content).slice(Number(index)) as Instructions;
   });
 }
 
-async function describe(client: Client, booking: Api['Booking']): Promise<Entry> {
+/** The ledger has only the bank's settlement account and hashes. The browser that paid knows the rest. */
+async function describeDeposit(booking: Api['Booking'], settlement: string): Promise<Partial<Entry>> {
+  const known = await sealedPartOf(booking);
+  const texts = { counterparty: known?.to ?? settlement, remittance: known?.note, end_to_end_id: known?.reference };
+  const bank = known ? undefined : bankOf(settlement);
+  return { booking: { ...booking, ...texts }, name: known?.name, bank, leaves: 'deposit' };
+}
+
+const settlementAccounts = new Map<string, Promise<string | undefined>>();
+
+async function isSettlement(account: string, { of }: Sum): Promise<boolean> {
+  const query = { bank: bankOf(account), currency: of.asset };
+  const load = async () => (await ledger.find('/v1/deposit-address', { query }))?.account;
+  return of.kind === 'currency' && (await cached(settlementAccounts, JSON.stringify(query), load)) === account;
+}
+
+async function describe(client: Client, booking: Api['Booking'], proxies: Set<string>): Promise<Entry> {
   const isGeneral = booking.kind === 'other' || booking.kind === 'transfer';
-  const instruction = isGeneral ? await instructionOf(client, booking.payment) : undefined;
+  const mayBeDirect = isGeneral || booking.kind === 'return';
+  const [instruction, next] = mayBeDirect ? await instructionsFrom(client, booking.payment) : [];
   const isPayOut = isGeneral && instruction?.kind !== 'transfer' && payeeOf(booking).some(isCashAccount);
-  const kind = isPayOut ? 'issuance' : (instruction?.kind ?? booking.kind);
-  return { booking, sum: await loadSum(booking), kind, gift: instruction?.gift };
+  const named = instruction?.kind === 'direct-claim' ? 'gift-claim' : instruction?.kind;
+  const kind = isPayOut ? 'issuance' : (isGeneral && named) || booking.kind;
+  const entry = { booking, sum: await loadSum(booking), kind, gift: instruction?.gift };
+  const { counterparty, direction } = booking;
+  if (counterparty === undefined) return entry;
+  if (next?.kind === 'direct-deposit') return { ...entry, ...(await describeDeposit(booking, counterparty)) };
+  if (!proxies.has(counterparty)) {
+    // A payee cannot read the transaction of a direct credit.
+    const isSealed = instruction
+      ? instruction.kind?.startsWith('direct-')
+      : mayBeDirect && (await isSettlement(counterparty, entry.sum));
+    return isSealed ? { ...entry, bank: bankOf(counterparty) } : entry;
+  }
+  // The gateway words a return's reason in English. An ordinary refund has the code MS02.
+  const code = booking.reason_code ?? '';
+  const remittance = code === 'MS02' ? undefined : (reasons[code] ?? booking.remittance);
+  return {
+    ...entry,
+    booking: { ...booking, remittance },
+    name: nameInNote(booking),
+    leaves: direction === 'debit' ? 'proxy' : undefined,
+  };
 }
 
 /** The account that a debit paid, or none. */
@@ -122,11 +173,11 @@ const payeeOf = ({ direction, counterparty }: Api['Booking']): string[] =>
 
 async function loadPage(client: Client, account: string, after: string | undefined) {
   const page = await client.get('/v1/bookings', { query: { account, newest_first: true, limit: PAGE_SIZE, after } });
-  const banks = await otherBanks(client, account, page.bookings.flatMap(payeeOf));
-  const shops = await shopNames(page.bookings.flatMap(({ counterparty }) => counterparty ?? []));
-  const described = await Promise.all(page.bookings.map((booking) => describe(client, booking)));
+  const parties = page.bookings.flatMap(({ counterparty }) => counterparty ?? []);
+  const [shops, proxies] = await Promise.all([shopNames(parties), proxiesAmong(client, parties)]);
+  const described = await Promise.all(page.bookings.map((booking) => describe(client, booking, proxies)));
   const entries = described.map((entry): Entry => ({ ...entry, shop: shops.get(entry.booking.counterparty ?? '') }));
-  return { ...page, banks, entries };
+  return { ...page, entries };
 }
 
 function titleOf({ kind: general, booking, sum }: Entry): string {
@@ -134,6 +185,9 @@ function titleOf({ kind: general, booking, sum }: Entry): string {
   const pair = titles[kind] ?? titles[kind.split('-')[0] ?? ''] ?? titles.transfer;
   return pair?.[booking.direction === 'credit' ? 0 : 1] ?? kind;
 }
+
+const partyOf = ({ bank, booking }: Entry): string =>
+  bank ? t.customerOf(bank) : accountText(booking.counterparty ?? '');
 
 const signOf = ({ booking }: Entry) => (booking.direction === 'credit' ? '+' : '−');
 
@@ -155,12 +209,12 @@ function Bookings({ after }: { after?: string }): JSX.Element {
   const [opened, setOpened] = useState<Entry>();
   return (
     <Loaded of={page}>
-      {({ entries, banks, next, missing_through: missing }) => (
+      {({ entries, next, missing_through: missing }) => (
         <>
           {entries.length === 0 && !after && !next && <Empty icon="history" title={t.none} />}
           <ul class="list">
             {entries.map((entry, index) => (
-              <BookingRow key={index} entry={entry} banks={banks} onClick={() => setOpened(entry)} />
+              <BookingRow key={index} entry={entry} onClick={() => setOpened(entry)} />
             ))}
           </ul>
           {opened && <Details entry={opened} onClose={() => setOpened(undefined)} />}
@@ -180,11 +234,11 @@ function Bookings({ after }: { after?: string }): JSX.Element {
   );
 }
 
-function BookingRow({ entry, banks, onClick }: { entry: Entry; banks: string[]; onClick: () => void }): JSX.Element {
+function BookingRow({ entry, onClick }: { entry: Entry; onClick: () => void }): JSX.Element {
   const { booking, sum } = entry;
-  const payee = payeeOf(booking).find((account) => isAt(banks, account));
+  const payee = entry.leaves && booking.counterparty;
   const subject = sum.of.voucher ? sum.of.name : booking.remittance;
-  const about = [entry.shop, subject].filter(Boolean).join(' · ') || accountText(booking.counterparty ?? '');
+  const about = [entry.shop ?? entry.name, subject].filter(Boolean).join(' · ') || partyOf(entry);
   return (
     <Row
       title={titleOf(entry)}
@@ -195,7 +249,8 @@ function BookingRow({ entry, banks, onClick }: { entry: Entry; banks: string[]; 
               <Text>{about}</Text>
             </span>
           )}
-          {dateTime(booking.time)} {payee && <OutboundBadge payment={booking.payment} payee={payee} />}
+          {dateTime(booking.time)}{' '}
+          {payee && <OutboundBadge payment={booking.payment} payee={payee} isDeposit={entry.leaves === 'deposit'} />}
         </>
       }
       value={<span class={`wallet-${booking.direction}`}>{signOf(entry) + shortSumText(sum)}</span>}
@@ -224,7 +279,8 @@ function Details({ entry, onClose }: { entry: Entry; onClose: () => void }): JSX
           items={[
             [words.time, dateTime(booking.time)],
             entry.shop !== undefined && [words.shop, <Text key="shop">{entry.shop}</Text>],
-            counterparty !== undefined && [t.otherAccount, accountText(counterparty)],
+            entry.name !== undefined && [t.name, <Text key="name">{entry.name}</Text>],
+            counterparty !== undefined && [t.otherAccount, partyOf(entry)],
             remittance !== undefined && [words.note, <Text key="note">{remittance}</Text>],
             reference !== undefined && [words.reference, <Text key="reference">{reference}</Text>],
             [t.balance, shortSumText({ amount: BigInt(booking.balance), of: sum.of })],

@@ -69,7 +69,7 @@ export async function loadAgreement(client: Client, account: string, id: string)
     .flatMap(({ when }) => when.flat())
     .flatMap((each) => (each.type === 'Paid' ? each.payment : []));
   const payments = [...awaited, ...clauses.flatMap((clause) => [...clause.then, ...clause.otherwise])];
-  const assets = await Promise.all([...new Set(payments.map(({ asset }) => asset))].map(loadAsset));
+  const assets = await Promise.all([...new Set(payments.map(({ asset }) => asset))].map((asset) => loadAsset(asset)));
   const [shops, own] = await Promise.all([
     shopNames([...parties, ...payments.map(({ to }) => to)]),
     client.get('/v1/accounts/{account}', { path: { account } }),

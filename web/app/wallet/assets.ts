@@ -2,7 +2,7 @@
 import type { Api, Client } from '@syndic/sdk';
 import { assetText, count, isCurrency, loadedUnits, money, type Unit, unitName } from '../shared/format.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { ledger } from '../shared/ledger.ts';
+import { ledger, ownLedger } from '../shared/ledger.ts';
 import { loadVoucher, type VoucherInfo } from '../shared/voucher.ts';
 
 const t = defineMessages({ pieces: (number: string) => number }, { pieces: (number) => `${number} 张` });
@@ -27,18 +27,28 @@ export interface Sum {
 
 const assets = new Map<string, Asset>();
 
-export async function loadAsset(asset: string): Promise<Asset> {
-  const known = assets.get(asset);
+export async function loadAsset(asset: string, on = ownLedger): Promise<Asset> {
+  const key = `${on.id} ${asset}`;
+  const known = assets.get(key);
   if (known) return known;
-  const { name, decimals, kind } = await ledger.get('/v1/assets/{asset}', { path: { asset } });
-  const loaded = { asset, name, decimals, kind, voucher: kind === 'voucher' ? await loadVoucher(asset) : undefined };
-  assets.set(asset, loaded);
-  loadedUnits.set(asset, loaded);
+  const { name, decimals, kind } = await on.client.get('/v1/assets/{asset}', { path: { asset } });
+  const loaded = {
+    asset,
+    name,
+    decimals,
+    kind,
+    voucher: kind === 'voucher' ? await loadVoucher(asset, on) : undefined,
+  };
+  assets.set(key, loaded);
+  if (on === ownLedger) loadedUnits.set(asset, loaded);
   return loaded;
 }
 
-export async function loadSum({ asset, amount }: { asset: string; amount: string | bigint }): Promise<Sum> {
-  return { amount: BigInt(amount), of: await loadAsset(asset) };
+export async function loadSum(
+  { asset, amount }: { asset: string; amount: string | bigint },
+  on = ownLedger,
+): Promise<Sum> {
+  return { amount: BigInt(amount), of: await loadAsset(asset, on) };
 }
 
 type Ranked = Pick<Asset, 'asset' | 'kind'>;
@@ -58,14 +68,14 @@ export function optionOf(of: Omit<Unit, 'decimals'>, _: number, all: readonly { 
 }
 
 /** The account's holdings, currencies first. */
-export async function loadHoldings(client: Client, account: string): Promise<Holding[]> {
+export async function loadHoldings(client: Client, account: string, on = ownLedger): Promise<Holding[]> {
   const balances: Api['Balance'][] = [];
   for await (const balance of client.list('/v1/accounts/{account}/balances', 'balances', { path: { account } })) {
     if (balance.available !== '0' || balance.held !== '0') balances.push(balance);
   }
   const holdings = await Promise.all(
     balances.map(async ({ asset, available, held, frozen }) => ({
-      ...(await loadAsset(asset)),
+      ...(await loadAsset(asset, on)),
       available: BigInt(available),
       held: BigInt(held),
       isFrozen: frozen !== undefined,

@@ -5,6 +5,7 @@ import { useObservable } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { isConnected, ledgerNow } from '../shared/ledger.ts';
 import { Button, Empty, Notice, Row, VoucherCard } from '../shared/ui/index.ts';
+import { routeOn } from '../shared/voucher-keys.ts';
 import { cardSize, type Holding, shortSumText } from './assets.ts';
 import { presentIntent } from './code.tsx';
 import { useWallet } from './context.ts';
@@ -29,6 +30,7 @@ const t = defineMessages(
     swap: 'Offer a swap',
     auction: 'Sell by auction',
     notTransferable: 'This card cannot be passed on.',
+    elsewhere: 'The shop’s bank keeps this card, without your account number. It cannot be swapped or auctioned.',
   },
   {
     title: '卡券详情',
@@ -46,6 +48,7 @@ const t = defineMessages(
     swap: '发布交换',
     auction: '发起拍卖',
     notTransferable: '此卡券不可转赠。',
+    elsewhere: '此卡券由商家的开户银行保管，不关联你的账号，不能交换或拍卖。',
   },
 );
 
@@ -88,6 +91,8 @@ function CardActions({ holding }: { holding: Holding }): JSX.Element | null {
   const isEarly = now < Number(voucher.terms.from);
   const isTransferable = voucher.terms.passes !== 0 || voucher.terms.fund === wallet.account;
   const canPass = available > 0n && isTransferable;
+  const canTrade = canPass && !wallet.on.id;
+  const linkTo = (route: string) => hrefOf(routeOn(wallet.on, wallet.account, route));
   const canUse = code !== undefined || (!isEarly && available > 0n && wallet.status === 'active');
   const use = () => {
     if (code) wallet.go(`code/${code.until}`);
@@ -109,19 +114,20 @@ function CardActions({ holding }: { holding: Holding }): JSX.Element | null {
         </Button>
       )}
       {!isTransferable && <p class="muted center">{t.notTransferable}</p>}
+      {wallet.on.id && <p class="muted small center">{t.elsewhere}</p>}
       <ul class="list">
         {held > 0n && (
           <Row
             icon="clock"
             title={t.reserved}
             value={shortSumText({ amount: held, of: holding })}
-            href={hrefOf('reserved')}
+            href={linkTo('reserved')}
           />
         )}
-        {canPass && available > 1n && <Row icon="packet" title={t.packet} href={hrefOf(`packet/${asset}`)} />}
-        {canPass && <Row icon="send" title={t.transfer} href={hrefOf(`pay/${asset}`)} />}
-        {canPass && <Row icon="swap" title={t.swap} href={hrefOf(`new-offer/${asset}`)} />}
-        {canPass && <Row icon="tag" title={t.auction} href={hrefOf(`new-auction/${asset}`)} />}
+        {canPass && available > 1n && <Row icon="packet" title={t.packet} href={linkTo(`packet/${asset}`)} />}
+        {canTrade && <Row icon="send" title={t.transfer} href={hrefOf(`pay/${asset}`)} />}
+        {canTrade && <Row icon="swap" title={t.swap} href={hrefOf(`new-offer/${asset}`)} />}
+        {canTrade && <Row icon="tag" title={t.auction} href={hrefOf(`new-auction/${asset}`)} />}
       </ul>
     </>
   );

@@ -4,6 +4,7 @@ import type { JSX } from 'preact';
 import { askedText, type Checkout, CHECKOUT_REFRESH, loadCheckout } from '../shared/checkout.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
+import { ledgerAt } from '../shared/ledgers.ts';
 import { BackToShop, CheckoutCard, checkoutText, periodText, ruleOf } from '../shared/ui/checkout.tsx';
 import { Button, Loaded, Notice } from '../shared/ui/index.ts';
 import { type Asset, availableOf, sumText } from './assets.ts';
@@ -72,9 +73,10 @@ export function Accept({ checkout, of }: { checkout: Checkout; of: Asset }): JSX
   );
 }
 
-export function VisitorCheckout({ id }: { id: string }): JSX.Element {
+export function VisitorCheckout({ id, at }: { id: string; at: string }): JSX.Element {
+  const load = () => ledgerAt(at).then((on) => loadCheckout(id, on.client, on));
   return (
-    <Loaded of={useLoad(() => loadCheckout(id), [id], { every: CHECKOUT_REFRESH })}>
+    <Loaded of={useLoad(load, [id, at], { every: CHECKOUT_REFRESH })}>
       {(checkout) => (
         <CheckoutCard checkout={checkout}>
           <BackToShop url={checkout.return_url} kind="quiet" />

@@ -4,7 +4,7 @@ import type { JSX } from 'preact';
 import { dateTime, money } from '../shared/format.ts';
 import { useLoad, useNow } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { chainId, ledger, ledgerNow } from '../shared/ledger.ts';
+import { ledgerNow } from '../shared/ledger.ts';
 import { publicKeyOf, toHex } from '../shared/secrets.ts';
 import { Button, Empty, Loaded, ResultScreen, Text, VoucherCard } from '../shared/ui/index.ts';
 import { QrCode } from '../shared/ui/qr.tsx';
@@ -62,7 +62,7 @@ const t = defineMessages(
 const SHOWN_FOR = 5 * MINUTE;
 
 /** Presents one voucher, or all of a stored balance: the purchase then takes what it needs. */
-export function presentIntent({ account, identity }: Session, holding: Holding): Intent {
+export function presentIntent({ account, identity, on }: Session, holding: Holding): Intent {
   const until = Math.round(ledgerNow()) + SHOWN_FOR;
   const { asset } = holding;
   const amount = isCounted(holding) ? 1n : holding.available;
@@ -70,7 +70,7 @@ export function presentIntent({ account, identity }: Session, holding: Holding):
     id: `present:${asset}`,
     receipt: { result: 'presented', next: `code/${until}`, isShownByNext: true },
     instructions: async () => {
-      const code = publicKeyOf(redemptionCode(identity.seed, account, until, await chainId()).seed);
+      const code = publicKeyOf(redemptionCode(identity.seed, account, until, await on.chain()).seed);
       return [{ type: 'VoucherShow', from: account, asset, amount, code, until: BigInt(until) }];
     },
   };
@@ -83,10 +83,10 @@ interface Presented {
   voucher: VoucherInfo;
 }
 
-async function loadPresented({ account, identity }: Session, until: string): Promise<Presented | null> {
-  const { short, seed } = redemptionCode(identity.seed, account, until, await chainId());
-  const shown = await ledger.find('/v1/shown/{code}', { path: { code: publicKeyOf(seed) } });
-  const voucher = shown && (await loadAsset(shown.asset)).voucher;
+async function loadPresented({ account, identity, on }: Session, until: string): Promise<Presented | null> {
+  const { short, seed } = redemptionCode(identity.seed, account, until, await on.chain());
+  const shown = await on.client.find('/v1/shown/{code}', { path: { code: publicKeyOf(seed) } });
+  const voucher = shown && (await loadAsset(shown.asset, on)).voucher;
   return shown && voucher ? { short, hex: toHex(seed), shown, voucher } : null;
 }
 

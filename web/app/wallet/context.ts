@@ -3,6 +3,7 @@ import type { Api, Client } from '@syndic/sdk';
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 import type { Identity } from '../shared/keystore.ts';
+import type { Ledger } from '../shared/ledger.ts';
 import type { OpenRecovery } from '../shared/ui/recovery-notice.tsx';
 import type { Holding } from './assets.ts';
 import type { Intent } from './flow.tsx';
@@ -10,6 +11,8 @@ import type { Reservation } from './reservations.ts';
 import type { SealedBid } from './sealed-bids.ts';
 
 export interface Session {
+  /** The ledger of `account`. Only the screens of a voucher are ever shown for another than the page's own. */
+  on: Ledger;
   account: string;
   identity: Identity;
   /** Signs its reads with the wallet's key. */

@@ -6,7 +6,6 @@ import { errorText } from '../shared/errors.ts';
 import { dateTime } from '../shared/format.ts';
 import { currentRoute, useLoad } from '../shared/hooks.ts';
 import { common, defineMessages } from '../shared/i18n.ts';
-import { chainId } from '../shared/ledger.ts';
 import { acknowledge, type Outcome, submitOnce, unfinished } from '../shared/once.ts';
 import { checkSimilar, type Outgoing, SimilarPaymentError } from '../shared/similar.ts';
 import { BackToShop } from '../shared/ui/checkout.tsx';
@@ -74,6 +73,8 @@ export interface Receipt {
   toShop?: string | undefined;
   /** `to` is at another bank, so the first instruction's payment is pending until it is settled or returned. */
   isOutbound?: boolean;
+  /** That payment is a deposit on the shared ledger. */
+  isDeposit?: boolean;
   /** The address that a checkout's payee signed. */
   returnUrl?: string | undefined;
   /** The route to continue at. `{id}` stands for the id of what the first instruction created. */
@@ -127,7 +128,7 @@ const receiptOf = (note: unknown) => (note ?? undefined) as Receipt | undefined;
 /** For failures of the browser's storage, which say nothing about a transaction's outcome. */
 const report = (error: unknown): void => toast(errorText(error));
 
-export function useFlow({ account, identity, client }: Session, route: string, go: Wallet['go']): Flow {
+export function useFlow({ account, identity, client, on }: Session, route: string, go: Wallet['go']): Flow {
   const [stage, setStage] = useState<Stage>({ name: 'idle' });
   const [round, setRound] = useState(0);
   const isBusy = useRef(false);
@@ -148,7 +149,7 @@ export function useFlow({ account, identity, client }: Session, route: string, g
     const receipt = receiptOf(outcome.note);
     if (outcome.state === 'refused') await undoBid(receipt);
     // If this cannot be stored, the next visit shows the result again.
-    const isAcknowledged = await acknowledge(SCOPE, outcome.id).then(() => true, report);
+    const isAcknowledged = await acknowledge(SCOPE, outcome.id, on).then(() => true, report);
     if (outcome.state !== 'refused') {
       const next = outcome.state === 'applied' ? receipt?.next.replace('{id}', `${outcome.transaction}:0`) : 'activity';
       if (next !== undefined && !isEarlier()) go(next, { replace: true });
@@ -171,14 +172,14 @@ export function useFlow({ account, identity, client }: Session, route: string, g
 
   /** Shows what an earlier visit sent, if the user has not seen its result. */
   async function resume(): Promise<void> {
-    const [first] = await unfinished(SCOPE);
+    const [first] = await unfinished(SCOPE, on);
     if (!first || isBusy.current) return;
     origin.current = first.precedesLink ? undefined : currentRoute();
     await follow(receiptOf(first.note), () => first.outcome);
   }
 
   // A wallet that opens offline resumes once it has reached the node.
-  const chain = useLoad(chainId, []).data;
+  const chain = useLoad(on.chain, []).data;
   useEffect(() => {
     if (chain) resume().catch(report);
   }, [chain]);
@@ -193,7 +194,7 @@ export function useFlow({ account, identity, client }: Session, route: string, g
         signers: [identity.signer],
       };
     };
-    const request = { scope: SCOPE, id: `${account}:${id}`, since: openedAt.current, note: receipt, build };
+    const request = { scope: SCOPE, id: `${account}:${id}`, since: openedAt.current, note: receipt, on, build };
     follow(receipt, () => submitOnce(request), true).catch(async (error: unknown) => {
       await undoBid(receipt);
       const isStopped = error instanceof SimilarPaymentError;
@@ -327,9 +328,12 @@ function Ended({ outcome, onDone }: { outcome: Outcome; onDone: () => void }): J
     [words.transaction, outcome.transaction.slice(0, 16)],
   ];
   const repeat = outcome.isRepeat && <Notice>{t.repeat}</Notice>;
+  // Otherwise this result would cover the next checkout.
+  const onLeave = () => acknowledge(SCOPE, outcome.id).catch(report);
+  const back = <BackToShop url={receipt?.returnUrl} kind="primary" onLeave={onLeave} />;
   if (receipt?.isOutbound && receipt.to !== undefined) {
     const payment = `${outcome.transaction}:0`;
-    const shown = { amount: amountOf(receipt), facts, onDone };
+    const shown = { amount: amountOf(receipt), facts, onDone, whenPaid: back, isDeposit: receipt.isDeposit };
     return (
       <OutboundResult key={payment} payment={payment} payee={receipt.to} {...shown}>
         {repeat}
@@ -337,12 +341,10 @@ function Ended({ outcome, onDone }: { outcome: Outcome; onDone: () => void }): J
     );
   }
   const title = results[receipt?.result ?? 'done'];
-  // Otherwise this result would cover the next checkout.
-  const onLeave = () => acknowledge(SCOPE, outcome.id).catch(report);
   return (
     <ResultScreen tone="success" title={title} amount={amountOf(receipt)} facts={facts} onDone={onDone}>
       {repeat}
-      <BackToShop url={receipt?.returnUrl} kind="primary" onLeave={onLeave} />
+      {back}
     </ResultScreen>
   );
 }

@@ -5,7 +5,7 @@ import { useMemo } from 'preact/hooks';
 import { dateTime, shortAccount } from '../shared/format.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { giftUrl, ledger } from '../shared/ledger.ts';
+import { giftUrl, type Ledger } from '../shared/ledger.ts';
 import { publicKeyOf } from '../shared/secrets.ts';
 import { Badge, Button, Loaded, Notice, RedPacket, Row, Text, VoucherCard } from '../shared/ui/index.ts';
 import { ShareLink } from '../shared/ui/qr.tsx';
@@ -48,13 +48,14 @@ interface Props {
   of: Asset;
 }
 
-async function loadGift(key: string): Promise<Props> {
-  const gift = await ledger.get('/v1/gifts/{gift}', { path: { gift: key } });
-  return { gift, of: await loadAsset(gift.asset) };
+async function loadGift(key: string, on: Ledger): Promise<Props> {
+  const gift = await on.client.get('/v1/gifts/{gift}', { path: { gift: key } });
+  return { gift, of: await loadAsset(gift.asset, on) };
 }
 
 export function SentGift({ giftKey }: { giftKey: string }): JSX.Element {
-  const loaded = useLoad(() => loadGift(giftKey), [giftKey], { every: 2000 });
+  const { on } = useWallet();
+  const loaded = useLoad(() => loadGift(giftKey, on), [giftKey], { every: 2000 });
   return (
     <Screen title={(loaded.data?.gift.shares ?? 1) > 1 ? t.packet : t.gift}>
       <Loaded of={loaded}>{(data) => <GiftDetails {...data} />}</Loaded>
@@ -63,11 +64,11 @@ export function SentGift({ giftKey }: { giftKey: string }): JSX.Element {
 }
 
 function GiftDetails({ gift, of }: Props): JSX.Element {
-  const { account, identity, review } = useWallet();
+  const { account, identity, on, review } = useWallet();
   const nickname = gift.from === account ? nicknameOf(account) : '';
   const url = useMemo(() => {
     const secret = giftSecret(identity.seed, account, gift.until);
-    return publicKeyOf(secret) === gift.gift ? giftUrl(secret, nickname) : undefined;
+    return publicKeyOf(secret) === gift.gift ? giftUrl(secret, nickname, on) : undefined;
   }, [gift.gift, nickname]);
   const isOpen = gift.status === 'open' && gift.from === account;
   const total = sumText({ amount: BigInt(gift.amount), of });

@@ -12,6 +12,7 @@ import { isBackedUp } from './backup.tsx';
 import { HeldCard } from './card.tsx';
 import { LostRequests } from './cash-list.tsx';
 import { useWallet } from './context.ts';
+import { useOtherCards } from './other-cards.tsx';
 import { ConsentOffer } from './recovery-consent.tsx';
 import { hrefOf, Tab } from './screen.tsx';
 import { words } from './words.ts';
@@ -62,6 +63,7 @@ export function Home(): JSX.Element {
   // A gift can open another account for the key while its recovery waits.
   const application = useLoad(() => storedApplication(identity.publicKey), []).data;
   const backedUp = useLoad(() => isBackedUp(identity.publicKey), []);
+  const others = useOtherCards();
   const balances = holdings.filter((holding) => !holding.voucher);
   const cards = holdings.filter((holding) => holding.voucher).sort((left, right) => expiryOf(left) - expiryOf(right));
   const expired = cards.filter((card) => expiryOf(card) <= ledgerNow());
@@ -137,7 +139,8 @@ export function Home(): JSX.Element {
       )}
       <h2>{t.cards}</h2>
       {usable.map(cardOf)}
-      {usable.length === 0 && (
+      {others.cards}
+      {usable.length + others.cards.length === 0 && (
         <Empty icon="card" title={t.noCards}>
           {t.noCardsHint}
         </Empty>
@@ -148,6 +151,7 @@ export function Home(): JSX.Element {
           <div class="stack">{expired.map(cardOf)}</div>
         </details>
       )}
+      {others.footer}
       <ConsentOffer />
     </Tab>
   );

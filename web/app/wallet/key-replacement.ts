@@ -5,6 +5,7 @@
 // - the old key is never deleted
 import { addSpareKey, type Identity, moveAccount, restoreKey, retiredKeys, unlockKey } from '../shared/keystore.ts';
 import { store, withLock } from '../shared/store.ts';
+import { inheritVouchers } from '../shared/voucher-keys.ts';
 import type { Session } from './context.ts';
 import { controls } from './controls.ts';
 
@@ -33,7 +34,9 @@ export function prepareNewKey(session: Session, pin: string | undefined): Promis
       (await unlockKey('wallet', pin, spare.publicKey).then(Boolean, () => false));
     const to = isUsable ? spare.publicKey : await addSpareKey('wallet', pin);
     await store.set(name, { account: session.account, from, to } satisfies Replacement);
-    return unlockKey('wallet', pin, to);
+    const fresh = await unlockKey('wallet', pin, to);
+    await inheritVouchers(session.identity, fresh);
+    return fresh;
   });
 }
 

@@ -1,6 +1,7 @@
 // Turns links and scanned codes into routes of the wallet. Chats add punctuation and queries, and change case.
 import { normalizeAccount } from '@syndic/sdk';
 import { codeFields } from '../shared/emv.ts';
+import { markedLedger, withMark, withoutMark } from '../shared/ledgers.ts';
 import { fromHex, toHex } from '../shared/secrets.ts';
 
 const ROUTES: Record<string, string> = { pay: 'request', offer: 'offer', auction: 'auction', agreement: 'agreement' };
@@ -17,14 +18,14 @@ export function routeOfFragment(fragment: string): string | undefined {
   if (typeof route !== 'string') return undefined;
   const [, digits = '', index = '0'] = /^([0-9a-f]*)(?:(?::|%3a)([0-9]{1,3}))?/.exec(rest) ?? [];
   if (digits.length !== 64) return `damaged/${digits.length}`;
-  return route === 'agreement' ? `${route}/${digits}` : `${route}/${digits}:${index}`;
+  return withMark(route === 'agreement' ? `${route}/${digits}` : `${route}/${digits}:${index}`, markedLedger(rest));
 }
 
 /** The route for a link, a payment code or an account number. Throws a `UserError` for a damaged payment code. */
 export function routeOfText(text: string): string | undefined {
   if (codeFields(text)) return `pay-code/${routePart(text)}`;
   const fragment = /#(\S*)/.exec(text)?.[1];
-  if (fragment !== undefined) return routeOfFragment(fragment) ?? LINKED_ROUTE.exec(fragment)?.[1];
+  if (fragment !== undefined) return routeOfFragment(fragment) ?? LINKED_ROUTE.exec(withoutMark(fragment))?.[1];
   try {
     return `pay-to/${normalizeAccount(text)}`;
   } catch {

@@ -18,6 +18,8 @@ export interface MandateView {
   terms: MandateTerms;
   limits: MandateLimits;
   of: Asset;
+  /** The public name of a creditor on another ledger. */
+  shop?: string | undefined;
 }
 
 export const NO_END = 2n ** 64n - 1n;

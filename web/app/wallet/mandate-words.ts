@@ -53,6 +53,9 @@ export const mandateWords = defineMessages(
     revokeRule: 'The creditor can no longer collect. This cannot be undone.',
     refundTitle: 'Refund this direct debit',
     refundRule: 'The creditor pays it back at once. You may still owe the amount under your contract.',
+    notFromShared:
+      'This creditor is on a private ledger, and cannot collect from your account. Ask for a payment link.',
+    notGuaranteed: 'Your bank does not offer this direct debit for a creditor at another bank. Ask for a payment link.',
     notRefundable: 'This payment cannot be refunded.',
   },
   {
@@ -98,6 +101,8 @@ export const mandateWords = defineMessages(
     revokeRule: '关闭后对方无法再扣款，且不能恢复。',
     refundTitle: '退回这笔扣款',
     refundRule: '扣款方将立即退款。按你们的合同，你可能仍需支付这笔费用。',
+    notFromShared: '该收款方在私有账本上，无法从你的账户自动扣款。请向其索取付款链接。',
+    notGuaranteed: '你的银行暂不支持向他行收款方开通此类自动扣款。请向其索取付款链接。',
     notRefundable: '这笔款项无法退回。',
   },
 );

@@ -1,26 +1,32 @@
 // Direct debit mandates: approving one from a creditor's link, and pausing or revoking those that exist.
 import { type Api, type Client, grantMandate, type MandateAction, mandateInstruction } from '@syndic/sdk';
 import type { JSX } from 'preact';
-import { UserError } from '../shared/errors.ts';
+import { isRefused, UserError } from '../shared/errors.ts';
 import { date } from '../shared/format.ts';
 import { useLoad } from '../shared/hooks.ts';
+import { openProxy } from '../shared/other-banks.ts';
+import { routeTo, shopNameBy } from '../shared/routing.ts';
 import { Badge, Button, Empty, Facts, Loaded, Notice, Text } from '../shared/ui/index.ts';
 import { Party } from '../shared/ui/party.tsx';
 import { type Sum, sumText } from './assets.ts';
-import { HOUR, useWallet } from './context.ts';
+import { HOUR, type Session, useWallet } from './context.ts';
 import type { Fact, Intent } from './flow.tsx';
 import { describeMandate, type MandateView, NO_END, readMandateLink } from './mandate-terms.ts';
 import { mandateWords as t } from './mandate-words.ts';
+import { PublicNotice } from './other-bank.tsx';
 import type { ResultKind } from './results.ts';
 import { Screen } from './screen.tsx';
 import { words } from './words.ts';
 
-function factsOf({ creditor, reference, terms, limits, of }: MandateView): Fact[] {
+const SCHEME_NAMES = { Core: 'core', Business: 'b2b', Once: 'once' } as const;
+
+function factsOf({ creditor, reference, terms, limits, of, shop }: MandateView): Fact[] {
   const periodic = limits.periodic.map(({ period, amount, count }): Fact => {
     const parts = [amount !== undefined && sumText({ amount, of }), count !== undefined && t.times(count)];
     return [t.limitPer(t.periods[period]), parts.filter(Boolean).join(', ')];
   });
   return [
+    shop !== undefined && [words.shop, <Text key="shop">{shop}</Text>],
     [t.creditor, <Party key="creditor" account={creditor} />],
     terms.payees.length > 0 && [t.payees, terms.payees.join(', ')],
     terms.purpose !== '' && [t.purpose, <Text key="purpose">{terms.purpose}</Text>],
@@ -40,9 +46,31 @@ async function listMandates(client: Client, payer: string): Promise<Api['Mandate
   return all;
 }
 
+/** A mandate stays on the payer's ledger. Throws if its creditor could not collect from there. */
+async function loadOffer({ account: payer, client, identity }: Session, query: string) {
+  const view = await readMandateLink(query);
+  const { creditor, reference, terms, limits } = view;
+  const route = await routeTo(creditor, terms.asset, { isRetail: true });
+  if (route.kind === 'deposit') throw new UserError(t.notFromShared);
+  if (route.kind === 'proxy') {
+    await openProxy(client, payer, creditor);
+    // The node knows whether the bank guarantees refunds for creditors elsewhere.
+    const tried = { asset: terms.asset, from: String(terms.from), scheme: SCHEME_NAMES[terms.scheme] };
+    const grant = { payer, creditor, reference, terms: tried, limits: { each: String(limits.each) } };
+    // The generated type has only the fields of the first protocols.
+    const instruction = { kind: 'mandate-grant', ...grant } as unknown as Api['InstructionFields'];
+    const trial = { instructions: [instruction], signers: [identity.publicKey] };
+    await client.post('/v1/transactions/prepare', trial).catch((error: unknown) => {
+      throw isRefused(error) ? new UserError(t.notGuaranteed) : error;
+    });
+  }
+  return { ...view, route, shop: route.kind === 'proxy' ? await shopNameBy(route, creditor) : undefined };
+}
+
 export function MandateLink({ query }: { query: string }): JSX.Element {
-  const { account, review } = useWallet();
-  const loaded = useLoad(() => readMandateLink(query), [query]);
+  const wallet = useWallet();
+  const { account, review } = wallet;
+  const loaded = useLoad(() => loadOffer(wallet, query), [query]);
   const approve = (view: MandateView) => {
     const { creditor, reference, terms, limits } = view;
     review({
@@ -63,6 +91,7 @@ export function MandateLink({ query }: { query: string }): JSX.Element {
             <div class="card">
               <Facts items={factsOf(view)} />
             </div>
+            <PublicNotice route={view.route} />
             <Button kind="primary" block onClick={() => approve(view)}>
               {t.approve}
             </Button>
@@ -133,10 +162,11 @@ function Mandate({ mandate, view }: { mandate: Api['Mandate']; view: MandateView
         <Badge tone={status === 'active' ? 'success' : 'warning'}>{t.statuses[status]}</Badge>
       </div>
       <Facts items={[...factsOf(view), ...usage]} />
-      {mandate.announced.map(({ run, order, amount, due, is_refused: isRefused }) => (
+      {mandate.announced.map(({ run, order, amount, due, is_refused: wasRefused }) => (
         <div key={`${run} ${order}`} class="spread">
-          <span>{(isRefused ? t.refusedOn : t.announced)(priced(amount), date(due))}</span>
-          {!isRefused && button(t.refuse, t.refuseRule, 'collectionRefused', { type: 'Refuse', run, id: order }, order)}
+          <span>{(wasRefused ? t.refusedOn : t.announced)(priced(amount), date(due))}</span>
+          {!wasRefused &&
+            button(t.refuse, t.refuseRule, 'collectionRefused', { type: 'Refuse', run, id: order }, order)}
         </div>
       ))}
       <div class="row">

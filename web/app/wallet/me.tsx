@@ -16,6 +16,7 @@ import { nicknameOf, saveNickname } from './nickname.ts';
 import { forgetSnapshots } from './offline.tsx';
 import { canUsePasskey, passkeyWords } from './passkey.ts';
 import { consentWords } from './recovery-consent.tsx';
+import { forgetDeposits } from './remote-payment.ts';
 import { replaceKeyWords } from './replace-key.tsx';
 import { RestoreForm } from './restore.tsx';
 import { hrefOf, Screen, Tab } from './screen.tsx';
@@ -92,6 +93,7 @@ export function Me(): JSX.Element {
     for (const each of accounts) saveNickname(each, '');
     await forgetSnapshots(accounts);
     await forgetSentRequests(accounts);
+    await forgetDeposits(accounts);
   };
   const switchRow = (key: string, name: string, act: () => Promise<void>) => (
     <Row key={key} icon="users" title={words.switchTo(name)} onClick={() => change.run(act)} />

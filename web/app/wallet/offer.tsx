@@ -64,7 +64,7 @@ interface Described {
 }
 
 export async function describeOffer(offer: Api['Offer']): Promise<Described> {
-  const sums = (legs: Api['Leg'][]) => Promise.all(legs.map(loadSum));
+  const sums = (legs: Api['Leg'][]) => Promise.all(legs.map((leg) => loadSum(leg)));
   return { offer, give: await sums(offer.give), left: await sums(offer.left), want: await sums(offer.want) };
 }
 

@@ -1,13 +1,17 @@
-// Payments from a private ledger to customers of other banks: the name check before, and the outcome afterwards.
-import type { Api, Client } from '@syndic/sdk';
+// Payments to accounts on other ledgers: what the confirmation says, and the outcome afterwards.
+import type { Client } from '@syndic/sdk';
 import type { ComponentChildren, JSX } from 'preact';
 import { useState } from 'preact/hooks';
+import { findDeposit } from '../shared/deposits.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { isAt, otherBanks } from '../shared/other-banks.ts';
+import { GATEWAY_WAIT } from '../shared/other-banks.ts';
+import type { RemoteRoute, Route } from '../shared/routing.ts';
 import { Badge, Notice, ResultScreen, Text } from '../shared/ui/index.ts';
-import { useWallet } from './context.ts';
+import { useWallet, type Wallet } from './context.ts';
+import type { Intent } from './flow.tsx';
 import { reasons } from './reasons.ts';
+import { type NameCheck, type Payment, remotePayment } from './remote-payment.ts';
 import { results } from './results.ts';
 
 const t = defineMessages(
@@ -16,6 +20,10 @@ const t = defineMessages(
     closeMatch: 'The account holder’s name is similar to this one, but not the same. Check it with the payee:',
     noMatch: 'The account is not in this name. It may be a mistake or a scam, so check with the payee first:',
     unchecked: 'The account holder’s name has not been checked.',
+    toShared: 'The payee and the amount are visible to all banks of the network. Your name and account are not.',
+    perhapsShared: 'If the payee is on the shared ledger, the amount is visible to all banks of the network.',
+    fromShared: 'Your account and the amount are visible to all banks of the network. The payee and the note are not.',
+    final: 'The payment goes to another bank. Once that bank has accepted it, you cannot take it back.',
     waiting: 'Waiting for the payee’s bank…',
     waitingHint: 'The amount has left your account. Do not pay again: your activity will show the result.',
     pending: 'Pending',
@@ -31,6 +39,10 @@ const t = defineMessages(
     closeMatch: '户名与以下名称相近但不一致，请向对方核实：',
     noMatch: '户名与以下名称不符，可能是填写错误或诈骗，请先向对方核实：',
     unchecked: '户名未经核实。',
+    toShared: '收款方和金额对本网络的所有银行可见，你的姓名和账号不会公开。',
+    perhapsShared: '如果收款方在共享账本上，金额将对本网络的所有银行可见。',
+    fromShared: '你的账号和金额对本网络的所有银行可见，收款方和备注不会公开。',
+    final: '这是跨行付款，对方银行接收后无法撤回。',
     waiting: '等待对方银行处理…',
     waitingHint: '款项已扣除，请勿重复付款。结果可在账单中查看。',
     pending: '处理中',
@@ -43,25 +55,27 @@ const t = defineMessages(
   },
 );
 
-/** How long the gateway may wait with an answer, in milliseconds. */
-const WAIT = 10_000;
-
-export const isAtOtherBank = async (client: Client, payer: string, payee: string): Promise<boolean> =>
-  isAt(await otherBanks(client, payer, [payee]), payee);
-
-/**
- * Opens the payee's proxy account, and has its bank check the name if there is one. Any failure counts as no check: the
- * confirmation says so, and the ledger refuses a payment to an account that is not open.
- */
-export async function addPayee(client: Client, payer: string, payee: string, name: string): Promise<Api['NameMatch']> {
-  const query = { payer, payee, name: name === '' ? undefined : name, wait: WAIT };
-  const answer = await client.get('/v1/payees', { query }).catch(() => undefined);
-  if (answer?.payee !== payee) return 'not-available';
-  client.requireHeight(answer.height);
-  return answer.result ?? 'not-available';
+/** Says if the amount will be public. */
+export function PublicNotice({ route }: { route: Route }): JSX.Element | null {
+  if (route.kind === 'deposit') return <Notice>{t.fromShared}</Notice>;
+  if (route.kind === 'local' || route.tier === 'private') return null;
+  return <Notice>{route.tier ? t.toShared : t.perhapsShared}</Notice>;
 }
 
-export function NameNotice({ name, match }: { name: string; match: Api['NameMatch'] }): JSX.Element {
+/** The same intent for a payee on another ledger. */
+export function toOtherBank(wallet: Wallet, route: RemoteRoute, payment: Payment, intent: Intent): Intent {
+  const details = (
+    <>
+      {intent.details}
+      <PublicNotice route={route} />
+      <p class="muted small">{t.final}</p>
+    </>
+  );
+  const receipt = { ...intent.receipt, isOutbound: true, isDeposit: route.kind === 'deposit' };
+  return { ...intent, ...remotePayment(wallet, route, payment), details, receipt };
+}
+
+export function NameNotice({ name, match }: { name: string; match: NameCheck['match'] }): JSX.Element {
   if (match === 'not-available') return <Notice tone="warning">{t.unchecked}</Notice>;
   const notices = {
     match: ['success', t.match],
@@ -80,20 +94,39 @@ interface Outbound {
   /** `TRANSACTION:INSTRUCTION`, whose first payment it is. */
   payment: string;
   payee: string;
+  isDeposit?: boolean | undefined;
 }
 
-/** Asks the gateway again and again, until the payment is settled or returned. */
-function useOutbound({ payment, payee }: Outbound, wait: number, every: number) {
+const DEPOSIT_STATES = { open: 'sent', accepted: 'settled', rejected: 'returned' };
+
+interface Progress {
+  state: string;
+  reason_code?: string | undefined;
+}
+
+async function progressOf(
+  client: Client,
+  { payment, payee, isDeposit }: Outbound,
+  wait: number,
+): Promise<Progress | undefined> {
+  if (isDeposit) {
+    const deposit = await findDeposit(payment);
+    return deposit && { state: DEPOSIT_STATES[deposit.status], reason_code: deposit.code };
+  }
+  const found = await client.find('/v1/outbound/{payment}', { path: { payment }, query: { wait } });
+  return found?.payee === payee ? found : undefined;
+}
+
+/** Asks again and again, until the payment is settled or returned. */
+function useOutbound(outbound: Outbound, wait: number, every: number) {
   const { client } = useWallet();
-  const [ended, setEnded] = useState<Api['OutboundPayment']>();
+  const [ended, setEnded] = useState<Progress>();
   const load = async () => {
-    if (ended) return ended;
-    const found = await client.find('/v1/outbound/{payment}', { path: { payment }, query: { wait } });
-    if (found?.payee !== payee) return undefined;
-    if (found.state === 'settled' || found.state === 'returned') setEnded(found);
+    const found = ended ?? (await progressOf(client, outbound, wait));
+    if (found?.state === 'settled' || found?.state === 'returned') setEnded(found);
     return found;
   };
-  const { data, error } = useLoad(load, [payment], { every: ended ? undefined : every });
+  const { data, error } = useLoad(load, [outbound.payment], { every: ended ? undefined : every });
   return { answer: ended ?? data, error };
 }
 
@@ -101,16 +134,18 @@ interface ResultProps extends Outbound {
   amount: ComponentChildren;
   facts: ([string, ComponentChildren] | false | undefined)[];
   onDone: () => void;
-  children: ComponentChildren;
+  whenPaid?: ComponentChildren;
+  children?: ComponentChildren;
 }
 
-/** The result of a payment that the private ledger has applied. Only its settlement is a success. */
-export function OutboundResult({ payment, payee, children, ...shown }: ResultProps): JSX.Element {
-  const { answer } = useOutbound({ payment, payee }, WAIT, 1000);
+/** The result of a payment that the payer's ledger has applied. Only its settlement is a success. */
+export function OutboundResult({ payment, payee, isDeposit, whenPaid, children, ...shown }: ResultProps): JSX.Element {
+  const { answer } = useOutbound({ payment, payee, isDeposit }, GATEWAY_WAIT, 1000);
   if (answer?.state === 'settled') {
     return (
       <ResultScreen tone="success" title={results.paid} {...shown}>
         {children}
+        {whenPaid}
       </ResultScreen>
     );
   }

@@ -2,18 +2,20 @@
 import type { JSX } from 'preact';
 import { codeFaults } from '../shared/emv-faults.ts';
 import { type Charges, chargesOf, readPaymentCode, type ScannedCode } from '../shared/emv.ts';
-import { UserError } from '../shared/errors.ts';
+import { isNotFound, UserError } from '../shared/errors.ts';
 import { decimalText } from '../shared/format.ts';
 import { useAction, useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
+import { SHARED } from '../shared/ledgers.ts';
 import { ownNetwork } from '../shared/network.ts';
+import { bankOf } from '../shared/other-banks.ts';
+import { routeTo } from '../shared/routing.ts';
 import { Button, ErrorNotice, Facts, Field, Form, Loaded, Notice, Text } from '../shared/ui/index.ts';
 import { Party } from '../shared/ui/party.tsx';
 import { type Asset, availableOf, loadAsset, sumText } from './assets.ts';
 import { useWallet } from './context.ts';
 import { AmountField, bind, readAmount, readText, useInput } from './fields.tsx';
-import { isAtOtherBank } from './other-bank.tsx';
-import { NOTE_BYTES, paymentIntent, payText, toOtherBank } from './pay.tsx';
+import { NOTE_BYTES, paymentIntent, payText } from './pay.tsx';
 import { RequestScreen } from './request.tsx';
 import { Screen } from './screen.tsx';
 import { words } from './words.ts';
@@ -54,15 +56,17 @@ interface Payable {
 async function loadCode(text: string): Promise<Payable> {
   const code = readPaymentCode(text, await ownNetwork());
   if (!code) throw new UserError(codeFaults.damaged);
-  const of = await loadAsset(code.asset);
+  const of = await loadAsset(code.asset).catch((error: unknown) => {
+    throw code.tier && isNotFound(error) ? new UserError(words.notAtOwnBank(code.asset)) : error;
+  });
   return { code, of, charges: chargesOf(code, of.decimals) };
 }
 
 export function PayCode({ text }: { text: string }): JSX.Element {
   const loaded = useLoad(() => loadCode(text), [text]);
   // The ledger's request says who is paid how much, whatever else the code claims. Its id exists on one chain only.
-  const request = loaded.data?.code.request;
-  if (request) return <RequestScreen id={request} />;
+  const { request, tier, account = '' } = loaded.data?.code ?? {};
+  if (request) return <RequestScreen id={request} at={tier && (tier === 'shared' ? SHARED : bankOf(account))} />;
   return (
     <Screen title={payText.title}>
       <Loaded of={loaded}>{(data) => <CodeForm {...data} />}</Loaded>
@@ -71,7 +75,8 @@ export function PayCode({ text }: { text: string }): JSX.Element {
 }
 
 function CodeForm({ code, of, charges }: Payable): JSX.Element {
-  const { account, client, holdings, review } = useWallet();
+  const wallet = useWallet();
+  const { account, holdings, review } = wallet;
   const amount = useInput(charges.amount === undefined ? '' : decimalText(charges.amount, of.decimals));
   const [tip, bill, note] = [useInput(), useInput(), useInput()];
   const available = availableOf(holdings, of.asset);
@@ -84,10 +89,11 @@ function CodeForm({ code, of, charges }: Payable): JSX.Element {
     if (!price || text === undefined || reference === undefined || tipped === undefined) return;
     const added = tipped + charges.feeOn(price);
     const sum = { amount: price + added, of };
-    const intent = await paymentIntent(account, code.account, sum, text, { name, ...(reference && { reference }) });
+    const payment = { to: code.account, sum, name, note: text || undefined, reference: reference || undefined };
+    const route = await routeTo(code.account, of.asset, { tier: code.tier });
+    const intent = await paymentIntent(wallet, route, payment, name);
     if (added > 0n) intent.facts?.push([tipped ? t.tipIncluded : t.feeIncluded, sumText({ amount: added, of })]);
-    const isOutbound = await isAtOtherBank(client, account, code.account);
-    review(isOutbound ? await toOtherBank(client, intent, account, code.account, sum, name ?? '') : intent);
+    review(intent);
   });
   if (code.account === account) return <Notice>{payText.self}</Notice>;
   return (

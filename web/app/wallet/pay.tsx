@@ -2,15 +2,15 @@
 import { type Client, transfer } from '@syndic/sdk';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import type { PaymentCode } from '../shared/emv.ts';
+import { UserError } from '../shared/errors.ts';
 import { time } from '../shared/format.ts';
 import { useAction, useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { ledgerNow } from '../shared/ledger.ts';
-import { currentShopName } from '../shared/shops.ts';
+import { type Route, routeTo, shopNameBy } from '../shared/routing.ts';
 import { Button, Empty, ErrorNotice, Field, Form, Notice, Text } from '../shared/ui/index.ts';
 import { type Sum, sumText } from './assets.ts';
-import { MINUTE, useWallet } from './context.ts';
+import { MINUTE, useWallet, type Wallet } from './context.ts';
 import {
   AccountField,
   AmountField,
@@ -22,7 +22,9 @@ import {
   useInput,
 } from './fields.tsx';
 import { type Intent, payeeFacts } from './flow.tsx';
-import { addPayee, isAtOtherBank, NameNotice } from './other-bank.tsx';
+import { NameNotice, toOtherBank } from './other-bank.tsx';
+import { reasons } from './reasons.ts';
+import { checkName, type Payment, sealedPartOf } from './remote-payment.ts';
 import { Screen } from './screen.tsx';
 import { words } from './words.ts';
 
@@ -39,7 +41,8 @@ export const payText = defineMessages(
     holder: 'Account holder’s name',
     holderHint: 'This account is at another bank, which checks the name before you pay. Leave it empty to skip that.',
     confirmAnyway: 'Pay anyway',
-    otherBank: 'The payment goes to another bank. Once that bank has accepted it, you cannot take it back.',
+    payeeHint: 'An account number or an IBAN.',
+    unknownIban: 'This IBAN does not name one account of this network. Check it, or ask for the account number.',
   },
   {
     title: '转账',
@@ -53,7 +56,8 @@ export const payText = defineMessages(
     holder: '对方户名',
     holderHint: '这是他行账户，付款前由对方银行核对户名。留空则不核对。',
     confirmAnyway: '仍要支付',
-    otherBank: '这是跨行付款，对方银行接收后无法撤回。',
+    payeeHint: '可填写账号或 IBAN。',
+    unknownIban: '无法通过该 IBAN 确定本网络中的账户，请核对或改用账号。',
   },
 );
 const t = payText;
@@ -62,6 +66,9 @@ const SIMILAR_WITHIN = 10 * MINUTE;
 export const NOTE_BYTES = 560;
 /** In characters. */
 const NAME_MAX = 140;
+const IBAN = /^[A-Z]{2}\d\d[A-Z\d]{11,30}$/;
+/** The answers to a name check after which a payment would only come back. */
+const UNPAYABLE = ['AC01', 'AC04'];
 
 /** Warns of an equal payment in the last minutes, which may have come from another device. */
 function SimilarPayment({ to, sum }: { to: string; sum: Sum }): JSX.Element | null {
@@ -69,69 +76,66 @@ function SimilarPayment({ to, sum }: { to: string; sum: Sum }): JSX.Element | nu
   const similar = useLoad(async () => {
     const from = String(Math.round(ledgerNow()) - SIMILAR_WITHIN);
     const { bookings } = await client.get('/v1/bookings', { query: { account, from, newest_first: true } });
-    return bookings.find(
-      ({ direction, counterparty, asset, amount }) =>
-        direction === 'debit' && counterparty === to && asset === sum.of.asset && BigInt(amount) === sum.amount,
-    );
+    for (const booking of bookings) {
+      const { direction, counterparty, asset, amount } = booking;
+      const isEqual = direction === 'debit' && asset === sum.of.asset && BigInt(amount) === sum.amount;
+      if (isEqual && ((await sealedPartOf(booking))?.to ?? counterparty) === to) return booking;
+    }
+    return undefined;
   }, []);
   return similar.data ? <Notice tone="warning">{t.similar(time(similar.data.time))}</Notice> : null;
 }
 
-export async function paymentIntent(
-  from: string,
-  to: string,
-  sum: Sum,
-  note: string,
-  code?: Pick<PaymentCode, 'name' | 'reference'>,
-): Promise<Intent> {
-  const toShop = await currentShopName(to);
-  const { amount, of } = sum;
-  const references = { ...(note && { remittance: note }), ...(code?.reference && { endToEndId: code.reference }) };
-  const toName = code?.name;
-  return {
-    id: `pay:${to}:${of.asset}:${amount}:${JSON.stringify([code?.reference ?? '', note])}`,
+/** `toName` is the name in the payee's code. */
+export async function paymentIntent(wallet: Wallet, route: Route, payment: Payment, toName?: string): Promise<Intent> {
+  const { to, sum, name = '', note, reference } = payment;
+  const [toShop, check] = await Promise.all([
+    shopNameBy(route, to),
+    route.kind === 'local' ? undefined : checkName(wallet, route, payment),
+  ]);
+  if (check?.reason && UNPAYABLE.includes(check.reason)) throw new UserError(reasons[check.reason]);
+  const isDangerous = check?.match === 'close-match' || check?.match === 'no-match';
+  const pays = { from: wallet.account, to, asset: sum.of.asset, amount: sum.amount, endToEndId: reference };
+  const intent: Intent = {
+    id: `pay:${to}:${pays.asset}:${sum.amount}:${JSON.stringify([reference ?? '', note ?? ''])}`,
     title: t.confirmTitle,
-    confirm: t.confirm,
-    facts: [...payeeFacts(to, toName, toShop), note !== '' && [words.note, <Text key="note">{note}</Text>]],
+    confirm: isDangerous ? t.confirmAnyway : t.confirm,
+    isDangerous,
+    facts: [...payeeFacts(to, toName, toShop), note !== undefined && [words.note, <Text key="note">{note}</Text>]],
     details: (
       <>
+        {check && <NameNotice name={name} match={check.match} />}
         <SimilarPayment to={to} sum={sum} />
-        <p class="muted small">{t.final}</p>
+        {!check && <p class="muted small">{t.final}</p>}
       </>
     ),
     spends: [sum],
-    pays: { from, to, asset: of.asset, amount, endToEndId: code?.reference },
+    pays,
     receipt: { result: 'paid', amount: sumText(sum), to, toName, toShop, next: '' },
-    instructions: [transfer({ from, to, asset: of.asset, amount, ...references })],
+    instructions: [transfer({ ...pays, remittance: note })],
   };
+  return route.kind === 'local' ? intent : toOtherBank(wallet, route, { ...payment, name: name || toShop }, intent);
 }
 
-/** The same payment to a customer of another bank, with that bank's answer about the name. */
-export async function toOtherBank(client: Client, intent: Intent, from: string, to: string, sum: Sum, name: string) {
-  const match = await addPayee(client, from, to, name);
-  const details = (
-    <>
-      <NameNotice name={name} match={match} />
-      <SimilarPayment to={to} sum={sum} />
-      <p class="muted small">{t.otherBank}</p>
-    </>
-  );
-  const isDoubtful = match === 'close-match' || match === 'no-match';
-  const warning = isDoubtful && { confirm: t.confirmAnyway, isDangerous: true };
-  return { ...intent, ...warning, details, receipt: { ...intent.receipt, isOutbound: true } };
+async function accountOfIban(client: Client, iban: string): Promise<string> {
+  const { owners } = await client.get('/v1/aliases/query', { query: { aliases: iban } });
+  const [account, second] = owners[0] ?? [];
+  if (!account?.includes('-') || second) throw new UserError(t.unknownIban);
+  return account;
 }
 
 export function Pay({ asset, to }: { asset?: string; to?: string }): JSX.Element {
-  const { account, client, review } = useWallet();
+  const wallet = useWallet();
+  const { account, client, review } = wallet;
   const { holding, field: choice } = useHoldingChoice(t.with, asset);
   const [payee, amount, note, holder] = [useInput(to), useInput(), useInput(), useInput()];
   const [asksName, setAsksName] = useState(false);
-  const prepare = useAction(async (recipient: string, sum: Sum, text: string) => {
-    const intent = await paymentIntent(account, recipient, sum, text);
-    const isOutbound = await isAtOtherBank(client, account, recipient);
-    setAsksName(isOutbound);
-    if (!isOutbound) review(intent);
-    else if (asksName) review(await toOtherBank(client, intent, account, recipient, sum, holder.text.trim()));
+  const prepare = useAction(async (typed: string, sum: Sum, text: string) => {
+    const recipient = IBAN.test(typed) ? await accountOfIban(client, typed) : typed;
+    const route = await routeTo(recipient, sum.of.asset);
+    const payment = { to: recipient, sum, name: holder.text.trim() || undefined, note: text || undefined };
+    setAsksName(route.kind !== 'local');
+    if (route.kind === 'local' || asksName) review(await paymentIntent(wallet, route, payment));
   });
   if (!holding) {
     return (
@@ -141,7 +145,8 @@ export function Pay({ asset, to }: { asset?: string; to?: string }): JSX.Element
     );
   }
   const submit = () => {
-    const [recipient, units] = [readAccount(payee), readAmount(amount, holding, holding.available)];
+    const recipient = IBAN.exec(payee.text.replace(/\s/g, '').toUpperCase())?.[0] ?? readAccount(payee);
+    const units = readAmount(amount, holding, holding.available);
     const text = readText(note, NOTE_BYTES);
     if (recipient === account) payee.fail(t.self);
     else if (recipient && units && text !== undefined) {
@@ -151,7 +156,7 @@ export function Pay({ asset, to }: { asset?: string; to?: string }): JSX.Element
   return (
     <Screen title={t.title}>
       <Form onSubmit={submit}>
-        <AccountField label={t.payee} input={payee} />
+        <AccountField label={t.payee} hint={t.payeeHint} input={payee} />
         {asksName && (
           <Field label={t.holder} hint={t.holderHint} maxLength={NAME_MAX} autocomplete="off" {...bind(holder)} />
         )}

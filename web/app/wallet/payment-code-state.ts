@@ -3,6 +3,7 @@ import type { Api, Instruction } from '@syndic/sdk';
 import { UserError } from '../shared/errors.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { chainId } from '../shared/ledger.ts';
+import { isProxyAccount } from '../shared/other-banks.ts';
 import { derivePaymentCode, type PaymentCode, revokePaymentCode } from '../shared/payment-code.ts';
 import { currentShopName } from '../shared/shops.ts';
 import { loadSum, type Sum } from './assets.ts';
@@ -29,6 +30,8 @@ export interface CodePayment {
   /** Absent if the payment does not carry the code's reference. */
   booking?: Api['Booking'];
   shop?: string | undefined;
+  /** The shop is on another ledger, so the payment can still be returned. */
+  isOutbound?: boolean;
 }
 
 export interface CodeState {
@@ -53,7 +56,8 @@ async function findPayment(session: Session, code: PaymentCode, until: string): 
   for await (const booking of session.client.list('/v1/bookings', 'bookings', { query })) {
     if (booking.direction !== 'debit' || booking.end_to_end_id !== code.reference) continue;
     const shop = booking.counterparty === undefined ? undefined : await currentShopName(booking.counterparty);
-    return { sum: await loadSum(booking), booking, shop };
+    const isOutbound = await isProxyAccount(session.client, booking.counterparty ?? session.account);
+    return { sum: await loadSum(booking), booking, shop, isOutbound };
   }
   return undefined;
 }

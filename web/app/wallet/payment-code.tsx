@@ -5,7 +5,9 @@ import { dateTime, decimalText } from '../shared/format.ts';
 import { useLoad, useNow, useObservable } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { chainId, isConnected, ledgerNow } from '../shared/ledger.ts';
+import { ownNetwork } from '../shared/network.ts';
 import { derivePaymentCode, grantPaymentCode, revokePaymentCode, typedForm } from '../shared/payment-code.ts';
+import { nameInNote } from '../shared/payment-details.ts';
 import { store } from '../shared/store.ts';
 import { Button, Empty, Facts, Form, Loaded, Notice, ResultScreen, Text } from '../shared/ui/index.ts';
 import { QrCode } from '../shared/ui/qr.tsx';
@@ -13,6 +15,7 @@ import { availableOf, type Holding, type Sum, sumText } from './assets.ts';
 import { MINUTE, type Session, useWallet } from './context.ts';
 import { AmountField, readAmount, useHoldingChoice, useInput } from './fields.tsx';
 import { type Fact, payeeFacts } from './flow.tsx';
+import { OutboundResult } from './other-bank.tsx';
 import { type Charge, CODE_VALID_FOR, type CodePayment, type CodeState } from './payment-code-state.ts';
 import { confirmCharge, loadCodeState } from './payment-code-state.ts';
 import { results } from './results.ts';
@@ -24,6 +27,7 @@ const t = defineMessages(
     with: 'Pay with',
     limit: 'Pay without asking, up to',
     rule: 'The code pays once, within two minutes. For more than this limit, the wallet asks you first.',
+    otherBanks: 'At a shop on the shared ledger, all banks of the network see the amount, but not who paid.',
     show: 'Show the code',
     pays: (limit: string) => `Pays once, up to ${limit}. Above that, you confirm here.`,
     left: (time: string) => `Valid for ${time}`,
@@ -43,6 +47,7 @@ const t = defineMessages(
     with: '付款方式',
     limit: '免确认限额',
     rule: '付款码两分钟内有效，仅可支付一次。超过限额时，需要你在卡包中确认。',
+    otherBanks: '如果商家在共享账本上，金额对本网络的所有银行可见，但付款人不会公开。',
     show: '出示付款码',
     pays: (limit) => `仅可支付一次，${limit} 以内免确认，超出时需在此确认。`,
     left: (time) => `剩余有效时间 ${time}`,
@@ -122,6 +127,7 @@ function CodeChoice(): JSX.Element {
 function LimitForm({ of, usual }: { of: Holding; usual: string | undefined }): JSX.Element {
   const { account, identity, status, perform } = useWallet();
   const isOnline = useObservable(isConnected);
+  const network = useLoad(ownNetwork, []).data;
   const typed = useInput(decimalText(usual ?? DEFAULT_LIMIT * 10n ** BigInt(of.decimals), of.decimals));
   const submit = () => {
     const limit = readAmount(typed, of);
@@ -143,6 +149,7 @@ function LimitForm({ of, usual }: { of: Holding; usual: string | undefined }): J
     <Form onSubmit={submit}>
       <AmountField input={typed} of={of} label={t.limit} available={of.available} />
       <p class="muted small">{t.rule}</p>
+      {network?.sharedChain && <p class="muted small">{t.otherBanks}</p>}
       {!isOnline && <Notice tone="warning">{words.codeNeedsConnection}</Notice>}
       <Button type="submit" icon="qr" block disabled={!isOnline || status !== 'active'}>
         {t.show}
@@ -255,16 +262,19 @@ function ChargeCard({ until, charge }: { until: string; charge: Charge }): JSX.E
   );
 }
 
-function Paid({ sum, booking, shop }: CodePayment): JSX.Element | null {
+function Paid({ sum, booking, shop, isOutbound }: CodePayment): JSX.Element | null {
   const { go, isFlowShown } = useWallet();
   // A confirmed charge has its own result, which this must not cover.
   if (isFlowShown) return null;
   const payee = booking?.counterparty;
   const facts: Fact[] = [
-    ...(payee === undefined ? [] : payeeFacts(payee, undefined, shop)),
+    ...(payee === undefined ? [] : payeeFacts(payee, booking && isOutbound ? nameInNote(booking) : undefined, shop)),
     booking && [words.time, dateTime(booking.time)],
   ];
   const done = () => go('', { replace: true });
+  if (isOutbound && booking && payee) {
+    return <OutboundResult payment={booking.payment} payee={payee} amount={sumText(sum)} facts={facts} onDone={done} />;
+  }
   return (
     <ResultScreen tone="success" title={results.paid} amount={sumText(sum)} facts={facts} onDone={done}>
       {!booking && <a href={hrefOf('activity')}>{t.activity}</a>}

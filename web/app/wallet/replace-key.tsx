@@ -7,6 +7,7 @@ import { defineMessages } from '../shared/i18n.ts';
 import type { Identity } from '../shared/keystore.ts';
 import { Button, ErrorNotice, Field, Form, Loaded, Notice } from '../shared/ui/index.ts';
 import { KeyGrants, loadGrants } from '../shared/ui/key-grants.tsx';
+import { usedLedgers } from '../shared/voucher-keys.ts';
 import { BackupChoices, isBackedUp } from './backup.tsx';
 import { useWallet } from './context.ts';
 import { prepareNewKey } from './key-replacement.ts';
@@ -26,6 +27,8 @@ export const replaceKeyWords = defineMessages(
       'Your old backup, your passkey and your other devices stop opening this account. Its payment codes, tills, ' +
       'open approval requests and scheduled payment files end. Direct debits and standing orders continue.',
     reserved: 'The old key can still use your open gift links and voucher codes. Take them back under Reserved.',
+    elsewhere:
+      'Vouchers at other banks stay on this device and in the old backup, but not in the new one. Use them soon.',
     notOwn: 'This is not one of the account’s own keys, so it cannot replace them.',
   },
   {
@@ -36,6 +39,7 @@ export const replaceKeyWords = defineMessages(
     backUp: '请先备份新密钥。更换完成前，请保留原备份。',
     ends: '原备份、通行密钥和其他设备将无法再打开此账户。付款码、收银台、待审批申请和已预约的付款文件将失效。自动扣款和定期转账不受影响。',
     reserved: '原密钥仍可使用未领完的红包、转赠链接和券码，请在“进行中”里收回。',
+    elsewhere: '其他银行的卡券仍保留在本机和原备份中，新备份不包含这些卡券，请尽快使用。',
     notOwn: '此密钥不是账户本身的密钥，无法更换。',
   },
 );
@@ -50,6 +54,7 @@ export function ReplaceKey(): JSX.Element {
   const create = useAction(async () => setFresh(await prepareNewKey(wallet, identity.hasPin ? pin : undefined)));
   const replace = useAction(async ({ publicKey }: Identity) => {
     if (!(await isBackedUp(publicKey))) throw new UserError(t.backUp);
+    const ledgers = await usedLedgers(account);
     review({
       id: `replace-key:${publicKey}`,
       title: t.title,
@@ -58,6 +63,7 @@ export function ReplaceKey(): JSX.Element {
         <>
           <p>{t.ends}</p>
           {reservations.length > 0 && <Notice tone="warning">{t.reserved}</Notice>}
+          {ledgers.length > 0 && <Notice tone="warning">{t.elsewhere}</Notice>}
         </>
       ),
       receipt: { result: 'keyReplaced', next: '', isShownByNext: true },

@@ -2,10 +2,13 @@
 import type { Api, Client } from '@syndic/sdk';
 import type { JSX } from 'preact';
 import { askedText, type Checkout, CHECKOUT_REFRESH, loadCheckout } from '../shared/checkout.ts';
+import { isNotFound, UserError } from '../shared/errors.ts';
 import { dateTime } from '../shared/format.ts';
 import { useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { pageUrl } from '../shared/ledger.ts';
+import { cached, type Ledger, ownLedger, pageUrl } from '../shared/ledger.ts';
+import { ledgerAt } from '../shared/ledgers.ts';
+import { type Route, routeFaults, routeTo, tierOfLedger } from '../shared/routing.ts';
 import { BackToShop, CheckoutCard, checkoutText } from '../shared/ui/checkout.tsx';
 import { Button, Form, Loaded, Notice, Text } from '../shared/ui/index.ts';
 import { ShareLink } from '../shared/ui/qr.tsx';
@@ -13,7 +16,8 @@ import { type Asset, availableOf, loadAsset, sumText } from './assets.ts';
 import { Accept } from './checkout.tsx';
 import { useWallet } from './context.ts';
 import { AmountField, readAmount, useInput } from './fields.tsx';
-import { type Fact, payeeFacts } from './flow.tsx';
+import { type Fact, type Intent, payeeFacts } from './flow.tsx';
+import { toOtherBank } from './other-bank.tsx';
 import { Screen } from './screen.tsx';
 import { words } from './words.ts';
 
@@ -25,6 +29,9 @@ const t = defineMessages(
     paidBefore: (time: string) => `You paid this request on ${time}.`,
     paid: 'This request has already been paid.',
     forAnother: 'This request is addressed to another account.',
+    onlyPayments:
+      'This shop is on another bank’s ledger, where your wallet cannot reserve an amount or ' +
+      'subscribe through a checkout. Ask the shop for a payment link or a direct debit link.',
     waiting: 'Waiting for the payment. Send the link, or let the payer scan it.',
     received: (payer: string, time: string) => `Paid by ${payer} on ${time}.`,
     cancel: 'Cancel the request',
@@ -37,6 +44,7 @@ const t = defineMessages(
     paidBefore: (time) => `你已于 ${time} 支付过这笔款项。`,
     paid: '这笔款项已付清，无需再付。',
     forAnother: '该收款单指定由其他账户支付。',
+    onlyPayments: '该商家在其他银行的账本上，无法通过此页面预授权或订阅。请向商家索取付款链接或自动扣款授权链接。',
     waiting: '等待对方付款。可发送链接，或请对方扫码。',
     received: (payer, time) => `${payer} 已于 ${time} 付款。`,
     cancel: '取消收款',
@@ -48,17 +56,39 @@ interface Props {
   request: Api['PaymentRequest'];
   checkout: Checkout;
   of: Asset;
+  route: Route;
 }
 
-async function loadRequest(id: string, client: Client) {
-  const checkout = await loadCheckout(id, client);
+/** The asset and the way in which this wallet pays a request of another ledger. */
+async function wayTo(on: Ledger, { to, asset, unit }: Checkout): Promise<Pick<Props, 'of' | 'route'>> {
+  const of = await loadAsset(asset).catch((error: unknown) => {
+    if (!isNotFound(error)) throw error;
+  });
+  if (!of || unit.kind !== 'currency' || unit.decimals !== of.decimals) throw new UserError(words.notAtOwnBank(asset));
+  const route = await routeTo(to, asset, { tier: tierOfLedger(on), isRetail: true });
+  if (route.kind === 'local') throw new UserError(routeFaults.notConnected);
+  return { of, route };
+}
+
+const ways = new Map<string, ReturnType<typeof wayTo>>();
+
+async function loadRequest(id: string, own: Client, at: string | undefined) {
+  const on = await ledgerAt(at);
+  const client = on === ownLedger ? own : on.client;
+  const checkout = await loadCheckout(id, client, on);
   const path = { request: checkout.request };
   // It says who may pay, and who last paid a request that can be paid again.
   const request = checkout.kind === 'payment' ? await client.get('/v1/requests/{request}', { path }) : undefined;
-  return { checkout, request, of: await loadAsset(checkout.asset) };
+  if (on !== ownLedger)
+    return {
+      checkout,
+      request,
+      ...(await cached(ways, `${on.id} ${id} ${checkout.to} ${checkout.asset}`, () => wayTo(on, checkout))),
+    };
+  return { checkout, request, of: await loadAsset(checkout.asset), route: { kind: 'local' } as const };
 }
 
-export function requestedText({ request, of }: Omit<Props, 'checkout'>): string {
+export function requestedText({ request, of }: Pick<Props, 'request' | 'of'>): string {
   return request.amount ? sumText({ amount: BigInt(request.amount), of }) : askedText({ unit: of });
 }
 
@@ -70,19 +100,21 @@ function factsOf({ to, to_label: label, shop, reference, note }: Checkout): Fact
   ];
 }
 
-export function RequestScreen({ id }: { id: string }): JSX.Element {
+/** `at` is the id of the request's ledger, if that may be another. */
+export function RequestScreen({ id, at }: { id: string; at?: string | undefined }): JSX.Element {
   const { account, client } = useWallet();
-  const loaded = useLoad(() => loadRequest(id, client), [id], { every: CHECKOUT_REFRESH });
-  const isOwn = loaded.data?.checkout.to === account;
+  const loaded = useLoad(() => loadRequest(id, client, at), [id, at], { every: CHECKOUT_REFRESH });
+  const isOwn = loaded.data?.route.kind === 'local' && loaded.data.checkout.to === account;
   const Payment = isOwn ? Collect : Answer;
   return (
     <Screen title={checkoutText.kinds[loaded.data?.checkout.kind ?? 'payment']}>
       <Loaded of={loaded}>
-        {({ request, checkout, of }) => (
+        {({ request, checkout, of, route }) => (
           <>
             <CheckoutCard checkout={checkout} />
-            {request && <Payment request={request} checkout={checkout} of={of} />}
-            {!request && !isOwn && <Accept checkout={checkout} of={of} />}
+            {request && <Payment request={request} checkout={checkout} of={of} route={route} />}
+            {!request && route.kind !== 'local' && <Notice tone="warning">{t.onlyPayments}</Notice>}
+            {!request && route.kind === 'local' && !isOwn && <Accept checkout={checkout} of={of} />}
             <BackToShop url={checkout.return_url} kind={checkout.status === 'open' ? 'quiet' : 'primary'} />
           </>
         )}
@@ -120,23 +152,25 @@ function Collect({ request, of }: Props): JSX.Element {
   );
 }
 
-function Answer({ request, checkout, of }: Props): JSX.Element | null {
-  const { account, holdings, review } = useWallet();
+function Answer({ request, checkout, of, route }: Props): JSX.Element | null {
+  const wallet = useWallet();
+  const { account, holdings, review } = wallet;
   const typed = useInput();
   const available = availableOf(holdings, of.asset);
   const { request: id, paid_at: paidAt } = request;
   const paidBefore = request.paid_by === account && paidAt ? t.paidBefore(dateTime(paidAt)) : undefined;
   if (request.status === 'paid') return <Notice tone="success">{paidBefore ?? t.paid}</Notice>;
   if (request.status === 'over') return null;
-  if ((request.from ?? account) !== account) return <Notice tone="warning">{t.forAnother}</Notice>;
+  const isForAnother = request.from !== undefined && (request.from !== account || route.kind !== 'local');
+  if (isForAnother) return <Notice tone="warning">{t.forAnother}</Notice>;
 
   const isShort = BigInt(request.amount ?? 0) > available;
   const warning = paidBefore && <Notice tone="warning">{paidBefore}</Notice>;
-  const payee = { to: request.to, toName: request.to_label, toShop: checkout.shop, returnUrl: checkout.return_url };
+  const payee = { to: checkout.to, toName: request.to_label, toShop: checkout.shop, returnUrl: checkout.return_url };
   const submit = () => {
     const amount = request.amount ? BigInt(request.amount) : readAmount(typed, of, available);
     if (!amount) return;
-    review({
+    const intent: Intent = {
       id: `request-pay:${id}:${amount}`,
       title: t.confirmTitle,
       confirm: t.confirm,
@@ -146,7 +180,10 @@ function Answer({ request, checkout, of }: Props): JSX.Element | null {
       pays: { from: account, to: request.to, asset: of.asset, amount, endToEndId: request.reference },
       receipt: { result: 'paid', amount: sumText({ amount, of }), ...payee, next: '' },
       instructions: [{ type: 'RequestPay', request: id, by: account, amount }],
-    });
+    };
+    const { to, note, reference } = checkout;
+    const payment = { to, sum: { amount, of }, name: checkout.shop ?? request.to_label, note, reference, request: id };
+    review(route.kind === 'local' ? intent : toOtherBank(wallet, route, payment, intent));
   };
   return (
     <Form onSubmit={submit}>

@@ -2,6 +2,7 @@
 import type { Api, Client } from '@syndic/sdk';
 import { shortReference } from '../shared/bank.ts';
 import { accountText, isCashAccount } from '../shared/internal-accounts.ts';
+import { type Ledger, ownLedger } from '../shared/ledger.ts';
 import { shopName } from '../shared/shops.ts';
 import { loadSum, type Sum } from './assets.ts';
 
@@ -18,27 +19,27 @@ export interface Reservation {
 
 type Listed = Api['ReservationPage']['reservations'][number];
 
-async function describe(client: Client, account: string, listed: Listed): Promise<Reservation> {
+async function describe(client: Client, account: string, listed: Listed, on: Ledger): Promise<Reservation> {
   const { until, name } = listed;
   const { kind, gift, code, offer, auction } = listed.release;
   if (kind === 'gift-return' && gift) {
     const found = await client.get('/v1/gifts/{gift}', { path: { gift } });
     const left = found.claimed.reduce((rest, share) => rest - BigInt(share.amount), BigInt(found.amount));
-    const sums = [await loadSum({ asset: found.asset, amount: left })];
+    const sums = [await loadSum({ asset: found.asset, amount: left }, on)];
     return { kind: 'gift', id: gift, until, isOwn: found.from === account, sums, note: found.note };
   }
   if (kind === 'voucher-withdraw' && code) {
     const found = await client.get('/v1/shown/{code}', { path: { code } });
-    return { kind: 'code', id: code, until, isOwn: found.from === account, sums: [await loadSum(found)] };
+    return { kind: 'code', id: code, until, isOwn: found.from === account, sums: [await loadSum(found, on)] };
   }
   if (kind === 'offer-return' && offer) {
     const found = await client.get('/v1/offers/{offer}', { path: { offer } });
-    const sums = await Promise.all(found.left.map(loadSum));
+    const sums = await Promise.all(found.left.map((leg) => loadSum(leg, on)));
     return { kind: 'offer', id: offer, until, isOwn: found.from === account, sums, note: found.note };
   }
   if (kind === 'auction-settle' && auction) {
     const found = await client.get('/v1/auctions/{auction}', { path: { auction } });
-    const sums = [await loadSum(found.lot)];
+    const sums = [await loadSum(found.lot, on)];
     return { kind: 'auction', id: auction, until, isOwn: found.from === account, sums, auction: found };
   }
   // The type lists only the fields that instructions share.
@@ -60,11 +61,11 @@ async function loadHolds(client: Client, payer: string): Promise<Reservation[]> 
   return holds;
 }
 
-export async function loadReservations(client: Client, account: string): Promise<Reservation[]> {
+export async function loadReservations(client: Client, account: string, on = ownLedger): Promise<Reservation[]> {
   const listed: Listed[] = [];
   for await (const entry of client.list('/v1/reservations', 'reservations', { query: { account } })) listed.push(entry);
   const others = listed.filter(({ release }) => !release.kind.startsWith('hold-'));
-  const all = await Promise.all(others.map((entry) => describe(client, account, entry)));
+  const all = await Promise.all(others.map((entry) => describe(client, account, entry, on)));
   if (others.length < listed.length) all.push(...(await loadHolds(client, account)));
   // Gifts that the account has only claimed from reserve nothing of its own.
   return all.filter(({ kind, isOwn }) => isOwn || (kind !== 'gift' && kind !== 'code'));

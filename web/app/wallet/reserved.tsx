@@ -3,6 +3,7 @@ import type { JSX } from 'preact';
 import { dateTime } from '../shared/format.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { Button, Empty, ErrorNotice, Row, Text } from '../shared/ui/index.ts';
+import { routeOn } from '../shared/voucher-keys.ts';
 import { sumsText } from './assets.ts';
 import { useWallet } from './context.ts';
 import type { Reservation } from './reservations.ts';
@@ -67,10 +68,11 @@ export function Reserved(): JSX.Element {
 }
 
 function ReservedRow({ kind, id, until, sums, note }: Reservation): JSX.Element {
-  const { review } = useWallet();
+  const { account, on, review } = useWallet();
   const title = sums.length > 0 ? sumsText(sums) : t[kind];
   const detail = [sums.length > 0 && t[kind], note, t.until(dateTime(until))].filter(Boolean).join(' · ');
-  const link = kind === 'other' || kind === 'hold' ? {} : { href: hrefOf(`${kind}/${kind === 'code' ? until : id}`) };
+  const route = routeOn(on, account, `${kind}/${kind === 'code' ? until : id}`);
+  const link = kind === 'other' || kind === 'hold' ? {} : { href: hrefOf(route) };
   // A code that another program made has no screen here, so the list itself can take it back.
   const withdraw = () => {
     review({

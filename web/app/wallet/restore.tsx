@@ -6,6 +6,7 @@ import { useAction, useRoute } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { addAccount, type Identity, importKey } from '../shared/keystore.ts';
 import { ledger } from '../shared/ledger.ts';
+import { markedLedger, withoutMark } from '../shared/ledgers.ts';
 import { publicKeyOf } from '../shared/secrets.ts';
 import { Button, Empty, ErrorNotice, Field, Form, Notice, Page, Segmented } from '../shared/ui/index.ts';
 import { HandOff } from '../shared/ui/hand-off.tsx';
@@ -160,11 +161,12 @@ interface Props {
 
 export function Restore({ onRestored, notice, hasApplied }: Props): JSX.Element {
   // The hand-off follows the address.
-  const [screen, id] = useRoute()[0].split('/');
+  const [route] = useRoute();
+  const [screen, id] = withoutMark(route).split('/');
   return (
     <Page title={words.wallet}>
       <div class="stack">
-        {screen === 'request' && id && <VisitorCheckout id={id} />}
+        {screen === 'request' && id && <VisitorCheckout id={id} at={markedLedger(route)} />}
         {notice ?? (
           <Empty icon="wallet" title={t.none}>
             {t.noneHint}

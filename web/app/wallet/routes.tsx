@@ -1,5 +1,7 @@
-// The wallet's routes: `#/NAME` or `#/NAME/ARGUMENT`.
+// The wallet's routes: `#/NAME` or `#/NAME/ARGUMENT`. A link's route can end in `&at=LEDGER`, and that of a voucher on
+// another ledger begins with `on/LEDGER/ACCOUNT/`.
 import type { JSX } from 'preact';
+import { markedLedger, withoutMark } from '../shared/ledgers.ts';
 import { Activity } from './activity.tsx';
 import { AgreementScreen, Agreements } from './agreements.tsx';
 import { AuctionScreen } from './auction.tsx';
@@ -16,6 +18,7 @@ import { MandateLink, Mandates } from './mandates.tsx';
 import { Market } from './market.tsx';
 import { Me, NameScreen, OtherWallet } from './me.tsx';
 import { OfferScreen } from './offer.tsx';
+import { OnOtherLedger } from './other-cards.tsx';
 import { PasskeyScreen } from './passkey-screen.tsx';
 import { PayCode } from './pay-code.tsx';
 import { Pay } from './pay.tsx';
@@ -26,10 +29,10 @@ import { ConsentScreen } from './recovery-consent.tsx';
 import { ReplaceKey } from './replace-key.tsx';
 import { RequestScreen } from './request.tsx';
 import { Reserved } from './reserved.tsx';
-import { DamagedLink, Scan } from './scan.tsx';
+import { DamagedLink, OnlyOnOwnLedger, Scan } from './scan.tsx';
 import { NewAuction, NewOffer } from './sell.tsx';
 
-const SCREENS = new Map<string, (argument: string) => JSX.Element>([
+const SCREENS = new Map<string, (argument: string, at: string) => JSX.Element>([
   ['card', (asset) => <CardScreen asset={asset} />],
   ['code', (until) => <CodeScreen until={until} />],
   ['give', (asset) => <Give asset={asset} isPacket={false} />],
@@ -45,7 +48,7 @@ const SCREENS = new Map<string, (argument: string) => JSX.Element>([
   ['pay-out', () => <Cash kind="pay-out" />],
   ['receive', () => <Receive />],
   ['new-request', (asset) => <NewRequest asset={asset} />],
-  ['request', (id) => <RequestScreen id={id} />],
+  ['request', (id, at) => <RequestScreen id={id} at={at} />],
   ['reserved', () => <Reserved />],
   ['activity', () => <Activity />],
   ['market', (section) => <Market section={section === 'auctions' ? section : 'offers'} />],
@@ -70,8 +73,19 @@ const SCREENS = new Map<string, (argument: string) => JSX.Element>([
 /** The screens whose purpose needs the account's full threshold of signatures. */
 const SPENDING = 'pay pay-to pay-code payment-code pay-out give packet new-offer new-auction replace-key'.split(' ');
 
+const ON_ANY_LEDGER = /^on\/([^/]+)\/([^/]+)\/((?:card|code|give|packet|gift|reserved)(?:\/.*)?)$/;
+const WITHIN_ONE_LEDGER = ['offer', 'auction', 'agreement'];
+
 export function screenOf(route: string): JSX.Element {
-  const [name = '', argument = ''] = route.split('/');
-  const screen = SCREENS.get(name)?.(argument) ?? <Home />;
+  const [, id, account = '', inner = withoutMark(route)] = ON_ANY_LEDGER.exec(route) ?? [];
+  const [[name = '', argument = ''], at] = [inner.split('/'), markedLedger(route)];
+  const screen = SCREENS.get(name)?.(argument, at) ?? <Home />;
+  if (id)
+    return (
+      <OnOtherLedger id={id} account={account} route={route}>
+        {screen}
+      </OnOtherLedger>
+    );
+  if (at && WITHIN_ONE_LEDGER.includes(name)) return <OnlyOnOwnLedger at={at}>{screen}</OnlyOnOwnLedger>;
   return SPENDING.includes(name) ? <JointAccount>{screen}</JointAccount> : screen;
 }

@@ -2,10 +2,12 @@
 import type { JSX } from 'preact';
 import { readCardCode } from '../shared/cards.ts';
 import { errorText } from '../shared/errors.ts';
+import { useAction, useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { giftSuffix } from '../shared/ledger.ts';
+import { ledgerOfLink, loadDirectory, withMark } from '../shared/ledgers.ts';
 import { readGiftLink, readGiftSender } from '../shared/links.ts';
-import { Button, Field, Form, Notice } from '../shared/ui/index.ts';
+import { Button, Field, Form, Loaded, Notice } from '../shared/ui/index.ts';
 import { Scanner } from '../shared/ui/scanner.tsx';
 import { useWallet } from './context.ts';
 import { bind, useInput } from './fields.tsx';
@@ -18,6 +20,7 @@ const t = defineMessages(
     paste: 'Or paste a link, code or account number',
     open: 'Open',
     unknown: 'This is not a payment code, gift link or account number of this network.',
+    otherLedger: 'This is on another bank’s ledger. Swaps, auctions and agreements work only within one ledger.',
     damaged: 'Damaged link',
     length: (length: number) =>
       `The id in this link has ${length} characters instead of 64. Copy the whole link, or ask for it again.`,
@@ -27,6 +30,7 @@ const t = defineMessages(
     paste: '也可粘贴链接、收款码或账号',
     open: '打开',
     unknown: '无法识别：这不是本网络的收款码、礼物链接或账号。',
+    otherLedger: '该内容在其他银行的账本上。交换、拍卖和协议只能在同一账本内进行。',
     damaged: '链接不完整',
     length: (length) => `链接中的编号应有 64 位，现在是 ${length} 位。请复制完整链接，或请对方重新发送。`,
   },
@@ -35,21 +39,23 @@ const t = defineMessages(
 export function Scan(): JSX.Element {
   const { go } = useWallet();
   const pasted = useInput();
-  const open = (text: string) => {
+  const { run: open, busy } = useAction(async (text: string) => {
     try {
+      const at = await ledgerOfLink(text);
       const route = routeOfText(text.trim());
       const card = readCardCode(text);
       const gift = !route && /\/gift\b/i.test(text) ? readGiftLink(text) : undefined;
       // A gift opens on this network's own page, never at an address that the code names.
-      if (gift && 'secret' in gift) location.assign(`gift${giftSuffix(gift.secret, readGiftSender(text))}`);
+      if (gift && 'secret' in gift)
+        location.assign(withMark(`gift${giftSuffix(gift.secret, readGiftSender(text))}`, at));
       else if (gift) go(`damaged/${gift.length}`);
-      else if (route) go(route, { replace: true });
+      else if (route) go(withMark(route, at), { replace: true });
       else if (card) location.assign(`gift${giftSuffix(card)}`);
       else pasted.fail(t.unknown);
     } catch (error) {
       pasted.fail(errorText(error));
     }
-  };
+  });
   const submit = () => {
     open(pasted.text);
   };
@@ -58,10 +64,20 @@ export function Scan(): JSX.Element {
       <Scanner onScan={open} />
       <Form onSubmit={submit}>
         <Field label={t.paste} autocomplete="off" autocapitalize="off" {...bind(pasted)} />
-        <Button type="submit" kind="secondary" block>
+        <Button type="submit" kind="secondary" busy={busy} block>
           {t.open}
         </Button>
       </Form>
+    </Screen>
+  );
+}
+
+export function OnlyOnOwnLedger({ at, children }: { at: string; children: JSX.Element }): JSX.Element {
+  const directory = useLoad(loadDirectory, []);
+  if (directory.data?.own === at) return children;
+  return (
+    <Screen title={t.title}>
+      <Loaded of={directory}>{() => <Notice tone="warning">{t.otherLedger}</Notice>}</Loaded>
     </Screen>
   );
 }

@@ -1,10 +1,10 @@
 // An open wallet: keeps its balances current, and shows the screen of the route.
 import { ProblemError } from '@syndic/sdk';
 import type { JSX } from 'preact';
-import { useEffect, useMemo, useRef } from 'preact/hooks';
-import { useLoad, useObservable, useRoute } from '../shared/hooks.ts';
+import { useEffect, useMemo } from 'preact/hooks';
+import { useLatest, useLoad, useObservable, useRoute } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { chainId, isConnected, ledgerAs } from '../shared/ledger.ts';
+import { chainId, isConnected, ledgerAs, ownLedger } from '../shared/ledger.ts';
 import { ErrorNotice, Loading, Notice, Page, toast } from '../shared/ui/index.ts';
 import { loadRecoveryTerms, openRecovery } from '../shared/ui/recovery-notice.tsx';
 import { availableOf, loadHoldings, type Sum } from './assets.ts';
@@ -42,10 +42,10 @@ async function loadOwner({ client, account }: Session) {
   return { label, status, keys, recovery: openRecovery(terms, status) };
 }
 
-export function Shell(props: Omit<Session, 'client'> & { bids: SealedBid[] }): JSX.Element {
+export function Shell(props: Omit<Session, 'client' | 'on'> & { bids: SealedBid[] }): JSX.Element {
   const { account, identity, reopen } = props;
   const client = useMemo(() => ledgerAs(account, identity.signer), [account, identity.signer]);
-  const session = { account, identity, reopen, client };
+  const session = { account, identity, reopen, client, on: ownLedger };
   const [route, go] = useRoute();
   const flow = useFlow(session, route, go);
   useAutoLock(session);
@@ -104,11 +104,4 @@ export function Shell(props: Omit<Session, 'client'> & { bids: SealedBid[] }): J
       <FlowView flow={flow} uncovers={uncovers} />
     </WalletContext.Provider>
   );
-}
-
-/** The last value that was defined, so that a refresh does not empty the screen. */
-function useLatest<T>(value: T | undefined): T | undefined {
-  const latest = useRef(value);
-  if (value !== undefined) latest.current = value;
-  return latest.current;
 }

@@ -39,6 +39,8 @@ export interface OpenOptions {
   localStorage?: Record<string, string>;
   /** Lets the wallet install its service worker. Chromium refuses one from the test network's TLS listeners. */
   serviceWorker?: boolean;
+  /** The origins of other ledgers that the pages may ask. */
+  origins?: string[];
   /** Runs in every tab before the page's own scripts. */
   initScript?: () => void;
 }
@@ -63,9 +65,9 @@ const browser = (): Promise<Browser> => (launching ??= launchChromium());
 after(async () => (await launching)?.close());
 
 /** Serves the pages from a directory, with the Content Security Policy that the node sends. */
-async function servePages(context: BrowserContext, directory: string): Promise<void> {
+async function servePages(context: BrowserContext, directory: string, node = network.loopbackUrl): Promise<void> {
   const policyOf = async (page: string) =>
-    (await fetch(`${network.loopbackUrl}/${page}`)).headers.get('content-security-policy') ?? '';
+    (await fetch(`${node}/${page}`)).headers.get('content-security-policy') ?? '';
   const [usual, treasury] = await Promise.all([policyOf('gift'), policyOf('treasury')]);
   const pattern =
     /^https?:\/\/[^/]+(?:\/ledger|\/start\/[\w-]+)?\/(|gift|wallet|cashier|merchant|checkout|console|start|treasury|service-worker\.js|pages\/[\w.-]+)(?:[?#].*)?$/;
@@ -114,7 +116,7 @@ async function newContext(url: URL, options: OpenOptions): Promise<BrowserContex
   if (options.tour) joinTour(context, options.tour);
   if (options.legacyBrowser) await context.addInitScript(removeModernFeatures);
   if (options.initScript) await context.addInitScript(options.initScript);
-  if (process.env.SYNDIC_PAGES) await servePages(context, process.env.SYNDIC_PAGES);
+  if (process.env.SYNDIC_PAGES) await servePages(context, process.env.SYNDIC_PAGES, options.origins?.[0]);
   return context;
 }
 
@@ -137,12 +139,12 @@ function answerLoser(context: BrowserContext): Device['loseAnswers'] {
 async function openDevice(
   address: string,
   options: OpenOptions,
-  started: (context: BrowserContext) => void,
+  started: (context: BrowserContext, origins?: string[]) => void,
 ): Promise<Device> {
   const base = options.prefix ? network.prefixedUrl : network[`${options.listener ?? 'public'}Url`];
   const urlOf = (path: string): URL => new URL(path.replace(/^\/|^explorer\b/, ''), `${base}/`);
   const context = await newContext(urlOf(address), options);
-  started(context);
+  started(context, options.origins);
   const newTab = async (path: string): Promise<Page> => {
     const tab = await context.newPage();
     await tab.goto(urlOf(path).href);
@@ -165,9 +167,9 @@ export function browserTest(name: string, body: (tools: { open: Open }) => Promi
   test(name, { timeout: TEST_TIMEOUT }, async (report) => {
     const contexts: BrowserContext[] = [];
     const faults: string[] = [];
-    const started = (context: BrowserContext): void => {
+    const started = (context: BrowserContext, origins?: string[]): void => {
       contexts.push(context);
-      watch(context, faults);
+      watch(context, faults, origins);
     };
     try {
       await body({ open: (address, options = {}) => openDevice(address, options, started) });

@@ -14,7 +14,7 @@ interface Log {
 
 const logs = new WeakMap<BrowserContext, Log>();
 
-export function watch(context: BrowserContext, faults: string[]): void {
+export function watch(context: BrowserContext, faults: string[], origins: string[] = []): void {
   const responses = new Map<string, Response>();
   logs.set(context, { faults, responses });
   context.on('weberror', (event) => faults.push(`page error: ${event.error().stack ?? event.error().message}`));
@@ -25,7 +25,7 @@ export function watch(context: BrowserContext, faults: string[]): void {
   });
   context.on('request', (request) => {
     if (request.serviceWorker() || request.isNavigationRequest()) return;
-    const isForeign = new URL(request.url()).origin !== new URL(request.frame().url()).origin;
+    const isForeign = ![new URL(request.frame().url()).origin, ...origins].includes(new URL(request.url()).origin);
     if (isForeign) faults.push(`request to another origin: ${request.url()}`);
   });
   context.on('response', (response) => {

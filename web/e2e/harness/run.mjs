@@ -1,6 +1,6 @@
 // Runs the browser tests against one network: `node run.mjs SCRATCH [FILE...]`, in the directory `web`.
 import { build } from 'esbuild';
-import { spawn } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
@@ -24,6 +24,9 @@ async function cleanUp() {
   // The test runner closes its browsers. The nodes have nothing worth a clean stop.
   for (const child of running) child.kill(child.spawnfile === process.execPath ? 'SIGTERM' : 'SIGKILL');
   await Promise.all(exits);
+  // The network of consortium.ts outlives a test that is interrupted.
+  const consortium = join(directory, 'consortium');
+  if (existsSync(consortium)) spawnSync(join(programs, 'syndic'), ['testnet', 'down', `--dir=${consortium}`]);
   await rm(directory, { recursive: true, force: true, maxRetries: 3 });
 }
 

@@ -1,6 +1,6 @@
 // The statuses of payments to other banks. A booking or a `paid` line only says that the payer was debited.
 import { type Client, ProblemError } from '@syndic/sdk';
-import { isAt, otherBanks } from '../../shared/other-banks.ts';
+import { proxiesAmong } from '../../shared/other-banks.ts';
 
 /** A debit: its instruction, and its payee. */
 type Debit = [payment: string | undefined, payee: string | undefined];
@@ -16,8 +16,11 @@ export async function withOutboundStatus<Item>(
   debitOf: (item: Item) => Debit,
 ): Promise<[Item, string | undefined][]> {
   const payees = items.flatMap((item) => debitOf(item)[1] ?? []);
-  const banks = await otherBanks(client, payer, payees);
-  const outboundId = ([payment, payee]: Debit) => (payee !== undefined && isAt(banks, payee) ? payment : undefined);
+  const proxies = await proxiesAmong(
+    client,
+    payees.filter((payee) => payee !== payer),
+  );
+  const outboundId = ([payment, payee]: Debit) => (payee !== undefined && proxies.has(payee) ? payment : undefined);
   const payments = items.flatMap((item) => outboundId(debitOf(item)) ?? []);
   const page =
     payments.length === 0

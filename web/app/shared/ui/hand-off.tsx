@@ -3,6 +3,7 @@ import { useState } from 'preact/hooks';
 import { loadBank } from '../bank.ts';
 import { useLoad } from '../hooks.ts';
 import { defineMessages } from '../i18n.ts';
+import { loadDirectory, otherLedgerIds, withMark } from '../ledgers.ts';
 import { local } from '../store.ts';
 import { Button, CopyButton } from './button.tsx';
 import { Row, Text } from './content.tsx';
@@ -32,8 +33,15 @@ const CHOICE = 'syndic.wallet-bank';
 
 /** A gift's secret goes to the chosen address, so addresses come only from the node, never from a link. */
 async function loadBanks() {
-  const { wallets } = await loadBank();
-  return wallets.filter(({ public_url: url }) => /^https?:\/\//.test(url));
+  const [{ wallets }, directory] = await Promise.all([loadBank(), loadDirectory()]);
+  // The bank's own private customers are on another ledger than its shared node.
+  const published = directory.banks.flatMap(({ institution, name, profile }) => {
+    const isMissing = institution !== directory.own && wallets.every((each) => each.institution !== institution);
+    const url = isMissing && profile?.books === 'private-ledger' && profile.public_url;
+    return url ? [{ institution, name, public_url: url }] : [];
+  });
+  const from = otherLedgerIds(directory).length > 0 ? directory.own : '';
+  return { from, wallets: [...published, ...wallets].filter(({ public_url: url }) => /^https?:\/\//.test(url)) };
 }
 
 function remember(institution: string): void {
@@ -49,9 +57,11 @@ export function HandOff({ path }: { path: string }) {
   const [isChoosing, setChoosing] = useState(false);
   const chosen = local.get(CHOICE);
   const isNeeded = isChoosing || chosen !== undefined;
-  const banks = useLoad(async () => (isNeeded ? loadBanks() : []), [isNeeded]);
-  const usual = banks.data?.find(({ institution }) => institution === chosen);
-  const linkAt = (url: string): string => `${url.replace(/\/$/, '')}/${path}`;
+  const banks = useLoad(async () => (isNeeded ? loadBanks() : undefined), [isNeeded]);
+  const { from = '', wallets = [] } = banks.data ?? {};
+  const link = path.includes('#') ? withMark(path, from) : path;
+  const usual = wallets.find(({ institution }) => institution === chosen);
+  const linkAt = (url: string): string => `${url.replace(/\/$/, '')}/${link}`;
   return (
     <>
       {usual && (
@@ -66,11 +76,11 @@ export function HandOff({ path }: { path: string }) {
         <Sheet title={t.title} onClose={() => setChoosing(false)}>
           {banks.loading && <Loading />}
           <ErrorNotice error={banks.error} onRetry={banks.reload} />
-          {banks.data && banks.data.length > 0 && (
+          {wallets.length > 0 && (
             <>
               <p>{t.choose}</p>
               <ul class="list">
-                {banks.data.map(({ institution, name, public_url: url }) => (
+                {wallets.map(({ institution, name, public_url: url }) => (
                   <Row
                     key={institution}
                     icon="bank"
@@ -84,7 +94,7 @@ export function HandOff({ path }: { path: string }) {
             </>
           )}
           <p class="muted small">{t.unlisted}</p>
-          <CopyButton text={new URL(path, location.href).href} label={t.copy} />
+          <CopyButton text={new URL(link, location.href).href} label={t.copy} />
         </Sheet>
       )}
     </>

@@ -22,7 +22,7 @@ export interface Payment {
 export interface Order extends Payment {
   line: number;
   id: string;
-  /** Shown and checked, but never put on the chain. */
+  /** Shown and checked. Only a private ledger stores it, for a payee elsewhere. */
   payeeName: string;
   /** When it is to be paid, in milliseconds; 0 for as soon as it is approved. */
   due: number;

@@ -1,6 +1,6 @@
 // What became of each line of a stored file, including returns and deliveries to other banks.
 import type { Api } from '@syndic/sdk';
-import { isAt, otherBanks } from '../../shared/other-banks.ts';
+import { proxiesAmong } from '../../shared/other-banks.ts';
 import type { Session } from '../session.ts';
 
 /** How many requests about deliveries one round makes, to stay within the public listener's rate limit. */
@@ -85,12 +85,11 @@ export async function follow(
   lines: readonly Api['StoredLine'][],
   deliveries: Deliveries,
 ): Promise<{ outcomes: Outcome[]; isComplete: boolean }> {
-  const { client, account } = session;
   const debited = lines.filter((each) => each.status === 'paid' || isRepeat(each));
   const payees = debited.map(({ line }) => line.payee);
-  const banks = await otherBanks(client, account, payees);
+  const proxies = await proxiesAmong(session.client, payees);
   let requests = 0;
-  for (const each of debited.filter(({ line }) => isAt(banks, line.payee) && !deliveries.has(line.order))) {
+  for (const each of debited.filter(({ line }) => proxies.has(line.payee) && !deliveries.has(line.order))) {
     requests += isRepeat(each) ? 2 : 1;
     if (requests > REQUESTS_AT_ONCE) break;
     const delivery = await deliveryOf(session, file.header.run, each);
@@ -104,7 +103,7 @@ export async function follow(
     const [returned, delivery] = [tracked?.returns.get(line.order), deliveries.get(line.order)];
     if (returned) return { line, payment, state: stateOf(returned), reason: returned.reason || returned.reason_code };
     if (delivery?.isReturned) return { line, payment, state: 'returned', reason: delivery.reason };
-    if (isAt(banks, line.payee) && !delivery) return { line, payment, state: 'in-transit' };
+    if (proxies.has(line.payee) && !delivery) return { line, payment, state: 'in-transit' };
     return { line, payment, state: isRepeat(each) ? 'paid-before' : 'paid' };
   });
   return { outcomes, isComplete: tracked?.isComplete ?? true };

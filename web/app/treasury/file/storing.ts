@@ -13,11 +13,12 @@ import {
 import { fingerprint, LIFETIME } from '../../shared/approvals.ts';
 import { RefusalError, UserError } from '../../shared/errors.ts';
 import { ledger, ledgerNow } from '../../shared/ledger.ts';
-import { isAt, otherBanks } from '../../shared/other-banks.ts';
+import { openProxy, proxiesAmong } from '../../shared/other-banks.ts';
 import { describe, releasedBy } from '../describe.ts';
 import { apply, collect, DAY, type Session, submitRequest } from '../session.ts';
 import { CHUNK_LINES, headerOf, lineOf, payoutTree, slices } from '../wire.ts';
 import { type Order, payoutLine, totalsOf } from './orders.ts';
+import { publishNames } from './other-ledgers.ts';
 import { faults } from './words.ts';
 
 /** For how long after its date a file can still be approved and run. */
@@ -30,7 +31,6 @@ const REQUEST_INSTRUCTIONS_MAX = 63;
 const KEY_BYTES_MAX = 64;
 /** A request to replace a scheduled file expires this long before that file is due. */
 const REPLACEMENT_MARGIN = 1000;
-const NAME_CHECK_WAIT = 10_000;
 
 export const listFiles = ({ client, account }: Session, run?: string): Promise<Api['StoredFile'][]> =>
   collect(client.list('/v1/stored-files', 'files', { query: { payer: account, run } }));
@@ -110,17 +110,15 @@ type Payee = Pick<Order, 'payee' | 'payeeName'>;
 /** On a private ledger, opens the accounts of payees at other banks. Returns those whose bank disputes the name. */
 export async function openPayees({ client, account: payer }: Session, all: readonly Payee[]): Promise<Payee[]> {
   const accounts = all.map(({ payee }) => payee);
-  const banks = await otherBanks(client, payer, accounts);
-  const outbound = all.filter(({ payee }) => isAt(banks, payee));
+  const proxies = await proxiesAmong(client, accounts);
+  const outbound = all.filter(({ payee }) => proxies.has(payee));
   const disputed: Payee[] = [];
   for (const some of slices(
     [...new Map(outbound.map((each) => [`${each.payee} ${each.payeeName}`, each])).values()],
     8,
   )) {
     const asking = some.map(async ({ payee, payeeName }) => {
-      const query = { payer, payee, name: payeeName || undefined, wait: NAME_CHECK_WAIT };
-      const { height, result, reason_code: reason } = await client.get('/v1/payees', { query });
-      client.requireHeight(height);
+      const { result, reason_code: reason } = await openProxy(client, payer, payee, payeeName);
       if (reason !== undefined || result === 'no-match' || result === 'close-match')
         disputed.push({ payee, payeeName });
     });
@@ -208,7 +206,7 @@ export async function storeOrders(session: Session, { run, orders, replaced, sin
     const found = interrupted.find(
       (file) => !file.header.all_or_nothing && dueOf(file) === due && areLinesOf(headerOf(file.header), lines),
     );
-    return { lines, found, header: newHeader(account, run, due, lines) };
+    return { own, lines, found, header: newHeader(account, run, due, lines) };
   });
   if (interrupted.some((file) => !jobs.some(({ found }) => found === file))) throw new UserError(faults.incomplete);
   const scheduled = replaced.filter(({ status }) => status === 'scheduled');
@@ -218,13 +216,14 @@ export async function storeOrders(session: Session, { run, orders, replaced, sin
   for (const file of replaced) if (!scheduled.includes(file)) await withdraw(session, file, since);
   const references: string[] = [];
   const together: Api['StoredFile'][] = [];
-  for (const { lines, found, header } of jobs) {
+  for (const { own, lines, found, header } of jobs) {
     let file = found;
     if (!file) {
       // The salt is random, so the id that two tabs share comes from the lines alone.
       const id = `prepare:${fingerprint(`${header.from} ${payoutTree(new Uint8Array(16), lines).root}`, 32)}`;
       const value = { type: 'Prepare', header, by: signer.publicKey } as const;
-      const prepared = await apply(session, { id, since, instructions: [{ type: 'Payout', value }] });
+      const names = await publishNames(session, own);
+      const prepared = await apply(session, { id, since, instructions: [{ type: 'Payout', value }, ...names] });
       file = await loadFile(session, paymentId(prepared.id, 0));
     }
     if (file.status === 'preparing') await upload(session, file, lines);
