@@ -7,6 +7,7 @@ import type { Page } from 'playwright-core';
 import { tillGrants } from '../app/cashier/till-keys.ts';
 import { type Bank, startConsortium, stopConsortium } from './harness/consortium.ts';
 import { browserTest, eventually, type Holder, type Open, readQr } from './harness/index.ts';
+import { reviewHeldPayments } from './held-steps.ts';
 import { enterCode, shows } from './shop-steps.ts';
 import { findSale, saleNumber } from './till-steps.ts';
 import { checkFile, pressInDialog, sign, signInWithKeyFile } from './treasury-steps.ts';
@@ -289,3 +290,7 @@ browserTest('a private firm’s file carries its payees’ names, also to its ba
     /"payee_name":"Bob Brown"/,
   );
 });
+
+browserTest('officers release and reject the payments that screening holds', ({ open }) =>
+  reviewHeldPayments(open, banks.ab, banks.cd),
+);
