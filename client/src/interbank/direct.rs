@@ -3,20 +3,21 @@
 //! Any account can seal a deposit, so its UETR, payer and amount are always taken from the ledger.
 
 use super::envelopes::{self, LENGTH_BYTES, NoteFault, TAG_BYTES};
-use super::{Details, Line, LineKind, LinesError, OpenError, Reason, SealError, Uetr};
+use super::{Details, Line, LineKind, LinesError, OBJECT_BYTES_MAX, OpenError, Reason, SealError, Uetr, clean_text};
 use crate::client::{Client, ClientError};
 use crate::sealing::Opener;
 use syndic_api_schema::booked::ReturnText;
 use syndic_api_schema::families::direct::views::{DEPOSITS, DepositPage, DepositStatus};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
-use syndic_types::codec::{self, Bytes};
+use syndic_types::codec::{self, Bytes, Text};
 use syndic_types::families::direct::{BODY_BYTES_MAX, Deposit, Event, Instruction, SealedLine, Subject, uetr_of};
 use syndic_types::families::interbank::Channel;
+use syndic_types::families::notice;
 use syndic_types::families::sealed::SealingKey;
 use syndic_types::genesis::ChainId;
 use syndic_types::institution::InstitutionCode;
-use syndic_types::instruction::PaymentId;
+use syndic_types::instruction::{ORDER_ID_BYTES_MAX, PaymentId};
 use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::signature::PublicKey;
 use syndic_types::transaction::{INSTRUCTIONS_MAX, TRANSACTION_BYTES_MAX};
@@ -173,6 +174,18 @@ pub fn unseal_deposit(chain: ChainId, instruction: &Instruction, keys: &[Opener]
     open_line(&source.context(chain), sealed, keys)
 }
 
+/// The reference of a message that pulls on a mandate. With it, the ledger applies the `collect` permission and its limit.
+pub fn collection_reference(amount: Amount) -> Text<ORDER_ID_BYTES_MAX> {
+    clean_text(&format!("collect:{}", amount.get()))
+}
+
+/// Whether a line pulls on a mandate for another amount than its message declares.
+fn hides_collection(instruction: &Instruction, line: &Line) -> bool {
+    let pull = codec::decode::<notice::Instruction>(&line.details.object, OBJECT_BYTES_MAX);
+    let Ok(notice::Instruction::PullMandate { amount, .. }) = pull else { return false };
+    !matches!(instruction, Instruction::Message { reference, .. } if *reference == collection_reference(amount))
+}
+
 /// What the ledger says about a deposit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct OpenDeposit {
@@ -210,7 +223,7 @@ impl OpenDeposit {
     /// It does not open, or is no valid payment, enquiry or pull.
     pub fn open(&self, chain: ChainId, instruction: &Instruction, keys: &[Opener]) -> Result<Line, OpenError> {
         let mut line = unseal_deposit(chain, instruction, keys)?;
-        if line.kind.subject().is_some() || line.details.answers.is_some() {
+        if line.kind.subject().is_some() || line.details.answers.is_some() || hides_collection(instruction, &line) {
             return Err(OpenError::Malformed);
         }
         (line.uetr, line.payer.account, line.amount) = (Uetr(uetr_of(self.id)), self.payer, self.amount);

@@ -31,6 +31,13 @@ use syndic_types::state::{KeyPrefix, StateKey, StateValue};
 
 pub(crate) struct Rules;
 
+/// What a message declares that it collects. The ledger cannot read a sealed pull, so its receiver requires this declaration.
+fn collected(instruction: &Instruction) -> Option<(AssetCode, Amount)> {
+    let Instruction::Message { currency, reference, .. } = instruction else { return None };
+    let digits = reference.as_str().strip_prefix("collect:").filter(|rest| !rest.starts_with('+'))?;
+    Some((*currency, Amount::new(digits.parse().ok()?)))
+}
+
 impl Family for Rules {
     type Instruction<'a> = &'a Instruction;
     type Expiry = Self;
@@ -50,6 +57,7 @@ impl Family for Rules {
     fn permission(instruction: &Instruction) -> Need {
         match instruction {
             Instruction::Credit { .. } => Need::Permission(Permission::Direct),
+            Instruction::Message { .. } if collected(instruction).is_some() => Need::Permission(Permission::Collect),
             Instruction::Deposit { .. } | Instruction::Message { .. } => Need::Permission(Permission::Transfer),
             Instruction::Accept { .. } | Instruction::Reject { .. } => Need::Permission(Permission::Interbank),
             Instruction::Refuse { .. } => Need::Permission(Permission::Refund),
@@ -60,6 +68,7 @@ impl Family for Rules {
     fn authorise(instruction: &Instruction, signers: &mut Signers<'_, '_>) -> Result<(), Unreadable> {
         match *instruction {
             Instruction::Credit { payer, .. } | Instruction::Deposit { payer, .. } => signers.account(payer),
+            Instruction::Message { payer, .. } if collected(instruction).is_some() => signers.account(payer),
             Instruction::Message { payer, .. } => {
                 signers.further_rule = Some(|_, _, terms| {
                     Ok([Permission::Request, Permission::Collect].iter().any(|each| terms.permissions.contains(each)))
@@ -113,6 +122,7 @@ impl Family for Rules {
             Instruction::Message { payer, payee, currency, ref reference, lasts, ref line } => {
                 execution.standing(payer)?.not_closed()?.may_act()?;
                 let deposit = execution.new_deposit((payer, payee), currency, lasts, line)?;
+                execution.promised.extend(collected(instruction));
                 execution.open_deposit(Deposit { reference: reference.clone(), ..deposit })
             }
             Instruction::Claim { gift, claimant, payee, lasts, ref line } => {

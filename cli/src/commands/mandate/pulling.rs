@@ -15,7 +15,7 @@ use syndic_client::api::families::notice::{PULL, PullStatus};
 use syndic_client::api::request::RequestStatus;
 use syndic_client::api::routes::path;
 use syndic_client::client::Client;
-use syndic_client::interbank::direct::Source;
+use syndic_client::interbank::direct::{Source, collection_reference};
 use syndic_client::interbank::{LineKind, Reason};
 use syndic_client::routing::Route;
 use syndic_client::signer::Signer;
@@ -53,7 +53,8 @@ impl Pull<'_> {
             return Err(Failure::usage(format!(
                 "{} is on another ledger, so --to, --unsigned, --for-approval and --idempotency-key cannot be used",
                 id.payer
-            )));
+            ))
+            .hint("collect without them, with a key that has the `collect` permission; repeating that is safe"));
         }
         if !can_pull(client, id).await? {
             return Err(Failure::usage(format!("{} is on no private ledger, so it has no mandate here", id.payer))
@@ -120,7 +121,7 @@ impl Pull<'_> {
         let mut line = line_between(LineKind::Pull, from, to);
         line.details.object = codec::encode(&pull);
         let (payee, line) = sealed(self.client, Source::Account(from), asset, &line).await?;
-        let reference = Text::default();
+        let reference = collection_reference(amount);
         Ok(direct::Instruction::Message { payer: from, payee, currency: asset, reference, lasts: LASTS, line }.into())
     }
 

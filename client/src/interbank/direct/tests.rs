@@ -95,3 +95,29 @@ fn the_credits_that_are_said_to_fit_leave_room_for_their_transaction() {
     let count = fitting(&vec![longest; 100]);
     assert!(count > 50 && count * bytes + FRAME_BYTES <= TRANSACTION_BYTES_MAX, "{count} of {bytes} bytes");
 }
+
+#[test]
+fn a_pull_on_a_mandate_opens_only_if_its_message_declares_the_amount() {
+    let (payer, payee, currency) = (account("CD", 1), account("AB", 1), "EUR".parse().unwrap());
+    let mut pull = Line { kind: LineKind::Pull, amount: Amount::ZERO, ..line("CD", "AB") };
+    pull.details.object = codec::encode(&notice::Instruction::PullMandate {
+        from: payer,
+        to: pull.payee.account,
+        asset: currency,
+        amount: Amount::new(5),
+        request: id(0),
+        mandate: clean_text("gym"),
+        run: clean_text("may"),
+        order: clean_text("1"),
+        end_to_end_id: None,
+        remittance: None,
+    });
+    let deposit =
+        OpenDeposit { id: id(0), sealed: id(0), payer, payee, currency, amount: Amount::ZERO, expires: Timestamp::MAX };
+    let opens = |reference: &str| {
+        let line = seal_deposit(CHAIN, Source::Account(payer), &pull, &[keys()[0].public()], &[7; 32]).unwrap();
+        let message = Instruction::Message { payer, payee, currency, reference: clean_text(reference), lasts: 1, line };
+        deposit.open(CHAIN, &message, &keys()).is_ok()
+    };
+    assert_eq!(["collect:5", "collect:4", ""].map(opens), [true, false, false]);
+}

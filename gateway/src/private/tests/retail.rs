@@ -178,6 +178,10 @@ async fn a_payment_code_pays_the_pulling_shop_once_and_within_its_limit() {
     let queue = bank.queue().await;
     assert_eq!((queue[0].line.payer.account, queue[1].line.details.request), (own(1), Some(REQUEST)));
     assert_eq!(bank.balances(), [FUNDS - 20, 20, FUNDS, FUNDS]);
+    // The shop's bank rejects the payment, and the shop sends the same transaction again.
+    bank.books.conclude(&bank.sent(), &with(&queue[1..2], &[Outcome::Returned(Reason::TM01)])).await.unwrap();
+    bank.receive(4, &[scan(2, foreign(1), 20, CHAIN)]).await;
+    assert_eq!(bank.balances(), [FUNDS, 0, FUNDS, FUNDS]);
 }
 
 #[tokio::test]
@@ -259,4 +263,19 @@ async fn a_recall_reaches_only_the_payee_of_its_payment_even_if_frozen() {
     let notices = bank.ledger.history().notices.clone();
     assert_eq!((notices.len(), notices[0].kind, notices[0].to.0), (2, NoticeKind::Recall, own(1)));
     assert_eq!(bank.summary().await, ["refusal 0 NOOR"]);
+}
+
+#[tokio::test]
+async fn a_collection_that_is_refunded_and_then_rejected_repays_the_customer_once() {
+    let bank = Bank::new().await;
+    bank.grant(100);
+    bank.receive(1, &[collecting(0, "1", 40)]).await;
+    let rejected = with(&bank.queue().await, &[Outcome::Returned(Reason::TM01)]);
+    let id = MandateId { payer: own(1), creditor: foreign(1), reference: "gym".parse().unwrap() };
+    bank.made(mandate::Instruction::Mandate(id, mandate::Action::Refund(rejected[0].0.id.unwrap().0.instruction)));
+    for _ in 0..2 {
+        bank.books.conclude(&bank.sent(), &rejected).await.unwrap();
+    }
+    let suspended = bank.ledger.history().balance(bank.books.suspense, asset("EUR"));
+    assert_eq!((bank.balances()[0], bank.balances()[1], bank.guaranteed(), suspended), (FUNDS, 0, 60, 40));
 }

@@ -172,6 +172,16 @@ fn protocol_4_has_none_of_this() {
     );
 }
 
+#[test]
+fn a_message_that_collects_needs_that_permission_and_counts_against_the_limit() {
+    let pull = "direct message E A reference collect:5";
+    bank().play(&format!(
+        "permit E till request 8CZK | by till direct message E A | by till {pull} => key_not_permitted
+         permit E clerk transfer 8CZK | by clerk {pull} => key_not_permitted
+         permit E other collect 8CZK | by other {pull} | by other {pull} => key_daily_limit | {pull}"
+    ));
+}
+
 fn history() -> String {
     format!(
         "{BANK} | pay E A 9 CZK; direct deposit E A | direct accept | bundle YZ BK 1 empty; direct credit A E 4 returns \

@@ -79,7 +79,11 @@ pub(crate) fn instruction(values: &Values, words: &[&str]) -> Option<Any> {
             Instruction::Deposit { payer: account(payer), payee: account(to), lasts, line: line(to, words) }
         }
         ["message", payer, to, ..] => {
-            let (payer, payee, reference) = (account(payer), account(to), "r".parse().unwrap());
+            let (payer, payee, reference) = (
+                account(payer),
+                account(to),
+                crate::testing::option(words, "reference").unwrap_or("r").parse().unwrap(),
+            );
             Instruction::Message { payer, payee, currency, reference, lasts, line: line(to, words) }
         }
         ["claim", name, to, ..] => {
