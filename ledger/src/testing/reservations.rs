@@ -67,6 +67,28 @@ pub(super) fn instruction(values: &BTreeMap<StateKey, StateValue>, words: &[&str
         ["answer", by, units] => {
             Instruction::RequestPay { request: request_id(values), by: account(by), amount: amount(units) }
         }
+        ["pull", from, to, units, "mandate"] => syndic_types::families::notice::Instruction::PullMandate {
+            from: account(from),
+            to: account(to),
+            asset: "CZK".parse().unwrap(),
+            amount: amount(units),
+            request: request_id(values),
+            mandate: "gym".parse().unwrap(),
+            run: "may".parse().unwrap(),
+            order: "1".parse().unwrap(),
+            end_to_end_id: None,
+            remittance: None,
+        }
+        .into(),
+        ["refuse-pull", from, to] => syndic_types::families::notice::Instruction::Refuse {
+            from: account(from),
+            to: account(to),
+            asset: "CZK".parse().unwrap(),
+            original: [1; 16],
+            code: "AM04".parse().unwrap(),
+            reason: "short".parse().unwrap(),
+        }
+        .into(),
         ["pull", from, to, units] => syndic_types::families::notice::Instruction::PullCode {
             from: account(from),
             to: account(to),
