@@ -13,7 +13,7 @@ pub(crate) use holds::{Hold, HoldId, Particulars, key_of};
 
 use crate::books::{Mark, PENDING, Position};
 use std::collections::{BTreeMap, BTreeSet};
-use syndic_client::interbank::Reason;
+use syndic_client::interbank::{LineKind, Reason};
 use syndic_types::calendar::DAY;
 use syndic_types::families::interbank::Channel;
 use syndic_types::numbers::Timestamp;
@@ -201,10 +201,12 @@ impl Log {
     }
 
     /// For how long after it entered the books a payment is repeated, if its attempt at a position fails for a reason.
-    pub(crate) fn patience(&self, position: Position, reason: Reason, is_filed: bool) -> Option<u64> {
+    pub(crate) fn patience(&self, position: Position, kind: LineKind, reason: Reason, is_filed: bool) -> Option<u64> {
         let policy = self.policy_at(self.origin_of(position))?;
         let was_held = self.attempts.get(&position).is_some_and(|attempt| attempt.was_held);
-        if reason == PENDING || (was_held && is_outage(reason)) {
+        // The bank has advanced a refund, and no customer would send its recall again.
+        let is_recourse = matches!(kind, LineKind::Recall { reason, .. } if reason == Reason::MD06);
+        if reason == PENDING || ((was_held || is_recourse) && is_outage(reason)) {
             return Some(WAIT_MILLISECONDS_MAX);
         }
         (is_filed && is_outage(reason) && policy.file_wait > 0).then_some(policy.file_wait)

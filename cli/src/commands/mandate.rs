@@ -2,6 +2,7 @@
 
 mod granting;
 mod listing;
+mod owed;
 mod pulling;
 
 use super::pay_file::{self, PayFile, Purpose};
@@ -132,6 +133,8 @@ pub(crate) enum MandateCommand {
     },
     /// List mandates, with what is left of their limits and what is announced
     List(listing::List),
+    /// List the refunds that a private ledger's guarantee account has paid and not got back
+    Owed,
 }
 
 /// The name of a mandate, and who signs.
@@ -220,6 +223,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &MandateCommand) -> R
         MandateCommand::CollectFile { file, creditor } => {
             return pay_file::run(global, file, Purpose::Collect(*creditor)).await;
         }
+        MandateCommand::Owed => return owed::run(global, &client, &book).await,
         MandateCommand::List(list) => return list.run(global, &client, &book).await,
         MandateCommand::Ceiling { account, amount, asset, per, timezone, signing } => {
             let limit = (amount != "none")

@@ -74,6 +74,7 @@ const COMMANDS: &[&str] = &[
     "mandate ceiling",
     "mandate guarantee",
     "mandate list",
+    "mandate owed",
     "standing-order",
     "standing-order create",
     "standing-order cancel",

@@ -318,7 +318,7 @@ impl Engine {
             let is_filed = filed.contains(&original.mark.position)
                 && original.line.kind == LineKind::Payment
                 && original.line.details.request.is_none();
-            let patience = self.log(|log| log.patience(attempt.mark.position, reason, is_filed));
+            let patience = self.log(|log| log.patience(attempt.mark.position, original.line.kind, reason, is_filed));
             let until = patience.map(|patience| original.time.saturating_add(patience));
             (original, until.filter(|until| closing.time < *until))
         });

@@ -10,7 +10,7 @@ use crate::engine::Job;
 use crate::waiting::{Entry, REVIEW_MILLISECONDS};
 use std::task::{Context, Poll, Waker};
 use syndic_client::api::held::{HeldPayment, HeldStatus};
-use syndic_client::interbank::{Line, LineKind, clean_text};
+use syndic_client::interbank::{Line, LineKind, Reason, Uetr, clean_text};
 use syndic_testkit::suite_or_soak;
 use syndic_types::calendar::DAY;
 use syndic_types::codec;
@@ -297,4 +297,19 @@ fn a_held_deposit_stays_open_until_it_is_decided_or_expires() {
     simulation.run_for(DEPOSIT_MILLISECONDS);
     assert!(matches!(simulation.world().books[CD].credited()[..], [(_, 1)]));
     assert!(listed(&mut simulation, CD).iter().any(|own| (own.amount.0, own.status) == (3, HeldStatus::Expired)));
+}
+
+#[test]
+fn the_recall_of_a_refunded_direct_debit_waits_longer_than_a_file() {
+    let mut simulation = upgraded(1, 1, &[AB, CD]);
+    simulation.freeze(CD, 90_000);
+    simulation.pay(AB, ALICE, OPEN, 0);
+    change_first(&simulation, |line| {
+        line.kind = LineKind::Recall { original: Uetr::of_return(line.uetr), reason: Reason::MD06 };
+    });
+    simulation.run_for(80_000);
+    simulation.restart(AB);
+    assert_eq!(simulation.outcomes(AB), "pending");
+    simulation.settle();
+    assert_eq!(simulation.outcomes(AB), "settled");
 }

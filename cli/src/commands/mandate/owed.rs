@@ -1,0 +1,109 @@
+//! `syndic mandate owed`: the refunds that a bank's guarantee account has paid and not got back.
+
+use crate::commands::other_ledger::is_missing;
+use crate::context::{AssetBook, GlobalArguments};
+use crate::search_index::when_indexed;
+use crate::submission::acting::parse;
+use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::showing::{table, text};
+use serde::Serialize;
+use serde_json::json;
+use std::collections::BTreeMap;
+use std::time::Duration;
+use syndic_client::api::booked::Parked;
+use syndic_client::api::booking::{BOOKINGS_LIMIT_MAX, BookingsQuery};
+use syndic_client::api::gateway::{OutboundId, OutboundState};
+use syndic_client::api::number::Whole;
+use syndic_client::api::payment_record::{PAYMENTS, PaymentPage, PaymentRecord, PaymentRecordKind};
+use syndic_client::api::text::{AccountText, AssetText, DigestText};
+use syndic_client::client::Client;
+use syndic_client::interbank::Uetr;
+use syndic_client::time_text::utc;
+use syndic_types::families::mandate::guarantee_account;
+use syndic_types::numbers::Timestamp;
+
+#[derive(Serialize)]
+struct Owed {
+    refund: String,
+    time: Whole,
+    /// The collection's UETR, by which the creditor's bank knows it.
+    uetr: String,
+    creditor: String,
+    asset: AssetText,
+    amount: Whole,
+    state: &'static str,
+}
+
+async fn payments(client: &Client, filter: BookingsQuery) -> Result<Vec<PaymentRecord>, Failure> {
+    let query = BookingsQuery { limit: Some(BOOKINGS_LIMIT_MAX), ..filter };
+    let page = when_indexed(|| client.pages::<PaymentPage>(PAYMENTS, &query).all()).await?;
+    if page.missing_through.is_some() || !page.incomplete.is_empty() {
+        return Err(Failure::new(Exit::Unreachable, "this node lacks part of the history")
+            .hint("use a node with the full history"));
+    }
+    Ok(page.payments)
+}
+
+/// The collection that a credit of the guarantee account repays: as the creditor's return, or by its end-to-end id.
+fn repaid_by(credit: &PaymentRecord) -> Option<Uetr> {
+    let returned = credit.remittance.as_deref().and_then(Parked::read).and_then(|text| text.returns);
+    returned.map(|(original, _)| original).or_else(|| credit.end_to_end_id.as_deref()?.parse().ok())
+}
+
+async fn state_of(client: &Client, collection: OutboundId, refund: OutboundId) -> Result<&'static str, Failure> {
+    let state = async |id: OutboundId| {
+        let found = client.outbound(id, Duration::ZERO).await;
+        if is_missing(&found) { Ok(None) } else { found.map(|own| Some(own.state)) }
+    };
+    Ok(match (state(collection).await?, state(refund).await?) {
+        (Some(OutboundState::Returned), _) => "collection-rejected",
+        (None, _) | (_, None) => "unknown",
+        (_, Some(OutboundState::Settled)) => "recalled",
+        (_, Some(OutboundState::Returned)) => "recall-failed",
+        _ => "recall-pending",
+    })
+}
+
+pub(super) async fn run(global: &GlobalArguments, client: &Client, book: &AssetBook) -> Result<(), Failure> {
+    let not_private = || Failure::usage("this is not a private ledger").hint("name a node of the bank with --node");
+    let (gateway, chain) = (client.gateway().await?.ok_or_else(not_private)?, client.chain().await?);
+    let account = Some(AccountText(guarantee_account(gateway.bank.0)));
+    let all = payments(client, BookingsQuery { account: account.clone(), ..BookingsQuery::default() }).await?;
+    let (mut repaid, mut owed) = (BTreeMap::new(), Vec::new());
+    for credit in all.iter().filter(|own| own.beneficiary == account) {
+        let sum = repaid.entry((repaid_by(credit), credit.asset.0)).or_insert(0u64);
+        *sum = sum.saturating_add(credit.amount.0);
+    }
+    for refund in all.iter().filter(|own| own.kind == PaymentRecordKind::DirectDebitRefund && own.originator == account)
+    {
+        let id: OutboundId = parse("collection", refund.returns.as_deref().unwrap_or_default())?;
+        let uetr = Uetr::of_payment(chain, id.0);
+        let left = refund.amount.0.saturating_sub(repaid.get(&(Some(uetr), refund.asset.0)).copied().unwrap_or(0));
+        if left == 0 {
+            continue;
+        }
+        let transaction = Some(DigestText(id.0.instruction.transaction.0));
+        let made = payments(client, BookingsQuery { transaction, ..BookingsQuery::default() }).await?;
+        let creditor = made.into_iter().find(|own| own.record_id() == Some(id.0)).and_then(|own| own.beneficiary);
+        let hidden =
+            || Failure::usage(format!("cannot read collection {id}")).hint("use a credential for the whole bank");
+        owed.push(Owed {
+            refund: refund.id.clone(),
+            time: refund.time,
+            uetr: uetr.to_string(),
+            creditor: creditor.ok_or_else(hidden)?.0.to_string(),
+            asset: AssetText(refund.asset.0),
+            amount: Whole(left),
+            state: state_of(client, id, parse("refund", &refund.id)?).await?,
+        });
+    }
+    global.answer(&json!({"owed": owed}), || {
+        let mut rows = table(["refunded", "creditor", "UETR", "owed", "state"]);
+        for each in &owed {
+            let (time, amount) = (utc(Timestamp::new(each.time.0)), book.text(each.amount.0, each.asset.0.as_str()));
+            rows.add_row([time, each.creditor.clone(), each.uetr.clone(), amount, each.state.to_owned()]);
+        }
+        if owed.is_empty() { "nothing is owed to the guarantee account".to_owned() } else { text(&rows) }
+    });
+    Ok(())
+}
