@@ -102,7 +102,7 @@ use syndic_api_schema::families::direct::views::{DEPOSIT, DEPOSIT_ADDRESS, DEPOS
 use syndic_api_schema::families::directory::BANKS;
 use syndic_api_schema::families::interbank::views::{BUNDLES, CHANNELS};
 use syndic_api_schema::families::kyc::KYC;
-use syndic_api_schema::families::notice::{GIFT_CLAIMANTS, NOTICES, PULL};
+use syndic_api_schema::families::notice::{GIFT_CLAIMANTS, GIFT_DELIVERY, NOTICES, PULL};
 use syndic_api_schema::families::settlement::views;
 use syndic_api_schema::families::{
     agreement, alias, approvals, attestation, campaign, card, contract, distribution, entitlement, firm_quote, fx,
@@ -194,6 +194,7 @@ routed! {
     get card::CARD => cards::get_card (Read, Open, Public) State;
     get routes::GIFT => gifts::get_gift (Read, Open, Public) State;
     post GIFT_CLAIMANTS => retail::add_claimant (Submit, Open, Public) State;
+    get GIFT_DELIVERY => retail::get_gift_delivery (Read, Open, Public) History;
     get NOTICES => notices::list_notices (Read, Scoped, Signed) History;
     get PULL => notices::get_pull (Read, OfQuery(&["account"]), Signed) History;
     get routes::OFFERS => offers::list_offers (Read, Scoped, Public) State;

@@ -2,6 +2,7 @@
 
 pub(crate) mod acting;
 pub(crate) mod approving;
+mod claims;
 pub(crate) mod duplicates;
 pub(crate) mod ordering;
 pub(crate) mod outbound;

@@ -175,7 +175,12 @@ pub(crate) async fn prove_outbound(
 }
 
 /// A payment whose payer is in the scope. Any other gets the same problem as an unknown id.
-async fn visible(api: &Api, scope: &Scope, id: OutboundId, wait: Option<u32>) -> Result<OutboundPayment, Failure> {
+pub(super) async fn visible(
+    api: &Api,
+    scope: &Scope,
+    id: OutboundId,
+    wait: Option<u32>,
+) -> Result<OutboundPayment, Failure> {
     match forward::<OutboundPayment>(api, path(OUTBOUND, &id.to_string()), None, wait).await {
         Ok(payment) if payment.payment.0 != id => Err(Failure::failed("the gateway answered about another payment")),
         Ok(payment) if scope.has(payment.payer.0) => Ok(payment),

@@ -1,18 +1,20 @@
 //! Mandates, notices, gifts and vouchers that name a customer of another bank: what a private ledger admits of them.
 
-use super::gateway::forward;
+use super::gateway::{forward, visible};
 use super::gifts::get_gift;
 use super::openapi::Problems;
 use crate::access::allowances::Visitor;
+use crate::access::caller::Scope;
 use crate::query::Api;
+use crate::query::content::BatchReader;
 use crate::server::error::{Failure, parsed};
-use crate::server::extract::{JsonBody, Segment};
+use crate::server::extract::{Arguments, JsonBody, Segment};
 use axum::extract::{Path, State};
 use axum::{Extension, Json};
 use serde_json::json;
 use std::sync::Arc;
-use syndic_api_schema::families::notice::{Claimant, GIFT_CLAIMANTS};
-use syndic_api_schema::gateway::{GatewayInfo, PAYEES, PayeeAnswer, PayeeRequest};
+use syndic_api_schema::families::notice::{Claimant, GIFT_CLAIMANTS, GIFT_DELIVERY, GiftDeliveryQuery};
+use syndic_api_schema::gateway::{GatewayInfo, OutboundId, OutboundPayment, PAYEES, PayeeAnswer, PayeeRequest};
 use syndic_api_schema::gift::GiftStatus;
 use syndic_types::account::AccountId;
 use syndic_types::asset::{AssetCode, AssetKind};
@@ -21,7 +23,7 @@ use syndic_types::families::mandate::{self, MandateId, Scheme, Terms, guarantee_
 use syndic_types::families::{card, notice};
 use syndic_types::gift::Receiver;
 use syndic_types::institution::InstitutionCode;
-use syndic_types::instruction::Instruction;
+use syndic_types::instruction::{Instruction, PaymentId};
 use syndic_types::signature::PublicKey;
 use syndic_types::state::{StateKey, StateValue};
 use tokio::time::Instant;
@@ -57,7 +59,40 @@ pub(crate) async fn add_claimant(
     forward(&api, PAYEES.to_owned(), Some(json!(request)), None).await.map(Json)
 }
 
+/// Returns the state of a share that was claimed for an account on another ledger.
+///
+/// The claim's receipt is not the outcome: the share is pending until it is `settled`, or `returned` to the sender.
+#[cfg_attr(feature = "openapi", utoipa::path(
+    get,
+    path = GIFT_DELIVERY,
+    tag = "gifts",
+    params(("gift" = String, Path, description = "The gift's public key."), GiftDeliveryQuery),
+    responses((status = 200, description = "The state of the payment.", body = OutboundPayment), Problems)
+))]
+pub(crate) async fn get_gift_delivery(
+    State(api): State<Arc<Api>>,
+    Segment(gift): Segment,
+    Arguments(query): Arguments<GiftDeliveryQuery>,
+) -> Result<Json<OutboundPayment>, Failure> {
+    let (gift, id): (PublicKey, OutboundId) = (parsed("gift", &gift)?, parsed("payment", &query.payment)?);
+    if !api.scan(move |api| api.is_claim_of(gift, id.0.instruction)).await? {
+        return Err(Failure::not_found(format!("this node has no claim {id} of this gift")));
+    }
+    let mut payment = visible(&api, &Scope::All, id, None).await?;
+    // Everybody with the link can ask, and these would identify the payment on the shared ledger.
+    (payment.uetr, payment.shared_transaction) = (None, None);
+    Ok(Json(payment))
+}
+
 impl Api {
+    fn is_claim_of(&self, key: PublicKey, id: PaymentId) -> Result<bool, Failure> {
+        let Some(at) = self.locate(&id.transaction)? else { return Ok(false) };
+        let mut batches = BatchReader::new(self);
+        let signed = batches.transaction(&id.transaction, &at);
+        let found = signed.and_then(|signed| signed.content.instructions.get(usize::from(id.instruction)));
+        Ok(matches!(found, Some(Instruction::GiftClaim { gift, .. }) if *gift == key))
+    }
+
     /// Why a customer's grant, notice, recall or gift claim could not work between banks.
     pub(super) fn retail_refusal(
         &self,

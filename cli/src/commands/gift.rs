@@ -210,14 +210,18 @@ async fn claim(global: &GlobalArguments, client: &Client, claim: &Claim) -> Resu
         SigningArguments { timeout: claim.timeout, valid_for: 300, is_idempotent: true, ..SigningArguments::default() };
     let signed = Signed { signing: &signing, keys: vec![secret.into()], secret: None };
     let is_deposit = matches!(instruction, Instruction::Direct(_));
-    let id = act_signed(global, client, &signed, &book, vec![instruction]).await?;
+    let advise = |failure: Failure| {
+        if failure.has_code("payment_pending") {
+            failure.hint("check the account later; if its bank rejects the share, it goes back to the sender")
+        } else if failure.has_code("payment_returned") {
+            failure.hint("the share goes back to the sender; ask for a new gift")
+        } else {
+            failure
+        }
+    };
+    let id = act_signed(global, client, &signed, &book, vec![instruction]).await.map_err(advise)?;
     if is_deposit {
         other_ledger::await_claim(client, parse("claim", &format!("{id}:0"))?, claim.timeout).await?;
-    } else if client.gateway().await.is_ok_and(|gateway| gateway.is_some_and(|own| own.is_proxy(account))) {
-        // A claimant may not read the sender's payments, so the receipt is all that it learns here.
-        output::note(format_args!(
-            "note:  {account} is on another ledger: check its balance there. If its bank rejects the share, it goes back to the sender"
-        ));
     }
     if claim.open_for.is_some() && !global.json {
         output::note(format_args!("note:  the gift was credited to the new account {account}"));

@@ -2,6 +2,7 @@
 //!
 //! The receipt only shows that the payer was debited, so a command reports success only once the gateway says `settled`.
 
+use super::claims::Claim;
 use crate::statuses;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::{output, quoting};
@@ -168,6 +169,7 @@ pub(crate) struct Proxies {
     parties: Vec<Parties>,
     /// The instruction, part and payee of each payment that is made at once.
     payments: Vec<(u8, u16, AccountId)>,
+    claims: Vec<Claim>,
     /// The payee of a deposit, of which the ledger shows only the bank.
     pub(crate) sealed_payee: Option<AccountId>,
 }
@@ -180,7 +182,8 @@ impl Proxies {
             return Ok(Self { payments, ..Self::default() });
         }
         let gateway = client.gateway_for(&parties_of(instructions)).await?;
-        Ok(gateway.map(|gateway| Self::at(&gateway, instructions)).unwrap_or_default())
+        let claims = Claim::all_of(client, instructions).await?;
+        Ok(Self { claims, ..gateway.map(|gateway| Self::at(&gateway, instructions)).unwrap_or_default() })
     }
 
     fn at(gateway: &GatewayInfo, instructions: &[Instruction]) -> Self {
@@ -196,7 +199,7 @@ impl Proxies {
                 payments.extend(gateway.is_proxy(payee).then_some((index, part, payee)));
             }
         }
-        Self { parties, payments, sealed_payee: None }
+        Self { parties, payments, ..Self::default() }
     }
 
     /// Opens those that do not exist. A payment to an open one needs no gateway to be accepted.
@@ -239,11 +242,16 @@ impl Proxies {
         timeout: Duration,
     ) -> Outbound {
         let (mut deliveries, mut doubt) = (self.deliveries(transaction), None);
-        match discover(client, transaction, &unforeseen(instructions, postings)).await {
+        let mut others = unforeseen(instructions, postings);
+        others.retain(|index| self.claims.iter().all(|claim| claim.index != *index));
+        match discover(client, transaction, &others).await {
             Ok(found) => deliveries.extend(found),
             Err(reason) => doubt = Some(reason),
         }
         client.await_deliveries(&mut deliveries, timeout).await;
+        for claim in &self.claims {
+            deliveries.push(claim.follow(client, transaction, timeout).await);
+        }
         let mut held = BTreeSet::new();
         if deliveries.iter().any(Delivery::is_returned) {
             held = tokio::time::timeout(SUSPENSE_PATIENCE, in_suspense(client, &deliveries)).await.unwrap_or_default();

@@ -26,6 +26,8 @@ pub const NOTICES: &str = "/v1/notices";
 pub const PULL: &str = "/v1/pulls/{pull}";
 /// `POST`: lets a customer of another bank claim a private ledger's gift ([`Claimant`], [`crate::gateway::PayeeAnswer`]).
 pub const GIFT_CLAIMANTS: &str = "/v1/gifts/{gift}/claimants";
+/// The outcome of such a claim ([`GiftDeliveryQuery`], [`crate::gateway::OutboundPayment`]).
+pub const GIFT_DELIVERY: &str = "/v1/gifts/{gift}/delivery";
 
 mirror! {
     /// The instructions. They need protocol 5.
@@ -271,4 +273,12 @@ pub struct PullStatus {
 pub struct Claimant {
     /// Its account.
     pub account: AccountText,
+}
+
+/// Which claim of a gift is meant.
+#[json(query)]
+#[non_exhaustive]
+pub struct GiftDeliveryQuery {
+    /// The claim's instruction, as `transaction:index`.
+    pub payment: String,
 }
