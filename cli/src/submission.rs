@@ -8,6 +8,7 @@ pub(crate) mod ordering;
 pub(crate) mod outbound;
 pub(crate) mod outcomes;
 pub(crate) mod paying;
+mod reach;
 pub(crate) mod reference;
 pub(crate) mod retrying;
 pub(crate) mod sending;

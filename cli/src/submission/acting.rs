@@ -167,6 +167,7 @@ pub(crate) async fn act_signed(
     // A repeat may have reached a node that is further ahead, so only its outcome can tell.
     if !signing.is_repeat() {
         check_schemes(client, keys).await?;
+        super::reach::check(client, &instructions, &Vec::from_iter(keys.iter().map(SigningKey::public))).await?;
     }
     if signing.unsigned.is_some() {
         super::outbound::check_payees(client, &instructions).await?;

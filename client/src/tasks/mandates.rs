@@ -8,6 +8,7 @@ use super::run::{Call, Moment};
 use super::values::{milliseconds, optional, required};
 use crate::client::Client;
 use crate::client::deadline::within;
+use crate::routing::Route;
 use syndic_api_schema::families::mandate::{
     DORMANT_AFTER_DEFAULT, MANDATES, MandatePage, MandateStatus, MandatesQuery,
 };
@@ -112,6 +113,10 @@ impl Client {
                 remittance: optional("remittance", request.remittance)?,
                 amount: self.amount_of("amount", request.amount, asset).await?,
             };
+            if self.route(payer, asset).await? != Route::Local {
+                let reason = "it is on another ledger: use `syndic mandate collect --asset`, or send a payment request";
+                return Err(TaskError::input("payer", reason));
+            }
             let instruction = Instruction::from(mandate::Instruction::Mandate(id, mandate::Action::Collect(collect)));
             self.perform(&call, self.moment().await?, vec![instruction], false).await
         })

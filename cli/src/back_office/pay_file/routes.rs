@@ -49,6 +49,29 @@ fn complete(order: &mut Order, found: Particulars) -> Result<(), String> {
     Ok(())
 }
 
+/// Makes a fault of each direct debit whose payer is on another ledger.
+async fn refuse_distant_debits(
+    client: &Client,
+    orders: &mut Vec<Order>,
+    faults: &mut Vec<Fault>,
+) -> Result<(), Failure> {
+    let debits = orders.iter().filter(|order| order.debit.is_some());
+    let payers: BTreeSet<_> = debits.map(|order| (order.payer, order.asset)).collect();
+    if payers.is_empty() {
+        return Ok(());
+    }
+    let routes = client.routes(payers).await?;
+    for Order { line, payer, asset, .. } in orders.extract_if(.., |own| routes.contains_key(&(own.payer, own.asset))) {
+        let advice = format!("use `syndic mandate collect --asset {asset}`, or send a payment request");
+        faults.push(Fault::on_line(
+            line,
+            "",
+            format!("a file cannot debit {payer}, which is on another ledger: {advice}"),
+        ));
+    }
+    Ok(())
+}
+
 /// Finds the routes of orders, which must be in the file's order. One whose details cannot arrive whole becomes a fault.
 /// With `opens_accounts`, a missing account is to be opened on this ledger. Gives warnings.
 pub(crate) async fn assign(
@@ -57,6 +80,7 @@ pub(crate) async fn assign(
     (orders, faults): (&mut Vec<Order>, &mut Vec<Fault>),
     opens_accounts: bool,
 ) -> Result<Vec<String>, Failure> {
+    refuse_distant_debits(client, orders, faults).await?;
     let mut payees = BTreeSet::new();
     payees.extend(orders.iter().filter(|order| order.debit.is_none()).map(|order| (order.payee, order.asset)));
     let routes = client.routes(payees).await?;
