@@ -9,7 +9,7 @@ mod credit;
 mod deposit;
 mod history;
 
-use super::{Class, Expiry, Family, HoldingKey, Profile};
+use super::{Class, Expiry, Family, HoldingKey, Profile, interbank, settlement};
 use crate::checks::Rule;
 use crate::execution::expiry::{Reservation, is_over, payee_watches};
 use crate::execution::restricted::Need;
@@ -80,7 +80,10 @@ impl Family for Rules {
             Instruction::Claim { gift, .. } => signers.link(gift),
             Instruction::Accept { deposit, .. } | Instruction::Reject { deposit, .. } => {
                 match stored_deposit(signers.overlay, uetr_of(deposit))? {
-                    Some(found) => signers.account(found.payee),
+                    Some(found) => {
+                        let account = present_account(signers.overlay, found.payee, found.currency)?;
+                        signers.account(account)
+                    }
                     None => signers.refuse(RefusalReason::Direct(Refusal::NoDeposit)),
                 }
             }
@@ -165,6 +168,12 @@ fn stored_credit(overlay: &mut Overlay<'_>, id: PaymentId) -> Result<Option<Cred
     Ok(if let Some(State::Credit(credit)) = overlay.direct(Key::Credit(id))? { Some(*credit) } else { None })
 }
 
+/// The present or last settlement account of the bank that once settled through `used`. Its gateway follows that account.
+fn present_account(overlay: &mut Overlay<'_>, used: AccountId, currency: AssetCode) -> Result<AccountId, Unreadable> {
+    let member = settlement::clearing(overlay, currency)?.and_then(|clearing| clearing.account_of(used.institution));
+    Ok(member.or(interbank::sender_account(overlay, currency, used.institution)?).unwrap_or(used))
+}
+
 /// The deposit or credit that a delivery is about.
 #[derive(Clone, Copy)]
 struct Origin {
@@ -222,7 +231,7 @@ impl Execution<'_, '_> {
     ) -> Result<(), Stop> {
         let Origin { payment, sealed, account: payer, settlement: payee, currency } = origin;
         let delivery = self.count_direct(Key::Deliveries(payee.institution), 1)?;
-        self.concerned.push(payee);
+        self.concerned.extend([payee, present_account(self.overlay, payee, currency)?]);
         self.emit(EventKind::Direct(Event::Delivered {
             delivery,
             subject,

@@ -123,7 +123,7 @@ const fn check_form(is_valid: bool) -> Result<(), Stop> {
 }
 
 /// The last settlement account of a bank that has sent a bundle in the currency.
-fn sender_account(
+pub(super) fn sender_account(
     overlay: &mut Overlay<'_>,
     currency: AssetCode,
     bank: InstitutionCode,

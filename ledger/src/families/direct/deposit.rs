@@ -1,6 +1,6 @@
 //! Opening and closing deposits.
 
-use super::{Origin, check_form, refused, stored_deposit};
+use super::{Origin, check_form, present_account, refused, stored_deposit};
 use crate::execution::expiry::{self, is_over};
 use crate::execution::{Execution, Stop};
 use syndic_types::account::AccountId;
@@ -110,6 +110,10 @@ impl Execution<'_, '_> {
         if is_over(deposit.expires, self.now) {
             return Err(refused(Refusal::Expired(deposit.expires)));
         }
+        // The bank may no longer control an account that it has replaced.
+        if present_account(self.overlay, deposit.payee, deposit.currency)? != deposit.payee {
+            return Err(refused(Refusal::NotSettlementAccount(deposit.payee)));
+        }
         self.release_to(deposit.payee, deposit.currency, deposit.reserved)?;
         let (origin, amount) = (Origin::of_deposit(&deposit), deposit.amount);
         self.close_deposit(Deposit { status: Status::Accepted, ..deposit })?;
@@ -143,7 +147,7 @@ impl Execution<'_, '_> {
         self.put_direct(Key::Open(payee.institution, uetr), None)?;
         self.count_direct(Key::Depositor(payer), -1)?;
         expiry::note(self.overlay, until, EndingKey::Entry(StateKey::Direct(Key::Deposit(uetr))))?;
-        self.concerned.extend([payer, payee]);
+        self.concerned.extend([payer, payee, present_account(self.overlay, payee, currency)?]);
         self.emit(EventKind::Direct(Event::Closed { deposit: id, payer, payee, currency, code: deposit.code.clone() }));
         self.put_deposit(Deposit { reserved: Amount::ZERO, until, ..deposit })
     }

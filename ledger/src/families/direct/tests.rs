@@ -156,6 +156,18 @@ fn an_accepted_deposit_is_recalled_and_returned_up_to_its_amount() {
 }
 
 #[test]
+fn a_new_settlement_account_sees_later_returns_and_can_only_reject_earlier_deposits() {
+    let mut world = bank();
+    world.play("bundle YZ BK 1 empty; direct credit A E 10 | pay E A 20 CZK; direct deposit E A | join B");
+    let before = world.history_length("B");
+    assert_eq!(world.play("by E direct refund 3 1 ~ delivery: 1").history_length("B"), before + 1);
+    world.play(
+        "by A direct accept => unauthorised | by B direct accept => direct_not_settlement_account
+         by B direct reject AG01 | show CZK of A B E => 93 100 57",
+    );
+}
+
+#[test]
 fn several_customers_of_one_bank_claim_a_gift_each_once() {
     bank().play(
         "give E 9 CZK for 3 until 60000 | by E direct claim x A => no_link | by link direct claim x A | direct accept
