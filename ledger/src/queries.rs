@@ -61,7 +61,7 @@ pub fn is_suspended(state: &impl StateRead, account: AccountId, consent: StateKe
     authority::is_suspended(&mut Overlay::new(state), account, consent)
 }
 
-/// Whether an account is its bank's position, suspense, cash or settlement account.
+/// Whether an account is its bank's position, suspense, cash, guarantee or settlement account.
 pub fn is_banks_own(state: &impl StateRead, account: AccountId) -> Result<bool, Unreadable> {
     rights::is_banks_own(&mut Overlay::new(state), account)
 }

@@ -11,7 +11,7 @@ use crate::state::Unreadable;
 use std::collections::BTreeMap;
 use syndic_types::asset::AssetCode;
 use syndic_types::families::restricted_key::{Key, Permission, Refusal};
-use syndic_types::families::staff::{OFFICERS_NEEDED, is_cash, is_internal};
+use syndic_types::families::staff::{OFFICERS_NEEDED, is_cash};
 use syndic_types::families::{approvals, hold, key_recovery};
 use syndic_types::instruction::{Actor, Instruction};
 use syndic_types::numbers::Amount;
@@ -38,7 +38,7 @@ impl Execution<'_, '_> {
     #[allow(clippy::wildcard_enum_match_arm, reason = "the other instructions of officers depend on no account")]
     fn check_officers_instruction(&mut self, officer: Key, instruction: &Instruction) -> Result<(), Stop> {
         let (is_forbidden, new_keys) = match instruction {
-            Instruction::AccountOpen { account, keys, .. } => (is_internal(*account), Some(keys)),
+            Instruction::AccountOpen { account, keys, .. } => (is_banks_own(self.overlay, *account)?, Some(keys)),
             Instruction::AccountClose { account } => (is_banks_own(self.overlay, *account)?, None),
             Instruction::KeyRecovery(recovery) => {
                 let key_recovery::Action::Start { keys, .. } = &recovery.action else { return Ok(()) };

@@ -11,6 +11,7 @@ use crate::state::{Overlay, Unreadable};
 use syndic_types::account::AccountId;
 use syndic_types::codec::Version;
 use syndic_types::families::key_recovery;
+use syndic_types::families::mandate::guarantee_account;
 use syndic_types::families::rights::{Key, Recovery, Shop, Stage, State};
 use syndic_types::families::staff::is_internal;
 use syndic_types::institution::InstitutionCode;
@@ -51,9 +52,11 @@ pub(crate) fn valid_shop(
     Ok(shop(overlay, account)?.filter(|shop| !is_over(shop.until, now) && Some(shop.granted_by) == operator))
 }
 
-/// Whether an account is an internal account or a settlement account.
+/// Whether an account is an internal account, the guarantee account or a settlement account.
 pub(crate) fn is_banks_own(overlay: &mut Overlay<'_>, account: AccountId) -> Result<bool, Unreadable> {
-    Ok(is_internal(account) || overlay.rights(Key::Settles(account))?.is_some())
+    Ok(is_internal(account)
+        || account == guarantee_account(account.institution)
+        || overlay.rights(Key::Settles(account))?.is_some())
 }
 
 /// When a holder's consent ends, if it is in force; [`Timestamp::MAX`] unless it was withdrawn.

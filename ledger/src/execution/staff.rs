@@ -204,7 +204,7 @@ impl Signers<'_, '_> {
 
     fn teller_may_sign(&mut self, instruction: &Instruction) -> Result<bool, Unreadable> {
         Ok(match instruction {
-            Instruction::AccountOpen { account, .. } => !is_internal(*account),
+            Instruction::AccountOpen { account, .. } => !is_internal(*account) && !self.needs_two_officers(*account)?,
             Instruction::AccountFreeze { account, .. } if self.needs_two_officers(*account)? => false,
             Instruction::Sponsor { .. } | Instruction::AccountFreeze { grade: FreezeGrade::HoldAll, .. } => true,
             // A freeze replaces the earlier one, so this grade would lift a part of the other.

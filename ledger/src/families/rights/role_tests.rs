@@ -58,6 +58,7 @@ fn each_action_needs_its_role_and_no_less() {
         ("propose BK stake:YZ:5", "YZ", "vote YZ 1 yes", Two),
         ("freeze $ all", "YZ", "revoke YZ eve", Two),
         ("freeze $ all", CASH, "revoke $ eve", Two),
+        ("", "YZ", "open D99999999999999999", Operator),
         ("", "YZ", "open A99999999999999999", Operator),
         ("open B99999999999999999", "YZ", "close B99999999999999999", Operator),
         ("", "YZ", "grant YZ friend teller - until 60000", Operator),
