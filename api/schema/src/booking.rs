@@ -129,7 +129,9 @@ impl BookingKind {
 /// The note that an instruction attaches to the transfer before it.
 fn sealed_note(instruction: &Instruction) -> Option<SealedNote> {
     let Instruction::Sealed(own) = instruction else { return None };
-    if let sealed::Instruction::Attach { note, .. } = &**own { Some(Written::of(note)) } else { None }
+    let sealed::Instruction::Attach { payer, payee, note } = &**own else { return None };
+    // Any account can put a note to itself behind another's payment.
+    (payer != payee).then(|| Written::of(note))
 }
 
 impl Booking {
@@ -309,4 +311,18 @@ pub struct Evidence {
     pub blocks: Vec<String>,
     /// The epoch of the last proof: the `since` of a request that continues this one.
     pub epoch: Whole,
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::payment_details::PaymentDetails;
+
+    #[test]
+    fn a_note_to_oneself_belongs_to_no_booking() {
+        let details = PaymentDetails { payer_name: "Alice".to_owned(), ..PaymentDetails::default() };
+        let [alice, bob]: [AccountId; 2] = ["AB11-1001", "CD23-2002"].map(|id| id.parse().unwrap());
+        let is_shown = |payee| sealed_note(&details.attach(alice, payee).unwrap().unwrap()).is_some();
+        assert_eq!([bob, alice].map(is_shown), [true, false]);
+    }
 }
