@@ -1,16 +1,19 @@
 //! Notarised documents.
 
 use super::openapi::Problems;
+use crate::access::caller::Caller;
 use crate::query::Api;
 use crate::server::error::Failure;
 use crate::server::extract::Arguments;
 use axum::Json;
 use axum::extract::State;
 use std::sync::Arc;
+use syndic_api_schema::booked::position_account;
 use syndic_api_schema::instruction::{FieldError, actor_text, document_text, parse_actor, parse_document};
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::record::{Record, RecordQuery};
 use syndic_api_schema::routes;
+use syndic_types::instruction::Actor;
 use syndic_types::state::{StateKey, StateValue};
 
 /// Returns the record of a notarised document.
@@ -23,11 +26,16 @@ use syndic_types::state::{StateKey, StateValue};
 ))]
 pub(crate) async fn get_record(
     State(api): State<Arc<Api>>,
+    caller: Caller,
     Arguments(query): Arguments<RecordQuery>,
 ) -> Result<Json<Record>, Failure> {
     let fault = |error: FieldError| Failure::malformed(error.to_string()).with_field(error.field());
     let author = parse_actor(&query.author).map_err(fault)?;
     let document = parse_document(&query.document).map_err(fault)?;
+    // A gateway's records show which payments screening holds.
+    if matches!(author, Actor::Account(account) if account == position_account(account.institution)) {
+        caller.scope.check(author)?;
+    }
     match api.shared.store.state(&StateKey::Record(author, document))? {
         Some(StateValue::Record(record)) => Ok(Json(Record {
             author: actor_text(&author),

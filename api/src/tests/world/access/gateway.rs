@@ -111,6 +111,16 @@ async fn a_payment_outside_the_scope_looks_like_one_that_does_not_exist() {
 }
 
 #[tokio::test]
+async fn a_customer_cannot_read_the_records_of_the_gateway() {
+    let (doors, author) = (node_with("").await, syndic_api_schema::booked::position_account(account(1).institution));
+    let document = syndic_api_schema::instruction::document_text(&fact("log 0 0"));
+    let path = format!("{}?author={author}&document={document}", routes::RECORDS);
+    for (scope, expected) in [(account(1).to_string(), 403), ("AA".to_owned(), 404)] {
+        assert_eq!(ask(&doors.api, &doors.token(Role::Reader, &scope, |_| {}), &path, None).await.0, expected);
+    }
+}
+
+#[tokio::test]
 async fn only_the_payer_adds_a_payee() {
     let (doors, requests) = private_node(TOKEN).await;
     let token = doors.token(Role::Submitter, &account(1).to_string(), |_| {});
