@@ -4,6 +4,7 @@ pub(crate) mod acting;
 pub(crate) mod approving;
 mod claims;
 pub(crate) mod duplicates;
+pub(crate) mod funding;
 pub(crate) mod ordering;
 pub(crate) mod outbound;
 pub(crate) mod outcomes;

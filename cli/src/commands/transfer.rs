@@ -4,7 +4,7 @@ use crate::clock::valid_for;
 use crate::context::{AssetBook, GlobalArguments, amount_text};
 use crate::signing::sealing::{Details, keys_of};
 use crate::submission::acting::{Signed, SigningArguments, act_signed, parse, with_reference};
-use crate::submission::paying;
+use crate::submission::{funding, paying};
 use crate::terminal::failure::Failure;
 use clap::Args;
 use std::collections::BTreeSet;
@@ -66,6 +66,9 @@ pub(crate) struct Transfer {
     /// Allow the payee to refund the payment with `syndic refund` for this many days
     #[arg(long, value_name = "DAYS")]
     refundable_days: Option<u64>,
+    /// Confirm that a payment to a settlement account is meant for the bank itself, not for one of its customers
+    #[arg(long)]
+    to_bank: bool,
     #[command(flatten)]
     signing: SigningArguments,
 }
@@ -86,6 +89,10 @@ pub(crate) async fn run(global: &GlobalArguments, transfer: &Transfer) -> Result
         remittance: transfer.remittance.as_ref().map(|text| parse("--remittance", text)).transpose()?,
         refundable_until: None,
     };
+    let parties = [(payment.from, payment.to, payment.asset)].into();
+    if !transfer.to_bank && !funding::mistaken_refunds(&client, parties).await?.is_empty() {
+        return Err(Failure::usage(funding::explanation(payment.to)));
+    }
     // The time for refunds follows from the reference. An order is paid once whatever that is.
     let needs_reference = transfer.refundable_days.is_some() && transfer.order.is_none() || transfer.seal;
     let signing =

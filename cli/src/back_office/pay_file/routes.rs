@@ -5,6 +5,7 @@ use super::input::Input;
 use super::orders::{Order, Routed};
 use crate::signing::signing_key::SigningKey;
 use crate::submission::approving::send_all;
+use crate::submission::funding;
 use crate::submission::paying::secret_of;
 use crate::terminal::failure::Failure;
 use futures::{StreamExt, TryStreamExt};
@@ -81,6 +82,11 @@ pub(crate) async fn assign(
     opens_accounts: bool,
 ) -> Result<Vec<String>, Failure> {
     refuse_distant_debits(client, orders, faults).await?;
+    let parties = |order: &Order| order.debit.is_none().then_some((order.payer, order.payee, order.asset));
+    let mistaken = funding::mistaken_refunds(client, orders.iter().filter_map(parties).collect()).await?;
+    for order in orders.extract_if(.., |order| parties(order).is_some_and(|own| mistaken.contains(&own))) {
+        faults.push(Fault::on_line(order.line, "", funding::explanation(order.payee)));
+    }
     let mut payees = BTreeSet::new();
     payees.extend(orders.iter().filter(|order| order.debit.is_none()).map(|order| (order.payee, order.asset)));
     let routes = client.routes(payees).await?;

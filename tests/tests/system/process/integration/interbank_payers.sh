@@ -89,3 +89,10 @@ expect 0 86.00 "$shared" balance $shop DEM
 expect 0 '' "$shared" payments --account $shop --json
 if grep -E "secret text|$bob|$carol|$alice" said; then exit 1; fi
 shows "$cd" $carol 'Parent LATER 1' "$whole"
+
+# Alice paid the shop through her bank's settlement account, and a transfer back to that account would not reach her.
+bank=AB57-9000
+expect 2 'syndic return' "$shared" transfer 1 DEM --from $shop --to $bank "${by_shop[@]}"
+message BACK $shop refund $bank
+expect 2 'syndic return' "$shared" pay-file BACK.xml "${by_shop[@]}"
+expect 0 '' "$shared" transfer 1 DEM --from $shop --to $bank --to-bank "${by_shop[@]}"
