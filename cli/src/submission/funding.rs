@@ -29,7 +29,10 @@ pub(crate) fn explanation(payee: AccountId) -> String {
 }
 
 /// The payments to a settlement account from which their payer has received direct credits.
-pub(crate) async fn mistaken_refunds(client: &Client, payments: BTreeSet<Payment>) -> Result<BTreeSet<Payment>, Failure> {
+pub(crate) async fn mistaken_refunds(
+    client: &Client,
+    payments: BTreeSet<Payment>,
+) -> Result<BTreeSet<Payment>, Failure> {
     let (directory, mut found) = (client.directory().await?, BTreeSet::new());
     let banks: BTreeSet<_> = payments.iter().map(|(_, payee, asset)| (payee.institution, *asset)).collect();
     for (bank, asset) in banks {

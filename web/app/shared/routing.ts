@@ -13,12 +13,17 @@ export const routeFaults = defineMessages(
     notConnected: 'This account is on another ledger, which cannot be reached from here. Ask for another way to pay.',
     notUpgraded: (bank: string) => `Bank ${bank} does not support this between banks yet. Ask for another way to pay.`,
     currency: (bank: string, asset: string) => `Bank ${bank} does not take ${asset} from other banks.`,
+    onlyFunds: (account: string) =>
+      `${account} is a bank’s settlement account. The money goes to the bank, not to any of its customers. ` +
+      'To pay a customer back, refund their payment or ask for their account number.',
   },
   {
     onlyMoney: '只有货币可以转到其他银行的账本。如需转赠卡券，请发送转赠链接。',
     notConnected: '该账户在另一账本上，无法从这里向其付款。请改用其他支付方式。',
     notUpgraded: (bank) => `${bank} 银行暂不支持此项跨行业务，请改用其他支付方式。`,
     currency: (bank, asset) => `${bank} 银行不接收他行转入的 ${asset}。`,
+    onlyFunds: (account) =>
+      `${account} 是银行的结算账户，款项归该银行所有，不会转给其客户。如需退还客户，请对原付款退款或索取其账号。`,
   },
 );
 const t = routeFaults;
@@ -59,6 +64,17 @@ export async function depositAddress(shared: Pick<Ledger, 'client'>, bank: strin
   const address = await shared.client.find('/v1/deposit-address', { query: { bank, currency } });
   if (!address) throw new UserError(t.currency(bank, currency));
   return address;
+}
+
+/** A warning for each payee that is a settlement account. Such an account is the counterparty of its customers' payments. */
+export async function fundingWarnings(payees: readonly string[], currency: string): Promise<string[]> {
+  const [directory, warnings] = [await loadDirectory(), new Array<string>()];
+  for (const bank of new Set(directory.own === SHARED ? payees.map(bankOf) : [])) {
+    if ((profileOf(directory, bank)?.line_version ?? 1) < 2) continue;
+    const address = await ledger.find('/v1/deposit-address', { query: { bank, currency } });
+    if (address && payees.includes(address.account)) warnings.push(t.onlyFunds(address.account));
+  }
+  return warnings;
 }
 
 /** Whether the shared ledger must pay an account by a deposit. */

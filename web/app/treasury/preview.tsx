@@ -96,8 +96,7 @@ function factsOf({ subject, rows, replaced, labels }: Reviewed, { orders, decisi
 async function askToSubmit(treasury: Treasury, reviewed: Reviewed, plan: Plan, reload: () => void): Promise<void> {
   const { subject, replaced, labels } = reviewed;
   const { orders, decisions } = plan;
-  const payees = orders.map(({ payee }) => payee);
-  const notices = await noticesFor(treasury, payees, true);
+  const notices = await noticesFor(treasury, orders, true);
   const disputed = await openPayees(treasury, orders);
   const names = disputed.map(({ payee, payeeName }) => `${payee} ${payeeName}`).join('; ');
   const pays = orders.length > 0;

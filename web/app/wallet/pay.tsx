@@ -7,7 +7,7 @@ import { time } from '../shared/format.ts';
 import { useAction, useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { ledgerNow } from '../shared/ledger.ts';
-import { type Route, routeTo, shopNameBy } from '../shared/routing.ts';
+import { fundingWarnings, type Route, routeTo, shopNameBy } from '../shared/routing.ts';
 import { Button, Empty, ErrorNotice, Field, Form, Notice, Text } from '../shared/ui/index.ts';
 import { type Sum, sumText } from './assets.ts';
 import { MINUTE, useWallet, type Wallet } from './context.ts';
@@ -89,12 +89,13 @@ function SimilarPayment({ to, sum }: { to: string; sum: Sum }): JSX.Element | nu
 /** `toName` is the name in the payee's code. */
 export async function paymentIntent(wallet: Wallet, route: Route, payment: Payment, toName?: string): Promise<Intent> {
   const { to, sum, name = '', note, reference } = payment;
-  const [toShop, check] = await Promise.all([
+  const [toShop, check, [funding]] = await Promise.all([
     shopNameBy(route, to),
     route.kind === 'local' ? undefined : checkName(wallet, route, payment),
+    fundingWarnings([to], sum.of.asset),
   ]);
   if (check?.reason && UNPAYABLE.includes(check.reason)) throw new UserError(reasons[check.reason]);
-  const isDangerous = check?.match === 'close-match' || check?.match === 'no-match';
+  const isDangerous = funding !== undefined || check?.match === 'close-match' || check?.match === 'no-match';
   const pays = { from: wallet.account, to, asset: sum.of.asset, amount: sum.amount, endToEndId: reference };
   const intent: Intent = {
     id: `pay:${to}:${pays.asset}:${sum.amount}:${JSON.stringify([reference ?? '', note ?? ''])}`,
@@ -105,6 +106,7 @@ export async function paymentIntent(wallet: Wallet, route: Route, payment: Payme
     details: (
       <>
         {check && <NameNotice name={name} match={check.match} />}
+        {funding && <Notice tone="danger">{funding}</Notice>}
         <SimilarPayment to={to} sum={sum} />
         {!check && <p class="muted small">{t.final}</p>}
       </>

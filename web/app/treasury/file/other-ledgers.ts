@@ -6,7 +6,7 @@ import { ledger } from '../../shared/ledger.ts';
 import { loadDirectory, profileOf, SHARED } from '../../shared/ledgers.ts';
 import { bankOf, isInRanges, proxiesAmong } from '../../shared/other-banks.ts';
 import { openNotes } from '../../shared/payment-details.ts';
-import { isInBooks, tierByNumber } from '../../shared/routing.ts';
+import { fundingWarnings, isInBooks, tierByNumber } from '../../shared/routing.ts';
 import type { Session } from '../session.ts';
 import { slices } from '../wire.ts';
 import type { Order } from './orders.ts';
@@ -35,7 +35,12 @@ const t = defineMessages(
 const PAGE_LINES = 96;
 
 /** What a confirmation must say about payees. Throws if one cannot be paid from this page. */
-export async function noticesFor(session: Session, payees: string[], isFile: boolean): Promise<string[]> {
+export async function noticesFor(
+  session: Session,
+  orders: readonly Pick<Order, 'payee' | 'asset'>[],
+  isFile: boolean,
+): Promise<string[]> {
+  const payees = orders.map(({ payee }) => payee);
   const directory = await loadDirectory();
   for (const payee of new Set(directory.own === SHARED ? payees : [])) {
     const { books = 'none', private_numbers: ranges = [] } = profileOf(directory, bankOf(payee)) ?? {};
@@ -44,7 +49,9 @@ export async function noticesFor(session: Session, payees: string[], isFile: boo
   }
   const proxies = [...(await proxiesAmong(session.client, payees))];
   const isPublic = proxies.some((payee) => tierByNumber(directory, payee) !== 'private');
-  return [...(isPublic ? [t.isPublic] : []), ...(isFile && proxies.length > 0 ? [t.onlyNames] : [])];
+  const assets = [...new Set(orders.map(({ asset }) => asset))];
+  const funding = new Set((await Promise.all(assets.map((asset) => fundingWarnings(payees, asset)))).flat());
+  return [...funding, ...(isPublic ? [t.isPublic] : []), ...(isFile && proxies.length > 0 ? [t.onlyNames] : [])];
 }
 
 /** Puts the names of payees on other ledgers on this private ledger, and returns the notes that the file must carry. */
