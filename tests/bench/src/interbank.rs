@@ -23,7 +23,8 @@ pub fn interbank(extent: &Extent, report: &mut Report) {
     // The private ledgers get the machine to themselves, as the lone transfers did.
     drop(running);
     rustix::fs::sync();
-    let payments = private::lone_payments(extent.lone);
+    let (payments, rate) = private::payments(extent.lone);
+    eprintln!("  {rate:.0} payments/s between private ledgers, on one lane");
     let (transfer, payment) = (quantile(&transfers, 0.5), quantile(&payments, 0.5));
     eprintln!("  a lone payment between private ledgers: {payment:.1} ms; a lone transfer: {transfer:.1} ms (p50)");
     let lone = json!({
@@ -31,7 +32,7 @@ pub fn interbank(extent: &Extent, report: &mut Report) {
         "payment_p99_ms": rounded(quantile(&payments, 0.99), 1), "transfer_p50_ms": rounded(transfer, 1),
         "ratio": rounded(payment / transfer, 2),
     });
-    report.set("interbank", json!({ "bundles": bundles, "lone": lone }));
+    report.set("interbank", json!({ "bundles": bundles, "lone": lone, "gateway": { "payments_per_second": rate.round() } }));
 }
 
 /// Measures transfers and bundles by turns. Each figure is the median of the rounds.

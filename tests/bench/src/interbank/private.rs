@@ -1,6 +1,6 @@
-//! Lone payments from Alice on one bank's private ledger to Bob on another's, through both gateways and the shared ledger.
+//! Payments from Alice on one bank's private ledger to Bob on another's, through both gateways and the shared ledger.
 //!
-//! A payment is timed from its submission until all four nodes of Bob's ledger have executed his credit.
+//! A lone payment is timed from its submission until all four nodes of Bob's ledger have executed his credit.
 #![allow(clippy::unwrap_used, reason = "a step that fails ends the measurement")]
 
 use futures::future::join_all;
@@ -12,6 +12,7 @@ use syndic_client::events::Events;
 use syndic_client::signer::Signer;
 use syndic_client::submission::{fresh_reference, valid_for};
 use syndic_tests::network::shell::Shell;
+use syndic_types::codec;
 use syndic_types::hash::parse_hex;
 use syndic_types::instruction::{Instruction, PaymentId, Transfer, TransferAmount};
 use syndic_types::numbers::Amount;
@@ -27,9 +28,15 @@ const WARM_UP: u32 = 5;
 /// Long enough for the payer's gateway to book the outcome, so that the next payment is alone.
 const PAUSE: Duration = Duration::from_millis(100);
 const PATIENCE: Duration = Duration::from_secs(30);
+/// The sustained load ends after this time, or before Alice's funds do.
+const LOAD_TIME: Duration = Duration::from_secs(15);
+const LOAD_PAYMENTS_MAX: u64 = 60_000;
+/// Enough payments in transit to fill several bundles.
+const IN_TRANSIT_MAX: u64 = 2_000;
+const BATCH: u64 = 100;
 
-/// How long each payment took, ascending, in milliseconds.
-pub(super) fn lone_payments(count: u32) -> Vec<f64> {
+/// How long each lone payment took, ascending, in milliseconds; and the sustained payments per second.
+pub(super) fn payments(count: u32) -> (Vec<f64>, f64) {
     eprintln!("  starting a shared ledger and two private ledgers of four nodes each, and two gateways");
     let shell = Shell::installed();
     shell.run("syndic testnet up --private AB,CD --epoch 0").done();
@@ -39,7 +46,28 @@ pub(super) fn lone_payments(count: u32) -> Vec<f64> {
     let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build().unwrap();
     let mut latencies = runtime.block_on(measure(&payers, &payees, &SecretKey::from_seed(&seed), count));
     latencies.sort_by(f64::total_cmp);
-    latencies
+    (latencies, runtime.block_on(sustained(&payers, &payees, &SecretKey::from_seed(&seed))))
+}
+
+/// The rate of one lane, from the first submission until Bob has every credit and Alice's bank has booked every outcome.
+async fn sustained(payers: &Client, payees: &Client, key: &SecretKey) -> f64 {
+    let (before, start, mut sent) = (balance(payees).await, Instant::now(), 0);
+    while start.elapsed() < LOAD_TIME && sent < LOAD_PAYMENTS_MAX {
+        if before + sent >= balance(payees).await + IN_TRANSIT_MAX {
+            tokio::time::sleep(PAUSE / 10).await;
+            continue;
+        }
+        let batch = join_all((0..BATCH).map(|_| payment(payers, key))).await;
+        let answer = payers.send_batch(&batch.iter().map(codec::encode).collect::<Vec<_>>()).await.unwrap();
+        assert_eq!(answer.items.iter().find_map(|item| item.problem.as_ref()), None);
+        sent += BATCH;
+    }
+    // On Alice's ledger, Bob's proxy account holds the payments without an outcome.
+    while balance(payees).await != before + sent || balance(payers).await != 0 {
+        assert!(start.elapsed() < LOAD_TIME + PATIENCE, "not all of {sent} payments were credited and booked");
+        tokio::time::sleep(PAUSE / 10).await;
+    }
+    sent as f64 / start.elapsed().as_secs_f64()
 }
 
 fn client_of(shell: &Shell, bank: &str) -> Client {
