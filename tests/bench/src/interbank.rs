@@ -32,7 +32,10 @@ pub fn interbank(extent: &Extent, report: &mut Report) {
         "payment_p99_ms": rounded(quantile(&payments, 0.99), 1), "transfer_p50_ms": rounded(transfer, 1),
         "ratio": rounded(payment / transfer, 2),
     });
-    report.set("interbank", json!({ "bundles": bundles, "lone": lone, "gateway": { "payments_per_second": rate.round() } }));
+    report.set(
+        "interbank",
+        json!({ "bundles": bundles, "lone": lone, "gateway": { "payments_per_second": rate.round() } }),
+    );
 }
 
 /// Measures transfers and bundles by turns. Each figure is the median of the rounds.
