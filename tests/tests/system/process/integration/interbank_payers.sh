@@ -25,7 +25,8 @@ message() {
   local number=0
   {
     echo "<Document xmlns='urn:iso:std:iso:20022:tech:xsd:pain.001.001.09'><CstmrCdtTrfInitn><GrpHdr><MsgId>$1</MsgId></GrpHdr>"
-    echo "<PmtInf><PmtInfId>1</PmtInfId><Dbtr><Nm>Stated Name</Nm></Dbtr><DbtrAcct><Id><Othr><Id>$2</Id></Othr></Id></DbtrAcct>"
+    echo "<PmtInf><PmtInfId>1</PmtInfId><Dbtr><Nm>Stated Name</Nm><PstlAdr><TwnNm>Delft</TwnNm></PstlAdr></Dbtr>"
+    echo "<DbtrAcct><Id><Othr><Id>$2</Id></Othr></Id></DbtrAcct>"
     for payee in "${@:4}"; do
       number=$((number + 1))
       echo "<CdtTrfTxInf><PmtId><EndToEndId>$1-$number</EndToEndId></PmtId><Amt><InstdAmt Ccy='DEM'>1.00</InstdAmt></Amt>"
@@ -71,7 +72,7 @@ for outcome in paid 'paid before'; do
   expect 1 '1 orders to other banks were returned' "$shared" pay-file WAGES.xml "${by_shop[@]}"
   [ "$(grep -c ",$outcome," WAGES.xml.WAGES.result.csv)" = 3 ]
 done
-shows "$cd" $carol 'Parent WAGES 2' 'Stated Name'
+shows "$cd" $carol 'Parent WAGES 2' 'Stated Name' Delft
 expect 2 'keys that began this run' "$shared" pay-file WAGES.xml --only-new --key second.key
 message DATED $shop wages $bob
 expect 2 'a stored file cannot pay' "$shared" pay-file DATED.xml --for-approval --allow-similar "${by_shop[@]}"
