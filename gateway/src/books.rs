@@ -11,7 +11,7 @@ use std::fmt;
 use std::str::FromStr;
 use syndic_client::api::gateway::OutboundId;
 use syndic_client::api::name::NameMatch;
-use syndic_client::interbank::{Line, Reason};
+use syndic_client::interbank::{Line, Reason, Uetr};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::codec;
@@ -85,6 +85,9 @@ pub trait Books: Send + Sync {
     /// # Errors
     /// [`Fault::Stopped`] if the closing is so old that the books may have forgotten its idempotency keys.
     async fn credit(&self, closing: &Closing, lines: &[(u8, Line)]) -> Result<Mark, Fault>;
+
+    /// How the lines with this UETR and payer arrived that were credited to a customer.
+    async fn arrivals(&self, uetr: Uetr, payer: AccountId) -> Result<Vec<Route>, Fault>;
 
     /// The progress that was recorded, if any. An older record than the latest is harmless, but `None` must be certain.
     async fn progress(&self) -> Result<Option<Progress>, Fault>;
@@ -259,6 +262,16 @@ pub struct Outgoing {
     pub line: Line,
     /// Its id on a private ledger.
     pub id: Option<OutboundId>,
+}
+
+/// How a line travels.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub enum Route {
+    /// Between the books of two banks.
+    #[default]
+    Bundle,
+    /// To or from an account of the shared ledger.
+    Direct,
 }
 
 /// A part of a queue.

@@ -36,7 +36,7 @@ pub use keys::replace_key;
 pub use setup::setup;
 
 use crate::books::{
-    Books, Closing, Customers, Mark, Membership, Outcome, Outgoing, Page, Position, Progress, Queue, Tracked,
+    Books, Closing, Customers, Mark, Membership, Outcome, Outgoing, Page, Position, Progress, Queue, Route, Tracked,
 };
 use crate::fault::Fault;
 use async_trait::async_trait;
@@ -48,7 +48,7 @@ use syndic_client::api::account::AccountStatus;
 use syndic_client::api::gateway::OutboundId;
 use syndic_client::api::name::NameMatch;
 use syndic_client::interbank::private_ledger::{Anchor, position_account, suspense_account};
-use syndic_client::interbank::{Line, Party, Reason};
+use syndic_client::interbank::{Line, Party, Reason, Uetr};
 use syndic_types::account::AccountId;
 use syndic_types::families::directory::Directory;
 use syndic_types::families::interbank::Channel;
@@ -203,6 +203,8 @@ impl Books for PrivateBooks {
     async fn progress(&self) -> Result<Option<Progress>, Fault> {
         self.read_progress().await
     }
+
+async fn arrivals(&self, uetr: Uetr, payer: AccountId) -> Result<Vec<Route>, Fault> { self.routes_of(uetr, payer).await }
 
     async fn read_log(&self, number: u64) -> Result<Option<(Vec<u8>, Vec<Mark>)>, Fault> {
         self.read_entry(number).await

@@ -9,12 +9,14 @@ use super::database::{Parameters, column, values};
 use super::inbox::{References, admit};
 use super::journal::Write;
 use super::messages::return_of;
+use super::queue::line_in;
 use super::returns::delivered;
-use crate::books::{Closing, Mark};
+use crate::books::{Closing, DEPOSIT_LANE, Mark, Route};
 use crate::fault::Fault;
 use crate::screening::Direction;
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_client::interbank::{Line, LineKind, Reason, Uetr};
+use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::families::interbank::Channel;
 use syndic_types::genesis::ChainId;
@@ -179,6 +181,19 @@ impl Backend {
         }
         insert_credits(&mut write, closing, &credits).await?;
         self.commit(write).await
+    }
+
+    pub(super) async fn arrivals(&self, uetr: Uetr, payer: AccountId) -> Result<Vec<Route>, Fault> {
+        let select = "SELECT channel, currency, line FROM credits WHERE uetr = $1 AND disposition = 'delivered'";
+        let mut routes = Vec::new();
+        for row in &self.for_engine.query(select, &[&uetr.to_string()]).await? {
+            let currency = column::<&str>(row, 1)?.parse::<AssetCode>().map_err(Fault::stopped)?;
+            let direct = Channel { currency, from: payer.institution, to: self.translator.membership.bank, lane: DEPOSIT_LANE };
+            if line_in(row, 2)?.payer.account == payer {
+                routes.push(if column::<&str>(row, 0)? == direct.to_string() { Route::Direct } else { Route::Bundle });
+            }
+        }
+        Ok(routes)
     }
 
     /// Delivers a payment, or returns it if the core system could not read it or would take it for a repetition.

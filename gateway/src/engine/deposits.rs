@@ -15,6 +15,7 @@ use syndic_client::api::name::NameMatch;
 use syndic_client::interbank::direct::{Delivery, OpenDeposit};
 use syndic_client::interbank::{Line, LineKind, OpenError, Reason, Verdict};
 use syndic_types::families::direct::Instruction;
+use syndic_types::families::directory::Location;
 use syndic_types::families::interbank::Channel;
 use syndic_types::instruction::PaymentId;
 use syndic_types::numbers::Timestamp;
@@ -118,6 +119,10 @@ impl Engine {
         };
         if line.kind == LineKind::Enquiry {
             return self.judge_enquiry(line).await;
+        }
+        // A mandate names its creditor only by id, so it may have been granted to the id's other holder.
+        if line.kind == LineKind::Pull && self.parts.shared.directory().await?.locate(deposit.payer, true) != Location::Shared {
+            return Ok(Verdict::Rejected(Reason::AG01));
         }
         self.judge_payments(Source::Deposit(deposit.expires), channel, &[line]).await?.pop().ok_or_else(unchecked)
     }

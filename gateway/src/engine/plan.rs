@@ -4,8 +4,7 @@
 //! - a bookmark has room for one reason, so the prefix ends before a valid payment that is withheld for a second reason;
 //! - all lines take one route, so it also ends before a payment that takes the other.
 
-use super::route::Route;
-use crate::books::Outgoing;
+use crate::books::{Outgoing, Route};
 use syndic_client::interbank::{Line, Reason, direct, fitting};
 use syndic_types::families::interbank::Channel;
 use syndic_types::numbers::{Amount, Timestamp};

@@ -4,10 +4,11 @@
 //! cannot both pay.
 
 use super::Engine;
-use crate::books::Outgoing;
+use crate::books::{Outgoing, Route};
 use crate::fault::Fault;
 use std::collections::BTreeSet;
 use std::sync::Arc;
+use syndic_client::api::booked::ReturnText;
 use syndic_client::api::name::NameMatch;
 use syndic_client::interbank::{Line, LineKind, Reason};
 use syndic_types::account::AccountId;
@@ -17,13 +18,6 @@ use syndic_types::institution::InstitutionCode;
 
 /// How often the directory is read, in milliseconds.
 const DIRECTORY_MILLISECONDS: u64 = 1000;
-
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub(super) enum Route {
-    #[default]
-    Bundle,
-    Direct,
-}
 
 /// Where the payees of some lines are.
 pub(super) struct Payees {
@@ -83,20 +77,13 @@ impl Engine {
     /// A line's route, or the reason to return it. A line for a bank with version 1 is converted.
     pub(super) async fn route(&self, line: &mut Line, payees: &Payees) -> Result<Result<Route, Reason>, Fault> {
         let (from, to) = (self.bank(), line.payee.account.institution);
-        let original = line.kind.subject().map(|(original, _)| original).or(line.details.answers);
-        let route = match (payees.locate(line.payee.account), original) {
-            (Location::Books, _) => Route::Bundle,
-            (Location::Shared, _) => Route::Direct,
-            // The id may have two holders, so an answer goes where its original came from.
-            (Location::Ambiguous, Some(original)) => {
-                if from == to || self.parts.shared.is_deposit(original, line.payee.account).await? {
-                    Route::Direct
-                } else {
-                    Route::Bundle
-                }
-            }
-            _ => return Ok(Err(Reason::AC01)),
+        let route = match payees.locate(line.payee.account) {
+            Location::Books => Some(Route::Bundle),
+            Location::Shared => self.route_to_shared_id(line, Some(Route::Direct)).await?,
+            Location::Ambiguous => self.route_to_shared_id(line, None).await?,
+            _ => None,
         };
+        let Some(route) = route else { return Ok(Err(Reason::AC01)) };
         Ok(match route {
             Route::Direct if line.kind == LineKind::Pull => Err(Reason::AG03),
             Route::Bundle if !(payees.directory.reads_v2(from) && payees.directory.reads_v2(to)) => {
@@ -106,6 +93,31 @@ impl Engine {
                 })
             }
             _ => Ok(route),
+        })
+    }
+
+    /// The route to an id that exists on the shared ledger, given that of a new payment. Whatever its bank has published,
+    /// the id may have a second holder in that bank's books. So money goes back the way it came, or not at all.
+    async fn route_to_shared_id(&self, line: &Line, usual: Option<Route>) -> Result<Option<Route>, Fault> {
+        let (payee, shared) = (line.payee.account, &self.parts.shared);
+        let in_text = || ReturnText::read(line.remittance.as_str()).map(|text| text.original);
+        let Some(original) = line.kind.subject().map(|(original, _)| original).or_else(in_text) else {
+            return Ok(match line.details.answers {
+                Some(pull) if !shared.is_deposit(pull, payee).await? => None,
+                _ => usual,
+            });
+        };
+        if payee.institution == self.bank() || shared.is_deposit(original, payee).await? {
+            return Ok(Some(Route::Direct));
+        }
+        Ok(match line.kind {
+            LineKind::Recall { .. } => usual.or(Some(Route::Bundle)),
+            LineKind::Refusal { .. } => Some(Route::Bundle),
+            // The shared ledger forgets a deposit after `order_retention`.
+            _ => {
+                let routes = self.parts.books.arrivals(original, payee).await?;
+                routes.first().copied().filter(|first| routes.iter().all(|route| route == first))
+            }
         })
     }
 

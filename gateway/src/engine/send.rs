@@ -2,10 +2,9 @@
 
 use super::plan::{Plan, Refused, Waiting};
 use super::review::Source;
-use super::route::Route;
 use super::{Engine, HEARTBEAT_MILLISECONDS};
 use crate::bookmark::{Bookmark, Format};
-use crate::books::{Mark, Outgoing, Page, Position, Queue, lane_key};
+use crate::books::{Mark, Outgoing, Page, Position, Queue, Route, lane_key};
 use crate::fault::Fault;
 use crate::shared::{Submitted, reason_of_refusal};
 use std::collections::{BTreeMap, BTreeSet};

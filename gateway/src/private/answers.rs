@@ -198,8 +198,8 @@ impl PrivateBooks {
         }
     }
 
-    /// The payments of the bookings of incoming lines with this UETR.
-    async fn credits_with(&self, uetr: Uetr) -> Result<Vec<payment_return::Original>, Fault> {
+    /// The position account's payments for incoming lines with this UETR.
+    pub(super) async fn receipts_of(&self, uetr: Uetr) -> Result<Vec<PaymentRecord>, Fault> {
         let query = BookingsQuery {
             account: Some(AccountText(self.position)),
             end_to_end_id: Some(uetr.to_string()),
@@ -207,6 +207,12 @@ impl PrivateBooks {
         };
         let mut found = self.all_payments(query).await?;
         found.retain(|record| PositionEntry::of(self.membership.bank, record) == Some(PositionEntry::Received(uetr)));
+        Ok(found)
+    }
+
+    /// The payments of the bookings of incoming lines with this UETR.
+    async fn credits_with(&self, uetr: Uetr) -> Result<Vec<payment_return::Original>, Fault> {
+        let found = self.receipts_of(uetr).await?;
         let bookings = found.iter().filter_map(|record| Some(record.record_id()?.instruction.transaction)).collect();
         Ok(self.payments_of(bookings).await?.values().filter_map(PaymentRecord::original).collect())
     }

@@ -7,7 +7,7 @@
 //! - the line follows from final blocks alone, so every gateway derives the same one.
 
 use super::PrivateBooks;
-use crate::books::{Closing, DEPOSIT_LANE};
+use crate::books::{Closing, DEPOSIT_LANE, Route};
 use crate::fault::Fault;
 use syndic_client::api::booked::ReturnText;
 use syndic_client::api::booking::{BOOKINGS_LIMIT_MAX, BookingsQuery};
@@ -15,10 +15,13 @@ use syndic_client::api::payment_record::{PaymentRecord, PaymentRecordKind};
 use syndic_client::api::text::DigestText;
 use syndic_client::interbank::private_ledger::PositionEntry;
 use syndic_client::interbank::{Line, LineKind, Reason, Uetr, clean_text};
+use syndic_types::account::AccountId;
 use syndic_types::instruction::PaymentId;
 
 /// Ends the text of an incoming line's payment from the position account, if its sender takes partial return lines.
-pub(super) const VERSION_2: &str = " v2";
+const VERSION_2: &str = " v2";
+/// The same, if the line is from an account of the shared ledger.
+const DIRECT: &str = " direct v2";
 
 /// Whether an outgoing line is paid by its payer, and is not the bank's return of a payment that it could not credit.
 pub(super) fn is_customer_order(line: &Line) -> bool {
@@ -32,6 +35,23 @@ impl PrivateBooks {
     /// Whether the sender of some incoming lines sends and takes every return as a return line.
     pub(super) fn has_typed_returns(&self, Closing { channel, .. }: &Closing) -> bool {
         channel.lane == DEPOSIT_LANE || (self.directory.reads_v2(channel.from) && self.directory.reads_v2(channel.to))
+    }
+
+    /// The text of an incoming line's payment from the position account.
+    pub(super) fn receipt_text(&self, closing: &Closing) -> String {
+        let ending = match closing.channel.lane {
+            DEPOSIT_LANE => DIRECT,
+            _ if self.has_typed_returns(closing) => VERSION_2,
+            _ => "",
+        };
+        format!("{}{ending}", closing.transaction)
+    }
+
+    pub(super) async fn routes_of(&self, uetr: Uetr, payer: AccountId) -> Result<Vec<Route>, Fault> {
+        let mut receipts = self.receipts_of(uetr).await?;
+        receipts.retain(|receipt| receipt.beneficiary.as_ref().is_some_and(|proxy| proxy.0 == payer));
+        let texts = receipts.into_iter().filter_map(|receipt| receipt.remittance);
+        Ok(texts.map(|text| if text.ends_with(DIRECT) { Route::Direct } else { Route::Bundle }).collect())
     }
 
     /// Adds the original and the reason to the line of a payment, if that is a customer's return.

@@ -5,7 +5,6 @@
 
 use super::PrivateBooks;
 use super::booking::{Entry, Money, fitted, note_parked};
-use super::customer_returns::VERSION_2;
 use super::ledger::Verdict;
 use super::retail::{is_collection, request_of};
 use crate::books::{Closing, Mark};
@@ -58,8 +57,7 @@ impl Entry for Incoming<'_> {
         let Self { books, closing, line, .. } = *self;
         let (proxy, payee) = (line.payer.account, line.payee.account);
         let (money, uetr) = (Money(closing.channel.currency, line.amount), line.uetr.to_string());
-        let version = if books.has_typed_returns(closing) { VERSION_2 } else { "" };
-        let (reference, shared) = (line.end_to_end_id.as_str(), format!("{}{version}", closing.transaction));
+        let (reference, shared) = (line.end_to_end_id.as_str(), books.receipt_text(closing));
         let receive = money.transfer(books.position, proxy, &uetr, &shared);
         let returns = match line.kind {
             LineKind::Return { original, reason } => Some((original, reason)),

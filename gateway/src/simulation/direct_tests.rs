@@ -1,19 +1,21 @@
 //! Direct credits, deposits, refunds, lines without an amount, and the change to line version 2.
 
-use super::model::PULLED;
 use super::restore_tests::resume;
 use super::shared_accounts::DEPOSIT_MILLISECONDS;
 use super::world::{
     AB, AMBIGUOUS, CD, CHAIN, CLOSED, CLOSING, EF, FUNDS, HELD_BY_RECEIVER, LISTED_BY_RECEIVER, OPEN, SHOP, World,
-    account, code, sealing_key,
+    account, code, currency, sealing_key,
 };
 use super::{STEPS_MAX, Simulation};
 use crate::bookmark::{Bookmark, Format};
+use crate::books::DEPOSIT_LANE;
 use crate::engine::Job;
+use syndic_client::api::booked::ReturnText;
+use syndic_types::families::interbank::Channel;
 use crate::shared::{Change, Ending};
 use syndic_client::api::name::NameMatch;
 use syndic_client::interbank::LineKind::{Enquiry, Payment, Pull, Recall, Refusal, Return};
-use syndic_client::interbank::{BundleId, Reason};
+use syndic_client::interbank::{BundleId, Reason, Uetr, clean_text};
 use syndic_testkit::suite_or_soak;
 use syndic_types::account::AccountId;
 use syndic_types::families::direct::Status;
@@ -235,10 +237,11 @@ fn an_id_with_two_holders_gets_no_new_payment_and_each_gets_its_own_returns() {
     simulation.world().order(Payment, alice(), twice, 2);
     simulation.world().order(Payment, twice, account(AB, CLOSING), 4);
     simulation.world().deposit(Payment, twice, account(AB, CLOSING), 8);
-    simulation.world().deposit(Pull, twice, alice(), 0);
+    let pull = simulation.world().deposit(Pull, twice, alice(), 0);
     simulation.reconcile();
-    assert_eq!(simulation.outcomes(AB), "AC01 AC01 settled settled settled");
-    assert_eq!(simulation.world().gain(twice), i128::from(PULLED));
+    assert_eq!(simulation.outcomes(AB), "AC01 AC01 settled settled");
+assert_eq!(code_of(&simulation, pull), "AG01");
+    assert_eq!(simulation.world().gain(twice), 0);
     assert_eq!(simulation.world().books[CD].credited()[0].1, 4);
 }
 
@@ -341,4 +344,31 @@ fn enquiries_about_and_from_shared_accounts_are_answered_within_a_limit() {
         simulation.reconcile();
         assert_eq!(code_of(&simulation, enquiry), expected);
     }
+}
+
+#[test]
+fn a_shared_account_gets_nothing_that_is_due_to_a_private_holder_outside_the_published_ranges() {
+    let (mut simulation, twice, reason) = (started(&[AB, CD]), account(CD, SHOP), Reason::CUST);
+    let original = simulation.world().order(Payment, twice, alice(), 8);
+    simulation.world().order(Pull, twice, alice(), 0);
+    simulation.reconcile();
+    simulation.world().order(Return { original, reason }, alice(), twice, 1);
+    simulation.world().order(Return { original: Uetr::of_return(original), reason }, alice(), twice, 2);
+    simulation.world().order(Payment, alice(), twice, 4);
+    let text = ReturnText { original, reason, words: "" }.to_string();
+    simulation.world().books[AB].payments.last_mut().unwrap().line.remittance = clean_text(&text);
+    simulation.reconcile();
+    assert_eq!(simulation.outcomes(AB), "AC01 settled AC01 settled");
+    assert_eq!(simulation.world().gain(twice), 0);
+}
+
+#[test]
+fn the_return_of_a_deposit_that_only_the_books_remember_reaches_the_shared_holder() {
+    let (mut simulation, twice) = (started(&[AB, CD]), account(CD, AMBIGUOUS));
+    let line = simulation.world().line(Payment, twice, alice(), 8);
+    let channel = Channel { currency: currency(), from: code(CD), to: code(AB), lane: DEPOSIT_LANE };
+    simulation.world().order(Return { original: line.uetr, reason: Reason::CUST }, alice(), twice, 8);
+    simulation.world().books[AB].credits.insert((channel, 1, 0), line);
+    simulation.run_until("nothing is pending", |own| own.world().is_at_rest());
+    assert_eq!(simulation.world().gain(twice), 8);
 }

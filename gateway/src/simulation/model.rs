@@ -8,7 +8,7 @@ use syndic_types::numbers::{Amount, Timestamp};
 use syndic_types::transaction::TransactionId;
 
 /// What the books pay for any pull.
-pub(super) const PULLED: u64 = 64;
+const PULLED: u64 = 64;
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct Model {

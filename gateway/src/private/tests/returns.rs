@@ -164,3 +164,15 @@ async fn a_partial_return_is_a_return_line_if_its_payment_arrived_under_version_
     let kinds: Vec<_> = queued(&bank.restarted(), "EUR", 100).await.iter().map(|payment| payment.line.kind).collect();
     assert_eq!(kinds, [LineKind::Payment, LineKind::Return { original, reason: Reason::AM05 }]);
 }
+
+#[tokio::test]
+async fn the_books_remember_how_each_credit_arrived() {
+    let bank = Bank::new().await;
+    for (lane, route) in [(0, Route::Bundle), (crate::books::DEPOSIT_LANE, Route::Direct)] {
+        let (line, mut closing) = (incoming(lane, LineKind::Payment, 30, own(1)), bank.received(1));
+        closing.channel.lane = lane;
+        bank.books.credit(&closing, std::slice::from_ref(&line)).await.unwrap();
+        assert_eq!(bank.restarted().arrivals(line.1.uetr, foreign(1)).await.unwrap(), [route]);
+        assert_eq!(bank.restarted().arrivals(line.1.uetr, foreign(2)).await.unwrap(), []);
+    }
+}
