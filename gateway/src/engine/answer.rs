@@ -3,6 +3,7 @@
 
 use super::review::Source;
 use super::{Engine, VALIDITY_MILLISECONDS};
+use crate::books::is_temporary;
 use crate::fault::Fault;
 use crate::shared::{OpenBundle, Submitted, reason_of_refusal};
 use syndic_client::interbank::{Line, LineKind, OpenError, Opened, Reason, Sealed, Verdict};
@@ -102,7 +103,10 @@ impl Engine {
             *reason = reason.or_else(|| crate::attachment::verified(line, channel.currency, decimals).err());
         }
         let screened = self.screen(source, channel.currency, lines, &checked).await?;
-        let reasons = checked.into_iter().zip(screened).map(|(checked, screened)| checked.or(screened));
+        // Everybody can read a deposit's payer and its reason code.
+        let is_public = matches!(source, Source::Deposit(_));
+        let shown = |reason| if is_public && !is_temporary(reason) { Reason::MS03 } else { reason };
+        let reasons = checked.into_iter().zip(screened).map(|(checked, screened)| checked.or_else(|| screened.map(shown)));
         Ok(reasons.map(|reason| reason.map_or(Verdict::Accepted, Verdict::Rejected)).collect())
     }
 

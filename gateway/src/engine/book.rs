@@ -23,6 +23,9 @@ impl Engine {
             let count = waiting.clone().take(DEPOSITS_AT_ONCE).take_while(|own| is_plain_deposit(&own.bundle)).count();
             waiting.take(count.max(1)).cloned().collect()
         });
+        for own in &oldest {
+ self.screen_return(&own.bundle).await?;
+}
         let mut result = Ok(());
         let bookings: Vec<_> = oldest.iter().map(|own| self.book_closing(&own.bundle)).collect();
         for (own, booked) in oldest.iter().zip(futures::future::join_all(bookings).await) {

@@ -7,14 +7,15 @@
 use super::book::difference;
 use super::review::Source;
 use super::{Engine, VALIDITY_MILLISECONDS};
-use crate::books::{DEPOSIT_LANE, PENDING};
+use crate::books::{DEPOSIT_LANE, Outcome, PENDING};
 use crate::fault::Fault;
-use crate::shared::{ClosedBundle, Submitted, reason_of_refusal};
+use crate::screening::{Direction, Screened};
+use crate::shared::{ClosedBundle, Ending, Submitted, reason_of_refusal};
 use std::collections::BTreeMap;
 use syndic_client::api::name::NameMatch;
 use syndic_client::interbank::direct::{Delivery, OpenDeposit};
 use syndic_client::interbank::{Line, LineKind, OpenError, Reason, Verdict};
-use syndic_types::families::direct::Instruction;
+use syndic_types::families::direct::{Instruction, Subject};
 use syndic_types::families::directory::Location;
 use syndic_types::families::interbank::Channel;
 use syndic_types::instruction::PaymentId;
@@ -76,7 +77,10 @@ impl Engine {
 
     pub(super) async fn answer_deposit(&self, id: PaymentId) -> Result<(), Fault> {
         let Some((deposit, _)) = self.with(|state| state.deposits.open.get(&id).copied()) else { return Ok(()) };
-        let verdict = self.judge_deposit(deposit).await?;
+        let (verdict, line) = match self.read_deposit(deposit).await? {
+            Ok(line) => (self.judge_deposit(deposit, line.clone()).await?, Some(line)),
+            Err(reason) => (Verdict::Rejected(reason), None),
+        };
         let now = self.now();
         if verdict == Verdict::Rejected(PENDING) {
             self.with(|state| match state.deposits.open.get_mut(&id) {
@@ -86,10 +90,10 @@ impl Engine {
             return Ok(());
         }
         self.verify_witness().await?;
-        let mut refusal = self.close_deposit(deposit, verdict).await?;
+        let mut refusal = self.close_deposit(deposit, line.as_ref(), verdict).await?;
         if let Some((reason, message)) = refusal.as_ref().filter(|_| verdict == Verdict::Accepted) {
             tracing::warn!("rejecting deposit {id} with {reason}: {message}");
-            refusal = self.close_deposit(deposit, Verdict::Rejected(*reason)).await?;
+            refusal = self.close_deposit(deposit, line.as_ref(), Verdict::Rejected(*reason)).await?;
         }
         if let Some((_, message)) = refusal {
             return Err(Fault::unavailable(format!("the shared ledger refused the rejection: {message}")));
@@ -98,25 +102,26 @@ impl Engine {
         Ok(())
     }
 
-    async fn judge_deposit(&self, deposit: OpenDeposit) -> Result<Verdict, Fault> {
-        let (channel, membership) = (Channel { lane: DEPOSIT_LANE, ..deposit.channel() }, &self.settings.membership);
+    /// A deposit's line, or the reason to reject it unread.
+    async fn read_deposit(&self, deposit: OpenDeposit) -> Result<Result<Line, Reason>, Fault> {
+        let (channel, membership) = (deposit.channel(), &self.settings.membership);
         if channel.from != self.bank() && !membership.other_banks.contains(&channel.from) {
-            return Ok(Verdict::Rejected(Reason::RC01));
+            return Ok(Err(Reason::RC01));
         }
         if !membership.currencies.contains_key(&channel.currency) {
-            return Ok(Verdict::Rejected(Reason::AM03));
+            return Ok(Err(Reason::AM03));
         }
         let sealed = self.direct_instruction(deposit.sealed).await?;
-        let line = match deposit.open(self.chain()?, &sealed, &self.parts.keys) {
-            Ok(line) => line,
-            Err(error) => {
-                if error == OpenError::NoKey {
-                    // A gateway that lacks the published key leaves the deposit to another.
-                    self.own_key().await?;
-                }
-                return Ok(Verdict::Rejected(error.reason()));
-            }
-        };
+        let line = deposit.open(self.chain()?, &sealed, &self.parts.keys);
+        if matches!(line, Err(OpenError::NoKey)) {
+            // A gateway that lacks the published key leaves the deposit to another.
+            self.own_key().await?;
+        }
+        Ok(line.map_err(|error| error.reason()))
+    }
+
+    async fn judge_deposit(&self, deposit: OpenDeposit, line: Line) -> Result<Verdict, Fault> {
+        let channel = Channel { lane: DEPOSIT_LANE, ..deposit.channel() };
         if line.kind == LineKind::Enquiry {
             return self.judge_enquiry(line).await;
         }
@@ -140,7 +145,7 @@ impl Engine {
     }
 
     /// Returns the refusal, unless the deposit is now closed or has expired.
-    async fn close_deposit(&self, deposit: OpenDeposit, verdict: Verdict) -> Result<Option<(Reason, String)>, Fault> {
+    async fn close_deposit(&self, deposit: OpenDeposit, line: Option<&Line>, verdict: Verdict) -> Result<Option<(Reason, String)>, Fault> {
         let code = match &verdict {
             Verdict::Accepted => None,
             Verdict::Rejected(reason) | Verdict::Answered(NameMatch::NotAvailable, Some(reason)) => {
@@ -161,6 +166,10 @@ impl Engine {
             if verdict != Verdict::Accepted && !deposit.amount.is_zero() {
                 self.count_payments("incoming", "returned", 1);
             }
+            if let (Some(line), Verdict::Rejected(_)) = (line, verdict) {
+                // No deposit is repeated, whatever its reason.
+                self.end_holds(deposit.currency, vec![(line, Outcome::Returned(Reason::MS03))]).await?;
+            }
             return Ok(None);
         };
         match code.as_str() {
@@ -175,6 +184,23 @@ impl Engine {
         let sealed = self.direct_instruction(delivery.sealed).await?;
         let line = delivery.line(self.chain()?, &sealed, &self.parts.keys);
         line.map_err(|error| difference(bundle, &format!("{error}; check `sealing_key_files`")))
+    }
+
+    /// Shows screening a shared account's return, which waits while the hook is down. The result is only reported: the money
+    /// has moved, and a booking that depended on it could differ when it is repeated after a restore.
+    pub(super) async fn screen_return(&self, bundle: &ClosedBundle) -> Result<(), Fault> {
+        let Ending::Delivered(delivery) = &bundle.ending else { return Ok(()) };
+        if delivery.subject != Subject::Return {
+            return Ok(());
+        }
+        let (line, direction) = (self.delivered_line(bundle, **delivery).await?, Direction::Incoming);
+        let results = self.parts.screening.screen(direction, delivery.currency, std::slice::from_ref(&line)).await;
+        let results = results.map_err(|error| Fault::unavailable(format!("cannot screen return {}: {error}", line.uetr)))?;
+        if results != [Screened::Accept] {
+            self.parts.metrics.screening_rejections.with_label_values(&[direction.label()]).inc();
+            tracing::warn!("screening did not accept return {}, which is final and is credited: review it", line.uetr);
+        }
+        Ok(())
     }
 
     async fn direct_instruction(&self, id: PaymentId) -> Result<Instruction, Fault> {

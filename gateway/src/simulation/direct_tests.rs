@@ -289,7 +289,7 @@ fn a_deposit_counts_with_the_ledgers_amount_and_goes_back_if_it_is_unreadable_or
     let copied = simulation.world().deposit_line(account(CD, SHOP), 2, &line);
     let listed = simulation.world().deposit(Payment, shop(), account(AB, LISTED_BY_RECEIVER), 4);
     simulation.reconcile();
-    assert_eq!([copied, listed].map(|id| code_of(&simulation, id)), ["FF01", "RR04"]);
+    assert_eq!([copied, listed].map(|id| code_of(&simulation, id)), ["FF01", "MS03"]);
     assert_eq!(summary(&simulation), " | payment 1 | [0, 0, -1]");
 }
 
@@ -371,4 +371,18 @@ fn the_return_of_a_deposit_that_only_the_books_remember_reaches_the_shared_holde
     simulation.world().books[AB].credits.insert((channel, 1, 0), line);
     simulation.run_until("nothing is pending", |own| own.world().is_at_rest());
     assert_eq!(simulation.world().gain(twice), 8);
+}
+
+#[test]
+fn a_shared_accounts_return_is_credited_only_after_screening_has_seen_it() {
+    let mut simulation = started(&[AB]);
+    let original = simulation.world().order(Payment, alice(), shop(), 8);
+    simulation.reconcile();
+    simulation.world().is_screening_down = true;
+    simulation.world().refund(AB, original, 1, 1);
+    simulation.run_for(5000);
+    assert_eq!(simulation.world().books[AB].credit_count(), 0);
+    simulation.world().is_screening_down = false;
+    simulation.reconcile();
+    assert_eq!(summary(&simulation), "payment 8 settled | return 1 | [0, 0, 7]");
 }

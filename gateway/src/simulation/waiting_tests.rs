@@ -313,3 +313,12 @@ fn the_recall_of_a_refunded_direct_debit_waits_longer_than_a_file() {
     simulation.settle();
     assert_eq!(simulation.outcomes(AB), "settled");
 }
+
+#[test]
+fn the_hold_of_a_rejected_deposit_gets_its_outcome() {
+    let mut simulation = upgraded(1, 1, &[AB, CD]);
+    simulation.world().deposit(LineKind::Payment, account(CD, super::world::SHOP), account(AB, HELD_BY_RECEIVER), 1);
+    review(&mut simulation, AB, 1, false);
+    simulation.run_for(10_000);
+    assert_eq!(listed(&mut simulation, AB)[0].is_settled, Some(false));
+}
