@@ -189,7 +189,7 @@ impl Engine {
     async fn covered(&self, bundle: &ClosedBundle, bookmark: Bookmark) -> Result<Vec<Outgoing>, Fault> {
         let queue = Queue { channel: bundle.closing.channel, lanes: bookmark.lanes };
         let (mut after, end) = (bookmark.start, bookmark.end.position);
-        let mut payments = Vec::new();
+        let mut payments: Vec<Outgoing> = Vec::new();
         while after < end {
             let page = self.read_queue(queue, after, Some(end)).await?;
             if page.end.position <= after {
@@ -198,7 +198,8 @@ impl Engine {
             }
             after = page.end.position;
             payments.extend(page.payments);
-            if payments.len() > LINES_MAX {
+            // A gateway of release 0.3.0 does not see the notices in its range. They fail, like any line that is withheld.
+            if payments.iter().filter(|own| own.line.kind.moves_money()).count() > LINES_MAX {
                 return Err(difference(bundle, "the books have more payments in its range than when it was sent"));
             }
         }

@@ -196,8 +196,7 @@ impl PrivateBooks {
             continues?;
             let (records, through) = read?;
             if through == tip.height {
-                let payments = self.credits_of(records).await?;
-                credits = Some(self.with_notices(payments, height_of(known.position), through).await?);
+                credits = Some(self.lines_of_blocks(records, height_of(known.position), through).await?);
             }
         }
         self.ledger.require_height(tip.height);
@@ -237,7 +236,7 @@ impl PrivateBooks {
         let last = height_of(until.unwrap_or(end.position));
         let filter = BookingsQuery { institution: Some(queue.channel.to.to_string()), ..BookingsQuery::default() };
         let (records, through) = self.read_blocks(skipped, last, filter).await?;
-        let credits = self.with_notices(self.credits_of(records).await?, skipped, through).await?;
+        let credits = self.lines_of_blocks(records, skipped, through).await?;
         let behind = || Fault::unavailable(format!("the private ledger's node has not reached block {through}"));
         let block = self.ledger.block(through).await?.ok_or_else(behind)?;
         let later = credits.iter().filter(|credit| credit.outgoing.mark.position > after);

@@ -14,6 +14,7 @@ use std::sync::Arc;
 use syndic_client::api::booking::{BOOKINGS_LIMIT_MAX, BookingsQuery};
 use syndic_client::api::families::notice::{Notice, NoticeKind};
 use syndic_client::api::gateway::OutboundId;
+use syndic_client::api::payment_record::PaymentRecord;
 use syndic_client::api::text::DigestText;
 use syndic_client::interbank::{Line, LineKind, Party, Reason, Uetr, clean_text};
 use syndic_types::account::AccountId;
@@ -66,13 +67,15 @@ impl Entry for Delivery<'_> {
 }
 
 impl PrivateBooks {
-    /// Adds the outgoing notices of the blocks after a height and up to another to their credits.
-    pub(super) async fn with_notices(
-        &self,
-        mut credits: Vec<Arc<Credit>>,
-        after: u64,
-        last: u64,
-    ) -> Result<Vec<Arc<Credit>>, Fault> {
+    /// The outgoing lines of the blocks after a height and up to another, given their payments.
+    pub(super) async fn lines_of_blocks(&self, payments: Vec<PaymentRecord>, after: u64, last: u64) -> Result<Vec<Arc<Credit>>, Fault> {
+        let (mut credits, notices) = futures::try_join!(self.credits_of(payments), self.read_notices(after, last))?;
+        credits.extend(notices);
+        credits.sort_by_key(|credit| credit.outgoing.mark.position);
+        Ok(credits)
+    }
+
+    async fn read_notices(&self, after: u64, last: u64) -> Result<Vec<Arc<Credit>>, Fault> {
         let (mut cursor, mut notices) = (Some(format!("{after}:{}", u32::MAX)), Vec::new());
         while cursor.as_deref().is_some_and(|next| complete_through(next).is_none_or(|complete| complete < last)) {
             let query = BookingsQuery { after: cursor, limit: Some(BOOKINGS_LIMIT_MAX), ..BookingsQuery::default() };
@@ -85,12 +88,14 @@ impl PrivateBooks {
             notices.extend(page.notices.into_iter().filter(|notice| notice.height.0 <= last));
             cursor = page.next;
         }
-        credits.extend(self.queued_notices(notices).await?);
-        credits.sort_by_key(|credit| credit.outgoing.mark.position);
-        Ok(credits)
+        self.queued_notices(notices).await
     }
 
     async fn queued_notices(&self, mut notices: Vec<Notice>) -> Result<Vec<Arc<Credit>>, Fault> {
+        if let Some(height) = notices.iter().map(|notice| notice.height.0).max() {
+            self.ledger.require_height(height);
+            self.learn_numbers().await?;
+        }
         notices.retain(|notice| self.is_proxy(notice.to.0) && !self.is_proxy(notice.from.0));
         let transactions: Vec<TransactionId> = notices.iter().map(|notice| notice.id.0.transaction).collect();
         let (chain, locations) = (self.ledger.chain().await?, self.ledger.locate(&transactions).await?);

@@ -11,7 +11,7 @@ use crate::bookmark::{Bookmark, Format};
 use crate::books::DEPOSIT_LANE;
 use crate::engine::Job;
 use syndic_client::api::booked::ReturnText;
-use syndic_types::families::interbank::Channel;
+use syndic_types::families::interbank::{Channel, Instruction, LINES_MAX};
 use crate::shared::{Change, Ending};
 use syndic_client::api::name::NameMatch;
 use syndic_client::interbank::LineKind::{Enquiry, Payment, Pull, Recall, Refusal, Return};
@@ -19,7 +19,7 @@ use syndic_client::interbank::{BundleId, Reason, Uetr, clean_text};
 use syndic_testkit::suite_or_soak;
 use syndic_types::account::AccountId;
 use syndic_types::families::direct::Status;
-use syndic_types::instruction::PaymentId;
+use syndic_types::instruction::{Instruction as Any, PaymentId};
 use syndic_types::transaction::TransactionId;
 
 fn alice() -> AccountId {
@@ -385,4 +385,25 @@ fn a_shared_accounts_return_is_credited_only_after_screening_has_seen_it() {
     simulation.world().is_screening_down = false;
     simulation.reconcile();
     assert_eq!(summary(&simulation), "payment 8 settled | return 1 | [0, 0, 7]");
+}
+
+#[test]
+fn a_notice_in_the_full_range_of_an_older_gateway_fails_and_stops_nothing() {
+    let mut simulation = started(&[]);
+    let original = (0..LINES_MAX).map(|_| simulation.pay(AB, OPEN, OPEN, 1)).max().unwrap();
+    simulation.world().order(Recall { original, reason: Reason::CUST }, alice(), account(CD, OPEN), 0);
+    let (world, channel) = (simulation.world().clone(), Channel { currency: currency(), from: code(AB), to: code(CD), lane: 0 });
+    let sent = world.transactions.values().flatten().filter_map(|any| match any {
+        Any::Interbank(own) if own.bundle().0 == channel => Some((**own).clone()),
+        _ => None,
+    });
+    let mut send = sent.max_by_key(Instruction::bundle).unwrap();
+    let Instruction::Send { sequence, bookmark, .. } = &mut send else { panic!("{send:?}") };
+    let id = |sequence| BundleId { chain: CHAIN, channel, sequence };
+    let last = Bookmark::open(bookmark, id(*sequence), &[sealing_key(AB)]).unwrap();
+    *sequence += 1;
+    *bookmark = Bookmark { end: world.books[AB].head(), ..last }.seal(id(*sequence), &sealing_key(AB)).unwrap();
+    simulation.world().apply(send);
+    simulation.reconcile();
+    assert_eq!(simulation.outcomes(AB), ["MS03"; LINES_MAX + 1].join(" "));
 }
