@@ -29,7 +29,7 @@ mod routes;
 #[cfg(test)]
 mod tests;
 
-use crate::books::{Route, Books, Closing, Mark, Membership, Outcome, Outgoing, Page, Position, Progress, Queue};
+use crate::books::{Books, Closing, Mark, Membership, Outcome, Outgoing, Page, Position, Progress, Queue, Route};
 use crate::engine::Engine;
 use crate::fault::Fault;
 use async_trait::async_trait;
@@ -44,8 +44,8 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use std::time::Duration;
 use syndic_client::api::name::NameMatch;
+use syndic_client::interbank::{Line, Reason, Uetr};
 use syndic_types::account::AccountId;
-use syndic_client::interbank::{Uetr, Line, Reason};
 use syndic_types::families::directory::Directory;
 use syndic_types::families::interbank::Channel;
 use tokio::net::TcpListener;
@@ -295,7 +295,9 @@ impl Books for CoreBanking {
         column::<&str>(row, 0)?.parse::<Progress>().map(Some).map_err(invalid)
     }
 
-async fn arrivals(&self, uetr: Uetr, payer: AccountId) -> Result<Vec<Route>, Fault> { self.0.arrivals(uetr, payer).await }
+    async fn arrivals(&self, uetr: Uetr, payer: AccountId) -> Result<Vec<Route>, Fault> {
+        self.0.arrivals(uetr, payer).await
+    }
 
     async fn read_log(&self, number: u64) -> Result<Option<(Vec<u8>, Vec<Mark>)>, Fault> {
         self.0.read_log(number).await

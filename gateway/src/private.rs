@@ -204,7 +204,9 @@ impl Books for PrivateBooks {
         self.read_progress().await
     }
 
-async fn arrivals(&self, uetr: Uetr, payer: AccountId) -> Result<Vec<Route>, Fault> { self.routes_of(uetr, payer).await }
+    async fn arrivals(&self, uetr: Uetr, payer: AccountId) -> Result<Vec<Route>, Fault> {
+        self.routes_of(uetr, payer).await
+    }
 
     async fn read_log(&self, number: u64) -> Result<Option<(Vec<u8>, Vec<Mark>)>, Fault> {
         self.read_entry(number).await

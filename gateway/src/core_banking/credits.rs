@@ -188,7 +188,8 @@ impl Backend {
         let mut routes = Vec::new();
         for row in &self.for_engine.query(select, &[&uetr.to_string()]).await? {
             let currency = column::<&str>(row, 1)?.parse::<AssetCode>().map_err(Fault::stopped)?;
-            let direct = Channel { currency, from: payer.institution, to: self.translator.membership.bank, lane: DEPOSIT_LANE };
+            let direct =
+                Channel { currency, from: payer.institution, to: self.translator.membership.bank, lane: DEPOSIT_LANE };
             if line_in(row, 2)?.payer.account == payer {
                 routes.push(if column::<&str>(row, 0)? == direct.to_string() { Route::Direct } else { Route::Bundle });
             }

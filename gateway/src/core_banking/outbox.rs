@@ -9,7 +9,7 @@ use super::database::column;
 use super::inbox::References;
 use super::journal::{Write, mark_in, number};
 use super::messages::{message_id, status_id, time_text};
-use crate::books::{Closing, Mark, Position};
+use crate::books::{Closing, DEPOSIT_LANE, Mark, Position};
 use crate::fault::Fault;
 use crate::screening::Direction;
 use serde::Serialize;
@@ -110,8 +110,12 @@ impl Backend {
         attachment: Option<iso::Attachment>,
     ) -> Result<(), Fault> {
         let id = message_id(Kind::Transfer, line.uetr);
-        let payment =
+        let mut payment =
             iso::Transaction { id: id.clone(), transaction_id: id, attachment, ..self.settled(closing, line)? };
+        // A shared account need not give a name. Its label will not do, because that can change after screening.
+        if closing.channel.lane == DEPOSIT_LANE && payment.debtor.name.is_empty() {
+            payment.debtor.name = line.payer.account.to_string();
+        }
         post(write, closing, (Kind::Transfer, payment.id.clone()), &payment.uetr, |output, header| {
             iso::write_transfer(output, header, &payment)
         })

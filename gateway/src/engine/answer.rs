@@ -106,7 +106,8 @@ impl Engine {
         // Everybody can read a deposit's payer and its reason code.
         let is_public = matches!(source, Source::Deposit(_));
         let shown = |reason| if is_public && !is_temporary(reason) { Reason::MS03 } else { reason };
-        let reasons = checked.into_iter().zip(screened).map(|(checked, screened)| checked.or_else(|| screened.map(shown)));
+        let reasons =
+            checked.into_iter().zip(screened).map(|(checked, screened)| checked.or_else(|| screened.map(shown)));
         Ok(reasons.map(|reason| reason.map_or(Verdict::Accepted, Verdict::Rejected)).collect())
     }
 

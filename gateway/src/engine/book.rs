@@ -24,8 +24,8 @@ impl Engine {
             waiting.take(count.max(1)).cloned().collect()
         });
         for own in &oldest {
- self.screen_return(&own.bundle).await?;
-}
+            self.screen_return(&own.bundle).await?;
+        }
         let mut result = Ok(());
         let bookings: Vec<_> = oldest.iter().map(|own| self.book_closing(&own.bundle)).collect();
         for (own, booked) in oldest.iter().zip(futures::future::join_all(bookings).await) {

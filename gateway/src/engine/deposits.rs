@@ -126,7 +126,9 @@ impl Engine {
             return self.judge_enquiry(line).await;
         }
         // A mandate names its creditor only by id, so it may have been granted to the id's other holder.
-        if line.kind == LineKind::Pull && self.parts.shared.directory().await?.locate(deposit.payer, true) != Location::Shared {
+        if line.kind == LineKind::Pull
+            && self.parts.shared.directory().await?.locate(deposit.payer, true) != Location::Shared
+        {
             return Ok(Verdict::Rejected(Reason::AG01));
         }
         self.judge_payments(Source::Deposit(deposit.expires), channel, &[line]).await?.pop().ok_or_else(unchecked)
@@ -145,7 +147,12 @@ impl Engine {
     }
 
     /// Returns the refusal, unless the deposit is now closed or has expired.
-    async fn close_deposit(&self, deposit: OpenDeposit, line: Option<&Line>, verdict: Verdict) -> Result<Option<(Reason, String)>, Fault> {
+    async fn close_deposit(
+        &self,
+        deposit: OpenDeposit,
+        line: Option<&Line>,
+        verdict: Verdict,
+    ) -> Result<Option<(Reason, String)>, Fault> {
         let code = match &verdict {
             Verdict::Accepted => None,
             Verdict::Rejected(reason) | Verdict::Answered(NameMatch::NotAvailable, Some(reason)) => {
@@ -195,7 +202,8 @@ impl Engine {
         }
         let (line, direction) = (self.delivered_line(bundle, **delivery).await?, Direction::Incoming);
         let results = self.parts.screening.screen(direction, delivery.currency, std::slice::from_ref(&line)).await;
-        let results = results.map_err(|error| Fault::unavailable(format!("cannot screen return {}: {error}", line.uetr)))?;
+        let results =
+            results.map_err(|error| Fault::unavailable(format!("cannot screen return {}: {error}", line.uetr)))?;
         if results != [Screened::Accept] {
             self.parts.metrics.screening_rejections.with_label_values(&[direction.label()]).inc();
             tracing::warn!("screening did not accept return {}, which is final and is credited: review it", line.uetr);

@@ -68,7 +68,12 @@ impl Entry for Delivery<'_> {
 
 impl PrivateBooks {
     /// The outgoing lines of the blocks after a height and up to another, given their payments.
-    pub(super) async fn lines_of_blocks(&self, payments: Vec<PaymentRecord>, after: u64, last: u64) -> Result<Vec<Arc<Credit>>, Fault> {
+    pub(super) async fn lines_of_blocks(
+        &self,
+        payments: Vec<PaymentRecord>,
+        after: u64,
+        last: u64,
+    ) -> Result<Vec<Arc<Credit>>, Fault> {
         let (mut credits, notices) = futures::try_join!(self.credits_of(payments), self.read_notices(after, last))?;
         credits.extend(notices);
         credits.sort_by_key(|credit| credit.outgoing.mark.position);

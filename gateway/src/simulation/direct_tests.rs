@@ -10,15 +10,15 @@ use super::{STEPS_MAX, Simulation};
 use crate::bookmark::{Bookmark, Format};
 use crate::books::DEPOSIT_LANE;
 use crate::engine::Job;
-use syndic_client::api::booked::ReturnText;
-use syndic_types::families::interbank::{Channel, Instruction, LINES_MAX};
 use crate::shared::{Change, Ending};
+use syndic_client::api::booked::ReturnText;
 use syndic_client::api::name::NameMatch;
 use syndic_client::interbank::LineKind::{Enquiry, Payment, Pull, Recall, Refusal, Return};
 use syndic_client::interbank::{BundleId, Reason, Uetr, clean_text};
 use syndic_testkit::suite_or_soak;
 use syndic_types::account::AccountId;
 use syndic_types::families::direct::Status;
+use syndic_types::families::interbank::{Channel, Instruction, LINES_MAX};
 use syndic_types::instruction::{Instruction as Any, PaymentId};
 use syndic_types::transaction::TransactionId;
 
@@ -240,7 +240,7 @@ fn an_id_with_two_holders_gets_no_new_payment_and_each_gets_its_own_returns() {
     let pull = simulation.world().deposit(Pull, twice, alice(), 0);
     simulation.reconcile();
     assert_eq!(simulation.outcomes(AB), "AC01 AC01 settled settled");
-assert_eq!(code_of(&simulation, pull), "AG01");
+    assert_eq!(code_of(&simulation, pull), "AG01");
     assert_eq!(simulation.world().gain(twice), 0);
     assert_eq!(simulation.world().books[CD].credited()[0].1, 4);
 }
@@ -392,7 +392,8 @@ fn a_notice_in_the_full_range_of_an_older_gateway_fails_and_stops_nothing() {
     let mut simulation = started(&[]);
     let original = (0..LINES_MAX).map(|_| simulation.pay(AB, OPEN, OPEN, 1)).max().unwrap();
     simulation.world().order(Recall { original, reason: Reason::CUST }, alice(), account(CD, OPEN), 0);
-    let (world, channel) = (simulation.world().clone(), Channel { currency: currency(), from: code(AB), to: code(CD), lane: 0 });
+    let (world, channel) =
+        (simulation.world().clone(), Channel { currency: currency(), from: code(AB), to: code(CD), lane: 0 });
     let sent = world.transactions.values().flatten().filter_map(|any| match any {
         Any::Interbank(own) if own.bundle().0 == channel => Some((**own).clone()),
         _ => None,

@@ -4,7 +4,9 @@ use super::world::{
     CHAIN, CLOSED, CLOSING, LISTED_BY_RECEIVER, LISTED_BY_SENDER, OPEN, SETTLEMENT, World, account, code, currency,
 };
 use super::world::{EMPLOYER, HELD_BY_RECEIVER, HELD_BY_SENDER, UNDECIDED};
-use crate::books::{DEPOSIT_LANE, Route, Books, Closing, Cursor, Mark, Outcome, Outgoing, Page, Position, Progress, Queue};
+use crate::books::{
+    Books, Closing, Cursor, DEPOSIT_LANE, Mark, Outcome, Outgoing, Page, Position, Progress, Queue, Route,
+};
 use crate::fault::Fault;
 use crate::screening::{Direction, Screened, Screening, ScreeningError};
 use crate::shared::{Changes, ChannelHead, OpenBundle, SharedLedger, Snapshot, Submitted};
@@ -288,11 +290,15 @@ impl Books for Port {
         self.call(|world| Ok(world.books[self.bank].progress)).await
     }
 
-async fn arrivals(&self, uetr: Uetr, payer: AccountId) -> Result<Vec<Route>, Fault> {
+    async fn arrivals(&self, uetr: Uetr, payer: AccountId) -> Result<Vec<Route>, Fault> {
         self.call(|world| {
-            let found = world.books[self.bank].credits.iter().filter(|(_, own)| (own.uetr, own.payer.account) == (uetr, payer));
-            Ok(found.map(|((channel, ..), _)| if channel.lane == DEPOSIT_LANE { Route::Direct } else { Route::Bundle }).collect())
-        }).await
+            let found =
+                world.books[self.bank].credits.iter().filter(|(_, own)| (own.uetr, own.payer.account) == (uetr, payer));
+            Ok(found
+                .map(|((channel, ..), _)| if channel.lane == DEPOSIT_LANE { Route::Direct } else { Route::Bundle })
+                .collect())
+        })
+        .await
     }
 
     async fn read_log(&self, number: u64) -> Result<Option<(Vec<u8>, Vec<Mark>)>, Fault> {

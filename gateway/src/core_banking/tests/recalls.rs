@@ -1,10 +1,10 @@
 //! Recalls, their refusals and partial returns between two core systems, also across a restore.
 
 use super::rig::{
-    Database, MARKUP, account, camt_029, camt_056, channel, closing, joined, order, pacs_002, pacs_004_with_id,
-    pacs_008, uetr,
+    Database, MARKUP, account, camt_029, camt_056, channel, closing, incoming, joined, order, pacs_002,
+    pacs_004_with_id, pacs_008, uetr,
 };
-use crate::books::{Books, Outcome};
+use crate::books::{Books, DEPOSIT_LANE, Outcome, Route};
 use reqwest::Method;
 use serde_json::json;
 use syndic_client::interbank::{Line, LineKind, Party, Reason};
@@ -90,4 +90,18 @@ async fn partial_returns_never_add_up_to_more_than_the_payment_even_after_a_rest
     assert_eq!(restored.request(Method::PUT, "rejections", report).await.0, 204);
     let again = joined("TxInf", [part("7", "A"), part("5.5", "C"), part("6", "F"), part("12.5", "G")]);
     assert_eq!(restored.submit(again).await, "200 ACSC AM05 RJCT RR04 AM05 RJCT AM09 RJCT AM09");
+}
+
+#[tokio::test]
+async fn a_deposit_always_names_its_debtor_and_the_books_remember_its_route() {
+    let (database, payer) = (Database::new(), account("CD", 7));
+    let gateway = database.gateway("first", "").await;
+    for (lane, route) in [(0, Route::Bundle), (DEPOSIT_LANE, Route::Direct)] {
+        let (line, mut closing) = (Line { payer: Party::new(payer, ""), ..incoming(lane, 1) }, closing("CD", "AB", 1));
+        closing.channel.lane = lane;
+        gateway.books.credit(&closing, &[(0, line.clone())]).await.unwrap();
+        assert_eq!(gateway.books.arrivals(line.uetr, payer).await.unwrap(), [route]);
+        assert_eq!(gateway.books.arrivals(line.uetr, account("CD", 8)).await.unwrap(), []);
+    }
+    assert_eq!(gateway.outbox().await[1].1.debtor.name, payer.to_string());
 }

@@ -73,3 +73,13 @@ async fn an_interrupted_copy_is_finished_and_a_gateway_that_was_not_told_reads_t
         assert_eq!(bank.restarted().check(bank.received(1).channel, &lines).await.unwrap(), [None, Some(Reason::AC01)]);
     }
 }
+
+#[tokio::test]
+async fn a_gateway_that_was_not_told_finds_a_notice_to_a_shared_account_of_its_bank() {
+    let bank = Bank::new().await;
+    let other = bank.restarted();
+    other.note_directory(&published("1-9", 2)).await.unwrap();
+    other.open_payee(own(1), own(50)).await.unwrap().unwrap();
+    bank.run(vec![notices::refusal((own(1), own(50), asset("EUR")), Uetr::derive(CHAIN, &[1]), Reason::CUST, "")]);
+    assert_eq!(leaving(&bank.books).await, [0]);
+}
