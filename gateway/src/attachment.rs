@@ -7,7 +7,7 @@ use syndic_client::api::booked::ReturnText;
 use syndic_client::interbank::{
     Address, Details, Line, LineDocument, LineKind, Party, Reason, Text140, Uetr, clean_text,
 };
-use syndic_iso20022::interbank::{self as iso, Attachment};
+use syndic_iso20022::interbank::{self as iso, Attachment, FurtherElements};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::numbers::Amount;
@@ -65,6 +65,7 @@ fn can_name(party: &iso::Party, account: AccountId) -> bool {
 /// The line has invalid XML, or its attachment says anything else than its fields.
 pub(crate) fn verified(line: &Line, currency: AssetCode, decimals: u8) -> Result<Option<iso::Transaction>, Reason> {
     if line.details.attachment.is_empty() {
+        FurtherElements::read(&line.details.further_elements).map_err(|_| Reason::FF01)?;
         return iso::structured_remittance(&line.details.structured_remittance).map(|_| None).map_err(|_| Reason::FF01);
     }
     let (transfer, payer, payee) = (attached(line).ok_or(Reason::FF01)?, line.payer.account, line.payee.account);
@@ -90,7 +91,7 @@ pub(crate) fn for_version_1(line: &Line) -> Result<Line, Reason> {
     };
     if !structured_remittance(line).is_empty() {
         Err(Reason::ERIN)
-    } else if !line.details.attachment.is_empty() && !attached(line).is_some_and(is_complete) {
+    } else if !line.details.further_elements.is_empty() || (!line.details.attachment.is_empty() && !attached(line).is_some_and(is_complete)) {
         Err(Reason::CH17)
     } else if plain.needs_v2() {
         Err(Reason::AG03)
@@ -104,6 +105,14 @@ pub(crate) fn structured_remittance(line: &Line) -> String {
     match attached(line).and_then(|transfer| transfer.attachment) {
         Some(attachment) => attachment.structured_remittance(),
         None => iso::structured_remittance(&line.details.structured_remittance).unwrap_or_default(),
+    }
+}
+
+/// A line's purpose, tax data and the like.
+pub(crate) fn further_elements(line: &Line) -> FurtherElements {
+    match attached(line).and_then(|transfer| transfer.attachment) {
+        Some(attachment) => attachment.further_elements(),
+        None => FurtherElements::read(&line.details.further_elements).unwrap_or_default(),
     }
 }
 

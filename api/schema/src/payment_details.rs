@@ -88,6 +88,9 @@ sparse! {
         remittance: String,
         /// The structured remittance information: the `Strd` elements of ISO 20022, as XML.
         structured_remittance: String,
+        /// Further elements of an ISO 20022 transaction, as XML: `Purp`, `RgltryRptg`, `Tax`, `RltdRmtInf`, and the parts of
+        /// `UltmtDbtr`, `Cdtr` and `UltmtCdtr` that have no field here.
+        further_elements: String,
         /// The id of the payment request to pay, on the payee's ledger.
         request: String,
         /// The UETR of the pull that the payment answers.
@@ -113,7 +116,7 @@ pub enum DetailsError {
     #[error("{0} is malformed, or has a control character")]
     Malformed(&'static str),
     /// Together they exceed this limit, in bytes.
-    #[error("the names, addresses and structured remittance information take more than {0} bytes")]
+    #[error("the names, addresses and structured data take more than {0} bytes")]
     TooLarge(usize),
     /// A note is not the JSON of details.
     #[error("the payment's details cannot be read")]

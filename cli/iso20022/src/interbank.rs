@@ -6,6 +6,7 @@
 //! The reader never shortens a text, and never chooses between two values of one field. It reports either as a [`Fault`].
 
 mod attachment;
+mod further;
 mod read;
 mod schema;
 mod tree;
@@ -17,8 +18,10 @@ mod tests;
 use crate::decimal::Decimal;
 
 pub use attachment::{Attachment, structured_remittance};
+pub use further::FurtherElements;
+pub(crate) use further::is_further;
 pub use read::{TRANSACTIONS_MAX, read, read_attachment, read_whole};
-pub(crate) use write::write_address;
+pub(crate) use write::{write_address, write_optional_party};
 pub use write::{
     Header, Original, TransactionStatus, write_recall, write_refusal, write_resolution, write_return, write_statuses,
     write_transfer,
@@ -142,6 +145,8 @@ pub struct Transaction {
     pub remittance: String,
     /// The `Strd` elements to write after the remittance text. The reader leaves them in the attachment.
     pub structured_remittance: String,
+    /// The XML text of the [`FurtherElements`] to write. The reader leaves them in the attachment.
+    pub further_elements: String,
     /// `UltmtDbtr/Nm`.
     pub ultimate_debtor: String,
     /// `UltmtCdtr/Nm`.

@@ -1,5 +1,6 @@
 //! The parts of a pain.001 transaction that only a payment to another bank carries. Internal to Syndic's crates.
 
+use crate::interbank::is_further;
 use crate::reading::{Element, ReadError, walk};
 use quick_xml::escape::escape;
 use std::io::BufRead;
@@ -27,11 +28,11 @@ pub struct Particulars {
     pub unstructured: String,
     /// All `Strd` elements, as XML.
     pub structured: String,
-    /// The path of an element that screening or an authority needs, and for which there is no field here.
-    pub unsupported: Option<String>,
-    /// The path of an element with other information for the creditor, for which there is no field either.
-    pub ignored: Option<String>,
-    /// How many elements of `structured` are open.
+    /// The purpose, tax data and the like, as XML.
+    pub further: String,
+    /// Whether the transaction names an ultimate debtor, which replaces its block's.
+    has_ultimate_debtor: bool,
+    /// How many elements of `structured` or `further` are open.
     depth: usize,
 }
 
@@ -46,8 +47,16 @@ fn append(all: &mut String, separator: &str, text: &str, element: &Element<'_>) 
 impl Particulars {
     fn take(&mut self, path: &str, element: &Element<'_>) -> Result<(), ReadError> {
         let (names, text) = (path.split('/').collect::<Vec<_>>(), element.text.replace(['\n', '\t'], " "));
+        self.has_ultimate_debtor |= path.starts_with("UltmtDbtr/") && !text.is_empty();
         match *names.as_slice() {
-            ["RmtInf", "Strd", ..] => return self.take_structured(names.get(1..).unwrap_or_default(), element),
+            ["RmtInf", "Strd", ..] => {
+                let xml = self.xml(names.get(1..).unwrap_or_default(), element);
+                append(&mut self.structured, "", &xml, element)?;
+            }
+            _ if self.depth >= names.len() || (is_further(&names) && !text.is_empty()) => {
+                let xml = self.xml(&names, element);
+                append(&mut self.further, "", &xml, element)?;
+            }
             _ if text.is_empty() => {}
             ["RmtInf", "Ustrd"] => append(&mut self.unstructured, " ", &text, element)?,
             ["Dbtr", "Nm"] => self.debtor_name = element.field().map(|_| text)?,
@@ -67,16 +76,14 @@ impl Particulars {
                 };
                 append(part, " ", &text, element)?;
             }
-            ["UltmtDbtr" | "UltmtCdtr" | "RgltryRptg" | "Tax", ..] => self.unsupported = Some(path.to_owned()),
-            ["Cdtr" | "Purp" | "RltdRmtInf", ..] => self.ignored = Some(path.to_owned()),
             _ => {}
         }
         Ok(())
     }
 
     /// Elements arrive as they end, so the first child opens its parents.
-    fn take_structured(&mut self, names: &[&str], element: &Element<'_>) -> Result<(), ReadError> {
-        let Some((name, parents)) = names.split_last() else { return Ok(()) };
+    fn xml(&mut self, names: &[&str], element: &Element<'_>) -> String {
+        let Some((name, parents)) = names.split_last() else { return String::new() };
         let mut xml: String = parents.iter().skip(self.depth).flat_map(|parent| ["<", *parent, ">"]).collect();
         if self.depth <= parents.len() {
             let is_amount = name.ends_with("Amt") && !element.text.is_empty();
@@ -85,7 +92,16 @@ impl Particulars {
         }
         xml.extend(["</", *name, ">"]);
         self.depth = parents.len();
-        append(&mut self.structured, "", &xml, element)
+        xml
+    }
+
+    fn within(mut self, block: &Self) -> Self {
+        (self.debtor_name, self.debtor_address) = (block.debtor_name.clone(), block.debtor_address.clone());
+        if !self.has_ultimate_debtor {
+            self.ultimate_debtor.clone_from(&block.ultimate_debtor);
+            self.further.insert_str(0, &block.further);
+        }
+        self
     }
 }
 
@@ -97,10 +113,10 @@ pub fn read(input: impl BufRead, mut each: impl FnMut(usize, Particulars)) -> Re
     let (mut block, mut open, mut number) = (Particulars::default(), None::<Particulars>, 0);
     let visit = |element: &Element<'_>| {
         match (element.path, element.path.strip_prefix("PmtInf/CdtTrfTxInf/")) {
-            (_, Some(path)) => open.get_or_insert_with(|| block.clone()).take(path, element)?,
+            (_, Some(path)) => open.get_or_insert_default().take(path, element)?,
             ("PmtInf/CdtTrfTxInf", _) => {
                 number += 1;
-                each(number, open.take().unwrap_or_default());
+                each(number, open.take().unwrap_or_default().within(&block));
             }
             ("PmtInf", _) => block = Particulars::default(),
             (path, _) => block.take(path.strip_prefix("PmtInf/").unwrap_or_default(), element)?,
@@ -127,6 +143,6 @@ mod tests {
         let mut all = Vec::new();
         read(file.as_bytes(), |_, found| all.push(found)).unwrap();
         assert_eq!([&all[0].structured, &all[0].ultimate_debtor, &all[1].ultimate_debtor], [structured, "Parent", ""]);
-        assert_eq!((&*all[1].creditor_address[3], all[1].unsupported.as_deref()), ("Rotterdam", Some("Tax/RefNb")));
+        assert_eq!((&*all[1].creditor_address[3], &*all[1].further), ("Rotterdam", "<Tax><RefNb>1</RefNb></Tax>"));
     }
 }

@@ -1,6 +1,6 @@
 //! Writing a statement (camt.053.001.08) or a notification (camt.054.001.08).
 
-use crate::interbank::{Address, structured_remittance, write_address};
+use crate::interbank::{Address, FurtherElements, structured_remittance, write_address, write_optional_party};
 use crate::writing::Writer;
 use std::io::{self, Write};
 
@@ -124,6 +124,8 @@ pub struct EntryDetails<'a> {
     pub ultimate_creditor: &'a str,
     /// The `Strd` elements of the remittance information, as XML.
     pub structured: &'a str,
+    /// The purpose, tax data and the like, as XML. A statement has no place for regulatory reporting.
+    pub further: &'a str,
     /// The id of the payment that it returns.
     pub returns: &'a str,
     /// The reason for that return in words.
@@ -383,6 +385,7 @@ fn details(
     writer.amount(entry.amount, currency)?;
     writer.value("CdtDbtInd", if entry.is_credit { "CRDT" } else { "DBIT" })?;
     more.conversion.iter().try_for_each(|conversion| amounts(writer, entry, conversion, currency))?;
+    let further = FurtherElements::read(more.further).unwrap_or_default();
     // A return keeps the roles of the payment that it reverses.
     let is_return = matches!(entry.family, Family::Return | Family::DirectDebitRefund);
     if !entry.counterparty.is_empty() {
@@ -391,15 +394,19 @@ fn details(
         if !is_creditor {
             counterparty(writer, "Dbtr", entry, more)?;
         }
-        writer.text("UltmtDbtr/Pty/Nm", more.ultimate_debtor, 140)?;
+        write_optional_party(writer, &["UltmtDbtr", "Pty"], more.ultimate_debtor, &further)?;
         if is_creditor {
             counterparty(writer, "Cdtr", entry, more)?;
+        } else {
+            write_optional_party(writer, &["Cdtr", "Pty"], "", &further)?;
         }
-        writer.text("UltmtCdtr/Pty/Nm", more.ultimate_creditor, 140)?;
+        write_optional_party(writer, &["UltmtCdtr", "Pty"], more.ultimate_creditor, &further)?;
         writer.close()?;
     }
+    writer.elements(&further.named(&["Purp", "RltdRmtInf"]))?;
     remittance(writer, entry.remittance, more.structured)?;
     writer.value("RltdDts/TxDtTm", entry.time)?;
+    writer.elements(&further.named(&["Tax"]))?;
     if is_return {
         let code = match entry.reason_code {
             "" if entry.family == Family::DirectDebitRefund => "MD06",

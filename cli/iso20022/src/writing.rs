@@ -43,6 +43,9 @@ impl<W: Write> Writer<W> {
 
     /// Writes elements that are known to be well-formed.
     pub(crate) fn elements(&mut self, xml: &str) -> io::Result<()> {
+        if xml.is_empty() {
+            return Ok(());
+        }
         writeln!(self.output, "{:indent$}{xml}", "", indent = 2 * self.open.len())
     }
 

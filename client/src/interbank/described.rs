@@ -40,6 +40,7 @@ impl Line {
         self.details.ultimate_payer = clean_text(&details.ultimate_payer);
         self.details.ultimate_payee = clean_text(&details.ultimate_payee);
         self.details.structured_remittance.clone_from(&details.structured_remittance);
+        self.details.further_elements.clone_from(&details.further_elements);
         (self.details.request, self.details.answers) = (details.request.parse().ok(), details.answers.parse().ok());
         if self.details.is_within_limits() {
             Ok(())
@@ -56,6 +57,7 @@ impl Line {
         own.ultimate_payer = self.details.ultimate_payer.to_string();
         own.ultimate_payee = self.details.ultimate_payee.to_string();
         own.structured_remittance.clone_from(&self.details.structured_remittance);
+        own.further_elements.clone_from(&self.details.further_elements);
         (own.end_to_end_id, own.uetr) = (self.end_to_end_id.to_string(), self.uetr.to_string());
         own
     }

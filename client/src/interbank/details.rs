@@ -6,7 +6,7 @@ use syndic_types::instruction::PaymentId;
 
 /// The longest attachment, in bytes.
 pub const ATTACHMENT_BYTES_MAX: usize = 16 * 1024;
-/// The longest structured remittance information, in bytes.
+/// The longest structured remittance information, and the longest further elements, in bytes.
 pub(super) const REMITTANCE_BYTES_MAX: usize = 4096;
 /// The longest content of a pull, in bytes.
 pub const OBJECT_BYTES_MAX: usize = 8 * 1024;
@@ -18,6 +18,8 @@ pub struct Details {
     pub attachment: String,
     /// The `Strd` elements of ISO 20022 remittance information, in a line without an attachment.
     pub structured_remittance: String,
+    /// The purpose, tax data and the like in ISO 20022 XML, in a line without an attachment.
+    pub further_elements: String,
     /// The name of the party on whose behalf the payer pays.
     pub ultimate_payer: Text<560>,
     /// The name of the party on whose behalf the payee is paid.
@@ -32,7 +34,7 @@ pub struct Details {
 
 pub(super) type WireDetails = (
     Bytes<ATTACHMENT_BYTES_MAX>,
-    Bytes<REMITTANCE_BYTES_MAX>,
+    (Bytes<REMITTANCE_BYTES_MAX>, Bytes<REMITTANCE_BYTES_MAX>),
     Text<560>,
     Text<560>,
     Option<PaymentId>,
@@ -49,14 +51,15 @@ impl Details {
     pub(super) const fn is_within_limits(&self) -> bool {
         self.attachment.len() <= ATTACHMENT_BYTES_MAX
             && self.structured_remittance.len() <= REMITTANCE_BYTES_MAX
+            && self.further_elements.len() <= REMITTANCE_BYTES_MAX
             && self.object.len() <= OBJECT_BYTES_MAX
     }
 
     pub(super) fn to_wire(&self) -> impl Encode {
-        let Self { attachment, structured_remittance, ultimate_payer, ultimate_payee, request, answers, object } = self;
+        let Self { attachment, structured_remittance, further_elements, ultimate_payer, ultimate_payee, request, answers, object } = self;
         (
             attachment.as_bytes(),
-            structured_remittance.as_bytes(),
+            (structured_remittance.as_bytes(), further_elements.as_bytes()),
             ultimate_payer,
             ultimate_payee,
             request,
@@ -66,12 +69,13 @@ impl Details {
     }
 
     pub(super) fn from_wire(wire: WireDetails) -> Option<Self> {
-        let (attachment, structured_remittance, ultimate_payer, ultimate_payee, request, answers, object) = wire;
+        let (attachment, (remittance, further), ultimate_payer, ultimate_payee, request, answers, object) = wire;
         let (attachment, object) = (String::from_utf8(attachment.into_vec()).ok()?, object.into_vec());
-        let structured_remittance = String::from_utf8(structured_remittance.into_vec()).ok()?;
+        let structured_remittance = String::from_utf8(remittance.into_vec()).ok()?;
         Some(Self {
             attachment,
             structured_remittance,
+            further_elements: String::from_utf8(further.into_vec()).ok()?,
             ultimate_payer,
             ultimate_payee,
             request,

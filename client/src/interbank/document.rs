@@ -50,6 +50,9 @@ pub struct LineDocument {
     /// The `Strd` elements of ISO 20022 remittance information.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub structured_remittance: Option<String>,
+    /// The purpose, tax data and the like, in ISO 20022 XML.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub further_elements: Option<String>,
     /// The payment request that it pays.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub request: Option<String>,
@@ -114,6 +117,7 @@ impl LineDocument {
             ultimate_payer: present(&details.ultimate_payer),
             ultimate_payee: present(&details.ultimate_payee),
             structured_remittance: Some(details.structured_remittance.clone()).filter(|xml| !xml.is_empty()),
+            further_elements: Some(details.further_elements.clone()).filter(|xml| !xml.is_empty()),
             request: details.request.map(|request| request.to_string()),
             answers: details.answers,
             object: Some(hex::encode(&details.object)).filter(|digits| !digits.is_empty()),

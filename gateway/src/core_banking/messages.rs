@@ -303,6 +303,7 @@ impl Translator {
             creditor: self.party(&line.payee),
             remittance: line.remittance.to_string(),
             structured_remittance: line.details.structured_remittance.clone(),
+            further_elements: line.details.further_elements.clone(),
             ultimate_debtor: line.details.ultimate_payer.to_string(),
             ultimate_creditor: line.details.ultimate_payee.to_string(),
             ..iso::Transaction::default()

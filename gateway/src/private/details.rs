@@ -1,10 +1,10 @@
 //! The details that a payment on the ledger has no fields for: read from the payer's note, and written for the payee.
 
-use crate::attachment::structured_remittance;
+use crate::attachment::{further_elements, structured_remittance};
 use syndic_client::api::booked::ReturnText;
 use syndic_client::api::payment_details::PaymentDetails;
 use syndic_client::interbank::{Line, LineKind, Party, Reason, clean_text};
-use syndic_types::instruction::Instruction;
+use syndic_types::instruction::{Instruction, ORDER_ID_BYTES_MAX};
 
 /// Adds a payer's details to its line. Malformed ones make the line fail its check, so the payment goes back with FF01.
 pub(super) fn describe(line: &mut Line, details: Option<&PaymentDetails>) {
@@ -23,12 +23,19 @@ pub(super) fn describe(line: &mut Line, details: Option<&PaymentDetails>) {
 fn details_of(line: &Line) -> PaymentDetails {
     let mut details = line.payment_details();
     details.structured_remittance = structured_remittance(line);
+    details.further_elements = further_elements(line).to_xml();
     details
 }
 
 /// Why the details of an incoming payment could not reach its payee whole.
 pub(super) fn objection(line: &Line, has_notes: bool) -> Option<Reason> {
     let own = (line.kind == LineKind::Payment).then(|| details_of(line))?;
+    if !has_notes && own.end_to_end_id.len() > ORDER_ID_BYTES_MAX {
+        return Some(Reason::CH15);
+    }
+    if !has_notes && further_elements(line).are_essential() {
+        return Some(Reason::CH17);
+    }
     let is_plain =
         [&own.ultimate_payer, &own.ultimate_payee, &own.structured_remittance].iter().all(|text| text.is_empty());
     let fits = if has_notes { own.check().is_ok() } else { is_plain };

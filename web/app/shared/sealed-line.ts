@@ -39,7 +39,7 @@ const party = (account: string, name?: string) => join(encode(codecs.AccountId, 
 
 function encodeLine(line: Line): Uint8Array {
   const request = encode(option(codecs.PaymentId), line.request);
-  const details = join(Uint8Array.of(2), absent(4), request, absent(1), blob(line.object));
+  const details = join(Uint8Array.of(2), absent(5), request, absent(1), blob(line.object));
   return join(
     ANY_UETR,
     Uint8Array.of(KINDS[line.kind], 0),

@@ -2,7 +2,7 @@
 
 use super::schema::{REMITTANCE, TRANSACTION, conform, sort};
 use super::tree::{BYTES_MAX, Builder, Node, too_long};
-use super::{Fault, Kind, Transaction};
+use super::{Fault, FurtherElements, Kind, Transaction};
 use crate::initiation::electronic_reference;
 use crate::reading::walk;
 
@@ -40,6 +40,11 @@ impl Attachment {
     pub fn structured_remittance(&self) -> String {
         let items = self.0.find("RmtInf").into_iter().flat_map(|own| &own.children);
         items.filter(|item| item.name == "Strd").map(Node::to_xml).collect()
+    }
+
+    /// Its purpose, tax data and the like.
+    pub fn further_elements(&self) -> FurtherElements {
+        FurtherElements::of(&self.0)
     }
 
     /// Whether it tells the creditor no more than names, addresses, accounts, the end-to-end id and a remittance text.
@@ -108,17 +113,22 @@ pub fn structured_remittance(xml: &str) -> Result<String, Fault> {
     if xml.is_empty() {
         return Ok(String::new());
     }
+    let mut node = parse("RmtInf", xml)?;
+    if node.children.iter().any(|item| item.name != "Strd") {
+        return Err(Fault::new("CH17", "structured remittance information consists of Strd elements"));
+    }
+    conform(&mut node, REMITTANCE)?;
+    Ok(node.children.iter().map(Node::to_xml).collect())
+}
+
+/// The element with this name and content.
+pub(super) fn parse(name: &str, xml: &str) -> Result<Node, Fault> {
     let mut builder = Builder::default();
-    let walked = walk(document(&format!("<RmtInf>{xml}</RmtInf>")).as_bytes(), |element| {
+    let walked = walk(document(&format!("<{name}>{xml}</{name}>")).as_bytes(), |element| {
         builder.take(element);
         Ok(true)
     });
     walked.map_err(|error| Fault::new("FF01", error.to_string()))?;
-    match builder.finish()?.as_mut_slice() {
-        [node] if node.children.iter().all(|item| item.name == "Strd") => {
-            conform(node, REMITTANCE)?;
-            Ok(node.children.iter().map(Node::to_xml).collect())
-        }
-        _ => Err(Fault::new("CH17", "structured remittance information consists of Strd elements")),
-    }
+    let all = <[Node; 1]>::try_from(builder.finish()?);
+    all.map(|[node]| node).map_err(|_| Fault::new("CH17", format!("an element is outside {name}")))
 }

@@ -60,11 +60,17 @@ pub(super) fn conform(node: &mut Node, content: &str) -> Result<(), Fault> {
         ([_, ..], _) => Err(Fault::new("CH17", " cannot have an attribute")),
         ([], "any") => check_envelope(node),
         ([], _) => match MODELS.get(content) {
-            Some(model) => conform_children(node, model),
+            Some(model) => conform_children(node, model, true),
             None => conform_text(node, content),
         },
     };
     checked.map_err(|fault| Fault { text: format!("/{}{}", node.name, fault.text), ..fault })
+}
+
+/// Sorts and checks an element that may lack mandatory children.
+pub(super) fn conform_part(node: &mut Node, content: &str) -> Result<(), Fault> {
+    sort(node, content);
+    conform_children(node, MODELS.get(content).unwrap_or(&Model::default()), false)
 }
 
 fn check_envelope(node: &Node) -> Result<(), Fault> {
@@ -79,7 +85,7 @@ fn check_envelope(node: &Node) -> Result<(), Fault> {
     }
 }
 
-fn conform_children(node: &mut Node, model: &Model) -> Result<(), Fault> {
+fn conform_children(node: &mut Node, model: &Model, is_whole: bool) -> Result<(), Fault> {
     if !std::mem::take(&mut node.text).trim().is_empty() {
         return Err(Fault::new("CH16", " must contain elements, not a text"));
     }
@@ -103,6 +109,7 @@ fn conform_children(node: &mut Node, model: &Model) -> Result<(), Fault> {
     for Member { name, occurs, .. } in &model.members {
         match node.children.iter().filter(|child| child.name == *name).count() {
             count if occurs.contains(&count) => {}
+            0 if !is_whole => {}
             0 => return Err(Fault::new("CH21", format!("/{name} is missing"))),
             count => return Err(Fault::new("CH17", format!("/{name} occurs {count} times"))),
         }

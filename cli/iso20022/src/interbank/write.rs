@@ -1,6 +1,6 @@
 //! Writing pacs.008, pacs.002, pacs.004, camt.056 and camt.029. A message is valid against its schema, or it is not written.
 
-use super::{Address, Fault, Kind, NOT_PROVIDED, Party, Transaction, structured_remittance};
+use super::{Address, Fault, FurtherElements, Kind, NOT_PROVIDED, Party, Transaction, structured_remittance};
 use super::{is_valid_amount, is_valid_bic, is_valid_country, is_valid_currency, is_valid_uetr};
 use crate::status::write_reason;
 use crate::writing::Writer;
@@ -114,7 +114,7 @@ fn write_remittance<W: Write>(writer: &mut Writer<W>, payment: &Transaction) -> 
 fn write_original<W: Write>(writer: &mut Writer<W>, payment: &Transaction) -> io::Result<()> {
     writer.open("OrgnlTxRef")?;
     writer.text("RmtInf/Ustrd", &payment.remittance, 140)?;
-    write_parties(writer, payment, true)?;
+    write_parties(writer, payment, true, "")?;
     writer.close()
 }
 
@@ -133,12 +133,22 @@ pub(crate) fn write_address<W: Write>(writer: &mut Writer<W>, address: &Address)
     writer.close()
 }
 
-/// Writes a party's name and address inside the nested elements `names`.
-fn write_party<W: Write>(writer: &mut Writer<W>, names: &[&'static str], party: &Party) -> io::Result<()> {
+/// Writes a party's name, address and further XML inside the nested elements `names`.
+fn write_party<W: Write>(writer: &mut Writer<W>, names: &[&'static str], party: &Party, further: &str) -> io::Result<()> {
     names.iter().try_for_each(|name| writer.open(name))?;
     writer.text("Nm", &party.name, 140)?;
     write_address(writer, &party.address)?;
+    writer.elements(further)?;
     names.iter().try_for_each(|_| writer.close())
+}
+
+/// Writes a party without an account inside the nested elements `names`, if there is one.
+pub(crate) fn write_optional_party<W: Write>(writer: &mut Writer<W>, names: &[&'static str], name: &str, further: &FurtherElements) -> io::Result<()> {
+    let parts = further.within(names.first().copied().unwrap_or_default());
+    if parts.is_empty() {
+        return writer.text(&format!("{}/Nm", names.join("/")), name, 140);
+    }
+    write_party(writer, names, &Party { name: name.to_owned(), ..Party::default() }, &parts)
 }
 
 fn write_account<W: Write>(writer: &mut Writer<W>, name: &str, party: &Party) -> io::Result<()> {
@@ -161,13 +171,13 @@ fn write_agent<W: Write>(writer: &mut Writer<W>, name: &'static str, party: &Par
 }
 
 /// Writes both parties, their accounts and their banks. The reference to an original payment wraps each party in `Pty`.
-fn write_parties<W: Write>(writer: &mut Writer<W>, payment: &Transaction, is_wrapped: bool) -> io::Result<()> {
+fn write_parties<W: Write>(writer: &mut Writer<W>, payment: &Transaction, is_wrapped: bool, creditor_ids: &str) -> io::Result<()> {
     let names = |name| if is_wrapped { vec![name, "Pty"] } else { vec![name] };
-    write_party(writer, &names("Dbtr"), &payment.debtor)?;
+    write_party(writer, &names("Dbtr"), &payment.debtor, "")?;
     write_account(writer, "DbtrAcct", &payment.debtor)?;
     write_agent(writer, "DbtrAgt", &payment.debtor)?;
     write_agent(writer, "CdtrAgt", &payment.creditor)?;
-    write_party(writer, &names("Cdtr"), &payment.creditor)?;
+    write_party(writer, &names("Cdtr"), &payment.creditor, creditor_ids)?;
     write_account(writer, "CdtrAcct", &payment.creditor)
 }
 
@@ -194,9 +204,11 @@ pub fn write_transfer(output: impl Write, header: &Header<'_>, payment: &Transac
     writer.named_amount("IntrBkSttlmAmt", &payment.amount.to_string(), &payment.currency)?;
     writer.value("IntrBkSttlmDt", &payment.settlement_date)?;
     writer.value("ChrgBr", "SLEV")?;
-    writer.text("UltmtDbtr/Nm", &payment.ultimate_debtor, 140)?;
-    write_parties(&mut writer, payment, false)?;
-    writer.text("UltmtCdtr/Nm", &payment.ultimate_creditor, 140)?;
+    let further = FurtherElements::read(&payment.further_elements).map_err(io::Error::other)?;
+    write_optional_party(&mut writer, &["UltmtDbtr"], &payment.ultimate_debtor, &further)?;
+    write_parties(&mut writer, payment, false, &further.within("Cdtr"))?;
+    write_optional_party(&mut writer, &["UltmtCdtr"], &payment.ultimate_creditor, &further)?;
+    writer.elements(&further.named(&["Purp", "RgltryRptg", "Tax", "RltdRmtInf"]))?;
     write_remittance(&mut writer, payment)?;
     writer.end()
 }

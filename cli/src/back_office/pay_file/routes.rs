@@ -14,7 +14,7 @@ use std::time::Duration;
 use syndic_client::api::payment_details::{PartyAddress, PaymentDetails, files};
 use syndic_client::client::Client;
 use syndic_client::routing::{Route, check_details, transfer_of};
-use syndic_iso20022::interbank::structured_remittance;
+use syndic_iso20022::interbank::{FurtherElements, structured_remittance};
 use syndic_iso20022::particulars::{self, Address, Particulars};
 use syndic_types::account::AccountId;
 use syndic_types::codec::Text;
@@ -29,11 +29,12 @@ fn address(parts: Address) -> PartyAddress {
     own
 }
 
-/// Adds what a message says beyond its row.
-fn complete(order: &mut Order, found: Particulars) -> Result<(), String> {
-    let Some(Routed { route, details, .. }) = order.routed.as_deref_mut() else { return Ok(()) };
-    if let Some(path) = found.unsupported {
-        return Err(format!("{path} cannot be carried"));
+/// Adds what a message says beyond its row. Says whether it left out mere information, which an older gateway cannot read.
+fn complete(order: &mut Order, found: Particulars, reads_v2: bool) -> Result<bool, String> {
+    let Some(Routed { route, details, .. }) = order.routed.as_deref_mut() else { return Ok(false) };
+    let further = FurtherElements::read(&found.further).map_err(|fault| fault.text)?;
+    if reads_v2 || further.are_essential() {
+        details.further_elements = further.to_xml();
     }
     if route.is_deposit() {
         (details.payer_name, details.payer_address) = (found.debtor_name, address(found.debtor_address));
@@ -47,7 +48,7 @@ fn complete(order: &mut Order, found: Particulars) -> Result<(), String> {
     if !order.remittance.as_ref().map_or("", Text::as_str).contains(&found.unstructured) {
         details.remittance = found.unstructured;
     }
-    Ok(())
+    Ok(details.further_elements.is_empty() && !found.further.is_empty())
 }
 
 /// Makes a fault of each direct debit whose payer is on another ledger.
@@ -95,7 +96,7 @@ pub(crate) async fn assign(
     }
     if routes.values().any(|route| *route == Route::Proxy { has_details: false }) {
         let warning =
-            "names, addresses and structured remittance information reach other banks only from protocol 5 on";
+            "names, addresses, purposes, tax data and structured remittance information reach other banks only from protocol 5 on";
         return Ok(orders
             .iter()
             .find(|order| order.payee_name.is_some())
@@ -113,14 +114,19 @@ pub(crate) async fn assign(
     }
     let (mut reasons, mut ignored) = (BTreeMap::new(), None);
     if let Some(message) = input.message() {
-        let take = |line: usize, mut found: Particulars| {
+        let directory = client.directory().await?;
+        let take = |line: usize, found: Particulars| {
             let place = orders.binary_search_by_key(&line, |order| order.line).ok();
             let Some(order) = place.and_then(|place| orders.get_mut(place)).filter(|order| order.routed.is_some())
             else {
                 return;
             };
-            ignored = ignored.take().or(found.ignored.take().map(|path| (line, path)));
-            reasons.extend(complete(order, found).err().map(|reason| (line, reason)));
+            let reads_v2 = [order.payer, order.payee].iter().all(|own| directory.reads_v2(own.institution) || !directory.has_gateway(own.institution));
+            let reads_v2 = reads_v2 || order.is_deposit();
+            match complete(order, found, reads_v2) {
+                Ok(is_partial) => ignored = ignored.or(is_partial.then_some(line)),
+                Err(reason) => reasons.extend([(line, reason)]),
+            }
         };
         particulars::read(message.xml.reader().map_err(Failure::usage)?, take).map_err(Failure::usage)?;
     }
@@ -133,7 +139,7 @@ pub(crate) async fn assign(
         faults.push(Fault::on_line(order.line, "", format!("it would not reach the payee's bank whole: {reason}")));
         false
     });
-    let warn = |(line, path)| input.placed(&format!("line {line}: {path} is not sent to the payee's bank"));
+    let warn = |line: usize| input.placed(&format!("line {line}: Purp, RltdRmtInf and the creditor's ids are sent only between upgraded gateways"));
     Ok(ignored.map(warn).into_iter().collect())
 }
 

@@ -45,13 +45,14 @@ fn iso_entry<'a>(line: &'a Line<'_>) -> (report::Entry<'a>, EntryDetails<'a>) {
         remittance,
         reason_code: &entry.reason_code,
     };
-    let [uetr, ultimate_debtor, ultimate_creditor, structured] = line.carried();
+    let [uetr, ultimate_debtor, ultimate_creditor, structured, further] = line.carried();
     let details = EntryDetails {
         address: line.address(),
         uetr,
         ultimate_debtor,
         ultimate_creditor,
         structured,
+        further,
         name: line.name,
         returns: &entry.returns,
         reason: if entry.returns.is_empty() { "" } else { &entry.remittance },

@@ -45,6 +45,7 @@ pub(super) async fn read(
             let mut details = line.payment_details();
             if let Some(attachment) = read_attachment(&line.details.attachment).and_then(|own| own.attachment) {
                 details.structured_remittance = attachment.structured_remittance();
+                details.further_elements = attachment.further_elements().to_xml();
             }
             let given = |text: &str| (!text.is_empty()).then(|| text.to_owned());
             booking.counterparty = Some(AccountText(line.payer.account));

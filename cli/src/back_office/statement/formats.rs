@@ -8,7 +8,7 @@ use crate::terminal::showing::{table, text};
 use std::io::{self, Write};
 
 /// The columns that follow those of the journal.
-const FURTHER_HEADINGS: [&str; 13] = [
+const FURTHER_HEADINGS: [&str; 14] = [
     "entry_id",
     "counterparty_name",
     "original_run",
@@ -22,6 +22,7 @@ const FURTHER_HEADINGS: [&str; 13] = [
     "ultimate_payer",
     "ultimate_payee",
     "structured_remittance",
+    "further_elements",
 ];
 
 fn headings() -> Vec<&'static str> {

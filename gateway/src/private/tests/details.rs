@@ -36,7 +36,12 @@ async fn a_credit_has_the_payers_name_the_uetr_and_the_whole_end_to_end_id() {
     let (bank, id) = (Bank::new().await, "上海分公司十二月份货款发票号0017");
     let mut line = Line { end_to_end_id: clean_text(id), ..incoming(0, LineKind::Payment, 9, own(1)).1 };
     line.details.structured_remittance = STRUCTURED.to_owned();
-    assert_eq!([true, false].map(|notes| crate::private::details::objection(&line, notes)), [None, Some(Reason::ERIN)]);
+    let short = Line { end_to_end_id: clean_text("17"), ..line.clone() };
+    let mut taxed = short.clone();
+    taxed.details.further_elements = "<Tax><RefNb>1</RefNb></Tax>".to_owned();
+    for (line, reason) in [(&line, Reason::CH15), (&short, Reason::ERIN), (&taxed, Reason::CH17)] {
+        assert_eq!([true, false].map(|notes| crate::private::details::objection(line, notes)), [None, Some(reason)]);
+    }
     bank.books.credit(&bank.received(1), &[(0, line.clone())]).await.unwrap();
     let credit = bank.ledger.history().payments.last().unwrap().record_id().unwrap().instruction;
     let found = bank.ledger.details(&[credit]).await.unwrap().remove(0).details.unwrap();
