@@ -21,11 +21,11 @@ pub use attachment::{Attachment, structured_remittance};
 pub use further::FurtherElements;
 pub(crate) use further::is_further;
 pub use read::{TRANSACTIONS_MAX, read, read_attachment, read_whole};
-pub(crate) use write::{write_address, write_optional_party};
 pub use write::{
     Header, Original, TransactionStatus, write_recall, write_refusal, write_resolution, write_return, write_statuses,
     write_transfer,
 };
+pub(crate) use write::{write_address, write_optional_party};
 
 /// The value of a mandatory reference that the sender does not have.
 pub const NOT_PROVIDED: &str = "NOTPROVIDED";

@@ -56,7 +56,16 @@ impl Details {
     }
 
     pub(super) fn to_wire(&self) -> impl Encode {
-        let Self { attachment, structured_remittance, further_elements, ultimate_payer, ultimate_payee, request, answers, object } = self;
+        let Self {
+            attachment,
+            structured_remittance,
+            further_elements,
+            ultimate_payer,
+            ultimate_payee,
+            request,
+            answers,
+            object,
+        } = self;
         (
             attachment.as_bytes(),
             (structured_remittance.as_bytes(), further_elements.as_bytes()),

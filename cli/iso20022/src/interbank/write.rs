@@ -134,7 +134,12 @@ pub(crate) fn write_address<W: Write>(writer: &mut Writer<W>, address: &Address)
 }
 
 /// Writes a party's name, address and further XML inside the nested elements `names`.
-fn write_party<W: Write>(writer: &mut Writer<W>, names: &[&'static str], party: &Party, further: &str) -> io::Result<()> {
+fn write_party<W: Write>(
+    writer: &mut Writer<W>,
+    names: &[&'static str],
+    party: &Party,
+    further: &str,
+) -> io::Result<()> {
     names.iter().try_for_each(|name| writer.open(name))?;
     writer.text("Nm", &party.name, 140)?;
     write_address(writer, &party.address)?;
@@ -143,7 +148,12 @@ fn write_party<W: Write>(writer: &mut Writer<W>, names: &[&'static str], party: 
 }
 
 /// Writes a party without an account inside the nested elements `names`, if there is one.
-pub(crate) fn write_optional_party<W: Write>(writer: &mut Writer<W>, names: &[&'static str], name: &str, further: &FurtherElements) -> io::Result<()> {
+pub(crate) fn write_optional_party<W: Write>(
+    writer: &mut Writer<W>,
+    names: &[&'static str],
+    name: &str,
+    further: &FurtherElements,
+) -> io::Result<()> {
     let parts = further.within(names.first().copied().unwrap_or_default());
     if parts.is_empty() {
         return writer.text(&format!("{}/Nm", names.join("/")), name, 140);
@@ -171,7 +181,12 @@ fn write_agent<W: Write>(writer: &mut Writer<W>, name: &'static str, party: &Par
 }
 
 /// Writes both parties, their accounts and their banks. The reference to an original payment wraps each party in `Pty`.
-fn write_parties<W: Write>(writer: &mut Writer<W>, payment: &Transaction, is_wrapped: bool, creditor_ids: &str) -> io::Result<()> {
+fn write_parties<W: Write>(
+    writer: &mut Writer<W>,
+    payment: &Transaction,
+    is_wrapped: bool,
+    creditor_ids: &str,
+) -> io::Result<()> {
     let names = |name| if is_wrapped { vec![name, "Pty"] } else { vec![name] };
     write_party(writer, &names("Dbtr"), &payment.debtor, "")?;
     write_account(writer, "DbtrAcct", &payment.debtor)?;

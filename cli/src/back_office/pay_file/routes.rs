@@ -95,8 +95,7 @@ pub(crate) async fn assign(
         return Ok(Vec::new());
     }
     if routes.values().any(|route| *route == Route::Proxy { has_details: false }) {
-        let warning =
-            "names, addresses, purposes, tax data and structured remittance information reach other banks only from protocol 5 on";
+        let warning = "names, addresses, purposes, tax data and structured remittance information reach other banks only from protocol 5 on";
         return Ok(orders
             .iter()
             .find(|order| order.payee_name.is_some())
@@ -121,7 +120,9 @@ pub(crate) async fn assign(
             else {
                 return;
             };
-            let reads_v2 = [order.payer, order.payee].iter().all(|own| directory.reads_v2(own.institution) || !directory.has_gateway(own.institution));
+            let reads_v2 = [order.payer, order.payee]
+                .iter()
+                .all(|own| directory.reads_v2(own.institution) || !directory.has_gateway(own.institution));
             let reads_v2 = reads_v2 || order.is_deposit();
             match complete(order, found, reads_v2) {
                 Ok(is_partial) => ignored = ignored.or(is_partial.then_some(line)),
@@ -139,7 +140,11 @@ pub(crate) async fn assign(
         faults.push(Fault::on_line(order.line, "", format!("it would not reach the payee's bank whole: {reason}")));
         false
     });
-    let warn = |line: usize| input.placed(&format!("line {line}: Purp, RltdRmtInf and the creditor's ids are sent only between upgraded gateways"));
+    let warn = |line: usize| {
+        input.placed(&format!(
+            "line {line}: Purp, RltdRmtInf and the creditor's ids are sent only between upgraded gateways"
+        ))
+    };
     Ok(ignored.map(warn).into_iter().collect())
 }
 

@@ -123,7 +123,8 @@ impl Line<'_> {
     /// The UETR, the ultimate payer, the ultimate payee, the structured remittance information and the further elements.
     pub(crate) fn carried(&self) -> [&str; 5] {
         self.details.map_or([""; 5], |own| {
-            [&own.uetr, &own.ultimate_payer, &own.ultimate_payee, &own.structured_remittance, &own.further_elements].map(String::as_str)
+            [&own.uetr, &own.ultimate_payer, &own.ultimate_payee, &own.structured_remittance, &own.further_elements]
+                .map(String::as_str)
         })
     }
 

@@ -143,24 +143,13 @@ fn a_customer_sees_each_outcome_and_a_restored_private_ledger_stops_its_gateway_
     banks.await_balances([97_900, 2_400]);
     check_key_replacement(&banks);
     check_directory(&banks);
-    check_shared_accounts(&banks);
-    std::fs::write(banks.0.path("payers.sh"), include_str!("interbank_payers.sh")).unwrap();
-    banks.0.run(&format!("bash payers.sh {}", [100, AB_API, CD_API].map(|api| banks.url(api)).join(" "))).done();
 }
 
-/// Alice deals with shops on the shared ledger: at her own bank, at the other private one, and at one without a gateway.
-fn check_shared_accounts(banks: &Banks) {
-    let shared = |arguments: &str| banks.0.run(&format!("syndic --json {arguments}")).done().json();
-    let holder = text(&shared("keys new --unprotected --out shop.key"), "public");
-    for bank in ["AB", "CD", "EF"] {
-        let shop = AccountId { institution: bank.parse().unwrap(), number: 4004u64.into() }.to_string();
-        shared(&format!("account open {shop} --holder {holder} --key testnet/keys/{bank}.key"));
-        let paid = banks.transfer("8", &shop, 120).done().json();
-        shared(&format!("return {}:1 1 --key shop.key", text(&paid["outbound"][0], "shared_transaction")));
-        shared(&format!("transfer 2 DEM --from {shop} --to {ALICE} --key shop.key --timeout 120"));
-        assert_eq!(number(&shared(&format!("balance {shop} DEM"))["balances"][0], "available"), Some(500));
-    }
-    banks.await_balances([95_400, 3_400]);
+/// `SYNDIC_RECORD=1` writes the manual's table.
+#[test]
+fn each_kind_of_payer_reaches_each_kind_of_payee_as_the_manual_says() {
+    let driver = syndic_tests::network::shell::checkout().join("tests/reach/run");
+    Shell::installed().run(&format!("'{}'", driver.display())).done();
 }
 
 /// Replaces AB's `gateway.key` while a payment waits in a proxy account. It shares the network, which is slow to start.
