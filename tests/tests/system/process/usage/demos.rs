@@ -294,6 +294,11 @@ fn check_interbank(environment: &str, arguments: &str, orders: u64) -> serde_jso
         assert!(count(pointer) > 0, "{pointer}: {report}");
     }
     assert!((0..6).all(|outage| count(&format!("/outages/{outage}/in_transit")) > 0), "{report}");
+    for purpose in ["to_shared_account", "from_shared_account", "till_purchase", "direct_debit", "recall"] {
+        assert!(count(&format!("/retail/{purpose}")) > 0, "{purpose}: {report}");
+    }
+    assert!(count("/samples/accepted") > 0, "{report}");
+    assert_eq!(count("/samples/arrived_unchanged"), count("/samples/accepted"), "{report}");
     for place in ["data_directory", "api"] {
         assert_eq!(report["third_member"][place]["found"], 0, "{report}");
     }
@@ -302,9 +307,10 @@ fn check_interbank(environment: &str, arguments: &str, orders: u64) -> serde_jso
 
 #[test]
 fn orders_cross_between_banks_exactly_once_through_outages_and_stay_private() {
-    for input in Input::choose(&[ORDERS, SCHEMAS]) {
+    for input in Input::choose(&[ORDERS, SCHEMAS, "iso20022/messages"]) {
         let (arguments, orders) = suite_or_soak(("--orders 240", 240), ("", input.outside_or_generated(5177, 1000)));
         let report = check_interbank(&input.environment(), arguments, orders);
+        assert_eq!(report["samples"]["generated"], input != Input::Outside, "{report}");
         if input == Input::Outside {
             assert!(report["messages"]["validated_by_xmllint"].as_u64().unwrap() > 0, "{report}");
         }
