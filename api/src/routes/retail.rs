@@ -18,7 +18,7 @@ use syndic_api_schema::gateway::{GatewayInfo, OutboundId, OutboundPayment, PAYEE
 use syndic_api_schema::gift::GiftStatus;
 use syndic_types::account::AccountId;
 use syndic_types::asset::{AssetCode, AssetKind};
-use syndic_types::families::directory::{self, BooksKind, Profile};
+use syndic_types::families::directory::{self, BooksKind, Directory, Location, Profile};
 use syndic_types::families::mandate::{self, MandateId, Scheme, Terms, guarantee_account};
 use syndic_types::families::{card, notice};
 use syndic_types::gift::Receiver;
@@ -147,6 +147,13 @@ impl Api {
 
     fn grant_refusal(&self, id: &MandateId, terms: &Terms) -> Result<Option<String>, Failure> {
         let (creditor, asset) = (id.creditor, terms.asset);
+        if let Some(profile) = self.profile_of(creditor.institution)?.filter(|own| own.books == BooksKind::Core)
+            && Directory::from_iter([(creditor.institution, profile)]).locate(creditor, true) != Location::Shared
+        {
+            return Ok(Some(format!(
+                "{creditor} is in a core banking system, which cannot collect direct debits: use a standing order"
+            )));
+        }
         if terms.notice > 0 || !terms.payees.is_empty() {
             return Ok(Some(format!(
                 "{creditor} is at another bank, so its mandate cannot have a notice period or sub-merchants"
