@@ -88,7 +88,7 @@ impl fmt::Display for Delivery {
             (Some(OutboundState::Settled), _) => write!(formatter, "settled with {bank}"),
             (_, Some(error)) => write!(formatter, "pending (its state cannot be read: {error})"),
             (Some(OutboundState::Sent), None) => write!(formatter, "pending ({bank} has not answered yet)"),
-            (Some(_), None) => write!(formatter, "pending (it has not been sent to {bank} yet)"),
+            (Some(_), None) => write!(formatter, "pending (it waits to be sent to {bank})"),
             (None, None) => formatter.write_str("pending (the gateway does not report it yet)"),
         }
     }

@@ -32,9 +32,9 @@ browserTest('a payment to another bank is pending until it is settled or returne
   await see(page, 'The account is not in this name');
   await check(page, 'other-bank-confirm');
   await press(page, 'Pay anyway');
-  await see(page, 'Waiting for the payee’s bank');
+  await see(page, 'The payment is being processed');
   await page.reload();
-  await see(page, 'Waiting for the payee’s bank');
+  await see(page, 'The payment is being processed');
   await check(page, 'other-bank-pending');
   state = 'returned';
   await see(page, 'The payee’s account is closed');
