@@ -8,14 +8,14 @@ pub mod files;
 #[cfg(test)]
 mod tests;
 
-use crate::families::sealed::SealedNote;
+use crate::families::sealed::{ANYBODY, SealedNote, content_of};
 use crate::mirror::Read;
 use crate::text::PaymentText;
 use crate::uetr::Uetr;
 use syndic_api_schema_derive::json;
 use syndic_types::account::AccountId;
 use syndic_types::codec::{Bytes, List};
-use syndic_types::families::sealed::{self, CIPHERTEXT_BYTES_MAX, Envelope, Note, READERS_MAX, SealingKey};
+use syndic_types::families::sealed::{self, CIPHERTEXT_BYTES_MAX, Envelope, Note, READERS_MAX};
 use syndic_types::hash::Digest;
 use syndic_types::instruction::{Instruction, PaymentId};
 
@@ -28,8 +28,6 @@ pub const NOTE_BYTES_MAX: usize = READERS_MAX * CIPHERTEXT_BYTES_MAX;
 /// How the text of a deposit's transfer begins: a keyed hash of the sealed payee and text follows. Internal to Syndic's crates.
 #[doc(hidden)]
 pub const SEALED_TEXT: &str = "sealed ";
-/// The reader of an open note. Nothing can be sealed to it.
-const ANYBODY: SealingKey = [0; 32];
 
 fn is_default<T: Default + PartialEq>(value: &T) -> bool {
     *value == T::default()
@@ -155,12 +153,6 @@ fn open_note(payer: AccountId, payee: AccountId, content: &[u8]) -> Result<Instr
     let envelopes: Option<Vec<Envelope>> = content.chunks(CIPHERTEXT_BYTES_MAX).map(envelope).collect();
     let envelopes = envelopes.and_then(|all| List::try_from(all).ok()).ok_or(DetailsError::TooLarge(NOTE_BYTES_MAX))?;
     Ok(sealed::Instruction::Attach { payer, payee, note: Note { commitment: Digest::ZERO, envelopes } }.into())
-}
-
-/// What a note says, if it is open.
-pub(crate) fn content_of(note: &Note) -> Option<Vec<u8>> {
-    let is_open = note.commitment == Digest::ZERO && note.envelopes.iter().all(|each| each.reader == ANYBODY);
-    is_open.then(|| note.envelopes.iter().flat_map(|each| each.ciphertext.iter().copied()).collect())
 }
 
 impl PaymentDetails {

@@ -6,10 +6,19 @@ use crate::mirror::{mirror, mirrored_family};
 use crate::text::{AccountText, DigestText, HexText, InstitutionText};
 use syndic_api_schema_derive::json;
 use syndic_types::families::refusal::Money;
-use syndic_types::families::sealed::{Envelope, Event, Instruction, Note, Refusal};
+use syndic_types::families::sealed::{Envelope, Event, Instruction, Note, Refusal, SealingKey};
+use syndic_types::hash::Digest;
 
 /// Lists the institutions' sealing keys ([`SealingKeyList`]).
 pub const SEALING_KEYS: &str = "/v1/sealing-keys";
+/// The reader of an open note. Nothing can be sealed to it.
+pub(crate) const ANYBODY: SealingKey = [0; 32];
+
+/// What a note says, if it is open.
+pub(crate) fn content_of(note: &Note) -> Option<Vec<u8>> {
+    let is_open = note.commitment == Digest::ZERO && note.envelopes.iter().all(|each| each.reader == ANYBODY);
+    is_open.then(|| note.envelopes.iter().flat_map(|each| each.ciphertext.iter().copied()).collect())
+}
 
 mirror! {
     /// A note, encrypted for one reader.
@@ -86,7 +95,7 @@ impl FamilyJson for InstructionJson {
                     auditor.map(|key| format!(" and its auditor's key {}", hex::encode(key))).unwrap_or_default();
                 format!("{institution} publishes its sealing key {}{auditor}", hex::encode(key))
             }
-            Instruction::Attach { payer, payee, note } => match crate::payment_details::content_of(note) {
+            Instruction::Attach { payer, payee, note } => match content_of(note) {
                 None => format!("with details that are sealed to {} key(s)", note.envelopes.len()),
                 Some(_) if payer == payee => format!("{payer} adds details to a payment file"),
                 Some(content) => {
