@@ -248,6 +248,7 @@ mod tests {
             (KeyPrefix::FirmQuote, "a quote pays only in another account's conversion"),
             (KeyPrefix::Policy, "expired points are burned"),
             (KeyPrefix::Settlement, "obligations are between institutions"),
+            (KeyPrefix::Direct, "a deposit is already paid, and can only come back"),
         ];
         let known: Vec<KeyPrefix> = prefixes().into_iter().chain(exempt.map(|(prefix, _)| prefix)).collect();
         for prefix in crate::families::reservation_prefixes() {
