@@ -12,6 +12,9 @@ use crate::families::sealed::{ANYBODY, SealedNote, content_of};
 use crate::mirror::Read;
 use crate::text::PaymentText;
 use crate::uetr::Uetr;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+use serde_json::Value;
 use syndic_api_schema_derive::json;
 use syndic_types::account::AccountId;
 use syndic_types::codec::{Bytes, List};
@@ -39,7 +42,6 @@ macro_rules! sparse {
         $(#[$own])*
         #[json]
         #[derive(Default)]
-        #[serde(deny_unknown_fields)]
         #[non_exhaustive]
         pub struct $Name {
             $($(#[$text])* #[serde(default, skip_serializing_if = "is_default")] pub $field: $Type,)*
@@ -148,6 +150,23 @@ impl PartyAddress {
     }
 }
 
+/// Parses a note, unless the content of an unknown field would be lost. In a node's answer such a field is ignored.
+fn read_whole<T: DeserializeOwned + Serialize>(content: &[u8]) -> Option<T> {
+    let (read, given): (T, Value) = (serde_json::from_slice(content).ok()?, serde_json::from_slice(content).ok()?);
+    let kept = serde_json::to_value(&read).ok()?;
+    is_kept(&given, Some(&kept)).then_some(read)
+}
+
+fn is_kept(given: &Value, kept: Option<&Value>) -> bool {
+    match given {
+        Value::Object(fields) => fields.iter().all(|(name, field)| is_kept(field, kept.and_then(|own| own.get(name)))),
+        Value::Array(items) => {
+            items.iter().enumerate().all(|(at, item)| is_kept(item, kept.and_then(|own| own.get(at))))
+        }
+        other => other.as_str() == Some("") || kept == Some(other),
+    }
+}
+
 fn open_note(payer: AccountId, payee: AccountId, content: &[u8]) -> Result<Instruction, DetailsError> {
     let envelope = |part: &[u8]| Some(Envelope { reader: ANYBODY, ciphertext: Bytes::try_from(part.to_vec()).ok()? });
     let envelopes: Option<Vec<Envelope>> = content.chunks(CIPHERTEXT_BYTES_MAX).map(envelope).collect();
@@ -200,7 +219,7 @@ impl PaymentDetails {
 
     /// The checked details in a note; none if it is encrypted.
     pub fn of_note(note: &Note) -> Option<Result<Self, DetailsError>> {
-        let read = serde_json::from_slice::<Self>(&content_of(note)?).map_err(|_| DetailsError::Unreadable);
+        let read = read_whole::<Self>(&content_of(note)?).ok_or(DetailsError::Unreadable);
         Some(read.and_then(Self::checked))
     }
 

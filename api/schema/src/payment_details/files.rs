@@ -5,7 +5,7 @@
 //!   payout signs for them;
 //! - a page counts only if it precedes the index, so a payment's details never change.
 
-use super::{DetailedPayment, DetailsError, NOTE_BYTES_MAX, PaymentDetails, content_of, open_note};
+use super::{DetailedPayment, DetailsError, NOTE_BYTES_MAX, PaymentDetails, content_of, open_note, read_whole};
 use crate::text::{DigestText, PaymentText};
 use std::collections::BTreeMap;
 use syndic_types::account::AccountId;
@@ -142,7 +142,7 @@ impl<E, F: FnMut(TransactionId) -> Result<Option<Recorded>, E>> Reader<F> {
         let is_read = self.page.as_ref().is_some_and(|(known, _)| *known == name);
         let Some((_, all)) = self.transaction(name.1)?.filter(|(height, _)| *height <= opened) else { return Ok(None) };
         if !is_read {
-            let lines = serde_json::from_slice(&joined(payout.payer, all)).unwrap_or_default();
+            let lines = read_whole(&joined(payout.payer, all)).unwrap_or_default();
             self.page = Some((name, lines));
         }
         Ok(self.page.as_ref().and_then(|(_, lines)| lines.get(number - first)?.clone().checked().ok()))

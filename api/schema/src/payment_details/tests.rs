@@ -43,7 +43,14 @@ fn details_are_read_back_whole_or_refused() {
     let large = PaymentDetails { structured_remittance: "税".repeat(3_000), ..named(1) };
     assert_eq!(large.attach(payer, payee), Err(DetailsError::TooLarge(NOTE_BYTES_MAX)));
     let long = format!(r#"{{"payee_name":"{}"}}"#, "a".repeat(141));
-    for text in [&long, "", r#"{"purpose":"TAXS"}"#, r#"{"request":"7"}"#, r#"{"payee_name":"a\nb"}"#] {
+    for text in [
+        &long,
+        "",
+        r#"{"purpose":"TAXS"}"#,
+        r#"{"payee_address":{"floor":"2"}}"#,
+        r#"{"request":"7"}"#,
+        r#"{"payee_name":"a\nb"}"#,
+    ] {
         let note = open_note(payer, payee, text.as_bytes()).unwrap();
         assert!(PaymentDetails::of_instruction(&note).unwrap().is_err(), "{text}");
     }
