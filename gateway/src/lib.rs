@@ -11,6 +11,7 @@ pub mod core_banking;
 pub mod engine;
 pub mod fault;
 mod handlers;
+mod ibans;
 pub mod metrics;
 pub mod private;
 pub mod resume;

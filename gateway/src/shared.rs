@@ -55,6 +55,9 @@ pub trait SharedLedger: Send + Sync {
     /// Whether a UETR is that of a deposit from this payer.
     async fn is_deposit(&self, uetr: Uetr, payer: AccountId) -> Result<bool, Fault>;
 
+    /// Those of some accounts whose given IBAN is the alias of another account at their bank.
+    async fn contested(&self, ibans: &[(AccountId, String)]) -> Result<BTreeSet<AccountId>, Fault>;
+
     /// Those of at most 1,000 accounts that were ever opened.
     async fn existing(&self, accounts: &BTreeSet<AccountId>) -> Result<BTreeSet<AccountId>, Fault>;
 

@@ -25,6 +25,8 @@ pub(super) struct Payees {
     directory: Arc<Directory>,
     /// Those that exist on the shared ledger.
     shared: BTreeSet<AccountId>,
+    /// Those whose IBAN is the alias of another account there.
+    contested: BTreeSet<AccountId>,
 }
 
 impl Payees {
@@ -60,7 +62,7 @@ impl Engine {
     pub(super) async fn find_payees(&self, payments: &[Outgoing], enquiries: &[Line]) -> Result<Payees, Fault> {
         let lines = payments.iter().map(|payment| &payment.line).chain(enquiries);
         let accounts: BTreeSet<AccountId> = lines.map(|line| line.payee.account).collect();
-        let mut payees = Payees { sender: self.bank(), directory: Arc::default(), shared: BTreeSet::new() };
+        let mut payees = Payees { sender: self.bank(), directory: Arc::default(), shared: BTreeSet::new(), contested: BTreeSet::new() };
         if accounts.is_empty() {
             return Ok(payees);
         }
@@ -71,12 +73,19 @@ impl Engine {
         } else if self.with(|state| state.is_version_2) {
             return Err(Fault::unavailable("the shared ledger's node has an outdated bank directory"));
         }
+        let ibans = crate::ibans::of(&payees.directory, &accounts);
+        if !ibans.is_empty() {
+            payees.contested = self.parts.shared.contested(&ibans).await?;
+        }
         Ok(payees)
     }
 
     /// A line's route, or the reason to return it. A line for a bank with version 1 is converted.
     pub(super) async fn route(&self, line: &mut Line, payees: &Payees) -> Result<Result<Route, Reason>, Fault> {
         let (from, to) = (self.bank(), line.payee.account.institution);
+        if payees.contested.contains(&line.payee.account) && crate::ibans::may_name_iban(line) {
+            return Ok(Err(Reason::AC01));
+        }
         let route = match payees.locate(line.payee.account) {
             Location::Books => Some(Route::Bundle),
             Location::Shared => self.route_to_shared_id(line, Some(Route::Direct)).await?,

@@ -6,6 +6,7 @@
 use super::PrivateBooks;
 use super::ledger::Verdict;
 use crate::fault::Fault;
+use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Mutex, OnceLock, PoisonError};
 use syndic_types::account::{AccountId, KeySet, Label};
@@ -27,6 +28,11 @@ pub(super) struct Known {
 impl Known {
     pub(super) fn reads_v2(&self, bank: InstitutionCode) -> bool {
         self.published.lock().unwrap_or_else(PoisonError::into_inner).reads_v2(bank)
+    }
+
+    pub(super) fn ibans(&self, accounts: &BTreeSet<AccountId>) -> Vec<crate::ibans::Iban> {
+        let published = self.published.lock().unwrap_or_else(PoisonError::into_inner);
+        crate::ibans::of(&published, accounts)
     }
 
     pub(super) fn is_adopted(&self) -> bool {

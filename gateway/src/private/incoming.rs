@@ -121,11 +121,14 @@ impl PrivateBooks {
         let accounts = self.ledger.accounts(&asked, Some(currency)).await?;
         let mut funds = accounts.get(&self.position).map_or(0, |position| position.available);
         let has_details = self.ledger.has_details().await?;
+        let payees: BTreeSet<AccountId> = lines.iter().map(|line| line.payee.account).collect();
+        let contested = self.ledger.contested(&self.directory.ibans(&payees)).await?;
         let objection = |line: &Line| {
             let payee = line.payee.account;
             let reason = match accounts.get(&payee).filter(|_| self.is_customer(payee)) {
                 _ if !self.is_proxy(line.payer.account) => Some(Reason::RC01),
                 _ if matches!(line.kind, LineKind::Return { .. }) => None,
+                _ if contested.contains(&payee) && crate::ibans::may_name_iban(line) => Some(Reason::AC01),
                 None => Some(Reason::AC01),
                 Some(found) if found.status == AccountStatus::Closed => Some(Reason::AC04),
                 Some(found) => found.is_blocked.then_some(Reason::AC06),

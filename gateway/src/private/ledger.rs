@@ -2,7 +2,7 @@
 
 use crate::fault::Fault;
 use async_trait::async_trait;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use syndic_client::api::account::AccountStatus;
 use syndic_client::api::booking::BookingsQuery;
 use syndic_client::api::families::notice::NoticePage;
@@ -82,6 +82,9 @@ pub(super) trait Ledger: Send + Sync {
 
     /// The ledger's copy of the bank directory, and the numbers of its own bank.
     async fn directory(&self, bank: InstitutionCode) -> Result<(Directory, Option<Home>), Fault>;
+
+    /// Those of some accounts whose given IBAN is the alias of another account at their bank.
+    async fn contested(&self, ibans: &[(AccountId, String)]) -> Result<BTreeSet<AccountId>, Fault>;
 
     /// A bank's first account in a range, open or closed, in the newest state.
     async fn first_account(&self, bank: InstitutionCode, range: NumberRange) -> Result<Option<AccountId>, Fault>;

@@ -392,6 +392,10 @@ impl Ledger for Nodes {
         Ok((all.directory().map_err(unavailable)?, home.read_as("home").map_err(unavailable)?))
     }
 
+    async fn contested(&self, ibans: &[(AccountId, String)]) -> Result<BTreeSet<AccountId>, Fault> {
+        crate::ibans::contested(&self.client, ibans).await
+    }
+
     async fn first_account(&self, bank: InstitutionCode, range: NumberRange) -> Result<Option<AccountId>, Fault> {
         self.require_height(self.client.status().await.map_err(unavailable)?.height.0);
         let first = self.client.first_account(bank, range).await.map_err(unavailable)?;

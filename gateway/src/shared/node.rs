@@ -415,6 +415,10 @@ impl SharedLedger for SharedNodes {
         }
     }
 
+    async fn contested(&self, ibans: &[(AccountId, String)]) -> Result<BTreeSet<AccountId>, Fault> {
+        crate::ibans::contested(&self.client, ibans).await
+    }
+
     async fn existing(&self, accounts: &BTreeSet<AccountId>) -> Result<BTreeSet<AccountId>, Fault> {
         let request = AccountsRequest { accounts: accounts.iter().copied().map(AccountText).collect() };
         let answer: AccountsAnswer = self.client.query(ACCOUNTS_QUERY, &request).await.map_err(unavailable)?;

@@ -141,6 +141,10 @@ impl SharedLedger for Port {
         self.call(|world| Ok(world.deposits().any(|own| (direct::uetr_of(own.id), own.payer) == (uetr.0, payer)))).await
     }
 
+    async fn contested(&self, ibans: &[(AccountId, String)]) -> Result<BTreeSet<AccountId>, Fault> {
+        self.call(|world| Ok(crate::ibans::contested_in(|key| world.ledger.state().get(&key).cloned(), ibans))).await
+    }
+
     async fn existing(&self, accounts: &BTreeSet<AccountId>) -> Result<BTreeSet<AccountId>, Fault> {
         self.call(|world| {
             Ok(accounts

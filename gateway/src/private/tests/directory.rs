@@ -83,3 +83,20 @@ async fn a_gateway_that_was_not_told_finds_a_notice_to_a_shared_account_of_its_b
     bank.run(vec![notices::refusal((own(1), own(50), asset("EUR")), Uetr::derive(CHAIN, &[1]), Reason::CUST, "")]);
     assert_eq!(leaving(&bank.books).await, [0]);
 }
+
+#[tokio::test]
+async fn an_account_whose_iban_is_an_older_alias_of_another_is_not_paid() {
+    use syndic_types::families::alias::{self, Action};
+    let bank = Bank::new().await;
+    let mut profile = Profile::new(BooksKind::PrivateLedger, 2);
+    profile.ibans.push("DEkk37040044nnnnnnnnnn".parse().unwrap()).unwrap();
+    let iban = profile.patterns().next().unwrap().iban(own(2).number).unwrap();
+    let directory: Directory = [(own(1).institution, profile)].into_iter().collect();
+    let lines = [1, 2].map(|payee| incoming(0, LineKind::Payment, 1, own(payee)).1);
+    for (action, expected) in [(Action::Add, Some(Reason::AC01)), (Action::Remove, None)] {
+        let owner = syndic_types::instruction::Actor::Account(own(1));
+        bank.run(vec![alias::Instruction { owner, alias: iban.parse().unwrap(), action }.into()]);
+        bank.books.note_directory(&directory).await.unwrap();
+        assert_eq!(bank.books.check(bank.received(1).channel, &lines).await.unwrap(), [None, expected]);
+    }
+}

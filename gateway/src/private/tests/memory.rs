@@ -263,6 +263,10 @@ impl Ledger for Memory {
         Ok((Directory::from_iter(profiles), home))
     }
 
+    async fn contested(&self, ibans: &[(AccountId, String)]) -> Result<BTreeSet<AccountId>, Fault> {
+        Ok(crate::ibans::contested_in(|key| self.value(key), ibans))
+    }
+
     async fn first_account(&self, bank: InstitutionCode, range: NumberRange) -> Result<Option<AccountId>, Fault> {
         let [first, last] =
             [range.first, range.last].map(|number| StateKey::Account(AccountId { institution: bank, number }));
