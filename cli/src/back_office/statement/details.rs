@@ -11,6 +11,15 @@ use syndic_client::client::Client;
 use syndic_client::interbank::direct::open_credit;
 use syndic_client::sealing::Opener;
 use syndic_iso20022::interbank::read_attachment;
+use syndic_types::families::direct::Instruction;
+
+/// A direct credit follows its bank's bundle. Its payer may no longer be a settlement account.
+fn may_be_direct_credit(booking: &Booking) -> bool {
+    booking.direction == Direction::Credit
+        && booking.payment.0.instruction > 0
+        && booking.order.is_none()
+        && booking.mandate.is_none()
+}
 
 /// The details of those bookings that have any, by payment. A direct credit that the keys open gets its payer and its texts.
 pub(super) async fn read(
@@ -20,26 +29,23 @@ pub(super) async fn read(
 ) -> Result<BTreeMap<String, PaymentDetails>, Failure> {
     let has_notes = bookings.iter().any(|booking| booking.sealed.is_some());
     let gateway = if has_notes { client.gateway().await? } else { None };
-    let (mut found, mut settlement_accounts) = (BTreeMap::new(), BTreeMap::new());
+    let (mut found, mut transaction) = (BTreeMap::new(), None);
+    let mut all: Vec<(u8, Instruction)> = Vec::new();
     for booking in bookings {
         let (Some(AccountText(other)), id) = (booking.counterparty.clone(), booking.payment.0) else { continue };
         if let Some(details) = booking.sealed.as_ref().and_then(PaymentDetails::of_sealed) {
             // Any other payer could give itself any name.
             let is_of_gateway = gateway.as_ref().is_some_and(|gateway| gateway.is_proxy(other));
             found.extend(details.ok().filter(|_| is_of_gateway).map(|details| (id.to_string(), details)));
-        } else if !openers.is_empty() && booking.direction == Direction::Credit {
-            let bank = (other.institution, booking.asset.0);
-            let account = match settlement_accounts.get(&bank) {
-                Some(known) => *known,
-                None => crate::submission::approving::visible(client.deposit_address(bank.0, bank.1).await)?
-                    .map(|own| own.0),
-            };
-            settlement_accounts.insert(bank, account);
-            if account != Some(other) {
+        } else if !openers.is_empty() && may_be_direct_credit(booking) {
+            if transaction != Some(id.transaction) {
+                let answer = crate::submission::approving::visible(client.direct_instructions(id.transaction).await)?;
+                (transaction, all) = (Some(id.transaction), answer.flatten().unwrap_or_default());
+            }
+            if all.is_empty() {
                 continue;
             }
-            let (chain, all) =
-                (client.chain().await?, client.direct_instructions(id.transaction).await?.unwrap_or_default());
+            let chain = client.chain().await?;
             let credit = all.iter().find(|(place, _)| *place == id.instruction);
             let Some(line) = credit.and_then(|(_, credit)| open_credit(chain, credit, openers).ok()) else { continue };
             let mut details = line.payment_details();
