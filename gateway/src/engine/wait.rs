@@ -16,6 +16,8 @@ use syndic_types::numbers::Timestamp;
 const INTERVAL_MILLISECONDS: u64 = 1000;
 /// The policy is written again after this time, so that a starting gateway need not read back to it.
 const POLICY_MILLISECONDS: u64 = 7 * DAY;
+/// While so many payments wait, those of later files do not.
+const WAITING_MAX: usize = if cfg!(test) { 200 } else { 250_000 };
 
 /// The log, and what this gateway knows besides.
 #[derive(Debug, Default)]
@@ -123,17 +125,21 @@ impl Engine {
     /// Lets later payments wait, once none of the bank's gateways is of release 0.3.0.
     pub(super) async fn enable_waiting(&self) -> Result<(), Fault> {
         self.read_log().await?;
+        // The limit acts through the policy, so that all gateways agree on which payments wait.
+        let is_full = self.log(|log| log.open.len() >= WAITING_MAX);
+        self.with(|state| state.waits.has_policy &= !is_full);
         let is_new = !self.with(|state| state.waits.has_policy);
         if is_new && !self.parts.shared.directory().await?.reads_v2(self.bank()) {
             return Ok(());
         }
-        let (now, own, before) = (self.now(), self.settings.file_wait_milliseconds, self.log(Log::policy));
+        let own = if is_full { 0 } else { self.settings.file_wait_milliseconds };
+        let (now, before) = (self.now(), self.log(Log::policy));
         let file_wait = before.filter(|_| !is_new).map_or(own, |policy| policy.file_wait);
         if before.is_none_or(|policy| policy.file_wait != file_wait || now.since(policy.time) > POLICY_MILLISECONDS) {
             let lacking = |log: &Log| Vec::from_iter((log.policy() == before).then_some(Event::Policy { file_wait }));
             self.write_log(lacking).await?;
         }
-        self.with(|state| state.waits.has_policy = true);
+        self.with(|state| state.waits.has_policy = !is_full);
         Ok(())
     }
 

@@ -322,3 +322,22 @@ fn the_hold_of_a_rejected_deposit_gets_its_outcome() {
     simulation.run_for(10_000);
     assert_eq!(listed(&mut simulation, AB)[0].is_settled, Some(false));
 }
+
+#[test]
+fn later_files_do_not_wait_while_too_many_payments_do() {
+    let mut simulation = upgraded(1, 1, &[AB]);
+    simulation.gateways[AB].settings.file_wait_milliseconds = DAY;
+    simulation.restart(AB);
+    simulation.run_for(2000);
+    for (count, expected) in [(200, "settled AB05"), (1, "AB05 settled settled")] {
+        simulation.freeze(CD, 70_000);
+        for _ in 0..count {
+            simulation.pay(AB, EMPLOYER, OPEN, 1);
+        }
+        simulation.run_for(30_000);
+        simulation.pay(AB, EMPLOYER, OPEN, 1);
+        simulation.settle();
+        simulation.run_for(5000);
+        assert!(simulation.outcomes(AB).ends_with(expected), "{}", simulation.outcomes(AB));
+    }
+}
