@@ -62,7 +62,12 @@ impl Engine {
     pub(super) async fn find_payees(&self, payments: &[Outgoing], enquiries: &[Line]) -> Result<Payees, Fault> {
         let lines = payments.iter().map(|payment| &payment.line).chain(enquiries);
         let accounts: BTreeSet<AccountId> = lines.map(|line| line.payee.account).collect();
-        let mut payees = Payees { sender: self.bank(), directory: Arc::default(), shared: BTreeSet::new(), contested: BTreeSet::new() };
+        let mut payees = Payees {
+            sender: self.bank(),
+            directory: Arc::default(),
+            shared: BTreeSet::new(),
+            contested: BTreeSet::new(),
+        };
         if accounts.is_empty() {
             return Ok(payees);
         }

@@ -71,7 +71,8 @@ async fn missing_steps(client: &Client, key: &str, membership: &Membership) -> R
         missing.push(format!("activate protocol {PROTOCOL_MIN} or later"));
     }
     if client.parameters().await?.order_retention.0 < RETENTION_DAYS_MIN * 24 * 60 * 60 * 1000 {
-        missing.push(format!("use a ledger whose genesis sets `order_retention` to at least {RETENTION_DAYS_MIN} days"));
+        missing
+            .push(format!("use a ledger whose genesis sets `order_retention` to at least {RETENTION_DAYS_MIN} days"));
     }
     let (bank, position) = (membership.bank, position_account(membership.bank));
     for (account, label) in [(position, "Interbank position"), (suspense_account(bank), SUSPENSE_LABEL)] {

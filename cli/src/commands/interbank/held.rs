@@ -47,6 +47,9 @@ fn rows(payments: &[HeldPayment], book: &AssetBook) -> String {
         let held = format!("held until {}", utc(Timestamp::new(payment.expires.0)));
         let status = match payment.status {
             HeldStatus::Held => held.as_str(),
+            HeldStatus::Released if !payment.is_outgoing && payment.is_settled.is_none() => {
+                "released, not yet received"
+            }
             HeldStatus::Released => "released",
             HeldStatus::Rejected => "rejected",
             HeldStatus::Expired => "expired",
