@@ -27,6 +27,9 @@ use syndic_types::genesis::ChainId;
 use syndic_types::instruction::{Instruction, Order, TransferAmount};
 use syndic_types::transaction::SignedTransaction;
 
+/// How far the clocks of the two ledgers may differ, in milliseconds.
+const CLOCK_MARGIN: u64 = 3_600_000;
+
 /// What a pull asks the ledger to run.
 pub(super) enum Pull {
     Code(Box<SignedTransaction>),
@@ -97,7 +100,7 @@ fn reason_of(code: &str) -> Reason {
         | "mandate_ceiling"
         | "collection_too_soon" => Reason::AM14,
         "mandate_other_asset" => Reason::AM03,
-        "key_expired" | "return_too_late" => Reason::TM01,
+        "expired" | "key_expired" | "return_too_late" => Reason::TM01,
         "unauthorised" => Reason::DS0H,
         "already_returned" => Reason::ARDT,
         _ if code.contains("mandate") => Reason::MD01,
@@ -152,50 +155,52 @@ impl PrivateBooks {
         for ((key, line), claim) in keys.into_iter().zip(notices).zip(claims) {
             answers.push(async move {
                 let currency = closing.channel.currency;
-                let done = if claim.is_some() { Ok(Vec::new()) } else { self.act_on(chain, currency, line).await };
+                let done = if claim.is_some() { Ok(Vec::new()) } else { self.act_on(chain, closing, line).await? };
                 let declined = done.as_ref().err().map_or_else(OnceLock::new, |reason| OnceLock::from(*reason));
-                Answer {
-                    key,
-                    line,
-                    suspense: self.suspense,
-                    currency,
-                    instructions: done.unwrap_or_default(),
-                    declined,
-                }
+                let instructions = done.unwrap_or_default();
+                Ok::<_, Fault>(Answer { key, line, suspense: self.suspense, currency, instructions, declined })
             });
         }
         let answers = futures::future::join_all(answers).await;
+        let answers = answers.into_iter().collect::<Result<Vec<_>, Fault>>()?;
         Ok(mark.max(self.book(&answers).await?.1))
     }
 
-    /// Runs a code's transaction, or returns the instructions that book a line.
-    async fn act_on(&self, chain: ChainId, currency: AssetCode, line: &Line) -> Result<Vec<Instruction>, Reason> {
-        let failed = |fault: Fault| {
-            tracing::warn!("declining line {}: {fault}", line.uetr);
-            Reason::AB06
-        };
+    /// Runs a code's transaction, or returns the instructions that book a line. A fault is no reason to decline the line,
+    /// because the transaction may still be applied.
+    async fn act_on(
+        &self,
+        chain: ChainId,
+        closing: &Closing,
+        line: &Line,
+    ) -> Result<Result<Vec<Instruction>, Reason>, Fault> {
+        let currency = closing.channel.currency;
         let (heading, text) = ((line.payer.account, line.payee.account, currency), line.remittance.as_str());
         if !self.is_customer(line.payee.account) {
-            return Err(Reason::AC01);
+            return Ok(Err(Reason::AC01));
         }
-        match line.kind {
+        Ok(match line.kind {
             LineKind::Refusal { original, reason } => Ok(vec![refusal(heading, original, reason, text)]),
             LineKind::Recall { original, reason } => {
-                let mut credits = self.credits_with(original).await.map_err(failed)?.into_iter();
-                let original = credits.find(|own| (own.payer, own.payee, own.asset) == heading).ok_or(Reason::NOOR)?;
+                let mut credits = self.credits_with(original).await?.into_iter();
+                let Some(original) = credits.find(|own| (own.payer, own.payee, own.asset) == heading) else {
+                    return Ok(Err(Reason::NOOR));
+                };
                 let (action, code) = (payment_return::Action::Recall, fitted(reason.as_str()));
                 Ok(vec![payment_return::Instruction { original, action, code, reason: fitted(text) }.into()])
             }
-            _ => match Pull::of(chain, currency, line)? {
-                Pull::Collection(instructions) => Ok(instructions),
-                Pull::Code(signed) => match self.ledger.relay(&signed).await {
+            _ => match Pull::of(chain, currency, line) {
+                Err(reason) => Err(reason),
+                Ok(Pull::Collection(instructions)) => Ok(instructions),
+                Ok(Pull::Code(signed)) => match self.ledger.relay(&signed).await {
                     Ok(Verdict::Refused { code, .. }) => Err(reason_of(&code)),
                     Ok(_) => Ok(Vec::new()),
-                    Err(_) if signed.content.valid_until <= self.ledger.now() => Err(Reason::TM01),
-                    Err(fault) => Err(failed(fault)),
+                    // It expired before any gateway could run this line, and a pruned node may never say so.
+                    Err(_) if signed.content.valid_until.saturating_add(CLOCK_MARGIN) < closing.time => Err(Reason::TM01),
+                    Err(fault) => return Err(fault),
                 },
             },
-        }
+        })
     }
 
     /// The position account's payments for incoming lines with this UETR.

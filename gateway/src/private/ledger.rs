@@ -61,7 +61,7 @@ pub(super) trait Ledger: Send + Sync {
     /// A request for a payment.
     async fn request(&self, id: PaymentId) -> Result<Option<RequestFacts>, Fault>;
 
-    /// Submits a transaction that a customer's key has signed.
+    /// Submits a transaction that a customer's key has signed. One that has certainly expired is refused with `expired`.
     async fn relay(&self, signed: &SignedTransaction) -> Result<Verdict, Fault>;
 
     /// Whether the protocol in force lets a payment have details.

@@ -162,6 +162,11 @@ impl Nodes {
             }
             sent => sent.map_err(|error| self.give_up(error))?,
         };
+        self.await_verdicts(batch, early).await
+    }
+
+    /// Completes the result of [`Self::send`] with the outcomes of the queued transactions.
+    async fn await_verdicts(&self, batch: &[Signed], early: Vec<Option<Verdict>>) -> Result<Vec<Verdict>, Fault> {
         if early.len() != batch.len() {
             return Err(self.give_up("the number of results differs from the number of transactions"));
         }
@@ -314,7 +319,18 @@ impl Ledger for Nodes {
     }
 
     async fn relay(&self, signed: &SignedTransaction) -> Result<Verdict, Fault> {
-        let mut verdicts = self.submit_batch(&[(signed.content.id(), codec::encode(signed))]).await?;
+        let batch = [(signed.content.id(), codec::encode(signed))];
+        let early = match self.send(&batch).await {
+            // The gateway cannot sign this transaction anew, so repeating it would only hold up the channel.
+            Err(ClientError::Problem(problem))
+                if matches!(problem.code, ProblemKind::Expired | ProblemKind::Malformed | ProblemKind::TooFarAhead) =>
+            {
+                let code = if problem.code == ProblemKind::Expired { "expired" } else { "malformed" };
+                return Ok(Verdict::Refused { code: code.to_owned(), message: problem.detail });
+            }
+            sent => sent.map_err(|error| self.give_up(error))?,
+        };
+        let mut verdicts = self.await_verdicts(&batch, early).await?;
         verdicts.pop().ok_or_else(|| unavailable("the node gave no result"))
     }
 

@@ -118,6 +118,16 @@ impl Memory {
         self.history.lock().unwrap()
     }
 
+    fn count_transaction(&self) -> Result<(), Fault> {
+        let mut left = self.breaks_after.lock().unwrap();
+        if *left == Some(0) {
+            *left = None;
+            return Err(Fault::unavailable("the connection broke"));
+        }
+        *left = left.map(|left| left - 1);
+        Ok(())
+    }
+
     fn value(&self, key: StateKey) -> Option<StateValue> {
         self.history().sandbox.state().get(&key).cloned()
     }
@@ -212,7 +222,11 @@ impl Ledger for Memory {
         }
         history.wait(1);
         let receipt = history.sandbox.run_transaction(&signed.content).unwrap();
-        Ok(history.append(&receipt, signed.content.instructions.to_vec()))
+        let verdict = history.append(&receipt, signed.content.instructions.to_vec());
+        if matches!(verdict, Verdict::Applied(..)) {
+            self.count_transaction()?;
+        }
+        Ok(verdict)
     }
 
     async fn has_details(&self) -> Result<bool, Fault> {
@@ -305,12 +319,7 @@ impl Ledger for Memory {
             // Lets a second gateway take its turn.
             tokio::task::yield_now().await;
             verdicts.push(self.history().run(instructions));
-            let mut left = self.breaks_after.lock().unwrap();
-            if *left == Some(0) {
-                *left = None;
-                return Err(Fault::unavailable("the connection broke"));
-            }
-            *left = left.map(|left| left - 1);
+            self.count_transaction()?;
         }
         Ok(verdicts)
     }
