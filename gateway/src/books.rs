@@ -86,6 +86,13 @@ pub trait Books: Send + Sync {
     /// [`Fault::Stopped`] if the closing is so old that the books may have forgotten its idempotency keys.
     async fn credit(&self, closing: &Closing, lines: &[(u8, Line)]) -> Result<Mark, Fault>;
 
+    /// Books returns that screening did not accept, under the keys of [`Self::credit`]. A private ledger parks them in
+    /// suspense. A core system gets them as usual: it keeps its credits when the gateway's database is restored, so a
+    /// different screening result would then credit it twice.
+    async fn credit_flagged(&self, closing: &Closing, lines: &[(u8, Line)]) -> Result<Mark, Fault> {
+        self.credit(closing, lines).await
+    }
+
     /// How the lines with this UETR and payer arrived that were credited to a customer.
     async fn arrivals(&self, uetr: Uetr, payer: AccountId) -> Result<Vec<Route>, Fault>;
 

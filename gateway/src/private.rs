@@ -200,6 +200,12 @@ impl Books for PrivateBooks {
         self.credit_lines(closing, lines).await
     }
 
+    async fn credit_flagged(&self, closing: &Closing, lines: &[(u8, Line)]) -> Result<Mark, Fault> {
+        self.check_age(closing).await?;
+        self.learn_numbers().await?;
+        self.book_credits(closing, lines, true).await
+    }
+
     async fn progress(&self) -> Result<Option<Progress>, Fault> {
         self.read_progress().await
     }

@@ -23,9 +23,6 @@ impl Engine {
             let count = waiting.clone().take(DEPOSITS_AT_ONCE).take_while(|own| is_plain_deposit(&own.bundle)).count();
             waiting.take(count.max(1)).cloned().collect()
         });
-        for own in &oldest {
-            self.screen_return(&own.bundle).await?;
-        }
         let mut result = Ok(());
         let bookings: Vec<_> = oldest.iter().map(|own| self.book_closing(&own.bundle)).collect();
         for (own, booked) in oldest.iter().zip(futures::future::join_all(bookings).await) {
@@ -44,8 +41,9 @@ impl Engine {
     pub(super) async fn book_closing(&self, bundle: &ClosedBundle) -> Result<(), Fault> {
         if let Ending::Delivered(delivery) = &bundle.ending {
             let line = self.delivered_line(bundle, **delivery).await?;
+            let is_flagged = delivery.subject == Subject::Return && self.is_flagged(**delivery, &line).await?;
             self.verify_witness().await?;
-            return self.credit(bundle, vec![(line, Verdict::Accepted)]).await;
+            return self.credit(bundle, vec![(line, Verdict::Accepted)], is_flagged).await;
         }
         let (send, verified) = futures::join!(self.parts.shared.instruction(bundle.sent), self.verify_witness());
         verified?;
@@ -55,7 +53,7 @@ impl Engine {
             let (outcomes, may_wait) = self.outcomes_of(bundle, &send, lines).await?;
             self.conclude(bundle, outcomes, may_wait).await
         } else {
-            self.credit(bundle, lines).await
+            self.credit(bundle, lines, false).await
         }
     }
 
@@ -107,7 +105,7 @@ impl Engine {
         Ok(opened.verdicts(rejected, note.as_ref(), &self.parts.keys))
     }
 
-    async fn credit(&self, bundle: &ClosedBundle, lines: Vec<(Line, Verdict)>) -> Result<(), Fault> {
+    async fn credit(&self, bundle: &ClosedBundle, lines: Vec<(Line, Verdict)>, is_flagged: bool) -> Result<(), Fault> {
         // A line that was not accepted may be repeated, so its hold stays.
         let ended = lines.iter().filter_map(|(line, verdict)| match *verdict {
             Verdict::Accepted => Some((line, Outcome::Settled)),
@@ -119,7 +117,11 @@ impl Engine {
         let accepted = (0..=u8::MAX).zip(lines).filter(|(_, (_, verdict))| *verdict == Verdict::Accepted);
         let accepted: Vec<(u8, Line)> = accepted.map(|(index, (line, _))| (index, line)).collect();
         if !accepted.is_empty() {
-            let mark = self.parts.books.credit(&bundle.closing, &accepted).await?;
+            let mark = if is_flagged {
+                self.parts.books.credit_flagged(&bundle.closing, &accepted).await?
+            } else {
+                self.parts.books.credit(&bundle.closing, &accepted).await?
+            };
             self.advance_witness(mark).await?;
         }
         self.count_payments("incoming", "settled", accepted.len());

@@ -10,12 +10,12 @@ use super::{Engine, VALIDITY_MILLISECONDS};
 use crate::books::{DEPOSIT_LANE, Outcome, PENDING};
 use crate::fault::Fault;
 use crate::screening::{Direction, Screened};
-use crate::shared::{ClosedBundle, Ending, Submitted, reason_of_refusal};
+use crate::shared::{ClosedBundle, Submitted, reason_of_refusal};
 use std::collections::BTreeMap;
 use syndic_client::api::name::NameMatch;
 use syndic_client::interbank::direct::{Delivery, OpenDeposit};
 use syndic_client::interbank::{Line, LineKind, OpenError, Reason, Verdict};
-use syndic_types::families::direct::{Instruction, Subject};
+use syndic_types::families::direct::Instruction;
 use syndic_types::families::directory::Location;
 use syndic_types::families::interbank::Channel;
 use syndic_types::instruction::PaymentId;
@@ -193,22 +193,18 @@ impl Engine {
         line.map_err(|error| difference(bundle, &format!("{error}; check `sealing_key_files`")))
     }
 
-    /// Shows screening a shared account's return, which waits while the hook is down. The result is only reported: the money
-    /// has moved, and a booking that depended on it could differ when it is repeated after a restore.
-    pub(super) async fn screen_return(&self, bundle: &ClosedBundle) -> Result<(), Fault> {
-        let Ending::Delivered(delivery) = &bundle.ending else { return Ok(()) };
-        if delivery.subject != Subject::Return {
-            return Ok(());
-        }
-        let (line, direction) = (self.delivered_line(bundle, **delivery).await?, Direction::Incoming);
-        let results = self.parts.screening.screen(direction, delivery.currency, std::slice::from_ref(&line)).await;
+    /// Whether screening objects to a shared account's return, which waits while the hook is down.
+    pub(super) async fn is_flagged(&self, delivery: Delivery, line: &Line) -> Result<bool, Fault> {
+        let direction = Direction::Incoming;
+        let results = self.parts.screening.screen(direction, delivery.currency, std::slice::from_ref(line)).await;
         let results =
             results.map_err(|error| Fault::unavailable(format!("cannot screen return {}: {error}", line.uetr)))?;
-        if results != [Screened::Accept] {
+        let is_flagged = results != [Screened::Accept];
+        if is_flagged {
             self.parts.metrics.screening_rejections.with_label_values(&[direction.label()]).inc();
-            tracing::warn!("screening did not accept return {}, which is final and is credited: review it", line.uetr);
+            tracing::warn!("screening did not accept return {}, which is final: review it", line.uetr);
         }
-        Ok(())
+        Ok(is_flagged)
     }
 
     async fn direct_instruction(&self, id: PaymentId) -> Result<Instruction, Fault> {

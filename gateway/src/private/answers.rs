@@ -141,7 +141,7 @@ impl Entry for Answer<'_> {
 impl PrivateBooks {
     /// Books incoming lines: first those with an amount, because a recall may be in the bundle of its payment.
     pub(super) async fn credit_lines(&self, closing: &Closing, lines: &[(u8, Line)]) -> Result<Mark, Fault> {
-        let mark = self.book_credits(closing, lines).await?;
+        let mark = self.book_credits(closing, lines, false).await?;
         let (keys, notices): (Vec<String>, Vec<&Line>) = lines
             .iter()
             .filter(|(_, line)| !line.kind.moves_money() && line.kind != LineKind::Enquiry)
@@ -196,7 +196,9 @@ impl PrivateBooks {
                     Ok(Verdict::Refused { code, .. }) => Err(reason_of(&code)),
                     Ok(_) => Ok(Vec::new()),
                     // It expired before any gateway could run this line, and a pruned node may never say so.
-                    Err(_) if signed.content.valid_until.saturating_add(CLOCK_MARGIN) < closing.time => Err(Reason::TM01),
+                    Err(_) if signed.content.valid_until.saturating_add(CLOCK_MARGIN) < closing.time => {
+                        Err(Reason::TM01)
+                    }
                     Err(fault) => return Err(fault),
                 },
             },

@@ -7,7 +7,7 @@ use super::PrivateBooks;
 use super::booking::{Entry, Money, fitted, note_parked};
 use super::ledger::Verdict;
 use super::retail::{is_collection, request_of};
-use crate::books::{Closing, Mark};
+use crate::books::{Closing, DEPOSIT_LANE, Mark};
 use crate::fault::Fault;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicU32, Ordering};
@@ -40,6 +40,8 @@ struct Incoming<'a> {
     objection: Option<Reason>,
     /// Whether it returns a collection that the bank's guarantee has refunded.
     is_guaranteed: bool,
+    /// Whether screening did not accept it.
+    is_flagged: bool,
 }
 
 /// The idempotency key of an incoming line.
@@ -65,6 +67,9 @@ impl Entry for Incoming<'_> {
         };
         let parked = Parked { proxy, payee, returns }.to_string();
         let park = money.transfer(books.position, books.suspense, &uetr, &parked);
+        if self.is_flagged || !books.is_proxy(proxy) {
+            return vec![vec![park]];
+        }
         if self.is_guaranteed {
             let repay = money.transfer(proxy, guarantee_account(payee.institution), reference, &parked);
             return vec![vec![receive, repay], vec![park]];
@@ -150,7 +155,12 @@ impl PrivateBooks {
         Ok(lines.iter().map(objection).collect())
     }
 
-    pub(super) async fn book_credits(&self, closing: &Closing, lines: &[(u8, Line)]) -> Result<Mark, Fault> {
+    pub(super) async fn book_credits(
+        &self,
+        closing: &Closing,
+        lines: &[(u8, Line)],
+        is_flagged: bool,
+    ) -> Result<Mark, Fault> {
         let mut lines = lines.to_vec();
         if self.has_typed_returns(closing) {
             for (_, line) in &mut lines {
@@ -158,10 +168,18 @@ impl PrivateBooks {
             }
         }
         let lines: Vec<&(u8, Line)> = lines.iter().filter(|(_, line)| line.kind != LineKind::Enquiry).collect();
-        let payers: Vec<Party> = lines.iter().map(|(_, line)| line.payer.clone()).collect();
-        if let Some(stranger) = payers.iter().find(|payer| !self.is_proxy(payer.account)) {
-            let bank = stranger.account.institution;
-            return Err(Fault::stopped(format!("a payment from {bank} was accepted, but it is not in `other_banks`")));
+        let mut payers: Vec<Party> = Vec::new();
+        for (_, line) in &lines {
+            // A shared account's return or refusal arrives without the gateway's consent.
+            let is_unchecked = closing.channel.lane == DEPOSIT_LANE && line.kind.subject().is_some();
+            if self.is_proxy(line.payer.account) {
+                payers.push(line.payer.clone());
+            } else if !is_unchecked {
+                let bank = line.payer.account.institution;
+                return Err(Fault::stopped(format!(
+                    "a payment from {bank} was accepted, but it is not in `other_banks`"
+                )));
+            }
         }
         self.open_proxies(&payers).await?;
         let returned: Vec<Uetr> = lines.iter().filter_map(|(_, line)| original_of(line)).collect();
@@ -191,6 +209,7 @@ impl PrivateBooks {
                 sequence: AtomicU32::new(1),
                 objection,
                 is_guaranteed,
+                is_flagged,
             });
         }
         let (booked, mark) = self.book(&entries).await?;

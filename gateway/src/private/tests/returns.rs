@@ -176,3 +176,21 @@ async fn the_books_remember_how_each_credit_arrived() {
         assert_eq!(bank.restarted().arrivals(line.1.uetr, foreign(2)).await.unwrap(), []);
     }
 }
+
+#[tokio::test]
+async fn a_shared_accounts_return_is_parked_once_if_it_is_flagged_or_from_an_unknown_bank() {
+    let bank = Bank::new().await;
+    let direct = Channel { lane: crate::books::DEPOSIT_LANE, ..bank.received(1).channel };
+    let kind = LineKind::Return { original: Uetr::derive(CHAIN, &[9]), reason: Reason::CUST };
+    let mut lines = [incoming(0, kind, 5, own(1))];
+    bank.books.credit_flagged(&bank.closing(direct, 1), &lines).await.unwrap();
+    bank.books.credit(&bank.closing(direct, 1), &lines).await.unwrap();
+    assert_eq!(bank.balances(), [FUNDS, 0, FUNDS - 5, FUNDS + 5]);
+
+    let unknown = Channel { from: "EF".parse().unwrap(), ..direct };
+    lines[0].1.payer.account.institution = unknown.from;
+    bank.books.credit(&bank.closing(unknown, 2), &lines).await.unwrap();
+    assert_eq!(bank.balances(), [FUNDS, 0, FUNDS - 10, FUNDS + 10]);
+    let bundle = bank.closing(Channel { lane: 0, ..unknown }, 1);
+    assert!(matches!(bank.books.credit(&bundle, &lines).await, Err(Fault::Stopped(_))));
+}
