@@ -1,0 +1,85 @@
+"""What the table's cells leave out: stored files, files to several banks, and repeats whose payee is sealed."""
+
+import time
+from pathlib import Path
+
+from banks import PRIVATE, SHARED, Account, public_key
+from demokit.accounts import account_id
+from demokit.steps import concurrently, require
+from uses import STRUCTURED, TAX, UNSIGNED, pain_001, require_texts
+
+
+def customers(second_key: str) -> list[Account]:
+    """A shop on the shared ledger, a private customer of AB, and two of CD."""
+    options = f"--holder {public_key(second_key)} --threshold 1"
+    places = [(SHARED, "IJ"), (PRIVATE, "AB"), (PRIVATE, "CD"), (PRIVATE, "CD")]
+    return concurrently(lambda place: Account.unused(*place).open(options), places)
+
+
+def each_line_of_a_payout_or_a_stored_file_keeps_its_details() -> None:
+    shop, alice, bob, carol = customers("payout.key")
+    alice.sign(f"pay-file {pain_001('NOW', alice, 'rent', bob, bob, bob, carol, shop)}")
+    whole, soon = "x" * 139 + "y", time.strftime("%FT%TZ", time.gmtime(time.time() + 15))
+    alice.sign(f"pay-file {pain_001('LATER', alice, whole, carol)} --schedule --date {soon}", 0, "stored")
+    long = pain_001("LONG", alice, f"{whole}</Ustrd><Ustrd>more", bob)
+    alice.sign(f"pay-file {long}", UNSIGNED, "more than 140 characters")
+    carol.await_gain(2)
+    require_texts(carol.statement(), "Parent NOW-4", "Parent LATER-1", whole, STRUCTURED, TAX)
+    require_texts(shop.statement(), "Parent NOW-5")
+
+    # Alice paid through her bank's settlement account, and a transfer back to that account would not reach her.
+    bank = account_id("AB", 9000)
+    back = f"transfer 1 DEM --from {shop} --to {bank}"
+    shop.sign(back, UNSIGNED, "syndic return")
+    shop.sign(f"pay-file {pain_001('BACK', shop, 'refund', bank)}", UNSIGNED, "syndic return")
+    shop.sign(f"{back} --to-bank")
+
+
+def a_deposit_is_paid_once_and_only_to_its_first_payee() -> None:
+    shop, alice, bob, carol = customers("order.key")
+    order = f"transfer 2 DEM --from {shop} --run june --order 1 --remittance 'secret text' --payer-name 'Corner Shop'"
+    shop.sign(f"{order} --to {bob}", 0, "settled with CD")
+    shop.sign(f"{order} --to {bob}", 0, "already paid")
+    shop.sign(f"{order} --to {carol}", 1, "different details")
+    for saying in ("done:", "already done"):
+        shop.sign(f"transfer 3 DEM --from {shop} --to {alice} --idempotency-key {shop}/once", 0, saying)
+    shop.sign(f"transfer all DEM --from {shop} --to {bob}", UNSIGNED, "exact amount")
+    shop.await_gain(-5)
+    bob.await_gain(2)
+    require_texts(bob.statement(), "Corner Shop", "secret text")
+    require_sealed(shop, "secret text", alice, bob, carol)
+
+
+def require_sealed(shop: Account, *secrets: object) -> None:
+    public = shop.ask(f"payments --account {shop} --json")
+    require(not any(str(secret) in public for secret in secrets), f"the members see too much: {public}")
+
+
+def a_file_of_deposits_is_paid_once() -> None:
+    shop, alice, bob, carol = customers("other.key")
+    wages = pain_001("WAGES", shop, "secret text", bob, carol, alice, Account.unused(PRIVATE, "CD"))
+    for outcome in ("paid", "paid before"):
+        shop.sign(f"pay-file {wages}", 1, "1 orders to other banks were returned")
+        result = Path("WAGES.xml.WAGES.result.csv").read_text()
+        require(result.count(f",{outcome},") == 3, result)
+    shop.sign(f"pay-file {wages} --only-new", UNSIGNED, "keys that began this run", "other.key")
+    dated = pain_001("DATED", shop, "wages", bob)
+    shop.sign(f"pay-file {dated} --for-approval --allow-similar", UNSIGNED, "a stored file cannot pay")
+
+    # Rows without references: another payee is no repeat, and another key does not hide one.
+    rows, command = Path("rows.csv"), "pay-file rows.csv --layout rows.csv.layout.toml"
+    rows.write_text(f"id,payer,payee,amount,currency\n1,{shop},{bob},7.00,DEM\n")
+    shop.ask("pay-file rows.csv --run first --dry-run")
+    shop.sign(f"{command} --run first")
+    shop.sign(f"{command} --run second --only-new", UNSIGNED, "questions.csv", "other.key")
+    rows.write_text(rows.read_text().replace(str(bob), str(carol)))
+    shop.sign(f"{command} --run first --result other.csv", UNSIGNED, "sealed payee")
+    shop.await_gain(-10)
+    require_sealed(shop, "secret text", alice, bob, carol)
+
+
+CASES = [
+    each_line_of_a_payout_or_a_stored_file_keeps_its_details,
+    a_deposit_is_paid_once_and_only_to_its_first_payee,
+    a_file_of_deposits_is_paid_once,
+]
