@@ -74,3 +74,47 @@ browserTest('goods are refunded with one tender only, and a void survives a relo
   assert.equal(await balanceOf(parties.customer.account), 10_000n);
   await count(page, '0');
 });
+
+/** Confirms a refund, and holds its transaction back until the returned function is called. */
+async function confirmSlowly(page: Page): Promise<() => void> {
+  let release: (() => void) | undefined;
+  await page.route(/\/v1\/transactions/, async (route) => {
+    if (!release && route.request().method() === 'POST') await new Promise<void>((resolve) => (release = resolve));
+    await route.continue();
+  });
+  await press(page, 'Confirm the refund');
+  await eventually(() => Promise.resolve(assert.ok(release)));
+  return () => release?.();
+}
+
+for (const first of ['cash', 'wallet']) {
+  browserTest(`of two simultaneous refunds of the goods, only the first applies: ${first}`, async ({ open }) => {
+    const parties = await setUp();
+    const { page } = await open(parties.link);
+    await sellSplit(page, parties);
+    const { page: desk } = await open('merchant#/sales', { identity: parties.shop });
+    await press(desk, 'Refund');
+    await button(page, 'Refund').last().click();
+    await fill(page, 'Amount to refund', '12');
+    for (const each of [desk, page]) await shows(each, '€25.00 stay valid');
+    const second = first === 'cash' ? desk : page;
+    const release = await confirmSlowly(second);
+    if (first === 'cash') {
+      await interrupt(page, 'Confirm the refund');
+      await shows(page, 'Cash €12.00 It is now recorded');
+    } else {
+      await press(desk, 'Confirm the refund');
+      await shows(desk, 'Refunded €20.00');
+    }
+    release();
+    await shows(second, 'Nothing was changed: this sale was just refunded elsewhere');
+    assert.equal(await balanceOf(parties.customer.account), first === 'cash' ? 8000n : 10_000n);
+    await second.reload();
+    if (first === 'wallet') return count(page, '25');
+    await press(desk, 'Refund');
+    await fill(desk, 'Amount to refund', '8');
+    await shows(desk, '€25.00 stay valid');
+    await press(desk, 'Confirm the refund');
+    await shows(desk, 'Refunded €8.00');
+  });
+}

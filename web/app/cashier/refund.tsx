@@ -1,5 +1,6 @@
 // Refunds all or part of one payment, always with the tender and to the payer that made it.
 import { useState } from 'preact/hooks';
+import { UserError } from '../shared/errors.ts';
 import { assetText, decimalText, money, parseAmount, type Unit } from '../shared/format.ts';
 import { useAction, useLoad } from '../shared/hooks.ts';
 import { defineMessages } from '../shared/i18n.ts';
@@ -13,7 +14,7 @@ import { useAmendment } from './interrupted.tsx';
 import { counterRest, type CounterTender, type SaleRecord } from './journal.ts';
 import { ReturnedCards } from './returned-cards.tsx';
 import type { Till } from './session.ts';
-import { type CardCover, checkCover, coverOf, loadCardCover, NO_CARDS, planCards } from './sold-cards.ts';
+import { type CardCover, checkCover, coverOf, loadCardCover, NO_CARDS, planCards, refundKeys } from './sold-cards.ts';
 import { loadStanding, type Refundable } from './standing.ts';
 import { type Redemption, saleNumberOf } from './takings.ts';
 import { refundToCard, undo } from './undo.ts';
@@ -32,6 +33,7 @@ const t = defineMessages(
     terminal: 'Make this refund on the card terminal. The till only records it.',
     card: 'The amount goes back to the customer’s gift card. Hand out no cash.',
     noCards: 'This refund must cancel a gift card, which this till may not do. Use its own till, or the desk.',
+    noClaim: 'This sale paid for a gift card. To refund it here, let this till refund or sell gift cards in the desk.',
     refunded: 'Refunded',
     sent: 'Refund sent',
     recorded: 'Refund recorded',
@@ -48,6 +50,7 @@ const t = defineMessages(
     terminal: '请在刷卡机上完成退款，收银台仅作记录。',
     card: '款项退回顾客的礼品卡，无需退还现金。',
     noCards: '本次退款需同时作废礼品卡，而本收银台无权作废。请在售卡的收银台或商家后台办理。',
+    noClaim: '本单含礼品卡。如需在本台退款，请先在商家后台为本收银台开通退款或售卡权限。',
     refunded: '退款成功',
     sent: '退款已发出',
     recorded: '退款已登记',
@@ -86,21 +89,22 @@ async function refund(
   target: RefundTarget,
   amount: bigint,
   cards: CardStanding[],
-  { nonce, accepted }: { nonce: string; accepted?: string },
+  { nonce, keys, accepted }: { nonce: string; keys: string[]; accepted?: string },
 ): Promise<Outcome> {
   if (target.tender === 'card') {
     await refundToCard(till, target.redemption, amount);
     return 'refunded';
   }
   if (target.tender !== 'wallet') {
+    if (keys.length > 0 && !till.cardSigner && till.refundAssets.length === 0) throw new UserError(t.noClaim);
     const refunds = [{ tender: target.tender, amount: String(amount) }];
     const amendment = { nonce, seen: target.record, refunds, isVoid: false };
-    await amend(till, amendment, () => undo(till, { vouchers: [], cards, refunds: [], amendment }));
+    await amend(till, amendment, () => undo(till, { vouchers: [], cards, refunds: [], keys, amendment }));
     return 'recorded';
   }
   const payer = target.payment.counterparty ?? till.account;
   const isOutbound = await isProxyAccount(till.client, payer);
-  await undo(till, { vouchers: [], cards, refunds: [{ ...target, amount }] }, accepted);
+  await undo(till, { vouchers: [], cards, refunds: [{ ...target, amount }], keys }, accepted);
   return isOutbound ? 'sent' : 'refunded';
 }
 
@@ -118,11 +122,13 @@ export function RefundSheet({ till, target, onClose }: { till: Till; target: Ref
   const obstacle = cards?.cancel.some((card) => !canCancel(till, card)) ? t.noCards : cards?.obstacle;
   const confirm = useAction(async () => {
     if (!isValid || obstacle) return;
-    const plan = cards ?? planCards(await loadCover(till, target), amount, unit, left, returned);
+    const seen = cover.data ?? (await loadCover(till, target));
+    const plan = planCards(seen, amount, unit, left, returned);
     // Nothing happens to a card before the sheet has said so.
     if (!cards && (plan.obstacle || plan.notice)) return cover.reload();
     await checkCover(cover.data, () => loadCover(till, target));
-    setResult({ outcome: await refund(till, target, amount, plan.cancel, { nonce, accepted }), amount });
+    const keys = refundKeys(seen, plan.cancel, target.tender);
+    setResult({ outcome: await refund(till, target, amount, plan.cancel, { nonce, keys, accepted }), amount });
   });
   const stop = confirm.error instanceof SimilarPaymentError ? confirm.error : undefined;
   const facts: Fact[] = [

@@ -1,5 +1,6 @@
 // Ties sold gift cards to their sale, so that no refund, at a till or in the desk, leaves one unpaid or pays it twice.
-import { UserError } from '../shared/errors.ts';
+import { idempotencyKey, type Instruction } from '@syndic/sdk';
+import { errorCode, UserError } from '../shared/errors.ts';
 import { money, type Unit } from '../shared/format.ts';
 import { defineMessages } from '../shared/i18n.ts';
 import { cardsOfSale, type CardStanding, loadCard } from './card-standing.ts';
@@ -14,6 +15,9 @@ import { loadTillRecords, salesIn } from './till-records.ts';
 const t = defineMessages(
   {
     changed: 'This sale was just refunded elsewhere. Close this and open the sale again.',
+    claimed:
+      'Nothing was changed: this sale was just refunded elsewhere. Open the sale again. ' +
+      'If this repeats, reload its till, which has an interrupted refund.',
     used: (most: string) => `A gift card of this sale was used or paid out, so at most ${most} can be refunded.`,
     partly: (most: string, all: string) =>
       `This sale paid for a gift card. Refund at most ${most}, or exactly ${all}, which cancels the card.`,
@@ -26,6 +30,7 @@ const t = defineMessages(
   },
   {
     changed: '本单刚刚已在别处退款，请关闭后重新打开订单。',
+    claimed: '本单刚刚已在别处退款，本次操作未执行。请重新打开订单；如仍有此提示，请刷新原收银台，完成中断的退款。',
     used: (most) => `本单的礼品卡已使用或已退款，最多可退 ${most}。`,
     partly: (most, all) => `本单含礼品卡。最多可退 ${most}；或退款 ${all}，同时作废礼品卡。`,
     split: (most) => `本单含礼品卡，且为组合支付。这一笔最多可退 ${most}；可在原收银台的“退货”中从现金等其他款项退款，或作废本单。`,
@@ -67,6 +72,8 @@ export interface CardCover {
   /** `paid`, less the refunds so far. */
   left: bigint;
   isSplit?: boolean;
+  /** Idempotency keys that name the refunds so far: those by wallet, and all if the till's record is known. */
+  keys?: { wallet: string; all?: string };
 }
 
 export const NO_CARDS: CardCover = { unused: [], kept: 0n, paid: 0n, left: 0n };
@@ -85,6 +92,29 @@ function divide(cards: CardStanding[], payments: Refundable[], isRefunded: (card
   };
   return { unused: cards.filter(({ status }) => status === 'unused'), kept: sum(cards.map(keptOf)) };
 }
+
+function keysOf(payments: Refundable[], record?: SaleRecord): CardCover['keys'] {
+  const [first] = payments.map(({ payment }) => payment.payment).sort();
+  // Without a wallet payment, the versions of the till's record already order the refunds.
+  if (first === undefined) return undefined;
+  const wallet = `sale-refund:${first.slice(-32)}:${payments.flatMap(({ counted }) => counted).length}`;
+  return { wallet, all: record && `${wallet}:${record.refunds.length}` };
+}
+
+/**
+ * The keys that a refund claims, so that of two refunds that count on each other's payment only one applies.
+ * A wallet refund that does not know the till's record counts on no cash, and so needs no order with cash refunds.
+ */
+export function refundKeys({ isSplit, keys, unused, kept }: CardCover, cancel: CardStanding[], tender: string): string[] {
+  if (!isSplit || !keys || (kept === 0n && cancel.length === unused.length)) return [];
+  return [...(tender === 'wallet' ? [keys.wallet] : []), ...(keys.all ? [keys.all] : [])];
+}
+
+export const claimsOf = (shop: string, keys: string[]): Instruction[] =>
+  keys.map((key) => idempotencyKey({ by: shop, key }));
+
+export const explainClaim = (error: unknown): unknown =>
+  errorCode(error)?.startsWith('idempotency_key_') ? new UserError(t.claimed) : error;
 
 /** The bank's copy of the sale, which has every counter refund before its cash is handed back. */
 async function findRecord(shop: Reader, sold: SoldCard[], from: number): Promise<SaleRecord | undefined> {
@@ -118,10 +148,11 @@ export async function loadCardCover(shop: Reader, payment: Payment): Promise<Car
     paid: sum(payments.map((each) => each.payment.amount)) + atCounter(counterPaid),
     left: sum(payments.map(({ left }) => left)) + atCounter(counterRest),
     isSplit: payments.length > 1 || atCounter(counterPaid) > 0n,
+    keys: keysOf(payments, record),
   };
 }
 
-/** Throws if a split sale was refunded since the sheet opened. The ledger notices that only within one payment. */
+/** Throws if a split sale was refunded since the sheet opened, also by a program that claims no key. */
 export async function checkCover(shown: CardCover | undefined, load: () => Promise<CardCover>): Promise<void> {
   if (shown?.isSplit && (await load()).left < shown.left) throw new UserError(t.changed);
 }
@@ -135,6 +166,7 @@ export function coverOf(record: SaleRecord, standing: Standing): CardCover {
     paid: sum(sale.payments.map(({ amount }) => amount)),
     left: sum([...COUNTER_TENDERS.map((tender) => counterRest(record, tender)), ...payments.map(({ left }) => left)]),
     isSplit: sale.payments.length > 1,
+    keys: keysOf(payments, record),
   };
 }
 

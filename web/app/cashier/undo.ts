@@ -12,7 +12,7 @@ import { COUNTER_TENDERS, counterRest, type CounterTender, noteCancelledCards, t
 import { refundInstruction } from './refund-instruction.ts';
 import type { AppliedVoucher } from './sale.ts';
 import type { Till } from './session.ts';
-import { coverOf } from './sold-cards.ts';
+import { claimsOf, coverOf, explainClaim } from './sold-cards.ts';
 import { loadStanding, type Refundable } from './standing.ts';
 import type { Redemption } from './takings.ts';
 
@@ -47,7 +47,7 @@ function explained(error: unknown): unknown {
   if (code === 'card_ended') return new UserError(t.ended);
   if (code === 'gift_over' || code === 'card_changed') return new UserError(t.card);
   if (code === 'key_daily_limit') return new UserError(t.limit);
-  return REFUNDED_ELSEWHERE.includes(code ?? '') ? new UserError(t.refunded) : error;
+  return REFUNDED_ELSEWHERE.includes(code ?? '') ? new UserError(t.refunded) : explainClaim(error);
 }
 
 /** Reverses redemptions in one transaction. Returns those that this call reversed, and no other till or tab. */
@@ -74,6 +74,8 @@ export interface Undo {
   vouchers: AppliedVoucher[];
   cards: CardStanding[];
   refunds: (Refundable & { amount: bigint })[];
+  /** The idempotency keys that it claims. */
+  keys?: string[];
   /** What the journal must record once this has applied. */
   amendment?: Amendment;
 }
@@ -82,11 +84,14 @@ export interface Undo {
  * Applies all of it in one transaction, or none. The ledger refuses any part that was already done elsewhere.
  * `accepted` is the similar payment despite which the cashier chose to refund.
  */
-export async function undo(till: Till, { vouchers, cards, refunds, amendment }: Undo, accepted?: string): Promise<void> {
+export async function undo(till: Till, work: Undo, accepted?: string): Promise<void> {
+  const { vouchers, cards, refunds, keys = [], amendment } = work;
   const parts = [
     ...vouchers.map(({ code }) => code),
     ...cards.map(({ gift }) => gift),
     ...refunds.map(({ payment, sequence, amount }) => `${payment.payment}:${sequence}:${amount}`),
+    // Another tab's claim for a counter refund is not this one's.
+    ...keys.map((key) => `${key}:${amendment?.nonce ?? ''}`),
   ];
   if (parts.length === 0) return;
   const build = async () => {
@@ -99,10 +104,13 @@ export async function undo(till: Till, { vouchers, cards, refunds, amendment }: 
       ...vouchers.map(({ code }): Instruction => ({ type: 'VoucherReverse', code })),
       ...cards.map(cancellation),
       ...refunds.map((refund) => refundInstruction(till.account, refund)),
+      ...claimsOf(till.account, keys),
     ];
+    // The card key can claim for a till that may not refund wallet payments.
+    const needsOwnKey = vouchers.length + refunds.length > 0;
     const signers = [
-      ...(vouchers.length + refunds.length > 0 || !till.cardSigner ? [till.signer] : []),
-      ...(cards.length > 0 && till.cardSigner ? [till.cardSigner] : []),
+      ...(needsOwnKey || !till.cardSigner ? [till.signer] : []),
+      ...((cards.length > 0 || !needsOwnKey) && till.cardSigner ? [till.cardSigner] : []),
     ];
     return { instructions, signers };
   };

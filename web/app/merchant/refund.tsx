@@ -3,7 +3,15 @@ import { useState } from 'preact/hooks';
 import { cancellation, type CardStanding } from '../cashier/card-standing.ts';
 import { refundInstruction } from '../cashier/refund-instruction.ts';
 import { ReturnedCards } from '../cashier/returned-cards.tsx';
-import { type CardCover, checkCover, loadCardCover, planCards } from '../cashier/sold-cards.ts';
+import {
+  type CardCover,
+  checkCover,
+  claimsOf,
+  explainClaim,
+  loadCardCover,
+  planCards,
+  refundKeys,
+} from '../cashier/sold-cards.ts';
 import { saleNumberOf } from '../cashier/takings.ts';
 import { UserError } from '../shared/errors.ts';
 import { dateTime, decimalText, money } from '../shared/format.ts';
@@ -76,7 +84,8 @@ export function RefundSheet({ shop, refundable, onClose }: Props) {
   const refund = useAction(async () => {
     if (!amount) return;
     await checkCover(cover.data, () => loadCardCover(shop, payment));
-    const { cancel, obstacle, notice } = cards ?? plan(await loadCardCover(shop, payment), amount);
+    const seen = cover.data ?? (await loadCardCover(shop, payment));
+    const { cancel, obstacle, notice } = plan(seen, amount);
     // Nothing happens to a card before the dialog has said so.
     if (!cards && (obstacle || notice)) return cover.reload();
     if (obstacle) return;
@@ -88,7 +97,13 @@ export function RefundSheet({ shop, refundable, onClose }: Props) {
       since,
       route: 'sales',
       check: () => checkSimilar(shop.client, [pays], accepted),
-      instructions: [...cancel.map(cancellation), refundInstruction(shop.account, { payment, sequence, amount })],
+      instructions: [
+        ...cancel.map(cancellation),
+        refundInstruction(shop.account, { payment, sequence, amount }),
+        ...claimsOf(shop.account, refundKeys(seen, cancel, 'wallet')),
+      ],
+    }).catch((error: unknown) => {
+      throw explainClaim(error);
     });
     if (state === 'applied') toast((isOutbound ? t.pending : t.done)(money(amount, payment.unit)));
     onClose();
