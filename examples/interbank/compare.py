@@ -7,9 +7,9 @@ from core_system import NOBODY, CoreSystem, Sent
 from demokit.accounts import from_minor_units
 from demokit.steps import Json
 from ledgers import Consortium
-from orders import CORE_BANK, PAYER_BANK, PRIVATE_BANK, THIRD_BANK, Fate, Order, customers_of
+from orders import CORE_BANK, PAYER_BANK, PRIVATE_BANK, SECOND_CORE_BANK, THIRD_BANK, Fate, Order, customers_of
 
-BANKS = (PAYER_BANK, PRIVATE_BANK, CORE_BANK, THIRD_BANK)
+BANKS = (PAYER_BANK, PRIVATE_BANK, CORE_BANK, THIRD_BANK, SECOND_CORE_BANK)
 #: An outage can return any payment: its bundle expired, or screening did not answer in time.
 TIMEOUTS = ("AB05", "AB06")
 
@@ -25,6 +25,10 @@ class Positions:
     def read(consortium: Consortium) -> "Positions":
         settlement = {bank: consortium.settlement_cents(bank) for bank in BANKS}
         return Positions(settlement, {bank: consortium.position_cents(bank) for bank in consortium.private})
+
+    def after(self, gains: dict[str, int]) -> "Positions":
+        settlement = {bank: cents + gains[bank] for bank, cents in self.settlement.items()}
+        return Positions(settlement, {bank: cents - gains[bank] for bank, cents in self.position.items()})
 
 
 class Comparison:

@@ -13,7 +13,7 @@ from urllib.parse import urlencode
 
 import messages
 from core_gateway import CoreGateway
-from demokit.steps import Json, StepError, require, wait_until
+from demokit.steps import Json, StepError, require
 from messages import Credit, Status
 from orders import CORE_BANK, FIRST_PAYER, PAYER_BANK, Customer, Fate, Order, customers_of
 
@@ -63,7 +63,7 @@ class CoreSystem:
             for each in customers_of(CORE_BANK, self.orders.values())
         ]
         for first in range(0, len(records), ACCOUNTS_PER_REQUEST):
-            self._report(records[first : first + ACCOUNTS_PER_REQUEST])
+            self.gateway.report(records[first : first + ACCOUNTS_PER_REQUEST])
         self._thread.start()
 
     def stop(self) -> None:
@@ -78,12 +78,6 @@ class CoreSystem:
     @property
     def has_sent_everything(self) -> bool:
         return not self._unsent
-
-    def _report(self, records: list[Json]) -> None:
-        body = json.dumps({"accounts": records})
-        wait_until(
-            lambda: self.gateway.request("PUT", "/v1/core/accounts", body) is not None, "EF's accounts are stored"
-        )
 
     def _run(self) -> None:
         try:

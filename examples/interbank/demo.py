@@ -11,12 +11,14 @@ from pathlib import Path
 import evidence
 import outages
 import privacy
+import retail
+import samples
 from compare import Comparison, Positions
 from core_gateway import CoreGateway, Database
 from core_system import CoreSystem
-from demokit.steps import PATIENCE_SECONDS, Json, StepError, concurrently, print_json, require, say
+from demokit.steps import PATIENCE_SECONDS, Json, StepError, concurrently, print_json, require, say, wait_until
 from ledgers import Consortium, run
-from orders import PAYER_BANK, PRIVATE_BANK, THIRD_BANK, Order, read_orders
+from orders import CORE_BANK, PAYER_BANK, PRIVATE_BANK, SECOND_CORE_BANK, THIRD_BANK, Order, read_orders
 from paying import PaymentFile
 from screening import Screening
 
@@ -25,8 +27,8 @@ STOP_SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
 ORDERS_MIN = 200
 #: Each outage gets every eighth order, up to this many. The rest is paid afterwards.
 PORTIONS, PORTION_ORDERS_MAX = 8, 60
-#: Above the base port. The test network leaves these free, and EF's gateway takes two.
-CORE_PORT, SCREENING_PORT, DATABASE_PORT = 50, 52, 53
+#: Above the base port. The test network leaves these free, and a core system's gateway takes two.
+CORE_PORT, SCREENING_PORT, DATABASE_PORT, SECOND_CORE_PORT = 50, 52, 53, 54
 PROBLEMS_SHOWN = 20
 
 
@@ -35,36 +37,32 @@ class Demonstration:
         """Starts everything."""
         self.orders, self.schemas = orders, options.schemas
         syndic, directory, port = options.binaries / "syndic", options.dir, options.base_port
-        say(f"1. Starting a shared ledger, the private ledgers of AB and CD, and EF's core system in {directory}")
+        say(f"1. Starting a shared ledger, the private ledgers of AB and CD, and two core systems in {directory}")
         testnet = (syndic, "testnet", "--dir", directory)
         cleanup.callback(lambda: (directory / "members").exists() and bool(run(*testnet, "down")))
-        run(
-            *testnet,
-            "up",
-            "--private",
-            f"{PAYER_BANK},{PRIVATE_BANK}",
-            "--no-payment",
-            "--epoch",
-            0,
-            "--base-port",
-            port,
-        )
+        members = ("--private", f"{PAYER_BANK},{PRIVATE_BANK}", "--accounts-only", SECOND_CORE_BANK)
+        run(*testnet, "up", *members, "--no-payment", "--epoch", 0, "--base-port", port)
         self.consortium = Consortium(syndic, directory)
+        self.consortium.admit(SECOND_CORE_BANK)
+        self.consortium.fund(CORE_BANK, samples.FUNDS)
         self.screening = Screening(port + SCREENING_PORT, orders)
         cleanup.callback(self.screening.stop)
         self.database = Database(directory / "postgres", port + DATABASE_PORT)
         cleanup.callback(self.database.stop)
-        self.gateway = CoreGateway(
-            self.consortium.shared, port + CORE_PORT, self.database.start(), self.screening.table
-        )
+        shared, database_url = self.consortium.shared, self.database.start()
+        self.gateway = CoreGateway(CORE_BANK, shared, port + CORE_PORT, database_url, self.screening.table)
         cleanup.callback(self.gateway.kill)
-        self.gateway.start()
+        receiver = CoreGateway(SECOND_CORE_BANK, shared, port + SECOND_CORE_PORT, database_url, "")
+        cleanup.callback(receiver.kill)
+        concurrently(CoreGateway.start, (self.gateway, receiver))
+        self.exchange = samples.Exchange(self.gateway, receiver, options.samples)
         self.core = CoreSystem(self.gateway, orders)
         cleanup.callback(self.core.stop)
         self.core.start()
         private = self.consortium.private
-        concurrently(lambda bank: private[bank].open_customers(bank, orders), private)
-        sending = f"\n[sending]\nexpires_seconds = {outages.EXPIRES_SECONDS}\n"
+        concurrently(lambda bank: private[bank].open_customers(bank, orders + retail.ORDERS), private)
+        # By default, a file waits out an outage for hours, and no order would time out.
+        sending = f"\n[sending]\nexpires_seconds = {outages.EXPIRES_SECONDS}\nfile_wait_seconds = 0\n"
         self.consortium.configure_gateways(self.screening.table + sending)
         self.consortium.await_gateways()
 
@@ -91,15 +89,27 @@ class Demonstration:
         changes = ", ".join(f"{bank} {amount:+}" for bank, amount in report["settlement_accounts"].items())
         say(f"  each bank's customers gained what its settlement account did: {changes}")
 
-        say("5. Proof and supervision")
+        self.core.stop()
+        say("5. Shops on a private ledger and on the shared ledger")
+        report["retail"], by_retail = retail.deal(consortium)
+        say(f"6. Sample pacs.008 from {CORE_BANK} to {SECOND_CORE_BANK}")
+        report["samples"], by_samples = self.exchange.run()
+        gains = {
+            bank: cents + by_retail.get(bank, 0) + by_samples.get(bank, 0)
+            for bank, cents in comparison.settlement.items()
+        }
+        expected = before.after(gains)
+        wait_until(lambda: Positions.read(consortium) == expected, f"the banks have {expected}")
+
+        say("7. Proof and supervision")
         first = report["outages"][0]
         report["proof"] = evidence.prove(consortium, comparison.credited[-1], orders)
         report["bundle"] = evidence.open_bundle(consortium, first["receiver"], first["bundle"])
-        report["audits"] = evidence.audit(consortium, comparison.settlement)
-        self.core.stop()
+        report["audits"] = evidence.audit(consortium, gains)
         report["messages"] = evidence.check_messages(self.core, self.schemas)
-        say(f"6. What the third member {THIRD_BANK} sees")
-        return report | {"third_member": privacy.check(consortium.shared, orders)}
+        say(f"8. What the third member {THIRD_BANK} sees")
+        hidden = privacy.secrets_of(orders) | retail.secrets() | self.exchange.secrets()
+        return report | {"third_member": privacy.check(consortium.shared, hidden)}
 
     def pay_through_outages(self) -> list[Json]:
         endured = []
@@ -152,6 +162,7 @@ def main() -> int:
     parser.add_argument("--base-port", type=int, required=True)
     parser.add_argument("--limit", type=int, help="pay only the first orders of the file")
     parser.add_argument("--schemas", type=Path, help="directory of XSD files; without it, xmllint does not run")
+    parser.add_argument("--samples", type=Path, help="directory with pacs.008; without it, some are generated")
     parser.add_argument("--generated", action="store_true", help="the orders are not the real ones")
     parser.add_argument("--json", action="store_true")
     options = parser.parse_args()
@@ -163,7 +174,7 @@ def main() -> int:
     except (StepError, OSError, HTTPException) as error:
         say(f"error: {error}")
         return 1
-    say("Every order was credited or returned exactly once, and the third member saw no customer.")
+    say("Every order was credited or returned exactly once, and the third member saw no private customer.")
     if options.json:
         print_json(report | {"generated": options.generated, "seconds": round(time.monotonic() - started, 1)})
     return 0

@@ -12,7 +12,7 @@ from demokit.accounts import to_minor_units
 from demokit.network import NOT_SENT, REFUSED
 from demokit.steps import PATIENCE_SECONDS, Json, require, say
 from ledgers import CHECKOUT, Consortium, run
-from orders import CORE_BANK, CURRENCY, PAYER_BANK, PRIVATE_BANK, THIRD_BANK, Fate, Order
+from orders import CORE_BANK, CURRENCY, PAYER_BANK, PRIVATE_BANK, SECOND_CORE_BANK, THIRD_BANK, Fate, Order
 
 
 def confirm_payees(consortium: Consortium, orders: list[Order]) -> Json:
@@ -61,7 +61,7 @@ def open_bundle(consortium: Consortium, receiver: str, sequence: int) -> Json:
 def audit(consortium: Consortium, settlement: dict[str, int]) -> Json:
     """Audits each bank and each ledger. `settlement` has the changes of the settlement accounts."""
     cli, report = consortium.shared.cli, {}
-    for bank in (PAYER_BANK, PRIVATE_BANK, CORE_BANK):
+    for bank in (PAYER_BANK, PRIVATE_BANK, CORE_BANK, SECOND_CORE_BANK):
         private = ("--private-node", consortium.private[bank].cli.node) if bank in consortium.private else ()
         found = cli.run("interbank", "audit", bank, "--sealing-key", cli.key("auditor"), *private, tolerated=(REFUSED,))
         totals = found["currencies"][CURRENCY]
@@ -73,7 +73,7 @@ def audit(consortium: Consortium, settlement: dict[str, int]) -> Json:
     for ledger in (consortium.shared, *consortium.private.values()):
         found = ledger.cli.run("audit", tolerated=(REFUSED,))
         require(found["is_sound"], f"the ledger in {ledger.directory} is not sound: {found}")
-    say("  the interbank audits of AB, CD and EF are sound, and so are the audits of the three ledgers")
+    say("  the interbank audits of AB, CD, EF and IJ are sound, and so are the audits of the three ledgers")
     return report
 
 

@@ -4,6 +4,7 @@ import csv
 import json
 import re
 import subprocess
+import threading
 from collections import Counter
 from collections.abc import Iterator
 from contextlib import closing
@@ -14,7 +15,7 @@ from urllib.parse import urlencode
 from demokit.accounts import account_id
 from demokit.network import Network
 from demokit.steps import PATIENCE_SECONDS, Json, StepError, require, wait_until
-from orders import CURRENCY, PAYER_BANK, PRIVATE_BANK, Fate, Order, customers_of
+from orders import CURRENCY, PAYER_BANK, PRIVATE_BANK, Customer, Fate, Order, customers_of
 
 CHECKOUT = Path(__file__).resolve().parents[2]
 SETTLEMENT_NUMBER, POSITION_NUMBER = 9000, 9_999_999_999_999_999_901
@@ -57,17 +58,20 @@ class Ledger:
         self.cli = Network(str(program), self.urls[-1], directory, clock_link=directory / "unused")
         self.connection = HTTPConnection(self.urls[-1].removeprefix("http://"), timeout=PATIENCE_SECONDS)
         (directory / "files").mkdir(exist_ok=True)
+        self.lock = threading.Lock()
+        self.customers_key = self.make_key(CUSTOMERS_KEY)
 
     def testnet(self, *arguments: object) -> None:
         run(self.program, "testnet", *arguments, "--dir", self.directory)
 
     def ask(self, path: str) -> tuple[int, Json]:
-        try:
-            return self._ask(path)
-        except (OSError, HTTPException):
-            # The node closes an idle connection.
-            self.connection.close()
-            return self._ask(path)
+        with self.lock:
+            try:
+                return self._ask(path)
+            except (OSError, HTTPException):
+                # The node closes an idle connection.
+                self.connection.close()
+                return self._ask(path)
 
     def _ask(self, path: str) -> tuple[int, Json]:
         self.connection.request("GET", path)
@@ -100,12 +104,17 @@ class Ledger:
         balances = self.get(f"/v1/accounts/{account}/balances")["balances"]
         return sum(int(balance["available"]) for balance in balances if balance["asset"] == CURRENCY)
 
-    def make_customers_key(self) -> str:
-        return self.cli.text("keys", "new", "--unprotected", "--out", self.cli.key(CUSTOMERS_KEY))
+    def make_key(self, name: str) -> str:
+        return self.cli.text("keys", "new", "--unprotected", "--out", self.cli.key(name))
+
+    def open_account(self, customer: Customer) -> None:
+        holder = ("--holder", self.customers_key, "--label", customer.name)
+        self.cli.run("account", "open", customer.account, *holder, "--key", self.cli.key(customer.bank))
 
     def open_customers(self, bank: str, orders: list[Order]) -> None:
-        """Opens a bank's accounts, closes some again, and gives each payer exactly what its orders need."""
-        customers, keys = customers_of(bank, orders), [{"key": self.make_customers_key(), "weight": 1}]
+        """Opens a bank's private accounts, closes some again, and gives each payer exactly what its orders need."""
+        customers = [each for each in customers_of(bank, orders) if not each.is_shared]
+        keys = [{"key": self.customers_key, "weight": 1}]
         needs: Counter[str] = Counter()
         for order in orders:
             if order.payer.bank == bank:
@@ -135,6 +144,20 @@ class Consortium:
     def __init__(self, program: Path, directory: Path) -> None:
         self.shared = Ledger(program, directory)
         self.private = {bank: Ledger(program, directory / f"private-{bank}") for bank in (PAYER_BANK, PRIVATE_BANK)}
+
+    def admit(self, bank: str) -> None:
+        """Gives a member without a node what a gateway needs on the shared ledger."""
+        cli, account = self.shared.cli, account_id(bank, SETTLEMENT_NUMBER)
+        operator, holder = ("--key", cli.key(bank)), f"{bank}-settlement"
+        cli.run("account", "open", account, "--holder", self.shared.make_key(holder), *operator)
+        cli.run("settlement", "join", CURRENCY, "--account", account, *operator, "--key", cli.key(holder))
+        self.shared.make_key(f"{bank}-sealing")
+        own, auditor = (cli.text("sealing-key", "show", cli.key(name)) for name in (f"{bank}-sealing", "auditor"))
+        cli.run("sealing-key", "publish", own, "--institution", bank, "--auditor", auditor, *operator)
+
+    def fund(self, bank: str, amount: int) -> None:
+        cli, account = self.shared.cli, account_id(bank, SETTLEMENT_NUMBER)
+        cli.run("asset", "mint", CURRENCY, amount, "--to", account, "--key", cli.key(PAYER_BANK))
 
     def gateway_config(self, bank: str, number: int) -> Path:
         return self.private[bank].directory / f"gateway-{number}" / "gateway.toml"

@@ -9,7 +9,7 @@ from pathlib import Path
 
 from demokit.accounts import account_id, to_minor_units
 
-PAYER_BANK, PRIVATE_BANK, CORE_BANK, THIRD_BANK = "AB", "CD", "EF", "GH"
+PAYER_BANK, PRIVATE_BANK, CORE_BANK, THIRD_BANK, SECOND_CORE_BANK = "AB", "CD", "EF", "GH", "IJ"
 #: The test network's currency stands in for the file's crowns.
 CURRENCY = "DEM"
 #: Account numbers of nine digits are long enough to search for, and differ from those of the shared ledger.
@@ -49,6 +49,11 @@ class Customer:
     @property
     def account(self) -> str:
         return account_id(self.bank, self.number)
+
+    @property
+    def is_shared(self) -> bool:
+        """Whether the test network keeps this number for the shared ledger."""
+        return self.number in range(4000, 5000)
 
     @property
     def name(self) -> str:

@@ -20,8 +20,17 @@ NODE = 4
 VISIBLE = Customer(THIRD_BANK, 700_000_001)
 VISIBLE_ORDER = Order("order-in-public", VISIBLE, VISIBLE, 100, "Standing order that every member can read")
 KINDS = {"account", "name", "remittance", "end-to-end id"}
+#: The search of the API must come across these instructions, which have sealed content.
+SEALED = ("interbank-send", "direct-credit", "direct-deposit", "direct-message")
 #: A string of the API that may be bytes in hexadecimal, such as a bundle's body.
 HEXADECIMAL = re.compile(r'"((?:[0-9a-f]{2}){8,})"')
+
+
+def identity_of(customer: Customer) -> dict[bytes, str]:
+    # docs/reference/wire-format.md: the code with its length, then 252 and a number of 32 bits.
+    code = customer.bank.encode()
+    encoded = bytes([len(code)]) + code + bytes([252]) + customer.number.to_bytes(4, "little")
+    return {customer.account.encode(): "account", encoded: "account", customer.name.encode(): "name"}
 
 
 def secrets_of(orders: Iterable[Order]) -> dict[bytes, str]:
@@ -29,11 +38,7 @@ def secrets_of(orders: Iterable[Order]) -> dict[bytes, str]:
     secrets: dict[bytes, str] = {}
     for order in orders:
         secrets |= {order.remittance.encode(): "remittance", order.id.encode(): "end-to-end id"}
-        for customer in (order.payer, order.payee):
-            # docs/reference/wire-format.md: the code with its length, then 252 and a number of 32 bits.
-            code = customer.bank.encode()
-            encoded = bytes([len(code)]) + code + bytes([252]) + customer.number.to_bytes(4, "little")
-            secrets |= {customer.account.encode(): "account", encoded: "account", customer.name.encode(): "name"}
+        secrets |= identity_of(order.payer) | identity_of(order.payee)
     return secrets
 
 
@@ -65,6 +70,7 @@ def answers_of(shared: Ledger) -> Iterator[Json]:
     """Every block and every transaction with its content and events, and the lists that could name a customer."""
     for path in ("/v1/accounts", "/v1/payments", "/v1/interbank/channels"):
         yield from shared.items(path)
+    unseen = set(SEALED)
     for height in range(1, int(shared.get("/v1/status")["height"]) + 1):
         query: Json = {}
         while True:
@@ -74,9 +80,15 @@ def answers_of(shared: Ledger) -> Iterator[Json]:
                 transaction = shared.get(f"/v1/transactions/{summary['id']}")
                 require(bool(transaction.get("content")), f"{THIRD_BANK} does not show the content of {summary['id']}")
                 yield transaction
+                text = json.dumps(transaction["content"])
+                kinds = {kind for kind in SEALED if f'"{kind}"' in text}
+                unseen -= kinds
+                if transaction["state"] == "applied" and any(kind.startswith("direct-") for kind in kinds):
+                    yield shared.get(f"/v1/direct/{summary['id']}")
             if page.get("next") is None:
                 break
             query = {"from": page["next"]}
+    require(not unseen, f"the search has met no instruction of the kinds {sorted(unseen)}")
 
 
 def bytes_of(answers: Iterable[Json]) -> Iterator[bytes]:
@@ -87,17 +99,16 @@ def bytes_of(answers: Iterable[Json]) -> Iterator[bytes]:
 
 def pay_in_public(shared: Ledger) -> None:
     cli, order = shared.cli, VISIBLE_ORDER
-    holder = ("--holder", shared.make_customers_key(), "--label", VISIBLE.name)
-    cli.run("account", "open", VISIBLE.account, *holder, "--key", cli.key(THIRD_BANK))
+    shared.open_account(VISIBLE)
     accounts = ("--from", account_id(THIRD_BANK, SETTLEMENT_NUMBER), "--to", VISIBLE.account)
     texts = ("--remittance", order.remittance, "--end-to-end-id", order.id)
     key = cli.key(f"{THIRD_BANK}-settlement")
     cli.run("transfer", from_minor_units(order.cents), CURRENCY, *accounts, *texts, "--key", key)
 
 
-def check(shared: Ledger, orders: list[Order]) -> Json:
+def check(shared: Ledger, hidden: dict[bytes, str]) -> Json:
     pay_in_public(shared)
-    hidden, visible = secrets_of(orders), secrets_of([VISIBLE_ORDER])
+    visible = secrets_of([VISIBLE_ORDER])
     places = {"data_directory": files_of(shared.directory / f"node-{NODE}"), "api": bytes_of(answers_of(shared))}
     report: Json = {"searched_for": len(hidden)}
     for place, contents in places.items():
