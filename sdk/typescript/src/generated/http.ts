@@ -297,7 +297,7 @@ export interface paths {
         /** Does the same as `POST /v1/aliases/query`, as a read that a payer can sign at the public listener. */
         get: operations["resolve_aliases"];
         put?: never;
-        /** Resolves BICs, IBANs and domestic account numbers. */
+        /** Resolves BICs, IBANs and domestic account numbers. An account that a bank's IBAN pattern names may be on another ledger. */
         post: operations["query_aliases"];
         delete?: never;
         options?: never;
@@ -691,6 +691,43 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/bank/held-payments": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Lists the payments between banks that screening holds for review. */
+        get: operations["list_held_payments"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/bank/held-payments/decision": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Releases or rejects a held payment. It needs an officer or the operator.
+         * @description The status is 409 if the payment has the other decision, or no longer waits for one.
+         */
+        post: operations["decide_held_payment"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/bank/requests/{reference}": {
         parameters: {
             query?: never;
@@ -717,6 +754,23 @@ export interface paths {
         };
         /** Returns where customers pay for a top-up. */
         get: operations["get_top_up_instructions"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/banks": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Lists the banks, with where each keeps its customers and how they are addressed. */
+        get: operations["list_banks"];
         put?: never;
         post?: never;
         delete?: never;
@@ -982,6 +1036,86 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/deposit-address": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Returns the account and the keys for a deposit.
+         * @description To pay a customer in a bank's own books, transfer to this account, and seal the payee to these keys.
+         */
+        get: operations["get_deposit_address"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/deposits": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Lists a bank's open deposits.
+         * @description A credential sees those whose payer or settlement account it may see.
+         */
+        get: operations["list_deposits"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/deposits/{deposit}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Returns a deposit.
+         * @description Like a payment request, it can be read by anybody who knows its id. It does not name the customer.
+         */
+        get: operations["get_deposit"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/direct/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Returns the direct payments of an applied transaction.
+         * @description A bank reads the sealed lines here, because it may not see the other instructions of a payer's transaction.
+         */
+        get: operations["get_direct_instructions"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/distributions": {
         parameters: {
             query?: never;
@@ -1153,6 +1287,46 @@ export interface paths {
          *     Browsers never send that secret to the server. A gift card reads as a gift of its balance.
          */
         get: operations["get_gift"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/gifts/{gift}/claimants": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Lets a customer of another bank claim a gift of money on a private ledger.
+         * @description It opens the customer's proxy account. Claim the gift into that account afterwards. Repeating the request is safe.
+         */
+        post: operations["add_claimant"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/gifts/{gift}/delivery": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Returns the state of a share that was claimed for an account on another ledger.
+         * @description The claim's receipt is not the outcome: the share is pending until it is `settled`, or `returned` to the sender.
+         */
+        get: operations["get_gift_delivery"];
         put?: never;
         post?: never;
         delete?: never;
@@ -1335,6 +1509,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/locations/{account}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Tells whether a payment from the shared ledger to an account id must be a deposit.
+         * @description It does not say whether the bank's books have the account. A private ledger returns `not-found`.
+         */
+        get: operations["get_location"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/mandates": {
         parameters: {
             query?: never;
@@ -1401,6 +1595,27 @@ export interface paths {
         };
         /** Returns the role of the node and the standing of its institution. */
         get: operations["get_node"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/notices": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Lists pulls, recalls and their refusals, oldest first.
+         * @description The paging is that of bookings. Only the filters by account, institution, transaction and time apply. A credential sees
+         *     the notices from or to its accounts.
+         */
+        get: operations["list_notices"];
         put?: never;
         post?: never;
         delete?: never;
@@ -1524,7 +1739,8 @@ export interface paths {
         };
         /**
          * Returns the state of a payment to another bank.
-         * @description The receipt on this ledger is not the outcome: the payment is pending until it is `settled` or `returned`.
+         * @description The receipt on this ledger is not the outcome: the payment is pending until it is `settled` or `returned`. On the
+         *     shared ledger it is a deposit, and `payee` is the settlement account of the sealed payee's bank.
          */
         get: operations["get_outbound"];
         put?: never;
@@ -1744,6 +1960,27 @@ export interface paths {
          * @description The list comes from the state, so a node without history can answer.
          */
         post: operations["query_run_orders"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/payment-details": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Returns the details of payments to and from other banks.
+         * @description It reads the open note of a payment, or the pages of a payout. A node that lacks history answers `not-ready` if it cannot
+         *     tell.
+         */
+        post: operations["query_payment_details"];
         delete?: never;
         options?: never;
         head?: never;
@@ -1979,6 +2216,27 @@ export interface paths {
         };
         /** Returns a proposal. */
         get: operations["get_proposal"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/pulls/{pull}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Returns why a pull was refused, if it was.
+         * @description Only the pull's payment request tells whether it was paid. After a refusal or a timeout, cancel that request: a payment
+         *     that arrives later goes back.
+         */
+        get: operations["get_pull"];
         put?: never;
         post?: never;
         delete?: never;
@@ -2781,6 +3039,13 @@ export interface components {
             kind: "account-label";
             /** @description The account's display name. At most 70 bytes of UTF-8. */
             label: string;
+        };
+        /** @description How an account of the shared ledger pays an account id. */
+        AccountLocation: {
+            /** @description The id. */
+            account: components["schemas"]["AccountText"];
+            /** @description Whether the id can only be in its bank's own books, so that a payment must be a deposit. */
+            is_in_books: boolean;
         };
         /** @description An account and a name. */
         AccountName: {
@@ -4098,9 +4363,14 @@ export interface components {
             name: string;
             /** @description On a private ledger, the account that holds money which the gateway could not deliver. */
             suspense_account?: components["schemas"]["AccountText"];
-            /** @description The other members' public listeners, as this node's operator has configured them. */
+            /** @description The other members' public listeners, as they publish them or as this node's operator has configured them. */
             wallets: components["schemas"]["MemberWallet"][];
         };
+        /**
+         * @description Where a bank keeps customers besides the shared ledger.
+         * @enum {string}
+         */
+        BankBooks: "none" | "private-ledger" | "core";
         /** @description Work that the bank owes a customer. */
         BankCase: {
             /** @description The customer's account. */
@@ -4138,6 +4408,31 @@ export interface components {
             next?: string;
             /** @description Why records may be missing, if they may. */
             partial?: string;
+        };
+        /** @description The bank directory. A private ledger answers with its gateway's copy. */
+        BankList: {
+            /** @description The banks. */
+            banks: components["schemas"]["ListedBank"][];
+        };
+        /** @description What a bank publishes about itself. */
+        BankProfile: {
+            /** @description Its BIC. */
+            bic?: components["schemas"]["AliasText"];
+            /** @description Its own books. */
+            books: components["schemas"]["BankBooks"];
+            /** @description Its IBAN patterns, at most 8. */
+            ibans: components["schemas"]["IbanPatternText"][];
+            /**
+             * Format: int32
+             * @description The newest line format that all its gateways read: 1 or 2. It never decreases.
+             */
+            line_version: number;
+            /** @description The numbers of the accounts in its own books, in at most 32 ranges. No number can be taken out again. */
+            private_numbers: components["schemas"]["NumberRangeText"][];
+            /** @description The public listener at which its customers have their wallets. */
+            public_url?: components["schemas"]["PublicUrlText"];
+            /** @description Its public listener on the shared ledger, if that is another. */
+            shared_url?: components["schemas"]["PublicUrlText"];
         };
         /** @description A request to the bank. Only the bank's staff see `name`, `contact` and `note`. */
         BankRequest: {
@@ -4873,6 +5168,11 @@ export interface components {
             /** @description Pass it as `after` for the next page. Absent on the last page. */
             next?: string;
         };
+        /** @description A customer of another bank that wants to claim a gift. */
+        Claimant: {
+            /** @description Its account. */
+            account: components["schemas"]["AccountText"];
+        };
         /** @description A share that was claimed. */
         ClaimedShare: {
             /** @description The amount, in minor units. */
@@ -5393,6 +5693,71 @@ export interface components {
              */
             kind: "delegate";
         };
+        /** @description Where deposits for a bank's customers go. */
+        DepositAddress: {
+            /** @description The bank's settlement account. */
+            account: components["schemas"]["AccountText"];
+            /** @description The sealing keys of the bank and its auditor. */
+            readers: components["schemas"]["HexText"][];
+        };
+        /** @description A page of open deposits. */
+        DepositPage: {
+            /** @description The number of the last delivery to the bank; zero if there was none. */
+            deliveries: components["schemas"]["Whole"];
+            /** @description The deposits, in no useful order. */
+            deposits: components["schemas"]["DepositStatus"][];
+            /** @description The height at which it was read. */
+            height: components["schemas"]["Whole"];
+            /** @description The cursor of the following page. */
+            next?: string;
+            /** @description The time of that block, in milliseconds since 1970. */
+            time: components["schemas"]["Whole"];
+        };
+        /**
+         * @description What has become of a deposit.
+         * @enum {string}
+         */
+        DepositState: "open" | "accepted" | "rejected";
+        /** @description A payment or a message for a customer in a bank's own books. */
+        DepositStatus: {
+            /** @description The amount, in minor units; zero for a message. */
+            amount: components["schemas"]["Whole"];
+            /** @description The last direct credit that returned it, or paid its pull. */
+            answer?: components["schemas"]["PaymentText"];
+            /** @description The reason for its rejection or its last return, or the answer to a payee enquiry. */
+            code?: components["schemas"]["ReasonCode"];
+            /** @description The currency. */
+            currency: components["schemas"]["AssetText"];
+            /** @description When it goes back unless the bank has accepted it, in milliseconds since 1970. */
+            expires: components["schemas"]["Whole"];
+            /** @description Its transfer, claim or message. */
+            id: components["schemas"]["PaymentText"];
+            /** @description The bank's settlement account. */
+            payee: components["schemas"]["AccountText"];
+            /** @description The account that paid. */
+            payer: components["schemas"]["AccountText"];
+            /** @description Whether a recall awaits its answer. */
+            recalled: boolean;
+            /** @description The transfer's end-to-end id, or the message's reference; may be empty. */
+            reference: components["schemas"]["IdText"];
+            /** @description The reason for which its pull or its last recall was declined. */
+            refusal?: components["schemas"]["ReasonCode"];
+            /** @description How much the payee has returned since it was accepted, in minor units. */
+            returned: components["schemas"]["Whole"];
+            /** @description The instruction with its sealed line. */
+            sealed: components["schemas"]["PaymentText"];
+            /** @description What has become of it. */
+            status: components["schemas"]["DepositState"];
+            /** @description The reference by which the bank knows it. */
+            uetr: components["schemas"]["UetrText"];
+        };
+        /** @description A payment that has details. */
+        DetailedPayment: {
+            /** @description Absent if they are malformed. A gateway returns such a payment with `FF01`. */
+            details?: components["schemas"]["PaymentDetails"];
+            /** @description The payment. */
+            payment: components["schemas"]["PaymentText"];
+        };
         /** @description A description of one proposed change and of the value that it replaces. */
         Difference: {
             /** @description A human-readable description of the change. */
@@ -5408,10 +5773,387 @@ export interface components {
          */
         DigestText: string;
         /**
+         * @description Takes an open deposit for the bank's customer. The settlement account signs. Needs protocol 5.
+         * @example {
+         *       "deposit": "7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a:0",
+         *       "kind": "direct-accept"
+         *     }
+         */
+        DirectAcceptInstruction: {
+            /** @description The deposit's transfer, claim or message. */
+            deposit: components["schemas"]["PaymentText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "direct-accept";
+        };
+        /**
+         * @description Claims a share of a gift for a customer in a bank's own books. The link's key signs. Needs protocol 5.
+         * @example {
+         *       "claimant": "7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a",
+         *       "gift": "ed25519:d75a980182b10ab7d54bfed3c964073a0ee172f3daa62325af021a68f707511a",
+         *       "kind": "direct-claim",
+         *       "lasts": "60000",
+         *       "line": {
+         *         "body": "c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3",
+         *         "note": {
+         *           "commitment": "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1",
+         *           "envelopes": [
+         *             {
+         *               "ciphertext": "a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3",
+         *               "reader": "a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2"
+         *             }
+         *           ]
+         *         }
+         *       },
+         *       "payee": "AB11-1001"
+         *     }
+         */
+        DirectClaimInstruction: {
+            /** @description Stands for the customer. Each claims once. */
+            claimant: components["schemas"]["DigestText"];
+            /** @description The gift's key. */
+            gift: components["schemas"]["PublicKeyText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "direct-claim";
+            /** @description How long the bank has to accept it, in milliseconds; at most 7 days. */
+            lasts: components["schemas"]["Whole"];
+            /** @description The customer. */
+            line: components["schemas"]["DirectLine"];
+            /** @description The bank's settlement account. */
+            payee: components["schemas"]["AccountText"];
+        };
+        /**
+         * @description Pays an account for a customer in a bank's own books. The transaction begins with that bank's `interbank-send`. Its
+         *     `direct-credited` event says whether it was paid. Needs protocol 5.
+         * @example {
+         *       "amount": "1250",
+         *       "currency": "EUR",
+         *       "kind": "direct-credit",
+         *       "line": {
+         *         "body": "c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3",
+         *         "note": {
+         *           "commitment": "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1",
+         *           "envelopes": [
+         *             {
+         *               "ciphertext": "a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3",
+         *               "reader": "a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2"
+         *             }
+         *           ]
+         *         }
+         *       },
+         *       "payee": "CD23-2002",
+         *       "payer": "AB11-1001",
+         *       "subject": "payment",
+         *       "uetr": "8a562c67-ca16-48ba-b074-65581be6f011"
+         *     }
+         */
+        DirectCreditInstruction: {
+            /** @description The amount, in minor units; zero for a recall or a refusal. */
+            amount: components["schemas"]["Whole"];
+            /** @description The reason for a return, recall or refusal. */
+            code?: components["schemas"]["ReasonCode"];
+            /** @description The currency. */
+            currency: components["schemas"]["AssetText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "direct-credit";
+            /** @description The customer and the texts. */
+            line: components["schemas"]["DirectLine"];
+            /** @description The deposit that it returns, answers or declines, or the credit that it recalls. */
+            original?: components["schemas"]["UetrText"];
+            /** @description The account that is paid. */
+            payee: components["schemas"]["AccountText"];
+            /** @description The bank's settlement account, which signs. */
+            payer: components["schemas"]["AccountText"];
+            /** @description The payee's payment request that it pays. */
+            request?: components["schemas"]["PaymentText"];
+            /** @description What it is. */
+            subject: components["schemas"]["DirectSubject"];
+            /** @description The line's UETR. A bank pays each once. */
+            uetr: components["schemas"]["UetrText"];
+        };
+        /**
+         * @description Directs the transfer before it to a customer in a bank's own books. Needs protocol 5.
+         * @example {
+         *       "kind": "direct-deposit",
+         *       "lasts": "60000",
+         *       "line": {
+         *         "body": "c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3",
+         *         "note": {
+         *           "commitment": "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1",
+         *           "envelopes": [
+         *             {
+         *               "ciphertext": "a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3",
+         *               "reader": "a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2"
+         *             }
+         *           ]
+         *         }
+         *       },
+         *       "payee": "AB11-1001",
+         *       "payer": "CD23-2002"
+         *     }
+         */
+        DirectDepositInstruction: {
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "direct-deposit";
+            /** @description How long the bank has to accept it, in milliseconds; at most 7 days. */
+            lasts: components["schemas"]["Whole"];
+            /** @description The customer and the texts. */
+            line: components["schemas"]["DirectLine"];
+            /** @description The transfer's payee: the bank's settlement account. */
+            payee: components["schemas"]["AccountText"];
+            /** @description The transfer's payer, which signs. */
+            payer: components["schemas"]["AccountText"];
+        };
+        /**
+         * @description Sends an expired deposit back. Any key may sign; nodes send it by themselves. Needs protocol 5.
+         * @example {
+         *       "deposit": "7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a:0",
+         *       "kind": "direct-expire"
+         *     }
+         */
+        DirectExpireInstruction: {
+            /** @description The deposit's transfer, claim or message. */
+            deposit: components["schemas"]["PaymentText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "direct-expire";
+        };
+        /** @description An instruction of the family `direct`. */
+        DirectInstruction: {
+            /** @description Its wire encoding, without the family's tag. */
+            encoded: components["schemas"]["HexText"];
+            /**
+             * Format: int32
+             * @description Its index in the transaction, from 0.
+             */
+            index: number;
+        };
+        /** @description The instructions of the family `direct` in an applied transaction. */
+        DirectInstructions: {
+            /** @description Those that the caller may see. */
+            instructions: components["schemas"]["DirectInstruction"][];
+        };
+        /** @description The encrypted parties and texts of a direct payment. */
+        DirectLine: {
+            /** @description The ciphertext, at most 48 KiB. */
+            body: components["schemas"]["HexText"];
+            /** @description The body's key, sealed at least to the customer's bank and its auditor. */
+            note: components["schemas"]["SealedNote"];
+        };
+        /**
+         * @description A deposit without an amount: a payee enquiry or a pull. Needs protocol 5.
+         * @example {
+         *       "currency": "EUR",
+         *       "kind": "direct-message",
+         *       "lasts": "60000",
+         *       "line": {
+         *         "body": "c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3",
+         *         "note": {
+         *           "commitment": "a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1",
+         *           "envelopes": [
+         *             {
+         *               "ciphertext": "a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3a3",
+         *               "reader": "a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2a2"
+         *             }
+         *           ]
+         *         }
+         *       },
+         *       "payee": "AB11-1001",
+         *       "payer": "CD23-2002",
+         *       "reference": "sale-17"
+         *     }
+         */
+        DirectMessageInstruction: {
+            /** @description The currency. */
+            currency: components["schemas"]["AssetText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "direct-message";
+            /** @description How long the bank has to accept it, in milliseconds; at most 7 days. */
+            lasts: components["schemas"]["Whole"];
+            /** @description The customer and the question. */
+            line: components["schemas"]["DirectLine"];
+            /** @description The bank's settlement account. */
+            payee: components["schemas"]["AccountText"];
+            /** @description The sender, which signs. */
+            payer: components["schemas"]["AccountText"];
+            /** @description The end-to-end id for a credit that answers it; may be empty. */
+            reference: components["schemas"]["IdText"];
+        };
+        /**
+         * @description Declines the recall of a direct credit. Needs protocol 5.
+         * @example {
+         *       "by": "CD23-2002",
+         *       "code": "CUST",
+         *       "credit": "7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a:1",
+         *       "kind": "direct-refuse"
+         *     }
+         */
+        DirectRefuseInstruction: {
+            /** @description Its payee, which signs. */
+            by: components["schemas"]["AccountText"];
+            /** @description The reason. */
+            code: components["schemas"]["ReasonCode"];
+            /** @description The credit. */
+            credit: components["schemas"]["PaymentText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "direct-refuse";
+        };
+        /**
+         * @description Sends an open deposit back. The settlement account signs. Needs protocol 5.
+         * @example {
+         *       "code": "AC04",
+         *       "deposit": "7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a7a:0",
+         *       "kind": "direct-reject"
+         *     }
+         */
+        DirectRejectInstruction: {
+            /** @description The reason, which every member can read. */
+            code: components["schemas"]["ReasonCode"];
+            /** @description The deposit's transfer, claim or message. */
+            deposit: components["schemas"]["PaymentText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "direct-reject";
+        };
+        /**
+         * @description What a direct credit or a delivery is.
+         * @enum {string}
+         */
+        DirectSubject: "payment" | "return" | "recall" | "refusal";
+        /**
          * @description Credit or debit.
          * @enum {string}
          */
         Direction: "credit" | "debit";
+        /**
+         * @description Copies a bank's profile to its own private ledger. Its position account signs.
+         * @example {
+         *       "institution": "AB",
+         *       "is_final": false,
+         *       "kind": "directory-adopt",
+         *       "profile": {
+         *         "books": "private-ledger",
+         *         "ibans": [],
+         *         "line_version": 2,
+         *         "private_numbers": [
+         *           "1000-4999"
+         *         ]
+         *       }
+         *     }
+         */
+        DirectoryAdoptInstruction: {
+            /** @description The bank. */
+            institution: components["schemas"]["InstitutionText"];
+            /** @description Whether its other numbers become proxy accounts, for good. */
+            is_final: boolean;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "directory-adopt";
+            /** @description Its profile. */
+            profile: components["schemas"]["BankProfile"];
+        };
+        /**
+         * @description Publishes what a bank's gateways read. Its settlement account signs.
+         * @example {
+         *       "books": "core",
+         *       "currency": "EUR",
+         *       "institution": "AB",
+         *       "kind": "directory-announce",
+         *       "line_version": 2
+         *     }
+         */
+        DirectoryAnnounceInstruction: {
+            /** @description The bank's BIC. It is ignored if the profile has one. */
+            bic?: components["schemas"]["AliasText"];
+            /** @description The gateways' kind of books. */
+            books: components["schemas"]["BankBooks"];
+            /** @description The currency of the settlement account. */
+            currency: components["schemas"]["AssetText"];
+            /** @description An IBAN pattern to add. It is ignored if it overlaps one of the profile. */
+            iban?: components["schemas"]["IbanPatternText"];
+            /** @description The bank. */
+            institution: components["schemas"]["InstitutionText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "directory-announce";
+            /**
+             * Format: int32
+             * @description The newest line format that all of them read.
+             */
+            line_version: number;
+        };
+        /**
+         * @description Opens a proxy account, which has no keys. Its institution signs, or the position account of the ledger's own bank.
+         * @example {
+         *       "account": "CD23-2002",
+         *       "kind": "directory-open-proxy",
+         *       "label": "Bob"
+         *     }
+         */
+        DirectoryOpenProxyInstruction: {
+            /** @description The account. */
+            account: components["schemas"]["AccountText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "directory-open-proxy";
+            /** @description Its label. */
+            label: components["schemas"]["ProxyLabelText"];
+        };
+        /**
+         * @description Replaces an institution's profile. Its operator keys sign.
+         * @example {
+         *       "institution": "AB",
+         *       "kind": "directory-publish",
+         *       "profile": {
+         *         "books": "core",
+         *         "ibans": [
+         *           "DEkk37040044nnnnnnnnnn"
+         *         ],
+         *         "line_version": 2,
+         *         "private_numbers": [
+         *           "1000-4999"
+         *         ]
+         *       }
+         *     }
+         */
+        DirectoryPublishInstruction: {
+            /** @description The institution. */
+            institution: components["schemas"]["InstitutionText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "directory-publish";
+            /** @description Its profile. */
+            profile: components["schemas"]["BankProfile"];
+        };
         /** @description A component of the data directory. */
         DiskPart: {
             /** @description The disk usage, in bytes. */
@@ -5637,6 +6379,8 @@ export interface components {
              *     protocol 4.
              */
             events?: components["schemas"]["ReceiptEvent"][];
+            /** @description All events, if one of them needs protocol 5, which clients of release 0.3.0 cannot read. `all_events` lacks those. */
+            events_v5?: components["schemas"]["ReceiptEvent"][];
             /** @description The height of the block. */
             height: components["schemas"]["Whole"];
             /** @description The event type. */
@@ -5696,7 +6440,7 @@ export interface components {
             clause?: number;
             /** @description How the bundle closed. */
             closing?: components["schemas"]["BundleClosing"];
-            /** @description Why the whole bundle was rejected. */
+            /** @description The ISO 20022 reason code. */
             code?: components["schemas"]["ReasonCode"];
             /** @description The id of the contract. */
             contract?: components["schemas"]["DigestText"];
@@ -5715,6 +6459,10 @@ export interface components {
             debtor?: components["schemas"]["InstitutionText"];
             /** @description What became of the clause. */
             decision?: components["schemas"]["ClauseOutcome"];
+            /** @description Its number among the bank's deliveries, from 1. */
+            delivery?: components["schemas"]["Whole"];
+            /** @description The deposit. */
+            deposit?: components["schemas"]["PaymentText"];
             /** @description When the collection is due, in milliseconds since 1970. */
             due?: components["schemas"]["Whole"];
             /** @description Why the run failed. It then changed nothing. */
@@ -5746,7 +6494,7 @@ export interface components {
             /** @description The issuer. */
             issuer?: components["schemas"]["InstitutionText"];
             /** @enum {string} */
-            kind: "hold" | "payout" | "payout-line-refused" | "payout-chunk-discarded" | "payment-returned" | "payment-recalled" | "mandate" | "standing-order" | "attestation-published" | "agreement-changed" | "agreement-decided" | "settlement-membership" | "settlement-queued" | "settlement-amended" | "settlement-closed" | "fx-quoted" | "fx-paid" | "policy-set" | "policy-allowed" | "policy-paused" | "policy-clawed-back" | "policy-expired" | "distribution-announced" | "distribution-unfunded" | "distribution-unpaid" | "distribution-paid" | "distribution-cancelled" | "kyc-checked" | "kyc-revoked" | "kyc-consented" | "sealed-registered" | "contract-uploaded" | "contract-changed" | "contract-ran" | "campaign-paused" | "campaign-resumed" | "interbank-sent" | "interbank-closed";
+            kind: "hold" | "payout" | "payout-line-refused" | "payout-chunk-discarded" | "payment-returned" | "payment-recalled" | "mandate" | "standing-order" | "attestation-published" | "agreement-changed" | "agreement-decided" | "settlement-membership" | "settlement-queued" | "settlement-amended" | "settlement-closed" | "fx-quoted" | "fx-paid" | "policy-set" | "policy-allowed" | "policy-paused" | "policy-clawed-back" | "policy-expired" | "distribution-announced" | "distribution-unfunded" | "distribution-unpaid" | "distribution-paid" | "distribution-cancelled" | "kyc-checked" | "kyc-revoked" | "kyc-consented" | "sealed-registered" | "contract-uploaded" | "contract-changed" | "contract-ran" | "campaign-paused" | "campaign-resumed" | "interbank-sent" | "interbank-closed" | "direct-credited" | "direct-opened" | "direct-closed" | "direct-delivered";
             /**
              * Format: int32
              * @description The level of the check.
@@ -5770,7 +6518,7 @@ export interface components {
             payee?: components["schemas"]["AccountText"];
             /** @description The account that pays. */
             payer?: components["schemas"]["AccountText"];
-            /** @description The payment concerned. */
+            /** @description The payment that it is about. */
             payment?: components["schemas"]["PaymentText"];
             /** @description The instruction that opened the payout. */
             payout?: components["schemas"]["PaymentText"];
@@ -5799,6 +6547,8 @@ export interface components {
             root?: components["schemas"]["DigestText"];
             /** @description The rules from now on. */
             rules?: components["schemas"]["PolicyTerms"];
+            /** @description The instruction with the payment's sealed line. */
+            sealed?: components["schemas"]["PaymentText"];
             /** @description The instruction that sent the bundle. */
             sent?: components["schemas"]["PaymentText"];
             /**
@@ -5812,6 +6562,8 @@ export interface components {
             stage?: components["schemas"]["ContractChange"];
             /** @description The status of the payout. */
             status?: components["schemas"]["PayoutStatus"];
+            /** @description What is delivered. */
+            subject?: components["schemas"]["DirectSubject"];
             /** @description The other account. */
             to?: components["schemas"]["AccountText"];
             /** @description The asset that is received. */
@@ -6244,6 +6996,8 @@ export interface components {
             other_banks: components["schemas"]["InstitutionText"][];
             /** @description The shared ledger's chain id, by which payment codes name the network. A node gives it once a gateway has started. */
             shared_chain?: string;
+            /** @description The numbers of the bank's own accounts on the shared ledger. On this ledger, these are proxy accounts too. */
+            shared_numbers?: components["schemas"]["NumberRangeText"][];
         };
         /** @description The genesis in JSON form. */
         GenesisFile: {
@@ -6421,6 +7175,13 @@ export interface components {
          * @enum {string}
          */
         GiftStatus: "open" | "claimed" | "over";
+        /** @description A person's decision. The first one counts, and repeating it is safe. */
+        HeldDecision: {
+            /** @description The held payment's `id`. */
+            id: string;
+            /** @description True lets the payment continue, and false returns it to the payer. */
+            release: boolean;
+        };
         /** @description A deposit that a contract keeps. */
         HeldDeposit: {
             /** @description Its owner. */
@@ -6430,6 +7191,71 @@ export interface components {
             /** @description The asset. */
             asset: components["schemas"]["AssetText"];
         };
+        /** @description The payer or payee of a held payment. */
+        HeldParty: {
+            /** @description The account. */
+            account: components["schemas"]["AccountText"];
+            /** @description The postal address. */
+            address?: string;
+            /** @description The name in the payment. */
+            name?: string;
+            /** @description The ultimate party, for which the account's holder pays or is paid. */
+            ultimate?: string;
+        };
+        /** @description A payment that screening has held. */
+        HeldPayment: {
+            /** @description The amount, in minor units. */
+            amount: components["schemas"]["Whole"];
+            /** @description The currency. */
+            asset: components["schemas"]["AssetText"];
+            /** @description When it was released or rejected. */
+            decided?: components["schemas"]["Whole"];
+            /** @description The key or credential that did so. */
+            decided_by?: string;
+            /** @description The payer's reference. */
+            end_to_end_id?: string;
+            /** @description When it is rejected unless somebody has decided. */
+            expires: components["schemas"]["Whole"];
+            /** @description When it was held, in milliseconds since 1970. */
+            held: components["schemas"]["Whole"];
+            /** @description A hash of the payment's whole content, which a decision names. */
+            id: string;
+            /** @description Whether the payer is this bank's customer. Otherwise the payee is. */
+            is_outgoing: boolean;
+            /** @description Once the payment has its outcome: whether it was settled. Otherwise it went back to the payer. */
+            is_settled?: boolean;
+            /** @description `payment`, `return`, `pull`, `recall` or `refusal`. */
+            kind: string;
+            /** @description The screening service's explanation. */
+            note?: string;
+            /** @description The customer of the receiving bank. */
+            payee: components["schemas"]["HeldParty"];
+            /** @description The customer of the sending bank. */
+            payer: components["schemas"]["HeldParty"];
+            /** @description The remittance information. */
+            remittance?: string;
+            /** @description How far its review has come. */
+            status: components["schemas"]["HeldStatus"];
+            /** @description Its unique end-to-end transaction reference (UETR). */
+            uetr: string;
+        };
+        /** @description The payments that wait for a decision, and the latest others. */
+        HeldPayments: {
+            /** @description Whether the node is connected to a gateway. Otherwise it knows of no held payment. */
+            has_gateway: boolean;
+            /** @description The 200 oldest of those, followed by the 50 others that changed last. */
+            payments: components["schemas"]["HeldPayment"][];
+            /**
+             * Format: int32
+             * @description The number of payments that wait for a decision.
+             */
+            undecided: number;
+        };
+        /**
+         * @description How far the review of a payment has come.
+         * @enum {string}
+         */
+        HeldStatus: "held" | "released" | "rejected" | "expired" | "ended";
         /**
          * Format: hex
          * @description Bytes, as pairs of hexadecimal digits.
@@ -6444,6 +7270,8 @@ export interface components {
              *     protocol 4.
              */
             events?: components["schemas"]["ReceiptEvent"][];
+            /** @description All events, if one of them needs protocol 5, which clients of release 0.3.0 cannot read. `all_events` lacks those. */
+            events_v5?: components["schemas"]["ReceiptEvent"][];
             /** @description The block height. */
             height: components["schemas"]["Whole"];
             /** @description A human-readable description of each instruction. */
@@ -6766,6 +7594,15 @@ export interface components {
             /** @description The asset. */
             asset: string;
         };
+        /** @description The numbers of a private ledger's customers. */
+        HomeNumbers: {
+            /** @description Whether the bank's other numbers are proxy accounts. The ranges then never change. */
+            is_final: boolean;
+            /** @description The ranges in which accounts are opened; empty for no limit. */
+            numbers: components["schemas"]["NumberRangeText"][];
+        };
+        /** @description IBANs that end in the account number, such as `DEkk37040044nnnnnnnnnn`. At most 34 bytes of UTF-8. */
+        IbanPatternText: string;
         /** @description An order id, an end-to-end id or a reference. At most 36 bytes of UTF-8. */
         IdText: string;
         /**
@@ -6864,7 +7701,7 @@ export interface components {
             institution: string;
         };
         /** @description An instruction, by its `kind`. Later versions add kinds. */
-        Instruction: components["schemas"]["AccountCloseInstruction"] | components["schemas"]["AccountFreezeInstruction"] | components["schemas"]["AccountLabelInstruction"] | components["schemas"]["AccountOpenInstruction"] | components["schemas"]["AccountSetKeysInstruction"] | components["schemas"]["AccountUnfreezeInstruction"] | components["schemas"]["AccuseInstruction"] | components["schemas"]["AgreementApproveInstruction"] | components["schemas"]["AgreementCancelInstruction"] | components["schemas"]["AgreementDivideInstruction"] | components["schemas"]["AgreementRefundInstruction"] | components["schemas"]["AgreementRevealInstruction"] | components["schemas"]["AgreementRunInstruction"] | components["schemas"]["AgreementSignInstruction"] | components["schemas"]["AgreementWithdrawInstruction"] | components["schemas"]["AliasAddInstruction"] | components["schemas"]["AliasRemoveInstruction"] | components["schemas"]["ApprovalsApproveInstruction"] | components["schemas"]["ApprovalsExecuteInstruction"] | components["schemas"]["ApprovalsRejectInstruction"] | components["schemas"]["ApprovalsSubmitInstruction"] | components["schemas"]["AssetBurnInstruction"] | components["schemas"]["AssetCreateInstruction"] | components["schemas"]["AssetFreezeHolderInstruction"] | components["schemas"]["AssetMintInstruction"] | components["schemas"]["AttestationPublishInstruction"] | components["schemas"]["AuctionBidInstruction"] | components["schemas"]["AuctionCreateInstruction"] | components["schemas"]["AuctionRevealInstruction"] | components["schemas"]["AuctionSealInstruction"] | components["schemas"]["AuctionSettleInstruction"] | components["schemas"]["AuthoritySuspendInstruction"] | components["schemas"]["CampaignPauseInstruction"] | components["schemas"]["CampaignResumeInstruction"] | components["schemas"]["CardCancelInstruction"] | components["schemas"]["CardConvertInstruction"] | components["schemas"]["CardIssueInstruction"] | components["schemas"]["CardPayInstruction"] | components["schemas"]["CardRefundInstruction"] | components["schemas"]["CardReissueInstruction"] | components["schemas"]["CheckoutAcceptInstruction"] | components["schemas"]["CheckoutOfferInstruction"] | components["schemas"]["ContractCallInstruction"] | components["schemas"]["ContractCancelInstruction"] | components["schemas"]["ContractRunInstruction"] | components["schemas"]["ContractSignInstruction"] | components["schemas"]["ContractStopInstruction"] | components["schemas"]["ContractUploadInstruction"] | components["schemas"]["ContractWithdrawInstruction"] | components["schemas"]["DelegateInstruction"] | components["schemas"]["DistributionAnnounceInstruction"] | components["schemas"]["DistributionCancelInstruction"] | components["schemas"]["DistributionDeferInstruction"] | components["schemas"]["DistributionLimitInstruction"] | components["schemas"]["DistributionPayInstruction"] | components["schemas"]["EntitlementClaimInstruction"] | components["schemas"]["FirmQuoteExpireInstruction"] | components["schemas"]["FirmQuotePublishInstruction"] | components["schemas"]["FxPayInstruction"] | components["schemas"]["FxQuoteInstruction"] | components["schemas"]["FxWithdrawInstruction"] | components["schemas"]["GiftClaimInstruction"] | components["schemas"]["GiftCreateInstruction"] | components["schemas"]["GiftReturnInstruction"] | components["schemas"]["HoldCaptureInstruction"] | components["schemas"]["HoldDeferInstruction"] | components["schemas"]["HoldExpireInstruction"] | components["schemas"]["HoldIncreaseInstruction"] | components["schemas"]["HoldReleaseInstruction"] | components["schemas"]["HoldReserveInstruction"] | components["schemas"]["IdempotencyKeyInstruction"] | components["schemas"]["InterbankAcceptInstruction"] | components["schemas"]["InterbankExpireInstruction"] | components["schemas"]["InterbankRejectInstruction"] | components["schemas"]["InterbankSendInstruction"] | components["schemas"]["KeyRecoveryCompleteInstruction"] | components["schemas"]["KeyRecoveryObjectInstruction"] | components["schemas"]["KeyRecoveryStartInstruction"] | components["schemas"]["KeyRecoveryWithdrawInstruction"] | components["schemas"]["KycAttestInstruction"] | components["schemas"]["KycConsentInstruction"] | components["schemas"]["KycRelyInstruction"] | components["schemas"]["KycRevokeInstruction"] | components["schemas"]["KycWithdrawInstruction"] | components["schemas"]["MandateAmendInstruction"] | components["schemas"]["MandateAnnounceInstruction"] | components["schemas"]["MandateCeilingInstruction"] | components["schemas"]["MandateCollectInstruction"] | components["schemas"]["MandateGrantInstruction"] | components["schemas"]["MandateGuaranteeInstruction"] | components["schemas"]["MandatePauseInstruction"] | components["schemas"]["MandateRefundInstruction"] | components["schemas"]["MandateRefuseInstruction"] | components["schemas"]["MandateResumeInstruction"] | components["schemas"]["MandateRevokeInstruction"] | components["schemas"]["MandateSurrenderInstruction"] | components["schemas"]["OfferCreateInstruction"] | components["schemas"]["OfferReturnInstruction"] | components["schemas"]["OfferTakeInstruction"] | components["schemas"]["PaymentOrderCreateDatedInstruction"] | components["schemas"]["PaymentReturnPartInstruction"] | components["schemas"]["PaymentReturnRecallInstruction"] | components["schemas"]["PaymentReturnSendInstruction"] | components["schemas"]["PayoutCancelInstruction"] | components["schemas"]["PayoutChunkInstruction"] | components["schemas"]["PayoutLineInstruction"] | components["schemas"]["PayoutOpenInstruction"] | components["schemas"]["PayoutPrepareInstruction"] | components["schemas"]["PayoutReleaseInstruction"] | components["schemas"]["PayoutStoreInstruction"] | components["schemas"]["PolicyAbandonInstruction"] | components["schemas"]["PolicyAllowInstruction"] | components["schemas"]["PolicyClawBackInstruction"] | components["schemas"]["PolicyDeclareInstruction"] | components["schemas"]["PolicyEndReservationInstruction"] | components["schemas"]["PolicyExpireInstruction"] | components["schemas"]["PolicyPauseInstruction"] | components["schemas"]["PolicyRenounceInstruction"] | components["schemas"]["PolicyTrustInstruction"] | components["schemas"]["ProposeInstruction"] | components["schemas"]["ReadyInstruction"] | components["schemas"]["RecordBatchInstruction"] | components["schemas"]["RecordPutInstruction"] | components["schemas"]["RefundInstruction"] | components["schemas"]["RequestCancelInstruction"] | components["schemas"]["RequestCreateInstruction"] | components["schemas"]["RequestPayInstruction"] | components["schemas"]["RequireInstruction"] | components["schemas"]["RestrictedKeyGrantInstruction"] | components["schemas"]["RestrictedKeyRevokeInstruction"] | components["schemas"]["RightsConsentInstruction"] | components["schemas"]["RightsGrantInstruction"] | components["schemas"]["RightsRevokeInstruction"] | components["schemas"]["SealedAttachInstruction"] | components["schemas"]["SealedRegisterInstruction"] | components["schemas"]["SettlementCloseInstruction"] | components["schemas"]["SettlementCloseOutInstruction"] | components["schemas"]["SettlementConvertInstruction"] | components["schemas"]["SettlementEndTariffInstruction"] | components["schemas"]["SettlementJoinInstruction"] | components["schemas"]["SettlementLeaveInstruction"] | components["schemas"]["SettlementLimitInstruction"] | components["schemas"]["SettlementOpenInstruction"] | components["schemas"]["SettlementOweInstruction"] | components["schemas"]["SettlementReprioritiseInstruction"] | components["schemas"]["SettlementTariffInstruction"] | components["schemas"]["SettlementVoucherInstruction"] | components["schemas"]["SettlementWaiveInstruction"] | components["schemas"]["SplitInstruction"] | components["schemas"]["SponsorInstruction"] | components["schemas"]["StandInstruction"] | components["schemas"]["StandbySetInstruction"] | components["schemas"]["StandbyTakeOverInstruction"] | components["schemas"]["StandingOrderCancelInstruction"] | components["schemas"]["StandingOrderCreateInstruction"] | components["schemas"]["StandingOrderResumeInstruction"] | components["schemas"]["StandingOrderRunInstruction"] | components["schemas"]["TransferInstruction"] | components["schemas"]["UnjailInstruction"] | components["schemas"]["VoteInstruction"] | components["schemas"]["VoucherAcceptInstruction"] | components["schemas"]["VoucherReverseInstruction"] | components["schemas"]["VoucherShowInstruction"] | components["schemas"]["VoucherTermsInstruction"] | components["schemas"]["VoucherWithdrawInstruction"];
+        Instruction: components["schemas"]["AccountCloseInstruction"] | components["schemas"]["AccountFreezeInstruction"] | components["schemas"]["AccountLabelInstruction"] | components["schemas"]["AccountOpenInstruction"] | components["schemas"]["AccountSetKeysInstruction"] | components["schemas"]["AccountUnfreezeInstruction"] | components["schemas"]["AccuseInstruction"] | components["schemas"]["AgreementApproveInstruction"] | components["schemas"]["AgreementCancelInstruction"] | components["schemas"]["AgreementDivideInstruction"] | components["schemas"]["AgreementRefundInstruction"] | components["schemas"]["AgreementRevealInstruction"] | components["schemas"]["AgreementRunInstruction"] | components["schemas"]["AgreementSignInstruction"] | components["schemas"]["AgreementWithdrawInstruction"] | components["schemas"]["AliasAddInstruction"] | components["schemas"]["AliasRemoveInstruction"] | components["schemas"]["ApprovalsApproveInstruction"] | components["schemas"]["ApprovalsExecuteInstruction"] | components["schemas"]["ApprovalsRejectInstruction"] | components["schemas"]["ApprovalsSubmitInstruction"] | components["schemas"]["AssetBurnInstruction"] | components["schemas"]["AssetCreateInstruction"] | components["schemas"]["AssetFreezeHolderInstruction"] | components["schemas"]["AssetMintInstruction"] | components["schemas"]["AttestationPublishInstruction"] | components["schemas"]["AuctionBidInstruction"] | components["schemas"]["AuctionCreateInstruction"] | components["schemas"]["AuctionRevealInstruction"] | components["schemas"]["AuctionSealInstruction"] | components["schemas"]["AuctionSettleInstruction"] | components["schemas"]["AuthoritySuspendInstruction"] | components["schemas"]["CampaignPauseInstruction"] | components["schemas"]["CampaignResumeInstruction"] | components["schemas"]["CardCancelInstruction"] | components["schemas"]["CardConvertInstruction"] | components["schemas"]["CardIssueInstruction"] | components["schemas"]["CardPayInstruction"] | components["schemas"]["CardRefundInstruction"] | components["schemas"]["CardReissueInstruction"] | components["schemas"]["CheckoutAcceptInstruction"] | components["schemas"]["CheckoutOfferInstruction"] | components["schemas"]["ContractCallInstruction"] | components["schemas"]["ContractCancelInstruction"] | components["schemas"]["ContractRunInstruction"] | components["schemas"]["ContractSignInstruction"] | components["schemas"]["ContractStopInstruction"] | components["schemas"]["ContractUploadInstruction"] | components["schemas"]["ContractWithdrawInstruction"] | components["schemas"]["DelegateInstruction"] | components["schemas"]["DirectAcceptInstruction"] | components["schemas"]["DirectClaimInstruction"] | components["schemas"]["DirectCreditInstruction"] | components["schemas"]["DirectDepositInstruction"] | components["schemas"]["DirectExpireInstruction"] | components["schemas"]["DirectMessageInstruction"] | components["schemas"]["DirectRefuseInstruction"] | components["schemas"]["DirectRejectInstruction"] | components["schemas"]["DirectoryAdoptInstruction"] | components["schemas"]["DirectoryAnnounceInstruction"] | components["schemas"]["DirectoryOpenProxyInstruction"] | components["schemas"]["DirectoryPublishInstruction"] | components["schemas"]["DistributionAnnounceInstruction"] | components["schemas"]["DistributionCancelInstruction"] | components["schemas"]["DistributionDeferInstruction"] | components["schemas"]["DistributionLimitInstruction"] | components["schemas"]["DistributionPayInstruction"] | components["schemas"]["EntitlementClaimInstruction"] | components["schemas"]["FirmQuoteExpireInstruction"] | components["schemas"]["FirmQuotePublishInstruction"] | components["schemas"]["FxPayInstruction"] | components["schemas"]["FxQuoteInstruction"] | components["schemas"]["FxWithdrawInstruction"] | components["schemas"]["GiftClaimInstruction"] | components["schemas"]["GiftCreateInstruction"] | components["schemas"]["GiftReturnInstruction"] | components["schemas"]["HoldCaptureInstruction"] | components["schemas"]["HoldDeferInstruction"] | components["schemas"]["HoldExpireInstruction"] | components["schemas"]["HoldIncreaseInstruction"] | components["schemas"]["HoldReleaseInstruction"] | components["schemas"]["HoldReserveInstruction"] | components["schemas"]["IdempotencyKeyInstruction"] | components["schemas"]["InterbankAcceptInstruction"] | components["schemas"]["InterbankExpireInstruction"] | components["schemas"]["InterbankRejectInstruction"] | components["schemas"]["InterbankSendInstruction"] | components["schemas"]["KeyRecoveryCompleteInstruction"] | components["schemas"]["KeyRecoveryObjectInstruction"] | components["schemas"]["KeyRecoveryStartInstruction"] | components["schemas"]["KeyRecoveryWithdrawInstruction"] | components["schemas"]["KycAttestInstruction"] | components["schemas"]["KycConsentInstruction"] | components["schemas"]["KycRelyInstruction"] | components["schemas"]["KycRevokeInstruction"] | components["schemas"]["KycWithdrawInstruction"] | components["schemas"]["MandateAmendInstruction"] | components["schemas"]["MandateAnnounceInstruction"] | components["schemas"]["MandateCeilingInstruction"] | components["schemas"]["MandateCollectInstruction"] | components["schemas"]["MandateGrantInstruction"] | components["schemas"]["MandateGuaranteeInstruction"] | components["schemas"]["MandatePauseInstruction"] | components["schemas"]["MandateRefundInstruction"] | components["schemas"]["MandateRefuseInstruction"] | components["schemas"]["MandateResumeInstruction"] | components["schemas"]["MandateRevokeInstruction"] | components["schemas"]["MandateSurrenderInstruction"] | components["schemas"]["NoticePullCodeInstruction"] | components["schemas"]["NoticePullMandateInstruction"] | components["schemas"]["NoticeRefuseInstruction"] | components["schemas"]["OfferCreateInstruction"] | components["schemas"]["OfferReturnInstruction"] | components["schemas"]["OfferTakeInstruction"] | components["schemas"]["PaymentOrderCreateDatedInstruction"] | components["schemas"]["PaymentReturnPartInstruction"] | components["schemas"]["PaymentReturnRecallInstruction"] | components["schemas"]["PaymentReturnSendInstruction"] | components["schemas"]["PayoutCancelInstruction"] | components["schemas"]["PayoutChunkInstruction"] | components["schemas"]["PayoutLineInstruction"] | components["schemas"]["PayoutOpenInstruction"] | components["schemas"]["PayoutPrepareInstruction"] | components["schemas"]["PayoutReleaseInstruction"] | components["schemas"]["PayoutStoreInstruction"] | components["schemas"]["PolicyAbandonInstruction"] | components["schemas"]["PolicyAllowInstruction"] | components["schemas"]["PolicyClawBackInstruction"] | components["schemas"]["PolicyDeclareInstruction"] | components["schemas"]["PolicyEndReservationInstruction"] | components["schemas"]["PolicyExpireInstruction"] | components["schemas"]["PolicyPauseInstruction"] | components["schemas"]["PolicyRenounceInstruction"] | components["schemas"]["PolicyTrustInstruction"] | components["schemas"]["ProposeInstruction"] | components["schemas"]["ReadyInstruction"] | components["schemas"]["RecordBatchInstruction"] | components["schemas"]["RecordPutInstruction"] | components["schemas"]["RefundInstruction"] | components["schemas"]["RequestCancelInstruction"] | components["schemas"]["RequestCreateInstruction"] | components["schemas"]["RequestPayInstruction"] | components["schemas"]["RequireInstruction"] | components["schemas"]["RestrictedKeyGrantInstruction"] | components["schemas"]["RestrictedKeyRevokeInstruction"] | components["schemas"]["RightsConsentInstruction"] | components["schemas"]["RightsGrantInstruction"] | components["schemas"]["RightsRevokeInstruction"] | components["schemas"]["SealedAttachInstruction"] | components["schemas"]["SealedRegisterInstruction"] | components["schemas"]["SettlementCloseInstruction"] | components["schemas"]["SettlementCloseOutInstruction"] | components["schemas"]["SettlementConvertInstruction"] | components["schemas"]["SettlementEndTariffInstruction"] | components["schemas"]["SettlementJoinInstruction"] | components["schemas"]["SettlementLeaveInstruction"] | components["schemas"]["SettlementLimitInstruction"] | components["schemas"]["SettlementOpenInstruction"] | components["schemas"]["SettlementOweInstruction"] | components["schemas"]["SettlementReprioritiseInstruction"] | components["schemas"]["SettlementTariffInstruction"] | components["schemas"]["SettlementVoucherInstruction"] | components["schemas"]["SettlementWaiveInstruction"] | components["schemas"]["SplitInstruction"] | components["schemas"]["SponsorInstruction"] | components["schemas"]["StandInstruction"] | components["schemas"]["StandbySetInstruction"] | components["schemas"]["StandbyTakeOverInstruction"] | components["schemas"]["StandingOrderCancelInstruction"] | components["schemas"]["StandingOrderCreateInstruction"] | components["schemas"]["StandingOrderResumeInstruction"] | components["schemas"]["StandingOrderRunInstruction"] | components["schemas"]["TransferInstruction"] | components["schemas"]["UnjailInstruction"] | components["schemas"]["VoteInstruction"] | components["schemas"]["VoucherAcceptInstruction"] | components["schemas"]["VoucherReverseInstruction"] | components["schemas"]["VoucherShowInstruction"] | components["schemas"]["VoucherTermsInstruction"] | components["schemas"]["VoucherWithdrawInstruction"];
         /**
          * @description An instruction: its `kind`, and the fields that `InstructionKind` lists for that kind. Any other field is
          *     rejected. Amounts are in minor units, and times are in milliseconds since 1970.
@@ -6946,7 +7783,7 @@ export interface components {
             /** @description The keys that will control the account. */
             keys?: components["schemas"]["WeightedKey"][];
             /** @enum {string} */
-            kind: "account-close" | "account-freeze" | "account-label" | "account-open" | "account-set-keys" | "account-unfreeze" | "accuse" | "agreement-approve" | "agreement-cancel" | "agreement-divide" | "agreement-refund" | "agreement-reveal" | "agreement-run" | "agreement-sign" | "agreement-withdraw" | "alias-add" | "alias-remove" | "approvals-approve" | "approvals-execute" | "approvals-reject" | "approvals-submit" | "asset-burn" | "asset-create" | "asset-freeze-holder" | "asset-mint" | "attestation-publish" | "auction-bid" | "auction-create" | "auction-reveal" | "auction-seal" | "auction-settle" | "authority-suspend" | "campaign-pause" | "campaign-resume" | "card-cancel" | "card-convert" | "card-issue" | "card-pay" | "card-refund" | "card-reissue" | "checkout-accept" | "checkout-offer" | "contract-call" | "contract-cancel" | "contract-run" | "contract-sign" | "contract-stop" | "contract-upload" | "contract-withdraw" | "delegate" | "distribution-announce" | "distribution-cancel" | "distribution-defer" | "distribution-limit" | "distribution-pay" | "entitlement-claim" | "firm-quote-expire" | "firm-quote-publish" | "fx-pay" | "fx-quote" | "fx-withdraw" | "gift-claim" | "gift-create" | "gift-return" | "hold-capture" | "hold-defer" | "hold-expire" | "hold-increase" | "hold-release" | "hold-reserve" | "idempotency-key" | "interbank-accept" | "interbank-expire" | "interbank-reject" | "interbank-send" | "key-recovery-complete" | "key-recovery-object" | "key-recovery-start" | "key-recovery-withdraw" | "kyc-attest" | "kyc-consent" | "kyc-rely" | "kyc-revoke" | "kyc-withdraw" | "mandate-amend" | "mandate-announce" | "mandate-ceiling" | "mandate-collect" | "mandate-grant" | "mandate-guarantee" | "mandate-pause" | "mandate-refund" | "mandate-refuse" | "mandate-resume" | "mandate-revoke" | "mandate-surrender" | "offer-create" | "offer-return" | "offer-take" | "payment-order-create-dated" | "payment-return-part" | "payment-return-recall" | "payment-return-send" | "payout-cancel" | "payout-chunk" | "payout-line" | "payout-open" | "payout-prepare" | "payout-release" | "payout-store" | "policy-abandon" | "policy-allow" | "policy-claw-back" | "policy-declare" | "policy-end-reservation" | "policy-expire" | "policy-pause" | "policy-renounce" | "policy-trust" | "propose" | "ready" | "record-batch" | "record-put" | "refund" | "request-cancel" | "request-create" | "request-pay" | "require" | "restricted-key-grant" | "restricted-key-revoke" | "rights-consent" | "rights-grant" | "rights-revoke" | "sealed-attach" | "sealed-register" | "settlement-close" | "settlement-close-out" | "settlement-convert" | "settlement-end-tariff" | "settlement-join" | "settlement-leave" | "settlement-limit" | "settlement-open" | "settlement-owe" | "settlement-reprioritise" | "settlement-tariff" | "settlement-voucher" | "settlement-waive" | "split" | "sponsor" | "stand" | "standby-set" | "standby-take-over" | "standing-order-cancel" | "standing-order-create" | "standing-order-resume" | "standing-order-run" | "transfer" | "unjail" | "vote" | "voucher-accept" | "voucher-reverse" | "voucher-show" | "voucher-terms" | "voucher-withdraw";
+            kind: "account-close" | "account-freeze" | "account-label" | "account-open" | "account-set-keys" | "account-unfreeze" | "accuse" | "agreement-approve" | "agreement-cancel" | "agreement-divide" | "agreement-refund" | "agreement-reveal" | "agreement-run" | "agreement-sign" | "agreement-withdraw" | "alias-add" | "alias-remove" | "approvals-approve" | "approvals-execute" | "approvals-reject" | "approvals-submit" | "asset-burn" | "asset-create" | "asset-freeze-holder" | "asset-mint" | "attestation-publish" | "auction-bid" | "auction-create" | "auction-reveal" | "auction-seal" | "auction-settle" | "authority-suspend" | "campaign-pause" | "campaign-resume" | "card-cancel" | "card-convert" | "card-issue" | "card-pay" | "card-refund" | "card-reissue" | "checkout-accept" | "checkout-offer" | "contract-call" | "contract-cancel" | "contract-run" | "contract-sign" | "contract-stop" | "contract-upload" | "contract-withdraw" | "delegate" | "direct-accept" | "direct-claim" | "direct-credit" | "direct-deposit" | "direct-expire" | "direct-message" | "direct-refuse" | "direct-reject" | "directory-adopt" | "directory-announce" | "directory-open-proxy" | "directory-publish" | "distribution-announce" | "distribution-cancel" | "distribution-defer" | "distribution-limit" | "distribution-pay" | "entitlement-claim" | "firm-quote-expire" | "firm-quote-publish" | "fx-pay" | "fx-quote" | "fx-withdraw" | "gift-claim" | "gift-create" | "gift-return" | "hold-capture" | "hold-defer" | "hold-expire" | "hold-increase" | "hold-release" | "hold-reserve" | "idempotency-key" | "interbank-accept" | "interbank-expire" | "interbank-reject" | "interbank-send" | "key-recovery-complete" | "key-recovery-object" | "key-recovery-start" | "key-recovery-withdraw" | "kyc-attest" | "kyc-consent" | "kyc-rely" | "kyc-revoke" | "kyc-withdraw" | "mandate-amend" | "mandate-announce" | "mandate-ceiling" | "mandate-collect" | "mandate-grant" | "mandate-guarantee" | "mandate-pause" | "mandate-refund" | "mandate-refuse" | "mandate-resume" | "mandate-revoke" | "mandate-surrender" | "notice-pull-code" | "notice-pull-mandate" | "notice-refuse" | "offer-create" | "offer-return" | "offer-take" | "payment-order-create-dated" | "payment-return-part" | "payment-return-recall" | "payment-return-send" | "payout-cancel" | "payout-chunk" | "payout-line" | "payout-open" | "payout-prepare" | "payout-release" | "payout-store" | "policy-abandon" | "policy-allow" | "policy-claw-back" | "policy-declare" | "policy-end-reservation" | "policy-expire" | "policy-pause" | "policy-renounce" | "policy-trust" | "propose" | "ready" | "record-batch" | "record-put" | "refund" | "request-cancel" | "request-create" | "request-pay" | "require" | "restricted-key-grant" | "restricted-key-revoke" | "rights-consent" | "rights-grant" | "rights-revoke" | "sealed-attach" | "sealed-register" | "settlement-close" | "settlement-close-out" | "settlement-convert" | "settlement-end-tariff" | "settlement-join" | "settlement-leave" | "settlement-limit" | "settlement-open" | "settlement-owe" | "settlement-reprioritise" | "settlement-tariff" | "settlement-voucher" | "settlement-waive" | "split" | "sponsor" | "stand" | "standby-set" | "standby-take-over" | "standing-order-cancel" | "standing-order-create" | "standing-order-resume" | "standing-order-run" | "transfer" | "unjail" | "vote" | "voucher-accept" | "voucher-reverse" | "voucher-show" | "voucher-terms" | "voucher-withdraw";
             /** @description The account's display name. */
             label?: string;
             /** @description The asset's display name. */
@@ -7349,7 +8186,7 @@ export interface components {
          * @description A kind of instructions that a restricted key may sign.
          * @enum {string}
          */
-        KeyPermission: "read" | "transfer" | "refund" | "hold" | "gift" | "offer" | "auction" | "request" | "present" | "redeem" | "reverse" | "record" | "campaign" | "interbank" | "payonce" | "teller" | "officer" | "capped" | "collect" | "payout";
+        KeyPermission: "read" | "transfer" | "refund" | "hold" | "gift" | "offer" | "auction" | "request" | "present" | "redeem" | "reverse" | "record" | "campaign" | "interbank" | "payonce" | "teller" | "officer" | "capped" | "collect" | "payout" | "direct";
         /** @description A pending key recovery. */
         KeyRecovery: {
             /** @description From when the new keys can complete it, in milliseconds since 1970. The holder can object until they do. */
@@ -7702,6 +8539,17 @@ export interface components {
             is_connected: boolean;
             /** @description The key under which the machine connects. */
             key: string;
+        };
+        /** @description A bank in the directory. */
+        ListedBank: {
+            /** @description Present if this ledger is the bank's private ledger. */
+            home?: components["schemas"]["HomeNumbers"];
+            /** @description Its institution code. */
+            institution: components["schemas"]["InstitutionText"];
+            /** @description Its name. */
+            name: string;
+            /** @description Its profile. It is absent if the bank may have a gateway, but has published nothing. */
+            profile?: components["schemas"]["BankProfile"];
         };
         /** @description A quote that has not expired. */
         ListedQuote: {
@@ -8234,6 +9082,157 @@ export interface components {
          * @enum {string}
          */
         NodeRole: "validator" | "standby" | "replica" | "observer";
+        /** @description A message from one account to another. */
+        Notice: {
+            /** @description The amount that it asks for, in minor units; 0 for a refusal. */
+            amount: components["schemas"]["Whole"];
+            /** @description The currency. */
+            asset: components["schemas"]["AssetText"];
+            /** @description The sender. */
+            from: components["schemas"]["AccountText"];
+            /** @description The height of its block. */
+            height: components["schemas"]["Whole"];
+            /** @description The instruction that sent it. */
+            id: components["schemas"]["PaymentText"];
+            /** @description Its kind. */
+            kind: components["schemas"]["NoticeKind"];
+            /** @description A pull's encoded instruction. */
+            object?: components["schemas"]["HexText"];
+            /** @description For a refusal, the UETR of the recalled payment or of the pull. */
+            original?: string;
+            /** @description The instruction whose payment a recall asks back. */
+            payment?: components["schemas"]["PaymentText"];
+            /** @description The ISO 20022 reason code. */
+            reason_code?: string;
+            /** @description The sender's explanation. */
+            text?: string;
+            /** @description The time of that block, in milliseconds since 1970. */
+            time: components["schemas"]["Whole"];
+            /** @description The recipient. */
+            to: components["schemas"]["AccountText"];
+        };
+        /**
+         * @description The kind of a notice.
+         * @enum {string}
+         */
+        NoticeKind: "pull" | "recall" | "refusal";
+        /** @description A page of notices. It can be empty even if more pages follow. */
+        NoticePage: {
+            /** @description Set if this node lacks history in the range: notices in blocks up to this height are missing. */
+            missing_through?: components["schemas"]["Whole"];
+            /** @description Pass it as `after` for the next page. Absent on the last page. */
+            next?: string;
+            /** @description The notices. */
+            notices: components["schemas"]["Notice"][];
+        };
+        /**
+         * @description Asks another bank to pay a request with its customer's payment code. The shop signs. Needs protocol 5.
+         * @example {
+         *       "amount": "420",
+         *       "asset": "EUR",
+         *       "from": "AB11-1001",
+         *       "kind": "notice-pull-code",
+         *       "request": "b40f5c1e9a7d3b2c8e6f4a1d0c9b8a7f6e5d4c3b2a1908f7e6d5c4b3a2918070:0",
+         *       "to": "CD23-2002",
+         *       "transfer": "01a1"
+         *     }
+         */
+        NoticePullCodeInstruction: {
+            /** @description The amount, in minor units. */
+            amount: components["schemas"]["Whole"];
+            /** @description The currency. */
+            asset: components["schemas"]["AssetText"];
+            /** @description The shop. */
+            from: components["schemas"]["AccountText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "notice-pull-code";
+            /** @description The shop's payment request. */
+            request: components["schemas"]["PaymentText"];
+            /** @description The customer. */
+            to: components["schemas"]["AccountText"];
+            /** @description The transaction for the customer's ledger, signed by the code's key. */
+            transfer: components["schemas"]["HexText"];
+        };
+        /**
+         * @description Asks another bank to pay a request under its customer's mandate. The creditor signs. Needs protocol 5.
+         * @example {
+         *       "amount": "3500",
+         *       "asset": "EUR",
+         *       "from": "AB11-1001",
+         *       "kind": "notice-pull-mandate",
+         *       "mandate": "gym-17",
+         *       "order": "17",
+         *       "request": "b40f5c1e9a7d3b2c8e6f4a1d0c9b8a7f6e5d4c3b2a1908f7e6d5c4b3a2918070:0",
+         *       "run": "2026-11",
+         *       "to": "CD23-2002"
+         *     }
+         */
+        NoticePullMandateInstruction: {
+            /** @description The amount, in minor units. */
+            amount: components["schemas"]["Whole"];
+            /** @description The currency. */
+            asset: components["schemas"]["AssetText"];
+            /** @description The creditor's reference. */
+            end_to_end_id?: components["schemas"]["IdText"];
+            /** @description The creditor. */
+            from: components["schemas"]["AccountText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "notice-pull-mandate";
+            /** @description The mandate's reference. */
+            mandate: components["schemas"]["IdText"];
+            /** @description The order id. */
+            order: components["schemas"]["IdText"];
+            /** @description A text for the customer. */
+            remittance?: components["schemas"]["RemittanceText"];
+            /** @description The creditor's payment request. */
+            request: components["schemas"]["PaymentText"];
+            /** @description The run of the collection's order key. */
+            run: components["schemas"]["RunText"];
+            /** @description The customer. */
+            to: components["schemas"]["AccountText"];
+        };
+        /**
+         * @description Declines a recall or a pull from another bank. The account that was asked signs. Needs protocol 5.
+         * @example {
+         *       "asset": "EUR",
+         *       "code": "CUST",
+         *       "from": "AB11-1001",
+         *       "kind": "notice-refuse",
+         *       "original": "8a562c67-ca16-48ba-b074-65581be6f011",
+         *       "reason": "the goods were delivered",
+         *       "to": "CD23-2002"
+         *     }
+         */
+        NoticeRefuseInstruction: {
+            /** @description The currency. */
+            asset: components["schemas"]["AssetText"];
+            /** @description The ISO 20022 reason code. */
+            code: components["schemas"]["ReasonCode"];
+            /** @description The account that was asked. */
+            from: components["schemas"]["AccountText"];
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            kind: "notice-refuse";
+            /** @description The UETR of the recalled payment, or of the pull. */
+            original: components["schemas"]["UetrText"];
+            /** @description The explanation; empty for none. */
+            reason: components["schemas"]["ReasonText"];
+            /** @description The account that asked. */
+            to: components["schemas"]["AccountText"];
+        };
+        /**
+         * Format: number-range
+         * @description Account numbers from the first to the last, such as `1000-4999`.
+         */
+        NumberRangeText: string;
         /** @description A page of obligations, in the order of their numbers. */
         ObligationPage: {
             /** @description Pass it as `after` for the next page. Absent on the last page. */
@@ -8719,6 +9718,21 @@ export interface components {
              */
             validators_min: number;
         };
+        /** @description The postal address of a payer or a payee. */
+        PartyAddress: {
+            /** @description The building's number, at most 16 characters. */
+            building?: string;
+            /** @description The country's ISO 3166 code: two capital letters. */
+            country?: string;
+            /** @description Address lines and further parts, at most 140 characters. */
+            other?: string;
+            /** @description The post code, at most 16 characters. */
+            post_code?: string;
+            /** @description The street, at most 70 characters. */
+            street?: string;
+            /** @description The town, at most 35 characters. */
+            town?: string;
+        };
         /** @description One key has signed for a party. */
         PartySignature: {
             /** @description The key. */
@@ -8841,6 +9855,48 @@ export interface components {
             run_is_unchanged?: boolean;
             /** @description Whether a payee's invoice references never recur, so that a payment of any age counts. */
             unique_references?: boolean;
+        };
+        /** @description The details of a payment between banks. A name has at most 140 characters. */
+        PaymentDetails: {
+            /** @description The UETR of the pull that the payment answers. */
+            answers?: string;
+            /** @description The whole end-to-end id, at most 36 characters, if the payment's 36 bytes cannot hold it. */
+            end_to_end_id?: string;
+            /**
+             * @description Further elements of an ISO 20022 transaction, as XML: `Purp`, `RgltryRptg`, `Tax`, `RltdRmtInf`, and the parts of
+             *     `UltmtDbtr`, `Cdtr` and `UltmtCdtr` that have no field here.
+             */
+            further_elements?: string;
+            /** @description The payee's address. */
+            payee_address?: components["schemas"]["PartyAddress"];
+            /** @description The payee's name. */
+            payee_name?: string;
+            /** @description The payer's address. A gateway sends the one in its bank's records instead. */
+            payer_address?: components["schemas"]["PartyAddress"];
+            /** @description The payer's name. A gateway sends the one in its bank's records instead. */
+            payer_name?: string;
+            /** @description The unstructured remittance information, at most 140 characters, if the payment has only a part of it. */
+            remittance?: string;
+            /** @description The id of the payment request to pay, on the payee's ledger. */
+            request?: string;
+            /** @description The structured remittance information: the `Strd` elements of ISO 20022, as XML. */
+            structured_remittance?: string;
+            /** @description The UETR of an incoming payment. */
+            uetr?: string;
+            /** @description The party on whose behalf the payee is paid. */
+            ultimate_payee?: string;
+            /** @description The party on whose behalf the payer pays. */
+            ultimate_payer?: string;
+        };
+        /** @description The details of some payments. */
+        PaymentDetailsAnswer: {
+            /** @description Those of the payments that have details, and of which the credential may see a party. */
+            payments: components["schemas"]["DetailedPayment"][];
+        };
+        /** @description The payments whose details are wanted. */
+        PaymentDetailsRequest: {
+            /** @description Up to 1000 payments. */
+            payments: components["schemas"]["PaymentText"][];
         };
         /** @description Why a payment was not made. */
         PaymentFailure: {
@@ -10060,11 +11116,20 @@ export interface components {
             /** @description When, in milliseconds since 1970. */
             time: components["schemas"]["Whole"];
         };
+        /** @description The label of a proxy account. At most 70 bytes of UTF-8. */
+        ProxyLabelText: string;
         /**
          * Format: public-key
          * @description A public key: `ed25519:` and 64 hexadecimal digits.
          */
         PublicKeyText: string;
+        /** @description The HTTPS URL of a public listener, without a slash at the end. At most 140 bytes of UTF-8. */
+        PublicUrlText: string;
+        /** @description The negative answer to a pull. Only its payment request tells whether it was paid. */
+        PullStatus: {
+            /** @description The ISO 20022 reason code, once the pull is refused. */
+            reason_code?: string;
+        };
         /** @description A queue and its capacity. */
         Queue: {
             /** @description The number of queued items. */
@@ -10402,7 +11467,7 @@ export interface components {
          * @description Why the ledger refused a transaction. Later versions add codes.
          * @enum {string}
          */
-        RefusalCode: "unauthorised" | "no_institution" | "no_account" | "account_exists" | "account_closed" | "account_frozen" | "not_frozen" | "account_not_empty" | "bad_keys" | "no_asset" | "asset_exists" | "asset_code_reserved" | "too_many_decimals" | "supply_exceeded" | "no_power" | "holding_frozen" | "holding_not_frozen" | "holding_overflow" | "short" | "amount_zero" | "self_transfer" | "amount_bounds" | "order_repeated" | "time_passed" | "time_too_far" | "parts_differ" | "parts_malformed" | "part_zero" | "no_payment" | "refund_sequence" | "refund_exceeds" | "required_balance" | "required_supply" | "required_time" | "record_exists" | "no_record" | "record_count_zero" | "approvals_malformed" | "no_candidate" | "institution_inactive" | "institution_exists" | "too_many_institutions" | "key_in_use" | "candidate_without_node" | "no_change" | "parameter_refused" | "too_few_candidates" | "no_proposal" | "proposal_over" | "no_offence" | "barred_already" | "reveal_malformed" | "gift_exists" | "no_gift" | "no_link" | "shares_malformed" | "gift_claimed" | "gift_over" | "gift_empty" | "not_sponsored" | "claim_not_last" | "offer_malformed" | "no_offer" | "offer_taken" | "offer_over" | "offer_for_another" | "offer_short" | "terms_fixed" | "terms_malformed" | "no_voucher" | "code_used" | "no_code" | "code_over" | "not_yet_valid" | "expired" | "voucher_redeemed" | "no_redeemer" | "spend_too_little" | "not_redeemed" | "one_at_a_time" | "one_per_sale" | "sale_covered" | "budget_spent" | "redeemed_enough" | "passed_enough" | "auction_malformed" | "no_auction" | "auction_over" | "auction_running" | "bid_too_low" | "other_bids" | "no_sealed_bid" | "auction_full" | "price_higher" | "settle_not_last" | "no_request" | "request_paid" | "request_over" | "request_for_another" | "request_amount" | "protocol_not_active" | "too_many_postings" | "state_full" | "invariant_violated" | "idempotency_key_repeated" | "idempotency_key_conflict" | "idempotency_key_malformed" | "hold_reference_empty" | "no_hold" | "hold_exists" | "released_before" | "hold_captured" | "hold_released" | "hold_expired" | "hold_not_expired" | "hold_payee_releases" | "capture_repeated" | "capture_out_of_order" | "capture_exceeds_hold" | "hold_not_increasable" | "hold_total_not_higher" | "account_has_incoming_holds" | "hold_asset_not_paused" | "capture_deferred" | "key_not_permitted" | "key_expired" | "key_daily_limit" | "key_terms_malformed" | "no_restricted_key" | "payment_code_used" | "payment_code_limit" | "no_key_recovery" | "key_recovery_pending" | "key_recovery_delay" | "key_recovery_too_early" | "key_recovery_unsigned" | "alias_malformed" | "alias_taken" | "too_many_aliases" | "no_alias" | "foreign_bank_code" | "payout_malformed" | "no_payout" | "payout_chunk_malformed" | "payout_lines_not_signed" | "payout_chunk_repeated" | "payout_not_yet_valid" | "payout_expired" | "payout_cancelled" | "payout_keys_changed" | "payout_totals_differ" | "payout_not_committed" | "payout_final" | "order_pending" | "account_has_incoming_payouts" | "payout_too_many_lines" | "payout_chunk_stored" | "payout_not_stored" | "payout_header_differs" | "payout_released" | "payout_chunk_not_due" | "return_too_late" | "return_original_differs" | "already_returned" | "return_sequence" | "return_repeated" | "return_exceeds_payment" | "mandate_malformed" | "mandate_exists" | "no_mandate" | "mandate_revoked" | "mandate_paused" | "mandate_not_yet_valid" | "mandate_expired" | "mandate_dormant" | "mandate_used" | "mandate_other_asset" | "mandate_other_payee" | "notice_too_short" | "collection_announced" | "collection_not_announced" | "collection_not_due" | "collection_refused" | "mandate_collection_limit" | "collection_too_soon" | "mandate_period_limit" | "mandate_count_limit" | "mandate_ceiling" | "collection_not_refundable" | "refund_unfunded" | "collection_due_too_late" | "mandate_change_with_collection" | "standing_order_malformed" | "standing_order_exists" | "no_standing_order" | "standing_order_not_due" | "attestation_topic_empty" | "attestation_exists" | "agreement_malformed" | "no_agreement" | "agreement_no_role" | "agreement_step_repeated" | "agreement_already_signed" | "agreement_not_signed" | "agreement_ended" | "agreement_clause_closed" | "agreement_wrong_secret" | "agreement_not_due" | "agreement_attested_before" | "agreement_payment_expected" | "agreement_division_uneven" | "agreement_not_only_payee" | "account_has_agreements" | "settlement_malformed" | "no_clearing" | "no_clearing_member" | "clearing_full" | "clearing_obligations_open" | "settlement_queue_full" | "no_obligation" | "settlement_not_due" | "no_tariff" | "tariff_not_met" | "credit_line_exceeded" | "nothing_to_close_out" | "fx_malformed" | "no_quote" | "quote_limit_exceeded" | "fx_amount_out_of_range" | "fx_rate_worse" | "policy_malformed" | "policy_no_power" | "holder_not_allowed" | "asset_paused" | "asset_redeemed" | "asset_restricted" | "no_expired_points" | "points_expired" | "no_reservation" | "policy_instruction_misplaced" | "attesters_malformed" | "attester_not_trusted" | "delivery_expired" | "delivery_unusable" | "distribution_malformed" | "no_security" | "distribution_exists" | "no_distribution" | "distribution_not_due" | "distribution_in_progress" | "distribution_not_last" | "security_not_redeemable" | "distribution_over_limit" | "distribution_delay_malformed" | "kyc_malformed" | "no_kyc_check" | "no_kyc_consent" | "kyc_documents_differ" | "kyc_level_too_low" | "sealed_note_misplaced" | "contract_code_invalid" | "contract_code_exists" | "no_contract_code" | "contract_malformed" | "no_contract" | "contract_no_party" | "contract_step_repeated" | "contract_already_signed" | "contract_not_signed" | "contract_ended" | "contract_not_due" | "contract_deposits_full" | "contract_failed" | "campaign_paused" | "campaign_not_paused" | "consent_suspended" | "institution_not_removed" | "no_claim" | "claim_units_not_free" | "principal_due" | "no_firm_quote" | "quote_is_firm" | "approval_malformed" | "no_approval_request" | "approval_repeated" | "approval_conflict" | "approval_executed" | "approval_rejected" | "approval_expired" | "approval_void" | "approval_already_given" | "approval_incomplete" | "approval_instructions_differ" | "standing_order_dates_malformed" | "standing_order_repeated" | "standing_order_conflict" | "no_standby" | "link_key_not_proved" | "take_over_wrong_epoch" | "take_over_repeated" | "interbank_malformed" | "interbank_wrong_sequence" | "interbank_channel_full" | "interbank_no_sealing_key" | "interbank_wrong_readers" | "interbank_no_bundle" | "interbank_bundle_closed" | "interbank_bundle_expired" | "interbank_bundle_not_expired" | "interbank_line_repeated" | "interbank_line_not_proved" | "interbank_rejected_above_total" | "asset_prefix_malformed" | "asset_prefix_taken" | "no_shop_grant" | "no_recovery_consent" | "key_recovery_disputed" | "staff_key_as_holder" | "cash_account_stays_open" | "checkout_malformed" | "return_url_invalid" | "checkout_terms_differ" | "card_unknown" | "card_unsuitable" | "card_ended" | "card_short" | "card_changed" | "card_refund_exceeded" | "reference_reused";
+        RefusalCode: "unauthorised" | "no_institution" | "no_account" | "account_exists" | "account_closed" | "account_frozen" | "not_frozen" | "account_not_empty" | "bad_keys" | "no_asset" | "asset_exists" | "asset_code_reserved" | "too_many_decimals" | "supply_exceeded" | "no_power" | "holding_frozen" | "holding_not_frozen" | "holding_overflow" | "short" | "amount_zero" | "self_transfer" | "amount_bounds" | "order_repeated" | "time_passed" | "time_too_far" | "parts_differ" | "parts_malformed" | "part_zero" | "no_payment" | "refund_sequence" | "refund_exceeds" | "required_balance" | "required_supply" | "required_time" | "record_exists" | "no_record" | "record_count_zero" | "approvals_malformed" | "no_candidate" | "institution_inactive" | "institution_exists" | "too_many_institutions" | "key_in_use" | "candidate_without_node" | "no_change" | "parameter_refused" | "too_few_candidates" | "no_proposal" | "proposal_over" | "no_offence" | "barred_already" | "reveal_malformed" | "gift_exists" | "no_gift" | "no_link" | "shares_malformed" | "gift_claimed" | "gift_over" | "gift_empty" | "not_sponsored" | "claim_not_last" | "offer_malformed" | "no_offer" | "offer_taken" | "offer_over" | "offer_for_another" | "offer_short" | "terms_fixed" | "terms_malformed" | "no_voucher" | "code_used" | "no_code" | "code_over" | "not_yet_valid" | "expired" | "voucher_redeemed" | "no_redeemer" | "spend_too_little" | "not_redeemed" | "one_at_a_time" | "one_per_sale" | "sale_covered" | "budget_spent" | "redeemed_enough" | "passed_enough" | "auction_malformed" | "no_auction" | "auction_over" | "auction_running" | "bid_too_low" | "other_bids" | "no_sealed_bid" | "auction_full" | "price_higher" | "settle_not_last" | "no_request" | "request_paid" | "request_over" | "request_for_another" | "request_amount" | "protocol_not_active" | "too_many_postings" | "state_full" | "invariant_violated" | "idempotency_key_repeated" | "idempotency_key_conflict" | "idempotency_key_malformed" | "hold_reference_empty" | "no_hold" | "hold_exists" | "released_before" | "hold_captured" | "hold_released" | "hold_expired" | "hold_not_expired" | "hold_payee_releases" | "capture_repeated" | "capture_out_of_order" | "capture_exceeds_hold" | "hold_not_increasable" | "hold_total_not_higher" | "account_has_incoming_holds" | "hold_asset_not_paused" | "capture_deferred" | "key_not_permitted" | "key_expired" | "key_daily_limit" | "key_terms_malformed" | "no_restricted_key" | "payment_code_used" | "payment_code_limit" | "no_key_recovery" | "key_recovery_pending" | "key_recovery_delay" | "key_recovery_too_early" | "key_recovery_unsigned" | "alias_malformed" | "alias_taken" | "too_many_aliases" | "no_alias" | "foreign_bank_code" | "payout_malformed" | "no_payout" | "payout_chunk_malformed" | "payout_lines_not_signed" | "payout_chunk_repeated" | "payout_not_yet_valid" | "payout_expired" | "payout_cancelled" | "payout_keys_changed" | "payout_totals_differ" | "payout_not_committed" | "payout_final" | "order_pending" | "account_has_incoming_payouts" | "payout_too_many_lines" | "payout_chunk_stored" | "payout_not_stored" | "payout_header_differs" | "payout_released" | "payout_chunk_not_due" | "return_too_late" | "return_original_differs" | "already_returned" | "return_sequence" | "return_repeated" | "return_exceeds_payment" | "mandate_malformed" | "mandate_exists" | "no_mandate" | "mandate_revoked" | "mandate_paused" | "mandate_not_yet_valid" | "mandate_expired" | "mandate_dormant" | "mandate_used" | "mandate_other_asset" | "mandate_other_payee" | "notice_too_short" | "collection_announced" | "collection_not_announced" | "collection_not_due" | "collection_refused" | "mandate_collection_limit" | "collection_too_soon" | "mandate_period_limit" | "mandate_count_limit" | "mandate_ceiling" | "collection_not_refundable" | "refund_unfunded" | "collection_due_too_late" | "mandate_change_with_collection" | "standing_order_malformed" | "standing_order_exists" | "no_standing_order" | "standing_order_not_due" | "attestation_topic_empty" | "attestation_exists" | "agreement_malformed" | "no_agreement" | "agreement_no_role" | "agreement_step_repeated" | "agreement_already_signed" | "agreement_not_signed" | "agreement_ended" | "agreement_clause_closed" | "agreement_wrong_secret" | "agreement_not_due" | "agreement_attested_before" | "agreement_payment_expected" | "agreement_division_uneven" | "agreement_not_only_payee" | "account_has_agreements" | "settlement_malformed" | "no_clearing" | "no_clearing_member" | "clearing_full" | "clearing_obligations_open" | "settlement_queue_full" | "no_obligation" | "settlement_not_due" | "no_tariff" | "tariff_not_met" | "credit_line_exceeded" | "nothing_to_close_out" | "fx_malformed" | "no_quote" | "quote_limit_exceeded" | "fx_amount_out_of_range" | "fx_rate_worse" | "policy_malformed" | "policy_no_power" | "holder_not_allowed" | "asset_paused" | "asset_redeemed" | "asset_restricted" | "no_expired_points" | "points_expired" | "no_reservation" | "policy_instruction_misplaced" | "attesters_malformed" | "attester_not_trusted" | "delivery_expired" | "delivery_unusable" | "distribution_malformed" | "no_security" | "distribution_exists" | "no_distribution" | "distribution_not_due" | "distribution_in_progress" | "distribution_not_last" | "security_not_redeemable" | "distribution_over_limit" | "distribution_delay_malformed" | "kyc_malformed" | "no_kyc_check" | "no_kyc_consent" | "kyc_documents_differ" | "kyc_level_too_low" | "sealed_note_misplaced" | "contract_code_invalid" | "contract_code_exists" | "no_contract_code" | "contract_malformed" | "no_contract" | "contract_no_party" | "contract_step_repeated" | "contract_already_signed" | "contract_not_signed" | "contract_ended" | "contract_not_due" | "contract_deposits_full" | "contract_failed" | "campaign_paused" | "campaign_not_paused" | "consent_suspended" | "institution_not_removed" | "no_claim" | "claim_units_not_free" | "principal_due" | "no_firm_quote" | "quote_is_firm" | "approval_malformed" | "no_approval_request" | "approval_repeated" | "approval_conflict" | "approval_executed" | "approval_rejected" | "approval_expired" | "approval_void" | "approval_already_given" | "approval_incomplete" | "approval_instructions_differ" | "standing_order_dates_malformed" | "standing_order_repeated" | "standing_order_conflict" | "no_standby" | "link_key_not_proved" | "take_over_wrong_epoch" | "take_over_repeated" | "interbank_malformed" | "interbank_wrong_sequence" | "interbank_channel_full" | "interbank_no_sealing_key" | "interbank_wrong_readers" | "interbank_no_bundle" | "interbank_bundle_closed" | "interbank_bundle_expired" | "interbank_bundle_not_expired" | "interbank_line_repeated" | "interbank_line_not_proved" | "interbank_rejected_above_total" | "asset_prefix_malformed" | "asset_prefix_taken" | "no_shop_grant" | "no_recovery_consent" | "key_recovery_disputed" | "staff_key_as_holder" | "cash_account_stays_open" | "checkout_malformed" | "return_url_invalid" | "checkout_terms_differ" | "card_unknown" | "card_unsuitable" | "card_ended" | "card_short" | "card_changed" | "card_refund_exceeded" | "profile_line_version" | "profile_numbers" | "profile_name_malformed" | "profile_url_malformed" | "ibans_taken" | "number_is_private" | "number_is_shared" | "pull_request_differs" | "direct_malformed" | "direct_not_settlement_account" | "direct_wrong_readers" | "direct_no_deposit" | "direct_deposit_closed" | "direct_deposit_expired" | "direct_deposit_open" | "direct_deposits_open" | "direct_no_recall" | "reference_reused";
         /** @description A line of a bundle that the receiver rejects, with the Merkle proof of its amount. */
         RejectedBundleLine: {
             /** @description Its amount, in minor units. */
@@ -12027,6 +13092,8 @@ export interface components {
              *     protocol 4.
              */
             events?: components["schemas"]["ReceiptEvent"][];
+            /** @description All events, if one of them needs protocol 5, which clients of release 0.3.0 cannot read. `all_events` lacks those. */
+            events_v5?: components["schemas"]["ReceiptEvent"][];
             /** @description The height of its block. */
             height?: components["schemas"]["Whole"];
             /** @description The transaction id. */
@@ -12143,6 +13210,11 @@ export interface components {
             /** @description The proposed changes, at most 16. */
             changes: components["schemas"]["Change"][];
         };
+        /**
+         * Format: uetr
+         * @description A unique end-to-end transaction reference: a UUID in lower case.
+         */
+        UetrText: string;
         /**
          * @description Returns a jailed validator to elections. The institution signs.
          * @example {
@@ -19714,6 +20786,347 @@ export interface operations {
             };
         };
     };
+    list_held_payments: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The held payments. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["HeldPayments"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    decide_held_payment: {
+        parameters: {
+            query?: {
+                /** @description The SHA-256 hash of the body, in hexadecimal. It is required at the public listener. */
+                sha256?: string;
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HeldDecision"];
+            };
+        };
+        responses: {
+            /** @description The payment with its decision. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["HeldPayment"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     find_bank_request: {
         parameters: {
             query?: never;
@@ -19903,6 +21316,173 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["TopUpInstructions"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    list_banks: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The bank directory. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BankList"];
                 };
             };
             /** @description `malformed`: the request is invalid. */
@@ -22489,6 +24069,690 @@ export interface operations {
             };
         };
     };
+    get_deposit_address: {
+        parameters: {
+            query: {
+                /** @description The payee's bank. */
+                bank: components["schemas"]["InstitutionText"];
+                /** @description The currency. */
+                currency: components["schemas"]["AssetText"];
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The account and the keys. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DepositAddress"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    list_deposits: {
+        parameters: {
+            query: {
+                /** @description The bank that has to answer them. */
+                bank: components["schemas"]["InstitutionText"];
+                /** @description The `next` of the previous page. */
+                after?: string;
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of open deposits. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DepositPage"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_deposit: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path: {
+                /** @description The id of its transfer, claim or message; or its UETR. */
+                deposit: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The deposit. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DepositStatus"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_direct_instructions: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path: {
+                /** @description The transaction id. */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The instructions. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DirectInstructions"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     get_distribution: {
         parameters: {
             query: {
@@ -23897,6 +26161,350 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Gift"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    add_claimant: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The gift's public key. */
+                gift: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Claimant"];
+            };
+        };
+        responses: {
+            /** @description The proxy account is open. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PayeeAnswer"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_gift_delivery: {
+        parameters: {
+            query: {
+                /** @description The claim's instruction, as `transaction:index`. */
+                payment: string;
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path: {
+                /** @description The gift's public key. */
+                gift: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The state of the payment. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OutboundPayment"];
                 };
             };
             /** @description `malformed`: the request is invalid. */
@@ -25605,6 +28213,176 @@ export interface operations {
             };
         };
     };
+    get_location: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path: {
+                /** @description The account id. */
+                account: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Where the id is. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AccountLocation"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     list_mandates: {
         parameters: {
             query?: {
@@ -26142,6 +28920,202 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["NodeInfo"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    list_notices: {
+        parameters: {
+            query?: {
+                /** @description Only those of this account. */
+                account?: components["schemas"]["AccountText"];
+                /** @description Only those of this institution's accounts. */
+                institution?: string;
+                /** @description Only those of this transaction. */
+                transaction?: components["schemas"]["DigestText"];
+                /** @description Only those with exactly this end-to-end id. */
+                end_to_end_id?: string;
+                /** @description Only those with exactly this order id. */
+                order?: string;
+                /** @description Only those of this run. */
+                run?: string;
+                /** @description Only those from or to this account. */
+                counterparty?: components["schemas"]["AccountText"];
+                /** @description Only those in this asset. */
+                asset?: components["schemas"]["AssetText"];
+                /** @description Only those of exactly this amount, in minor units. */
+                amount?: components["schemas"]["Whole"];
+                /** @description Only those from this time on, in milliseconds since 1970. */
+                from?: components["schemas"]["Whole"];
+                /** @description Only those before this time. */
+                until?: components["schemas"]["Whole"];
+                /** @description Whether the newest come first. */
+                newest_first?: boolean;
+                /** @description The `next` of the page before. */
+                after?: string;
+                /** @description About how many a page has, at most 10000; the default is 100. A page never ends within a transaction. */
+                limit?: number;
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of notices. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["NoticePage"];
                 };
             };
             /** @description `malformed`: the request is invalid. */
@@ -29735,6 +32709,177 @@ export interface operations {
             };
         };
     };
+    query_payment_details: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PaymentDetailsRequest"];
+            };
+        };
+        responses: {
+            /** @description The payments that have details. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PaymentDetailsAnswer"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     query_payment_statuses: {
         parameters: {
             query?: never;
@@ -31702,6 +34847,179 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Proposal"];
+                };
+            };
+            /** @description `malformed`: the request is invalid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the credential is missing, invalid, expired or revoked. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-allowed`: the role, the scope or the Host header does not allow the request, or it is cross-origin. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: the resource does not exist. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the path does not support this method. */
+            405: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body did not arrive in time. */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `duplicate`: the transaction was already executed. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `expired`: the transaction was not executed and never will be. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `malformed`: the request needs indexes that this node has switched off; use another node. */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `refused-dry-run` or `too-far-ahead`: the transaction cannot be applied now; nothing was queued. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `try-later`: the node is overloaded or a rate limit was reached; the same request may succeed later. */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: an internal error occurred. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-ready` or `try-later`: the node is not ready, or has too many connections. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `failed`: the request timed out. */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_pull: {
+        parameters: {
+            query: {
+                /** @description The account that sent it. */
+                account: components["schemas"]["AccountText"];
+            };
+            header?: {
+                /** @description Wait up to 10 seconds until the node has executed this block; otherwise return 503. */
+                "Syndic-Min-Height"?: string;
+            };
+            path: {
+                /** @description The pull's instruction, as `transaction:index`. */
+                pull: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The refusal, if any. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PullStatus"];
                 };
             };
             /** @description `malformed`: the request is invalid. */
