@@ -203,7 +203,7 @@ async fn claim(global: &GlobalArguments, client: &Client, claim: &Claim) -> Resu
     };
     let account = to.account();
     let instruction = match to {
-        Receiver::Account(account) => other_ledger::claim_for(client, &secret, account).await?,
+        Receiver::Account(account) => other_ledger::claim_for(client, &secret, account, claim.timeout).await?,
         Receiver::New { .. } => Instruction::GiftClaim { gift: secret.public(), to },
     };
     let signing =

@@ -106,7 +106,12 @@ pub(super) async fn sealed(
 }
 
 /// The instruction that claims a gift of this client's ledger for an account on any ledger.
-pub(super) async fn claim_for(client: &Client, secret: &SecretKey, account: AccountId) -> Result<Instruction, Failure> {
+pub(super) async fn claim_for(
+    client: &Client,
+    secret: &SecretKey,
+    account: AccountId,
+    seconds: u64,
+) -> Result<Instruction, Failure> {
     let (key, found) = (secret.public(), client.gift(&secret.public()).await);
     let plain = Instruction::GiftClaim { gift: key, to: Receiver::Account(account) };
     // The ledger's own refusal says what became of it.
@@ -119,7 +124,14 @@ pub(super) async fn claim_for(client: &Client, secret: &SecretKey, account: Acco
     match client.route(account, asset).await.map_err(|error| Failure::from(error).hint(elsewhere))? {
         Route::Proxy { .. } if gift.status == GiftStatus::Open => {
             let claimant = json!({"account": account.to_string()});
-            let opened: PayeeAnswer = client.query(&path(GIFT_CLAIMANTS, &key.to_string()), &claimant).await?;
+            let (route, started) = (path(GIFT_CLAIMANTS, &key.to_string()), Instant::now());
+            let opened: PayeeAnswer = loop {
+                match client.query(&route, &claimant).await {
+                    Err(ClientError::Problem(own)) if own.status >= 500 && started.elapsed().as_secs() < seconds => {}
+                    answer => break answer?,
+                }
+                tokio::time::sleep(POLL_INTERVAL).await;
+            };
             client.require_height(opened.height.0);
             Ok(plain)
         }
