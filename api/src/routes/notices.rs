@@ -39,6 +39,7 @@ pub(crate) async fn list_notices(
     caller: Caller,
     Arguments(query): Arguments<BookingsQuery>,
 ) -> Result<Json<NoticePage>, Failure> {
+    let search = Search::new(caller.scope, query)?;
     let BookingsQuery {
         end_to_end_id: None,
         order: None,
@@ -47,11 +48,10 @@ pub(crate) async fn list_notices(
         asset: None,
         amount: None,
         ..
-    } = query
+    } = search.query
     else {
         return Err(Failure::malformed("notices can be filtered only by account, institution, transaction and time"));
     };
-    let search = Search::new(caller.scope, query)?;
     api.scan(move |api| notices(api, &search)).await.map(Json)
 }
 
