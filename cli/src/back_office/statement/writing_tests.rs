@@ -161,7 +161,7 @@ fn csv_names_the_original_order_and_has_no_formula_after_a_semicolon() {
     written(example(2, true), |presented| presented.write_csv(&mut bytes)).unwrap();
     let text = String::from_utf8(bytes).unwrap();
     assert!(text.contains("x;'=1") && !text.contains(";="), "{text}");
-    assert!(text.contains(",,2026-12,S2,,,,,\n") && text.ends_with(",10.00,EUR,11.00,USD,1.1\n"), "{text}");
+    assert!(text.contains(",,2026-12,S2,,,,,,,,,,\n") && text.ends_with(",10.00,EUR,11.00,USD,1.1,,,,,\n"), "{text}");
 }
 
 #[test]

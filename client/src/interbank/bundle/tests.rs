@@ -212,8 +212,8 @@ fn lines_of_version_2_have_one_encoding_and_the_largest_fits_into_a_bundle() {
     assert_eq!(sealed(&all).open(id(), &[key("receiver")]).unwrap().lines(), all);
 
     let with_details = |bytes: &[u8]| Line::from_bytes(&[line(0).to_bytes().as_slice(), bytes].concat());
-    assert_eq!(with_details(&[2, 0, 0, 1, b'A', 0, 0, 0, 0]).unwrap().details.ultimate_payer.as_str(), "A");
-    assert_eq!(with_details(&[2, 0, 0, 0, 0, 0, 0, 0]), None);
+    assert_eq!(with_details(&[2, 0, 0, 0, 1, b'A', 0, 0, 0, 0]).unwrap().details.ultimate_payer.as_str(), "A");
+    assert_eq!(with_details(&[2, 0, 0, 0, 0, 0, 0, 0, 0]), None);
     largest.details.attachment.push('x');
     assert_eq!(largest.check(id().channel), Err(LineFault::Text));
     assert!(kinds.into_iter().all(|kind| Line { kind, ..line(0) }.check(id().channel).is_err()));
