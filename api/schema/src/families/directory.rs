@@ -61,12 +61,19 @@ mirror! {
 }
 
 mirror! {
+    out
     /// The numbers of a private ledger's customers.
     struct HomeNumbers = Home {
         /// The ranges in which accounts are opened; empty for no limit.
         numbers: Vec<NumberRangeText>,
         /// Whether the bank's other numbers are proxy accounts. The ranges then never change.
         is_final: bool,
+    }
+}
+
+impl Read<Home> for HomeNumbers {
+    fn read_as(&self, _: &'static str) -> Result<Home, FieldError> {
+        Ok(Home { numbers: self.numbers.read_as("numbers")?, is_final: self.is_final })
     }
 }
 
