@@ -276,6 +276,5 @@ async fn a_collection_that_is_refunded_and_then_rejected_repays_the_customer_onc
     for _ in 0..2 {
         bank.books.conclude(&bank.sent(), &rejected).await.unwrap();
     }
-    let suspended = bank.ledger.history().balance(bank.books.suspense, asset("EUR"));
-    assert_eq!((bank.balances()[0], bank.balances()[1], bank.guaranteed(), suspended), (FUNDS, 0, 60, 40));
+    assert_eq!((bank.balances(), bank.guaranteed()), ([FUNDS, 0, FUNDS, FUNDS + 40], 60));
 }
