@@ -171,6 +171,12 @@ pub trait Books: Send + Sync {
         Ok(BTreeSet::new())
     }
 
+    /// The positions of the recalls whose payment has no outcome yet, if the books accept such recalls. They wait for it,
+    /// because the other bank would not know the payment.
+    async fn early_recalls(&self, _lines: &[Outgoing]) -> Result<BTreeSet<Position>, Fault> {
+        Ok(BTreeSet::new())
+    }
+
     /// Tries again the bookings that the books had to put off. The engine calls it every minute.
     async fn sweep(&self) -> Result<(), Fault> {
         Ok(())

@@ -222,6 +222,10 @@ impl Books for PrivateBooks {
         self.append_entry(number, content, places).await
     }
 
+    async fn early_recalls(&self, lines: &[Outgoing]) -> Result<BTreeSet<Position>, Fault> {
+        self.find_early_recalls(lines).await
+    }
+
     async fn filed(&self, payments: &[Outgoing]) -> Result<BTreeSet<Position>, Fault> {
         self.find_filed(payments).await
     }

@@ -5,7 +5,7 @@ use super::Engine;
 use super::direct::check_credits;
 use super::state::Unbooked;
 use crate::bookmark::{Bookmark, Format};
-use crate::books::{Outcome, Outgoing, Queue, is_temporary};
+use crate::books::{Outcome, Outgoing, PENDING, Queue, is_temporary};
 use crate::fault::Fault;
 use crate::shared::{ClosedBundle, Ending};
 use syndic_client::api::name::NameMatch;
@@ -237,7 +237,9 @@ fn is_plain_deposit(bundle: &ClosedBundle) -> bool {
 }
 
 fn is_queued_again(line: &Line, outcome: Outcome) -> bool {
-    line.kind.subject().is_some() && matches!(outcome, Outcome::Returned(reason) if is_temporary(reason))
+    // The log already paces a notice that waits, and its attempts use none of the daily limit.
+    let is_waiting_notice = !line.kind.moves_money() && outcome == Outcome::Returned(PENDING);
+    !is_waiting_notice && line.kind.subject().is_some() && matches!(outcome, Outcome::Returned(reason) if is_temporary(reason))
 }
 
 /// Whether two lines are the same payment. Names and addresses may have changed in the books since it was sent.

@@ -4,7 +4,7 @@ use super::plan::{Plan, Refused, Waiting};
 use super::review::Source;
 use super::{Engine, HEARTBEAT_MILLISECONDS};
 use crate::bookmark::{Bookmark, Format};
-use crate::books::{Mark, Outgoing, Page, Position, Queue, Route, lane_key};
+use crate::books::{Mark, Outgoing, PENDING, Page, Position, Queue, Route, lane_key};
 use crate::fault::Fault;
 use crate::shared::{Submitted, reason_of_refusal};
 use std::collections::{BTreeMap, BTreeSet};
@@ -84,6 +84,7 @@ impl Engine {
             return Ok(());
         }
         let mut screened = self.screen_waiting(channel, payments).await?;
+        let early = self.early_recalls(payments).await?;
         let (mut payments, mut routes) = (payments.clone(), Vec::new());
         for (payment, reason) in payments.iter_mut().zip(&mut screened) {
             let route = self.route(&mut payment.line, &payees).await?;
@@ -93,11 +94,23 @@ impl Engine {
                 *reason = Some(Reason::AM05);
             } else if blocked.contains(&payment.mark.position) {
                 *reason = Some(Reason::AC06);
+            } else if reason.is_none() && early.contains(&payment.mark.position) {
+                *reason = Some(PENDING);
             }
         }
         let overdue = self.now().saturating_sub(self.settings.max_wait_milliseconds);
         let waiting = Waiting { channel, payments: &payments, screened: &screened, routes: &routes, overdue };
         self.propose(&draft, waiting, enquiries, &keys?).await
+    }
+
+    /// The recalls that could overtake their payment. Without a policy no payment waits, so the queue keeps their order.
+    async fn early_recalls(&self, lines: &[Outgoing]) -> Result<BTreeSet<Position>, Fault> {
+        if !lines.iter().any(|own| matches!(own.line.kind, LineKind::Recall { .. })) {
+            return Ok(BTreeSet::new());
+        }
+        let mut early = self.parts.books.early_recalls(lines).await?;
+        early.retain(|position| self.log(|log| log.policy_at(log.origin_of(*position)).is_some()));
+        Ok(early)
     }
 
     /// Makes the witness cover the bookmarks of all channels. Any of them may be the only evidence of a rejection that a core

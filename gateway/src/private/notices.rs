@@ -7,7 +7,7 @@
 use super::PrivateBooks;
 use super::booking::{Entry, fitted};
 use super::history::{Credit, complete_through, mark_of};
-use crate::books::{Closing, Mark, Outcome, Outgoing, Tracked};
+use crate::books::{Closing, Mark, Outcome, Outgoing, Position, Tracked};
 use crate::fault::Fault;
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -147,6 +147,24 @@ impl PrivateBooks {
         line.remittance = clean_text(text);
         line.details.object = notice.object.as_ref().map(|object| object.0.0.clone()).unwrap_or_default();
         Ok(line)
+    }
+
+    pub(super) async fn find_early_recalls(&self, lines: &[Outgoing]) -> Result<BTreeSet<Position>, Fault> {
+        let (chain, mut early) = (self.ledger.chain().await?, BTreeSet::new());
+        for recall in lines {
+            let (LineKind::Recall { original, .. }, Some(id)) = (recall.line.kind, recall.id) else { continue };
+            let notices = self.notices_of(id.0.instruction.transaction).await?;
+            let named: BTreeSet<TransactionId> =
+                notices.iter().filter_map(|notice| Some(notice.payment.as_ref()?.0.transaction)).collect();
+            let mut ids: Vec<OutboundId> = self.payments_of(named).await?.into_keys().collect();
+            ids.retain(|id| Uetr::of_payment(chain, id.0) == original);
+            let is_unbooked = self.track(&ids).await?.iter().any(|payment| payment.outcome.is_none());
+            // A frozen proxy account defers the booking of an outcome.
+            if is_unbooked && self.recorded_outcome(original).await?.is_none() {
+                early.insert(recall.mark.position);
+            }
+        }
+        Ok(early)
     }
 
     /// Books the outcomes of notices and of payments.

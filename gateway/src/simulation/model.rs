@@ -1,7 +1,7 @@
 //! A bank's books as a list of entries with a hash chain. It panics if a line gets two different outcomes.
 
 use crate::books::{Closing, Mark, Outcome, Outgoing, Position, Progress, is_temporary};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use syndic_client::interbank::{Line, LineKind, Reason, Uetr};
 use syndic_types::families::interbank::Channel;
 use syndic_types::numbers::{Amount, Timestamp};
@@ -92,6 +92,13 @@ impl Model {
         let mut answer = Line::new(Uetr::of_return(line.uetr), kind, amount, line.payee.clone(), line.payer.clone());
         answer.details.answers = (line.kind == LineKind::Pull).then_some(line.uetr);
         self.enqueue(answer, now);
+    }
+
+    pub(super) fn early_recalls(&self, lines: &[Outgoing]) -> BTreeSet<Position> {
+        let open = self.payments.iter().filter(|own| !self.decided.contains_key(&own.mark.position));
+        let open: BTreeSet<Uetr> = open.map(|own| own.line.uetr).collect();
+        let is_early = |kind: LineKind| matches!(kind, LineKind::Recall { original, .. } if open.contains(&original));
+        lines.iter().filter(|own| is_early(own.line.kind)).map(|own| own.mark.position).collect()
     }
 
     pub(super) fn outcomes(&self) -> Vec<Option<Outcome>> {

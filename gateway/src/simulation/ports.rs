@@ -317,6 +317,10 @@ impl Books for Port {
         .await
     }
 
+    async fn early_recalls(&self, lines: &[Outgoing]) -> Result<BTreeSet<Position>, Fault> {
+        self.call(|world| Ok(world.books[self.bank].early_recalls(lines))).await
+    }
+
     async fn filed(&self, payments: &[Outgoing]) -> Result<BTreeSet<Position>, Fault> {
         let is_filed = |own: &&Outgoing| own.line.payer.account == account(self.bank, EMPLOYER);
         self.call(|_| Ok(payments.iter().filter(is_filed).map(|own| own.mark.position).collect())).await

@@ -341,3 +341,19 @@ fn later_files_do_not_wait_while_too_many_payments_do() {
         assert!(simulation.outcomes(AB).ends_with(expected), "{}", simulation.outcomes(AB));
     }
 }
+
+#[test]
+fn a_recall_waits_for_its_held_payment_and_delays_no_other() {
+    for (bank, payee) in [(AB, HELD_BY_SENDER), (CD, HELD_BY_RECEIVER)] {
+        let mut simulation = upgraded(1, 1, &[AB, CD]);
+        let recall = LineKind::Recall { original: simulation.pay(AB, ALICE, payee, 1), reason: Reason::FRAD };
+        // Screening goes by the payee, and must not hold the recall itself.
+        simulation.world().order(recall, account(AB, ALICE), account(CD, OPEN), 0);
+        simulation.pay(AB, ALICE, OPEN, 2);
+        simulation.run_for(20_000);
+        simulation.restart(AB);
+        assert_eq!(simulation.outcomes(AB), "pending pending settled");
+        review(&mut simulation, bank, 1, true);
+        simulation.run_until("the recall is delivered", |own| own.outcomes(AB) == "settled settled settled");
+    }
+}

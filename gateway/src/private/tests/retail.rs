@@ -278,3 +278,18 @@ async fn a_collection_that_is_refunded_and_then_rejected_repays_the_customer_onc
     }
     assert_eq!((bank.balances(), bank.guaranteed()), ([FUNDS, 0, FUNDS, FUNDS + 40], 60));
 }
+
+#[tokio::test]
+async fn a_recall_is_early_until_its_own_payment_has_an_outcome() {
+    let bank = Bank::new().await;
+    bank.run(vec![split(&[5, 7])]);
+    let original = bank.ledger.history().payments.last().unwrap().original().unwrap();
+    let (action, code) = (payment_return::Action::Recall, "FRAD".parse().unwrap());
+    bank.made(payment_return::Instruction { original, action, code, reason: Text::default() });
+    let queue = bank.queue().await;
+    for payment in queue[..2].chunks(1) {
+        assert_eq!(Vec::from_iter(bank.books.early_recalls(&queue).await.unwrap()), [queue[2].mark.position]);
+        bank.books.conclude(&bank.sent(), &with(payment, &[Outcome::Settled])).await.unwrap();
+    }
+    assert!(bank.books.early_recalls(&queue).await.unwrap().is_empty());
+}
