@@ -7,6 +7,8 @@ use super::PrivateBooks;
 use super::booking::{Entry, Money, fitted, note_parked};
 use super::history::Credit;
 use super::ledger::fact;
+use super::notices::refusal;
+use super::retail::is_collection;
 use crate::books::{Closing, Mark, Outcome, Outgoing, Tracked, is_temporary};
 use crate::fault::Fault;
 use std::collections::{BTreeMap, BTreeSet};
@@ -253,6 +255,15 @@ impl PrivateBooks {
         }
         let parks_at = Some(ways.len());
         ways.push(vec![park]);
+        // The creditor waits for an answer to its pull, unless its request has ended.
+        if let Some(pull) = line.details.answers.filter(|_| is_collection(record) && reason != Reason::TM01) {
+            // The bank's lack of liquidity must not be taken for the customer's.
+            let code = if reason == Reason::AM04 { Reason::MS03 } else { reason };
+            let answer = refusal((self.suspense, proxy, record.asset.0), pull, code, &line.payer.account.to_string());
+            for way in &mut ways {
+                way.push(answer.clone());
+            }
+        }
         let concluded = Concluded { outcome: Outcome::Returned(reason), shared_transaction, settled: None };
         Conclusion { payment, concluded, ways, parks_at, is_foreign_asset }
     }

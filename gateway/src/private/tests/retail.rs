@@ -293,3 +293,19 @@ async fn a_recall_is_early_until_its_own_payment_has_an_outcome() {
     }
     assert!(bank.books.early_recalls(&queue).await.unwrap().is_empty());
 }
+
+#[tokio::test]
+async fn the_pull_of_a_rejected_collection_is_refused_once() {
+    for (cause, reason) in [(Reason::RR04, Reason::RR04), (Reason::AM04, Reason::MS03)] {
+        let (bank, original) = (Bank::new().await, collecting(0, "1", 40).1.uetr);
+        bank.grant(100);
+        bank.receive(1, &[collecting(0, "1", 40)]).await;
+        let rejected = with(&bank.queue().await, &[Outcome::Returned(cause)]);
+        for _ in 0..2 {
+            bank.books.conclude(&bank.sent(), &rejected).await.unwrap();
+        }
+        let queue = bank.queue().await;
+        assert_eq!((queue.len(), bank.balances()), (2, [FUNDS, 0, FUNDS, FUNDS]));
+        assert_eq!((queue[1].line.kind, queue[1].line.payer.account), (LineKind::Refusal { original, reason }, own(1)));
+    }
+}
