@@ -239,7 +239,9 @@ fn is_plain_deposit(bundle: &ClosedBundle) -> bool {
 fn is_queued_again(line: &Line, outcome: Outcome) -> bool {
     // The log already paces a notice that waits, and its attempts use none of the daily limit.
     let is_waiting_notice = !line.kind.moves_money() && outcome == Outcome::Returned(PENDING);
-    !is_waiting_notice && line.kind.subject().is_some() && matches!(outcome, Outcome::Returned(reason) if is_temporary(reason))
+    !is_waiting_notice
+        && line.kind.subject().is_some()
+        && matches!(outcome, Outcome::Returned(reason) if is_temporary(reason))
 }
 
 /// Whether two lines are the same payment. Names and addresses may have changed in the books since it was sent.

@@ -83,7 +83,8 @@ impl Pull<'_> {
         // The key is public on the shared ledger, and must not reveal the payer.
         let secret = secret_of(&self.signing.keys()?)?.map(|secret| secret.0);
         let name = hash::hash_of(Context::Name, &(secret, &self.id, order, asset, amount)).to_string();
-        let reference = self.collect.end_to_end_id.as_ref().unwrap_or(&order.id).clone();
+        let fallback = shown_order_id(&order.id, self.id.reference.as_str(), self.route.is_deposit());
+        let reference = self.collect.end_to_end_id.clone().unwrap_or(fallback);
         let (amount, until, note) = (Some(amount), now().saturating_add(LASTS), Text::default());
         let terms = PaymentRequest { to, asset, amount, from: None, times: Some(1), until, reference, note };
         for attempt in 1..=ATTEMPTS_MAX {
@@ -172,6 +173,11 @@ impl Pull<'_> {
     }
 }
 
+/// The order id for a request. It defaults to the mandate's reference, which can identify the payer and so is never public.
+fn shown_order_id<const MAX: usize>(order: &Text<MAX>, mandate: &str, is_public: bool) -> Text<MAX> {
+    if is_public && order.as_str() == mandate { Text::default() } else { order.clone() }
+}
+
 fn pending(reason: &str) -> Failure {
     Failure::new(Exit::Unknown, format!("the collection is pending: {reason}"))
         .code("payment_pending")
@@ -188,4 +194,17 @@ fn declined(reason: Reason) -> Failure {
     Failure::new(Exit::Refused, format!("the collection was declined with {reason}: {meaning}"))
         .code("collection_declined")
         .hint(hint)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_public_request_omits_the_reference_of_the_mandate() {
+        for (order, is_public, shown) in [("M1", true, ""), ("M1", false, "M1"), ("bill-7", true, "bill-7")] {
+            let order: Text<36> = order.parse().unwrap();
+            assert_eq!(shown_order_id(&order, "M1", is_public).as_str(), shown);
+        }
+    }
 }
