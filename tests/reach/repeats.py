@@ -3,7 +3,7 @@
 import time
 from pathlib import Path
 
-from banks import PRIVATE, SHARED, Account, public_key
+from banks import KEY, PRIVATE, SHARED, Account, public_key, run
 from demokit.accounts import account_id
 from demokit.steps import concurrently, require
 from uses import STRUCTURED, TAX, UNSIGNED, pain_001, require_texts
@@ -76,6 +76,16 @@ def a_file_of_deposits_is_paid_once() -> None:
     shop.sign(f"{command} --run first --result other.csv", UNSIGNED, "sealed payee")
     shop.await_gain(-10)
     require_sealed(shop, "secret text", alice, bob, carol)
+
+
+def an_open_deposit_is_pending() -> None:
+    """It stops a gateway, so it runs after all other cases."""
+    shop, bob = Account.unused(SHARED, "IJ").open(), Account.unused(PRIVATE, "CD")
+    run("syndic testnet gateway stop CD")
+    shop.ask(f"transfer 8 DEM --from {shop} --to {bob} --key {KEY} --timeout 5", 4)
+    payment = shop.payment(8)
+    require_texts(shop.ask(f"payments --account {shop}"), "pending")
+    require_texts(shop.ask(f"exceptions {shop}"), payment, "do not pay it again")
 
 
 CASES = [

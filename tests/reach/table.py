@@ -99,6 +99,8 @@ def run_cases(wanted: str) -> None:
     # Anything that was booked twice, or for another case's account, shows now.
     for account, gain in gains.items():
         require(account.gain() == gain, f"{account} has gained {account.gain()} DEM instead of {gain}")
+    if not wanted:
+        repeats.an_open_deposit_is_pending()
     say(f"{len(results)} cases passed")
 
 

@@ -1,4 +1,4 @@
-//! Finding a private ledger's payments to other banks, with the statuses that its node gives them.
+//! Finding payments to other banks, with the statuses that the node gives them.
 
 use crate::search_index::when_indexed;
 use crate::statuses::{self, Statuses};
@@ -39,6 +39,18 @@ pub(crate) async fn search(
     let mut found = statuses::of(client, ids, false).await?;
     found.payments.retain(|each| is_outgoing(each.originator.as_ref(), each.beneficiary.as_ref()));
     Ok(found)
+}
+
+/// The deposits of wanted payers that await a bank's answer on the shared ledger.
+pub(crate) async fn open_deposits(client: &Client, is_wanted: impl Fn(AccountId) -> bool) -> Result<Statuses, Failure> {
+    let mut ids = Vec::new();
+    for bank in client.banks().await?.banks {
+        if bank.profile.is_some() {
+            let open = client.open_deposits(bank.institution.0).await?;
+            ids.extend(open.iter().filter(|each| !each.amount.is_zero() && is_wanted(each.payer)).map(|each| each.id));
+        }
+    }
+    statuses::of(client, ids, false).await
 }
 
 #[cfg(test)]

@@ -202,15 +202,11 @@ struct Related {
 }
 
 impl Related {
-    async fn of(client: &Client, booked: &[Booking], records: &[PaymentRecord]) -> Result<Self, Failure> {
+    async fn of(client: &Client, booked: &[Booking]) -> Result<Self, Failure> {
         let own: Vec<PaymentId> = booked.iter().map(|booking| booking.payment.0).collect();
         let originals: Vec<PaymentId> = booked.iter().filter_map(|booking| Some(booking.returns.as_ref()?.0)).collect();
-        let sides = booked.iter().filter_map(|booking| Some((booking.account.0, booking.counterparty.as_ref()?.0)));
-        let ends = records.iter().filter_map(|each| Some((each.originator.as_ref()?.0, each.beneficiary.as_ref()?.0)));
-        let parties: Vec<_> = sides.chain(ends).collect();
-        // On a private ledger, a payment that was not returned can still be pending.
-        let only_returned = client.gateway_for(&parties).await?.is_none();
-        let mut undone = statuses::of(client, own, only_returned).await?;
+        // A payment to another ledger that was not returned can still be pending.
+        let mut undone = statuses::of(client, own, false).await?;
         undone.payments.retain(|payment| !matches!(payment.status, PaymentStatus::Paid | PaymentStatus::Refused));
         Ok(Self { undone, originals: statuses::of(client, originals, false).await?.by_instruction() })
     }
@@ -380,7 +376,7 @@ pub(crate) async fn run(global: &GlobalArguments, search: &Payments) -> Result<(
         }
         None => Vec::new(),
     };
-    let (paired, related) = (records_of(&booked, &records), Related::of(&client, &booked, &records).await?);
+    let (paired, related) = (records_of(&booked, &records), Related::of(&client, &booked).await?);
     let listed =
         booked.into_iter().zip(paired).map(|(booking, record)| related.listed(booking, record, &book, &search.period));
     let found = Found {

@@ -70,7 +70,8 @@ fn undelivered(payment: &TrackedPayment, suspense: AccountId, if_returned: Strin
     Some(match payment.status {
         PaymentStatus::Pending => (
             "pending",
-            "do not pay it again; if it stays pending, ask the bank to check its gateway and its liquidity".to_owned(),
+            "do not pay it again; if it stays pending, ask the bank whether it is held for review, or waits for a \
+             gateway or for liquidity".to_owned(),
         ),
         PaymentStatus::InSuspense => ("in-suspense", release_from(suspense)),
         // The gateway has sent it again, or a person has released it.
@@ -136,14 +137,19 @@ impl Inquiry<'_> {
         findings: &mut Findings,
     ) -> Result<BTreeSet<String>, Failure> {
         let mut ids = BTreeSet::new();
-        let Some(gateway) = self.client.gateway().await? else { return Ok(ids) };
         let is_own = |payer: AccountId| self.owns(Some(&AccountText(payer)));
-        let found = outgoing::search(self.client, &gateway, query, is_own).await?;
+        let gateway = self.client.gateway().await?;
+        let found = match &gateway {
+            Some(gateway) => outgoing::search(self.client, gateway, query, is_own).await?,
+            None => outgoing::open_deposits(self.client, is_own).await?,
+        };
         if found.missing_through.is_some() {
             findings.add_gap("this node lacks history, so payments to other banks may be missing".to_owned());
         }
         for payment in found.payments {
-            let exception = undelivered(&payment, suspense_account(gateway.bank.0), self.if_returned(&payment));
+            let Some(payer) = &payment.originator else { continue };
+            let bank = gateway.as_ref().map_or(payer.0.institution, |gateway| gateway.bank.0);
+            let exception = undelivered(&payment, suspense_account(bank), self.if_returned(&payment));
             findings.exceptions.extend(exception.map(|(kind, action)| self.of_payment(kind, &payment, true, action)));
             ids.extend(payment.id);
         }
