@@ -108,6 +108,7 @@ pub(crate) fn describe(payment: &TrackedPayment, book: &AssetBook) -> String {
     let status = match (payment.status, amount) {
         (PaymentStatus::Returned, Some(amount)) => format!("returned in part, {amount}"),
         (PaymentStatus::Recalled, Some(amount)) => format!("recalled after a return of {amount}"),
+        (PaymentStatus::InSuspense, Some(amount)) => format!("in-suspense after a return of {amount}"),
         (status, _) => status.name().to_owned(),
     };
     match &payment.reason_code {

@@ -104,7 +104,9 @@ impl Tracked {
     }
 
     /// Corrects a payment to another bank by the gateway's bookings about it, after the ledger's returns are applied.
-    fn conclude(&mut self, conclusions: Vec<(Place, Conclusion)>) {
+    /// Returns the amount that is in suspense.
+    fn conclude(&mut self, conclusions: Vec<(Place, Conclusion)>) -> u64 {
+        let mut in_suspense = 0_u64;
         let payment = &mut self.payment;
         let has_outcome = conclusions.iter().any(|(_, each)| each.effect.is_outcome());
         let is_settled = conclusions.iter().any(|(_, each)| each.effect == Effect::Settled);
@@ -131,12 +133,14 @@ impl Tracked {
             }
             if conclusion.release.is_some() {
                 payment.status = PaymentStatus::InSuspense;
-            } else {
+                in_suspense = in_suspense.saturating_add(conclusion.amount);
+            } else if payment.status != PaymentStatus::InSuspense {
+                payment.status = PaymentStatus::Returned;
+            }
+            // Clients read `in-suspense` without `returned` as the whole amount.
+            if conclusion.release.is_none() || conclusion.amount < payment.amount.0 {
                 let returned = payment.returned.unwrap_or_default().0.saturating_add(conclusion.amount);
                 payment.returned = Some(Whole(returned));
-                if payment.status != PaymentStatus::InSuspense {
-                    payment.status = PaymentStatus::Returned;
-                }
             }
             payment.changed = Some(Whole(conclusion.time));
             payment.reason_code = conclusion.code;
@@ -144,6 +148,7 @@ impl Tracked {
             self.changes.push(place);
         }
         self.changes.sort_unstable();
+        in_suspense
     }
 }
 
@@ -311,7 +316,13 @@ impl<'a> Tracker<'a> {
                 .map(|party| party.as_ref().map(|account| account.0));
             if let Some(part) = each.part.filter(|_| self.leaves(payer, payee)) {
                 let conclusions = self.conclusions(PaymentRecordId { instruction: each.instruction, part })?;
-                each.conclude(conclusions);
+                let (in_suspense, asset) = (each.conclude(conclusions), each.payment.asset.0);
+                if (1..each.payment.amount.0).contains(&in_suspense)
+                    && let Some(decimals) = self.api.decimals_of(asset)
+                {
+                    let part = Amount::new(in_suspense).to_decimal(decimals);
+                    each.payment.reason = Some(format!("only {part} {asset} is in suspense"));
+                }
             } else if super::outbound_deposits::deposit(self.api, each.instruction.into())?
                 .is_some_and(|own| !own.state.is_final())
             {
@@ -365,6 +376,17 @@ mod tests {
             payment.conclude(conclusions.into_iter().map(|each| (PLACE, each)).collect());
             assert_eq!(state(payment), (status, returned, code.to_owned()));
         }
+    }
+
+    #[test]
+    fn a_partial_return_in_suspense_has_its_own_amount() {
+        let [position, _] = internal();
+        let settled = outcome(record(BOB, &position, &settlement()));
+        let released = Conclusion { amount: 1, release: None, ..late(ALICE) };
+        let all = [settled, released, Conclusion { amount: 2, ..late(ALICE) }];
+        let mut payment = tracked(ALICE, BOB);
+        assert_eq!(payment.conclude(all.into_iter().map(|each| (PLACE, each)).collect()), 2);
+        assert_eq!(state(payment), ("in-suspense", Some(3), "AM05".to_owned()));
     }
 
     #[test]

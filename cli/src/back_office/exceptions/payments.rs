@@ -90,7 +90,7 @@ fn undelivered(payment: &TrackedPayment, suspense: AccountId, if_returned: Strin
 }
 
 fn release_from(suspense: AccountId) -> String {
-    format!("the amount has not reached the payer: the bank must release it from {suspense} to its owner")
+    format!("the amount in suspense has not reached the payer: the bank must release it from {suspense} to its owner")
 }
 
 impl Inquiry<'_> {
