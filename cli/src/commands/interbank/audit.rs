@@ -19,6 +19,7 @@ use clap::Args;
 use matching::{Matching, Period};
 use report::Report;
 use std::path::PathBuf;
+use std::time::Duration;
 use syndic_client::api::number::Whole;
 use syndic_client::client::Client;
 use syndic_client::profile::Profile;
@@ -26,6 +27,9 @@ use syndic_client::time_text;
 use syndic_types::account::AccountId;
 use syndic_types::institution::InstitutionCode;
 use syndic_types::numbers::Timestamp;
+
+/// How long the audit waits for the list of held payments.
+const HOLDS_PATIENCE: Duration = Duration::from_secs(5);
 
 #[derive(Debug, Args)]
 pub(crate) struct Audit {
@@ -93,6 +97,14 @@ pub(super) async fn run(global: &GlobalArguments, command: &Audit) -> Result<(),
         books.read_balances(private, &mut report).await?;
         let period = Period { since, recent: head.saturating_sub(grace)..=clock::now().saturating_add(grace) };
         anchors.check(private, &period, &mut report).await?;
+        // Holds only explain findings, so the audit does not need a gateway that answers.
+        if !matching.differences(&period, &book).0.is_empty()
+            && let Ok(Ok(held)) = tokio::time::timeout(HOLDS_PATIENCE, private.held_payments()).await
+        {
+            for payment in &held.payments {
+                matching.name_hold(payment);
+            }
+        }
         let (findings, in_transit) = matching.differences(&period, &book);
         report.findings.extend(findings);
         report.in_transit = Some(Whole(in_transit));

@@ -59,7 +59,11 @@ fn rows(payments: &[HeldPayment], book: &AssetBook) -> String {
         rows.add_row([
             payment.id.clone(),
             format!("{status}{outcome}"),
-            book.text(payment.amount.0, payment.asset.0.as_str()),
+            // A pull, a recall or a refusal moves no money.
+            match payment.amount.0 {
+                0 => format!("({})", payment.kind),
+                units => book.text(units, payment.asset.0.as_str()),
+            },
             party(&payment.payer),
             party(&payment.payee),
             payment.note.clone().unwrap_or_default(),

@@ -5,6 +5,7 @@
 use crate::context::AssetBook;
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
+use syndic_client::api::held::{HeldPayment, HeldStatus};
 use syndic_client::interbank::Uetr;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
@@ -62,6 +63,8 @@ struct Outgoing {
     payer: Option<AccountId>,
     payee: Option<AccountId>,
     has_other_parties: bool,
+    /// The id under which the bank says that its screening holds it.
+    hold: Option<String>,
     ordered: u32,
     open: u32,
     paid: u32,
@@ -115,6 +118,18 @@ impl Matching {
         own.order = own.order.or(Some(id));
     }
 
+    /// Notes a hold for the findings. It excuses none, because only the audited bank's gateway vouches for it.
+    pub(super) fn name_hold(&mut self, held: &HeldPayment) {
+        let Ok(uetr) = held.uetr.parse::<Uetr>() else { return };
+        let key = Key { uetr, asset: held.asset.0, amount: Amount::new(held.amount.0) };
+        if held.is_outgoing
+            && matches!(held.status, HeldStatus::Held)
+            && let Some((_, own)) = self.outgoing.get_mut(&key)
+        {
+            own.hold = Some(held.id.clone());
+        }
+    }
+
     /// Adds an incoming line that the bank accepted.
     pub(super) fn accepted(&mut self, key: Key, time: Timestamp, parties: Parties) {
         entry(&mut self.incoming, key, time).accepted.push(parties);
@@ -163,6 +178,9 @@ impl Outgoing {
             self.payer.map(|payer| format!("; payer {payer}")),
             self.payee.map(|payee| format!("; payee {payee}")),
             self.order.map(|order| format!("; payment id {order}")),
+            self.hold.as_ref().map(|id| format!("; held for review as {id:?}, see `syndic interbank held`")),
+            (self.unpaid > 0 && self.paid == 0 && self.returned == 0)
+                .then(|| "; the payee's bank has not accepted it, and may hold it for review".to_owned()),
         ];
         parts.into_iter().flatten().collect()
     }

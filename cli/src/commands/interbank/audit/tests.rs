@@ -5,6 +5,7 @@ use super::matching::{Key, Matching, Period, Step};
 use super::report::{Report, add};
 use crate::context::AssetBook;
 use serde_json::json;
+use syndic_client::api::held::{HeldPayment, HeldStatus};
 use syndic_client::api::number::Whole;
 use syndic_client::api::payment_record::PaymentRecord;
 use syndic_client::interbank::private_ledger::{ReturnOrder, position_account, suspense_account};
@@ -156,6 +157,23 @@ fn a_finding_names_the_parties_and_the_order() {
     let (alice, bob) = (account("alice"), account("bob"));
     check("", "alice bob", &format!("; payer {alice}; payee {bob}; payment id {}.0", instruction(0, 0)));
     check("accepted in bob alice", "", &format!("is not credited; payer {bob}; payee {alice}"));
+}
+
+#[test]
+fn a_finding_names_the_hold_of_its_payment() {
+    check("unpaid out alice bob", "alice bob", "may hold it for review");
+    let (alice, bob) = (account("alice"), account("bob"));
+    let key = Key { uetr: uetr("out"), asset: "EUR".parse().unwrap(), amount: Amount::new(100) };
+    let period = Period { since: Timestamp::new(0), recent: Timestamp::new(2000)..=Timestamp::new(3000) };
+    for (status, is_named) in [(HeldStatus::Held, true), (HeldStatus::Released, false)] {
+        let mut held = HeldPayment::new("hold-1".to_owned(), [alice, bob], key.asset, 100);
+        (held.uetr, held.is_outgoing, held.status) = (key.uetr.to_string(), true, status);
+        let mut matching = Matching::default();
+        matching.outgoing(key, Timestamp::new(1000), Step::Ordered, Some(alice), bob);
+        matching.name_hold(&held);
+        let (findings, _) = matching.differences(&period, &AssetBook::default());
+        assert_eq!((findings.len(), findings.concat().contains("hold-1")), (1, is_named));
+    }
 }
 
 #[test]
