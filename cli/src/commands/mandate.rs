@@ -95,6 +95,7 @@ pub(crate) enum MandateCommand {
         #[command(flatten)]
         name: Name,
         /// The collection's transaction id, as `syndic payments` shows it
+        #[arg(value_parser = crate::terminal::arguments::single_payment)]
         payment: PaymentId,
     },
     /// Limit what all mandates of an account collect together; the account signs

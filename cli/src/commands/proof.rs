@@ -47,6 +47,7 @@ pub(crate) enum Proof {
     /// Prove one line of a payout, without showing the other lines
     Line {
         /// The line's transaction id, a colon and its instruction index, as `syndic payments` shows them
+        #[arg(value_parser = crate::terminal::arguments::single_payment)]
         payment: PaymentId,
         /// Checkpoint that the proof will be verified against; defaults to the genesis
         #[arg(long, value_name = "FILE")]

@@ -1,9 +1,15 @@
-//! The error for a command line that does not parse.
+//! Shared argument parsers, and the error for a command line that does not parse.
 
 use crate::terminal::failure::Failure;
 use clap::error::ErrorKind;
 use std::ffi::OsString;
 use std::process::ExitCode;
+use syndic_types::instruction::PaymentId;
+
+/// Parses the id of an instruction with one payment, with or without the `.0` that `syndic payments` prints.
+pub(crate) fn single_payment(text: &str) -> Result<PaymentId, &'static str> {
+    text.strip_suffix(".0").unwrap_or(text).parse()
+}
 
 /// Says why arguments are no command line, or the help that they ask for. With `--json` among them, a program reads it.
 pub(crate) fn refuse(error: &clap::Error, arguments: impl Iterator<Item = OsString>) -> ExitCode {
@@ -20,4 +26,15 @@ pub(crate) fn refuse(error: &clap::Error, arguments: impl Iterator<Item = OsStri
     };
     let said: Vec<&str> = said.split_whitespace().collect();
     Failure::usage(said.join(" ")).hint("run the command with --help to see its usage").said().report(is_json)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::single_payment;
+
+    #[test]
+    fn only_the_first_part_stands_for_its_instruction() {
+        let parse = |end: &str| single_payment(&format!("{}:{end}", "a".repeat(64))).ok().map(|id| id.instruction);
+        assert_eq!(["10", "10.0", "10.1"].map(parse), [Some(10), Some(10), None]);
+    }
 }

@@ -71,7 +71,8 @@ fn undelivered(payment: &TrackedPayment, suspense: AccountId, if_returned: Strin
         PaymentStatus::Pending => (
             "pending",
             "do not pay it again; if it stays pending, ask the bank whether it is held for review, or waits for a \
-             gateway or for liquidity".to_owned(),
+             gateway or for liquidity"
+                .to_owned(),
         ),
         PaymentStatus::InSuspense => ("in-suspense", release_from(suspense)),
         // The gateway has sent it again, or a person has released it.

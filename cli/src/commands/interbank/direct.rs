@@ -17,6 +17,7 @@ use syndic_types::instruction::PaymentId;
 #[derive(Debug, Args)]
 pub(crate) struct Direct {
     /// A deposit or a direct credit on the shared ledger, as TRANSACTION:INSTRUCTION
+    #[arg(value_parser = crate::terminal::arguments::single_payment)]
     payment: PaymentId,
     /// Key file of a sealing key of either bank or of its auditor; repeat for earlier keys. Without one, only the outcome is shown
     #[arg(long, value_name = "FILE")]

@@ -31,6 +31,7 @@ pub(crate) struct Recalls {
 #[derive(Debug, Args)]
 pub(crate) struct Refuse {
     /// The payment that was received, as TRANSACTION:INSTRUCTION
+    #[arg(value_parser = crate::terminal::arguments::single_payment)]
     payment: PaymentId,
     /// ISO 20022 reason code, such as CUST (the payee's decision) or AM04 (insufficient funds)
     #[arg(long, default_value = "CUST")]
