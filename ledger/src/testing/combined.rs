@@ -99,11 +99,19 @@ fn of_assets(values: &Values, words: &[&str]) -> Option<Instruction> {
 fn of_accounts(words: &[&str]) -> Option<Instruction> {
     Some(match *words {
         ["suspend", name] => authority::Instruction::Suspend { account: account(name) }.into(),
-        ["permit", owner, name, permission @ ("transfer" | "gift" | "hold" | "interbank" | "direct"), sum] => {
+        [
+            "permit",
+            owner,
+            name,
+            permission @ ("transfer" | "gift" | "hold" | "interbank" | "direct" | "request" | "collect"),
+            sum,
+        ] => {
             let permission = match permission {
                 "gift" => restricted_key::Permission::Gift,
                 "hold" => restricted_key::Permission::Hold,
                 "direct" => restricted_key::Permission::Direct,
+                "request" => restricted_key::Permission::Request,
+                "collect" => restricted_key::Permission::Collect,
                 "interbank" => restricted_key::Permission::Interbank,
                 _ => restricted_key::Permission::Transfer,
             };
