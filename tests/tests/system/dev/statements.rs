@@ -150,5 +150,5 @@ fn a_conversion_names_its_payer_or_on_request_its_provider_and_verifies_either_w
         assert_eq!(said.contains("name the provider"), !option.is_empty(), "{said}");
     }
     let rows = office.run("syndic statement CD11-6001 --from 2020-01-01 --format csv").done().out;
-    assert!(rows.trim_end().ends_with(",5.00,DEM,10.00,EUR,2"), "{rows}");
+    assert!(rows.trim_end().ends_with(",5.00,DEM,10.00,EUR,2,,,,,"), "{rows}");
 }
