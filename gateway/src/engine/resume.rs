@@ -118,6 +118,7 @@ impl Engine {
                 waiting.extend((may_wait && is_latest && until.is_some()).then_some(payment));
             }
         }
+        waiting.retain(|payment| payment.line.kind.moves_money());
         Ok(waiting.iter().map(|payment| identity(&payment.line)).collect())
     }
 
@@ -166,7 +167,8 @@ impl Engine {
         let (mut loss, head) = (Loss::at(survey.cursor), self.head_of_books().await?);
         self.check_fences(&survey, &fences).await?;
         for gap in &survey.gaps {
-            let matched = self.match_gap(gap, head).await?;
+            let mut matched = self.match_gap(gap, head).await?;
+            self.mark_repeats(gap.channel, &mut matched).await?;
             self.book_outcomes(&matched.outcomes).await?;
             loss.add(gap, matched);
             if gap.until.is_none() {
@@ -342,6 +344,21 @@ impl Engine {
         Ok(missing)
     }
 
+    /// Gives `AM05` to the unsent payments that repeat a lost one, so that nobody is told to pay them again. A pull that is
+    /// booked again makes such a payment.
+    async fn mark_repeats(&self, channel: Channel, matched: &mut Matched) -> Result<(), Fault> {
+        let all = matched.outcomes.iter_mut().map(|(_, decided)| decided);
+        let mut unsent: Vec<_> = all.filter(|(_, outcome)| *outcome == Outcome::Returned(Reason::MS03)).collect();
+        for group in unsent.chunks_mut(LINES_MAX) {
+            let payments: Vec<Outgoing> = group.iter().map(|decided| decided.0.clone()).collect();
+            let repeats = self.parts.books.repeats(channel, &payments).await?;
+            for decided in group.iter_mut().filter(|decided| repeats.contains(&decided.0.mark.position)) {
+                decided.1 = Outcome::Returned(Reason::AM05);
+            }
+        }
+        Ok(())
+    }
+
     async fn book_outcomes(&self, outcomes: &[(Closing, (Outgoing, Outcome))]) -> Result<(), Fault> {
         let mut groups: Vec<(Closing, Vec<(Outgoing, Outcome)>)> = Vec::new();
         for (closing, outcome) in outcomes {
@@ -440,7 +457,8 @@ impl Loss {
         Self { channels: BTreeSet::new(), settled: 0, returned: 0, missing: Vec::new(), cursor, resets: Vec::new() }
     }
 
-    fn add(&mut self, gap: &Gap, matched: Matched) {
+    fn add(&mut self, gap: &Gap, mut matched: Matched) {
+        matched.outcomes.retain(|(_, (payment, _))| payment.line.kind.moves_money());
         let settled = matched.outcomes.iter().filter(|(_, (_, outcome))| *outcome == Outcome::Settled).count();
         self.channels.insert(gap.channel);
         self.settled += settled;

@@ -321,7 +321,7 @@ impl Ledger for Nodes {
     async fn relay(&self, signed: &SignedTransaction) -> Result<Verdict, Fault> {
         let batch = [(signed.content.id(), codec::encode(signed))];
         let early = match self.send(&batch).await {
-            // The gateway cannot sign this transaction anew, so repeating it would only hold up the channel.
+            // The gateway cannot sign this transaction again, so repeating it would only hold up the channel.
             Err(ClientError::Problem(problem))
                 if matches!(problem.code, ProblemKind::Expired | ProblemKind::Malformed | ProblemKind::TooFarAhead) =>
             {

@@ -23,6 +23,8 @@ pub(super) struct Model {
     pub(super) refused: Position,
     pub(super) bookmark: Position,
     pub(super) awaits_rejections: bool,
+    /// The paid lines that a restore lost.
+    pub(super) lost: Vec<Line>,
     pub(super) has_core_system: bool,
 }
 

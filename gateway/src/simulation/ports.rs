@@ -17,7 +17,7 @@ use std::task::Poll;
 use syndic_client::api::name::NameMatch;
 use syndic_client::api::name_matching;
 use syndic_client::interbank::direct::OpenDeposit;
-use syndic_client::interbank::{Line, Party, Reason, Uetr};
+use syndic_client::interbank::{Line, LineKind, Party, Reason, Uetr};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::families::direct::{self, Status};
@@ -266,8 +266,17 @@ impl Books for Port {
         self.head(Position(0)).await
     }
 
-    async fn readmit(&self, _channel: Channel, _lines: &[Line]) -> Result<(), Fault> {
+    async fn readmit(&self, _channel: Channel, lines: &[Line]) -> Result<(), Fault> {
+        self.world.lock().unwrap().books[self.bank].lost.extend_from_slice(lines);
         Ok(())
+    }
+
+    async fn repeats(&self, _channel: Channel, payments: &[Outgoing]) -> Result<BTreeSet<Position>, Fault> {
+        let world = self.world.lock().unwrap();
+        let order = |line: &Line| (line.kind, line.payer.account, line.payee.account, line.amount);
+        let is_lost = |line: &Line| world.books[self.bank].lost.iter().any(|lost| order(lost) == order(line));
+        let repeats = payments.iter().filter(|own| own.line.kind == LineKind::Payment && is_lost(&own.line));
+        Ok(repeats.map(|own| own.mark.position).collect())
     }
 
     async fn require_rejections(&self) -> Result<(), Fault> {

@@ -92,6 +92,15 @@ fn resuming_pays_nothing_twice_and_names_what_is_missing_wherever_it_is_interrup
 }
 
 #[test]
+fn a_lost_payment_that_is_repeated_before_the_resumption_goes_back_as_a_duplicate() {
+    let mut simulation = Simulation::new(1, 1, |_| {});
+    *simulation.world() = restored();
+    simulation.pay(AB, ALICE, OPEN, 8);
+    assert_eq!(missing(&resume(&simulation, true, STEPS_MAX).unwrap()), [8]);
+    assert_eq!(simulation.outcomes(AB), "settled settled AC04 MS03 AM05 settled");
+}
+
+#[test]
 fn a_payment_that_a_lost_bundle_withheld_keeps_its_reason() {
     let mut simulation = started();
     simulation.pay(AB, ALICE, OPEN, 1);
