@@ -93,7 +93,7 @@ fn resuming_pays_nothing_twice_and_names_what_is_missing_wherever_it_is_interrup
 
 #[test]
 fn a_lost_payment_that_is_repeated_before_the_resumption_goes_back_as_a_duplicate() {
-    let mut simulation = Simulation::new(1, 1, |_| {});
+    let simulation = Simulation::new(1, 1, |_| {});
     *simulation.world() = restored();
     simulation.pay(AB, ALICE, OPEN, 8);
     assert_eq!(missing(&resume(&simulation, true, STEPS_MAX).unwrap()), [8]);
