@@ -35,7 +35,7 @@ const SETTLEMENT_NUMBER: u64 = 9000;
 /// What each settlement account and each position account gets, in DEM.
 const SETTLEMENT_FUNDS: &str = "100000000";
 const POSITION_FUNDS: &str = "10000000000";
-/// What a bank sets aside for the refunds of creditors at other banks, in DEM.
+/// The amount that a bank reserves for the refunds of creditors at other banks, in DEM.
 const GUARANTEE_FUNDS: &str = "100000";
 
 /// A bank's private ledger, which may not exist yet.

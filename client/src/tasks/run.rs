@@ -43,7 +43,7 @@ impl<'a> Call<'a> {
         Self { timeout, ..self }
     }
 
-    /// What is left of the timeout.
+    /// The time until the timeout.
     pub(super) fn left(&self) -> Duration {
         deadline::left().unwrap_or(self.timeout)
     }

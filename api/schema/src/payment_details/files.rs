@@ -1,7 +1,7 @@
 //! The details of a payout's lines, which can have no notes of their own. Internal to Syndic's crates.
 //!
 //! - a *page* is a transaction of open notes from the payer to itself, with the details of consecutive lines;
-//! - the transaction that opens or prepares the payout has the *index* of its pages in such notes, so whoever signs for the
+//! - the transaction that opens or prepares the payout has the *index* of its pages in such notes, so anyone who signs for the
 //!   payout signs for them;
 //! - a page counts only if it precedes the index, so a payment's details never change.
 
