@@ -144,11 +144,11 @@ pub struct FeeBill {
     pub status: FeeBillStatus,
     /// Why the day's payments have no fees.
     pub fault: Option<FeeFault>,
-    /// What the bank collected for the day.
+    /// The amount that the bank collected for the day.
     pub collected: Option<Whole>,
-    /// What the bank paid the shop for the day.
+    /// The amount that the bank paid the shop for the day.
     pub credited: Option<Whole>,
-    /// What the bank has returned of `collected`.
+    /// The part of `collected` that the bank has returned.
     pub returned: Option<Whole>,
     /// Set if the bank has settled the bill manually.
     pub manual: Option<FeeSettlement>,
@@ -159,12 +159,12 @@ pub struct FeeBill {
 }
 
 impl FeeBill {
-    /// What the shop owes by the calculation.
+    /// The calculated amount that the shop owes.
     pub fn owed(&self) -> i128 {
         i128::from(self.fees.0) - i128::from(self.credits.0)
     }
 
-    /// What the shop has paid.
+    /// The net amount that the shop has paid.
     pub fn paid(&self) -> i128 {
         i128::from(self.collected.unwrap_or_default().0) - i128::from(self.credited.unwrap_or_default().0)
     }
@@ -185,7 +185,7 @@ pub enum FeeBillStatus {
     Differs,
 }
 
-/// What is wrong with a day's tariff.
+/// A problem with a day's tariff.
 #[json]
 #[derive(Copy)]
 #[serde(rename_all = "kebab-case")]

@@ -68,7 +68,7 @@ pub struct SealedLine {
     pub body: Bytes<BODY_BYTES_MAX>,
 }
 
-/// What a line is.
+/// The kind of a line.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Subject {
     /// A payment; in a delivery, any accepted deposit.
@@ -181,7 +181,7 @@ pub enum Key {
     Used(InstitutionCode, [u8; 16]),
 }
 
-/// What has become of a deposit.
+/// The status of a deposit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Encode, Decode, Schema)]
 pub enum Status {
     /// The bank has not answered. The amount is reserved in its settlement account.
@@ -210,13 +210,13 @@ pub struct Deposit {
     pub currency: AssetCode,
     /// The amount; zero for a message.
     pub amount: Amount,
-    /// What it reserves: its amount until it closes, or until a claw-back ends the reservation.
+    /// The reserved amount: all of it until it closes, or until a claw-back ends the reservation.
     pub reserved: Amount,
     /// The transfer's end-to-end id, or the message's reference.
     pub reference: Text<ORDER_ID_BYTES_MAX>,
     /// When it expires (exclusive).
     pub expires: Timestamp,
-    /// What has become of it.
+    /// Its status.
     pub status: Status,
     /// The reason of its rejection, or of the last return.
     pub code: Option<Text<CODE_BYTES>>,

@@ -25,7 +25,7 @@ mirror! {
 }
 
 mirror! {
-    /// What a direct credit or a delivery is.
+    /// The kind of a direct credit or a delivery.
     #[non_exhaustive]
     names DirectSubject = Subject {
         /// A payment; in a delivery, any accepted deposit.
@@ -66,7 +66,7 @@ mirror! {
             amount: Whole,
             /// The line's UETR. A bank pays each once.
             uetr: UetrText,
-            /// What it is.
+            /// The kind of credit.
             subject: DirectSubject,
             /// The deposit that it returns, answers or declines, or the credit that it recalls.
             original: Option<UetrText>,
@@ -207,7 +207,7 @@ mirror! { out
         "direct-delivered" Delivered {
             /// Its number among the bank's deliveries, from 1.
             delivery: Whole,
-            /// What is delivered.
+            /// The kind of delivery.
             subject: DirectSubject,
             /// The payment that it is about.
             payment: PaymentText,

@@ -47,7 +47,7 @@ pub struct DepositsQuery {
 }
 
 mirror! {
-    /// What has become of a deposit.
+    /// The status of a deposit.
     #[doc(hidden)]
     names DepositState = Status {
         /// The bank has not answered.
@@ -81,7 +81,7 @@ pub struct DepositStatus {
     pub reference: IdText,
     /// When it goes back unless the bank has accepted it, in milliseconds since 1970.
     pub expires: Whole,
-    /// What has become of it.
+    /// Its status.
     pub status: DepositState,
     /// The reason for its rejection or its last return, or the answer to a payee enquiry.
     pub code: Option<ReasonCode>,
