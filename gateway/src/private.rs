@@ -177,13 +177,15 @@ impl Books for PrivateBooks {
 
     async fn check(&self, channel: Channel, lines: &[Line]) -> Result<Vec<Option<Reason>>, Fault> {
         self.check_setup().await?;
-        self.learn_numbers().await?;
+        let parties: Vec<_> = lines.iter().flat_map(|line| [line.payer.account, line.payee.account]).collect();
+        self.learn_numbers(&parties).await?;
         self.check_lines(channel.currency, lines).await
     }
 
     async fn confirm(&self, lines: &[Line]) -> Result<Vec<(NameMatch, Option<Reason>)>, Fault> {
         let payees: Vec<AccountId> = lines.iter().map(|line| line.payee.account).collect();
         let accounts = self.ledger.accounts(&payees, None).await?;
+        self.learn_numbers(&payees).await?;
         let records = self.records.current().await;
         let answer = |payee: &Party| match accounts.get(&payee.account).filter(|_| self.is_customer(payee.account)) {
             None => (NameMatch::NotAvailable, Some(Reason::AC01)),
@@ -196,13 +198,15 @@ impl Books for PrivateBooks {
 
     async fn credit(&self, closing: &Closing, lines: &[(u8, Line)]) -> Result<Mark, Fault> {
         self.check_age(closing).await?;
-        self.learn_numbers().await?;
+        let parties: Vec<_> = lines.iter().flat_map(|(_, line)| [line.payer.account, line.payee.account]).collect();
+        self.learn_numbers(&parties).await?;
         self.credit_lines(closing, lines).await
     }
 
     async fn credit_flagged(&self, closing: &Closing, lines: &[(u8, Line)]) -> Result<Mark, Fault> {
         self.check_age(closing).await?;
-        self.learn_numbers().await?;
+        let parties: Vec<_> = lines.iter().flat_map(|(_, line)| [line.payer.account, line.payee.account]).collect();
+        self.learn_numbers(&parties).await?;
         self.book_credits(closing, lines, true).await
     }
 
@@ -275,7 +279,7 @@ impl Books for PrivateBooks {
 impl Customers for PrivateBooks {
     async fn open_payee(&self, payer: AccountId, payee: AccountId) -> Result<Option<u64>, Fault> {
         let accounts = self.ledger.accounts(&[payer], None).await?;
-        self.learn_numbers().await?;
+        self.learn_numbers(&[payer, payee]).await?;
         let is_open = accounts.get(&payer).is_some_and(|found| found.status != AccountStatus::Closed);
         if !is_open || !self.is_customer(payer) || !self.is_proxy(payee) {
             return Ok(None);

@@ -1,17 +1,18 @@
 //! The private ledger's copy of the bank directory, and the bank's own numbers that are proxy accounts.
 //!
 //! A past payment must never enter or leave a queue. So the ledger first stops opening accounts outside the published ranges.
-//! Only if it has no such account, not even a closed one, do those numbers become proxy accounts, and that is final.
+//! Only if it has no such account, not even a closed one, do those numbers become proxy accounts.
+//! Ranges are added in the same two steps: the ledger stops opening proxy accounts there, and must have none.
 
 use super::PrivateBooks;
 use super::ledger::Verdict;
 use crate::fault::Fault;
 use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Mutex, OnceLock, PoisonError};
+use std::sync::{Mutex, PoisonError};
 use syndic_types::account::{AccountId, KeySet, Label};
 use syndic_types::families::directory::{
-    Directory, Home, Instruction, NumberRange, Profile, contains, covers, shared_numbers,
+    Directory, Home, Instruction, NumberRange, Profile, common, contains, shared_numbers,
 };
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::Instruction as Any;
@@ -20,7 +21,8 @@ use syndic_types::instruction::Instruction as Any;
 pub(super) struct Known {
     /// Whether the ledger has the bank's profile. It then has protocol 5, and no gateway is of release 0.3.0.
     is_adopted: AtomicBool,
-    proxy_numbers: OnceLock<Vec<NumberRange>>,
+    /// Once they are known, they only shrink.
+    proxy_numbers: Mutex<Option<Vec<NumberRange>>>,
     /// The shared ledger's directory, for repeating a copy that was refused.
     published: Mutex<Directory>,
 }
@@ -43,13 +45,15 @@ impl Known {
 impl PrivateBooks {
     /// Whether an account is the bank's own on the shared ledger. Call [`Self::learn_numbers`] first.
     pub(super) fn is_own_proxy(&self, account: AccountId) -> bool {
+        let known = self.directory.proxy_numbers.lock().unwrap_or_else(PoisonError::into_inner);
         account.institution == self.membership.bank
-            && self.directory.proxy_numbers.get().is_some_and(|numbers| contains(numbers, account.number))
+            && known.as_ref().is_some_and(|numbers| contains(numbers, account.number))
     }
 
-    /// Catches up with what another gateway may have adopted.
-    pub(super) async fn learn_numbers(&self) -> Result<(), Fault> {
-        if self.directory.proxy_numbers.get().is_none() {
+    /// Catches up with what another gateway may have adopted, if that could affect one of these accounts.
+    pub(super) async fn learn_numbers(&self, accounts: &[AccountId]) -> Result<(), Fault> {
+        let is_unknown = self.directory.proxy_numbers.lock().unwrap_or_else(PoisonError::into_inner).is_none();
+        if is_unknown || accounts.iter().any(|account| self.is_own_proxy(*account)) {
             self.read_copy().await?;
         }
         Ok(())
@@ -90,10 +94,10 @@ impl PrivateBooks {
     }
 
     async fn fix_numbers(&self, own: &Profile, home: &Home) -> Result<(), Fault> {
-        if home.is_final && !covers(&home.numbers, &own.private_numbers) {
-            tracing::warn!("the private ledger keeps its first ranges, and opens no account in those added since");
+        if home.is_final {
+            return self.add_numbers(own, home).await;
         }
-        if home.is_final || home.numbers.is_empty() || home.numbers != own.private_numbers {
+        if home.numbers.is_empty() || home.numbers != own.private_numbers {
             return Ok(());
         }
         for range in shared_numbers(&home.numbers) {
@@ -106,6 +110,24 @@ impl PrivateBooks {
             }
         }
         // The ledger refuses this if another gateway has widened the ranges since.
+        self.adopt(own, true).await.map(drop)
+    }
+
+    async fn add_numbers(&self, own: &Profile, home: &Home) -> Result<(), Fault> {
+        let (bank, added) = (self.membership.bank, common(&own.private_numbers, &home.proxy_numbers()));
+        if added.is_empty() {
+            return Ok(());
+        }
+        // Until the ledger has these ranges, it can still open a proxy account in them.
+        if self.read_copy().await?.0.get(bank).is_none_or(|copy| copy.private_numbers != own.private_numbers) {
+            return Ok(());
+        }
+        for range in added {
+            if let Some(account) = self.ledger.first_account(bank, range).await? {
+                tracing::warn!("the private ledger keeps its ranges, because {range} has the proxy account {account}");
+                return Ok(());
+            }
+        }
         self.adopt(own, true).await.map(drop)
     }
 
@@ -131,7 +153,9 @@ impl PrivateBooks {
         if let Some(home) = &home {
             self.directory.is_adopted.store(true, Ordering::Relaxed);
             if home.is_final {
-                self.directory.proxy_numbers.get_or_init(|| home.proxy_numbers());
+                let numbers = home.proxy_numbers();
+                let mut known = self.directory.proxy_numbers.lock().unwrap_or_else(PoisonError::into_inner);
+                *known = Some(common(known.as_ref().unwrap_or(&numbers), &numbers));
             }
         }
         Ok((copy, home))

@@ -99,7 +99,8 @@ impl PrivateBooks {
     async fn queued_notices(&self, mut notices: Vec<Notice>) -> Result<Vec<Arc<Credit>>, Fault> {
         if let Some(height) = notices.iter().map(|notice| notice.height.0).max() {
             self.ledger.require_height(height);
-            self.learn_numbers().await?;
+            let parties: Vec<_> = notices.iter().flat_map(|notice| [notice.from.0, notice.to.0]).collect();
+            self.learn_numbers(&parties).await?;
         }
         notices.retain(|notice| self.is_proxy(notice.to.0) && !self.is_proxy(notice.from.0));
         let transactions: Vec<TransactionId> = notices.iter().map(|notice| notice.id.0.transaction).collect();

@@ -105,7 +105,12 @@ impl Execution<'_, '_> {
             if !covers(&profile.private_numbers, &before.profile.private_numbers) {
                 return Err(refused(Refusal::Numbers));
             }
-            if home.is_none() || before.home.as_ref().is_some_and(|home| home.is_final) {
+            let [was_final, is_final] = [&before.home, &home].map(|own| own.as_ref().is_some_and(|own| own.is_final));
+            // Added numbers are first closed to new proxy accounts, so that the gateway can check that they are unused.
+            if was_final && is_final && !covers(&before.profile.private_numbers, &profile.private_numbers) {
+                return Err(refused(Refusal::Numbers));
+            }
+            if home.is_none() || (was_final && !is_final) {
                 home.clone_from(&before.home);
             }
         }
@@ -135,8 +140,9 @@ impl Execution<'_, '_> {
     fn open_proxy(&mut self, account: AccountId, label: &Label) -> Result<(), Stop> {
         self.concerned.push(account);
         self.check_unopened(account)?;
-        let home = self.overlay.directory(Key(account.institution))?.and_then(|state| state.home.as_ref());
-        if home.is_some_and(|home| !contains(&home.proxy_numbers(), account.number)) {
+        if let Some(State { profile, home: Some(home), .. }) = self.overlay.directory(Key(account.institution))?
+            && (contains(&profile.private_numbers, account.number) || !contains(&home.proxy_numbers(), account.number))
+        {
             return Err(refused(Refusal::PrivateNumber(account)));
         }
         self.put_new_account(account, &proxy_keys(), label)

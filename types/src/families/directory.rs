@@ -6,7 +6,7 @@ mod iban;
 mod numbers;
 
 pub use iban::IbanPattern;
-pub use numbers::{NumberRange, Ranges, contains, covers, is_on_any_ledger, shared_numbers};
+pub use numbers::{NumberRange, Ranges, common, contains, covers, is_on_any_ledger, shared_numbers};
 
 use super::Described;
 use super::alias::{ALIAS_BYTES_MAX, Alias, bank_codes, is_bic};
@@ -261,8 +261,8 @@ pub struct Key(pub InstitutionCode);
 pub struct Home {
     /// The ranges in which accounts are opened; empty for no limit.
     pub numbers: Ranges,
-    /// Whether the bank's other numbers are proxy accounts. The ranges then never change, because that would change which
-    /// past payments left the ledger.
+    /// Whether the bank's other numbers are proxy accounts. The ranges then grow only by numbers without an account,
+    /// so that no past payment changes between internal and outgoing.
     pub is_final: bool,
 }
 

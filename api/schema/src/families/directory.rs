@@ -41,8 +41,8 @@ mirror! {
 }
 
 mirror! {
-    /// What a bank publishes about itself.
-    struct BankProfile = Profile {
+    /// A bank's profile in an instruction.
+    struct NewBankProfile = Profile {
         /// Its own books.
         books: BankBooks,
         /// The newest line format that all its gateways read: 1 or 2. It never decreases.
@@ -62,11 +62,39 @@ mirror! {
 
 mirror! {
     out
+    /// A bank's published profile.
+    struct BankProfile = Profile {
+        /// Its own books.
+        books: BankBooks,
+        /// The newest line format that all its gateways read: 1 or 2. It never decreases.
+        line_version: u8,
+        /// The numbers of the accounts in its own books, in at most 32 ranges. No number can be taken out again.
+        private_numbers: Vec<NumberRangeText>,
+        /// Its BIC.
+        bic: Option<AliasText>,
+        /// Its IBAN patterns, at most 8.
+        ibans: Vec<IbanPatternText>,
+        /// The public listener at which its customers have their wallets.
+        public_url: Option<PublicUrlText>,
+        /// Its public listener on the shared ledger, if that is another.
+        shared_url: Option<PublicUrlText>,
+    }
+}
+
+impl Read<Profile> for BankProfile {
+    fn read_as(&self, field: &'static str) -> Result<Profile, FieldError> {
+        let Self { books, line_version, private_numbers, bic, ibans, public_url, shared_url } = self.clone();
+        NewBankProfile { books, line_version, private_numbers, bic, ibans, public_url, shared_url }.read_as(field)
+    }
+}
+
+mirror! {
+    out
     /// The numbers of a private ledger's customers.
     struct HomeNumbers = Home {
         /// The ranges in which accounts are opened; empty for no limit.
         numbers: Vec<NumberRangeText>,
-        /// Whether the bank's other numbers are proxy accounts. The ranges then never change.
+        /// Whether the bank's other numbers are proxy accounts.
         is_final: bool,
     }
 }
@@ -88,7 +116,7 @@ mirror! {
             /// The institution.
             institution: InstitutionText,
             /// Its profile.
-            profile: BankProfile,
+            profile: NewBankProfile,
         }
         /// Publishes what a bank's gateways read. Its settlement account signs.
         #[schema(examples(json!({
@@ -116,8 +144,8 @@ mirror! {
             /// The bank.
             institution: InstitutionText,
             /// Its profile.
-            profile: BankProfile,
-            /// Whether its other numbers become proxy accounts, for good.
+            profile: NewBankProfile,
+            /// Whether its other numbers become proxy accounts.
             is_final: bool,
         }
         /// Opens a proxy account, which has no keys. Its institution signs, or the position account of the ledger's own bank.
@@ -207,5 +235,17 @@ impl BankList {
     pub fn directory(&self) -> Result<Directory, FieldError> {
         let published = self.banks.iter().filter_map(|bank| Some((bank.institution.0, bank.profile.as_ref()?)));
         published.map(|(bank, profile)| Ok((bank, profile.read_as("profile")?))).collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{BankProfile, NewBankProfile};
+
+    #[test]
+    fn only_an_answer_may_have_unknown_fields() {
+        let text = r#"{"books": "core", "line_version": 2, "private_numbers": [], "ibans": [], "later": 1}"#;
+        assert_eq!(serde_json::from_str::<BankProfile>(text).unwrap().line_version, 2);
+        assert!(serde_json::from_str::<NewBankProfile>(text).unwrap_err().to_string().contains("later"));
     }
 }

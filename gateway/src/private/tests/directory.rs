@@ -51,6 +51,19 @@ async fn a_customer_outside_the_ranges_never_becomes_a_proxy_even_when_closed() 
 }
 
 #[tokio::test]
+async fn a_gateway_that_was_not_told_of_added_numbers_does_not_forward_payments_to_them() {
+    let bank = Bank::new().await;
+    bank.books.note_directory(&published("1-9", 2)).await.unwrap();
+    bank.books.open_payee(own(1), own(50)).await.unwrap().unwrap();
+    bank.restarted().note_directory(&published("1-49", 2)).await.unwrap();
+    let keys = KeySet::single(bank.ledger.key());
+    bank.run(vec![Instruction::AccountOpen { account: own(40), keys, label: Default::default() }]);
+    pay_own(&bank, 40, 5);
+    pay_own(&bank, 50, 7);
+    assert_eq!(leaving(&bank.books).await, [7]);
+}
+
+#[tokio::test]
 async fn an_interrupted_copy_is_finished_and_a_gateway_that_was_not_told_reads_the_same_queue() {
     for transactions in 0..3 {
         let (bank, directory) = (Bank::new().await, published("1-9", 2));

@@ -18,7 +18,7 @@ impl Rebuild for Facts {
                 let key = StateKey::Directory(Key(*institution));
                 let mut home = entries.get(key).and_then(|facts| facts.1.clone());
                 if let Instruction::Adopt { is_final, .. } = **instruction
-                    && home.as_ref().is_none_or(|home| !home.is_final)
+                    && (is_final || home.as_ref().is_none_or(|home| !home.is_final))
                 {
                     home = Some(Home { numbers: profile.private_numbers.clone(), is_final });
                 }

@@ -54,7 +54,7 @@ fn the_shared_ledger_opens_no_private_number_and_keeps_the_accounts_that_it_has(
 }
 
 #[test]
-fn a_private_ledger_opens_only_private_numbers_and_makes_the_others_proxies_for_good() {
+fn a_private_ledger_opens_only_private_numbers_and_makes_the_others_proxies() {
     SCRIPT.play(&format!(
         "open {POSITION} | by YZ adopt YZ numbers 1-9 => unauthorised | also {POSITION}
          adopt YZ final => profile_numbers | adopt YZ numbers 1-9 | open D1 => number_is_shared | open {DERIVED}
@@ -62,6 +62,16 @@ fn a_private_ledger_opens_only_private_numbers_and_makes_the_others_proxies_for_
          by YZ proxy D1 => unauthorised | by {POSITION} proxy D1 | pay A D1 5 CZK
          by YZ,D1 pay D1 B 5 CZK => unauthorised | by {POSITION} pay D1 B 5 CZK
          adopt YZ numbers 1-999 | profile YZ numbers 1-999 | open D2 => number_is_shared"
+    ));
+}
+
+#[test]
+fn added_numbers_are_closed_to_proxies_before_they_open_to_customers() {
+    let wider = "adopt YZ numbers 1-9,200-299";
+    SCRIPT.play(&format!(
+        "open {POSITION} | also {POSITION} | adopt YZ numbers 1-9 final | {wider} final => profile_numbers
+         {wider} | proxy D2 => number_is_private | open D2 => number_is_shared
+         {wider} final | open D2 | proxy D1 | adopt YZ numbers 1-9 final => profile_numbers"
     ));
 }
 

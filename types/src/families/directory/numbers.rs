@@ -56,6 +56,11 @@ pub fn covers(ranges: &[NumberRange], others: &[NumberRange]) -> bool {
     gaps(ranges.to_vec()).iter().all(|gap| others.iter().all(|other| other.last < gap.first || gap.last < other.first))
 }
 
+/// The numbers that are in both lists of ranges.
+pub fn common(ranges: &[NumberRange], others: &[NumberRange]) -> Vec<NumberRange> {
+    gaps([gaps(ranges.to_vec()), gaps(others.to_vec())].concat())
+}
+
 fn exempt() -> [NumberRange; 2] {
     [(DERIVED_FIRST, DERIVED_LAST), (POSITION_NUMBER, INTERNAL_LAST)]
         .map(|(first, last)| NumberRange { first: first.into(), last: last.into() })
