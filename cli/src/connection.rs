@@ -12,6 +12,16 @@ use syndic_client::client::{Client, CoverageRecorder};
 use syndic_client::profile::{Profile, ProfileError};
 use syndic_types::account::AccountId;
 
+/// A client for `--private-profile` or `--private-node`. It never gets the credentials for the shared ledger.
+pub(crate) fn private_client(profile: Option<&str>, node: Option<&str>) -> Result<Option<Client>, Failure> {
+    let profile = match (profile, node) {
+        (Some(name), _) => Profile::named(name)?,
+        (None, Some(url)) => Profile { nodes: vec![url.to_owned()], ..Profile::default() },
+        (None, None) => return Ok(None),
+    };
+    Ok(Some(profile.client()?))
+}
+
 #[derive(Clone, Args)]
 #[command(next_help_heading = "Connection")]
 pub(crate) struct Connection {

@@ -13,7 +13,7 @@ use syndic_client::submission::valid_for;
 use syndic_types::asset::AssetCode;
 use syndic_types::families::Described;
 use syndic_types::families::alias::Alias;
-use syndic_types::families::directory::{BooksKind, Instruction, LINE_VERSION_NEWEST};
+use syndic_types::families::directory::{BooksKind, IbanPattern, Instruction, LINE_VERSION_NEWEST, Profile};
 use syndic_types::institution::InstitutionCode;
 
 const VALIDITY: Duration = Duration::from_secs(60);
@@ -52,7 +52,7 @@ impl Upgrade {
     /// Publishes, and returns a report. Repeating it is safe.
     ///
     /// # Errors
-    /// No node answers, a ledger has an older protocol, or the shared ledger refuses.
+    /// No node answers, a ledger has an older protocol or an alias that contradicts an IBAN pattern, or the shared ledger refuses.
     pub async fn publish(&self) -> Result<String, Fault> {
         let (plain, named) = (self.announcement([None, None]), self.announcement(self.names.clone()));
         for (name, client) in [("shared", Some(&self.client)), ("private", self.private.as_ref())] {
@@ -62,6 +62,7 @@ impl Upgrade {
                 return Err(Fault::stopped(format!("activate protocol {} on the {name} ledger first", plain.since())));
             }
         }
+        self.check_patterns().await?;
         let mut report =
             format!("{} has published that its gateways read line version {LINE_VERSION_NEWEST}", self.bank);
         let mut outcome = self.shared.submit(named.clone().into(), valid_for(VALIDITY)).await?;
@@ -75,6 +76,22 @@ impl Upgrade {
             return Err(Fault::stopped(format!("the shared ledger refused the line version: {message}")));
         }
         Ok(report)
+    }
+
+    /// Until the upgrade, a private ledger accepts aliases that contradict the bank's published patterns.
+    async fn check_patterns(&self) -> Result<(), Fault> {
+        let directory = self.client.directory().await.map_err(Fault::unavailable)?;
+        let mut patterns: Vec<IbanPattern> = directory.get(self.bank).into_iter().flat_map(Profile::patterns).collect();
+        let [_, configured] = &self.names;
+        patterns.extend(configured.as_ref().and_then(|text| IbanPattern::parse(text.as_str())));
+        for (name, client) in [("shared", Some(&self.client)), ("private", self.private.as_ref())] {
+            if let Some(client) = client
+                && let Some(conflict) = client.pattern_conflict(self.bank, &patterns).await.map_err(Fault::unavailable)?
+            {
+                return Err(Fault::stopped(format!("on the {name} ledger, {conflict}")));
+            }
+        }
+        Ok(())
     }
 
     /// Publishes for a bank that has never sent a bundle. A gateway works without it, so a failure is only logged.

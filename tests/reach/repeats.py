@@ -78,6 +78,17 @@ def a_file_of_deposits_is_paid_once() -> None:
     require_sealed(shop, "secret text", alice, bob, carol)
 
 
+def a_pattern_cannot_take_over_an_alias_on_either_ledger() -> None:
+    shop, alice = (Account.unused(kind, "AB").open() for kind in (SHARED, PRIVATE))
+    publish = "directory publish AB --iban DEkk37040044nnnnnnnnnn"
+    shop.sign(publish, UNSIGNED, "--private-node")
+    for owner in (alice, shop):
+        owner.sign(f"alias add {owner} DE89370400440532013000", key=owner.operator)
+        shop.sign(f"{publish} --private-node {alice.node}", UNSIGNED, f"is an alias of {owner}")
+    widen = f"directory publish AB --books private-ledger --private-numbers 9000-9000 --private-node {alice.node}"
+    shop.sign(widen, UNSIGNED, "which the shared ledger has")
+
+
 def an_open_deposit_is_pending() -> None:
     """It stops a gateway, so it runs after all other cases."""
     shop, bob = Account.unused(SHARED, "IJ").open(), Account.unused(PRIVATE, "CD")
@@ -92,4 +103,5 @@ CASES = [
     each_line_of_a_payout_or_a_stored_file_keeps_its_details,
     a_deposit_is_paid_once_and_only_to_its_first_payee,
     a_file_of_deposits_is_paid_once,
+    a_pattern_cannot_take_over_an_alias_on_either_ledger,
 ]

@@ -1,5 +1,6 @@
 //! `syndic directory`: where each bank keeps its customers, and how they are addressed.
 
+use crate::connection::private_client;
 use crate::context::{AssetBook, GlobalArguments};
 use crate::submission::acting::{SigningArguments, act};
 use crate::terminal::failure::Failure;
@@ -9,7 +10,7 @@ use clap::{Args, Subcommand, ValueEnum};
 use syndic_client::api::families::directory::describe_profile;
 use syndic_client::client::Client;
 use syndic_types::families::alias::Alias;
-use syndic_types::families::directory::{BooksKind, Instruction, NumberRange, Profile, Url, covers};
+use syndic_types::families::directory::{BooksKind, Instruction, NumberRange, Profile, Url, common, covers};
 use syndic_types::institution::InstitutionCode;
 
 /// The commands.
@@ -29,7 +30,7 @@ pub(crate) struct Publish {
     /// Where it keeps customers besides the shared ledger
     #[arg(long, value_name = "KIND")]
     books: Option<Books>,
-    /// Reserve numbers for those books for good, such as 1000-4999,100000-999999. A private ledger cannot add any later
+    /// Reserve numbers for those books for good, such as 1000-4999,100000-999999. Earlier ranges stay
     #[arg(long, value_name = "RANGES", value_delimiter = ',', requires = "books")]
     private_numbers: Vec<NumberRange>,
     /// Its BIC
@@ -44,6 +45,12 @@ pub(crate) struct Publish {
     /// Its public listener on the shared ledger, if that is another
     #[arg(long, value_name = "URL")]
     shared_url: Option<Url>,
+    /// A node of the bank's private ledger, on which IBAN patterns and added ranges are checked
+    #[arg(long, value_name = "URL", group = "private")]
+    private_node: Option<String>,
+    /// The same as a profile of `syndic profile set`, for a node that needs credentials
+    #[arg(long, value_name = "NAME", group = "private")]
+    private_profile: Option<String>,
     #[command(flatten)]
     signing: SigningArguments,
 }
@@ -67,6 +74,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &DirectoryCommand) ->
             }
             let institution = publish.institution;
             let profile = publish.applied_to(directory.get(institution))?;
+            publish.check(&client, &profile, directory.get(institution)).await?;
             publish.warn_of_shared_accounts(&client).await?;
             let instruction = Instruction::Publish { institution, profile };
             act(global, &client, &publish.signing, &AssetBook::default(), vec![instruction.into()]).await?;
@@ -108,6 +116,40 @@ impl Publish {
         profile.public_url = self.public_url.clone().or(profile.public_url).filter(|url| !url.as_str().is_empty());
         profile.shared_url = self.shared_url.clone().or(profile.shared_url).filter(|url| !url.as_str().is_empty());
         Ok(profile)
+    }
+
+    /// Refuses a profile that would give an IBAN or an account id a second holder. Neither ledger can see the other's.
+    async fn check(&self, shared: &Client, profile: &Profile, present: Option<&Profile>) -> Result<(), Failure> {
+        let bank = self.institution;
+        let checks_ibans = !self.iban.is_empty() || present.is_none_or(|own| own.books != profile.books);
+        let patterns: Vec<_> = profile.patterns().filter(|_| checks_ibans).collect();
+        let adds_numbers = present
+            .is_some_and(|own| !own.private_numbers.is_empty() && !covers(&own.private_numbers, &self.private_numbers));
+        let (mut private, mut added) = (None, Vec::new());
+        if profile.books == BooksKind::PrivateLedger && (adds_numbers || !patterns.is_empty()) {
+            let missing = || {
+                Failure::usage(format!("this change must be checked on the private ledger of {bank}"))
+                    .hint("name a node of that ledger with --private-node or --private-profile, after `syndic-gateway setup`")
+            };
+            let client =
+                private_client(self.private_profile.as_deref(), self.private_node.as_deref())?.ok_or_else(missing)?;
+            let gateway = client.gateway().await?.filter(|gateway| gateway.bank.0 == bank).ok_or_else(missing)?;
+            let proxies: Vec<NumberRange> = gateway.shared_numbers.iter().flatten().map(|range| range.0).collect();
+            (private, added) = (Some(client), common(&self.private_numbers, &proxies));
+        }
+        for (name, client) in [("shared", Some(shared)), ("private", private.as_ref())] {
+            let Some(client) = client else { continue };
+            if let Some(conflict) = client.pattern_conflict(bank, &patterns).await? {
+                return Err(Failure::usage(format!("on the {name} ledger, {conflict}")));
+            }
+            for range in &added {
+                if let Some(account) = client.first_account(bank, *range).await? {
+                    return Err(Failure::usage(format!("{range} includes {account}, which the {name} ledger has"))
+                        .hint("add only ranges that neither ledger has used"));
+                }
+            }
+        }
+        Ok(())
     }
 
     async fn warn_of_shared_accounts(&self, client: &Client) -> Result<(), Failure> {

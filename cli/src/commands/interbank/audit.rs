@@ -13,6 +13,7 @@ mod tests;
 
 use super::history::load_keys;
 use crate::clock;
+use crate::connection::private_client;
 use crate::context::{AssetBook, GlobalArguments};
 use crate::terminal::failure::{Exit, Failure};
 use clap::Args;
@@ -21,8 +22,6 @@ use report::Report;
 use std::path::PathBuf;
 use std::time::Duration;
 use syndic_client::api::number::Whole;
-use syndic_client::client::Client;
-use syndic_client::profile::Profile;
 use syndic_client::time_text;
 use syndic_types::account::AccountId;
 use syndic_types::institution::InstitutionCode;
@@ -58,18 +57,6 @@ pub(crate) struct Audit {
     full_backing: bool,
 }
 
-impl Audit {
-    /// It never gets the credentials that are meant for the shared ledger.
-    fn private_client(&self) -> Result<Option<Client>, Failure> {
-        let profile = match (&self.private_profile, &self.private_node) {
-            (Some(name), _) => Profile::named(name)?,
-            (None, Some(url)) => Profile { nodes: vec![url.clone()], ..Profile::default() },
-            (None, None) => return Ok(None),
-        };
-        Ok(Some(profile.client()?))
-    }
-}
-
 /// A period without any payment would be sound whatever the books say.
 fn check_since(since: Timestamp, now: Timestamp) -> Result<(), Failure> {
     if since <= now {
@@ -79,7 +66,8 @@ fn check_since(since: Timestamp, now: Timestamp) -> Result<(), Failure> {
 }
 
 pub(super) async fn run(global: &GlobalArguments, command: &Audit) -> Result<(), Failure> {
-    let (client, private, keys) = (global.client()?, command.private_client()?, load_keys(&command.sealing_key)?);
+    let private = private_client(command.private_profile.as_deref(), command.private_node.as_deref())?;
+    let (client, keys) = (global.client()?, load_keys(&command.sealing_key)?);
     let (status, book) = (client.status().await?, AssetBook::load(&client).await?);
     let (grace, since) = (u64::from(command.grace) * 1_000, command.since.unwrap_or_default());
     // A payment that began just before the period is read whole, and then left out.

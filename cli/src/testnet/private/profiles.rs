@@ -64,11 +64,14 @@ pub(super) fn publish(
     }
     let (steps, shared) = (Steps::of(testnet, programs, members)?, url_of(testnet).unwrap_or_default());
     for Node { code, number, .. } in &members.nodes {
-        let own = ledgers.iter().find(|ledger| ledger.bank == *code).and_then(|ledger| url_of(&ledger.network));
+        let ledger = ledgers.iter().find(|ledger| ledger.bank == *code);
+        let own = ledger.and_then(|ledger| url_of(&ledger.network));
+        let node = ledger.map(|ledger| ledger.network.members()).transpose()?.map(|members| members.first().url());
         let (ibans, url) = (format!("DEkk1{number:07}nnnnnnnnnn"), own.as_ref().unwrap_or(&shared));
         let mut command = vec!["directory", "publish", code, "--iban", &ibans, "--public-url", url, "--books"];
-        if own.is_some() {
+        if let Some(node) = &node {
             command.extend(["private-ledger", "--private-numbers", PRIVATE_NUMBERS, "--shared-url", &shared]);
+            command.extend(["--private-node", node.as_str()]);
         } else {
             command.push("none");
         }
