@@ -4,7 +4,7 @@ use crate::clock::valid_for;
 use crate::context::{AssetBook, GlobalArguments, amount_text};
 use crate::signing::sealing::{Details, keys_of};
 use crate::submission::acting::{Signed, SigningArguments, act_signed, parse, with_reference};
-use crate::submission::{funding, paying};
+use crate::submission::paying;
 use crate::terminal::failure::Failure;
 use clap::Args;
 use std::collections::BTreeSet;
@@ -89,14 +89,11 @@ pub(crate) async fn run(global: &GlobalArguments, transfer: &Transfer) -> Result
         remittance: transfer.remittance.as_ref().map(|text| parse("--remittance", text)).transpose()?,
         refundable_until: None,
     };
-    let parties = [(payment.from, payment.to, payment.asset)].into();
-    if !transfer.to_bank && !funding::mistaken_refunds(&client, parties).await?.is_empty() {
-        return Err(Failure::usage(funding::explanation(payment.to)));
-    }
     // The time for refunds follows from the reference. An order is paid once whatever that is.
     let needs_reference = transfer.refundable_days.is_some() && transfer.order.is_none() || transfer.seal;
     let signing =
         if needs_reference { with_reference(&client, &transfer.signing).await? } else { transfer.signing.clone() };
+    let signing = SigningArguments { pays_bank: transfer.to_bank, ..signing };
     payment.refundable_until = transfer.refundable_days.map(|days| refundable_until(days, &signing));
     if !transfer.seal || client.route(payment.to, payment.asset).await?.is_deposit() {
         let mut details = PaymentDetails::default();

@@ -79,6 +79,10 @@ pub(crate) struct SigningArguments {
     #[arg(skip)]
     pub(crate) sealed_payee: Option<syndic_types::account::AccountId>,
 
+    /// Whether a payment to a settlement account is confirmed to be for the bank itself.
+    #[arg(skip)]
+    pub(crate) pays_bank: bool,
+
     /// Whether this command made the reference, so that nobody has its transaction yet.
     #[arg(skip)]
     pub(crate) is_new: bool,
@@ -156,6 +160,9 @@ pub(crate) async fn act_signed(
     mut instructions: Vec<Instruction>,
 ) -> Result<String, Failure> {
     let Signed { signing, keys, secret } = signed;
+    if !signing.pays_bank {
+        super::funding::check(client, &instructions).await?;
+    }
     single::check(client, assets, signing, &instructions).await?;
     if let Some(key) = signing.idempotency_key.clone() {
         attach(&mut instructions, key);

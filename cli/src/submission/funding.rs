@@ -13,6 +13,8 @@ use syndic_client::client::Client;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::families::direct::Instruction;
+use syndic_types::instruction::Instruction as Any;
+use syndic_types::payment_record::PaymentKind;
 
 /// How many of the latest credits from a settlement account are examined.
 const CREDITS_MAX: usize = 32;
@@ -26,6 +28,22 @@ pub(crate) fn explanation(payee: AccountId) -> String {
         "{payee} is a bank's settlement account, so a transfer to it reaches none of the customers who paid through it: \
          refund with `syndic return PAYMENT`, or pay the bank itself with `syndic transfer --to-bank`"
     )
+}
+
+/// Stops a transaction with a transfer, split or standing order that looks like a refund to a bank's customer.
+pub(crate) async fn check(client: &Client, instructions: &[Any]) -> Result<(), Failure> {
+    let payments: BTreeSet<Payment> = instructions
+        .iter()
+        .flat_map(Any::intended)
+        .filter(|own| matches!(own.kind, PaymentKind::Transfer | PaymentKind::Split | PaymentKind::StandingOrder))
+        .filter_map(|own| Some((own.payer, own.payee?, own.asset)))
+        .collect();
+    // A deposit's transfer does reach a customer.
+    if payments.is_empty() || instructions.iter().any(|each| matches!(each, Any::Direct(_))) {
+        return Ok(());
+    }
+    let mistaken = mistaken_refunds(client, payments).await?;
+    mistaken.first().map_or(Ok(()), |(_, payee, _)| Err(Failure::usage(explanation(*payee))))
 }
 
 /// The payments to a settlement account from which their payer has received direct credits.
