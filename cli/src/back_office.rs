@@ -2,6 +2,7 @@
 
 pub(crate) mod bookings;
 pub(crate) mod calendar;
+mod customers;
 pub(crate) mod exceptions;
 pub(crate) mod names;
 pub(crate) mod outgoing;

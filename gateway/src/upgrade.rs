@@ -86,7 +86,8 @@ impl Upgrade {
         patterns.extend(configured.as_ref().and_then(|text| IbanPattern::parse(text.as_str())));
         for (name, client) in [("shared", Some(&self.client)), ("private", self.private.as_ref())] {
             if let Some(client) = client
-                && let Some(conflict) = client.pattern_conflict(self.bank, &patterns).await.map_err(Fault::unavailable)?
+                && let Some(conflict) =
+                    client.pattern_conflict(self.bank, &patterns).await.map_err(Fault::unavailable)?
             {
                 return Err(Fault::stopped(format!("on the {name} ledger, {conflict}")));
             }

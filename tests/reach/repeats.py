@@ -3,10 +3,10 @@
 import time
 from pathlib import Path
 
-from banks import KEY, PRIVATE, SHARED, Account, public_key, run
+from banks import KEY, PRIVATE, SHARED, Account, public_key, run, until
 from demokit.accounts import account_id
 from demokit.steps import concurrently, require
-from uses import STRUCTURED, TAX, UNSIGNED, pain_001, require_texts
+from uses import STRUCTURED, TAX, UNSIGNED, pain_001, pay, require_texts
 
 
 def customers(second_key: str) -> list[Account]:
@@ -32,7 +32,7 @@ def each_line_of_a_payout_or_a_stored_file_keeps_its_details() -> None:
     back = f"transfer 1 DEM --from {shop} --to {bank}"
     shop.sign(back, UNSIGNED, "syndic return")
     shop.sign(f"pay-file {pain_001('BACK', shop, 'refund', bank)}", UNSIGNED, "syndic return")
-    shop.sign(f"split 2 DEM --from {shop} --part {bank}=50% --part {account_id('CD', 9000)}=50%", UNSIGNED, "syndic return")
+    shop.sign(f"split 2 DEM --from {shop} --part {bank}=50% --part {account_id('CD', 9000)}=rest", UNSIGNED, "syndic return")
     shop.sign(f"{back} --to-bank")
 
 
@@ -48,6 +48,8 @@ def a_deposit_is_paid_once_and_only_to_its_first_payee() -> None:
     shop.await_gain(-5)
     bob.await_gain(2)
     require_texts(bob.statement(), "Corner Shop", "secret text")
+    require_texts(shop.statement("csv"), bob, "secret text")
+    require_texts(shop.ask(f"statement {shop} --from 2020-01-01 --format csv"), "to a customer of CD")
     require_sealed(shop, "secret text", alice, bob, carol)
 
 
@@ -90,6 +92,16 @@ def a_pattern_cannot_take_over_an_alias_on_either_ledger() -> None:
     shop.sign(widen, UNSIGNED, "which the shared ledger has")
 
 
+def a_declined_recall_leaves_nothing_to_do() -> None:
+    shop, alice = Account.unused(SHARED, "IJ").open(), Account.unused(PRIVATE, "AB").open()
+    sent, received = pay(alice, shop)
+    alice.sign(f"recall {sent} --code DUPL")
+    until("the recall", lambda: "from a customer of AB" in shop.ask(f"exceptions {shop}"))
+    shop.ask(f"exceptions {shop} --sealing-key testnet/keys/auditor.key", 0, f"from {alice}")
+    shop.sign(f"interbank refuse {received}")
+    shop.ask(f"exceptions {shop}", 0, "no exceptions")
+
+
 def an_open_deposit_is_pending() -> None:
     """It stops a gateway, so it runs after all other cases."""
     shop, bob = Account.unused(SHARED, "IJ").open(), Account.unused(PRIVATE, "CD")
@@ -104,5 +116,6 @@ CASES = [
     each_line_of_a_payout_or_a_stored_file_keeps_its_details,
     a_deposit_is_paid_once_and_only_to_its_first_payee,
     a_file_of_deposits_is_paid_once,
+    a_declined_recall_leaves_nothing_to_do,
     a_pattern_cannot_take_over_an_alias_on_either_ledger,
 ]

@@ -37,6 +37,8 @@ pub(crate) struct Reversal {
     pub(crate) stated: Option<Original>,
     /// The amount that went back; none for a recall.
     pub(crate) returned: Option<Amount>,
+    /// Whether the payee declines an earlier recall.
+    pub(crate) declines: bool,
     pub(crate) time: Timestamp,
     pub(crate) code: Option<String>,
     pub(crate) reason: Option<String>,
@@ -72,21 +74,27 @@ impl Reversal {
             asset: own.original.asset,
             stated: Some(own.original.clone()),
             returned: None,
+            declines: false,
             time,
             code: given(own.code.as_str()),
             reason: given(own.reason.as_str()),
         })
     }
 
-    /// A bank recalls a direct credit by its UETR, so only the event names the payment.
+    /// The recall of a direct credit, or its refusal. Only the event names both the payment and its parties.
     fn direct_recall(event: &Event, instructions: &[Instruction], time: Timestamp) -> Option<Self> {
-        let EventKind::PaymentReturn(payment_return::Event { payment, payer, payee, action: Action::Recall }) =
-            event.kind
-        else {
-            return None;
-        };
         let Instruction::Direct(own) = instructions.get(usize::from(event.instruction))? else { return None };
-        let direct::Instruction::Credit { currency, code, .. } = &**own else { return None };
+        let (payment, payer, payee, currency, code, declines) = match (&**own, &event.kind) {
+            (
+                direct::Instruction::Credit { currency, code, .. },
+                EventKind::PaymentReturn(payment_return::Event { payment, payer, payee, action: Action::Recall }),
+            ) => (*payment, *payer, *payee, currency, code, false),
+            (
+                direct::Instruction::Refuse { .. },
+                EventKind::Direct(direct::Event::Delivered { payment, payer, payee, currency, code, .. }),
+            ) => (*payment, *payee, *payer, currency, code, true),
+            _ => return None,
+        };
         Some(Self {
             original: payment,
             part: None,
@@ -97,6 +105,7 @@ impl Reversal {
             asset: *currency,
             stated: None,
             returned: None,
+            declines,
             time,
             code: code.as_ref().map(ToString::to_string),
             reason: None,
@@ -118,6 +127,7 @@ impl Reversal {
             asset: payment.asset,
             stated: if let Instruction::PaymentReturn(own) = instruction { Some(own.original.clone()) } else { None },
             returned: Some(payment.amount),
+            declines: false,
             time,
             code: payment.references.reason_code,
             reason: payment.references.remittance,

@@ -285,25 +285,30 @@ impl<'a> Tracker<'a> {
             None => None,
         };
         let (is_known, mut all) = (made.is_some(), made.unwrap_or_default());
-        let mut unsettled = Vec::new();
+        let (mut unsettled, mut reversals) = (Vec::new(), Vec::<(Place, Reversal)>::new());
         for place in later {
-            for reversal in
-                self.reversals_at(place)?.into_iter().filter(|each| each.original.transaction == transaction)
-            {
-                if !is_known && !all.iter().any(|each| each.is_subject_of(&reversal)) {
-                    all.push(Tracked::described_by(&reversal));
+            for reversal in self.reversals_at(place)? {
+                if reversal.declines {
+                    reversals.retain(|(_, each)| each.original != reversal.original || each.returned.is_some());
+                } else if reversal.original.transaction == transaction {
+                    reversals.push((place, reversal));
                 }
-                if let Some(by) = reversal.by.filter(|_| self.leaves(Some(reversal.payee), Some(reversal.payer))) {
-                    let outcome =
-                        self.conclusions(by)?.into_iter().map(|(_, each)| each).find(|each| each.effect.is_outcome());
-                    if outcome.as_ref().is_none_or(|outcome| outcome.effect != Effect::Settled) {
-                        unsettled.push((place, reversal, outcome));
-                        continue;
-                    }
+            }
+        }
+        for (place, reversal) in reversals {
+            if !is_known && !all.iter().any(|each| each.is_subject_of(&reversal)) {
+                all.push(Tracked::described_by(&reversal));
+            }
+            if let Some(by) = reversal.by.filter(|_| self.leaves(Some(reversal.payee), Some(reversal.payer))) {
+                let outcome =
+                    self.conclusions(by)?.into_iter().map(|(_, each)| each).find(|each| each.effect.is_outcome());
+                if outcome.as_ref().is_none_or(|outcome| outcome.effect != Effect::Settled) {
+                    unsettled.push((place, reversal, outcome));
+                    continue;
                 }
-                if let Some(subject) = all.iter_mut().find(|each| each.is_subject_of(&reversal)) {
-                    subject.apply(place, reversal);
-                }
+            }
+            if let Some(subject) = all.iter_mut().find(|each| each.is_subject_of(&reversal)) {
+                subject.apply(place, reversal);
             }
         }
         for (place, reversal, failure) in unsettled {

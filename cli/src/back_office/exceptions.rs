@@ -8,11 +8,13 @@ mod settling;
 mod waiting;
 
 use crate::back_office::bookings::Period;
+use crate::back_office::customers::{Customers, unnamed};
 use crate::context::AssetBook;
 use crate::terminal::failure::Failure;
 use serde::Serialize;
 use syndic_client::api::outstanding::OutstandingQuery;
 use syndic_client::client::Client;
+use syndic_client::sealing::Opener;
 use syndic_types::asset::AssetCode;
 use syndic_types::instruction::Actor;
 use syndic_types::numbers::Amount;
@@ -105,6 +107,8 @@ impl Findings {
 pub(crate) struct Inquiry<'a> {
     pub(crate) client: &'a Client,
     pub(crate) book: &'a AssetBook,
+    /// The keys that open sealed lines.
+    pub(crate) openers: &'a [Opener],
     pub(crate) owner: Actor,
     pub(crate) period: Period,
     /// The ledger's time.
@@ -121,9 +125,38 @@ impl Inquiry<'_> {
         query.ended = Some(true);
         let outstanding = self.client.outstanding_payments(&query).await?.unwrap_or_default();
         self.add_payments(&outstanding, &mut findings).await?;
+        self.name_customers(&mut findings).await?;
         self.add_waiting(&mut findings).await?;
         self.add_outstanding(&outstanding, &mut findings).await?;
         Ok(findings)
+    }
+
+    /// Names the customer of each direct payment in place of the settlement account.
+    async fn name_customers(&self, findings: &mut Findings) -> Result<(), Failure> {
+        let mut customers = Customers::new(self.client, self.openers);
+        for each in &mut findings.exceptions {
+            let id = each.payment.split('.').next().unwrap_or_default().parse();
+            let (Ok(account), Ok(asset), Ok(id)) = (each.counterparty.parse(), each.asset.parse(), id) else {
+                continue;
+            };
+            let Some(customer) = customers.behind(account, asset, id).await? else { continue };
+            let known = customer.opened.map(|(party, _)| party.account.to_string());
+            let name = known.clone().unwrap_or_else(|| unnamed(account));
+            for end in [" ", ","] {
+                each.detail = each.detail.replace(&format!(" {account}{end}"), &format!(" {name}{end}"));
+            }
+            if let Some(known) = known {
+                each.counterparty = known;
+            }
+            if each.kind == "recalled" {
+                match self.client.deposit(id).await?.map(|deposit| deposit.refusal) {
+                    Some(Some(code)) => each.action = format!("book it as paid: the recall was declined ({})", code.0),
+                    Some(None) => {}
+                    None => each.action = each.action.replace("why not", "why not with `syndic interbank refuse`"),
+                }
+            }
+        }
+        Ok(())
     }
 
     /// An exception about an amount.

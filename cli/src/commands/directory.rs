@@ -128,8 +128,9 @@ impl Publish {
         let (mut private, mut added) = (None, Vec::new());
         if profile.books == BooksKind::PrivateLedger && (adds_numbers || !patterns.is_empty()) {
             let missing = || {
-                Failure::usage(format!("this change must be checked on the private ledger of {bank}"))
-                    .hint("name a node of that ledger with --private-node or --private-profile, after `syndic-gateway setup`")
+                Failure::usage(format!("this change must be checked on the private ledger of {bank}")).hint(
+                    "name a node of that ledger with --private-node or --private-profile, after `syndic-gateway setup`",
+                )
             };
             let client =
                 private_client(self.private_profile.as_deref(), self.private_node.as_deref())?.ok_or_else(missing)?;

@@ -3,8 +3,10 @@
 use crate::back_office::bookings::Period;
 use crate::back_office::exceptions::Inquiry;
 use crate::context::{AssetBook, GlobalArguments};
+use crate::signing::sealing::load_opener;
 use crate::terminal::failure::Failure;
 use clap::Args;
+use std::path::PathBuf;
 use syndic_client::api::instruction::parse_actor;
 use syndic_types::instruction::Actor;
 
@@ -18,6 +20,9 @@ pub(crate) struct Exceptions {
     /// Account id, or an institution's code for all its accounts
     #[arg(value_name = "ACCOUNT|CODE", value_parser = owner)]
     owner: Actor,
+    /// Key file of a bank's or auditor's sealing key, to name the customers behind a settlement account; repeat for several
+    #[arg(long, value_name = "FILE")]
+    sealing_key: Vec<PathBuf>,
     #[command(flatten)]
     period: Period,
 }
@@ -41,9 +46,11 @@ pub(crate) async fn run(global: &GlobalArguments, command: &Exceptions) -> Resul
     let (status, given) = (client.status().await?, &command.period);
     let last = given.to.unwrap_or_else(|| given.timezone.date(status.block_time.0));
     let first = given.from.unwrap_or_else(|| last.saturating_sub(jiff::Span::new().days(DAYS - 1)));
+    let openers = command.sealing_key.iter().map(|path| load_opener(path)).collect::<Result<Vec<_>, _>>()?;
     let inquiry = Inquiry {
         client: &client,
         book: &book,
+        openers: &openers,
         owner: command.owner,
         period: Period { from: Some(first), ..given.clone() },
         now: status.block_time.0,

@@ -142,6 +142,12 @@ pub(crate) fn payment_text(payment: &ExistingPayment, assets: &AssetBook) -> Str
     format!("{name} ({})", details.into_iter().flatten().collect::<Vec<_>>().join(", "))
 }
 
+/// Rewords a text about an earlier payment that matched a deposit. Its payee is sealed, or was the bank itself.
+pub(crate) fn through_bank(text: String, settlement: Option<syndic_types::account::AccountId>) -> String {
+    let Some(account) = settlement else { return text };
+    text.replace(&format!(" {account},"), &format!(" bank {} or one of its customers,", account.institution))
+}
+
 /// What a check found about the payment `name`. `other` names the row that it repeats.
 pub(crate) fn finding(name: &str, check: &PaymentCheck, other: &str, assets: &AssetBook) -> String {
     let Some(payment) = &check.payment else {

@@ -31,7 +31,8 @@ impl Client {
         if self.status().await?.credential.is_some_and(|own| own.scope != "all" && own.scope != bank) {
             return Ok(Some(format!("checking the IBANs of {bank} needs a credential for all its accounts")));
         }
-        let mut query = AccountsQuery { institution: Some(bank), after: None, limit: Some(PAGE_LIMIT_MAX), label: None };
+        let mut query =
+            AccountsQuery { institution: Some(bank), after: None, limit: Some(PAGE_LIMIT_MAX), label: None };
         loop {
             let page = self.accounts(&query).await?;
             for some in page.accounts.chunks(LOOKUPS_AT_ONCE) {

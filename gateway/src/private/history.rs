@@ -297,10 +297,14 @@ impl PrivateBooks {
 
     /// The credits among some payments, in the same order.
     pub(super) async fn credits_of(&self, mut records: Vec<PaymentRecord>) -> Result<Vec<Arc<Credit>>, Fault> {
-        let parties: Vec<_> =
-            records.iter().flat_map(|record| record.originator.iter().chain(&record.beneficiary)).map(|own| own.0).collect();
+        let parties: Vec<_> = records
+            .iter()
+            .flat_map(|record| record.originator.iter().chain(&record.beneficiary))
+            .map(|own| own.0)
+            .collect();
         if records.iter().filter_map(|record| record.beneficiary.as_ref()).any(|payee| self.is_customer(payee.0))
-            || parties.iter().any(|party| self.is_own_proxy(*party)) {
+            || parties.iter().any(|party| self.is_own_proxy(*party))
+        {
             self.ledger.require_height(records.iter().map(|record| record.height.0).max().unwrap_or_default());
             self.learn_numbers(&parties).await?;
         }

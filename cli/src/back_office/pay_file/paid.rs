@@ -161,8 +161,17 @@ impl Payments<'_> {
     /// How the parties or the amount of a payment differ from an order's.
     fn difference(&self, order: &Order, payment: &Payment) -> Option<String> {
         let wanted = Payment { payee: order.shown(order.payee), asset: order.asset, amount: order.amount };
+        let specified = Payment { payee: order.payee, ..wanted };
         (*payment != wanted).then(|| {
-            let [wanted, paid] = [&wanted, payment].map(|each| match order.debit {
+            if order.is_deposit() && payment.payee == wanted.payee {
+                let (bank, paid) =
+                    (order.payee.institution, self.assets.text(payment.amount.get(), payment.asset.as_str()));
+                let wanted = specified.text(self.assets);
+                return format!(
+                    "the file specifies {wanted}, but {paid} was paid to bank {bank} or one of its customers"
+                );
+            }
+            let [wanted, paid] = [&specified, payment].map(|each| match order.debit {
                 Some(_) => each.text(self.assets).replace(" to ", " from "),
                 None => each.text(self.assets),
             });

@@ -200,7 +200,10 @@ impl Request<'_> {
             wanted.transactions.extend(all.map(|booking| (booking.height.0, booking.payment.0.transaction)));
         }
         let chain = self.client.chain().await?;
-        wanted.background.details.extend(super::details::read(self.client, &mut entries, self.openers).await?);
+        wanted
+            .background
+            .details
+            .extend(super::details::read(self.client, &mut entries, self.openers, self.with_evidence).await?);
         for booking in entries.iter_mut().filter(|_| !self.openers.is_empty()) {
             let note = booking.sealed.as_ref().filter(|note| PaymentDetails::of_sealed(note).is_none());
             let Some((note, payment)) = note.zip(booking.original()) else { continue };

@@ -172,7 +172,9 @@ impl PayFile {
             let other =
                 check.row.and_then(|row| orders.get(row as usize)).map(|other| format!("on line {}", other.line));
             let text = || {
-                finding(&format!("order {:?}", order.id.as_str()), check, other.as_deref().unwrap_or_default(), assets)
+                let name = format!("order {:?}", order.id.as_str());
+                let text = finding(&name, check, other.as_deref().unwrap_or_default(), assets);
+                crate::submission::duplicates::through_bank(text, order.is_deposit().then(|| order.shown(order.payee)))
             };
             match check.status {
                 Status::New if decided.warnings.len() < WARNINGS_MAX => {

@@ -2,7 +2,7 @@
 //!
 //! A payment with neither an order key nor an invoice reference has nothing to be recognised by, and is never stopped.
 
-use super::{Checker, finding, is_protected, refusal};
+use super::{Checker, finding, is_protected, refusal, through_bank};
 use crate::clock::now;
 use crate::context::AssetBook;
 use crate::signing::signing_key::SigningKey;
@@ -73,6 +73,7 @@ pub(crate) async fn check(
     let findings = checker.check_reviving(PaymentChecksRequest::default(), &rows, true).await?;
     for (payment, check) in findings.checks.iter().filter_map(|(place, check)| Some((payments.get(*place)?, check))) {
         let (text, other) = (finding(&name_of(payment), check, "", assets), check.payment.as_deref());
+        let text = through_bank(text, signing.sealed_payee.and(payment.payee));
         if is_protected(check)
             || check.reason == Some(Reason::RepeatedRow)
             || is_first_attempt(client, signing, other).await?
