@@ -92,6 +92,7 @@ pub(crate) fn for_version_1(line: &Line) -> Result<Line, Reason> {
     if !structured_remittance(line).is_empty() {
         Err(Reason::ERIN)
     } else if !line.details.further_elements.is_empty()
+        || further_elements(line) != FurtherElements::default()
         || (!line.details.attachment.is_empty() && !attached(line).is_some_and(is_complete))
     {
         Err(Reason::CH17)

@@ -87,8 +87,8 @@ pub trait Books: Send + Sync {
     async fn credit(&self, closing: &Closing, lines: &[(u8, Line)]) -> Result<Mark, Fault>;
 
     /// Books returns that screening did not accept, under the keys of [`Self::credit`]. A private ledger parks them in
-    /// suspense. A core system gets them as usual: it keeps its credits when the gateway's database is restored, so a
-    /// different screening result would then credit it twice.
+    /// suspense. A core system gets the usual message with a flag: it keeps its credits when the gateway's database is
+    /// restored, so another message after another screening result would credit it twice.
     async fn credit_flagged(&self, closing: &Closing, lines: &[(u8, Line)]) -> Result<Mark, Fault> {
         self.credit(closing, lines).await
     }
@@ -141,6 +141,9 @@ pub trait Books: Send + Sync {
     async fn note_directory(&self, _directory: &Directory) -> Result<(), Fault> {
         Ok(())
     }
+
+    /// Learns that the engine's checks have passed, before the gateway reports that it is ready.
+    fn note_start(&self) {}
 
     /// Learns the furthest end of a bookmark. A restore to an earlier position stops the gateways.
     fn note_bookmark(&self, _end: Position) {}

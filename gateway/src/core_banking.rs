@@ -68,7 +68,7 @@ struct Backend {
     for_requests: Pool,
     /// Signals each commit of this process.
     commits: watch::Sender<()>,
-    /// Whether the engine has started. It asks for the head only after its checks have passed.
+    /// Whether the engine has started.
     has_started: AtomicBool,
     /// The latest entry of the journal that this process has seen. Unlike a bookmark, it also covers payments that wait.
     witness: Mutex<Mark>,
@@ -215,7 +215,6 @@ impl Books for CoreBanking {
     async fn head(&self, known: Position) -> Result<Mark, Fault> {
         let mut commits = self.0.commits.subscribe();
         let head = self.0.head().await?;
-        self.0.has_started.store(true, Ordering::Release);
         if head.position > known {
             return Ok(head);
         }
@@ -262,6 +261,10 @@ impl Books for CoreBanking {
         if directory.reads_v2(self.0.translator.membership.bank) { self.0.upgrade().await } else { Ok(()) }
     }
 
+    fn note_start(&self) {
+        self.0.has_started.store(true, Ordering::Release);
+    }
+
     fn note_bookmark(&self, end: Position) {
         self.0.bookmark.send_if_modified(|known| std::mem::replace(known, end) != end);
     }
@@ -283,7 +286,11 @@ impl Books for CoreBanking {
     }
 
     async fn credit(&self, closing: &Closing, lines: &[(u8, Line)]) -> Result<Mark, Fault> {
-        self.0.credit(closing, lines).await
+        self.0.credit(closing, lines, false).await
+    }
+
+    async fn credit_flagged(&self, closing: &Closing, lines: &[(u8, Line)]) -> Result<Mark, Fault> {
+        self.0.credit(closing, lines, true).await
     }
 
     /// The engine reads this when it starts, which is when the configuration can have changed.

@@ -105,10 +105,28 @@ impl Simulation {
     }
 
     fn process(&self, bank: usize, settings: Settings) -> Process {
+        self.process_with(bank, settings, Arc::new(Port { bank, world: self.world.clone() }))
+    }
+
+    /// An engine of AB with real books, after its first job and no other.
+    pub(crate) fn start_with(&self, books: Arc<dyn Books>) -> BoxFuture<'static, Arc<Engine>> {
+        let engine = self.process_with(AB, settings(AB), books).engine;
+        let mut job = Box::pin(async move {
+            engine.run(Job::Start).await.unwrap();
+            engine
+        });
+        // The simulated ledger wakes no task.
+        Box::pin(std::future::poll_fn(move |context| {
+            context.waker().wake_by_ref();
+            job.as_mut().poll(context)
+        }))
+    }
+
+    fn process_with(&self, bank: usize, settings: Settings, books: Arc<dyn Books>) -> Process {
         let (port, world) = (Arc::new(Port { bank, world: self.world.clone() }), self.world.clone());
         let parts = Parts {
             shared: port.clone(),
-            books: port.clone(),
+            books,
             screening: port,
             keys: vec![sealing_key(bank)],
             clock: Box::new(move || world.lock().unwrap().now()),

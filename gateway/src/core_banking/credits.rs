@@ -134,7 +134,7 @@ impl Backend {
         Ok(reasons)
     }
 
-    pub(super) async fn credit(&self, closing: &Closing, lines: &[(u8, Line)]) -> Result<Mark, Fault> {
+    pub(super) async fn credit(&self, closing: &Closing, lines: &[(u8, Line)], is_flagged: bool) -> Result<Mark, Fault> {
         let (channel, sequence) = (closing.channel.to_string(), closing.sequence.cast_signed());
         let currency = closing.channel.currency;
         let unknown = || Fault::Stopped(format!("a bundle of {channel} was accepted: add {currency} to `currencies`"));
@@ -158,7 +158,7 @@ impl Backend {
             let disposition = match line.kind {
                 LineKind::Payment => self.credit_payment(&mut write, closing, line, &amount, spare).await?,
                 LineKind::Return { original, reason } => {
-                    self.credit_return(&mut write, closing, line, (original, reason), spare).await?
+                    self.credit_return(&mut write, closing, line, (original, reason, is_flagged), spare).await?
                 }
                 LineKind::Recall { original, .. } => {
                     self.receive_recall(&mut write, closing, line, payments.get(&original), spare)?;
@@ -231,13 +231,13 @@ impl Backend {
         write: &mut Write<'_>,
         closing: &Closing,
         line: &Line,
-        (original, reason): (Uetr, Reason),
+        (original, reason, is_flagged): (Uetr, Reason, bool),
         spare: Uetr,
     ) -> Result<&'static str, Fault> {
         if let Some(mut sent) = write.find(original).await? {
             match count_return(&mut sent, closing.channel.currency, line) {
                 Ok(payment) => {
-                    self.refund(write, closing, (&payment, &sent.references), line, (spare, reason))?;
+                    self.refund(write, closing, (&payment, &sent.references), line, (spare, reason, is_flagged))?;
                     write.batch.update(sent);
                     return Ok("refunded");
                 }

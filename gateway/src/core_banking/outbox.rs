@@ -18,6 +18,9 @@ use syndic_client::interbank::{Line, LineKind, Party, Reason, Uetr, clean_text};
 use syndic_iso20022::interbank::{self as iso, Fault as Rejection, Header, Kind, Original, TransactionStatus};
 use tokio_postgres::Row;
 
+/// How the explanation of a return begins if screening did not accept it.
+const SCREENING_FLAG: &str = "/FLAGGED/";
+
 /// What a message says about an earlier payment: the UETR that its id follows from, a reason, and an explanation.
 pub(super) type Remark<'a> = (Uetr, Reason, &'a str);
 
@@ -172,11 +175,12 @@ impl Backend {
         closing: &Closing,
         (original, references): (&Line, &References),
         returned: &Line,
-        (spare, reason): (Uetr, Reason),
+        (spare, reason, is_flagged): (Uetr, Reason, bool),
     ) -> Result<(), Fault> {
         let key = if returned.amount == original.amount { original.uetr } else { spare };
         let words = if returned.remittance == original.remittance { "" } else { returned.remittance.as_str() };
-        let whole = self.remarked(closing, Kind::Return, original, (key, reason, words))?;
+        let words = [if is_flagged { SCREENING_FLAG } else { "" }, words].concat();
+        let whole = self.remarked(closing, Kind::Return, original, (key, reason, &words))?;
         let payment = iso::Transaction {
             transaction_id: references.transaction_id.clone(),
             original_amount: Some(whole.amount),

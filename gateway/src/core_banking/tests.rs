@@ -289,7 +289,7 @@ async fn nothing_is_queued_or_left_waiting_that_no_engine_would_send() {
     let accepted = [(0, incoming(1, 1)), (1, incoming(2, 1))];
     gateway.books.credit(&closing("CD", "AB", 1), &accepted).await.unwrap();
     assert_eq!(gateway.submit(pacs_004(1, "7")).await, "503 ");
-    gateway.books.head(Position(0)).await.unwrap();
+    gateway.books.note_start();
     assert_eq!(gateway.submit(pacs_004(1, "7")).await, "200 ACTC");
 
     // CD was taken out of the configuration.
@@ -298,7 +298,7 @@ async fn nothing_is_queued_or_left_waiting_that_no_engine_would_send() {
     assert!(matches!(&report, Err(Fault::Stopped(text)) if text.contains("1 payment(s) in EUR to CD")), "{report:?}");
     gateway.conclude_last(Outcome::Settled).await;
     assert_eq!(changed.books.progress().await, Ok(None));
-    changed.books.head(Position(0)).await.unwrap();
+    changed.books.note_start();
     assert_eq!(changed.submit(pacs_004(1, "7")).await, "200 ACSC AM05");
     assert_eq!(changed.submit(pacs_004(2, "7")).await, "200 RJCT CNOR");
     assert_eq!(gateway.submit(pacs_004(2, "7")).await, "200 RJCT CNOR AM05");
@@ -361,4 +361,14 @@ async fn a_restored_account_is_paid_only_after_it_was_reported_again() {
     assert_eq!(gateway.request(Method::PUT, "accounts", json!({ "accounts": [record(1)] }).to_string()).await.0, 204);
     let reasons = gateway.books.check(channel("CD", "AB"), &[incoming(1, 1), incoming(2, 2)]).await.unwrap();
     assert_eq!(reasons, [None, Some(Reason::AB06)]);
+}
+
+#[tokio::test]
+async fn a_gateway_takes_messages_as_soon_as_it_is_ready() {
+    let database = Database::new();
+    let gateway = database.unstarted("ab", "", "CD").await;
+    assert_eq!(gateway.submit(pacs_008(&order(1))).await, "503 ");
+    let engine = gateway.simulation.start_with(std::sync::Arc::new(gateway.books.clone())).await;
+    assert_eq!(engine.problem(), None);
+    assert_eq!(gateway.submit(pacs_008(&order(1))).await, "200 ACTC");
 }

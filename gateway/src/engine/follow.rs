@@ -47,6 +47,7 @@ impl Engine {
             self.verify(*end).await?;
         }
         self.enable_waiting().await?;
+        self.parts.books.note_start();
         let now = self.now();
         self.with(|state| {
             state.witness = ends.iter().copied().max().unwrap_or(Mark::START);

@@ -33,7 +33,7 @@ pub(super) fn objection(line: &Line, has_notes: bool) -> Option<Reason> {
     if !has_notes && own.end_to_end_id.len() > ORDER_ID_BYTES_MAX {
         return Some(Reason::CH15);
     }
-    if !has_notes && further_elements(line).are_essential() {
+    if !has_notes && !own.further_elements.is_empty() {
         return Some(Reason::CH17);
     }
     let is_plain =

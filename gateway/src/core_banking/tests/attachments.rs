@@ -70,6 +70,8 @@ async fn screening_sees_the_whole_transaction_and_an_attachment_that_differs_fro
     for (number, more, expected) in [
         (3, "", Ok(false)),
         (4, "<Purp><Cd>SALA</Cd></Purp>", Err(Reason::CH17)),
+        (6, "<PmtTpInf><CtgyPurp><Cd>SALA</Cd></CtgyPurp></PmtTpInf>", Err(Reason::CH17)),
+        (7, "<PmtTpInf><SvcLvl><Cd>SEPA</Cd></SvcLvl></PmtTpInf>", Ok(false)),
         (5, "<UltmtCdtr><Nm>Eve</Nm></UltmtCdtr>", Err(Reason::CH17)),
     ] {
         assert_eq!(

@@ -5,6 +5,7 @@ use super::rig::{
     pacs_004_with_id, pacs_008, uetr,
 };
 use crate::books::{Books, DEPOSIT_LANE, Outcome, Route};
+use crate::core_banking::messages::return_of;
 use reqwest::Method;
 use serde_json::json;
 use syndic_client::interbank::{Line, LineKind, Party, Reason};
@@ -104,4 +105,24 @@ async fn a_deposit_always_names_its_debtor_and_the_books_remember_its_route() {
         assert_eq!(gateway.books.arrivals(line.uetr, account("CD", 8)).await.unwrap(), []);
     }
     assert_eq!(gateway.outbox().await[1].1.debtor.name, payer.to_string());
+}
+
+#[tokio::test]
+async fn a_flagged_return_says_so_and_keeps_its_message_id_whatever_screening_says_later() {
+    let (database, mut seen) = (Database::new(), Vec::new());
+    for schema in ["flagged", "restored"] {
+        let gateway = database.gateway(schema, "").await;
+        assert_eq!(gateway.submit(pacs_008(&order(1))).await, "200 ACTC");
+        let paid = gateway.conclude_last(Outcome::Settled).await.line;
+        let (closing, lines) = (closing("CD", "AB", 1), [(0, return_of(&paid, uetr(2), Reason::AC04))]);
+        if schema == "flagged" {
+            gateway.books.credit_flagged(&closing, &lines).await.unwrap();
+        }
+        gateway.books.credit(&closing, &lines).await.unwrap();
+        let outbox = gateway.outbox().await;
+        let [_, (Kind::Return, returned)] = &outbox[..] else { panic!("{outbox:?}") };
+        seen.push(returned.clone());
+    }
+    assert_eq!([&seen[0].explanation, &seen[1].explanation], ["/FLAGGED/", ""]);
+    assert_eq!(seen[0].id, seen[1].id);
 }

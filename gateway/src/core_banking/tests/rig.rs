@@ -8,7 +8,6 @@ use serde_json::Value;
 use std::os::unix::fs::PermissionsExt;
 use std::path::Path;
 use std::process::Command;
-use std::sync::atomic::Ordering;
 use syndic_client::interbank::{Line, LineKind, Party, Reason, Uetr};
 use syndic_iso20022::interbank::{self as iso, Header, Original};
 use syndic_types::account::AccountId;
@@ -173,7 +172,7 @@ impl Database {
     /// A gateway with its tables in a schema, whose engine counts as started. `keys` are more keys of its configuration.
     pub(super) async fn gateway(&self, schema: &str, keys: &str) -> Gateway {
         let gateway = self.unstarted(schema, keys, "CD").await;
-        gateway.books.0.has_started.store(true, Ordering::Release);
+        gateway.books.note_start();
         gateway
     }
 
@@ -186,7 +185,7 @@ impl Database {
     pub(super) async fn pair(&self, name: &str, keys: &str) -> (Gateway, Gateway) {
         let sender = self.gateway(&format!("{name}_ab"), keys).await;
         let receiver = self.of_bank("CD", &format!("{name}_cd"), keys, "AB").await;
-        receiver.books.0.has_started.store(true, Ordering::Release);
+        receiver.books.note_start();
         tokio::join!(sender.upgrade(), receiver.upgrade());
         receiver.open(account("CD", 2)).await;
         (sender, receiver)

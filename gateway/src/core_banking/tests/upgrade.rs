@@ -50,7 +50,6 @@ async fn old_tables_keep_their_returns_and_an_old_gateway_writes_until_the_upgra
     // The other gateway has not read the directory yet, and must not reject what the first has accepted.
     let without_uetr = pacs_008(&order(5)).replace(&format!("<UETR>{}</UETR>", uetr(5)), "");
     assert_eq!(one.submit(without_uetr.clone()).await, "200 ACTC");
-    assert_eq!(other.submit(without_uetr.clone()).await, "503 ");
     assert_eq!(other.submit(without_uetr).await, "200 ACTC AM05");
     assert_eq!(one.submit(pacs_008(&order(3))).await, "200 ACTC AM05");
     assert_eq!(one.submit(to_own_bank(6)).await, "200 ACTC");
