@@ -88,8 +88,8 @@ sparse! {
         remittance: String,
         /// The structured remittance information: the `Strd` elements of ISO 20022, as XML.
         structured_remittance: String,
-        /// Further elements of an ISO 20022 transaction, as XML: `Purp`, `RgltryRptg`, `Tax`, `RltdRmtInf`, and the parts of
-        /// `UltmtDbtr`, `Cdtr` and `UltmtCdtr` that have no field here.
+        /// Further elements of an ISO 20022 transaction, as XML: `Purp`, `RgltryRptg`, `Tax`, `RltdRmtInf`, the parts of
+        /// the four parties that have no field here, and `PmtTpInf/CtgyPurp`.
         further_elements: String,
         /// The id of the payment request to pay, on the payee's ledger.
         request: String,

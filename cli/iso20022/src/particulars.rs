@@ -1,12 +1,25 @@
 //! The parts of a pain.001 transaction that only a payment to another bank carries. Internal to Syndic's crates.
+//!
+//! Every element is an order to the payer's own bank, has a field, or is a further element. So one that is unknown here makes
+//! its payment invalid, and is never dropped.
 
-use crate::interbank::is_further;
+use crate::interbank::{Fault, FurtherElements, is_further, structured_remittance};
 use crate::reading::{Element, ReadError, walk};
 use quick_xml::escape::escape;
+use std::collections::BTreeMap;
 use std::io::BufRead;
 
 /// Far more than any payment can carry in one part.
 const PART_BYTES_MAX: usize = 64 * 1024;
+
+/// The starts of the names of the elements that have a field, or that tell the payer's bank what to pay, when and how.
+const ORDER: &str = "Pmt BtchBookg NbOfTxs CtrlSum Reqd PoolgAdjstmntDt Amt XchgRateInf Chrg ChqInstr InstrFor IntrmyAgt \
+    Dbtr Cdtr Ultmt RmtInf";
+
+fn travels_as_xml(names: &[&str]) -> bool {
+    let is_unknown = |name: &&str| !name.is_empty() && !ORDER.split(' ').any(|own| name.starts_with(own));
+    is_further(names) || names.first().is_some_and(is_unknown)
+}
 
 /// Street, building, post code, town, country, and everything else.
 pub type Address = [String; 6];
@@ -30,6 +43,10 @@ pub struct Particulars {
     pub structured: String,
     /// The purpose, tax data and the like, as XML.
     pub further: String,
+    /// The parts of `further` by their names. A transaction's named part replaces its block's.
+    parts: BTreeMap<String, String>,
+    /// Whether `structured` has more than the references with which a row's text begins.
+    exceeds_references: bool,
     /// Whether the transaction names an ultimate debtor, which replaces its block's.
     has_ultimate_debtor: bool,
     /// How many elements of `structured` or `further` are open.
@@ -49,13 +66,16 @@ impl Particulars {
         let (names, text) = (path.split('/').collect::<Vec<_>>(), element.text.replace(['\n', '\t'], " "));
         self.has_ultimate_debtor |= path.starts_with("UltmtDbtr/") && !text.is_empty();
         match *names.as_slice() {
-            ["RmtInf", "Strd", ..] => {
+            ["RmtInf", "Strd", ref rest @ ..] => {
+                self.exceeds_references |= !text.is_empty() && !matches!(rest, ["CdtrRefInf", ..] | ["RfrdDocInf", "Nb"]);
                 let xml = self.xml(names.get(1..).unwrap_or_default(), element);
                 append(&mut self.structured, "", &xml, element)?;
             }
-            _ if self.depth >= names.len() || (is_further(&names) && !text.is_empty()) => {
+            [name, ..] if self.depth >= names.len() || (travels_as_xml(&names) && !text.is_empty()) => {
                 let xml = self.xml(&names, element);
-                append(&mut self.further, "", &xml, element)?;
+                // All other names share one part, which bounds the memory.
+                let key = if matches!(name, "UltmtDbtr" | "PmtTpInf") { name } else { "" };
+                append(self.parts.entry(key.to_owned()).or_default(), "", &xml, element)?;
             }
             _ if text.is_empty() => {}
             ["RmtInf", "Ustrd"] => append(&mut self.unstructured, " ", &text, element)?,
@@ -99,9 +119,36 @@ impl Particulars {
         (self.debtor_name, self.debtor_address) = (block.debtor_name.clone(), block.debtor_address.clone());
         if !self.has_ultimate_debtor {
             self.ultimate_debtor.clone_from(&block.ultimate_debtor);
-            self.further.insert_str(0, &block.further);
         }
+        let inherited = block.parts.iter().filter(|(name, _)| match name.as_str() {
+            "" => true,
+            "UltmtDbtr" => !self.has_ultimate_debtor,
+            name => !self.parts.contains_key(name),
+        });
+        self.further = inherited.chain(&self.parts).map(|(_, xml)| xml.as_str()).collect();
         self
+    }
+
+    /// Reduces them to what is sent beside a row with this remittance text. Towards line version 1, what only informs the
+    /// payee is left out, as in release 0.3.0: the result is then true, and the payer must be told.
+    ///
+    /// # Errors
+    /// An element is invalid, or no payment can carry it.
+    pub fn prepare(&mut self, row_text: &str, reads_v2: bool) -> Result<bool, Fault> {
+        let further = FurtherElements::read(&self.further)?;
+        self.structured = structured_remittance(&self.structured)?;
+        // The row's text begins with the structured references, and may have lost its end to them.
+        if row_text.contains(&self.unstructured) {
+            self.unstructured.clear();
+        }
+        if reads_v2 || further.are_essential() {
+            self.further = further.to_xml();
+            return Ok(false);
+        }
+        if self.unstructured.is_empty() && !self.exceeds_references {
+            self.structured.clear();
+        }
+        Ok(!std::mem::take(&mut self.further).is_empty())
     }
 }
 

@@ -342,14 +342,16 @@ fn counterparty(
     role: &'static str,
     entry: &Entry<'_>,
     more: &EntryDetails<'_>,
+    ids: &str,
 ) -> io::Result<()> {
-    if more.address == [""; 6] {
+    if more.address == [""; 6] && ids.is_empty() {
         writer.text(&format!("{role}/Pty/Nm"), more.name, 140)?;
     } else {
         [role, "Pty"].into_iter().try_for_each(|name| writer.open(name))?;
         writer.text("Nm", more.name, 140)?;
         let [street, building, post_code, town, country, other] = more.address.map(str::to_owned);
         write_address(writer, &Address { street, building, post_code, town, country, other })?;
+        writer.elements(ids)?;
         (0..2).try_for_each(|_| writer.close())?;
     }
     writer.text(&format!("{role}Acct/Id/Othr/Id"), entry.counterparty, 34)
@@ -392,11 +394,11 @@ fn details(
         let is_creditor = entry.is_credit == is_return;
         writer.open("RltdPties")?;
         if !is_creditor {
-            counterparty(writer, "Dbtr", entry, more)?;
+            counterparty(writer, "Dbtr", entry, more, &further.within("Dbtr"))?;
         }
         write_optional_party(writer, &["UltmtDbtr", "Pty"], more.ultimate_debtor, &further)?;
         if is_creditor {
-            counterparty(writer, "Cdtr", entry, more)?;
+            counterparty(writer, "Cdtr", entry, more, "")?;
         } else {
             write_optional_party(writer, &["Cdtr", "Pty"], "", &further)?;
         }

@@ -2,6 +2,8 @@
 //!
 //! The caller checks what needs the ledger: accounts, assets, the range of amounts, and that ids are present and unique.
 
+mod details;
+
 use crate::columns::{Columns, Fault, shared_id};
 use crate::inferring::add_reference;
 use crate::input::{Input, Options, Reading};
@@ -122,7 +124,11 @@ impl Answer {
             let fields = texts.into_iter().map(|(role, text)| (role.to_owned(), Value::from(text)));
             self.entries.push(fields.chain([("line".to_owned(), Value::from(line))]).collect());
         }
-        Ok(())
+        let Some(message) = input.message() else { return Ok(()) };
+        details::add(message, &mut self.entries).map_err(|reason| {
+            self.entries.clear();
+            Fault::of_file("unreadable", reason)
+        })
     }
 
     fn entries_of(&mut self, request: &Request, reading: &Reading<'_>) -> Result<Vec<Entry>, Fault> {

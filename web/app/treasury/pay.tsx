@@ -76,7 +76,7 @@ async function askToSubmit(treasury: Treasury, draft: Draft, decimals: number): 
   const payment = { from, to, asset: draft.asset, amount, endToEndId };
   const found = await checkSimilar(client, [payment]).catch(asStop);
   const similar = found instanceof Error ? found : undefined;
-  const notices = await noticesFor(treasury, [{ payee: to, asset: draft.asset }], false);
+  const notices = await noticesFor(treasury, [{ payee: to, asset: draft.asset }]);
   const [disputed] = await openPayees(treasury, [{ payee: to, payeeName: '' }]);
   if (disputed) throw new UserError(fileWords.disputed(to));
   const labels = await loadLabels([draft.asset], [to]);

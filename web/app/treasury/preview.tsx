@@ -9,7 +9,7 @@ import { Notice, Select, Text, toast } from '../shared/ui/index.ts';
 import { fileWords as t } from './file-words.ts';
 import { type Answers, type Plan, planOf, stateOf } from './file/answers.ts';
 import { totalsOf } from './file/orders.ts';
-import { noticesFor } from './file/other-ledgers.ts';
+import { detailsOf, noticesFor } from './file/other-ledgers.ts';
 import { basisOf, type Review, review, type Subject } from './file/review.ts';
 import { byDate, openPayees, recordDecisions, storeOrders } from './file/storing.ts';
 import { faults } from './file/words.ts';
@@ -96,7 +96,7 @@ function factsOf({ subject, rows, replaced, labels }: Reviewed, { orders, decisi
 async function askToSubmit(treasury: Treasury, reviewed: Reviewed, plan: Plan, reload: () => void): Promise<void> {
   const { subject, replaced, labels } = reviewed;
   const { orders, decisions } = plan;
-  const notices = await noticesFor(treasury, orders, true);
+  const notices = [...(await noticesFor(treasury, orders)), ...(await detailsOf(treasury, orders)).notices];
   const disputed = await openPayees(treasury, orders);
   const names = disputed.map(({ payee, payeeName }) => `${payee} ${payeeName}`).join('; ');
   const pays = orders.length > 0;

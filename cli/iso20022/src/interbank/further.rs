@@ -9,8 +9,8 @@ use super::tree::Node;
 pub(crate) fn is_further(path: &[&str]) -> bool {
     match path {
         ["UltmtDbtr" | "UltmtCdtr", name, ..] => *name != "Nm",
-        ["Cdtr", name, ..] => !matches!(*name, "Nm" | "PstlAdr"),
-        ["Purp" | "RgltryRptg" | "Tax" | "RltdRmtInf", ..] => true,
+        ["Dbtr" | "Cdtr", name, ..] => !matches!(*name, "Nm" | "PstlAdr"),
+        ["PmtTpInf", "CtgyPurp", ..] | ["Purp" | "RgltryRptg" | "Tax" | "RltdRmtInf", ..] => true,
         _ => false,
     }
 }
@@ -20,7 +20,7 @@ fn modernise(node: &mut Node) {
     node.children.iter_mut().for_each(modernise);
     match node.name.as_str() {
         "AdmstnZn" => "AdmstnZone".clone_into(&mut node.name),
-        "AdrTp" if node.children.is_empty() => *node = Node::parent("AdrTp", vec![Node::leaf("Cd", &node.text)]),
+        "AdrTp" | "CtgyPurp" if node.children.is_empty() => *node = Node::parent(&node.name, vec![Node::leaf("Cd", &node.text)]),
         "RltdRmtInf" if node.find("RmtLctnMtd").is_some() => {
             let mut location: Vec<Node> = node.children.extract_if(.., |own| own.name.starts_with("RmtLctn")).collect();
             for part in &mut location {
@@ -32,7 +32,7 @@ fn modernise(node: &mut Node) {
     }
 }
 
-/// A transaction's purpose, tax data, regulatory reporting and related remittance information, its creditor's ids, and all
+/// A transaction's purposes, tax data, regulatory reporting and related remittance information, its parties' ids, and all
 /// about its ultimate parties except their names. They are valid against pacs.008.001.08.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct FurtherElements(Vec<Node>);
@@ -50,7 +50,10 @@ impl FurtherElements {
         modernise(&mut node);
         conform_part(&mut node, TRANSACTION)?;
         let own = Self::of(&node);
-        if own.0 == node.children { Ok(own) } else { Err(Fault::new("CH17", "an element is not allowed here")) }
+        match node.children.iter().find(|child| !own.0.contains(child)) {
+            Some(other) => Err(Fault::new("CH17", format!("/{} has content that cannot be carried", other.name))),
+            None => Ok(own),
+        }
     }
 
     pub(super) fn of(transaction: &Node) -> Self {
@@ -68,8 +71,8 @@ impl FurtherElements {
     }
 
     /// Whether screening or an authority needs one of them. The others only inform the creditor.
-    pub fn are_essential(&self) -> bool {
-        self.0.iter().any(|own| !matches!(own.name.as_str(), "Cdtr" | "Purp" | "RltdRmtInf"))
+    pub(crate) fn are_essential(&self) -> bool {
+        self.0.iter().any(|own| !matches!(own.name.as_str(), "Dbtr" | "Cdtr" | "PmtTpInf" | "Purp" | "RltdRmtInf"))
     }
 
     /// The XML text of those with these names.
@@ -93,6 +96,7 @@ mod tests {
         let new = "<RltdRmtInf><RmtId>7</RmtId><RmtLctnDtls><Mtd>POST</Mtd></RmtLctnDtls></RltdRmtInf>";
         assert_eq!(old.unwrap().to_xml(), new);
         for xml in [
+            "<Dbtr><Nm>Somebody Else</Nm></Dbtr>",
             "<Cdtr><Nm>Somebody Else</Nm></Cdtr>",
             "<CdtrAcct><Id><Othr><Id>1</Id></Othr></Id></CdtrAcct>",
             "<Purp><Cd>SALARY</Cd></Purp>",

@@ -180,3 +180,37 @@ fn address_lines_end_between_words() {
     payment.debtor.address.other = format!("{} Rotterdam", "é".repeat(65));
     assert!(written(|output| write_transfer(output, &HEADER, &payment)).contains("<AdrLine>Rotterdam<"));
 }
+
+#[test]
+fn an_element_of_a_payment_file_arrives_or_is_rejected_or_is_reported_as_left_out() {
+    let purpose = |code: &str| format!("<PmtTpInf><CtgyPurp><Cd>{code}</Cd></CtgyPurp></PmtTpInf>");
+    let (wages, bonus) = (purpose("SALA"), purpose("BONU"));
+    let debtor = "<Dbtr><Nm>Acme</Nm><Id><OrgId><Othr><Id>HRB 17</Id></Othr></OrgId></Id></Dbtr>";
+    let level = "<PmtTpInf><SvcLvl><Cd>SEPA</Cd></SvcLvl></PmtTpInf>";
+    // The block, the transaction, what the other bank reads, and whether version 1 leaves it out.
+    for (block, own, expected) in [
+        (wages.as_str(), level, Ok((wages.as_str(), true))),
+        (wages.as_str(), bonus.as_str(), Ok((bonus.as_str(), true))),
+        (debtor, "<UltmtDbtr><Nm>Parent</Nm></UltmtDbtr>", Ok(("HRB 17</Id></Othr></OrgId></Id></Dbtr>", true))),
+        ("", "<Purp><Cd>RENT</Cd></Purp>", Ok(("<Purp><Cd>RENT<", true))),
+        (debtor, "<Tax><RefNb>1</RefNb></Tax>", Ok(("<Tax><RefNb>1<", false))),
+        (level, "<ChrgBr>SLEV</ChrgBr>", Ok(("</PmtId><IntrBkSttlmAmt", false))),
+        ("", "<SplmtryData><Envlp><Note>x</Note></Envlp></SplmtryData>", Err("CH17")),
+        ("<Novel>x</Novel>", "", Err("CH17")),
+    ] {
+        let file = format!(
+            "<Document xmlns='urn:iso:std:iso:20022:tech:xsd:pain.001.001.09'><CstmrCdtTrfInitn>
+            <PmtInf>{block}<CdtTrfTxInf>{own}</CdtTrfTxInf></PmtInf></CstmrCdtTrfInitn></Document>"
+        );
+        let mut found = crate::particulars::Particulars::default();
+        crate::particulars::read(file.as_bytes(), |_, each| found = each).unwrap();
+        let older = found.clone().prepare("", false).map_err(|fault| fault.code);
+        assert_eq!(older, expected.map(|(_, is_partial)| is_partial).map_err(str::to_owned), "{file}");
+        let Ok((text, _)) = expected else { continue };
+        assert_eq!(found.prepare("", true), Ok(false));
+        let mut bytes = Vec::new();
+        write_transfer(&mut bytes, &HEADER, &Transaction { further_elements: found.further, ..payment() }).unwrap();
+        let arrived = read_whole(&bytes).unwrap().transactions.remove(0).attachment.unwrap().to_xml();
+        assert!(arrived.contains(text), "{arrived}");
+    }
+}

@@ -111,11 +111,21 @@ fn write_remittance<W: Write>(writer: &mut Writer<W>, payment: &Transaction) -> 
     writer.close()
 }
 
-fn write_original<W: Write>(writer: &mut Writer<W>, payment: &Transaction) -> io::Result<()> {
+/// Opens the transaction of a return, a recall or its answer, given its name and that of its id.
+fn open_case<W: Write>(writer: &mut Writer<W>, [name, id]: [&'static str; 2], original: &Original, payment: &Transaction) -> io::Result<()> {
+    writer.open(name)?;
+    writer.id(id, &payment.id)?;
+    open_original(writer, "OrgnlGrpInf", original)?;
+    writer.close()?;
+    write_references(writer, payment)
+}
+
+/// Ends such a message with the original payment's text and parties.
+fn end_case<W: Write>(mut writer: Writer<W>, payment: &Transaction) -> io::Result<()> {
     writer.open("OrgnlTxRef")?;
     writer.text("RmtInf/Ustrd", &payment.remittance, 140)?;
-    write_parties(writer, payment, true, "")?;
-    writer.close()
+    write_parties(&mut writer, payment, true, &FurtherElements::default())?;
+    writer.end()
 }
 
 pub(crate) fn write_address<W: Write>(writer: &mut Writer<W>, address: &Address) -> io::Result<()> {
@@ -185,14 +195,14 @@ fn write_parties<W: Write>(
     writer: &mut Writer<W>,
     payment: &Transaction,
     is_wrapped: bool,
-    creditor_ids: &str,
+    further: &FurtherElements,
 ) -> io::Result<()> {
     let names = |name| if is_wrapped { vec![name, "Pty"] } else { vec![name] };
-    write_party(writer, &names("Dbtr"), &payment.debtor, "")?;
+    write_party(writer, &names("Dbtr"), &payment.debtor, &further.within("Dbtr"))?;
     write_account(writer, "DbtrAcct", &payment.debtor)?;
     write_agent(writer, "DbtrAgt", &payment.debtor)?;
     write_agent(writer, "CdtrAgt", &payment.creditor)?;
-    write_party(writer, &names("Cdtr"), &payment.creditor, creditor_ids)?;
+    write_party(writer, &names("Cdtr"), &payment.creditor, &further.within("Cdtr"))?;
     write_account(writer, "CdtrAcct", &payment.creditor)
 }
 
@@ -216,12 +226,13 @@ pub fn write_transfer(output: impl Write, header: &Header<'_>, payment: &Transac
     writer.id("TxId", &payment.transaction_id)?;
     writer.value("UETR", &payment.uetr)?;
     writer.close()?;
+    let further = FurtherElements::read(&payment.further_elements).map_err(io::Error::other)?;
+    writer.elements(&further.named(&["PmtTpInf"]))?;
     writer.named_amount("IntrBkSttlmAmt", &payment.amount.to_string(), &payment.currency)?;
     writer.value("IntrBkSttlmDt", &payment.settlement_date)?;
     writer.value("ChrgBr", "SLEV")?;
-    let further = FurtherElements::read(&payment.further_elements).map_err(io::Error::other)?;
     write_optional_party(&mut writer, &["UltmtDbtr"], &payment.ultimate_debtor, &further)?;
-    write_parties(&mut writer, payment, false, &further.within("Cdtr"))?;
+    write_parties(&mut writer, payment, false, &further)?;
     write_optional_party(&mut writer, &["UltmtCdtr"], &payment.ultimate_creditor, &further)?;
     writer.elements(&further.named(&["Purp", "RgltryRptg", "Tax", "RltdRmtInf"]))?;
     write_remittance(&mut writer, payment)?;
@@ -241,19 +252,14 @@ pub fn write_return(
 ) -> io::Result<()> {
     check(payment)?;
     let mut writer = begin(output, Kind::Return, "PmtRtr", header, "")?;
-    writer.open("TxInf")?;
-    writer.id("RtrId", &payment.id)?;
-    open_original(&mut writer, "OrgnlGrpInf", original)?;
-    writer.close()?;
-    write_references(&mut writer, payment)?;
+    open_case(&mut writer, ["TxInf", "RtrId"], original, payment)?;
     let whole = payment.original_amount.unwrap_or(payment.amount);
     writer.named_amount("OrgnlIntrBkSttlmAmt", &whole.to_string(), &payment.currency)?;
     writer.named_amount("RtrdIntrBkSttlmAmt", &payment.amount.to_string(), &payment.currency)?;
     writer.value("IntrBkSttlmDt", &payment.settlement_date)?;
     writer.value("ChrgBr", "SLEV")?;
     write_explained(&mut writer, "RtrRsnInf", payment)?;
-    write_original(&mut writer, payment)?;
-    writer.end()
+    end_case(writer, payment)
 }
 
 /// Writes the header of a message from one party's bank to the other's.
@@ -283,15 +289,10 @@ pub fn write_recall(
     let mut writer = Writer::begin(output, Kind::Recall.name(), "FIToFIPmtCxlReq")?;
     write_assignment(&mut writer, header, [&payment.debtor, &payment.creditor])?;
     writer.open("Undrlyg")?;
-    writer.open("TxInf")?;
-    writer.id("CxlId", &payment.id)?;
-    open_original(&mut writer, "OrgnlGrpInf", original)?;
-    writer.close()?;
-    write_references(&mut writer, payment)?;
+    open_case(&mut writer, ["TxInf", "CxlId"], original, payment)?;
     writer.named_amount("OrgnlIntrBkSttlmAmt", &payment.amount.to_string(), &payment.currency)?;
     write_explained(&mut writer, "CxlRsnInf", payment)?;
-    write_original(&mut writer, payment)?;
-    writer.end()
+    end_case(writer, payment)
 }
 
 /// Writes a camt.029 that refuses the recall of one payment. `payment` has the answer's id and reason.
@@ -309,16 +310,11 @@ pub fn write_resolution(
     write_assignment(&mut writer, header, [&payment.creditor, &payment.debtor])?;
     writer.value("Sts/Conf", "RJCR")?;
     writer.open("CxlDtls")?;
-    writer.open("TxInfAndSts")?;
-    writer.id("CxlStsId", &payment.id)?;
-    open_original(&mut writer, "OrgnlGrpInf", original)?;
-    writer.close()?;
-    write_references(&mut writer, payment)?;
+    open_case(&mut writer, ["TxInfAndSts", "CxlStsId"], original, payment)?;
     writer.value("TxCxlSts", "RJCR")?;
     write_explained(&mut writer, "CxlStsRsnInf", payment)?;
     writer.named_amount("OrgnlIntrBkSttlmAmt", &payment.amount.to_string(), &payment.currency)?;
-    write_original(&mut writer, payment)?;
-    writer.end()
+    end_case(writer, payment)
 }
 
 /// Writes a pacs.002 with the statuses of transactions of one message.

@@ -14,7 +14,6 @@ use std::time::Duration;
 use syndic_client::api::payment_details::{PartyAddress, PaymentDetails, files};
 use syndic_client::client::Client;
 use syndic_client::routing::{Route, check_details, transfer_of};
-use syndic_iso20022::interbank::{FurtherElements, structured_remittance};
 use syndic_iso20022::particulars::{self, Address, Particulars};
 use syndic_types::account::AccountId;
 use syndic_types::codec::Text;
@@ -30,25 +29,18 @@ fn address(parts: Address) -> PartyAddress {
 }
 
 /// Adds what a message says beyond its row. Says whether it left out mere information, which an older gateway cannot read.
-fn complete(order: &mut Order, found: Particulars, reads_v2: bool) -> Result<bool, String> {
+fn complete(order: &mut Order, mut found: Particulars, reads_v2: bool) -> Result<bool, String> {
     let Some(Routed { route, details, .. }) = order.routed.as_deref_mut() else { return Ok(false) };
-    let further = FurtherElements::read(&found.further).map_err(|fault| fault.text)?;
-    if reads_v2 || further.are_essential() {
-        details.further_elements = further.to_xml();
-    }
+    let text = order.remittance.as_ref().map_or("", Text::as_str);
+    let is_partial = found.prepare(text, reads_v2).map_err(|fault| fault.to_string())?;
     if route.is_deposit() {
         (details.payer_name, details.payer_address) = (found.debtor_name, address(found.debtor_address));
     }
     details.payee_address = address(found.creditor_address);
     (details.ultimate_payer, details.ultimate_payee) = (found.ultimate_debtor, found.ultimate_creditor);
-    if !found.structured.is_empty() {
-        details.structured_remittance = structured_remittance(&found.structured).map_err(|fault| fault.text)?;
-    }
-    // The row's text begins with the structured references, and may have lost its end to them.
-    if !order.remittance.as_ref().map_or("", Text::as_str).contains(&found.unstructured) {
-        details.remittance = found.unstructured;
-    }
-    Ok(details.further_elements.is_empty() && !found.further.is_empty())
+    (details.remittance, details.structured_remittance) = (found.unstructured, found.structured);
+    details.further_elements = found.further;
+    Ok(is_partial)
 }
 
 /// Makes a fault of each direct debit whose payer is on another ledger.
@@ -98,7 +90,7 @@ pub(crate) async fn assign(
         let warning = "names, addresses, purposes, tax data and structured remittance information reach other banks only from protocol 5 on";
         return Ok(orders
             .iter()
-            .find(|order| order.payee_name.is_some())
+            .find(|order| order.payee_name.is_some() || input.message().is_some())
             .map(|_| warning.to_owned())
             .into_iter()
             .collect());
@@ -142,7 +134,7 @@ pub(crate) async fn assign(
     });
     let warn = |line: usize| {
         input.placed(&format!(
-            "line {line}: Purp, RltdRmtInf and the creditor's ids are sent only between upgraded gateways"
+            "line {line}: Purp, CtgyPurp, RltdRmtInf and the parties' ids are sent only between upgraded gateways"
         ))
     };
     Ok(ignored.map(warn).into_iter().collect())

@@ -134,3 +134,23 @@ fn payees_that_share_an_invoice_number_get_ids_from_their_account_ids() {
     assert_eq!(json!(ids), json!([shared_id("7", "CD11-6001"), shared_id("7", "CD81-6002"), "8"]));
     assert_ne!(ids[0], ids[1]);
 }
+
+#[test]
+fn a_transaction_has_the_details_that_each_line_version_carries() {
+    let structured = "<Strd><CdtrRefInf><Ref>RF18539007547034</Ref></CdtrRefInf></Strd>";
+    let purpose = "<Purp><Cd>RENT</Cd></Purp>";
+    let carried = |town: &str| {
+        let file = format!(
+            "<Document xmlns='urn:iso:std:iso:20022:tech:xsd:pain.001.001.09'><CstmrCdtTrfInitn><PmtInf><CdtTrfTxInf>
+            <Amt><InstdAmt Ccy='EUR'>5</InstdAmt></Amt><Cdtr><PstlAdr><TwnNm>{town}</TwnNm></PstlAdr></Cdtr>
+            <CdtrAcct><Id><Othr><Id>CD11-6001</Id></Othr></Id></CdtrAcct>{purpose}<RmtInf>{structured}</RmtInf>
+            </CdtTrfTxInf></PmtInf></CstmrCdtTrfInitn></Document>"
+        );
+        answer(&file, json!({}))["entries"][0]["carried"].take()
+    };
+    let (both, mut details) = (carried("Brno"), json!({"payee_address": {"town": "Brno"}}));
+    assert_eq!(both[0], json!({"details": details, "isPartial": true}));
+    (details["structured_remittance"], details["further_elements"]) = (json!(structured), json!(purpose));
+    assert_eq!(both[1], json!({"details": details, "isPartial": false}));
+    assert_eq!(carried(&"x".repeat(36))[1]["fault"], "CH15: town is longer than its limit of 35");
+}

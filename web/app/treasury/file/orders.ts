@@ -19,7 +19,7 @@ export interface Payment {
   requested?: number;
 }
 
-export interface Order extends Payment {
+export interface Order extends Payment, Pick<Entry, 'carried'> {
   line: number;
   id: string;
   /** Shown and checked. Only a private ledger stores it, for a payee elsewhere. */
@@ -64,7 +64,8 @@ function orderOf(entry: Entry, { payer, decimals, directory, now }: Known): Orde
     line,
     id: checked(entry.id, 36),
     payee,
-    payeeName: entry.payeeName.slice(0, 140),
+    payeeName: entry.payeeName,
+    ...(entry.carried && { carried: entry.carried }),
     asset,
     amount,
     endToEndId: checked(entry.endToEndId, 36) || undefined,

@@ -16,6 +16,8 @@ export interface Entry extends Record<Text, string> {
   amount: string;
   /** In ISO 8601. */
   date: string;
+  /** What else a pain.001 file sends to another ledger, with line versions 1 and 2. */
+  carried?: { details?: object; isPartial?: boolean; fault?: string }[] | undefined;
 }
 
 export interface ReaderFault {

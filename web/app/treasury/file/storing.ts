@@ -18,7 +18,7 @@ import { describe, releasedBy } from '../describe.ts';
 import { apply, collect, DAY, type Session, submitRequest } from '../session.ts';
 import { CHUNK_LINES, headerOf, lineOf, payoutTree, slices } from '../wire.ts';
 import { type Order, payoutLine, totalsOf } from './orders.ts';
-import { publishNames } from './other-ledgers.ts';
+import { publishDetails } from './other-ledgers.ts';
 import { faults } from './words.ts';
 
 /** For how long after its date a file can still be approved and run. */
@@ -222,8 +222,8 @@ export async function storeOrders(session: Session, { run, orders, replaced, sin
       // The salt is random, so the id that two tabs share comes from the lines alone.
       const id = `prepare:${fingerprint(`${header.from} ${payoutTree(new Uint8Array(16), lines).root}`, 32)}`;
       const value = { type: 'Prepare', header, by: signer.publicKey } as const;
-      const names = await publishNames(session, own);
-      const prepared = await apply(session, { id, since, instructions: [{ type: 'Payout', value }, ...names] });
+      const notes = await publishDetails(session, own);
+      const prepared = await apply(session, { id, since, instructions: [{ type: 'Payout', value }, ...notes] });
       file = await loadFile(session, paymentId(prepared.id, 0));
     }
     if (file.status === 'preparing') await upload(session, file, lines);
