@@ -67,7 +67,8 @@ impl Particulars {
         self.has_ultimate_debtor |= path.starts_with("UltmtDbtr/") && !text.is_empty();
         match *names.as_slice() {
             ["RmtInf", "Strd", ref rest @ ..] => {
-                self.exceeds_references |= !text.is_empty() && !matches!(rest, ["CdtrRefInf", ..] | ["RfrdDocInf", "Nb"]);
+                self.exceeds_references |=
+                    !text.is_empty() && !matches!(rest, ["CdtrRefInf", ..] | ["RfrdDocInf", "Nb"]);
                 let xml = self.xml(names.get(1..).unwrap_or_default(), element);
                 append(&mut self.structured, "", &xml, element)?;
             }

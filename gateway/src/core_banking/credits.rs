@@ -134,7 +134,12 @@ impl Backend {
         Ok(reasons)
     }
 
-    pub(super) async fn credit(&self, closing: &Closing, lines: &[(u8, Line)], is_flagged: bool) -> Result<Mark, Fault> {
+    pub(super) async fn credit(
+        &self,
+        closing: &Closing,
+        lines: &[(u8, Line)],
+        is_flagged: bool,
+    ) -> Result<Mark, Fault> {
         let (channel, sequence) = (closing.channel.to_string(), closing.sequence.cast_signed());
         let currency = closing.channel.currency;
         let unknown = || Fault::Stopped(format!("a bundle of {channel} was accepted: add {currency} to `currencies`"));

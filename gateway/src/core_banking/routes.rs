@@ -133,12 +133,19 @@ async fn submit(State(backend): State<Arc<Backend>>, body: Body) -> Result<Respo
     let (bytes, is_upgraded) = (Bytes::from(bytes), backend.translator.is_upgraded());
     match answer_message(&backend, bytes.clone(), length, is_upgraded).await {
         // The database has just shown that the bank has line version 2, whose rules apply.
-        Err(_) if is_upgraded != backend.translator.is_upgraded() => answer_message(&backend, bytes, length, true).await,
+        Err(_) if is_upgraded != backend.translator.is_upgraded() => {
+            answer_message(&backend, bytes, length, true).await
+        }
         answer => answer,
     }
 }
 
-async fn answer_message(backend: &Backend, bytes: Bytes, length: usize, is_upgraded: bool) -> Result<Response, Failure> {
+async fn answer_message(
+    backend: &Backend,
+    bytes: Bytes,
+    length: usize,
+    is_upgraded: bool,
+) -> Result<Response, Failure> {
     let reader = if is_upgraded { iso::read_whole } else { iso::read };
     let read = tokio::task::spawn_blocking(move || reader(&bytes)).await.map_err(Fault::unavailable)?;
     let (status, original, fault) = match read {

@@ -20,7 +20,9 @@ fn modernise(node: &mut Node) {
     node.children.iter_mut().for_each(modernise);
     match node.name.as_str() {
         "AdmstnZn" => "AdmstnZone".clone_into(&mut node.name),
-        "AdrTp" | "CtgyPurp" if node.children.is_empty() => *node = Node::parent(&node.name, vec![Node::leaf("Cd", &node.text)]),
+        "AdrTp" | "CtgyPurp" if node.children.is_empty() => {
+            *node = Node::parent(&node.name, vec![Node::leaf("Cd", &node.text)])
+        }
         "RltdRmtInf" if node.find("RmtLctnMtd").is_some() => {
             let mut location: Vec<Node> = node.children.extract_if(.., |own| own.name.starts_with("RmtLctn")).collect();
             for part in &mut location {

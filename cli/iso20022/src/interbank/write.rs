@@ -112,7 +112,12 @@ fn write_remittance<W: Write>(writer: &mut Writer<W>, payment: &Transaction) -> 
 }
 
 /// Opens the transaction of a return, a recall or its answer, given its name and that of its id.
-fn open_case<W: Write>(writer: &mut Writer<W>, [name, id]: [&'static str; 2], original: &Original, payment: &Transaction) -> io::Result<()> {
+fn open_case<W: Write>(
+    writer: &mut Writer<W>,
+    [name, id]: [&'static str; 2],
+    original: &Original,
+    payment: &Transaction,
+) -> io::Result<()> {
     writer.open(name)?;
     writer.id(id, &payment.id)?;
     open_original(writer, "OrgnlGrpInf", original)?;

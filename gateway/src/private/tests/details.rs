@@ -41,7 +41,8 @@ async fn a_credit_has_the_payers_name_the_uetr_and_the_whole_end_to_end_id() {
     taxed.details.further_elements = "<Tax><RefNb>1</RefNb></Tax>".to_owned();
     let mut rent = short.clone();
     rent.details.further_elements = "<Purp><Cd>RENT</Cd></Purp>".to_owned();
-    for (line, reason) in [(&rent, Reason::CH17), (&line, Reason::CH15), (&short, Reason::ERIN), (&taxed, Reason::CH17)] {
+    for (line, reason) in [(&rent, Reason::CH17), (&line, Reason::CH15), (&short, Reason::ERIN), (&taxed, Reason::CH17)]
+    {
         assert_eq!([true, false].map(|notes| crate::private::details::objection(line, notes)), [None, Some(reason)]);
     }
     bank.books.credit(&bank.received(1), &[(0, line.clone())]).await.unwrap();
