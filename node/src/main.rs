@@ -40,6 +40,7 @@ struct Place {
 #[derive(Subcommand)]
 enum Command {
     /// Create the keys and the configuration file for a new node.
+    #[command(after_help = "-h shows the common options, and --help shows all.")]
     Init {
         #[command(flatten)]
         init: Box<init::Init>,

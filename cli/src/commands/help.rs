@@ -1,4 +1,4 @@
-//! The layout of the help: `syndic --help` lists the commands in groups, and `-h` leaves out the connection options.
+//! The layout of the help: `syndic --help` lists the commands in groups, and `-h` shows only the common options.
 
 use crate::commands::CommandLine;
 use clap::error::ErrorKind;
@@ -19,6 +19,31 @@ const GROUPS: [(&str, &str); 8] = [
     ("Run a network", "status testnet found genesis recovery bench completions"),
 ];
 
+const FOOTER: &str = "-h shows the common options, and --help shows all.";
+
+/// What `-h` leaves out of every command, besides the connection options.
+const SIGNING_OPTIONS: &str = "unsigned for-approval reference idempotency-key allow-similar timeout valid-for";
+
+const FILE_OPTIONS: &str = "delimiter sheet ignore-column ignore-titles book-separately payee payer-key \
+    open-accounts operator-key accept-changes revive only-new early status-report in-flight \
+    payee-bank accept-payee accept-close-matches skip-payee-check replace timezone calendar \
+    roll key-directory";
+
+/// What `-h` also leaves out of single commands.
+const RARE_OPTIONS: &[(&str, &str)] = &[
+    ("syndic transfer", "at-least keep payer-name payee-name ultimate-payer ultimate-payee refundable-days to-bank"),
+    ("syndic pay-file", FILE_OPTIONS),
+    ("syndic mandate collect-file", FILE_OPTIONS),
+    ("syndic asset create", "kyc-level trust expire-after expiry-period redeemable-at redeemable-from"),
+    ("syndic auction create", "extension deposit reveal second-price"),
+    ("syndic mandate grant", "anchored timezone notice min-interval dormant-after kyc-level"),
+    ("syndic proposal create", "successor assign-bank-code operator-threshold reserve-asset release-asset force"),
+    ("syndic reconcile", "ignore-column sheet decimal date-order invert timezone date-tolerance amount-tolerance"),
+    ("syndic standing-order create", "skip reschedule calendar roll"),
+    ("syndic statement", "no-evidence no-bank-names sequence name-providers"),
+    ("syndic voucher create", "reversible passes per-holder group budget"),
+];
+
 /// Replaces the plain help that an error carries with the arranged one. Other errors are returned as they are.
 pub(crate) fn arranged(error: clap::Error) -> clap::Error {
     if !matches!(error.kind(), ErrorKind::DisplayHelp | ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand) {
@@ -26,14 +51,21 @@ pub(crate) fn arranged(error: clap::Error) -> clap::Error {
     }
     let is_short = std::env::args_os().any(|argument| argument == "-h");
     let command = CommandLine::command();
-    grouped(if is_short { shortened(command) } else { command }).try_get_matches().err().unwrap_or(error)
+    grouped(if is_short { shortened(command, "syndic") } else { command }).try_get_matches().err().unwrap_or(error)
 }
 
-fn shortened(command: Command) -> Command {
-    command.mut_args(|option: Arg| match option.get_help_heading() {
-        Some("Connection") => option.hide(true),
-        _ if option.get_id() == "node" => option.help("Node URL; --help also lists the other connection options"),
-        _ => option,
+/// Hides options only once `-h` is asked for. As an attribute, `hide_short_help` would also change the layout of `--help`.
+fn shortened(command: Command, path: &str) -> Command {
+    let rare = RARE_OPTIONS.iter().find(|(name, _)| *name == path).map_or("", |(_, options)| *options);
+    let footer = command.get_after_help().map_or_else(|| FOOTER.to_owned(), |text| format!("{text}\n\n{FOOTER}"));
+    let shorten = |option: Arg| {
+        let is_rare = option.get_help_heading() == Some("Connection")
+            || SIGNING_OPTIONS.split(' ').chain(rare.split(' ')).any(|name| option.get_long() == Some(name));
+        if is_rare && !option.is_required_set() { option.hide_short_help(true) } else { option }
+    };
+    command.after_help(footer).mut_args(shorten).mut_subcommands(|subcommand| {
+        let path = format!("{path} {}", subcommand.get_name());
+        shortened(subcommand, &path)
     })
 }
 
@@ -59,6 +91,31 @@ fn grouped(mut command: Command) -> Command {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    fn check_short_help(command: &mut Command) {
+        let help = command.render_help().to_string();
+        let options = || command.get_arguments().filter(|option| !option.is_positional() && !option.is_hide_set());
+        assert!(options().filter(|option| !option.is_hide_short_help_set()).count() <= 16, "too long:\n{help}");
+        assert!(!options().any(|option| option.is_required_set() && option.is_hide_short_help_set()), "{help}");
+        assert!(help.contains(FOOTER), "{help}");
+        command.get_subcommands_mut().filter(|each| each.get_name() != "help").for_each(check_short_help);
+    }
+
+    #[test]
+    fn every_short_help_is_bounded_and_has_the_required_options() {
+        check_short_help(&mut shortened(CommandLine::command(), "syndic"));
+    }
+
+    #[test]
+    fn every_rare_option_exists() {
+        let root = CommandLine::command();
+        for (path, options) in RARE_OPTIONS {
+            let command = path.split(' ').skip(1).fold(&root, |parent, name| parent.find_subcommand(name).unwrap());
+            for name in options.split(' ') {
+                assert!(command.get_arguments().any(|option| option.get_long() == Some(name)), "{path} --{name}");
+            }
+        }
+    }
 
     #[test]
     fn every_command_is_in_exactly_one_group() {

@@ -40,7 +40,7 @@ pub struct Init {
     #[arg(long = "operator-key", required = true)]
     pub operator_keys: Vec<PublicKey>,
     /// How many of the operator keys must sign together.
-    #[arg(long, default_value_t = 1)]
+    #[arg(long, default_value_t = 1, hide_short_help = true)]
     pub operator_threshold: u32,
     /// The directory for the configuration, keys and data. Created if it does not exist.
     #[arg(long, default_value = ".")]
@@ -58,10 +58,11 @@ pub struct Init {
     #[arg(long, value_name = "FILE")]
     pub join: Option<PathBuf>,
     /// Create an observer node, which follows the chain and never votes.
-    #[arg(long)]
+    #[arg(long, hide_short_help = true)]
     pub observer: bool,
     /// Length of the reveal chain: the number of leader slots that it covers.
     #[arg(long, default_value_t = REVEAL_LINKS_DEFAULT, value_parser = clap::value_parser!(u32).range(1024..=i64::from(REVEAL_LINKS_MAX)))]
+    #[arg(hide_short_help = true)]
     pub reveal_links: u32,
 }
 
@@ -72,10 +73,10 @@ pub struct Listening {
     #[arg(long = "tls-host", value_name = "HOST", value_delimiter = ',', value_parser = super::certificate::host)]
     pub tls_hosts: Vec<String>,
     /// Address and port of the public listener, for phones and tills.
-    #[arg(long, requires = "public_url")]
+    #[arg(long, requires = "public_url", hide_short_help = true)]
     pub public: Option<String>,
     /// URL at which visitors reach the public listener.
-    #[arg(long, value_name = "URL", requires = "public")]
+    #[arg(long, value_name = "URL", requires = "public", hide_short_help = true)]
     pub public_url: Option<String>,
     /// Address and port of the metrics listener, for Prometheus and load balancers.
     #[arg(long)]

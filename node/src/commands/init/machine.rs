@@ -26,6 +26,7 @@ pub struct Machine {
     node_key: Option<PathBuf>,
     /// With --standby: rebuild a lost first machine, given the registered link key of the second one.
     #[arg(long, value_name = "KEY", requires = "standby", conflicts_with_all = ["operator_keys", "observer", "replica"])]
+    #[arg(hide_short_help = true)]
     link_key: Option<PublicKey>,
     /// Create a member's replica, which follows that member's nodes, serves the API and never votes.
     #[arg(long, requires_all = ["join", "upstream"], conflicts_with_all = ["operator_keys", "observer", "peers", "journal"])]
@@ -34,13 +35,13 @@ pub struct Machine {
     #[arg(long, requires = "replica", conflicts_with_all = ["operator_keys", "observer", "standby", "peers", "journal"])]
     upstream: Option<String>,
     /// Keep the vote journal in this directory instead of the data directory.
-    #[arg(long, value_name = "DIR")]
+    #[arg(long, value_name = "DIR", hide_short_help = true)]
     journal: Option<PathBuf>,
     /// Wrap the node's keys with this PKCS#11 key (pkcs11:...), which is generated if it does not exist.
-    #[arg(long, value_name = "URI", requires = "key_wrap_pin")]
+    #[arg(long, value_name = "URI", requires = "key_wrap_pin", hide_short_help = true)]
     key_wrap: Option<String>,
     /// The file that holds the PIN for --key-wrap.
-    #[arg(long, value_name = "FILE", requires = "key_wrap")]
+    #[arg(long, value_name = "FILE", requires = "key_wrap", hide_short_help = true)]
     key_wrap_pin: Option<PathBuf>,
 }
 
