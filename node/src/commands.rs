@@ -5,6 +5,8 @@ pub mod certificate;
 pub mod check_backup;
 pub mod check_config;
 #[doc(hidden)]
+pub mod configure;
+#[doc(hidden)]
 pub mod dev;
 pub mod doctor;
 pub mod init;

@@ -4,7 +4,7 @@ use clap::{CommandFactory, Parser, Subcommand};
 use std::path::PathBuf;
 use std::process::ExitCode;
 use syndic_node::commands::{
-    backup, certificate, check_backup, check_config, check_user, dev, doctor, init, move_journal, move_records,
+    backup, certificate, check_backup, check_config, check_user, configure, dev, doctor, init, move_journal, move_records,
     new_node_key, new_vote_key, promote, recover, restore, run, take_over, token, verify, wrap_keys,
 };
 use syndic_node::config::Config;
@@ -48,6 +48,15 @@ enum Command {
         listening: init::Listening,
         #[command(flatten)]
         machine: Box<init::Machine>,
+    },
+    /// Change settings in the configuration file. Nothing is written if a key or value is invalid.
+    Configure {
+        /// The configuration file.
+        #[arg(long, default_value = "node.toml", env = "SYNDIC_CONFIG")]
+        config: PathBuf,
+        /// KEY=VALUE sets a key. For a list, KEY+=ITEM adds an item and KEY-=ITEM removes one.
+        #[arg(value_name = "CHANGE", required = true, value_parser = read_pair)]
+        changes: Vec<(String, String)>,
     },
     /// Run the node until it receives SIGTERM or SIGINT. SIGHUP reloads peers, replicas, backfill, log level,
     /// certificates, tokens and customer names.
@@ -228,6 +237,7 @@ fn main() -> ExitCode {
     }
     let result = match Arguments::parse().command {
         Command::Init { init, listening, machine } => init::execute_for(&init, &listening, &machine),
+        Command::Configure { config, changes } => configure::execute(&config, &changes),
         Command::Dev(options) => dev::execute(&options),
         Command::TakeOver(place) => load_for_stores(&place).and_then(|config| take_over::execute(&config)),
         Command::Doctor { place, json } => load(&place).and_then(|config| doctor::execute(&config, json)),

@@ -125,6 +125,7 @@ pub fn execute_for(init: &Init, listening: &Listening, machine: &Machine) -> Res
         ["node.toml", "institution.json", "genesis.json"].map(|name| init.dir.join(name));
     let refused = |reason: &dyn std::fmt::Display| said(format!("no files were created: {reason}"));
     let text = configuration_text(init) + &listening.text() + &machine.text()?;
+    let text = machine.with_shared_settings(init, text).map_err(|error| refused(&error))?;
     let config = Config::parse(&configuration, &text).map_err(|error| refused(&option_fault(&error)))?;
     let config = Config { file: Some(configuration.clone()), ..config };
     check_directory(init, &config)?;
@@ -166,7 +167,12 @@ pub fn execute_for(init: &Init, listening: &Listening, machine: &Machine) -> Res
         write_new(&founding, &format!("{}\n", serde_json::to_string_pretty(&entry).map_err(said)?))?;
         None
     };
-    write_new(&configuration, &text)?;
+    if machine.settings_from.is_some() {
+        // `bank_database` may contain a password.
+        machine::write_secret(&configuration, text.as_bytes())?;
+    } else {
+        write_new(&configuration, &text)?;
+    }
     say!("created {} and the keys for the node of {}", configuration.display(), init.institution);
     if !listening.tls_hosts.is_empty() {
         super::certificate::create(&config, &listening.tls_hosts, super::certificate::VALIDITY_DEFAULT)?;

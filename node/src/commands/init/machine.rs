@@ -1,12 +1,13 @@
 //! The options of `syndic-node init` for a further machine of a member, and for where a node keeps its keys.
 
 use super::{Init, write_new};
+use crate::commands::configure::changed;
 use crate::commands::new_vote_key::make_vote_key;
 use std::io::Write;
 use std::os::unix::fs::OpenOptionsExt;
 use std::path::{Path, PathBuf};
 use syndic_api_schema::families::standby::StandbyFile;
-use syndic_node_core::config::Config;
+use syndic_node_core::config::{Config, Source};
 use syndic_node_core::keys::node_key::KeyFile;
 use syndic_node_core::process::entropy;
 use syndic_node_core::process::run_error::{RunError, said};
@@ -34,6 +35,10 @@ pub struct Machine {
     /// With --replica: the comma-separated nodes to follow, as KEY@host:port.
     #[arg(long, requires = "replica", conflicts_with_all = ["operator_keys", "observer", "standby", "peers", "journal"])]
     upstream: Option<String>,
+    /// With --standby or --replica: copy the bank store's settings from the validator's node.toml. A standby also gets
+    /// its peers and replicas.
+    #[arg(long, value_name = "FILE", conflicts_with_all = ["operator_keys", "observer"])]
+    pub(super) settings_from: Option<PathBuf>,
     /// Keep the vote journal in this directory instead of the data directory.
     #[arg(long, value_name = "DIR", hide_short_help = true)]
     journal: Option<PathBuf>,
@@ -61,6 +66,26 @@ impl Machine {
         ];
         let line = |(key, value): (&str, Option<String>)| Some(format!("{key} = {}\n", toml::Value::from(value?)));
         Ok(keys.into_iter().filter_map(line).collect())
+    }
+
+    /// Adds the settings that all machines of a bank share. Keys, listeners and storage stay this machine's own.
+    pub(super) fn with_shared_settings(&self, init: &Init, mut text: String) -> Result<String, RunError> {
+        let Some(path) = &self.settings_from else { return Ok(text) };
+        if !self.standby && !self.replica {
+            return Err(said("--settings-from needs --standby or --replica"));
+        }
+        let source = Config::load(path, std::iter::empty(), &[]).map_err(said)?;
+        if source.institution != init.institution {
+            return Err(said(format!("{} configures a node of {}", path.display(), source.institution)));
+        }
+        for (key, value, _) in source.effective.iter().filter(|(.., origin)| *origin == Source::File) {
+            if key.starts_with("bank_") {
+                text = changed(text, key, value)?;
+            } else if self.standby && ["peers", "standby_peers", "replicas"].contains(key) {
+                text = changed(text, &format!("{key}+"), value)?;
+            }
+        }
+        Ok(text)
     }
 
     /// Refuses options that would create a machine which cannot work.
@@ -100,8 +125,8 @@ impl Machine {
             None => (
                 Registration::new(code, &make_key(config, &init.dir.join("link.key"))?, candidate),
                 format!(
-                    "ask the other members to let its address through their firewalls, and to add {code}=HOST:{} to \
-                     `standby_peers`",
+                    "ask the other members to let its address through their firewalls, and to run \
+                     `syndic-node configure standby_peers+={code}=HOST:{}`",
                     config.listen.port()
                 ),
             ),
@@ -126,7 +151,7 @@ pub(super) fn make_replica(config: &Config) -> Result<String, RunError> {
     let key = make_key(config, &config.node_key)?.public();
     Ok(format!(
         "{SHARE_RECORDS}\n\
-         add this replica's key to `replicas` in the node.toml of each upstream node, and send that node SIGHUP:\n  \
+         add this replica's key on each upstream node with `syndic-node configure replicas+=KEY`, and reload it:\n  \
          replicas = \"{key}\""
     ))
 }
@@ -140,9 +165,13 @@ fn make_key(config: &Config, path: &Path) -> Result<SecretKey, RunError> {
 /// Copies a key file as it is: it may be wrapped, and may hold earlier keys.
 fn copy_secret(source: &Path, target: &Path) -> Result<(), RunError> {
     let bytes = std::fs::read(source).map_err(|error| said(format!("{}: {error}", source.display())))?;
+    write_secret(target, &bytes)
+}
+
+pub(super) fn write_secret(target: &Path, bytes: &[u8]) -> Result<(), RunError> {
     let failed = |error: std::io::Error| said(format!("{}: {error}", target.display()));
     let mut file = std::fs::OpenOptions::new().write(true).create_new(true).mode(0o600).open(target).map_err(failed)?;
-    file.write_all(&bytes).and_then(|()| file.sync_all()).map_err(failed)
+    file.write_all(bytes).and_then(|()| file.sync_all()).map_err(failed)
 }
 
 #[cfg(test)]
@@ -209,6 +238,27 @@ mod tests {
         let identity = Identity::read(&config).unwrap();
         assert_eq!(identity.terms.author_of(&identity.node_key.public()), None);
         assert!(!VoteJournal::is_expected(&config.data));
+    }
+
+    #[test]
+    fn a_further_machine_copies_only_the_shared_settings_of_its_own_bank() {
+        let directory = tempfile::tempdir().unwrap();
+        found(directory.path());
+        let text = "institution = 'AB'\npeers = 'CD=cd:1'\nbank_retention = '3650d'\ndata = 'elsewhere'";
+        std::fs::write(directory.path().join("first.toml"), text).unwrap();
+        let made = |name: &str, source: &str, options: &[&str]| {
+            create(directory.path(), name, &[options, &["--settings-from", source]].concat())
+        };
+        let standby = ["--standby", "--node-key", "@/AB/node.key", "--peers", "AB=ab:1"];
+        let upstream = format!("{}@ab:1", key(1).public());
+        let replica = ["--replica", "--upstream", upstream.as_str()];
+        for (name, options, peers) in [("second", standby.as_slice(), "AB=ab:1,CD=cd:1"), ("replica", replica.as_slice(), "")] {
+            let config = made(name, "@/first.toml", options).unwrap();
+            assert_eq!(["peers", "bank_retention", "data"].map(|key| config.setting(key)), [peers, "3650d", "data"]);
+        }
+        let refused = made("wrong", "@/CD/node.toml", &replica).unwrap_err();
+        assert!(refused.to_string().contains("a node of CD"), "{refused}");
+        assert!(!directory.path().join("wrong").exists());
     }
 
     #[test]
