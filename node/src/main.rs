@@ -206,6 +206,11 @@ enum Command {
     Manual { directory: PathBuf },
 }
 
+/// A manual page would not describe the options that `-h` hides.
+fn for_manual(command: clap::Command) -> clap::Command {
+    command.mut_args(|option| option.hide_short_help(false)).mut_subcommands(for_manual)
+}
+
 fn read_pair(text: &str) -> Result<(String, String), String> {
     let (key, value) = text.split_once('=').ok_or_else(|| "expected KEY=VALUE".to_owned())?;
     Ok((key.to_owned(), value.to_owned()))
@@ -253,7 +258,7 @@ fn main() -> ExitCode {
             std::io::Write::write_all(&mut std::io::stdout(), &script)
                 .map_err(|error| RunError::Said(error.to_string()))
         }
-        Command::Manual { directory } => clap_mangen::generate_to(Arguments::command(), &directory)
+        Command::Manual { directory } => clap_mangen::generate_to(for_manual(Arguments::command()), &directory)
             .map_err(|error| RunError::Said(format!("{}: {error}", directory.display()))),
         Command::Run(place) => signals::survive_hangup()
             .map_err(|error| RunError::Said(format!("cannot install signal handlers: {error}")))

@@ -22,7 +22,7 @@ const GROUPS: [(&str, &str); 8] = [
 const FOOTER: &str = "-h shows the common options, and --help shows all.";
 
 /// What `-h` leaves out of every command, besides the connection options.
-const SIGNING_OPTIONS: &str = "unsigned for-approval reference idempotency-key allow-similar timeout valid-for";
+const SIGNING_OPTIONS: &str = "unsigned for-approval approval-owner approval-within reference idempotency-key allow-similar timeout valid-for";
 
 const FILE_OPTIONS: &str = "delimiter sheet ignore-column ignore-titles book-separately payee payer-key \
     open-accounts operator-key accept-changes revive only-new early status-report in-flight \
@@ -54,7 +54,7 @@ pub(crate) fn arranged(error: clap::Error) -> clap::Error {
     grouped(if is_short { shortened(command, "syndic") } else { command }).try_get_matches().err().unwrap_or(error)
 }
 
-/// Hides options only once `-h` is asked for. As an attribute, `hide_short_help` would also change the layout of `--help`.
+/// Hides options only once `-h` is asked for: as an attribute, `hide_short_help` drops their text from the manual pages.
 fn shortened(command: Command, path: &str) -> Command {
     let rare = RARE_OPTIONS.iter().find(|(name, _)| *name == path).map_or("", |(_, options)| *options);
     let footer = command.get_after_help().map_or_else(|| FOOTER.to_owned(), |text| format!("{text}\n\n{FOOTER}"));

@@ -41,11 +41,11 @@ pub(crate) const LIFETIME_DEFAULT: u64 = 14 * DAY;
 #[derive(Debug, Clone, Default, Args)]
 pub(crate) struct RequestArguments {
     /// Account or institution whose keys approve [default: the one that --key belongs to]
-    #[arg(long, value_name = "OWNER", requires = "for_approval", value_parser = owner, hide_short_help = true)]
+    #[arg(long, value_name = "OWNER", requires = "for_approval", value_parser = owner)]
     approval_owner: Option<Actor>,
 
     /// How long the request waits for approval, such as 36h [default: 14d]
-    #[arg(long, value_name = "TIME", requires = "for_approval", value_parser = duration, hide_short_help = true)]
+    #[arg(long, value_name = "TIME", requires = "for_approval", value_parser = duration)]
     approval_within: Option<u64>,
 }
 
