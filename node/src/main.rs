@@ -4,8 +4,8 @@ use clap::{CommandFactory, Parser, Subcommand};
 use std::path::PathBuf;
 use std::process::ExitCode;
 use syndic_node::commands::{
-    backup, certificate, check_backup, check_config, check_user, configure, dev, doctor, init, move_journal, move_records,
-    new_node_key, new_vote_key, promote, recover, restore, run, take_over, token, verify, wrap_keys,
+    backup, certificate, check_backup, check_config, check_user, configure, dev, doctor, init, move_journal,
+    move_records, new_node_key, new_vote_key, promote, recover, restore, run, take_over, token, verify, wrap_keys,
 };
 use syndic_node::config::Config;
 use syndic_node::run::RunError;

@@ -22,7 +22,8 @@ const GROUPS: [(&str, &str); 8] = [
 const FOOTER: &str = "-h shows the common options, and --help shows all.";
 
 /// What `-h` leaves out of every command, besides the connection options.
-const SIGNING_OPTIONS: &str = "unsigned for-approval approval-owner approval-within reference idempotency-key allow-similar timeout valid-for";
+const SIGNING_OPTIONS: &str =
+    "unsigned for-approval approval-owner approval-within reference idempotency-key allow-similar timeout valid-for";
 
 const FILE_OPTIONS: &str = "delimiter sheet ignore-column ignore-titles book-separately payee payer-key \
     open-accounts operator-key accept-changes revive only-new early status-report in-flight \

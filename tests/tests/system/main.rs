@@ -128,6 +128,7 @@ mod process {
         mod bridge_rig;
         mod bridge_sinks;
         mod interbank;
+        mod short_help;
     }
 
     mod market {

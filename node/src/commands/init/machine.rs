@@ -252,7 +252,9 @@ mod tests {
         let standby = ["--standby", "--node-key", "@/AB/node.key", "--peers", "AB=ab:1"];
         let upstream = format!("{}@ab:1", key(1).public());
         let replica = ["--replica", "--upstream", upstream.as_str()];
-        for (name, options, peers) in [("second", standby.as_slice(), "AB=ab:1,CD=cd:1"), ("replica", replica.as_slice(), "")] {
+        for (name, options, peers) in
+            [("second", standby.as_slice(), "AB=ab:1,CD=cd:1"), ("replica", replica.as_slice(), "")]
+        {
             let config = made(name, "@/first.toml", options).unwrap();
             assert_eq!(["peers", "bank_retention", "data"].map(|key| config.setting(key)), [peers, "3650d", "data"]);
         }
