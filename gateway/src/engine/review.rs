@@ -78,6 +78,13 @@ impl Engine {
         let answer =
             |is_held: bool| if is_held { Screened::Unknown } else { given.next().unwrap_or(Screened::Unknown) };
         let mut answers: Vec<Screened> = held.into_iter().map(answer).collect();
+        // Whatever made the hook reject a pull's payment also matches its refusal, for which the shop waits.
+        for (answer, line) in answers.iter_mut().zip(lines) {
+            let is_bare_refusal = matches!(line.kind, LineKind::Refusal { .. }) && line.remittance.as_str().is_empty();
+            if is_bare_refusal && matches!(answer, Screened::Reject(_)) {
+                *answer = Screened::Accept;
+            }
+        }
         for (answer, objection) in answers.iter_mut().zip(objections) {
             if let Some(reason) = objection {
                 *answer = Screened::Reject(*reason);
@@ -196,7 +203,7 @@ impl Engine {
         let (now, mut answer) = (self.now(), HeldPayments::default());
         let listed: Vec<Hold> = self.log(|log| {
             let (mut open, mut others): (Vec<&Hold>, Vec<&Hold>) =
-                log.holds.values().partition(|hold| hold.is_undecided(now));
+                log.holds.values().filter(|hold| hold.is_listed(now)).partition(|hold| hold.is_undecided(now));
             open.sort_by_key(|hold| hold.time);
             others.sort_by_key(|hold| Reverse(hold.decision.as_ref().map_or(hold.time, |(_, time, _)| *time)));
             answer.undecided = u32::try_from(open.len()).unwrap_or(u32::MAX);

@@ -2,7 +2,8 @@
 //!
 //! - what the ledger refuses is answered with a refusal under the same idempotency key, so no line holds up its channel;
 //! - a pull's payment names the shop's request, and enters the queue like any other. If the request has ended, it comes back;
-//! - a payment code's transaction cannot claim that key, but its id and its code each serve once.
+//! - a payment code's transaction cannot claim that key, but its id and its code each serve once. A node's refusal of it
+//!   is not final, so another gateway may still get it applied: only the shop's request decides the sale.
 
 use super::PrivateBooks;
 use super::booking::{Entry, fitted};

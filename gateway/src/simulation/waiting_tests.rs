@@ -3,7 +3,7 @@
 use super::restore_tests::resume;
 use super::shared_accounts::DEPOSIT_MILLISECONDS;
 use super::world::{
-    AB, CD, EMPLOYER, HELD_BY_RECEIVER, HELD_BY_SENDER, OPEN, SETTLEMENT, UNDECIDED, account, currency,
+    AB, CD, EMPLOYER, HELD_BY_RECEIVER, HELD_BY_SENDER, LISTED_BY_RECEIVER, LISTED_BY_SENDER, OPEN, SETTLEMENT, UNDECIDED, account, currency,
 };
 use super::{LIFETIME_MILLISECONDS, STEPS_MAX, Simulation};
 use crate::engine::Job;
@@ -356,4 +356,16 @@ fn a_recall_waits_for_its_held_payment_and_delays_no_other() {
         review(&mut simulation, bank, 1, true);
         simulation.run_until("the recall is delivered", |own| own.outcomes(AB) == "settled settled settled");
     }
+}
+
+#[test]
+fn screening_rejects_a_refusal_only_if_it_has_a_text() {
+    let mut simulation = upgraded(1, 1, &[AB, CD]);
+    let kind = LineKind::Refusal { original: Uetr::derive(super::world::CHAIN, b"pull"), reason: Reason::RR04 };
+    for shop in [LISTED_BY_RECEIVER, LISTED_BY_RECEIVER, LISTED_BY_SENDER] {
+        simulation.world().order(kind, account(AB, ALICE), account(CD, shop), 0);
+    }
+    change_first(&simulation, |line| line.remittance = clean_text("call me"));
+    simulation.run_for(20_000);
+    assert_eq!(simulation.outcomes(AB), "RR04 settled settled");
 }

@@ -62,6 +62,11 @@ impl Hold {
         self.status(now) == HeldStatus::Held
     }
 
+    /// The log forgets a hold only at a checkpoint, which a quiet bank may never reach.
+    pub(crate) fn is_listed(&self, now: Timestamp) -> bool {
+        now.since(self.time) < super::MEMORY_MILLISECONDS
+    }
+
     pub(crate) fn describe(&self, keys: &[Opener], now: Timestamp) -> Result<HeldPayment, Fault> {
         let id = hex::encode(self.id);
         let own = keys.iter().find_map(|key| Particulars::open(&self.sealed, key)).ok_or_else(|| {
@@ -143,5 +148,20 @@ impl Particulars {
         unwrap_key(&AesKey::new_decrypt(&key.own_key(KEY_CONTEXT)).ok()?, None, &mut plaintext, sealed).ok()?;
         plaintext.truncate(plaintext.iter().rposition(|byte| *byte != 0)?);
         codec::decode(&plaintext, LOG_ENTRY_BYTES_MAX).ok()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use syndic_types::calendar::DAY;
+
+    #[test]
+    fn an_abandoned_hold_expires_and_then_leaves_the_list() {
+        let day = |number: u64| Timestamp::new(number * DAY);
+        let (time, expires, sealed) = (day(0), day(5), Vec::new());
+        let hold = Hold { entry: 0, id: [0; 20], origin: None, time, expires, sealed, decision: None, is_settled: None };
+        let states = [4, 29, 30].map(day).map(|now| hold.is_listed(now).then(|| hold.status(now)));
+        assert_eq!(states, [Some(HeldStatus::Held), Some(HeldStatus::Expired), None]);
     }
 }
