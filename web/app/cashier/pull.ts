@@ -5,7 +5,7 @@ import { codecs, encode, fromHex, type Instruction, paymentId } from '@syndic/sd
 import { message } from '../shared/deposits.ts';
 import { UserError } from '../shared/errors.ts';
 import { defineMessages } from '../shared/i18n.ts';
-import { ledgerAt } from '../shared/ledgers.ts';
+import { ledgerAt, loadDirectory, profileOf } from '../shared/ledgers.ts';
 import { acknowledge, submitOnce } from '../shared/once.ts';
 import { bankOf, openProxy } from '../shared/other-banks.ts';
 import { payWithCode, readPaymentCode } from '../shared/payment-code.ts';
@@ -18,10 +18,12 @@ import type { Till } from './session.ts';
 const t = defineMessages(
   {
     useQr: 'This customer’s payment code does not work at this bank’s tills. Charge by QR code instead.',
+    useTransfer: 'This customer’s bank does not take payment codes from other banks’ tills. Ask for a bank transfer.',
     notAllowed: 'This code is from another bank, and this till may not request payments. Ask for another way to pay.',
   },
   {
     useQr: '该顾客的付款码无法在本行的收银台使用，请改用二维码收款。',
+    useTransfer: '该顾客的开户银行不支持在他行收银台使用付款码，请改用银行转账。',
     notAllowed: '这是他行的付款码，而本收银台无权发起收款。请改用其他支付方式。',
   },
 );
@@ -33,7 +35,9 @@ export async function needsPull(till: Till, sale: Sale, customer: string): Promi
   const route = await routeOf(sale, customer);
   if (route.kind === 'local') return false;
   if (!till.canCharge) throw new UserError(t.notAllowed);
+  const books = profileOf(await loadDirectory(), bankOf(customer))?.books;
   if (route.tier === 'shared') throw new UserError(t.useQr);
+  if (books === 'core') throw new UserError(t.useTransfer);
   await ledgerAt(bankOf(customer));
   return true;
 }

@@ -21,6 +21,8 @@ export interface Claimant {
   /** The money has yet to pass from one bank to another. */
   isSent?: boolean;
   deposit?: string;
+  /** The claim on a private ledger, which its gateway delivers. */
+  payment?: string;
 }
 
 export interface Claim extends Claimant {

@@ -160,7 +160,7 @@ function Received({ view, by, account, isSent }: Claimant & { view: GiftView }) 
   return (
     <section class="card stack center">
       <h2 ref={heading} class="gift-received" tabIndex={-1}>
-        <Icon name="check" />
+        {!isOnItsWay && <Icon name="check" />}
         {isOnItsWay ? t.sent(account) : arrived}
       </h2>
       {isOnItsWay && <p class="muted small">{t.sentHint}</p>}

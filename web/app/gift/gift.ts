@@ -28,7 +28,7 @@ export interface GiftView {
   /** The accounts of this browser's wallet. */
   accounts: string[];
   claimant?: Claimant;
-  /** What the claimant's bank has done with a deposited share. */
+  /** What the claimant's bank has done with the share. Absent while that is not known. */
   delivery?: Api['DepositStatus']['status'];
   /** Only the wallet's seed gives its key on another ledger. */
   needsPin: boolean;
@@ -76,6 +76,16 @@ function stateOf({ on, gift, voucher, share, accounts }: Omit<GiftView, 'state'>
   return gift.is_paused ? 'paused' : 'open';
 }
 
+async function deliveryOf(on: Ledger, gift: string, { deposit, payment }: Claimant): Promise<GiftView['delivery']> {
+  if (deposit) return (await findDeposit(deposit, on.client))?.status;
+  if (!payment) return undefined;
+  // While no gateway answers, the page still shows the claim, as unconfirmed.
+  const options = { path: { gift }, query: { payment } };
+  const found = await on.client.find('/v1/gifts/{gift}/delivery', options).catch(() => undefined);
+  if (found?.state === 'settled') return 'accepted';
+  return found?.state === 'returned' ? 'rejected' : undefined;
+}
+
 /** Returns null if the ledger with the id `at` has no such gift. */
 export async function loadGift(secret: Uint8Array, at: string): Promise<GiftView | null> {
   const [key, on] = [publicKeyOf(secret), await ledgerAt(at)];
@@ -86,7 +96,7 @@ export async function loadGift(secret: Uint8Array, at: string): Promise<GiftView
   const known = claimants.get(key) ?? storedClaimant(key);
   const share = gift.claimed.find(({ by }) => by === known?.by || (on.id !== SHARED && accounts.includes(by)));
   const claimant = share && (share.by === known?.by ? known : { by: share.by, account: share.by, isSent: !!on.id });
-  const delivery = claimant?.deposit ? (await findDeposit(claimant.deposit, on.client))?.status : undefined;
+  const delivery = claimant && (await deliveryOf(on, key, claimant));
   const found = voucher && voucher.terms.worth === undefined ? await findCard(key, on.client) : undefined;
   const needsPin = on !== ownLedger && voucher !== undefined && wallet?.hasPin === true;
   const isPublic = on !== ownLedger && !voucher && (on.id === SHARED || !(await ownNetwork()).sharedChain);
@@ -120,8 +130,9 @@ export async function claim(secret: Uint8Array, view: GiftView, account?: string
   const { instruction, ...claimant } = await (account ? claimFor(on, gift, account, false) : walletClaim(view, pin));
   if (account || on !== ownLedger) rememberClaimant(gift.gift, claimant);
   const outcome = await on.client.send([instruction], [await signerOf(secret)], { validFor: 60_000, patience: 20_000 });
-  if (outcome.state === 'applied' && instruction.type === 'Direct') {
-    rememberClaimant(gift.gift, { ...claimant, deposit: paymentId(outcome.status.id, 0) });
+  if (outcome.state === 'applied' && claimant.isSent) {
+    const id = paymentId(outcome.status.id, 0);
+    rememberClaimant(gift.gift, { ...claimant, ...(instruction.type === 'Direct' ? { deposit: id } : { payment: id }) });
   }
   if (outcome.state === 'refused' && outcome.refusal.code !== 'gift_claimed') throw new RefusalError(outcome.refusal);
   if (outcome.state === 'expired') throw new CodedError('expired');

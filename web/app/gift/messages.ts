@@ -24,7 +24,7 @@ export const t = defineMessages(
     voucherStays: 'A voucher cannot go to an account number at another bank. Open this link in your wallet there.',
     isPublic: 'The amount is visible to all banks of the network. An account on a private ledger stays hidden.',
     pin: 'Your wallet’s PIN',
-    sent: (account: string) => `It was sent to account ${account}`,
+    sent: (account: string) => `Delivery to account ${account} is not confirmed yet`,
     sentHint: 'It usually arrives within seconds. If the account’s bank refuses it, it goes back to the sender.',
     rejected: (account: string) =>
       `The bank of account ${account} did not take this share. It went back to the sender.`,
@@ -98,7 +98,7 @@ export const t = defineMessages(
     voucherStays: '卡券不能领取到他行账号，请在你该行的卡包中打开此链接。',
     isPublic: '金额对本网络的所有银行可见，私有账本上的账户不会公开。',
     pin: '卡包解锁密码',
-    sent: (account) => `已转往账户 ${account}`,
+    sent: (account) => `尚未确认账户 ${account} 是否到账`,
     sentHint: '通常几秒内到账。如开户银行拒收，款项将退还对方。',
     rejected: (account) => `账户 ${account} 的开户银行未接收这笔款项，已退还对方。`,
     otherAccount: '领取到其他账户',
