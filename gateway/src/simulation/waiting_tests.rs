@@ -3,7 +3,8 @@
 use super::restore_tests::resume;
 use super::shared_accounts::DEPOSIT_MILLISECONDS;
 use super::world::{
-    AB, CD, EMPLOYER, HELD_BY_RECEIVER, HELD_BY_SENDER, LISTED_BY_RECEIVER, LISTED_BY_SENDER, OPEN, SETTLEMENT, UNDECIDED, account, currency,
+    AB, CD, EMPLOYER, HELD_BY_RECEIVER, HELD_BY_SENDER, LISTED_BY_RECEIVER, LISTED_BY_SENDER, OPEN, SETTLEMENT,
+    UNDECIDED, account, currency,
 };
 use super::{LIFETIME_MILLISECONDS, STEPS_MAX, Simulation};
 use crate::engine::Job;

@@ -160,7 +160,8 @@ mod tests {
     fn an_abandoned_hold_expires_and_then_leaves_the_list() {
         let day = |number: u64| Timestamp::new(number * DAY);
         let (time, expires, sealed) = (day(0), day(5), Vec::new());
-        let hold = Hold { entry: 0, id: [0; 20], origin: None, time, expires, sealed, decision: None, is_settled: None };
+        let hold =
+            Hold { entry: 0, id: [0; 20], origin: None, time, expires, sealed, decision: None, is_settled: None };
         let states = [4, 29, 30].map(day).map(|now| hold.is_listed(now).then(|| hold.status(now)));
         assert_eq!(states, [Some(HeldStatus::Held), Some(HeldStatus::Expired), None]);
     }
