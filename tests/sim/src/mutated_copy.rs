@@ -5,7 +5,7 @@
 //! - faults that replace the same text follow each other in one such chain; no other two overlap;
 //! - the lowest crate reads the environment, once; all others ask there.
 
-use crate::mutations::MUTATIONS;
+use crate::mutations::{MUTATIONS, Mutation};
 use crate::pure_copy::{Speed, prepare_rewritten};
 use std::collections::BTreeMap;
 use std::io;
@@ -60,10 +60,22 @@ fn switches() -> String {
 ///
 /// # Errors
 /// The fault whose text is not there once, or overlaps another one's.
-pub fn with_faults(file: &Path, mut text: String) -> Result<String, String> {
+pub fn with_faults(file: &Path, text: String) -> Result<String, String> {
+    with_switches(MUTATIONS, is_on, file, text)
+}
+
+fn is_on(number: usize) -> String {
+    format!("syndic_types::mutation::is_on({number})")
+}
+
+/// The same for any list of faults. `condition` gives the expression that tells whether the fault with an index is on.
+///
+/// # Errors
+/// As [`with_faults`].
+pub fn with_switches(mutations: &[Mutation], condition: fn(usize) -> String, file: &Path, mut text: String) -> Result<String, String> {
     // By what is replaced, and where it begins: the faults that do so.
     let mut replaced: BTreeMap<_, Vec<_>> = BTreeMap::new();
-    for (number, mutation) in MUTATIONS.iter().enumerate() {
+    for (number, mutation) in mutations.iter().enumerate() {
         for (_, from, to) in mutation.changes.iter().filter(|(of, _, _)| file == Path::new(of)) {
             let found: Vec<usize> = text.match_indices(*from).map(|(begin, _)| begin).collect();
             let [begin] = found.as_slice() else {
@@ -80,15 +92,15 @@ pub fn with_faults(file: &Path, mut text: String) -> Result<String, String> {
         if end > next {
             return Err(format!("the texts of two faults overlap in {}: {from}", file.display()));
         }
-        text.replace_range(begin..end, &switch(from, &faults));
+        text.replace_range(begin..end, &switch(from, &faults, condition));
         next = begin;
     }
     Ok(text)
 }
 
 /// What stands in the place of a text: the faults, each if it is on, else the text.
-fn switch(text: &str, faults: &[(usize, &str)]) -> String {
-    let fault = |(number, to): &(usize, &str)| format!("if syndic_types::mutation::is_on({number}) {{ {to} }} else ");
+fn switch(text: &str, faults: &[(usize, &str)], condition: fn(usize) -> String) -> String {
+    let fault = |(number, to): &(usize, &str)| format!("if {} {{ {to} }} else ", condition(*number));
     let chain: String = faults.iter().map(fault).collect();
     // An expression may be a part of a longer one; statements are not.
     if text.ends_with([';', '}']) { format!("{chain}{{ {text} }}") } else { format!("({chain}{{ {text} }})") }
@@ -101,8 +113,8 @@ mod tests {
     #[test]
     fn an_expression_keeps_its_place_in_a_longer_one_and_faults_of_one_text_make_a_chain() {
         let on = "syndic_types::mutation::is_on";
-        let two = switch("a < b", &[(3, "a <= b"), (5, "true")]);
+        let two = switch("a < b", &[(3, "a <= b"), (5, "true")], is_on);
         assert_eq!(two, format!("(if {on}(3) {{ a <= b }} else if {on}(5) {{ true }} else {{ a < b }})"));
-        assert_eq!(switch("keep();", &[(0, "")]), format!("if {on}(0) {{  }} else {{ keep(); }}"));
+        assert_eq!(switch("keep();", &[(0, "")], is_on), format!("if {on}(0) {{  }} else {{ keep(); }}"));
     }
 }

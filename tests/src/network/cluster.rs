@@ -9,6 +9,7 @@
 mod commands;
 mod machine;
 
+pub use commands::is_waiting;
 pub(crate) use machine::Machine;
 
 use super::processes::{Network, REVEAL_LINKS, usual_parameters};
@@ -36,6 +37,7 @@ pub struct Cluster {
     clients: PausedRuntime,
     switch: Switch,
     latency: RefCell<Latency>,
+    pacer: RefCell<Option<Box<dyn Fn() -> bool>>>,
     elapsed: Cell<Duration>,
     /// The date minus `elapsed`.
     origin: Cell<Timestamp>,
@@ -74,6 +76,14 @@ impl Cluster {
         Self::create(codes, parameters, REVEAL_LINKS)
     }
 
+    /// Founds a second ledger in this thread's cluster. Drop it before the first.
+    pub fn found_another(codes: &[&str], parameters: &str) -> Network {
+        let network = Network::found_in(scratch_directory(), codes, parameters, REVEAL_LINKS);
+        let ahead = date_genesis(&network).get().saturating_sub(Self::current().unwrap().now().get());
+        Self::skip(Duration::from_millis(ahead));
+        network
+    }
+
     fn create(codes: &[&str], parameters: &str, links: u32) -> Network {
         assert!(Self::current().is_none(), "a test can have one cluster at a time");
         let network = Network::found_in(scratch_directory(), codes, parameters, links);
@@ -85,6 +95,7 @@ impl Cluster {
             clients: PausedRuntime::new(Duration::ZERO, || {}),
             switch: Switch::default(),
             latency: RefCell::new(Box::new(|_, _| Some(Duration::ZERO))),
+            pacer: RefCell::default(),
             elapsed: Cell::default(),
             origin: Cell::new(origin),
             directory,
@@ -145,6 +156,7 @@ impl Cluster {
     }
 
     fn tick_nodes(&self) {
+        self.await_pacer();
         let (mut machines, mut latency) = (self.machines.borrow_mut(), self.latency.borrow_mut());
         self.switch.deliver(self.elapsed.get(), &mut |from, to| latency(from as u16, to as u16));
         self.elapsed.set(self.elapsed.get() + TICK);

@@ -45,15 +45,16 @@ pub fn wait_for_validators(network: &Network, nodes: &[Node], expected: &[&str])
     }
 }
 
-/// AB proposes changes, and others approve until they are in effect.
+/// The first institution proposes changes, and others approve until they are in effect.
 ///
 /// # Panics
 /// They are not.
 #[track_caller]
 pub fn decide(network: &Network, changes: &[&str], voters: &[&str]) {
     let key = |code: &str| network.argument(&format!("{code}.key"));
+    let first = network.nodes.first().unwrap().code.as_str();
     let made =
-        network.syndic_at_head(&[&["proposal", "new", "--by", "AB", "--key", &key("AB")], changes].concat()).done();
+        network.syndic_at_head(&[&["proposal", "new", "--by", first, "--key", &key(first)], changes].concat()).done();
     let number = made.err.split("created proposal ").nth(1).unwrap().split(':').next().unwrap().to_owned();
     // Where a node is away, a vote warns of what else may go.
     let is_away = network.nodes.iter().any(|node| !node.is_started());

@@ -1,32 +1,15 @@
 //! An institution with two machines: the standby takes the seat when the validator fails, and a mere copy never does.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't reach its network has failed")]
 
-use std::process::Command;
 use syndic_tests::byzantine::payments::Payments;
 use syndic_tests::network::cluster::Cluster;
 use syndic_tests::network::members::{epoch, vote_key_of};
-use syndic_tests::network::processes::{Network, Said, programs};
+use syndic_tests::network::processes::Network;
 
 const CODES: [&str; 4] = ["AB", "CD", "EF", "GH"];
 /// The places of CD's machines among the nodes.
 const FIRST: usize = 1;
 const SECOND: usize = 4;
-
-fn add_standby(network: &mut Network) {
-    let standby = network.second_machine("CD");
-    let address = |port: u16| format!("127.0.0.1:{port}");
-    let peers: Vec<_> = network.nodes.iter().map(|node| format!("{}={}", node.code, address(node.listen))).collect();
-    let mut init = Command::new(programs().join("syndic-node"));
-    init.args(["init", "--standby", "--institution", "CD", "--reveal-links", "65536", "--peers", &peers.join(",")]);
-    init.args(["--listen", &address(standby.listen), "--api", &address(standby.api)]);
-    init.arg("--join").arg(network.path("genesis.json")).arg("--dir").arg(&standby.directory);
-    Said::of(init.arg("--node-key").arg(network.nodes[FIRST].directory.join("node.key"))).done();
-    let (file, key) = (network.argument("CD-2/standby.json"), network.argument("CD.key"));
-    network.syndic_at_head(&["institution", "standby", "set", "CD", "--file", &file, "--key", &key]).done();
-    standby.configure("begin = \"genesis\"");
-    network.nodes.push(standby);
-    network.nodes[SECOND].start();
-}
 
 /// Waits until a node has caught up with the others' present height, and follows without voting.
 #[track_caller]
@@ -50,7 +33,7 @@ fn the_standby_takes_the_seat_and_the_former_validator_returns_as_the_standby() 
     network.start_all();
     let mut payments = Payments::prepare(&network);
     let first_key = vote_key_of(&network.nodes[0], "CD").unwrap();
-    add_standby(&mut network);
+    network.add_standby(FIRST);
     // On a busy machine a false alarm can swap the two at any time, so nothing here depends on which one votes.
     let height = network.height();
     network.wait("the standby is synced", || {
@@ -92,7 +75,7 @@ fn the_standby_takes_the_seat_and_the_former_validator_returns_as_the_standby() 
 fn a_standby_and_a_replica_take_the_seats_of_their_lost_validators_in_a_recovery() {
     let mut network = Cluster::found_with(&CODES, "idle_interval = 500\nepoch_length = 600000");
     network.start_all();
-    add_standby(&mut network);
+    network.add_standby(FIRST);
     let upstreams = [network.as_upstream(0)];
     let replica = network.add_replica(&upstreams);
     network.nodes[0].serve_replicas(&[&replica]);
