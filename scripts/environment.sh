@@ -15,7 +15,8 @@ export CARGO_TARGET_DIR="${CARGO_TARGET_DIR:-${XDG_CACHE_HOME:-$HOME/.cache}/syn
 
 # Cargo's arguments for a dev build, and those to add where it needs neither the bridge nor the gateway.
 syndic_workspace=(--workspace --no-default-features --features syndic-tests/virtual-time)
-syndic_without_servers=(--exclude syndic-bridge --exclude syndic-gateway --exclude syndic-bench --exclude syndic-grpc-generate)
+syndic_without_servers=(--exclude syndic-bridge --exclude syndic-gateway --exclude syndic-bench --exclude syndic-month
+  --exclude syndic-grpc-generate)
 
 syndic_rust_minimum=1.89
 unset syndic_apt_obstacle syndic_apt_updated syndic_built_into

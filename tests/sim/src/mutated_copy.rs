@@ -72,7 +72,12 @@ fn is_on(number: usize) -> String {
 ///
 /// # Errors
 /// As [`with_faults`].
-pub fn with_switches(mutations: &[Mutation], condition: fn(usize) -> String, file: &Path, mut text: String) -> Result<String, String> {
+pub fn with_switches(
+    mutations: &[Mutation],
+    condition: fn(usize) -> String,
+    file: &Path,
+    mut text: String,
+) -> Result<String, String> {
     // By what is replaced, and where it begins: the faults that do so.
     let mut replaced: BTreeMap<_, Vec<_>> = BTreeMap::new();
     for (number, mutation) in mutations.iter().enumerate() {

@@ -31,26 +31,35 @@ impl Network {
         format!("{key}@127.0.0.1:{}", node.listen)
     }
 
-/// Creates, registers and starts a standby for a node, as the last of the nodes. Call it before adding replicas.
-///
-/// # Panics
-/// A command refuses.
-pub fn add_standby(&mut self, first: usize) {
-let code = self.nodes[first].code.clone();
-    let mut standby = self.second_machine(&code);
-    let address = |port: u16| format!("127.0.0.1:{port}");
-    let peers: Vec<_> = self.nodes.iter().map(|node| format!("{}={}", node.code, address(node.listen))).collect();
-    let mut init = Command::new(programs().join("syndic-node"));
-    init.args(["init", "--standby", "--institution", &code, "--reveal-links", "65536", "--peers", &peers.join(",")]);
-    init.args(["--listen", &address(standby.listen), "--api", &address(standby.api)]);
-    init.arg("--join").arg(self.path("genesis.json")).arg("--dir").arg(&standby.directory);
-    Said::of(init.arg("--node-key").arg(self.nodes[first].directory.join("node.key"))).done();
-    let (file, key) = (self.argument(&format!("{code}-2/standby.json")), self.argument(&format!("{code}.key")));
-    self.syndic_at_head(&["institution", "standby", "set", &code, "--file", &file, "--key", &key]).done();
-    standby.configure("begin = \"genesis\"");
-    standby.start();
- self.nodes.push(standby);
-}
+    /// Creates, registers and starts a standby for a node, as the last of the nodes. Call it before adding replicas.
+    ///
+    /// # Panics
+    /// A command refuses.
+    pub fn add_standby(&mut self, first: usize) {
+        let code = self.nodes[first].code.clone();
+        let mut standby = self.second_machine(&code);
+        let address = |port: u16| format!("127.0.0.1:{port}");
+        let peers: Vec<_> = self.nodes.iter().map(|node| format!("{}={}", node.code, address(node.listen))).collect();
+        let mut init = Command::new(programs().join("syndic-node"));
+        init.args([
+            "init",
+            "--standby",
+            "--institution",
+            &code,
+            "--reveal-links",
+            "65536",
+            "--peers",
+            &peers.join(","),
+        ]);
+        init.args(["--listen", &address(standby.listen), "--api", &address(standby.api)]);
+        init.arg("--join").arg(self.path("genesis.json")).arg("--dir").arg(&standby.directory);
+        Said::of(init.arg("--node-key").arg(self.nodes[first].directory.join("node.key"))).done();
+        let (file, key) = (self.argument(&format!("{code}-2/standby.json")), self.argument(&format!("{code}.key")));
+        self.syndic_at_head(&["institution", "standby", "set", &code, "--file", &file, "--key", &key]).done();
+        standby.configure("begin = \"genesis\"");
+        standby.start();
+        self.nodes.push(standby);
+    }
 
     /// Creates a replica of the first node's institution. It is not started, and no upstream lists it yet.
     ///

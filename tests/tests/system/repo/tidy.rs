@@ -51,6 +51,7 @@ const IMPORTS: &[(&str, &[&str])] = &[
     ("cli", &["types", "client", "iso20022", "payment-files", "ledger", "contract"]),
     ("tests/sim", &["types", "consensus", "ledger"]),
     ("tests/stages", &["types", "ledger", "storage"]),
+    ("tests/month", &["types", "sim", "tests"]),
     ("tests/testkit", &[]),
     ("api/grpc/generate", &[]),
     ("tests/bench", &["types", "consensus", "ledger", "storage", "client", "grpc", "tests"]),

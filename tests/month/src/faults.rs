@@ -1,0 +1,83 @@
+//! Faults that the month must catch. They exist only in a copy of the source, behind one environment variable.
+
+use crate::report::Check;
+use std::path::Path;
+use syndic_sim::mutated_copy::{VARIABLE, with_switches};
+use syndic_sim::mutations::Mutation;
+use syndic_tests::network::shell::checkout;
+
+/// Each fault with the check that must fail.
+pub(crate) const FAULTS: [(Mutation, Check); 5] = [
+    (
+        Mutation {
+            name: "paid-twice",
+            why: "each of a bank's gateways credits a deposit",
+            changes: &[(
+                "gateway/src/private/incoming.rs",
+                "key_of(self.closing, self.index)",
+                "let own = if self.closing.channel.lane == DEPOSIT_LANE { std::process::id() } else { 0 };
+             key_of(self.closing, self.index) + own.to_string().trim_start_matches('0')",
+            )],
+        },
+        Check::Balance,
+    ),
+    (
+        Mutation {
+            name: "wrong-party",
+            why: "a refund from another bank goes to the guarantee account",
+            changes: &[
+                ("gateway/src/private/incoming.rs", "self.is_guaranteed(uetr, line.payee.account).await?", "true"),
+                ("gateway/src/private/incoming.rs", "original.is_none_or(is_collection)", "true"),
+            ],
+        },
+        Check::Balance,
+    ),
+    (
+        Mutation {
+            name: "stranded",
+            why: "a core system never hears of a rejection",
+            changes: &[(
+                "gateway/src/core_banking/outcomes.rs",
+                "report(write, closing, line, &references, status, vec![Rejection::new(&code, text)])",
+                "Ok(())",
+            )],
+        },
+        Check::Balance,
+    ),
+    (
+        Mutation {
+            name: "false-statement",
+            why: "a statement names the payer's bank as the payer",
+            changes: &[(
+                "cli/src/back_office/statement/details.rs",
+                "booking.counterparty = Some(AccountText(line.payer.account));",
+                "",
+            )],
+        },
+        Check::Statement,
+    ),
+    (
+        Mutation {
+            name: "unlisted",
+            why: "an unanswered deposit is no exception",
+            changes: &[(
+                "cli/src/back_office/exceptions/payments.rs",
+                "outgoing::open_deposits(self.client, is_own).await?",
+                "outgoing::open_deposits(self.client, |_| false).await?",
+            )],
+        },
+        Check::WorkList,
+    ),
+];
+
+/// Writes the checkout's files that have faults to the same paths below `copy`.
+pub(crate) fn plant(copy: &Path) {
+    assert_ne!(copy.canonicalize().unwrap(), checkout().canonicalize().unwrap(), "faults belong in a copy");
+    let mutations = FAULTS.map(|(mutation, _)| mutation);
+    let is_on = |index: usize| format!("std::env::var({VARIABLE:?}).is_ok_and(|on| on == {:?})", FAULTS[index].0.name);
+    for (file, _, _) in mutations.iter().flat_map(|mutation| mutation.changes) {
+        let (text, path) = (std::fs::read_to_string(checkout().join(file)).unwrap(), copy.join(file));
+        std::fs::create_dir_all(path.parent().unwrap()).unwrap();
+        std::fs::write(path, with_switches(&mutations, is_on, Path::new(file), text).unwrap()).unwrap();
+    }
+}

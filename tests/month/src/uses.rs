@@ -1,0 +1,223 @@
+//! How people carry out the plan's deeds, as the guides tell them to.
+
+use crate::parties::{Home, Party, decimal};
+use crate::plan::{Deed, Mishap, Payment, Use};
+use crate::programs::until;
+use crate::report::Outcome;
+use crate::world::{UNKNOWN, World, list, unexpected};
+use futures::future::join_all;
+use syndic_tests::network::processes::{Said, text};
+
+pub(crate) const LAYOUT: &str = r#"
+payer = { account_column = "payer" }
+payee = { account_column = "payee" }
+amount = { column = "amount", asset_column = "currency" }
+order = { column = "id" }
+end_to_end_id = { column = "reference" }
+"#;
+
+pub(crate) async fn perform_all(world: &World, deeds: &[Deed]) {
+    join_all(deeds.iter().map(async |deed| {
+        let outcome = Actor { world, deed, payment: &deed.payments[0] }.perform().await;
+        world
+            .report
+            .step(deed.kind, outcome.map_err(|error| format!("{:?}, {:?}: {error}", deed.payments[0], deed.mishap)));
+    }))
+    .await;
+}
+
+struct Actor<'a> {
+    world: &'a World,
+    deed: &'a Deed,
+    /// The deed's first.
+    payment: &'a Payment,
+}
+
+impl Actor<'_> {
+    async fn perform(&self) -> Outcome {
+        let Payment { payer, payee, cents, ref reference } = *self.payment;
+        let (world, amount, day) = (self.world, decimal(cents), self.world.report.day.get());
+        let order = format!("--run bills --order {reference} --end-to-end-id {reference}");
+        let transfer = format!("transfer {amount} EUR --from {payer} --to {payee} {order}");
+        let mandate = format!("CLUB --payer {payer} --creditor {payee}");
+        let once = format!("--idempotency-key {payer}/{reference}");
+        match self.deed.kind {
+            Use::Wages | Use::Invoice | Use::Mistyped if payer.home() == Home::Core => {
+                self.with_mishap(async || world.core.pay(&self.deed.payments).await).await
+            }
+            Use::Wages => self.sign(payer, &self.export()).await,
+            Use::ScheduledWages => self.schedule_wages(2).await,
+            Use::UnapprovedWages => self.schedule_wages(1).await,
+            Use::WagesWithNewOfficer => self.replace_officer().await,
+            Use::Invoice => self.sign(payer, &transfer).await,
+            Use::Mistyped => {
+                let said = self.attempt(payer, &format!("{transfer} {}", payer.keys())).await?;
+                if said.status == 1 && said.err.contains("AC01") { Ok(()) } else { Err(unexpected(&transfer, &said)) }
+            }
+            Use::Unanswered => {
+                let line = world.line(payer, &format!("{transfer} {} --timeout 1 --json", payer.keys()));
+                until(async || {
+                    let said = world.programs.run(&line).await;
+                    let is_pending = said.status == UNKNOWN && said.out.contains("\"outbound\"");
+                    if is_pending { Ok(()) } else { Err(unexpected(&line, &said)) }
+                })
+                .await
+            }
+            Use::Sale => self.sign(payer, &format!("request pay {} --by {payer} {once}", self.request().await?)).await,
+            Use::Refund => {
+                let (sale, part) = (self.find(payee).await?, decimal(self.payment.refund_cents()));
+                self.sign(payee, &format!("return {sale} {part} --code MD06")).await
+            }
+            Use::Voucher => {
+                let sale = format!("--from {payer} --by {payee} --spend {amount} --sale {reference}");
+                self.sign(payee, &format!("voucher redeem COFFEE {sale} {once} {}", payer.keys())).await
+            }
+            Use::Mandate => {
+                self.sign(payer, &format!("mandate grant {mandate} --asset EUR --max-each 200 {once}")).await
+            }
+            Use::Collection => {
+                self.sign(payee, &format!("mandate collect {mandate} {amount} --asset EUR {order}")).await
+            }
+            Use::Dispute => {
+                self.sign(payer, &format!("mandate refund {mandate} {} {once}", self.find(payer).await?)).await?;
+                if self.payment.is_local() { Ok(()) } else { self.await_recall().await.map(drop) }
+            }
+            Use::Rent => {
+                let terms = format!("--from {payer} --to {payee} --every week --first {}", world.date(day + 1));
+                self.sign(payer, &format!("standing-order create {reference} {amount} EUR {terms} {once}")).await
+            }
+            Use::RecallGranted | Use::RecallIgnored => self.recall().await,
+            Use::Obligation => {
+                self.sign(
+                    payer,
+                    &format!("settlement owe {amount} EUR --from {} --to {} {once}", payer.bank, payee.bank),
+                )
+                .await
+            }
+            Use::Fees => {
+                self.sign(payee, &format!("billing {} --bank {} --collect", world.date(day - 1), payee.bank)).await
+            }
+        }
+    }
+
+    async fn with_mishap<T>(&self, action: impl AsyncFn() -> Outcome<T>) -> Outcome<T> {
+        let has_happened = match self.deed.mishap {
+            Some(Mishap::Killed) => tokio::time::timeout(self.deed.lifetime, action()).await.is_err(),
+            Some(Mishap::AnswerLost) => action().await.map(|_| true)?,
+            _ => true,
+        };
+        if let Some(mishap) = self.deed.mishap.filter(|_| has_happened) {
+            self.world.report.step(mishap, Ok(()));
+        }
+        action().await
+    }
+
+    async fn attempt(&self, party: Party, command: &str) -> Outcome<Said> {
+        let line = self.world.line(party, command);
+        self.with_mishap(async || self.world.conclude(&line).await).await
+    }
+
+    async fn sign(&self, party: Party, command: &str) -> Outcome {
+        let said = self.attempt(party, &format!("{command} {}", party.keys())).await?;
+        // The ledger refuses the repetition of an order. The evening's balances show whether it was one.
+        let is_repeat = said.status == 1 && said.err.contains("already");
+        if said.status == 0 || is_repeat { Ok(()) } else { Err(unexpected(command, &said)) }
+    }
+
+    /// The payment's id, from a party's statement.
+    async fn find(&self, party: Party) -> Outcome<String> {
+        let entries = list(&self.world.statement(party).await?, "entries");
+        let entry = entries.iter().find(|entry| entry["end_to_end_id"] == self.payment.reference);
+        entry.map(|entry| text(entry, "payment")).ok_or_else(|| format!("it is not on the statement of {party:?}"))
+    }
+
+    /// The link that the shop's till shows.
+    async fn request(&self) -> Outcome<String> {
+        let Payment { payee, cents, ref reference, .. } = *self.payment;
+        let (amount, pages) = (decimal(cents), self.world.public_url(payee));
+        let command =
+            format!("request create EUR {amount} --to {payee} --invoice {reference} --pages {pages} {}", payee.keys());
+        let said = self.world.succeed(&self.world.line(payee, &command)).await?;
+        let link = said.err.split_whitespace().find(|word| word.starts_with("http") && word.contains('#'));
+        link.map(str::to_owned).ok_or_else(|| unexpected(&command, &said))
+    }
+
+    /// Writes the payroll, and returns the command that pays it.
+    fn export(&self) -> String {
+        let run = format!("wages-{}", self.payment.reference);
+        let rows = self.deed.payments.iter().map(|Payment { payer, payee, cents, reference }| {
+            format!("{reference},{payer},{payee},{},EUR,{reference}\n", decimal(*cents))
+        });
+        let rows = rows.collect::<Vec<_>>().concat();
+        self.world.programs.write(&format!("{run}.csv"), &format!("id,payer,payee,amount,currency,reference\n{rows}"));
+        format!("pay-file {run}.csv --layout layout.toml --run {run}")
+    }
+
+    async fn schedule_wages(&self, officers: usize) -> Outcome {
+        let (world, firm, payments) = (self.world, self.payment.payer, &self.deed.payments);
+        let payday = world.date(world.report.day.get() + 1);
+        let command =
+            format!("{} --date {payday} --schedule --for-approval --key {firm}-clerk.key --json", self.export());
+        let said = self.attempt(firm, &command).await?;
+        if said.status != 0 {
+            return Err(unexpected(&command, &said));
+        }
+        let request = text(&said.json()["stored_files"][0], "approval_reference");
+        let (count, total) = (payments.len(), decimal(payments.iter().map(|payment| payment.cents).sum()));
+        for officer in &["", "-second"][..officers] {
+            let control = format!("--count {count} --total '{total} EUR'");
+            world
+                .run(firm, &format!("approval approve {firm} {request} {control} --key {firm}{officer}.key --yes"))
+                .await?;
+        }
+        Ok(())
+    }
+
+    async fn replace_officer(&self) -> Outcome {
+        let (world, Payment { payer: firm, payee, .. }) = (self.world, self.payment.clone());
+        self.schedule_wages(2).await?;
+        let (stays, joins) =
+            (world.programs.public_key(&format!("{firm}.key")), world.programs.new_key(&format!("{firm}-second.key")));
+        let former = format!("--key {firm}.key --key {firm}-second.key.old --timeout 300");
+        world
+            .run(firm, &format!("account set-keys {firm} --holder {stays} --holder {joins} --threshold 2 {former}"))
+            .await?;
+        world.locked_out(firm, &format!("transfer 1 EUR --from {firm} --to {payee} {former}")).await?;
+        if !world.exceptions(firm, &firm.to_string()).await?.iter().any(|item| item["kind"] == "file-void") {
+            return Err("the void payroll is not among the exceptions".to_owned());
+        }
+        world.grant_clerk(firm).await?;
+        self.schedule_wages(2).await
+    }
+
+    async fn recall(&self) -> Outcome {
+        let (core, Payment { payer, payee, reference, .. }) = (&self.world.core, self.payment.clone());
+        if payer.home() == Home::Core {
+            self.with_mishap(async || core.recall(self.payment).await).await?;
+        } else {
+            let id = self.find(payer).await?;
+            self.sign(payer, &format!("recall {id} --code CUST --idempotency-key {payer}/{reference}")).await?;
+        }
+        let id = self.await_recall().await?;
+        match (self.deed.kind, payee.home()) {
+            (Use::RecallIgnored, _) => Ok(()),
+            (_, Home::Core) => self.with_mishap(async || core.give_back(&id, self.payment).await).await,
+            _ => self.sign(payee, &format!("return {id} --code FOCR")).await,
+        }
+    }
+
+    /// Waits until the payee's work list has the recall, and returns the payee's id of the payment.
+    async fn await_recall(&self) -> Outcome<String> {
+        let payee = self.payment.payee;
+        if payee.home() == Home::Core {
+            return until(async || self.world.core.recalled(self.payment).await).await;
+        }
+        let id = self.find(payee).await?;
+        until(async || {
+            let items = self.world.exceptions(payee, &payee.to_string()).await?;
+            let is_listed = items.iter().any(|item| item["kind"] == "recalled" && item["payment"] == format!("{id}.0"));
+            if is_listed { Ok(id.clone()) } else { Err(format!("{payee:?} does not see the recall of {id}")) }
+        })
+        .await
+    }
+}
