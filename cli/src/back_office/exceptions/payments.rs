@@ -131,7 +131,7 @@ impl Inquiry<'_> {
         Ok(())
     }
 
-    /// Adds the owner's payments to other banks that are not settled, and gives the ids of all.
+    /// Adds the owner's payments to other banks that are not settled, and gives the ids of all but the recalled ones.
     async fn add_undelivered(
         &self,
         query: BookingsQuery,
@@ -152,7 +152,7 @@ impl Inquiry<'_> {
             let bank = gateway.as_ref().map_or(payer.0.institution, |gateway| gateway.bank.0);
             let exception = undelivered(&payment, suspense_account(bank), self.if_returned(&payment));
             findings.exceptions.extend(exception.map(|(kind, action)| self.of_payment(kind, &payment, true, action)));
-            ids.extend(payment.id);
+            ids.extend(payment.id.filter(|_| payment.status != PaymentStatus::Recalled));
         }
         Ok(ids)
     }
