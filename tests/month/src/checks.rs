@@ -63,15 +63,22 @@ async fn statement(world: &World, books: &Books, party: Party) -> Outcome {
         if matches!(party.role, Role::Settlement | Role::Position) {
             return Ok(());
         }
+        let entries = list(&statement, "entries");
+        // In JSON, a return may only point to its original.
+        let reference = |entry: &Value| {
+            let original =
+                entries.iter().find(|other| entry["end_to_end_id"] == "" && other["payment"] == entry["returns"]);
+            text(original.unwrap_or(entry), "end_to_end_id")
+        };
         let line = |entry: &Value| Line {
             day: (0..=world.report.day.get())
                 .find(|day| text(entry, "time").starts_with(&world.date(*day)))
                 .unwrap_or(u64::MAX),
             cents: cents_of(&text(entry, "amount")) * if entry["direction"] == "debit" { -1 } else { 1 },
             counterparty: text(entry, "counterparty"),
-            reference: text(entry, "end_to_end_id"),
+            reference: reference(entry),
         };
-        list(&statement, "entries").iter().map(line).collect()
+        entries.iter().map(line).collect()
     };
     world.report.count("statement entries", lines.len());
     compare(&books.lines[&party], lines)
