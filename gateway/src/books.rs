@@ -169,6 +169,11 @@ pub trait Books: Send + Sync {
         Ok(BTreeSet::new())
     }
 
+    /// The positions of the waiting payments whose pull is refused. The engine returns them with `AG01`.
+    async fn voided(&self, _payments: &[Outgoing]) -> Result<Vec<Position>, Fault> {
+        Ok(Vec::new())
+    }
+
     /// The positions of the waiting payments whose payer may now move nothing. The engine returns them with `AC06`.
     async fn blocked(&self, _channel: Channel, _payments: &[Outgoing]) -> Result<BTreeSet<Position>, Fault> {
         Ok(BTreeSet::new())

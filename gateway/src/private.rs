@@ -30,6 +30,7 @@ mod retail;
 mod setup;
 #[cfg(test)]
 mod tests;
+mod voids;
 
 pub use config::PrivateConfig;
 pub use keys::replace_key;
@@ -245,6 +246,10 @@ impl Books for PrivateBooks {
 
     async fn repeats(&self, channel: Channel, payments: &[Outgoing]) -> Result<BTreeSet<Position>, Fault> {
         self.find_repeats(channel.currency, payments).await
+    }
+
+    async fn voided(&self, payments: &[Outgoing]) -> Result<Vec<Position>, Fault> {
+        self.find_voided(payments).await
     }
 
     async fn blocked(&self, channel: Channel, payments: &[Outgoing]) -> Result<BTreeSet<Position>, Fault> {

@@ -66,7 +66,7 @@ impl Engine {
             return Ok(());
         }
         // After the reading, so that the page is known to continue the history of the last bookmark and of every booking.
-        let (continues, has_bookings, repeats, blocked, keys, payees) = futures::join!(
+        let (continues, has_bookings, repeats, blocked, voided, keys, payees) = futures::join!(
             self.verify(draft.after),
             async {
                 self.witness_bookmarks(!payments.is_empty()).await?;
@@ -74,11 +74,12 @@ impl Engine {
             },
             self.parts.books.repeats(channel, payments),
             self.parts.books.blocked(channel, payments),
+            self.parts.books.voided(payments),
             self.readers(channel.to),
             self.find_payees(payments, &enquiries)
         );
         let (repeats, blocked) = (continues.and(has_bookings).and(repeats)?, blocked?);
-        let payees = payees?;
+        let (voided, payees) = (voided?, payees?);
         let enquiries = self.answer_locally(enquiries, &payees).await?;
         if payments.is_empty() && enquiries.is_empty() && !draft.is_heartbeat_due {
             return Ok(());
@@ -92,6 +93,8 @@ impl Engine {
             *reason = route.err().or(*reason);
             if repeats.contains(&payment.mark.position) {
                 *reason = Some(Reason::AM05);
+            } else if voided.contains(&payment.mark.position) {
+                *reason = Some(Reason::AG01);
             } else if blocked.contains(&payment.mark.position) {
                 *reason = Some(Reason::AC06);
             } else if reason.is_none() && early.contains(&payment.mark.position) {

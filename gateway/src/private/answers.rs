@@ -2,8 +2,8 @@
 //!
 //! - what the ledger refuses is answered with a refusal under the same idempotency key, so no line holds up its channel;
 //! - a pull's payment names the shop's request, and enters the queue like any other. If the request has ended, it comes back;
-//! - a payment code's transaction cannot claim that key, but its id and its code each serve once. A node's refusal of it
-//!   is not final, so another gateway may still get it applied: only the shop's request decides the sale.
+//! - a payment code's transaction cannot claim that key, but its id and its code each serve once. It is
+//!   [voided](super::voids) before it is refused.
 
 use super::PrivateBooks;
 use super::booking::{Entry, fitted};
@@ -193,15 +193,18 @@ impl PrivateBooks {
             _ => match Pull::of(chain, currency, line) {
                 Err(reason) => Err(reason),
                 Ok(Pull::Collection(instructions)) => Ok(instructions),
-                Ok(Pull::Code(signed)) => match self.ledger.relay(&signed).await {
-                    Ok(Verdict::Refused { code, .. }) => Err(reason_of(&code)),
-                    Ok(_) => Ok(Vec::new()),
-                    // It expired before any gateway could run this line, and a pruned node may never say so.
-                    Err(_) if signed.content.valid_until.saturating_add(CLOCK_MARGIN) < closing.time => {
-                        Err(Reason::TM01)
-                    }
-                    Err(fault) => return Err(fault),
-                },
+                Ok(Pull::Code(signed)) => {
+                    let refused = match self.ledger.relay(&signed).await {
+                        Ok(Verdict::Refused { code, .. }) => Some(reason_of(&code)),
+                        Ok(_) => None,
+                        // It expired before any gateway could run this line, and a pruned node may never say so.
+                        Err(_) if signed.content.valid_until.saturating_add(CLOCK_MARGIN) < closing.time => {
+                            Some(Reason::TM01)
+                        }
+                        Err(fault) => return Err(fault),
+                    };
+                    self.decide_code(signed.content.id(), refused).await?.map_or(Ok(Vec::new()), Err)
+                }
             },
         })
     }

@@ -145,9 +145,9 @@ async fn a_payment_goes_back_if_its_request_ends_after_the_check() {
     assert_eq!((bank.balances()[0], bank.summary().await), (FUNDS, vec!["return 40 TM01".to_owned()]));
 }
 
-#[tokio::test]
-async fn a_payment_code_pays_the_pulling_shop_once_and_within_its_limit() {
-    let (bank, code) = (Bank::new().await, SecretKey::from_seed(&[9; 32]));
+/// Gives customer 1 a code for up to 30. The result makes its pulls.
+fn payment_code(bank: &Bank) -> impl Fn(u8, AccountId, u64, ChainId) -> (u8, Line) {
+    let code = SecretKey::from_seed(&[9; 32]);
     let until = bank.ledger.now().saturating_add(60_000);
     let terms = restricted_key::Terms {
         permissions: vec![Permission::PayOnce].try_into().unwrap(),
@@ -158,7 +158,7 @@ async fn a_payment_code_pays_the_pulling_shop_once_and_within_its_limit() {
     };
     let key = restricted_key::Key { owner: Actor::Account(own(1)), key: code.public() };
     bank.made(restricted_key::Instruction::Grant(key, terms));
-    let scan = |number: u8, payee: AccountId, units: u64, chain: ChainId| {
+    move |number: u8, payee: AccountId, units: u64, chain: ChainId| {
         let (asset, amount, mut details) = (asset("EUR"), Amount::new(units), PaymentDetails::default());
         details.request = REQUEST.to_string();
         let pay = booking::Money(asset, amount).transfer(own(1), payee, "", "");
@@ -167,7 +167,49 @@ async fn a_payment_code_pays_the_pulling_shop_once_and_within_its_limit() {
         let transfer = codec::encode(&signer::sign(content, &[&code]).unwrap()).try_into().unwrap();
         let (from, to) = (foreign(1), own(1));
         pulling(number, &notice::Instruction::PullCode { from, to, asset, amount, request: REQUEST, transfer })
-    };
+    }
+}
+
+#[tokio::test]
+async fn a_code_is_either_refused_or_sent_whenever_another_gateway_applies_it() {
+    use crate::private::answers::Pull;
+    // The first gateway's dry run has failed, and it takes so many of its two steps before the transaction is applied.
+    for (steps, expected) in
+        [(0, "payment 20"), (1, "payment 20, refusal 0 AG01"), (2, "refusal 0 AM04, payment 20")]
+    {
+        let bank = Bank::new().await;
+        let lines = [payment_code(&bank)(0, foreign(1), 20, CHAIN)];
+        let Ok(Pull::Code(signed)) = Pull::of(CHAIN, asset("EUR"), &lines[0].1) else { panic!("not a code") };
+        let all = booking::Money(asset("EUR"), Amount::new(FUNDS));
+        bank.made(all.transfer(own(1), own(2), "", ""));
+        if steps == 1 {
+            bank.books.decide_code(signed.content.id(), Some(Reason::AM04)).await.unwrap();
+        }
+        if steps == 2 {
+            bank.receive(1, &lines).await;
+        }
+        bank.made(all.transfer(own(2), own(1), "", ""));
+        assert!(matches!(bank.ledger.relay(&signed).await, Ok(Verdict::Applied(..))));
+        if steps == 0 {
+            assert_eq!(bank.books.decide_code(signed.content.id(), Some(Reason::AM04)).await, Ok(None));
+        }
+        bank.receive(1, &lines).await;
+        assert_eq!(bank.summary().await.join(", "), expected);
+        let mut queue = bank.queue().await;
+        let voided = bank.restarted().voided(&queue).await.unwrap();
+        queue.retain(|each| voided.contains(&each.mark.position));
+        assert_eq!(queue.len(), usize::from(steps > 0));
+        if steps > 0 {
+            bank.books.conclude(&bank.sent(), &with(&queue, &[Outcome::Returned(Reason::AG01)])).await.unwrap();
+            assert_eq!(bank.balances(), [FUNDS, 0, FUNDS, FUNDS]);
+        }
+    }
+}
+
+#[tokio::test]
+async fn a_payment_code_pays_the_pulling_shop_once_and_within_its_limit() {
+    let bank = Bank::new().await;
+    let scan = payment_code(&bank);
     assert_eq!(bank.objection(scan(0, foreign(1), 20, CHAIN).1).await, None);
     assert_eq!(bank.objection(scan(0, own(2), 20, CHAIN).1).await, Some(Reason::FF01));
     assert_eq!(bank.objection(scan(0, foreign(1), 20, ChainId(SHARED.0)).1).await, Some(Reason::DS0H));
@@ -219,6 +261,10 @@ async fn the_guarantee_pays_a_refund_and_gets_the_creditors_return() {
         bank.made(mandate::Instruction::Mandate(id, mandate::Action::Refund(settled[0].0.id.unwrap().0.instruction)));
         let (original, reason) = (settled[0].0.line.uetr, Reason::MD06);
         assert_eq!((bank.guaranteed(), bank.queue().await[2].line.kind), (60, LineKind::Recall { original, reason }));
+        // The creditor declines at first, which the bank can see, and which does not end its claim.
+        bank.receive(3, &[incoming(2, LineKind::Refusal { original, reason: Reason::MS02 }, 0, own(1))]).await;
+        let declined = bank.ledger.history().notices.last().cloned().unwrap();
+        assert_eq!((declined.from.0, declined.original), (foreign(1), Some(original.to_string())));
         bank.receive(2, &[incoming(1, LineKind::Return { original, reason }, 40, own(1))]).await;
         bank.books.conclude(&bank.sent(), &settled).await.unwrap();
         assert_eq!((bank.guaranteed(), bank.balances()), (100, [FUNDS, 500, FUNDS, FUNDS]));
@@ -308,4 +354,14 @@ async fn the_pull_of_a_rejected_collection_is_refused_once() {
         assert_eq!((queue.len(), bank.balances()), (2, [FUNDS, 0, FUNDS, FUNDS]));
         assert_eq!((queue[1].line.kind, queue[1].line.payer.account), (LineKind::Refusal { original, reason }, own(1)));
     }
+}
+
+#[tokio::test]
+async fn a_creditor_gets_the_recall_of_a_refunded_collection() {
+    let bank = Bank::new().await;
+    let collected = paying(0, bank.ask(), 40, 1);
+    let kind = LineKind::Recall { original: collected.1.uetr, reason: Reason::MD06 };
+    bank.receive(1, &[collected, incoming(1, kind, 0, own(1))]).await;
+    let recall = bank.ledger.history().notices.last().cloned().unwrap();
+    assert_eq!((recall.kind, recall.to.0, recall.reason_code.as_deref()), (NoticeKind::Recall, own(1), Some("MD06")));
 }
