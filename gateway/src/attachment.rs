@@ -65,7 +65,9 @@ fn can_name(party: &iso::Party, account: AccountId) -> bool {
 /// The line has invalid XML, or its attachment says anything else than its fields.
 pub(crate) fn verified(line: &Line, currency: AssetCode, decimals: u8) -> Result<Option<iso::Transaction>, Reason> {
     if line.details.attachment.is_empty() {
-        FurtherElements::read(&line.details.further_elements).map_err(|_| Reason::FF01)?;
+        if !FurtherElements::read(&line.details.further_elements).is_ok_and(|own| own.are_for_customers()) {
+            return Err(Reason::FF01);
+        }
         return iso::structured_remittance(&line.details.structured_remittance).map(|_| None).map_err(|_| Reason::FF01);
     }
     let (transfer, payer, payee) = (attached(line).ok_or(Reason::FF01)?, line.payer.account, line.payee.account);

@@ -17,7 +17,7 @@ mod tests;
 
 use crate::decimal::Decimal;
 
-pub use attachment::{Attachment, structured_remittance};
+pub use attachment::{Attachment, omissions, structured_remittance};
 pub use further::FurtherElements;
 pub(crate) use further::is_further;
 pub use read::{TRANSACTIONS_MAX, read, read_attachment, read_whole};

@@ -147,7 +147,12 @@ async fn answer_message(
     is_upgraded: bool,
 ) -> Result<Response, Failure> {
     let reader = if is_upgraded { iso::read_whole } else { iso::read };
-    let read = tokio::task::spawn_blocking(move || reader(&bytes)).await.map_err(Fault::unavailable)?;
+    let reading = tokio::task::spawn_blocking(move || {
+        let read = reader(&bytes);
+        let omissions = if is_upgraded || read.is_err() { Vec::new() } else { iso::omissions(&bytes) };
+        (read, omissions)
+    });
+    let (read, omissions) = reading.await.map_err(Fault::unavailable)?;
     let (status, original, fault) = match read {
         Ok(iso::Message { original, .. }) | Err(Refusal { original, .. }) if length > BODY_BYTES_MAX => {
             (StatusCode::PAYLOAD_TOO_LARGE, original, iso::Fault::new("FF01", too_large(length)))
@@ -155,7 +160,12 @@ async fn answer_message(
         Err(Refusal { original, fault }) => (StatusCode::BAD_REQUEST, original, fault),
         Ok(mut message) => {
             backend.translator.derive_uetrs(&mut message);
-            let statuses = backend.submit(&message, is_upgraded).await?;
+            let mut statuses = backend.submit(&message, is_upgraded).await?;
+            // A rejection or a repetition keeps its reasons, by which core systems recognise it.
+            for (own, names) in statuses.iter_mut().zip(omissions).filter(|(own, _)| own.reasons.is_empty()) {
+                let text = |name| format!("{name} is left out or abridged until `syndic-gateway upgrade`");
+                own.reasons.extend(names.into_iter().map(|name: String| iso::Fault::new("NARR", text(name))));
+            }
             return status_report(StatusCode::OK, |output, header| {
                 iso::write_statuses(output, header, &message.original, &statuses)
             });

@@ -2,9 +2,10 @@
 
 use super::schema::{REMITTANCE, TRANSACTION, conform, sort};
 use super::tree::{BYTES_MAX, Builder, Node, too_long};
-use super::{Fault, FurtherElements, Kind, Transaction};
+use super::{Fault, FurtherElements, Kind, Transaction, is_further};
 use crate::initiation::electronic_reference;
 use crate::reading::walk;
+use std::collections::BTreeSet;
 
 /// The elements of a group header that hold for each transaction that lacks them.
 pub(super) const INHERITED: [&str; 4] = ["PmtTpInf", "IntrBkSttlmDt", "InstgAgt", "InstdAgt"];
@@ -49,7 +50,7 @@ impl Attachment {
 
     /// Whether it tells the creditor no more than names, addresses, accounts, the end-to-end id and a remittance text.
     pub fn is_plain(&self) -> bool {
-        self.0.leaves().iter().all(|(path, text)| text.is_empty() || PLAIN.split(' ').any(|own| path.starts_with(own)))
+        self.0.leaves().iter().all(|(path, text)| text.is_empty() || is_plain(path))
     }
 
     pub(super) fn has_settlement_date(&self) -> bool {
@@ -90,6 +91,38 @@ impl Attachment {
             all.extend([separator, text.as_str()]);
         }
     }
+}
+
+fn is_plain(path: &str) -> bool {
+    PLAIN.split(' ').any(|own| path.starts_with(own))
+}
+
+/// For each transaction of a pacs.008, up to 16 elements that reach the creditor's bank whole only in an attachment.
+pub fn omissions(message: &[u8]) -> Vec<BTreeSet<String>> {
+    let (mut all, mut open, mut common) = (Vec::new(), BTreeSet::new(), BTreeSet::new());
+    // The caller has read the message, and reported any fault.
+    let _ = walk(message, |element| {
+        let path = element.path.strip_prefix("CdtTrfTxInf/").unwrap_or_default();
+        match element.path.split('/').collect::<Vec<_>>().as_slice() {
+            ["CdtTrfTxInf"] => all.push(std::mem::take(&mut open)),
+            ["GrpHdr", "PmtTpInf", "CtgyPurp"] => _ = common.insert("PmtTpInf/CtgyPurp"),
+            ["SplmtryData"] => _ = common.insert("SplmtryData"),
+            ["CdtTrfTxInf", names @ ..] if open.len() < 14 && (!is_plain(path) || is_further(names)) => {
+                open.extend(match names {
+                    ["SplmtryData"] => Some(path.to_owned()),
+                    _ if element.text.is_empty() => None,
+                    [parent @ ("Dbtr" | "Cdtr" | "PmtTpInf" | "RmtInf"), name, ..] => Some(format!("{parent}/{name:.20}")),
+                    _ => names.first().map(|name| format!("{name:.20}")),
+                });
+            }
+            _ => {}
+        }
+        Ok(true)
+    });
+    for own in &mut all {
+        own.extend(common.iter().copied().map(str::to_owned));
+    }
+    all
 }
 
 /// The party's path, if an element is a part of an address that has no field of its own.

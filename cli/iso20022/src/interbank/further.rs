@@ -5,6 +5,9 @@ use super::attachment::parse;
 use super::schema::{TRANSACTION, conform_part};
 use super::tree::Node;
 
+/// Those that only a core system's transaction can give.
+const FROM_BANKS: [&str; 5] = ["InstdAmt", "XchgRate", "ChrgsInf", "InitgPty", "SplmtryData"];
+
 /// Whether the element with this path below a transaction is one of them, or lies in one.
 pub(crate) fn is_further(path: &[&str]) -> bool {
     match path {
@@ -17,6 +20,9 @@ pub(crate) fn is_further(path: &[&str]) -> bool {
 
 /// Gives an element of pain.001.001.03 its present form.
 fn modernise(node: &mut Node) {
+    if node.name == "SplmtryData" {
+        return;
+    }
     node.children.iter_mut().for_each(modernise);
     match node.name.as_str() {
         "AdmstnZn" => "AdmstnZone".clone_into(&mut node.name),
@@ -61,10 +67,18 @@ impl FurtherElements {
     pub(super) fn of(transaction: &Node) -> Self {
         let mut all = transaction.children.clone();
         all.retain_mut(|own| {
+            if FROM_BANKS.contains(&own.name.as_str()) {
+                return true;
+            }
             own.children.retain(|child| is_further(&[own.name.as_str(), child.name.as_str()]));
             !own.children.is_empty()
         });
         Self(all)
+    }
+
+    /// Whether a customer of a ledger may give all of them.
+    pub fn are_for_customers(&self) -> bool {
+        self.named(&FROM_BANKS).is_empty()
     }
 
     /// Their one XML text.

@@ -4,7 +4,7 @@ use super::rig::{
     Database, account, camt_029, camt_056, channel, closing, codes, incoming, order, output_of, pacs_004_with_id,
     pacs_008, script, uetr,
 };
-use crate::attachment::{document, for_version_1, structured_remittance};
+use crate::attachment::{document, for_version_1, further_elements, structured_remittance};
 use crate::books::Books;
 use reqwest::Method;
 use std::process::Command;
@@ -24,7 +24,7 @@ fn rich(number: u8) -> String {
     let lines = format!("<AdrLine>{:x<70}</AdrLine><AdrLine>{:x<70}</AdrLine>", "Unit ", "Rotterdam ");
     let extra = "<SplmtryData><Envlp><x:Note xmlns:x='urn:example' kind='a&amp;b'> 1 <![CDATA[<2]]></x:Note></Envlp></SplmtryData>";
     pacs_008(&order(number))
-        .replace("<Dbtr>", "<UltmtDbtr><Nm>Subsidiary</Nm></UltmtDbtr><Dbtr>")
+        .replace("<Dbtr>", "<UltmtDbtr><Nm>Subsidiary</Nm></UltmtDbtr><InitgPty><Nm>Agent</Nm></InitgPty><Dbtr>")
         .replace("</Dbtr>", &format!("<PstlAdr>{lines}</PstlAdr></Dbtr>"))
         .replace("</FinInstnId>", "<Nm>Bank</Nm></FinInstnId>")
         .replace("</RmtInf>", &format!("{TAX}</RmtInf>{extra}"))
@@ -40,6 +40,12 @@ async fn screening_sees_the_whole_transaction_and_an_attachment_that_differs_fro
     assert_eq!((screened.payer.other.unwrap().len(), screened.ultimate_payer.as_deref()), (142, Some("Subsidiary")));
     assert!(screened.attachment.unwrap().contains(TAX));
     assert_eq!(structured_remittance(&line), TAX);
+    // A payee on a ledger gets these, but a payer on one cannot give them.
+    let further = further_elements(&line).to_xml();
+    assert!(further.starts_with("<InitgPty><Nm>Agent</Nm></InitgPty><SplmtryData>"), "{further}");
+    assert_eq!(syndic_iso20022::interbank::FurtherElements::read(&further).unwrap().to_xml(), further);
+    let forged = Line { details: Details { further_elements: further, ..Details::default() }, ..line.clone() };
+    assert_eq!(receiver.check(&forged).await, Some(Reason::FF01));
 
     let id = |bank, number| format!("<Othr><Id>{}</Id></Othr>", account(bank, number));
     for (from, to, reason) in [

@@ -39,6 +39,10 @@ async fn old_tables_keep_their_returns_and_an_old_gateway_writes_until_the_upgra
         |number| pacs_008(&order(number)).replace(&account("CD", 2).to_string(), &account("AB", 4000).to_string());
     assert_eq!(one.submit(pacs_008(&order(3))).await, "200 ACTC");
     assert!(!one.queued().await[0].line.needs_v2());
+    let salary = |number| pacs_008(&order(number)).replace("<RmtInf>", "<Purp><Cd>SALA</Cd></Purp><RmtInf>");
+    let (_, answer) = one.request(reqwest::Method::POST, "inbox", salary(8)).await;
+    assert!(super::rig::codes(&answer) == "ACTC NARR" && answer.contains(">Purp is left out"), "{answer}");
+    assert_eq!(one.submit(salary(8)).await, "200 ACTC AM05");
     assert_eq!(one.submit(camt_056(2, "C")).await, "400 RJCT AG02");
     assert_eq!(one.submit(to_own_bank(4)).await, "200 RJCT CNOR");
     assert_eq!(other.submit(pacs_004_with_id(1, "1", "A")).await, "200 RJCT AM09");
@@ -52,6 +56,7 @@ async fn old_tables_keep_their_returns_and_an_old_gateway_writes_until_the_upgra
     assert_eq!(one.submit(without_uetr.clone()).await, "200 ACTC");
     assert_eq!(other.submit(without_uetr).await, "200 ACTC AM05");
     assert_eq!(one.submit(pacs_008(&order(3))).await, "200 ACTC AM05");
+    assert_eq!(one.submit(salary(9)).await, "200 ACTC");
     assert_eq!(one.submit(to_own_bank(6)).await, "200 ACTC");
     assert_eq!(one.submit(pacs_004(1, "7")).await, "200 ACTC AM05");
     assert_eq!(one.submit(pacs_004_with_id(1, "1", "B")).await, "200 RJCT AM09");
