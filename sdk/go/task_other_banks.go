@@ -153,6 +153,22 @@ func (c *Client) readOtherBanks(ctx context.Context) (otherBanks, error) {
 
 func (r TaskResult) lacksAccount() bool { return r.Outcome == TaskRefused && r.Code == codeNoAccount }
 
+// explain adds advice to a refusal if only a deposit could reach the payee. It returns false if the node cannot tell.
+func (c *Client) explain(ctx context.Context, result *TaskResult, payee wire.AccountID) bool {
+	if !result.lacksAccount() {
+		return true
+	}
+	type location struct {
+		IsInBooks bool `json:"is_in_books"`
+	}
+	found, err := read(ctx, c, request{path: "/v1/locations/" + payee.String()}, func(location) error { return nil })
+	if err == nil && found.IsInBooks {
+		result.Message = payee.String() + " is not on the shared ledger, and this SDK cannot pay into its bank's own books: " +
+			"check the number, and use `syndic transfer` or `syndic pay-file`; nothing was changed"
+	}
+	return err == nil
+}
+
 func (r *TaskResult) setPending(reason error) {
 	r.Outcome, r.cause = TaskPending, fmt.Errorf("%w: %w", ErrPending, reason)
 	r.Message = fmt.Sprintf("the payer is debited, and the payment is pending (%v): %s", reason, callAgain)

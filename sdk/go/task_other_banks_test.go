@@ -92,3 +92,13 @@ func TestAnEnquiryIsRepeatedUntilTheBankAnswers(t *testing.T) {
 		t.Errorf("got %v, %v", check, err)
 	}
 }
+
+func TestAPayeeInItsBanksBooksIsExplained(t *testing.T) {
+	for _, isInBooks := range []bool{true, false} {
+		location := answer(200, fmt.Sprintf(`{"is_in_books":%t}`, isInBooks))
+		_, err := clientOf(scripted(t, dem, statusAt(testNow), dryRun(codeNoAccount, ""), location)).Pay(t.Context(), payRequest())
+		if !errors.Is(err, ErrRefused) || strings.Contains(err.Error(), "syndic transfer") != isInBooks {
+			t.Errorf("in the books %t: got %v", isInBooks, err)
+		}
+	}
+}

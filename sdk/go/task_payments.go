@@ -82,6 +82,8 @@ func (c *Client) Pay(ctx context.Context, r PayRequest) (TaskResult, error) {
 			return TaskResult{}, err
 		}
 		result, err = c.run(ctx, payment)
+	} else if result.lacksAccount() && c.explain(ctx, &result, r.Payee) {
+		err = result.RequireDone()
 	}
 	if err != nil || !banks.has(r.Payee) {
 		return result, err

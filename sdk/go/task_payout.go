@@ -117,6 +117,11 @@ func (c *Client) PayOut(ctx context.Context, r PayOutRequest) (PayoutResult, err
 			return PayoutResult{}, err
 		}
 	}
+	for _, item := range items {
+		if banks.OtherBanks != nil || !c.explain(ctx, item.result, item.line.Payee) {
+			break
+		}
+	}
 	c.deliverLines(ctx, r, slices.DeleteFunc(items, func(item payoutItem) bool { return !banks.has(item.line.Payee) }))
 	result.Outcome = outcomeOfLines(result.Lines)
 	return result, result.RequireDone()

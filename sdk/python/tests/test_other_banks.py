@@ -102,3 +102,16 @@ def test_an_enquiry_is_repeated_until_the_bank_answers(node: ScriptedNode, clien
     check = client.confirm_payee(payer="AB11-1001", payee=BOB, name="Bob")
     assert check == syndic.PayeeCheck(result="not-available", reason_code="AC01")
     assert json.loads(node.requests[-1].body)["name"] == "Bob"
+
+
+@pytest.mark.parametrize("is_in_books", [True, False, None])
+def test_a_payee_in_its_banks_books_is_explained(node: ScriptedNode, client: Client, is_in_books: bool | None) -> None:
+    node.gateway = problem(404, "not-found")
+    location = node.gateway if is_in_books is None else (200, {"is_in_books": is_in_books})
+    node.responses = [ASSET, STATUS, refusal("no_account"), location]
+    single = client.pay(**PAYMENT)
+    new = (200, {"checks": [{"status": "new"}]})
+    events = [{"instruction": 1, "detail": {"kind": "payout-line-refused", "failure": {"code": "no_account"}}}]
+    node.responses = [new, new, STATUS, executed(), STATUS, executed(events=events), location]
+    for result in (single, *client.pay_out(lines=LINES[:1], **PAYER).lines):
+        assert (result.code, "syndic transfer" in result.message) == ("no_account", bool(is_in_books))

@@ -77,3 +77,11 @@ test('a payment to one of the own bank’s shared accounts can be returned too',
     assert.equal((await client.pay({ ...payment, payee })).outcome, outcome);
   }
 });
+
+test('a payee in its bank’s own books is explained', async () => {
+  for (const isInBooks of [true, false]) {
+    const answers: object[] = [problem(422, 'refused', { code: 'no_account' }), { is_in_books: isInBooks }];
+    const result = await scriptedClient(() => answers.shift() ?? {}).client.pay(payment);
+    assert.deepEqual([result.code, result.message.includes('syndic transfer')], ['no_account', isInBooks]);
+  }
+});

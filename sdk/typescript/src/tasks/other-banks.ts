@@ -48,6 +48,23 @@ export async function proxiesOf(client: Client, payees: readonly string[], signa
   return new Set(payees.filter((payee) => gateway && isProxy(gateway, payee)));
 }
 
+/** Adds advice to a refusal if only a deposit could reach the payee. Returns undefined if the node cannot tell. */
+export async function explained(
+  client: Client,
+  result: TaskResult,
+  account: string,
+  signal?: AbortSignal,
+): Promise<TaskResult | undefined> {
+  if (!lacksAccount(result)) return result;
+  const location = await client.find('/v1/locations/{account}', { path: { account }, signal }).catch(() => undefined);
+  if (!location?.is_in_books) return location ? result : undefined;
+  const { transaction, height, code } = result;
+  const reason =
+    `${account} is not on the shared ledger, and this SDK cannot pay into its bank's own books: ` +
+    'check the number, and use `syndic transfer` or `syndic pay-file`';
+  return new TaskResult('refused', { transaction, height, code, reason });
+}
+
 export async function confirmPayee(ledger: Ledger, request: ConfirmPayeeRequest): Promise<PayeeCheck> {
   checkFields('confirmPayee', request, 'payer payee name? timeout? signal?');
   ledger.deadline.start(timeoutOf(request));

@@ -5,7 +5,7 @@ import { invalid } from '../codec.js';
 import type { HoldAction, Instruction } from '../generated/types.js';
 import { singleKey } from '../identifiers.js';
 import { transfer } from '../instructions.js';
-import { delivered, lacksAccount, openPayee, proxiesOf } from './other-banks.js';
+import { delivered, explained, lacksAccount, openPayee, proxiesOf } from './other-banks.js';
 import type * as requests from './requests.js';
 import { TaskResult } from './result.js';
 import { type Ledger, Task } from './task.js';
@@ -36,7 +36,7 @@ export async function pay(ledger: Ledger, request: requests.PayRequest): Promise
   const instruction = transfer({ from: payer, to: payee, asset, amount, ...referencesOf(request) });
   const proxies = await proxiesOf(ledger.client, [payee], request.signal);
   let result = await task.claim(payer, instruction);
-  if (proxies.size === 0) return result;
+  if (proxies.size === 0) return (await explained(ledger.client, result, payee, request.signal)) ?? result;
   if (lacksAccount(result)) {
     await openPayee(task, payer, payee);
     result = await task.claim(payer, instruction);

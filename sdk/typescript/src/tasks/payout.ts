@@ -12,7 +12,15 @@ import type { Instruction, PayoutInstruction, PayoutLine } from '../generated/ty
 import { throwIfAborted } from '../timing.js';
 import { paymentId } from '../well-known.js';
 import { identityOf, renamed, skipUnavailable } from './earlier.js';
-import { PAYMENTS_MAX, awaitDeliveries, lacksAccount, openPayee, outboundId, proxiesOf } from './other-banks.js';
+import {
+  PAYMENTS_MAX,
+  awaitDeliveries,
+  explained,
+  lacksAccount,
+  openPayee,
+  outboundId,
+  proxiesOf,
+} from './other-banks.js';
 import { referencesOf } from './payments.js';
 import { CHUNK_LINES, payoutTree, slices } from './payout-tree.js';
 import type { PayOutRequest } from './requests.js';
@@ -269,6 +277,11 @@ export async function payOut(ledger: Ledger, request: PayOutRequest): Promise<Pa
   const toNewPayees = outbound.filter(({ result }) => lacksAccount(result));
   await payNewPayees(task, request, toNewPayees);
   await deliver(task, outbound);
+  for (const line of proxies.size === 0 ? lines : []) {
+    const result = line.result && (await explained(ledger.client, line.result, line.wire.payee, signal));
+    if (!result) break;
+    line.result = result;
+  }
   const unsent = (): TaskResult =>
     new TaskResult('refused', { code: 'not_sent', reason: 'another line conflicts with an earlier payment' });
   return new PayoutResult(lines.map(({ wire, result }) => Object.assign(result ?? unsent(), { id: wire.order.id })));

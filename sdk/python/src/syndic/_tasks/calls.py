@@ -84,7 +84,7 @@ class Tasks(CheckoutTasks, MandateTasks):
         )
         debtor, creditor = AccountId.parse(payer), AccountId.parse(payee)
         if not await other_banks.proxies(self, [creditor]):
-            return await call.perform(payer, payment)
+            return (await other_banks.explained(self, [(creditor, await call.perform(payer, payment))]))[0]
         if other_banks.lacks_account(result := await call.perform(payer, payment)):
             await other_banks.confirm_payee(self, debtor, creditor, None, call.timeout)
             result = await call.perform(payer, payment)

@@ -20,6 +20,10 @@ PAYMENTS_PER_REQUEST = 1000
 WAIT_MAX = 5.0
 PAUSE = 0.2
 UNIDENTIFIED = "the node does not name the transaction that paid"
+IN_BOOKS = (
+    "is not on the shared ledger, and this SDK cannot pay into its bank's own books: "
+    "check the number, and use `syndic transfer` or `syndic pay-file`; nothing was changed"
+)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -85,6 +89,16 @@ async def proxies(session: Session, payees: Iterable[AccountId]) -> set[AccountI
             return set()
         raise
     return {payee for payee in payees if gateway.is_proxy(payee)}
+
+
+async def explained(session: Session, results: Sequence[tuple[AccountId, TaskResult]]) -> list[TaskResult]:
+    """The payees' results, with advice where only a deposit could reach the payee. A failed lookup changes nothing."""
+    found = [result for _, result in results]
+    with suppress(Exception):
+        for place, (payee, result) in enumerate(results):
+            if lacks_account(result) and (await session._get_current(f"/v1/locations/{payee}"))["is_in_books"]:
+                found[place] = replace(result, message=f"{payee} {IN_BOOKS}")
+    return found
 
 
 async def confirm_payee(

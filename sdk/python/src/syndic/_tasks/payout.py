@@ -201,6 +201,9 @@ class Payout:
         if outbound := [line for line in self._lines.values() if line.payee in proxies]:
             await self._pay_new_payees(outbound)
             self._results |= await other_banks.delivered_lines(self._call, outbound, self._results)
+        else:
+            results = [(line.payee, self._results[name]) for name, line in self._lines.items()]
+            self._results |= zip(self._lines, await other_banks.explained(self._call.session, results), strict=True)
         return PayoutResult(lines=tuple(LineResult(id=name, **vars(self._results[name])) for name in self._lines))
 
     def _unpaid(self) -> list[wire.PayoutLine]:

@@ -50,6 +50,22 @@ record OtherBanks(Transport transport) {
         return !proxies(List.of(payee)).isEmpty();
     }
 
+    /** Adds advice to a refusal if only a deposit could reach the payee. It is empty if the node cannot tell. */
+    Optional<TaskResult> explained(TaskResult result, AccountId payee) {
+        if (!lacksAccount(result)) {
+            return Optional.of(result);
+        }
+        TaskResult advised = TaskResults.refused(result.transaction(), result.height(), "no_account",
+                payee + " is not on the shared ledger, and this SDK cannot pay into its bank's own books: "
+                        + "check the number, and use `syndic transfer` or `syndic pay-file`");
+        try {
+            return transport.find(Request.get("/v1/locations/" + payee),
+                    json -> json.path("is_in_books").asBoolean() ? advised : result);
+        } catch (SyndicException e) {
+            return Optional.empty();
+        }
+    }
+
     /** Opens a proxy account, and with a name waits for the answer of the payee's bank. */
     PayeeCheck confirm(AccountId payer, AccountId payee, Optional<String> name) {
         Deadline deadline = new Deadline(transport.timer().left());

@@ -85,6 +85,6 @@ public final class PayRequest extends TaskRequest<PayRequest> {
             result = task.run(new Wire.Actor.Account(payer), transfer.build());
         }
         // The transfer follows the claim of the key.
-        return isProxy ? banks.delivered(result, 1, payee) : result;
+        return isProxy ? banks.delivered(result, 1, payee) : banks.explained(result, payee).orElse(result);
     }
 }

@@ -67,8 +67,21 @@ final class Payout {
         List<Wire.PayoutLine> outbound = lines.stream().filter(line -> proxies.contains(line.payee())).toList();
         payNewPayees(outbound.stream().filter(line -> OtherBanks.lacksAccount(results.get(id(line)))).toList());
         task.otherBanks().deliverLines(outbound, results);
+        if (outbound.isEmpty()) {
+            explainRefusals();
+        }
         return new PayoutResult(
                 lines.stream().map(line -> new PayoutResult.Line(id(line), results.get(id(line)))).toList());
+    }
+
+    private void explainRefusals() {
+        for (Wire.PayoutLine line : lines) {
+            Optional<TaskResult> explained = task.otherBanks().explained(results.get(id(line)), line.payee());
+            if (explained.isEmpty()) {
+                return;
+            }
+            results.put(id(line), explained.get());
+        }
     }
 
     private List<Wire.PayoutLine> withoutResult() {

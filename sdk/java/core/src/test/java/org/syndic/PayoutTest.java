@@ -65,9 +65,12 @@ class PayoutTest {
         node.reply(200, checks("same", "new", "new", "new")).reply(200, checks("new", "resembles", "new"));
         node.reply(200, Replies.STATUS).applied("");
         node.reply(200, Replies.STATUS).applied(refused(2, "no_account") + ", " + refused(3, "order_repeated"));
-        node.reply(200, checks("different"));
+        node.reply(200, checks("different")).reply(200, "{'is_in_books': true}");
+        var result = client.payOut(request(4));
         assertEquals(List.of("already_done ", "done ", "refused no_account", "key_conflict order_repeated"),
-                of(client.payOut(request(4))));
+                of(result));
+        assertEquals(List.of(false, false, true, false),
+                result.lines().stream().map(line -> line.result().message().contains("syndic pay-file")).toList());
         assertEquals(4, node.submitted().get(1).instructions().size());
     }
 
