@@ -1,5 +1,6 @@
 """What a payer and a payee do for each use. Each function returns how many DEM must then have gone to the payee."""
 
+import json
 import re
 import secrets
 import uuid
@@ -216,13 +217,32 @@ def mandate(payer: Account, payee: Account) -> int:
     payee.sign(f"{collect} 7 --run may", 1 if is_local(payer, payee) else 0, "already")
     status, reason = (2, "at most 10.00 DEM") if is_local(payer, payee) else (1, "AM14")
     payee.sign(f"{collect} 11 --run june", status, reason)
+    if not is_local(payer, payee):
+        recourse(payer, payee)
     return 7
+
+
+def recourse(payer: Account, payee: Account) -> None:
+    """A refunded collection stays owed after its recall is declined, until the creditor returns it."""
+
+    def owed() -> list[str]:
+        claims = json.loads(payer.ask("mandate owed --json"))["owed"]
+        return [own["state"] for own in claims if own["creditor"] == str(payee)]
+
+    payee.sign(f"{mandate_commands(payer, payee)[1]} 2 --run july")
+    received = payee.payment(2)
+    payer.sign(f"mandate refund M-1 {payer.payment(2)} --payer {payer} --creditor {payee}")
+    until("the recall", lambda: "you owe it" in payee.ask(f"exceptions {payee}"))
+    payee.sign(f"interbank refuse {received}")
+    until("the declined claim", lambda: owed() == ["recall-declined"])
+    send_back(payee, received, 2, "FOCR")
+    until("the repayment", lambda: not owed())
 
 
 def no_mandate(payer: Account, payee: Account) -> int:
     grant, collect = mandate_commands(payer, payee)
     if payer.kind != CORE:
-        payer.sign(grant, UNSIGNED, "nothing was signed")
+        payer.sign(grant, UNSIGNED, "nothing was signed; between ledgers, only a payer on a private ledger")
     if payee.kind == CORE:
         payee.core.post(document("pacs.003.001.08", xml("FIToFICstmrDrctDbt/GrpHdr/MsgId", payee)), ">RJCT<")
     else:

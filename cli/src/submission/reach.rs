@@ -16,6 +16,14 @@ use syndic_types::signature::PublicKey;
 
 const HINT: &str = "use an account on this ledger, or pay with `syndic transfer`, `syndic pay-file` or a payment request that names no payer";
 
+const MANDATE_HINT: &str = "between ledgers, only a payer on a private ledger can grant a mandate, at its own bank's node, and \
+    never to a creditor in a core banking system; otherwise pay each bill with `syndic transfer`";
+
+fn hint(instructions: &[Instruction]) -> String {
+    let is_grant = instructions.iter().any(|each| matches!(each, Instruction::Mandate(_)) && is_limited(each));
+    format!("nothing was signed; {}", if is_grant { MANDATE_HINT } else { HINT })
+}
+
 /// Whether some kind of ledger cannot do this with an account on another.
 fn is_limited(instruction: &Instruction) -> bool {
     match instruction {
@@ -58,7 +66,7 @@ pub(super) async fn check(client: &Client, instructions: &[Instruction], signers
             ask_node(client, instructions, signers).await
         }
         Some(_) => Ok(()),
-        None => check_shared(client, accounts).await,
+        None => check_shared(client, instructions, accounts).await,
     }
 }
 
@@ -73,7 +81,7 @@ async fn ask_node(client: &Client, instructions: &[Instruction], signers: &[Publ
     };
     match client.prepare(&request).await {
         Err(ClientError::Problem(problem)) if problem.code == ProblemKind::Malformed && problem.instance.is_some() => {
-            Err(Failure::from(ClientError::Problem(problem)).hint(format!("nothing was signed; {HINT}")))
+            Err(Failure::from(ClientError::Problem(problem)).hint(hint(instructions)))
         }
         // A credential that only reads may write a transaction file. The node checks again when it is submitted.
         Err(ClientError::Problem(problem)) if problem.status < 500 => Ok(()),
@@ -81,7 +89,11 @@ async fn ask_node(client: &Client, instructions: &[Instruction], signers: &[Publ
     }
 }
 
-async fn check_shared(client: &Client, accounts: BTreeSet<AccountId>) -> Result<(), Failure> {
+async fn check_shared(
+    client: &Client,
+    instructions: &[Instruction],
+    accounts: BTreeSet<AccountId>,
+) -> Result<(), Failure> {
     let directory = client.directory().await?;
     for account in accounts.into_iter().filter(|own| directory.has_gateway(own.institution)) {
         let location: AccountLocation = client.fetch(&path(LOCATION, &account.to_string()), &()).await?;
@@ -89,7 +101,7 @@ async fn check_shared(client: &Client, accounts: BTreeSet<AccountId>) -> Result<
             let error = format!(
                 "there is no account {account} on this ledger, and this command cannot reach its bank's own books"
             );
-            return Err(Failure::usage(error).code("no_account").hint(format!("nothing was signed; {HINT}")));
+            return Err(Failure::usage(error).code("no_account").hint(hint(instructions)));
         }
     }
     Ok(())

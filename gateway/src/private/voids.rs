@@ -29,7 +29,11 @@ impl Entry for Void {
 
 impl PrivateBooks {
     /// The final refusal of a code's transaction, given the ledger's answer to one attempt. None means that it pays.
-    pub(super) async fn decide_code(&self, id: TransactionId, refused: Option<Reason>) -> Result<Option<Reason>, Fault> {
+    pub(super) async fn decide_code(
+        &self,
+        id: TransactionId,
+        refused: Option<Reason>,
+    ) -> Result<Option<Reason>, Fault> {
         let claim = if refused.is_some() {
             self.book(&[Void(id)]).await?.0.pop().flatten().map(|booked| booked.transaction)
         } else {
@@ -45,7 +49,8 @@ impl PrivateBooks {
     /// The positions of the payments that were made after their transaction was voided.
     pub(super) async fn find_voided(&self, payments: &[Outgoing]) -> Result<Vec<Position>, Fault> {
         let named = payments.iter().filter(|own| request_of(&own.line).is_some());
-        let named: Vec<_> = named.filter_map(|own| Some((own.mark.position, own.id?.0.instruction.transaction))).collect();
+        let named: Vec<_> =
+            named.filter_map(|own| Some((own.mark.position, own.id?.0.instruction.transaction))).collect();
         let (keys, mut voided) = (Vec::from_iter(named.iter().map(|(_, id)| Void(*id).key())), Vec::new());
         for ((position, id), claim) in named.into_iter().zip(self.ledger.claims(self.position, &keys).await?) {
             let Some(claim) = claim else { continue };

@@ -111,7 +111,9 @@ pub fn omissions(message: &[u8]) -> Vec<BTreeSet<String>> {
                 open.extend(match names {
                     ["SplmtryData"] => Some(path.to_owned()),
                     _ if element.text.is_empty() => None,
-                    [parent @ ("Dbtr" | "Cdtr" | "PmtTpInf" | "RmtInf"), name, ..] => Some(format!("{parent}/{name:.20}")),
+                    [parent @ ("Dbtr" | "Cdtr" | "PmtTpInf" | "RmtInf"), name, ..] => {
+                        Some(format!("{parent}/{name:.20}"))
+                    }
                     _ => names.first().map(|name| format!("{name:.20}")),
                 });
             }

@@ -90,6 +90,15 @@ fn undelivered(payment: &TrackedPayment, suspense: AccountId, if_returned: Strin
     })
 }
 
+/// The end of the action for the payee of a recall with this code.
+fn if_kept(code: Option<&str>) -> &'static str {
+    if code == Some(Reason::MD06.as_str()) {
+        ". If you collected it by direct debit and the payer's bank has refunded it, you owe it even if you decline"
+    } else {
+        ", or tell the payer why not"
+    }
+}
+
 fn release_from(suspense: AccountId) -> String {
     format!("the amount in suspense has not reached the payer: the bank must release it from {suspense} to its owner")
 }
@@ -238,13 +247,8 @@ impl Inquiry<'_> {
             (PaymentStatus::Recalled, _) if is_payee => {
                 let id = word(payment.id.as_deref().unwrap_or_default());
                 let next = if payment.returned.is_some() { " --sequence NEXT" } else { "" };
-                (
-                    "recalled",
-                    false,
-                    format!(
-                        "return it with `syndic return {id}{next} --code FOCR --key KEY`, or tell the payer why not"
-                    ),
-                )
+                let rest = if_kept(payment.reason_code.as_deref());
+                ("recalled", false, format!("return it with `syndic return {id}{next} --code FOCR --key KEY`{rest}"))
             }
             (PaymentStatus::Recalled, _) => {
                 ("recalled", true, "ask the payee to return it; until then it stays paid".to_owned())
@@ -313,6 +317,14 @@ mod tests {
             let payment = TrackedPayment::between(status, kind, Timestamp::new(1), (payer, bob), money);
             assert_eq!(undelivered(&payment, suspense, String::new()).map(|own| own.0), expected);
         }
+    }
+
+    #[test]
+    fn a_creditor_is_not_invited_to_decline_a_refund() {
+        assert_eq!(
+            [Some("MD06"), Some("FRAD"), None].map(|code| if_kept(code).contains("you owe it")),
+            [true, false, false]
+        );
     }
 
     #[test]

@@ -12,6 +12,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 use syndic_client::api::booked::Parked;
 use syndic_client::api::booking::{BOOKINGS_LIMIT_MAX, BookingsQuery};
+use syndic_client::api::families::notice::{NOTICES, NoticeKind, NoticePage};
 use syndic_client::api::gateway::{OutboundId, OutboundState};
 use syndic_client::api::number::Whole;
 use syndic_client::api::payment_record::{PAYMENTS, PaymentPage, PaymentRecord, PaymentRecordKind};
@@ -64,6 +65,28 @@ async fn state_of(client: &Client, collection: OutboundId, refund: OutboundId) -
     })
 }
 
+/// Whether the creditor or its bank has refused the recall that followed a refund.
+async fn is_declined(
+    client: &Client,
+    refund: &PaymentRecord,
+    creditor: &AccountText,
+    collection: Uetr,
+) -> Result<bool, Failure> {
+    let (account, from, uetr) = (refund.beneficiary.clone(), Some(refund.time), Some(collection.to_string()));
+    let mut query = BookingsQuery { account, from, limit: Some(BOOKINGS_LIMIT_MAX), ..BookingsQuery::default() };
+    loop {
+        let page: NoticePage = client.fetch(NOTICES, &query).await?;
+        let is_found = page
+            .notices
+            .iter()
+            .any(|own| own.kind == NoticeKind::Refusal && own.from == *creditor && own.original == uetr);
+        if is_found || page.next.is_none() || page.next == query.after {
+            return Ok(is_found);
+        }
+        query.after = page.next;
+    }
+}
+
 pub(super) async fn run(global: &GlobalArguments, client: &Client, book: &AssetBook) -> Result<(), Failure> {
     let not_private = || Failure::usage("this is not a private ledger").hint("name a node of the bank with --node");
     let (gateway, chain) = (client.gateway().await?.ok_or_else(not_private)?, client.chain().await?);
@@ -87,14 +110,19 @@ pub(super) async fn run(global: &GlobalArguments, client: &Client, book: &AssetB
         let creditor = made.into_iter().find(|own| own.record_id() == Some(id.0)).and_then(|own| own.beneficiary);
         let hidden =
             || Failure::usage(format!("cannot read collection {id}")).hint("use a credential for the whole bank");
+        let creditor = creditor.ok_or_else(hidden)?;
+        let mut state = state_of(client, id, parse("refund", &refund.id)?).await?;
+        if state == "recalled" && is_declined(client, refund, &creditor, uetr).await? {
+            state = "recall-declined";
+        }
         owed.push(Owed {
             refund: refund.id.clone(),
             time: refund.time,
             uetr: uetr.to_string(),
-            creditor: creditor.ok_or_else(hidden)?.0.to_string(),
+            creditor: creditor.0.to_string(),
             asset: AssetText(refund.asset.0),
             amount: Whole(left),
-            state: state_of(client, id, parse("refund", &refund.id)?).await?,
+            state,
         });
     }
     global.answer(&json!({"owed": owed}), || {

@@ -174,9 +174,7 @@ fn payment_code(bank: &Bank) -> impl Fn(u8, AccountId, u64, ChainId) -> (u8, Lin
 async fn a_code_is_either_refused_or_sent_whenever_another_gateway_applies_it() {
     use crate::private::answers::Pull;
     // The first gateway's dry run has failed, and it takes so many of its two steps before the transaction is applied.
-    for (steps, expected) in
-        [(0, "payment 20"), (1, "payment 20, refusal 0 AG01"), (2, "refusal 0 AM04, payment 20")]
-    {
+    for (steps, expected) in [(0, "payment 20"), (1, "payment 20, refusal 0 AG01"), (2, "refusal 0 AM04, payment 20")] {
         let bank = Bank::new().await;
         let lines = [payment_code(&bank)(0, foreign(1), 20, CHAIN)];
         let Ok(Pull::Code(signed)) = Pull::of(CHAIN, asset("EUR"), &lines[0].1) else { panic!("not a code") };
