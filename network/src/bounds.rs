@@ -64,10 +64,11 @@ pub(crate) const INBOUND_STREAMS_MAX: usize = 4;
 /// Messages for the node that it has not taken; readers of streams wait, so that peers feel it.
 pub(crate) const MESSAGES_QUEUED_MAX: usize = 4096;
 /// Batches for the node that it has not taken; a further one is not taken, and fetched when a block lists it.
-pub(crate) const BATCHES_QUEUED_MAX: usize = 256;
-/// Batches from one peer on which the node has not given its verdict; the same holds for a further one. So a peer's
-/// flood takes no room from others, and at most 4 MiB.
-pub(crate) const BATCHES_PER_PEER_MAX: usize = 16;
+pub(crate) const BATCHES_QUEUED_MAX: usize = 1024;
+/// The total size of one peer's batches that await verification. Further ones are dropped, and fetched later.
+pub(crate) const UNVERIFIED_BYTES_PER_PEER_MAX: usize = 4 * 1024 * 1024;
+/// The least that a batch counts towards that size, so that one peer can fill only a sixteenth of the queue.
+pub(crate) const UNVERIFIED_BATCH_BYTES_MIN: usize = UNVERIFIED_BYTES_PER_PEER_MAX / (BATCHES_QUEUED_MAX / 16);
 /// Requests for the node that it has not taken; a further one gets no answer.
 pub(crate) const REQUESTS_QUEUED_MAX: usize = 256;
 /// Changes of connections that the node has not taken; a further one is only seen in `peers()`.

@@ -1,8 +1,8 @@
 //! A slot: what the swarm's task keeps of one peer of the list.
 
 use crate::bounds::{
-    BAN_FIRST, BAN_FORGOTTEN, BAN_MAX, BATCHES_PER_PEER_MAX, CALLS_PER_REPLICA_MAX, DIAL_WAIT_MAX, SILENCE_OF_THE_DEAD,
-    SIMULTANEOUS,
+    BAN_FIRST, BAN_FORGOTTEN, BAN_MAX, CALLS_PER_REPLICA_MAX, DIAL_WAIT_MAX, SILENCE_OF_THE_DEAD, SIMULTANEOUS,
+    UNVERIFIED_BYTES_PER_PEER_MAX,
 };
 use crate::dial::{Backoff, Connection, kept};
 use crate::peers::PeerRecord;
@@ -30,7 +30,7 @@ pub(crate) struct Slot {
     pub(crate) reopen: Backoff,
     pub(crate) reader: Option<(ConnectionId, AbortHandle)>,
     pub(crate) standing: Standing,
-    /// One permit for each of its batches on which the node has not given its verdict.
+    /// Limits the bytes of its batches that await verification.
     pub(crate) verdicts: Arc<Semaphore>,
     /// One permit for each of its calls to which the node has not replied.
     pub(crate) calls: Arc<Semaphore>,
@@ -70,7 +70,7 @@ impl Slot {
             reopen: Backoff::new(now, false),
             reader: None,
             standing: Standing::default(),
-            verdicts: Arc::new(Semaphore::new(BATCHES_PER_PEER_MAX)),
+            verdicts: Arc::new(Semaphore::new(UNVERIFIED_BYTES_PER_PEER_MAX)),
             calls: Arc::new(Semaphore::new(CALLS_PER_REPLICA_MAX)),
             answering: 0,
             asking: 0,

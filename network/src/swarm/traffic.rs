@@ -1,7 +1,7 @@
 //! What passes through the swarm's task: batches, questions and answers, each checked against its peer's quota.
 
 use super::{Answer, Driver};
-use crate::bounds::{ANSWERING_PER_PEER_MAX, ASKING_PER_PEER_MAX};
+use crate::bounds::{ANSWERING_PER_PEER_MAX, ASKING_PER_PEER_MAX, UNVERIFIED_BATCH_BYTES_MIN};
 use crate::error::{PublishError, RequestError};
 use crate::handle::{BatchToken, InboundBatch, InboundRequest, ResponseToken, Verdict};
 use crate::quota::Charge;
@@ -100,7 +100,8 @@ impl Driver {
             return self.accept(&id, source, Verdict::Ignore);
         }
         counters.batches_in.add(1);
-        let Ok(open) = Arc::clone(&slot.verdicts).try_acquire_owned() else {
+        let size = u32::try_from(bytes.len().max(UNVERIFIED_BATCH_BYTES_MIN)).unwrap_or(u32::MAX);
+        let Ok(open) = Arc::clone(&slot.verdicts).try_acquire_many_owned(size) else {
             counters.batches_dropped.add(1);
             return self.accept(&id, source, Verdict::Ignore);
         };

@@ -86,6 +86,20 @@ async fn a_batch_reaches_everybody_once_and_the_largest_does_too() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_peers_unverified_batches_are_limited_by_size() {
+    let mut nodes = connected_nodes(2).await;
+    wait_for_subscriptions(&mut nodes).await;
+    let mut unverified = Vec::new();
+    // Forty of these fit into 4 MiB.
+    for number in 0..40 {
+        publish(&nodes[0], vec![number; 100 * 1024]).await;
+        unverified.push(soon("a batch", nodes[1].events.batches.recv()).await);
+    }
+    publish(&nodes[0], vec![40; 100 * 1024]).await;
+    until("the next batch is dropped", SOON, || nodes[1].handle.counters().batches_dropped == 1).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_batch_is_forwarded_only_after_it_was_accepted() {
     // The middle knows both ends, the ends know only the middle.
     let mut middle = Node::start(2, chain(1), 0, Vec::new()).await;
