@@ -1,7 +1,7 @@
 //! The reference pages that are generated from the code. `SYNDIC_RECORD=1 scripts/test` writes them again.
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test that can't read the product has failed")]
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 use std::process::Command;
 use syndic_tests::network::cluster::Cluster;
@@ -34,22 +34,26 @@ fn help(words: &[&str]) -> Vec<String> {
     for line in text.lines() {
         let is_option = line.trim_start().starts_with('-') && line.len() - line.trim_start().len() <= 6;
         match parts.last_mut() {
-            Some(part) if line.starts_with(' ') && !is_option => *part += &format!("{line}\n"),
+            Some(part) if (line.is_empty() || line.starts_with(' ')) && !is_option => *part += &format!("{line}\n"),
             _ => parts.push(format!("{line}\n")),
         }
     }
     parts
 }
 
-/// Writes the help of a command and of all below it. An option with a long description is described only once.
-fn write_commands(page: &mut String, words: &[&str], described: &mut BTreeSet<String>) {
+/// Writes the help of a command and of all below it. An option with a long description is described at most twice, so
+/// that a command does not lose its options to a variant that comes before it.
+fn write_commands(page: &mut String, words: &[&str], described: &mut BTreeMap<String, u32>) {
     let parts = help(words);
     let (mut text, mut repeated) = (String::new(), Vec::new());
     for part in &parts {
         let name = part.split_whitespace().find(|word| word.starts_with("--"));
-        let is_new = || described.insert(part.split_whitespace().collect());
+        let is_new =
+            || *described.entry(part.split_whitespace().collect()).and_modify(|count| *count += 1).or_insert(1) <= 2;
         match name.filter(|_| part.starts_with(' ')).map(|name| (name, { is_new }())) {
-            Some((name, false)) if part.lines().count() > 1 || name == "--help" => repeated.push(format!("`{name}`")),
+            Some((name, false)) if part.trim_end().lines().count() > 1 || name == "--help" => {
+                repeated.push(format!("`{name}`"))
+            }
             _ => text += part,
         }
     }
@@ -77,7 +81,7 @@ fn write_commands(page: &mut String, words: &[&str], described: &mut BTreeSet<St
 fn the_command_reference_is_the_help_of_both_programs() {
     let mut page = format!("# Commands\n\n{GENERATED}\n\nThe `--help` of `syndic` and `syndic-node`.\n");
     for program in ["syndic", "syndic-node"] {
-        write_commands(&mut page, &[program], &mut BTreeSet::new());
+        write_commands(&mut page, &[program], &mut BTreeMap::new());
     }
     check("cli.md", &page);
 }
