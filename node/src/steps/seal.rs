@@ -31,7 +31,7 @@ const SEAL_TRANSACTIONS: usize = 400;
 const SEAL_AFTER: Duration = Duration::from_millis(1);
 /// The longest wait for the previous batch: about the time to finality on a saturated network.
 const PAUSE_MAX: Duration = Duration::from_millis(150);
-/// The same after a batch of so many transactions that its fixed cost is small.
+/// The same after a batch that is full, or has so many transactions that its fixed cost is small.
 const PAUSE_AFTER_LARGE: Duration = Duration::from_millis(40);
 const LARGE_TRANSACTIONS: u32 = 100;
 
@@ -111,7 +111,8 @@ impl Sealer {
             previous = transactions.first().map(|transaction| transaction.id);
             let batch = seal(label, transactions, &node_key)?;
             add(&self.board.tallies.batches_sealed, 1);
-            next_at = Instant::now() + if count < LARGE_TRANSACTIONS { PAUSE_MAX } else { PAUSE_AFTER_LARGE };
+            let is_large = carried.is_some() || count >= LARGE_TRANSACTIONS;
+            next_at = Instant::now() + if is_large { PAUSE_AFTER_LARGE } else { PAUSE_MAX };
             if self.keep.send(Keep { batch, origin: Origin::Own }).await.is_err() {
                 return Ok(());
             }

@@ -98,7 +98,7 @@ impl BatchStore {
             codec::append(&checked.batch, &mut body);
             let bytes = checked.counted_bytes();
             let key = (created, checked.digest);
-            writes.put::<BatchBodies>(&self.database, &key, &body)?;
+            writes.put_raw::<BatchBodies>(&self.database, &BatchBodies::encode_key(&key), &body)?;
             writes.put::<BatchTimes>(&self.database, &key, &(author, epoch, bytes))?;
             writes.put::<BatchIndex>(&self.database, &checked.digest, &(created, author, epoch, bytes))?;
         }
