@@ -212,6 +212,10 @@ impl Api {
         scope: &Scope,
     ) -> Result<Vec<TrackedPayment>, Failure> {
         let Outcome::Refused(refusal) = &posted.receipt.outcome else { return Ok(failed(posted)) };
+        // An earlier transaction made these very payments.
+        if refusal.reason.code() == "idempotency_key_repeated" {
+            return Ok(Vec::new());
+        }
         let (instructions, mut found) = (posted.instructions.unwrap_or_default(), Vec::new());
         for payment in (0..u8::MAX).take(instructions.len()).filter_map(|index| refused(posted, index)) {
             // Any key can send a transaction in another's name. It enters the account's history only if the account signed.
