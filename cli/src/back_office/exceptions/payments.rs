@@ -9,6 +9,7 @@ use crate::terminal::quoting::word;
 use std::collections::{BTreeMap, BTreeSet};
 use syndic_client::api::booking::{BOOKINGS_LIMIT_MAX, BookingsQuery};
 use syndic_client::api::coverage::MISSING_HISTORY_HINT;
+use syndic_client::api::gateway::GatewayInfo;
 use syndic_client::api::order::OrderQuery;
 use syndic_client::api::outstanding::OutstandingPayment;
 use syndic_client::api::payment_record::PaymentRecordKind;
@@ -16,7 +17,7 @@ use syndic_client::api::payment_status::{PaymentStatus, REFUSED_PAYMENTS, RETURN
 use syndic_client::api::reason::{PAID_BEFORE, Reason};
 use syndic_client::api::refusal::ORDER_REPEATED;
 use syndic_client::api::text::AccountText;
-use syndic_client::interbank::private_ledger::suspense_account;
+use syndic_client::interbank::private_ledger::{position_account, suspense_account};
 use syndic_client::tasks::keys::order_states;
 use syndic_types::account::AccountId;
 use syndic_types::instruction::{Actor, PaymentId};
@@ -75,6 +76,8 @@ fn undelivered(payment: &TrackedPayment, suspense: AccountId, if_returned: Strin
                 .to_owned(),
         ),
         PaymentStatus::InSuspense => ("in-suspense", release_from(suspense)),
+        // The creditor has to act, not the payer.
+        PaymentStatus::Returned if payment.kind == PaymentRecordKind::DirectDebit => return None,
         // The gateway has sent it again, or a person has released it.
         PaymentStatus::Returned if payment.originator == Some(AccountText(suspense)) => return None,
         PaymentStatus::Returned if payment.kind == PaymentRecordKind::Return && is_duplicate(payment) => {
@@ -88,6 +91,14 @@ fn undelivered(payment: &TrackedPayment, suspense: AccountId, if_returned: Strin
         PaymentStatus::Returned => ("returned", if_returned),
         _ => return None,
     })
+}
+
+/// Whether a refused payment is a gateway's booking, which the gateway makes in another way or has made before.
+fn is_booking(gateway: &GatewayInfo, refused: &TrackedPayment) -> bool {
+    refused
+        .sides()
+        .next()
+        .is_some_and(|(sender, _)| sender == position_account(gateway.bank.0) || gateway.is_proxy(sender))
 }
 
 /// The end of the action for the payee of a recall with this code.
@@ -127,15 +138,19 @@ impl Inquiry<'_> {
                 findings.add_gap(format!("the period needs older blocks: {missing}; {MISSING_HISTORY_HINT}"));
             }
         }
-        let listed = self.add_undelivered(query, findings).await?;
-        let others =
-            returned.payments.iter().filter(|payment| payment.id.as_ref().is_none_or(|id| !listed.contains(id)));
         let is_returned = |payment: &&TrackedPayment| payment.status == PaymentStatus::Returned;
         let owed = self.unsettled(returned.payments.iter().filter(is_returned).cloned().collect(), outstanding).await?;
         let owed: BTreeSet<_> = owed.into_iter().map(|payment| payment.id).collect();
-        let others = others.filter(|payment| !is_returned(payment) || owed.contains(&payment.id));
+        let (paid_again, others): (Vec<_>, Vec<_>) =
+            returned.payments.iter().partition(|payment| is_returned(payment) && !owed.contains(&payment.id));
+        let paid_again = paid_again.into_iter().filter_map(|payment| payment.id.as_ref()).collect();
+        let gateway = self.client.gateway().await?;
+        let listed = self.add_undelivered(gateway.as_ref(), query, &paid_again, findings).await?;
+        let others = others.into_iter().filter(|payment| payment.id.as_ref().is_none_or(|id| !listed.contains(id)));
         findings.exceptions.extend(others.filter_map(|payment| self.of_returned(payment)));
-        let unpaid = self.unsettled(self.still_unpaid(last_attempts(refused.payments)).await?, outstanding).await?;
+        let mut refused = last_attempts(refused.payments);
+        refused.retain(|payment| !gateway.as_ref().is_some_and(|gateway| is_booking(gateway, payment)));
+        let unpaid = self.unsettled(self.still_unpaid(refused).await?, outstanding).await?;
         findings.exceptions.extend(unpaid.iter().map(|payment| self.of_refused(payment)));
         Ok(())
     }
@@ -143,13 +158,14 @@ impl Inquiry<'_> {
     /// Adds the owner's payments to other banks that are not settled, and gives the ids of all but the recalled ones.
     async fn add_undelivered(
         &self,
+        gateway: Option<&GatewayInfo>,
         query: BookingsQuery,
+        paid_again: &BTreeSet<&String>,
         findings: &mut Findings,
     ) -> Result<BTreeSet<String>, Failure> {
         let mut ids = BTreeSet::new();
         let is_own = |payer: AccountId| self.owns(Some(&AccountText(payer)));
-        let gateway = self.client.gateway().await?;
-        let found = match &gateway {
+        let found = match gateway {
             Some(gateway) => outgoing::search(self.client, gateway, query, is_own).await?,
             None => outgoing::open_deposits(self.client, is_own).await?,
         };
@@ -158,8 +174,10 @@ impl Inquiry<'_> {
         }
         for payment in found.payments {
             let Some(payer) = &payment.originator else { continue };
-            let bank = gateway.as_ref().map_or(payer.0.institution, |gateway| gateway.bank.0);
+            let bank = gateway.map_or(payer.0.institution, |gateway| gateway.bank.0);
             let exception = undelivered(&payment, suspense_account(bank), self.if_returned(&payment));
+            let is_paid_again = payment.id.as_ref().is_some_and(|id| paid_again.contains(id));
+            let exception = exception.filter(|(kind, _)| *kind != "returned" || !is_paid_again);
             findings.exceptions.extend(exception.map(|(kind, action)| self.of_payment(kind, &payment, true, action)));
             ids.extend(payment.id.filter(|_| payment.status != PaymentStatus::Recalled));
         }
