@@ -22,7 +22,7 @@ pub(crate) struct Line {
     pub(crate) reference: String,
 }
 
-/// An entry of a work list: its kind and its amount in cents.
+/// An entry of a work list: its kind and its amount in cents, which an approval request lacks.
 pub(crate) type Item = (String, i64);
 
 #[derive(Default)]
@@ -81,15 +81,20 @@ impl Books {
             Use::Obligation if cents == UNAFFORDABLE_CENTS => self.list(payer, "obligation", cents),
             Use::ScheduledWages | Use::WagesWithNewOfficer | Use::Obligation => self.defer(1, payment.clone()),
             Use::Rent => (0..7).for_each(|week| self.defer(1 + 7 * week, payment.clone())),
-            Use::UnapprovedWages => self.list(payer, "file-awaiting-approval", cents),
+            Use::UnapprovedWages => self.list(payer, "awaiting-approval", 0),
+            Use::Resent => {
+                self.pay(payment);
+                let items = self.unfinished.entry(payer).or_default();
+                items.remove(items.iter().position(|item| *item == ("returned".to_owned(), cents)).unwrap());
+            }
             Use::Mandate => {}
             Use::Mistyped => {
-                self.post(payer, -cents, shown_payee(payment), reference);
-                self.post(payer, cents, shown_payee(payment), reference);
+                self.post(payer, -cents, payee, reference);
+                self.post(payer, cents, payee, reference);
                 self.list(payer, "returned", cents);
             }
             Use::Unanswered => {
-                self.post(payer, -cents, shown_payee(payment), reference);
+                self.post(payer, -cents, payee, reference);
                 if payer.home() == Home::Shared {
                     self.post(Settlement.at(payee.bank), cents, payer, reference);
                 }
@@ -105,7 +110,8 @@ impl Books {
                 self.list(payee, "collection-refunded", cents);
             }
             Use::Dispute => {
-                self.pay(&between(Guarantee.at(payer.bank), payer, cents));
+                self.post(Guarantee.at(payer.bank), -cents, payer, "");
+                self.post(payer, cents, Guarantee.at(payer.bank), reference);
                 self.list(Guarantee.at(payer.bank), "owed", cents);
                 self.list(payee, "recalled", cents);
             }
@@ -131,7 +137,7 @@ impl Books {
 
     fn pay(&mut self, payment: &Payment) {
         let Payment { payer, payee, cents, ref reference } = *payment;
-        self.post(payer, -cents, shown_payee(payment), reference);
+        self.post(payer, -cents, payee, reference);
         self.post(payee, cents, payer, reference);
         if payment.is_local() {
             return;
@@ -176,10 +182,4 @@ impl Books {
     fn list(&mut self, party: Party, kind: &str, cents: i64) {
         self.unfinished.entry(party).or_default().push((kind.to_owned(), cents));
     }
-}
-
-/// The payee on the payer's statement. That of a deposit is sealed.
-fn shown_payee(payment: &Payment) -> Party {
-    let is_deposit = payment.payer.home() == Home::Shared && !payment.is_local();
-    if is_deposit { Settlement.at(payment.payee.bank) } else { payment.payee }
 }

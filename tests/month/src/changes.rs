@@ -10,7 +10,7 @@ use crate::programs::{sleep, until};
 use crate::report::Outcome;
 use crate::world::{World, get_json, list, unexpected};
 use futures::future::try_join_all;
-use syndic_tests::network::members::{decide, replace_vote_key};
+use syndic_tests::network::members::{decide, replace_vote_key, vote_key_of};
 use syndic_tests::network::time::block_on;
 
 impl Consortium {
@@ -31,13 +31,18 @@ impl Consortium {
                 block_on(world.run(fees, &format!("account set-keys {fees} --holder {key} --key {file}.old")))
             }
             Change::VoteKey => {
-                replace_vote_key(&self.shared, &self.shared.nodes[EF_NODE], &["--while-running"]);
-                Ok(())
+                let node = &self.shared.nodes[EF_NODE];
+                let former = vote_key_of(node, EF).unwrap();
+                replace_vote_key(&self.shared, node, &["--while-running"]);
+                self.elect()?;
+                block_on(await_status(node, "use its new key", |status| status["voting"]["vote_key"] != former))
             }
             Change::Protocol5 => {
+                // Nodes report their versions with their readiness.
+                self.elect()?;
                 decide(&self.shared, &["--set", "protocol=5"], &[CD, EF]);
                 decide(&self.private, &["--set", "protocol=5"], &PRIVATE_CODES[1..3]);
-                Ok(())
+                self.elect()
             }
         }
     }

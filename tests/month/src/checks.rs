@@ -3,7 +3,7 @@
 use crate::books::{Books, Item, Line};
 use crate::parties::{CD, EF, Home, LEDGER_BANKS, Party, Role, cents_of};
 use crate::plan::VOUCHERS;
-use crate::programs::until;
+use crate::programs::{PATIENCE, within};
 use crate::report::{Check, Outcome};
 use crate::world::{World, get_json, list};
 use futures::future::{join_all, try_join_all};
@@ -37,7 +37,8 @@ pub(crate) async fn balances(world: &World, books: &Books) {
     let money = books.lines.keys().map(|party| (*party, "EUR", books.balance(*party)));
     let vouchers = books.redeemed.iter().map(|(party, count)| (*party, "COFFEE", VOUCHERS - count));
     let expected: Vec<(Party, &str, i64)> = money.chain(vouchers).collect();
-    let agreed = until(async || {
+    let patience = if world.report.has_passed() { PATIENCE } else { PATIENCE / 15 };
+    let agreed = within(patience, async || {
         world.core.read_outbox().await?;
         let found = try_join_all(expected.iter().map(|(party, asset, _)| balance(world, *party, asset))).await?;
         let wrong = expected.iter().zip(found).filter(|((_, _, units), found)| units != found);
@@ -91,7 +92,10 @@ fn item(exception: &Value) -> Item {
 async fn work_list(world: &World, books: &Books, party: Party) -> Outcome {
     let amounts = async |kind: &str, command: &str, name: &str| -> Outcome<Vec<Item>> {
         let entries = list(&world.ask(party, command).await?, name);
-        Ok(entries.iter().map(|entry| (kind.to_owned(), number(entry, "amount").unwrap_or(0) as i64)).collect())
+        Ok(entries
+            .iter()
+            .map(|entry| (kind.to_owned(), number(entry.get(kind).unwrap_or(entry), "amount").unwrap() as i64))
+            .collect())
     };
     let found = match party.role {
         _ if party.home() == Home::Core => world.core.work_list(party),

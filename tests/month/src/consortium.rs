@@ -26,7 +26,8 @@ pub(crate) const CD_NODE: usize = 1;
 pub(crate) const EF_NODE: usize = 2;
 pub(crate) const GH_NODE: usize = 3;
 pub(crate) const PRIVATE_CODES: [&str; 4] = [CD, "CDA", "CDB", "CDC"];
-const PARAMETERS: &str = "protocol = 4\nepoch_length = 60000\nidle_interval = 1000\n";
+const PARAMETERS: &str = "protocol = 4\nidle_interval = 2000\n";
+const EPOCH_MILLISECONDS: u64 = 60_000;
 
 pub(crate) struct Gateway {
     pub(crate) bank: &'static str,
@@ -97,7 +98,8 @@ impl Drop for Consortium {
 /// The genesis settings of a ledger. Creates its customers' keys.
 fn genesis(programs: &Programs, home: Home, issuer: &str) -> String {
     let mut text = format!(
-        "{PARAMETERS}[[assets]]\nasset = 'EUR'\nissuer = '{issuer}'\nkind = 'currency'\ndecimals = 2\nname = 'Euro'\n"
+        "{PARAMETERS}epoch_length = {EPOCH_MILLISECONDS}\n[[assets]]\n\
+         asset = 'EUR'\nissuer = '{issuer}'\nkind = 'currency'\ndecimals = 2\nname = 'Euro'\n"
     );
     for party in Party::all().into_iter().filter(|party| party.home() == home && !is_opened_later(*party)) {
         let mut keys = vec![programs.new_key(&format!("{party}.key"))];
@@ -124,9 +126,12 @@ const fn is_opened_later(party: Party) -> bool {
 fn add_standby_and_replicas(shared: &mut Network) {
     shared.add_standby(AB_MACHINES[0]);
     let standby = &shared.nodes[AB_MACHINES[1]];
-    let file = serde_json::from_slice(&std::fs::read(standby.directory.join("standby.json")).unwrap()).unwrap();
-    let upstreams =
-        [shared.as_upstream(AB_MACHINES[0]), format!("{}@127.0.0.1:{}", text(&file, "link_key"), standby.listen)];
+    let file: serde_json::Value =
+        serde_json::from_slice(&std::fs::read(standby.directory.join("standby.json")).unwrap()).unwrap();
+    let upstreams = [
+        shared.as_upstream(AB_MACHINES[0]),
+        format!("{}@127.0.0.1:{}", text(&file["standby"], "link_key"), standby.listen),
+    ];
     shared.wait("the standby answers", || standby.status());
     let replicas = REPLICAS.map(|_| shared.add_replica(&upstreams));
     AB_MACHINES.into_iter().for_each(|index| shared.nodes[index].serve_replicas(&replicas.each_ref()));
@@ -188,6 +193,22 @@ impl Consortium {
             }
             Ok(())
         })
+    }
+
+    /// Holds an election on both ledgers. A night has none, because it looks like an outage to the nodes.
+    pub(crate) fn elect(&self) -> Outcome {
+        let phase = || time::now().get() % EPOCH_MILLISECONDS;
+        let skip_to = |target: u64| {
+            Cluster::skip(Duration::from_millis(target.saturating_sub(phase())));
+            time::block_on(self.await_nodes())
+        };
+        if phase() > EPOCH_MILLISECONDS / 2 {
+            skip_to(EPOCH_MILLISECONDS)?;
+        }
+        skip_to(EPOCH_MILLISECONDS / 2)?;
+        // The candidates declare their readiness.
+        time::sleep(Duration::from_secs(1));
+        skip_to(EPOCH_MILLISECONDS)
     }
 
     /// Waits until every node has a block from now or later.
@@ -316,7 +337,9 @@ impl Consortium {
 pub(crate) async fn await_status(node: &Node, what: &str, is_so: impl Fn(&serde_json::Value) -> bool) -> Outcome {
     until(async || {
         let status = get_json(&format!("{}/v1/status", node.url())).await?;
-        if is_so(&status) { Ok(()) } else { Err(format!("{} did not {what}: {status}", node.directory.display())) }
+        let facts =
+            ["is_synced", "block_time", "protocol", "voting"].map(|name| format!("{name} {}", status[name])).join(", ");
+        if is_so(&status) { Ok(()) } else { Err(format!("{} did not {what}: {facts}", node.directory.display())) }
     })
     .await
 }

@@ -5,7 +5,7 @@ use crate::checks;
 use crate::consortium::Consortium;
 use crate::parties::EF;
 use crate::plan::{Change, Day, Mishap, Outage, Use};
-use crate::report::Report;
+use crate::report::{Check, Outcome, Report};
 use crate::uses::perform_all;
 use futures::FutureExt;
 use std::rc::Rc;
@@ -13,20 +13,25 @@ use std::time::Duration;
 use syndic_tests::network::time::block_on;
 
 pub(crate) fn run(plan: &[Day], report: &Rc<Report>, fault: Option<&'static str>, keeps_going: bool) {
-    let (mut consortium, mut books) = (Consortium::found(report, fault), Books::open());
+    let mut consortium = Consortium::found(report, fault);
+    live(&mut consortium, plan, keeps_going).unwrap_or_else(|error| report.fail(Check::Work, &error));
+}
+
+fn live(consortium: &mut Consortium, plan: &[Day], keeps_going: bool) -> Outcome {
     let world = &*consortium.world.clone();
+    let (report, mut books) = (&world.report, Books::open());
     for (number, day) in plan.iter().enumerate() {
-        consortium.wake(number as u64).unwrap();
+        consortium.wake(number as u64)?;
         world.programs.log(&format!("day {number}"));
         if number == 0 {
-            block_on(consortium.open_for_business()).unwrap();
+            block_on(consortium.open_for_business())?;
             consortium.back_up();
         } else if plan[number - 1].changes.contains(&Change::Protocol5) {
-            block_on(consortium.adopt_protocol_5()).unwrap();
+            block_on(consortium.adopt_protocol_5())?;
         }
         books.begin(number as u64);
         day.deeds.iter().for_each(|deed| books.record(deed));
-        work(&mut consortium, day);
+        work(consortium, day);
         block_on(checks::balances(world, &books));
         day.changes.iter().for_each(|change| report.step(change, consortium.change(*change)));
         if number + 1 == plan.len() {
@@ -36,7 +41,7 @@ pub(crate) fn run(plan: &[Day], report: &Rc<Report>, fault: Option<&'static str>
         day.late_deeds.iter().for_each(|deed| books.record(deed));
         block_on(perform_all(world, &day.late_deeds));
         if !report.has_passed() && !keeps_going {
-            return;
+            return Ok(());
         }
     }
     books.close();
@@ -47,6 +52,7 @@ pub(crate) fn run(plan: &[Day], report: &Rc<Report>, fault: Option<&'static str>
     report.require_all(Mishap::ALL);
     report.require_all(Outage::ALL);
     report.require_all(Change::ALL);
+    Ok(())
 }
 
 fn work(consortium: &mut Consortium, day: &Day) {

@@ -47,10 +47,10 @@ pub(crate) const FAULTS: [(Mutation, Check); 5] = [
     (
         Mutation {
             name: "false-statement",
-            why: "a statement names the payer's bank as the payer",
+            why: "a statement names a bank in place of its customer",
             changes: &[(
                 "cli/src/back_office/statement/details.rs",
-                "booking.counterparty = Some(AccountText(line.payer.account));",
+                "booking.counterparty = Some(AccountText(party.account));",
                 "",
             )],
         },

@@ -1,9 +1,11 @@
 //! Machines fail during the day's work, and operators restore them as the runbooks say.
 
-use crate::consortium::{AB_MACHINES, Consortium, GH_NODE, REPLICAS, await_status};
+use crate::consortium::{AB_MACHINES, Consortium, GH_NODE, REPLICAS};
 use crate::parties::{CD, EF};
 use crate::plan::Outage;
+use crate::programs::until;
 use crate::report::Outcome;
+use crate::world::get_json;
 use std::time::Duration;
 use syndic_tests::network::processes::Node;
 use syndic_tests::network::time;
@@ -27,7 +29,11 @@ impl Consortium {
                 self.shared.nodes[failed].kill();
                 work(None);
                 let standby = &self.shared.nodes[self.ab_voter];
-                time::block_on(await_status(standby, "take over", |status| status["node"]["role"] != "standby"))?;
+                time::block_on(until(async || {
+                    let list = get_json(&format!("{}/v1/standbys", standby.url())).await?;
+                    let has_taken_over = list["standbys"][0]["is_swapped"] == (failed == AB_MACHINES[0]);
+                    if has_taken_over { Ok(()) } else { Err(format!("the standby did not take over: {list}")) }
+                }))?;
                 self.shared.nodes[failed].start();
             }
             Outage::ReplicaLosesChain | Outage::ValidatorLosesChain => {
@@ -59,6 +65,7 @@ impl Consortium {
             }
         }
         work(None);
-        time::block_on(self.await_nodes())
+        time::block_on(self.await_nodes())?;
+        if outage == Outage::ValidatorFails { self.elect() } else { Ok(()) }
     }
 }

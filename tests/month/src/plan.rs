@@ -41,6 +41,8 @@ kinds! { Use:
     Rent,
     RecallGranted,
     RecallIgnored,
+    /// A returned invoice is paid again, as the work list advises.
+    Resent,
     /// A debt between banks, for the night's settlement cycle.
     Obligation,
     Fees,
@@ -144,6 +146,7 @@ pub(crate) fn draw(seed: u64, last: u64) -> Vec<Day> {
     let mut planner = Planner { random, days, last, upgraded, new_officer, new_teller, payments: 0 };
     planner.disruptions();
     planner.agreements();
+    planner.second_thoughts();
     for day in 1..=last {
         planner.wages(day);
         planner.trade(day);
@@ -228,6 +231,16 @@ impl Planner {
                 if day == first + 1 {
                     self.later(day, Deed { kind: Use::Dispute, ..collection });
                 }
+            }
+        }
+    }
+
+    /// Invoices that are recalled, and turn out to be owed after all.
+    fn second_thoughts(&mut self) {
+        for (day, from, to) in [(1, GH, AB), (self.upgraded - 1, CD, EF), (self.upgraded, GH, CD)] {
+            let invoice = self.add(day, Use::Invoice, Firm.at(from), &[Firm.at(to)]);
+            for (later, kind) in [(1, Use::RecallGranted), (2, Use::Resent)] {
+                self.days[day as usize + later].deeds.push(Deed { kind, ..invoice.clone() });
             }
         }
     }

@@ -15,21 +15,25 @@ use syndic_tests::network::processes::{Said, programs};
 use syndic_tests::network::time;
 
 /// A wait fails once this has passed in both virtual and real time.
-const PATIENCE: Duration = Duration::from_secs(45);
-const PAUSE: Duration = Duration::from_millis(2);
+pub(crate) const PATIENCE: Duration = Duration::from_secs(45);
+const PAUSE: Duration = Duration::from_millis(1);
 /// A gateway's timers wake it so often that a busy machine may never show all programs asleep.
-const PAUSES_PER_TICK_MAX: u32 = 20;
+const PAUSES_PER_TICK_MAX: u32 = 5;
 
 pub(crate) async fn sleep(milliseconds: u64) {
     tokio::time::sleep(Duration::from_millis(milliseconds)).await;
 }
 
 /// Repeats an attempt until it succeeds, and otherwise returns its last error.
-pub(crate) async fn until<T>(mut attempt: impl AsyncFnMut() -> Outcome<T>) -> Outcome<T> {
+pub(crate) async fn until<T>(attempt: impl AsyncFnMut() -> Outcome<T>) -> Outcome<T> {
+    within(PATIENCE, attempt).await
+}
+
+pub(crate) async fn within<T>(patience: Duration, mut attempt: impl AsyncFnMut() -> Outcome<T>) -> Outcome<T> {
     let (real, simulated) = (Instant::now(), tokio::time::Instant::now());
     loop {
         let outcome = attempt().await;
-        if outcome.is_ok() || real.elapsed().min(simulated.elapsed()) > PATIENCE {
+        if outcome.is_ok() || real.elapsed().min(simulated.elapsed()) > patience {
             return outcome;
         }
         tokio::time::sleep((simulated.elapsed() / 4).max(Duration::from_millis(100))).await;
@@ -70,7 +74,7 @@ impl Programs {
     pub(crate) fn pace_cluster(&self) {
         let (running, pauses) = (self.running.clone(), Cell::new(0));
         Cluster::pace(move || {
-            std::thread::sleep(PAUSE);
+            std::thread::sleep(PAUSE * (1 + 3 * pauses.get()));
             let may_tick =
                 pauses.get() == PAUSES_PER_TICK_MAX || running.borrow().iter().rev().all(|id| is_waiting(*id));
             pauses.set(if may_tick { 0 } else { pauses.get() + 1 });

@@ -37,7 +37,8 @@ impl Actor<'_> {
     async fn perform(&self) -> Outcome {
         let Payment { payer, payee, cents, ref reference } = *self.payment;
         let (world, amount, day) = (self.world, decimal(cents), self.world.report.day.get());
-        let order = format!("--run bills --order {reference} --end-to-end-id {reference}");
+        let run = if self.deed.kind == Use::Resent { "reminders" } else { "bills" };
+        let order = format!("--run {run} --order {reference} --end-to-end-id {reference}");
         let transfer = format!("transfer {amount} EUR --from {payer} --to {payee} {order}");
         let mandate = format!("CLUB --payer {payer} --creditor {payee}");
         let once = format!("--idempotency-key {payer}/{reference}");
@@ -49,7 +50,7 @@ impl Actor<'_> {
             Use::ScheduledWages => self.schedule_wages(2).await,
             Use::UnapprovedWages => self.schedule_wages(1).await,
             Use::WagesWithNewOfficer => self.replace_officer().await,
-            Use::Invoice => self.sign(payer, &transfer).await,
+            Use::Invoice | Use::Resent => self.sign(payer, &transfer).await,
             Use::Mistyped => {
                 let said = self.attempt(payer, &format!("{transfer} {}", payer.keys())).await?;
                 if said.status == 1 && said.err.contains("AC01") { Ok(()) } else { Err(unexpected(&transfer, &said)) }
@@ -120,7 +121,7 @@ impl Actor<'_> {
     async fn sign(&self, party: Party, command: &str) -> Outcome {
         let said = self.attempt(party, &format!("{command} {}", party.keys())).await?;
         // The ledger refuses the repetition of an order. The evening's balances show whether it was one.
-        let is_repeat = said.status == 1 && said.err.contains("already");
+        let is_repeat = said.err.lines().any(|line| line.starts_with("error:") && line.contains("already"));
         if said.status == 0 || is_repeat { Ok(()) } else { Err(unexpected(command, &said)) }
     }
 
