@@ -5,7 +5,8 @@ import { type Browser, chromium } from 'playwright-core';
 
 function chromiumPath(): string {
   const directories = process.env.PATH?.split(delimiter) ?? [];
-  const candidates = ['chromium', 'chromium-browser'].flatMap((name) => directories.map((path) => join(path, name)));
+  const names = ['chromium-headless-shell', 'chromium', 'chromium-browser'];
+  const candidates = names.flatMap((name) => directories.map((path) => join(path, name)));
   return process.env.CHROMIUM ?? candidates.find(existsSync) ?? assert.fail('install Chromium, or set CHROMIUM');
 }
 
