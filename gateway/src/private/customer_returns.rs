@@ -4,6 +4,7 @@
 //!   text names the original, like the return of a return. A private ledger books that payment as a return of the original;
 //! - the version is that under which the original was booked, so an upgrade changes no line that is in a queue;
 //! - either keeps the UETR of its own payment, and goes back to the customer if it fails;
+//! - the return of that refund is another attempt. Under version 2 it names the first payment again;
 //! - the line follows from final blocks alone, so every gateway derives the same one.
 
 use super::PrivateBooks;
@@ -77,8 +78,8 @@ impl PrivateBooks {
         Ok(())
     }
 
-    /// The UETR and the credit of the incoming line that a return gives back, and whether it was booked under version 2.
-    async fn returned_credit(&self, record: &PaymentRecord) -> Result<Option<(Uetr, PaymentRecord, bool)>, Fault> {
+    /// The instruction that a return names, and the payments of its transaction.
+    async fn named_by(&self, record: &PaymentRecord) -> Result<Option<(PaymentId, Vec<PaymentRecord>)>, Fault> {
         let named = record.returns.as_deref().and_then(|id| id.split('.').next()?.parse::<PaymentId>().ok());
         let Some(named) = named else { return Ok(None) };
         self.ledger.require_height(record.height.0);
@@ -94,7 +95,27 @@ impl PrivateBooks {
                 record.id
             )));
         }
-        let [receipt, credit] = page.payments.as_slice() else { return Ok(None) };
+        Ok(Some((named, page.payments)))
+    }
+
+    /// The UETR and the credit of the incoming line that a return gives back, and whether it was booked under version 2.
+    async fn returned_credit(&self, record: &PaymentRecord) -> Result<Option<(Uetr, PaymentRecord, bool)>, Fault> {
+        let Some((mut named, mut payments)) = self.named_by(record).await? else { return Ok(None) };
+        let mut is_repeat = false;
+        // Only the refund of a failed payment leaves a proxy account without a receipt.
+        while let [refund] = payments.as_slice()
+            && refund.originator == record.beneficiary
+        {
+            let Some((id, sent)) = self.named_by(refund).await? else { return Ok(None) };
+            let failed = sent.iter().find(|own| {
+                own.kind == PaymentRecordKind::Return && own.record_id().is_some_and(|own| own.instruction == id)
+            });
+            let Some(failed) = failed else { return Ok(None) };
+            let Some(earlier) = self.named_by(failed).await? else { return Ok(None) };
+            (named, payments) = earlier;
+            is_repeat = true;
+        }
+        let [receipt, credit] = payments.as_slice() else { return Ok(None) };
         let Some(PositionEntry::Received(original)) = PositionEntry::of(self.membership.bank, receipt) else {
             return Ok(None);
         };
@@ -103,6 +124,6 @@ impl PrivateBooks {
             && credit.originator == record.beneficiary
             && credit.beneficiary == record.originator;
         let is_typed = receipt.remittance.as_deref().is_some_and(|text| text.ends_with(VERSION_2));
-        Ok(is_reversed.then(|| (original, credit.clone(), is_typed)))
+        Ok((is_reversed && (is_typed || !is_repeat)).then(|| (original, credit.clone(), is_typed)))
     }
 }

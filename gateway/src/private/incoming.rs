@@ -222,7 +222,7 @@ impl PrivateBooks {
     }
 
     /// Those of some outgoing payments that were settled.
-    async fn settled_payments(&self, uetrs: &[Uetr]) -> Result<BTreeMap<Uetr, PaymentRecord>, Fault> {
+    pub(super) async fn settled_payments(&self, uetrs: &[Uetr]) -> Result<BTreeMap<Uetr, PaymentRecord>, Fault> {
         let concluded = self.concluded(uetrs).await?;
         let transactions: BTreeSet<TransactionId> =
             concluded.values().filter_map(|each| Some(each.settled?.0.instruction.transaction)).collect();

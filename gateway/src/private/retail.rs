@@ -63,7 +63,18 @@ impl PrivateBooks {
         let (chain, reasons) = (self.ledger.chain().await?, self.objections(currency, lines).await?);
         let named = lines.iter().filter_map(request_of).collect();
         let requests = self.requests(named).await?;
+        let guarantee = guarantee_account(self.membership.bank);
+        let repaid =
+            |line: &Line| line.end_to_end_id.as_str().parse::<Uetr>().ok().filter(|_| line.payee.account == guarantee);
+        let uetrs: Vec<Uetr> = lines.iter().filter_map(repaid).collect();
+        let collections = self.settled_payments(&uetrs).await?;
+        let is_from_creditor = |line: &Line| {
+            let collection = repaid(line).and_then(|uetr| collections.get(&uetr));
+            collection.is_some_and(|own| is_collection(own) && own.beneficiary == Some(AccountText(line.payer.account)))
+        };
         let objection = |(line, reason): (&Line, Option<Reason>)| match line.kind {
+            // A creditor repays by a return, which its ledger counts. A transfer would leave the recall open.
+            LineKind::Payment if is_from_creditor(line) => reason.or(Some(Reason::AG01)),
             LineKind::Pull => reason.or_else(|| Pull::of(chain, currency, line).err()),
             // The account of a suspected fraud is often frozen by the time that the recall arrives.
             LineKind::Recall { .. } | LineKind::Refusal { .. } => reason.filter(|reason| *reason != Reason::AC06),

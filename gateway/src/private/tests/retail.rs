@@ -363,3 +363,38 @@ async fn a_creditor_gets_the_recall_of_a_refunded_collection() {
     let recall = bank.ledger.history().notices.last().cloned().unwrap();
     assert_eq!((recall.kind, recall.to.0, recall.reason_code.as_deref()), (NoticeKind::Recall, own(1), Some("MD06")));
 }
+
+#[tokio::test]
+async fn a_creditor_cannot_repay_the_guarantee_by_transfer_but_its_bank_can() {
+    let bank = Bank::new().await;
+    bank.grant(100);
+    bank.receive(1, &[collecting(0, "1", 40)]).await;
+    let settled = with(&bank.queue().await, &[Outcome::Settled]);
+    bank.books.conclude(&bank.sent(), &settled).await.unwrap();
+    let (_, mut line) = incoming(1, LineKind::Payment, 40, guarantee_account(own(1).institution));
+    line.end_to_end_id = clean_text(&settled[0].0.line.uetr.to_string());
+    assert_eq!(bank.objection(line.clone()).await, Some(Reason::AG01));
+    line.payer.account = foreign(2);
+    assert_eq!(bank.objection(line).await, None);
+}
+
+#[tokio::test]
+async fn a_failed_return_is_repeated_as_a_return_of_the_same_payment() {
+    let (bank, paid) = (Bank::new().await, incoming(0, LineKind::Payment, 9, own(1)));
+    let (mut closing, kind) = (bank.received(1), LineKind::Return { original: paid.1.uetr, reason: Reason::CUST });
+    closing.channel.lane = crate::books::DEPOSIT_LANE;
+    bank.books.credit(&closing, &[paid]).await.unwrap();
+    for attempt in 0..3 {
+        let original = bank.ledger.history().payments.last().unwrap().original().unwrap();
+        let action = payment_return::Action::Return { amount: Amount::new(4), sequence: 1 };
+        bank.made(payment_return::Instruction {
+            original,
+            action,
+            code: "CUST".parse().unwrap(),
+            reason: Text::default(),
+        });
+        let failed = with(&bank.queue().await[attempt..], &[Outcome::Returned(Reason::AB05)]);
+        assert_eq!(failed[0].0.line.kind, kind);
+        bank.books.conclude(&bank.sent(), &failed).await.unwrap();
+    }
+}
