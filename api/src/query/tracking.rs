@@ -8,12 +8,14 @@ use super::other_banks::{Conclusion, Effect, leaves, other_banks};
 use super::search::{conclusion_term, lacking_term, outgoing_term, release_term, reversal_term};
 use crate::access::caller::Scope;
 use crate::server::error::Failure;
+use std::collections::VecDeque;
 use std::ops::Range;
 use std::sync::Arc;
 use syndic_api_schema::gateway::GatewayInfo;
 use syndic_api_schema::number::Whole;
 use syndic_api_schema::payment_record::{PaymentRecord, PaymentRecordKind};
 use syndic_api_schema::payment_status::{PaymentStatus, TrackedPayment};
+use syndic_api_schema::reason::Reason;
 use syndic_api_schema::text::AccountText;
 use syndic_api_schema::uetr::Uetr;
 use syndic_storage::SearchIndex;
@@ -88,12 +90,14 @@ impl Tracked {
         payment.reason_code = reversal.code;
         payment.reason = reversal.reason;
         self.changes.push(place);
+        self.changes.sort_unstable();
     }
 
     /// Adds a return to another bank that is not settled: pending, or failed with a conclusion. Nothing has gone back.
     fn apply_unsettled(&mut self, place: Place, time: u64, failure: Option<Conclusion>) {
         let payment = &mut self.payment;
-        if payment.status != PaymentStatus::ReturnPending {
+        let stays_recalled = failure.is_some() && payment.status == PaymentStatus::Recalled;
+        if payment.status != PaymentStatus::ReturnPending && !stays_recalled {
             payment.status = if failure.is_some() { PaymentStatus::ReturnFailed } else { PaymentStatus::ReturnPending };
             payment.changed = Some(Whole(failure.as_ref().map_or(time, |failure| failure.time)));
             payment.reason_code = failure.and_then(|failure| failure.code);
@@ -249,6 +253,27 @@ impl<'a> Tracker<'a> {
         self.gateway.as_ref().is_some_and(|gateway| leaves(gateway, payer, payee))
     }
 
+    /// Whether it is another bank's recall of a refund that it has advanced. Only a full return ends that.
+    fn is_recourse(&self, recall: &Reversal) -> bool {
+        recall.returned.is_none()
+            && recall.code.as_deref() == Some(Reason::MD06.as_str())
+            && (recall.stated.is_none() || self.leaves(Some(recall.payee), Some(recall.payer)))
+    }
+
+    /// The repeats of a failed return: the returns of its refund at a place, restated as returns of the first payment.
+    fn repeats(&mut self, failed: &Reversal, refunded: Place) -> Result<Vec<Reversal>, Failure> {
+        let mut all = Vec::new();
+        let Some(refund) = self.reversals_at(refunded)?.into_iter().find_map(|each| each.by) else { return Ok(all) };
+        let term = reversal_term(refund.instruction.transaction);
+        for place in self.index.find(term, self.kept.clone(), false, REVERSALS_MAX)? {
+            let own = self.reversals_at(place)?.into_iter();
+            all.extend(own.filter(|each| each.original == refund.instruction && each.by.is_some()).map(|each| {
+                Reversal { original: failed.original, part: failed.part, stated: failed.stated.clone(), ..each }
+            }));
+        }
+        Ok(all)
+    }
+
     /// The refused payments of the transaction at a place.
     pub(crate) fn refused_at(&mut self, place: Place) -> Result<Vec<TrackedPayment>, Failure> {
         let (api, scope) = (self.api, self.scope);
@@ -289,26 +314,50 @@ impl<'a> Tracker<'a> {
         for place in later {
             for reversal in self.reversals_at(place)? {
                 if reversal.declines {
-                    reversals.retain(|(_, each)| each.original != reversal.original || each.returned.is_some());
+                    reversals.retain(|(_, each)| {
+                        each.original != reversal.original || each.returned.is_some() || self.is_recourse(each)
+                    });
                 } else if reversal.original.transaction == transaction {
                     reversals.push((place, reversal));
                 }
             }
         }
-        for (place, reversal) in reversals {
+        let (mut reversals, mut effective, mut repeated) = (VecDeque::from(reversals), Vec::new(), 0_usize);
+        while let Some((place, reversal)) = reversals.pop_front() {
             if !is_known && !all.iter().any(|each| each.is_subject_of(&reversal)) {
                 all.push(Tracked::described_by(&reversal));
             }
             if let Some(by) = reversal.by.filter(|_| self.leaves(Some(reversal.payee), Some(reversal.payer))) {
-                let outcome =
-                    self.conclusions(by)?.into_iter().map(|(_, each)| each).find(|each| each.effect.is_outcome());
-                if outcome.as_ref().is_none_or(|outcome| outcome.effect != Effect::Settled) {
-                    unsettled.push((place, reversal, outcome));
-                    continue;
+                match self.conclusions(by)?.into_iter().find(|(_, each)| each.effect.is_outcome()) {
+                    None => unsettled.push((place, reversal, None)),
+                    Some((_, outcome)) if outcome.effect == Effect::Settled => effective.push((place, reversal)),
+                    Some(_) if repeated >= REVERSALS_MAX => self.note_missing(self.kept.end.saturating_sub(1)),
+                    Some((refunded, failure)) => {
+                        let repeats = self.repeats(&reversal, refunded)?;
+                        let amounts = repeats.iter().filter_map(|each| each.returned);
+                        if amounts.fold(failure.amount, |left, sent| left.saturating_sub(sent.get())) > 0
+                            || repeats.is_empty()
+                        {
+                            unsettled.push((place, reversal, Some(failure)));
+                        }
+                        repeated = repeated.saturating_add(repeats.len());
+                        // Lists find a payment only at a place that names it.
+                        reversals.extend(repeats.into_iter().map(|each| (place, each)));
+                    }
                 }
+            } else {
+                effective.push((place, reversal));
             }
+        }
+        effective.sort_by_key(|(_, each)| (self.is_recourse(each), each.time));
+        for (place, reversal) in effective {
             if let Some(subject) = all.iter_mut().find(|each| each.is_subject_of(&reversal)) {
-                subject.apply(place, reversal);
+                if self.is_recourse(&reversal) && subject.payment.returned >= Some(subject.payment.amount) {
+                    subject.changes.push(place);
+                    subject.changes.sort_unstable();
+                } else {
+                    subject.apply(place, reversal);
+                }
             }
         }
         for (place, reversal, failure) in unsettled {
@@ -401,5 +450,13 @@ mod tests {
         assert_eq!(payment.payment.status, PaymentStatus::ReturnFailed);
         payment.apply_unsettled(PLACE, 2, None);
         assert_eq!(state(payment), ("return-pending", None, String::new()));
+    }
+
+    #[test]
+    fn a_failed_return_leaves_a_recall_open() {
+        let mut payment = tracked(BOB, ALICE);
+        (payment.payment.status, payment.payment.reason_code) = (PaymentStatus::Recalled, Some("MD06".to_owned()));
+        payment.apply_unsettled(PLACE, 1, Some(outcome(record(BOB, ALICE, "AB05 timeout"))));
+        assert_eq!(state(payment), ("recalled", None, "MD06".to_owned()));
     }
 }
