@@ -9,6 +9,7 @@ pub(crate) mod outgoing;
 pub(crate) mod outstanding;
 pub(crate) mod pay_file;
 pub(crate) mod reconcile;
+pub(crate) mod returns;
 pub(crate) mod statement;
 pub(crate) mod stored_files;
 pub(crate) mod tables;

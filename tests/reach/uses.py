@@ -235,7 +235,10 @@ def recourse(payer: Account, payee: Account) -> None:
     until("the recall", lambda: "you owe it" in payee.ask(f"exceptions {payee}"))
     payee.sign(f"interbank refuse {received}")
     until("the declined claim", lambda: owed() == ["recall-declined"])
-    send_back(payee, received, 2, "FOCR")
+    require_texts(payee.ask(f"exceptions {payee}"), "you owe it")
+    send_back(payee, received, 1, "FOCR")
+    require_texts(payee.ask(f"exceptions {payee}"), "you owe it", "--sequence 2")
+    payee.sign(f"return {received} --sequence 2 --code FOCR")
     until("the repayment", lambda: not owed())
 
 

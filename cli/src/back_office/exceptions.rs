@@ -4,6 +4,7 @@
 
 mod outstanding;
 mod payments;
+mod returns;
 mod settling;
 mod waiting;
 
@@ -150,7 +151,7 @@ impl Inquiry<'_> {
             }
             if each.kind == "recalled" {
                 match self.client.deposit(id).await?.map(|deposit| deposit.refusal) {
-                    Some(Some(code)) => each.action = format!("book it as paid: the recall was declined ({})", code.0),
+                    Some(Some(code)) => each.action = returns::declined(code.0),
                     Some(None) => {}
                     None => each.action = each.action.replace("why not", "why not with `syndic interbank refuse`"),
                 }

@@ -1,10 +1,11 @@
 //! `syndic return` and `syndic recall`: give any payment back, or ask for that.
 
 use super::payments::records;
+use crate::back_office::returns::Exchanged;
 use crate::context::{AssetBook, GlobalArguments, amount_text};
 use crate::coverage;
 use crate::signing::signing_key::SigningKey;
-use crate::statuses::is_unknown_route;
+use crate::statuses::{self, is_unknown_route};
 use crate::submission::acting::{SigningArguments, act_for_id, parse};
 use crate::submission::retrying::first_request;
 use crate::submission::retrying::instructions_of;
@@ -16,7 +17,9 @@ use syndic_client::api::bank_records::{BankCase, CASES};
 use syndic_client::api::booking::{Booking, BookingKind, BookingsQuery};
 use syndic_client::api::gateway::OutboundId;
 use syndic_client::api::number::Whole;
-use syndic_client::api::payment_record::{PAYMENTS, PaymentPage};
+use syndic_client::api::payment_record::{PAYMENTS, PaymentPage, PaymentRecord};
+use syndic_client::api::payment_status::PaymentStatus;
+use syndic_client::api::reason::Reason;
 use syndic_client::api::text::{AccountText, DigestText};
 use syndic_client::client::Client;
 use syndic_client::outbound::Delivery;
@@ -29,8 +32,6 @@ use syndic_types::payment_record::PaymentRecordId;
 
 /// The protocol from which a return can name a part.
 const PARTS_SINCE: u32 = 4;
-/// Longer than a bundle stays open by default.
-const NOTICE_PATIENCE: Duration = Duration::from_secs(30);
 
 /// A payment, and why it should go back.
 #[derive(Debug, Args)]
@@ -91,9 +92,8 @@ impl Candidate {
         format!("{id}{part} ({} from {payer} to {payee})", book.text(amount.get(), asset.as_str()))
     }
 
-    /// What the returns in the node's history leave of it, and their number.
-    async fn rest(&self, client: &Client) -> Result<(Amount, u32), Failure> {
-        let Original { id, payer, payee, asset, amount, time, .. } = self.original;
+    async fn exchanged(&self, client: &Client) -> Result<Exchanged, Failure> {
+        let Original { payer, payee, time, .. } = self.original;
         let query = BookingsQuery {
             account: Some(AccountText(payee)),
             counterparty: Some(AccountText(payer)),
@@ -102,15 +102,58 @@ impl Candidate {
         };
         // This waits until the node has built its search index.
         crate::search_index::each_booking(client, query.clone(), |_| false).await?;
+        Ok(Exchanged(records(client, query).await?))
+    }
+
+    fn returns<'a>(&self, all: &'a Exchanged) -> Vec<&'a PaymentRecord> {
+        let Original { id, payee, asset, .. } = self.original;
         let part = self.part.filter(|_| self.is_repeat).map(|part| format!(".{part}")).unwrap_or_default();
-        let (name, mut rest, mut count) = (Some(format!("{id}{part}")), amount, 0u32);
-        for record in records(client, query).await? {
-            if record.returns == name && record.asset.0 == asset && record.originator == Some(AccountText(payee)) {
-                rest = rest.saturating_sub(record.amount.0);
-                count = count.saturating_add(1);
-            }
-        }
-        Ok((rest, count))
+        all.returns_named(&format!("{id}{part}"), asset, Some(&AccountText(payee)))
+    }
+
+    /// What the returns in the node's history leave of it, and their number.
+    async fn rest(&self, client: &Client) -> Result<(Amount, u32), Failure> {
+        let all = self.exchanged(client).await?;
+        let take = |(rest, count): (Amount, u32), own: &PaymentRecord| {
+            (rest.saturating_sub(own.amount.0), count.saturating_add(1))
+        };
+        Ok(self.returns(&all).into_iter().fold((self.original.amount, 0), take))
+    }
+
+    /// The same payments as `exchanged` if it came from another bank, and otherwise none.
+    async fn exchanged_with_other_bank(&self, client: &Client) -> Result<Exchanged, Failure> {
+        let Original { payer, payee, .. } = self.original;
+        let is_foreign = client.gateway_for(&[(payee, payer)]).await?.is_some_and(|gateway| gateway.is_proxy(payer));
+        if is_foreign { self.exchanged(client).await } else { Ok(Exchanged(Vec::new())) }
+    }
+
+    /// The refund to return, if a return with this amount and number repeats one that failed. Number 0 stands for any.
+    fn refund_to_return(&self, all: &Exchanged, asked: Option<Amount>, sequence: u32) -> Option<Original> {
+        let mut left = self.original.amount.get();
+        (1..=u32::MAX).zip(self.returns(all)).find_map(|(number, first)| {
+            let amount = asked.map_or(left, Amount::get);
+            left = left.saturating_sub(first.amount.0);
+            let refund = all.refund_of(all.attempts(first).pop()?)?;
+            let is_duplicate = refund.reason_code.as_deref() == Some(Reason::AM05.as_str());
+            refund.original().filter(|_| [0, number].contains(&sequence) && refund.amount.0 == amount && !is_duplicate)
+        })
+    }
+
+    /// The hint for a refused return, if an earlier one has not reached the other bank.
+    async fn unsettled_hint(&self, client: &Client, book: &AssetBook) -> Result<Option<String>, Failure> {
+        let all = self.exchanged_with_other_bank(client).await?;
+        let last = |first| Some(all.attempts(first).pop()?.record_id()?.instruction);
+        let ids: Vec<PaymentId> = self.returns(&all).into_iter().filter_map(last).collect();
+        let sent = statuses::of(client, ids, false).await?.payments;
+        Ok(sent.iter().find_map(|own| {
+            let state = match own.status {
+                PaymentStatus::Pending => "is still pending",
+                PaymentStatus::Returned | PaymentStatus::InSuspense => "came back",
+                _ => return None,
+            };
+            let (amount, payee) = (book.text(own.amount.0, own.asset.0.as_str()), self.original.payee);
+            Some(format!("the return of {amount} {state}; `syndic exceptions {payee}` says what to do"))
+        }))
     }
 }
 
@@ -264,9 +307,19 @@ impl Reasoned {
         let client = global.client()?;
         let (book, (all, meant)) = (AssetBook::load(&client).await?, self.candidates(&client).await?);
         let chosen = self.choose(&client, &book, meant, returning).await?;
-        let action = match returning {
-            Some(command) => command.action(&client, &book, &chosen, &all).await?,
-            None => Action::Recall,
+        let (original, action) = match returning {
+            Some(command) => match command.repeated(&client, &book, &chosen).await? {
+                Some(refund) => {
+                    output::note(format_args!(
+                        "note:  this return failed before; its refund {} is sent again",
+                        refund.id
+                    ));
+                    let action = Action::Return { amount: refund.amount, sequence: 1 };
+                    (refund, action)
+                }
+                None => (chosen.original.clone(), command.action(&client, &book, &chosen, &all).await?),
+            },
+            None => (chosen.original.clone(), Action::Recall),
         };
         // The instruction names a part only where the accounts do not tell the payments apart.
         if returning.is_some() && all.iter().filter(|each| each.original.id == chosen.original.id).count() > 1 {
@@ -285,12 +338,8 @@ impl Reasoned {
                 ));
             }
         }
-        let instruction = Instruction {
-            original: chosen.original.clone(),
-            action,
-            code: parse("--code", &self.code)?,
-            reason: parse("--reason", &reason)?,
-        };
+        let instruction =
+            Instruction { original, action, code: parse("--code", &self.code)?, reason: parse("--reason", &reason)? };
         let signing = SigningArguments { is_idempotent: action != Action::Recall, ..self.signing.clone() };
         let failure = match act_for_id(global, &client, &signing, &book, vec![instruction.into()]).await {
             Ok(sent) if returning.is_none() => {
@@ -299,6 +348,15 @@ impl Reasoned {
             Ok(_) => return Ok(()),
             Err(failure) => failure,
         };
+        if returning.is_some()
+            && matches!(
+                failure.code.as_deref(),
+                Some("return_repeated" | "return_exceeds_payment" | "already_returned")
+            )
+            && let Some(hint) = chosen.unsettled_hint(&client, &book).await?
+        {
+            return Err(failure.hint(hint));
+        }
         if failure.code.as_deref() == Some("return_repeated") {
             let text = |units: u64| book.text(units, chosen.original.asset.as_str());
             let so_far = chosen.rest(&client).await.ok().map(|(rest, count)| (rest.get(), count));
@@ -325,7 +383,7 @@ pub(super) async fn await_notice(
     let notices = (0..=u8::MAX).zip(&applied).filter(|(_, each)| matches!(each, Notice(_) | PaymentReturn(_)));
     let id = |instruction| OutboundId(PaymentRecordId { instruction: PaymentId { transaction, instruction }, part: 0 });
     let mut deliveries: Vec<Delivery> = notices.map(|(index, _)| Delivery::new(id(index), to)).collect();
-    client.await_deliveries(&mut deliveries, NOTICE_PATIENCE).await;
+    client.await_deliveries(&mut deliveries, Duration::from_secs(signing.timeout)).await;
     let Some(delivery) = deliveries.first() else { return Ok(()) };
     if delivery.is_settled() {
         output::note(format_args!(
@@ -336,6 +394,11 @@ pub(super) async fn await_notice(
     }
     let exit = if delivery.is_returned() { Exit::Refused } else { Exit::Unknown };
     output::note(format_args!("error: the message has not reached {to}: it is {delivery}"));
+    if delivery.is_returned() {
+        output::note(format_args!(
+            "hint:  to send it again, repeat the command, with a new idempotency key if it had one"
+        ));
+    }
     Err(Failure::reported(exit))
 }
 
@@ -379,6 +442,30 @@ fn repeat_hint(whole: u64, so_far: Option<(u64, u32)>, text: impl Fn(u64) -> Str
 }
 
 impl Return {
+    /// The refund of the failed return that this command repeats.
+    async fn repeated(
+        &self,
+        client: &Client,
+        book: &AssetBook,
+        chosen: &Candidate,
+    ) -> Result<Option<Original>, Failure> {
+        let (all, signing) = (chosen.exchanged_with_other_bank(client).await?, &self.reasoned.signing);
+        let made = chosen.returns(&all);
+        if made.is_empty() || (self.sequence == 0 && signing.idempotency_key.is_none()) {
+            return Ok(None);
+        }
+        let asked =
+            self.amount.as_ref().map(|amount| book.amount(amount, chosen.original.asset.as_str())).transpose()?;
+        let first = first_request(client, signing).await?;
+        let Some(syndic_types::instruction::Instruction::PaymentReturn(first)) = first.first() else {
+            return Ok(chosen.refund_to_return(&all, asked, self.sequence));
+        };
+        // An idempotency key stays with the attempt that used it.
+        let attempts = made.into_iter().flat_map(|own| all.attempts(own));
+        let mut refunds = attempts.filter_map(|own| all.refund_of(own)?.original());
+        Ok(refunds.find(|own| own.id == first.original.id && asked.is_none_or(|asked| asked == own.amount)))
+    }
+
     /// Where nothing is left to return, the amount is the whole payment, so that the ledger says why it refuses.
     async fn amount_and_sequence(
         &self,
@@ -483,5 +570,19 @@ mod tests {
         assert!(payers(&[1]).unwrap_err().error.contains("cannot tell who paid"));
         assert!(payers(&[0, 1]).unwrap_err().error.contains("cannot tell who paid"));
         assert!(payers(&[2]).unwrap_err().error.contains("knows no payment"));
+    }
+
+    #[test]
+    fn the_same_return_is_sent_again_only_after_it_has_failed() {
+        let again = |links: &[(u8, u64)], asked: Option<u64>, sequence| {
+            let all = crate::back_office::returns::tests::chain(links);
+            let paid = Candidate { original: all.0[0].original().unwrap(), part: Some(0), is_repeat: false };
+            let refund = paid.refund_to_return(&all, asked.map(Amount::new), sequence);
+            all.0.iter().position(|own| own.original() == refund)
+        };
+        let links = [(2, 7), (0, 2), (1, 2), (0, 2), (1, 2)];
+        assert_eq!([2, 3, 4, 5].map(|count| again(&links[..count], Some(2), 1)), [None, Some(2), None, Some(4)]);
+        assert_eq!([again(&links, None, 1), again(&links, Some(3), 1), again(&links, Some(2), 2)], [None; 3]);
+        assert_eq!(again(&[(2, 7), (0, 7), (1, 7)], None, 0), Some(2));
     }
 }

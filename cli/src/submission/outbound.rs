@@ -400,7 +400,11 @@ impl Outbound {
         let again = if returned.reason() == Some(Reason::AM05) {
             PAID_BEFORE
         } else if self.returns.contains(&returned.payment.0.instruction.instruction) {
-            "the ledger accepts no second return of this amount, so send it with `syndic transfer` if it is still owed"
+            if self.is_held(returned) {
+                "if it is still owed, ask the bank to settle it with the other bank"
+            } else {
+                "to send it again, repeat `syndic return`, with a new idempotency key if it had one"
+            }
         } else {
             "to pay it again, use a new order id or idempotency key"
         };
@@ -523,7 +527,7 @@ mod tests {
         let (mut outbound, hint) = (outcome(found), |own: &Outbound| own.verdict("node").unwrap_err().hint.unwrap());
         assert!(hint(&outbound).contains("goes back to the payer") && hint(&outbound).contains("new order id"));
         outbound.returns.insert(0);
-        assert!(hint(&outbound).contains("syndic transfer") && !hint(&outbound).contains("new order id"));
+        assert!(hint(&outbound).contains("repeat `syndic return`") && !hint(&outbound).contains("new order id"));
         outbound.held.insert(outbound.deliveries[0].payment.to_string());
         assert!(hint(&outbound).contains("has not reached the payer") && outbound.text().ends_with("in suspense"));
         assert!(outbound.listed()[0].is_in_suspense);

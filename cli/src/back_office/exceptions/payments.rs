@@ -83,11 +83,9 @@ fn undelivered(payment: &TrackedPayment, suspense: AccountId, if_returned: Strin
         PaymentStatus::Returned if payment.kind == PaymentRecordKind::Return && is_duplicate(payment) => {
             ("return-failed", if_returned)
         }
-        PaymentStatus::Returned if payment.kind == PaymentRecordKind::Return => (
-            "return-failed",
-            "the ledger accepts no second return of this amount; if it is still owed, send it with `syndic transfer`"
-                .to_owned(),
-        ),
+        PaymentStatus::Returned if payment.kind == PaymentRecordKind::Return => {
+            ("return-failed", "if it is still owed, ask your bank to settle it with the other bank".to_owned())
+        }
         PaymentStatus::Returned => ("returned", if_returned),
         _ => return None,
     })
@@ -99,15 +97,6 @@ fn is_booking(gateway: &GatewayInfo, refused: &TrackedPayment) -> bool {
         .sides()
         .next()
         .is_some_and(|(sender, _)| sender == position_account(gateway.bank.0) || gateway.is_proxy(sender))
-}
-
-/// The end of the action for the payee of a recall with this code.
-fn if_kept(code: Option<&str>) -> &'static str {
-    if code == Some(Reason::MD06.as_str()) {
-        ". If you collected it by direct debit and the payer's bank has refunded it, you owe it even if you decline"
-    } else {
-        ", or tell the payer why not"
-    }
 }
 
 fn release_from(suspense: AccountId) -> String {
@@ -141,13 +130,21 @@ impl Inquiry<'_> {
         let is_returned = |payment: &&TrackedPayment| payment.status == PaymentStatus::Returned;
         let owed = self.unsettled(returned.payments.iter().filter(is_returned).cloned().collect(), outstanding).await?;
         let owed: BTreeSet<_> = owed.into_iter().map(|payment| payment.id).collect();
-        let (paid_again, others): (Vec<_>, Vec<_>) =
+        let (paid_again, mut others): (Vec<_>, Vec<_>) =
             returned.payments.iter().partition(|payment| is_returned(payment) && !owed.contains(&payment.id));
         let paid_again = paid_again.into_iter().filter_map(|payment| payment.id.as_ref()).collect();
         let gateway = self.client.gateway().await?;
         let listed = self.add_undelivered(gateway.as_ref(), query, &paid_again, findings).await?;
-        let others = others.into_iter().filter(|payment| payment.id.as_ref().is_none_or(|id| !listed.contains(id)));
-        findings.exceptions.extend(others.filter_map(|payment| self.of_returned(payment)));
+        others.retain(|payment| payment.id.as_ref().is_none_or(|id| !listed.contains(id)));
+        for payment in others {
+            findings.exceptions.extend(if payment.status == PaymentStatus::Recalled {
+                let is_payer = !self.owns(payment.beneficiary.as_ref()) && !self.owns(payment.creditor.as_ref());
+                let action = self.recall_action(gateway.as_ref(), payment, is_payer).await?;
+                action.map(|action| self.of_payment("recalled", payment, is_payer, action))
+            } else {
+                self.of_returned(payment)
+            });
+        }
         let mut refused = last_attempts(refused.payments);
         refused.retain(|payment| !gateway.as_ref().is_some_and(|gateway| is_booking(gateway, payment)));
         let unpaid = self.unsettled(self.still_unpaid(refused).await?, outstanding).await?;
@@ -177,7 +174,13 @@ impl Inquiry<'_> {
             let bank = gateway.map_or(payer.0.institution, |gateway| gateway.bank.0);
             let exception = undelivered(&payment, suspense_account(bank), self.if_returned(&payment));
             let is_paid_again = payment.id.as_ref().is_some_and(|id| paid_again.contains(id));
-            let exception = exception.filter(|(kind, _)| *kind != "returned" || !is_paid_again);
+            let exception = match exception {
+                Some(("returned", _)) if is_paid_again => None,
+                Some((kind @ "return-failed", otherwise)) if !is_duplicate(&payment) => {
+                    self.failed_return_action(&payment, otherwise).await?.map(|action| (kind, action))
+                }
+                other => other,
+            };
             findings.exceptions.extend(exception.map(|(kind, action)| self.of_payment(kind, &payment, true, action)));
             ids.extend(payment.id.filter(|_| payment.status != PaymentStatus::Recalled));
         }
@@ -262,15 +265,6 @@ impl Inquiry<'_> {
         let is_payer = self.owns(payment.originator.as_ref());
         let is_payee = self.owns(payment.beneficiary.as_ref()) || self.owns(payment.creditor.as_ref());
         let (kind, is_payer, action) = match (payment.status, payment.kind) {
-            (PaymentStatus::Recalled, _) if is_payee => {
-                let id = word(payment.id.as_deref().unwrap_or_default());
-                let next = if payment.returned.is_some() { " --sequence NEXT" } else { "" };
-                let rest = if_kept(payment.reason_code.as_deref());
-                ("recalled", false, format!("return it with `syndic return {id}{next} --code FOCR --key KEY`{rest}"))
-            }
-            (PaymentStatus::Recalled, _) => {
-                ("recalled", true, "ask the payee to return it; until then it stays paid".to_owned())
-            }
             (PaymentStatus::InSuspense, _) if is_payer => {
                 ("in-suspense", true, release_from(suspense_account(payment.originator.as_ref()?.0.institution)))
             }
@@ -335,14 +329,6 @@ mod tests {
             let payment = TrackedPayment::between(status, kind, Timestamp::new(1), (payer, bob), money);
             assert_eq!(undelivered(&payment, suspense, String::new()).map(|own| own.0), expected);
         }
-    }
-
-    #[test]
-    fn a_creditor_is_not_invited_to_decline_a_refund() {
-        assert_eq!(
-            [Some("MD06"), Some("FRAD"), None].map(|code| if_kept(code).contains("you owe it")),
-            [true, false, false]
-        );
     }
 
     #[test]

@@ -1,5 +1,6 @@
 //! `syndic interbank recalls` and `syndic interbank refuse`: see the recalls between banks, and decline one.
 
+use crate::back_office::returns::uetr_of;
 use crate::commands::payment_return::await_notice;
 use crate::context::{AssetBook, GlobalArguments};
 use crate::coverage::{missing_through, not_in_history};
@@ -10,9 +11,8 @@ use clap::Args;
 use syndic_client::api::booking::{Booking, BookingsQuery};
 use syndic_client::api::families::notice::{NOTICES, NoticeKind, NoticePage};
 use syndic_client::api::number::Whole;
-use syndic_client::api::payment_details::PaymentDetails;
 use syndic_client::api::text::{AccountText, DigestText};
-use syndic_client::interbank::{Reason, Uetr};
+use syndic_client::interbank::Reason;
 use syndic_client::time_text;
 use syndic_types::account::AccountId;
 use syndic_types::families::{direct, notice};
@@ -95,9 +95,7 @@ pub(super) async fn refuse(global: &GlobalArguments, command: &Refuse) -> Result
         let refusal = direct::Instruction::Refuse { credit: id, by: paid.payee, code };
         return act(global, &client, &command.signing, &book, vec![refusal.into()]).await;
     };
-    let uetr =
-        booked.iter().find_map(|own| PaymentDetails::of_sealed(own.sealed.as_ref()?)?.ok()?.uetr.parse::<Uetr>().ok());
-    let original = uetr.filter(|_| gateway.is_proxy(paid.payer)).ok_or_else(unknown)?.0;
+    let original = uetr_of(&booked).filter(|_| gateway.is_proxy(paid.payer)).ok_or_else(unknown)?.0;
     let (from, to, asset, reason) = (paid.payee, paid.payer, paid.asset, Default::default());
     let refusal = notice::Instruction::Refuse { from, to, asset, original, code, reason };
     let sent = act_for_id(global, &client, &command.signing, &book, vec![refusal.into()]).await?;

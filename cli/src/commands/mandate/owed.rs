@@ -20,6 +20,7 @@ use syndic_client::api::text::{AccountText, AssetText, DigestText};
 use syndic_client::client::Client;
 use syndic_client::interbank::Uetr;
 use syndic_client::time_text::utc;
+use syndic_types::asset::AssetCode;
 use syndic_types::families::mandate::guarantee_account;
 use syndic_types::numbers::Timestamp;
 
@@ -33,6 +34,15 @@ struct Owed {
     asset: AssetText,
     amount: Whole,
     state: &'static str,
+}
+
+/// The excess of a refund that was repaid twice, such as by the creditor and by its bank.
+#[derive(Serialize)]
+struct Overpaid {
+    uetr: String,
+    asset: AssetText,
+    amount: Whole,
+    payments: Vec<String>,
 }
 
 async fn payments(client: &Client, filter: BookingsQuery) -> Result<Vec<PaymentRecord>, Failure> {
@@ -49,6 +59,20 @@ async fn payments(client: &Client, filter: BookingsQuery) -> Result<Vec<PaymentR
 fn repaid_by(credit: &PaymentRecord) -> Option<Uetr> {
     let returned = credit.remittance.as_deref().and_then(Parked::read).and_then(|text| text.returns);
     returned.map(|(original, _)| original).or_else(|| credit.end_to_end_id.as_deref()?.parse().ok())
+}
+
+/// What the guarantee account has kept of the repayments of each collection. `all` are its payments, oldest first.
+fn repayments(all: &[PaymentRecord], account: Option<&AccountText>) -> BTreeMap<(Uetr, AssetCode), u64> {
+    let (mut subjects, mut kept) = (BTreeMap::<&str, Uetr>::new(), BTreeMap::new());
+    for own in all {
+        let is_credit = own.beneficiary.as_ref() == account;
+        let returned = own.returns.as_deref().and_then(|id| subjects.get(id.split('.').next()?).copied());
+        let Some(uetr) = returned.or_else(|| repaid_by(own).filter(|_| is_credit)) else { continue };
+        subjects.extend(own.id.split('.').next().map(|id| (id, uetr)));
+        let sum = kept.entry((uetr, own.asset.0)).or_insert(0u64);
+        *sum = if is_credit { sum.saturating_add(own.amount.0) } else { sum.saturating_sub(own.amount.0) };
+    }
+    kept
 }
 
 async fn state_of(client: &Client, collection: OutboundId, refund: OutboundId) -> Result<&'static str, Failure> {
@@ -92,16 +116,22 @@ pub(super) async fn run(global: &GlobalArguments, client: &Client, book: &AssetB
     let (gateway, chain) = (client.gateway().await?.ok_or_else(not_private)?, client.chain().await?);
     let account = Some(AccountText(guarantee_account(gateway.bank.0)));
     let all = payments(client, BookingsQuery { account: account.clone(), ..BookingsQuery::default() }).await?;
-    let (mut repaid, mut owed) = (BTreeMap::new(), Vec::new());
-    for credit in all.iter().filter(|own| own.beneficiary == account) {
-        let sum = repaid.entry((repaid_by(credit), credit.asset.0)).or_insert(0u64);
-        *sum = sum.saturating_add(credit.amount.0);
-    }
+    let (repaid, mut owed, mut overpaid) = (repayments(&all, account.as_ref()), Vec::new(), Vec::new());
     for refund in all.iter().filter(|own| own.kind == PaymentRecordKind::DirectDebitRefund && own.originator == account)
     {
         let id: OutboundId = parse("collection", refund.returns.as_deref().unwrap_or_default())?;
         let uetr = Uetr::of_payment(chain, id.0);
-        let left = refund.amount.0.saturating_sub(repaid.get(&(Some(uetr), refund.asset.0)).copied().unwrap_or(0));
+        let kept = repaid.get(&(uetr, refund.asset.0)).copied().unwrap_or(0);
+        if kept > refund.amount.0 {
+            let credits = all.iter().filter(|own| own.beneficiary == account && repaid_by(own) == Some(uetr));
+            overpaid.push(Overpaid {
+                uetr: uetr.to_string(),
+                asset: AssetText(refund.asset.0),
+                amount: Whole(kept.saturating_sub(refund.amount.0)),
+                payments: credits.map(|own| own.id.clone()).collect(),
+            });
+        }
+        let left = refund.amount.0.saturating_sub(kept);
         if left == 0 {
             continue;
         }
@@ -125,13 +155,31 @@ pub(super) async fn run(global: &GlobalArguments, client: &Client, book: &AssetB
             state,
         });
     }
-    global.answer(&json!({"owed": owed}), || {
+    global.answer(&json!({"owed": owed, "overpaid": overpaid}), || {
         let mut rows = table(["refunded", "creditor", "UETR", "owed", "state"]);
         for each in &owed {
             let (time, amount) = (utc(Timestamp::new(each.time.0)), book.text(each.amount.0, each.asset.0.as_str()));
             rows.add_row([time, each.creditor.clone(), each.uetr.clone(), amount, each.state.to_owned()]);
         }
-        if owed.is_empty() { "nothing is owed to the guarantee account".to_owned() } else { text(&rows) }
+        let claims = if owed.is_empty() { "nothing is owed to the guarantee account".to_owned() } else { text(&rows) };
+        let excesses = overpaid.iter().map(|each| {
+            let (amount, ids) = (book.text(each.amount.0, each.asset.0.as_str()), each.payments.join(", "));
+            format!("{} is overpaid by {amount}: give that back with `syndic return` from one of {ids}", each.uetr)
+        });
+        std::iter::once(claims).chain(excesses).collect::<Vec<_>>().join("\n")
     });
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_repayment_counts_until_it_has_gone_back() {
+        let mut all = crate::back_office::returns::tests::chain(&[(2, 7), (0, 2), (1, 2)]).0;
+        all[0].end_to_end_id = Some("78c0608e-d1da-406d-ab3e-92bf4680b0b9".to_owned());
+        let kept = |count: usize| repayments(&all[..count], all[0].beneficiary.as_ref()).values().sum::<u64>();
+        assert_eq!([1, 2, 3].map(kept), [7, 5, 7]);
+    }
 }

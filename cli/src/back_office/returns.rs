@@ -1,0 +1,97 @@
+//! The attempts to return a payment to another bank.
+//!
+//! The gateway refunds a return that fails. The next attempt is the return of that refund, so the ledger allows one for
+//! each failure, and the gateway sends it as a return of the first payment.
+
+use syndic_client::api::booking::Booking;
+use syndic_client::api::payment_details::PaymentDetails;
+use syndic_client::api::payment_record::PaymentRecord;
+use syndic_client::api::text::AccountText;
+use syndic_client::interbank::Uetr;
+use syndic_types::asset::AssetCode;
+
+/// The UETR of a payment from another bank, given its bookings.
+pub(crate) fn uetr_of(booked: &[Booking]) -> Option<Uetr> {
+    booked.iter().find_map(|own| PaymentDetails::of_sealed(own.sealed.as_ref()?)?.ok()?.uetr.parse().ok())
+}
+
+/// The payments between two accounts, oldest first.
+pub(crate) struct Exchanged(pub(crate) Vec<PaymentRecord>);
+
+impl Exchanged {
+    /// The returns that name a payment to this payee.
+    pub(crate) fn returns_named(
+        &self,
+        name: &str,
+        asset: AssetCode,
+        payee: Option<&AccountText>,
+    ) -> Vec<&PaymentRecord> {
+        let is_return = |own: &&PaymentRecord| {
+            own.returns.as_deref() == Some(name) && own.asset.0 == asset && own.originator.as_ref() == payee
+        };
+        self.0.iter().filter(is_return).collect()
+    }
+
+    fn returns_of(&self, paid: &PaymentRecord) -> Vec<&PaymentRecord> {
+        let name = paid.id.split('.').next().filter(|_| !paid.is_repeat).unwrap_or(&paid.id);
+        self.returns_named(name, paid.asset.0, paid.beneficiary.as_ref())
+    }
+
+    /// The gateway's refund of a return that failed. It directly follows the gateway's idempotency claim, whereas money
+    /// that the other party sent back follows its receipt.
+    pub(crate) fn refund_of(&self, sent: &PaymentRecord) -> Option<&PaymentRecord> {
+        self.returns_of(sent).into_iter().find(|own| own.record_id().is_some_and(|id| id.instruction.instruction == 1))
+    }
+
+    /// A return and its repeats.
+    pub(crate) fn attempts<'a>(&'a self, first: &'a PaymentRecord) -> Vec<&'a PaymentRecord> {
+        let next = |sent: &&'a PaymentRecord| self.returns_of(self.refund_of(sent)?).pop();
+        std::iter::successors(Some(first), next).take(self.0.len()).collect()
+    }
+
+    /// The command that returns the rest of a payment; none if nothing is left.
+    pub(crate) fn command_for(&self, paid: &PaymentRecord) -> Option<String> {
+        let made = self.returns_of(paid);
+        let left = made.iter().fold(paid.amount.0, |left, own| left.saturating_sub(own.amount.0));
+        let next =
+            if made.is_empty() { String::new() } else { format!(" --sequence {}", made.len().saturating_add(1)) };
+        paid.record_id().filter(|_| left > 0).map(|id| format!("syndic return {id}{next}"))
+    }
+}
+
+#[cfg(test)]
+pub(crate) mod tests {
+    use super::*;
+
+    /// Payments by instruction index and amount, each of which returns the one before it.
+    pub(crate) fn chain(links: &[(u8, u64)]) -> Exchanged {
+        let (mut returns, mut parties) = (None::<String>, ["CD23-2002", "AB11-1001"]);
+        let records = (1u8..).zip(links).map(|(number, (index, amount))| {
+            let id = format!("{number:064}:{index}");
+            let record = serde_json::json!({
+                "id": format!("{id}.0"), "height": "1", "time": "1", "kind": "return", "originator": parties[0],
+                "beneficiary": parties[1], "asset": "EUR", "amount": amount.to_string(), "legs": [], "returns": returns,
+                "is_returnable": true, "is_repeat": false
+            });
+            returns = Some(id);
+            parties.reverse();
+            serde_json::from_value::<PaymentRecord>(record).unwrap()
+        });
+        Exchanged(records.collect())
+    }
+
+    #[test]
+    fn only_the_last_failure_is_left_to_send_again() {
+        let all = chain(&[(2, 7), (0, 2), (1, 2), (0, 2), (1, 2)]);
+        let again = |sent| all.command_for(all.refund_of(sent).unwrap());
+        let commands: Vec<_> = all.attempts(&all.0[1]).into_iter().map(again).collect();
+        assert_eq!(commands, [None, Some(format!("syndic return {}", all.0[4].id))]);
+        assert!(all.command_for(&all.0[0]).unwrap().ends_with(" --sequence 2"));
+    }
+
+    #[test]
+    fn a_return_that_its_payee_sent_back_has_not_failed() {
+        let all = chain(&[(2, 7), (0, 2), (2, 2)]);
+        assert!(all.refund_of(&all.0[1]).is_none());
+    }
+}
