@@ -12,7 +12,7 @@ use crate::clock::valid_for;
 use crate::signing::signing_key::SigningKey;
 use crate::submission::acting::parse;
 use crate::terminal::failure::{Exit, Failure};
-use std::time::Duration;
+use std::time::{Duration, Instant};
 use syndic_client::api::families::idempotency::{CONFLICT, REPEATED};
 use syndic_client::api::fees::{FeeBillStatus, SET_OFF_PREFIX, bill_order};
 use syndic_client::api::number::Whole;
@@ -31,6 +31,7 @@ use syndic_types::instruction::{Actor, Instruction, Transfer, TransferAmount};
 use syndic_types::numbers::Amount;
 
 const VALIDITY: Duration = Duration::from_secs(300);
+const READ_AGAIN: Duration = Duration::from_millis(200);
 
 pub(super) struct Collector<'a> {
     pub(super) client: &'a Client,
@@ -107,9 +108,22 @@ impl Collector<'_> {
             }
             // Another run was faster, or the key was used for something else. The node tells which.
             Err(failure) if is_key_used(&failure) => {
-                let again = bills_of(self.client, bill.shop.0, bill.asset.0, bill.day.from.0, false).await?.pop();
-                bill.day = again.filter(|day| day.transaction.is_some() || day.manual.is_some()).ok_or(failure)?;
-                Ok(None)
+                let began = Instant::now();
+                loop {
+                    let again = bills_of(self.client, bill.shop.0, bill.asset.0, bill.day.from.0, false).await?.pop();
+                    if let Some(day) = again.filter(|day| day.transaction.is_some() || day.manual.is_some()) {
+                        bill.day = day;
+                        return Ok(None);
+                    }
+                    if !failure.has_code(REPEATED) {
+                        return Err(failure);
+                    }
+                    // This very payment was made, in a block that the answering node does not show yet.
+                    if began.elapsed() >= self.timeout {
+                        return Err(Failure::new(Exit::Unknown, failure.error));
+                    }
+                    tokio::time::sleep(READ_AGAIN).await;
+                }
             }
             Err(failure) => Err(failure),
         }
