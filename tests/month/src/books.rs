@@ -22,7 +22,7 @@ pub(crate) struct Line {
     pub(crate) reference: String,
 }
 
-/// An entry of a work list: its kind and its amount in cents, which an approval request lacks.
+/// An entry of a work list: its kind and its amount in cents.
 pub(crate) type Item = (String, i64);
 
 #[derive(Default)]
@@ -81,7 +81,7 @@ impl Books {
             Use::Obligation if cents == UNAFFORDABLE_CENTS => self.list(payer, "obligation", cents),
             Use::ScheduledWages | Use::WagesWithNewOfficer | Use::Obligation => self.defer(1, payment.clone()),
             Use::Rent => (0..7).for_each(|week| self.defer(1 + 7 * week, payment.clone())),
-            Use::UnapprovedWages => self.list(payer, "awaiting-approval", 0),
+            Use::UnapprovedWages => self.list(payer, "awaiting-approval", cents),
             Use::Resent => {
                 self.pay(payment);
                 let items = self.unfinished.entry(payer).or_default();

@@ -1,6 +1,7 @@
 //! The standing orders, approval requests, stored files, claims and key recoveries that wait for a person.
 
 use super::{Exception, Findings, Inquiry};
+use crate::back_office::stored_files::comparing::is_abandoned;
 use crate::statuses::is_unknown_route;
 use crate::submission::approving::command_for;
 use crate::terminal::failure::Failure;
@@ -59,7 +60,12 @@ impl Inquiry<'_> {
                 }
                 OpenItemKind::Approval => self.approvals(Actor::Account(account)).await?,
                 OpenItemKind::StoredFile => {
-                    client.stored_files(account, None).await?.iter().filter_map(|file| self.of_file(file)).collect()
+                    let files = client.stored_files(account, None).await?;
+                    files
+                        .iter()
+                        .filter(|file| !is_abandoned(file, &files))
+                        .filter_map(|file| self.of_file(file))
+                        .collect()
                 }
                 OpenItemKind::Claim => {
                     let query = ClaimsQuery { account: AccountText(account), after: None, limit: None };
@@ -184,7 +190,10 @@ impl Inquiry<'_> {
         Some(Exception {
             kind,
             time: self.period.timezone.text(request.submitted.0),
-            account: owner.to_string(),
+            account: match owner {
+                Actor::Account(account) => account.to_string(),
+                Actor::Institution(_) => owner.to_string(),
+            },
             reference,
             reason_code: request.blocked.as_ref().map(|refusal| refusal.code.clone()).unwrap_or_default(),
             detail: format!("{first}{}; {state}", more.unwrap_or_default()),

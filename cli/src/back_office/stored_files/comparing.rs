@@ -186,6 +186,18 @@ impl Wanted<'_> {
     }
 }
 
+/// Whether a file has no lines, and was stored again in full. A command that is killed while its first transaction is on its
+/// way, and is repeated at once, leaves such a file.
+pub(crate) fn is_abandoned(file: &StoredFile, all: &[StoredFile]) -> bool {
+    let has_lines = |file: &StoredFile| file.chunks_stored > 0 || file.paid > 0;
+    let is_copy = |other: &StoredFile| {
+        let (one, two) = (&file.header, &other.header);
+        (&one.run, one.count, &one.totals, one.from) == (&two.run, two.count, &two.totals, two.from)
+            && !matches!(other.status, StoredFileStatus::Preparing | StoredFileStatus::Cancelled)
+    };
+    !has_lines(file) && all.iter().any(|other| has_lines(other) && is_copy(other))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -293,6 +305,14 @@ mod tests {
         assert!(check(&[("a", 1, 20)], &live, true).contains("would still pay 1 orders that this file does not have;"));
         let other = check(&[("z", 1, 20)], &live, true);
         assert!(other.starts_with("new z at 20, ") && other.contains("would still pay 2 orders"), "{other}");
+    }
+
+    #[test]
+    fn a_file_without_lines_is_abandoned_only_beside_a_full_copy() {
+        use StoredFileStatus::{Cancelled, Preparing, Scheduled};
+        let file = |status, chunks_stored, due| StoredFile { chunks_stored, ..stored(status, &[("a", 1, due)]).0 };
+        let others = [file(Scheduled, 1, 20), file(Scheduled, 1, 30), file(Cancelled, 1, 20), file(Preparing, 0, 20)];
+        assert_eq!(others.map(|other| is_abandoned(&file(Preparing, 0, 20), &[other])), [true, false, false, false]);
     }
 
     #[test]

@@ -153,7 +153,12 @@ impl Storer<'_> {
     async fn divide<'a>(&self, payer: AccountId, rows: &[Row<'a>]) -> Result<Division<'a>, Failure> {
         let (files, mut live) =
             (self.client.stored_files(payer, Some(RunText(self.wanted.run.clone()))).await?, Vec::new());
-        for file in files.into_iter().filter(|file| file.status.is_live() && !self.replaced.contains(&file.payout.0)) {
+        let is_wanted = |file: &&StoredFile| {
+            file.status.is_live()
+                && !self.replaced.contains(&file.payout.0)
+                && !super::comparing::is_abandoned(file, &files)
+        };
+        for file in files.iter().filter(is_wanted).cloned() {
             let is_complete = file.status != StoredFileStatus::Preparing;
             let lines = if is_complete { self.client.stored_lines(file.id()).await? } else { Vec::new() };
             live.push((file, lines));
