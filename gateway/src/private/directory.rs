@@ -12,7 +12,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Mutex, PoisonError};
 use syndic_types::account::{AccountId, KeySet, Label};
 use syndic_types::families::directory::{
-    Directory, Home, Instruction, NumberRange, Profile, common, contains, shared_numbers,
+    Directory, Home, Instruction, NumberRange, Profile, common, contains, covers, shared_numbers,
 };
 use syndic_types::institution::InstitutionCode;
 use syndic_types::instruction::Instruction as Any;
@@ -79,6 +79,10 @@ impl PrivateBooks {
         let Some(own) = published.get(self.membership.bank).filter(|own| own.reads_v2()) else { return Ok(()) };
         self.check_setup().await?;
         let (copy, mut home) = self.read_copy().await?;
+        let own = &match copy.get(self.membership.bank) {
+            Some(before) if home.as_ref().is_some_and(|home| home.is_final) => self.adoptable(own, before).await?,
+            _ => own.clone(),
+        };
         if home.is_none() || copy.get(self.membership.bank) != Some(own) {
             home = self.adopt(own, false).await?;
         }
@@ -91,6 +95,49 @@ impl PrivateBooks {
         }
         self.write_copy(changes).await?;
         self.fix_numbers(own, &home).await
+    }
+
+    /// The profile without the new ranges that have a proxy account. A copied range cannot be taken back, so such a range
+    /// would block all later ones.
+    async fn adoptable(&self, own: &Profile, before: &Profile) -> Result<Profile, Fault> {
+        let (outside, mut numbers) = (shared_numbers(&before.private_numbers), Vec::new());
+        'ranges: for range in own.private_numbers.iter().copied() {
+            for added in common(&[range], &outside) {
+                if let Some(account) = self.ledger.first_account(self.membership.bank, added).await? {
+                    tracing::warn!(
+                        "{range} is not added, because it has the proxy account {account}: publish its unused parts"
+                    );
+                    continue 'ranges;
+                }
+            }
+            numbers.push(range);
+        }
+        if numbers.len() == own.private_numbers.len() {
+            return Ok(own.clone());
+        }
+        let kept = before.private_numbers.iter().filter(|range| !covers(&numbers, &[**range]));
+        let mut all: Vec<NumberRange> = kept.chain(&numbers).copied().collect();
+        all.sort_unstable();
+        Ok(Profile {
+            private_numbers: all.try_into().unwrap_or_else(|_| before.private_numbers.clone()),
+            ..own.clone()
+        })
+    }
+
+    /// The payers that can never have a proxy account, because their numbers have become private.
+    pub(super) async fn without_proxy(&self, mut payers: Vec<AccountId>) -> Result<Vec<AccountId>, Fault> {
+        let bank = self.membership.bank;
+        payers.retain(|payer| payer.institution == bank);
+        if payers.is_empty() {
+            return Ok(payers);
+        }
+        let (copy, _) = self.read_copy().await?;
+        payers.retain(|payer| copy.get(bank).is_some_and(|own| contains(&own.private_numbers, payer.number)));
+        if !payers.is_empty() {
+            let existing = self.ledger.accounts(&payers, None).await?;
+            payers.retain(|payer| !(self.is_own_proxy(*payer) && existing.contains_key(payer)));
+        }
+        Ok(payers)
     }
 
     async fn fix_numbers(&self, own: &Profile, home: &Home) -> Result<(), Fault> {

@@ -40,8 +40,8 @@ struct Incoming<'a> {
     objection: Option<Reason>,
     /// Whether it returns a collection that the bank's guarantee has refunded.
     is_guaranteed: bool,
-    /// Whether screening did not accept it.
-    is_flagged: bool,
+    /// Whether screening did not accept it, or its payer can have no proxy account.
+    must_park: bool,
 }
 
 /// The idempotency key of an incoming line.
@@ -67,7 +67,7 @@ impl Entry for Incoming<'_> {
         };
         let parked = Parked { proxy, payee, returns }.to_string();
         let park = money.transfer(books.position, books.suspense, &uetr, &parked);
-        if self.is_flagged || !books.is_proxy(proxy) {
+        if self.must_park || !books.is_proxy(proxy) {
             return vec![vec![park]];
         }
         if self.is_guaranteed {
@@ -128,10 +128,13 @@ impl PrivateBooks {
         let has_details = self.ledger.has_details().await?;
         let payees: BTreeSet<AccountId> = lines.iter().map(|line| line.payee.account).collect();
         let contested = self.ledger.contested(&self.directory.ibans(&payees)).await?;
+        let without_proxy = self.without_proxy(lines.iter().map(|line| line.payer.account).collect()).await?;
         let objection = |line: &Line| {
             let payee = line.payee.account;
             let reason = match accounts.get(&payee).filter(|_| self.is_customer(payee)) {
-                _ if !self.is_proxy(line.payer.account) => Some(Reason::RC01),
+                _ if !self.is_proxy(line.payer.account) || without_proxy.contains(&line.payer.account) => {
+                    Some(Reason::RC01)
+                }
                 _ if matches!(line.kind, LineKind::Return { .. }) => None,
                 _ if contested.contains(&payee) && crate::ibans::may_name_iban(line) => Some(Reason::AC01),
                 None => Some(Reason::AC01),
@@ -169,7 +172,9 @@ impl PrivateBooks {
         }
         let lines: Vec<&(u8, Line)> = lines.iter().filter(|(_, line)| line.kind != LineKind::Enquiry).collect();
         let mut payers: Vec<Party> = Vec::new();
-        for (_, line) in &lines {
+        let senders: Vec<AccountId> = lines.iter().map(|(_, line)| line.payer.account).collect();
+        let without_proxy = self.without_proxy(senders).await?;
+        for (_, line) in lines.iter().filter(|(_, line)| !without_proxy.contains(&line.payer.account)) {
             // A shared account's return or refusal arrives without the gateway's consent.
             let is_unchecked = closing.channel.lane == DEPOSIT_LANE && line.kind.subject().is_some();
             if self.is_proxy(line.payer.account) {
@@ -209,7 +214,7 @@ impl PrivateBooks {
                 sequence: AtomicU32::new(1),
                 objection,
                 is_guaranteed,
-                is_flagged,
+                must_park: is_flagged || without_proxy.contains(&line.payer.account),
             });
         }
         let (booked, mark) = self.book(&entries).await?;

@@ -113,3 +113,41 @@ async fn an_account_whose_iban_is_an_older_alias_of_another_is_not_paid() {
         assert_eq!(bank.books.check(bank.received(1).channel, &lines).await.unwrap(), [None, expected]);
     }
 }
+
+#[tokio::test]
+async fn a_range_with_a_proxy_account_blocks_neither_other_proxies_nor_later_ranges() {
+    let (bank, code) = (Bank::new().await, own(1).institution);
+    bank.books.note_directory(&published("1-9", 2)).await.unwrap();
+    bank.books.open_payee(own(1), own(50)).await.unwrap().unwrap();
+    bank.books.note_directory(&published("1-99", 2)).await.unwrap();
+    bank.books.open_payee(own(1), own(51)).await.unwrap().unwrap();
+    let mut profile = published("1-99", 2).get(code).unwrap().clone();
+    profile.private_numbers.push("60-99".parse().unwrap()).unwrap();
+    let directory: Directory = [(code, profile)].into_iter().collect();
+    bank.books.note_directory(&directory).await.unwrap();
+    assert_eq!([9, 50, 60].map(|number| bank.books.is_customer(own(number))), [true, false, true]);
+    let before = bank.ledger.tip().await.unwrap();
+    bank.books.note_directory(&directory).await.unwrap();
+    assert_eq!(bank.ledger.tip().await.unwrap(), before);
+}
+
+#[tokio::test]
+async fn a_payment_whose_payers_number_became_private_does_not_stop_the_channel() {
+    use syndic_types::families::directory::Instruction::Adopt;
+    for steps in [1, 2] {
+        let (bank, institution) = (Bank::new().await, own(1).institution);
+        bank.books.note_directory(&published("1-9", 2)).await.unwrap();
+        let mut lines = [incoming(0, LineKind::Payment, 5, own(1)), incoming(1, LineKind::Payment, 7, own(1))];
+        lines[0].1.payer.account = own(50);
+        let (closing, asked) = (bank.received(1), [lines[0].1.clone()]);
+        assert_eq!(bank.books.check(closing.channel, &asked).await.unwrap(), [None]);
+        for is_final in [false, true].into_iter().take(steps) {
+            let profile = published("1-99", 2).get(institution).unwrap().clone();
+            bank.run(vec![Adopt { institution, profile, is_final }.into()]);
+        }
+        let [customer, proxy, position, suspense] = bank.balances();
+        bank.books.credit(&closing, &lines).await.unwrap();
+        assert_eq!(bank.balances(), [customer + 7, proxy, position - 12, suspense + 5]);
+        assert_eq!(bank.books.check(closing.channel, &asked).await.unwrap(), [Some(Reason::RC01)]);
+    }
+}
