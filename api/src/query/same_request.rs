@@ -113,6 +113,13 @@ impl Comparison<'_> {
                 self.start(first.from, &mut terms.from);
                 self.deadline(first.until, &mut terms.until);
             }
+            (Instruction::Direct(first), Instruction::Direct(again)) => {
+                use syndic_types::families::direct::Instruction::Deposit;
+                // The bank may have replaced its sealing key. Only the envelopes depend on that.
+                if let (Deposit { line: first, .. }, Deposit { line, .. }) = (&**first, &mut **again) {
+                    line.note.envelopes.clone_from(&first.note.envelopes);
+                }
+            }
             (Instruction::Rights(first), Instruction::Rights(again)) => {
                 use syndic_types::families::rights::Instruction::Grant;
                 if let (Grant { until: first, .. }, Grant { until, .. }) = (&**first, &mut **again) {
