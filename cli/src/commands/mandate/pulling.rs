@@ -60,16 +60,7 @@ impl Pull<'_> {
             return Err(Failure::usage(format!("{} is on no private ledger, so it has no mandate here", id.payer))
                 .hint("send it a payment request"));
         }
-        let (request, was_paid) = self.request().await?;
-        if !was_paid {
-            let unknown = |failure: Failure| match failure.exit {
-                Exit::Unreachable => pending(&failure.error),
-                _ => failure,
-            };
-            let pull =
-                self.once(&format!("pull {:.32}", request.to_string()), self.instruction(request).await?).await?;
-            self.await_payment(request, pull).await.map_err(unknown)?;
-        }
+        let (request, was_paid) = self.paid_request().await?;
         let (amount, earlier) =
             (book.text(collect.amount.get(), collect.asset.as_str()), if was_paid { "already " } else { "" });
         let answer = json!({"state": "settled", "request": request.to_string(), "is_repeat": was_paid});
@@ -77,11 +68,33 @@ impl Pull<'_> {
         Ok(())
     }
 
+    /// The request once it is paid, and whether it was paid before.
+    async fn paid_request(&self) -> Result<(PaymentId, bool), Failure> {
+        let unknown = |failure: Failure| match failure.exit {
+            Exit::Unreachable => pending(&failure.error),
+            _ => failure,
+        };
+        let started = Instant::now();
+        loop {
+            let (request, was_paid) = self.request().await?;
+            if was_paid {
+                return Ok((request, true));
+            }
+            let (pull, is_new) =
+                self.once(&format!("pull {:.32}", request.to_string()), self.instruction(request).await?).await?;
+            match self.await_payment(request, pull, started).await.map_err(unknown)? {
+                None => return Ok((request, false)),
+                Some(reason) if is_outdated(reason, is_new) => {}
+                Some(reason) => return Err(declined(reason)),
+            }
+        }
+    }
+
     /// The request that is open or paid, and whether it is paid.
     async fn request(&self) -> Result<(PaymentId, bool), Failure> {
         let Collect { payee: to, asset, amount, ref order, .. } = self.collect;
-        // The key is public on the shared ledger, and must not reveal the payer.
-        let secret = secret_of(&self.signing.keys()?)?.map(|secret| secret.0);
+        // The key is public on the shared ledger, and must not reveal the payer. On a private ledger, all signers share it.
+        let secret = secret_of(&self.signing.keys()?)?.filter(|_| self.route.is_deposit()).map(|secret| secret.0);
         let name = hash::hash_of(Context::Name, &(secret, &self.id, order, asset, amount)).to_string();
         let fallback = shown_order_id(&order.id, self.id.reference.as_str(), self.route.is_deposit());
         let reference = self.collect.end_to_end_id.clone().unwrap_or(fallback);
@@ -89,7 +102,7 @@ impl Pull<'_> {
         let terms = PaymentRequest { to, asset, amount, from: None, times: Some(1), until, reference, note };
         for attempt in 1..=ATTEMPTS_MAX {
             let create = Instruction::RequestCreate(Box::new(terms.clone()));
-            let request = self.once(&format!("collect {name:.32} {attempt}"), create).await?;
+            let (request, _) = self.once(&format!("collect {name:.32} {attempt}"), create).await?;
             let found = self.client.request(&request).await;
             let status = if is_missing(&found) { RequestStatus::Over } else { found?.status };
             if status != RequestStatus::Over {
@@ -126,8 +139,8 @@ impl Pull<'_> {
         Ok(direct::Instruction::Message { payer: from, payee, currency: asset, reference, lasts: LASTS, line }.into())
     }
 
-    /// Runs an instruction unless its key is claimed, and gives the id under which it ran.
-    async fn once(&self, key: &str, instruction: Instruction) -> Result<PaymentId, Failure> {
+    /// Runs an instruction unless its key is claimed, and gives the id under which it ran and whether that was now.
+    async fn once(&self, key: &str, instruction: Instruction) -> Result<(PaymentId, bool), Failure> {
         let claim = idempotency::Instruction::Claim { by: Actor::Account(self.id.creditor), key: parse("key", key)? };
         let (keys, until) = (self.signing.keys()?, now().saturating_add(self.signing.valid_for.saturating_mul(1000)));
         let signers: Vec<&dyn Signer> = keys.iter().map(|key| key as &dyn Signer).collect();
@@ -148,11 +161,17 @@ impl Pull<'_> {
                 first.ok_or(error)?
             }
         };
-        Ok(PaymentId { transaction, instruction: 1 })
+        Ok((PaymentId { transaction, instruction: 1 }, transaction == signed.content.id()))
     }
 
-    async fn await_payment(&self, request: PaymentId, pull: PaymentId) -> Result<(), Failure> {
-        let (started, query) = (Instant::now(), json!({"account": self.id.creditor.to_string()}));
+    /// Gives the reason if the request ends unpaid.
+    async fn await_payment(
+        &self,
+        request: PaymentId,
+        pull: PaymentId,
+        started: Instant,
+    ) -> Result<Option<Reason>, Failure> {
+        let query = json!({"account": self.id.creditor.to_string()});
         loop {
             let answer: PullStatus = self.client.fetch(&path(PULL, &pull.to_string()), &query).await?;
             let reason = answer.reason_code.and_then(|code| code.parse::<Reason>().ok());
@@ -162,8 +181,8 @@ impl Pull<'_> {
                 let _ = self.once(&key, Instruction::RequestCancel { request }).await;
             }
             match self.client.request(&request).await?.status {
-                RequestStatus::Paid => return Ok(()),
-                RequestStatus::Over => return Err(declined(reason.unwrap_or(Reason::TM01))),
+                RequestStatus::Paid => return Ok(None),
+                RequestStatus::Over => return Ok(Some(reason.unwrap_or(Reason::TM01))),
                 RequestStatus::Open if started.elapsed().as_secs() >= self.signing.timeout => {
                     return Err(pending("the payer's bank has not answered yet"));
                 }
@@ -184,11 +203,21 @@ fn pending(reason: &str) -> Failure {
         .hint("run the same command again, which waits for it and does not collect twice")
 }
 
+/// Whether an earlier command's attempt never reached the payer's bank, so that this command makes its own.
+fn is_outdated(reason: Reason, is_new: bool) -> bool {
+    reason == Reason::AB05 && !is_new
+}
+
 fn declined(reason: Reason) -> Failure {
     let again = "once the cause is removed, run the same command again";
     let (meaning, hint) = match reason {
         Reason::AM04 => ("insufficient funds", again),
-        Reason::AM05 => ("this order id was used before", "use a new order id only if the statement lacks its payment"),
+        Reason::AM05 => (
+            "the payer's bank has already made a collection with this run and order id",
+            "if this repeats it with other keys, do not collect again: the payer was debited. Use a new --order only for \
+             another payer or another debt, or if the payer got that collection back",
+        ),
+        Reason::AB05 => ("the payer's bank did not answer in time", again),
         _ => (reason.meaning(), again),
     };
     Failure::new(Exit::Refused, format!("the collection was declined with {reason}: {meaning}"))
@@ -199,6 +228,13 @@ fn declined(reason: Reason) -> Failure {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn only_the_timeout_of_an_earlier_attempt_is_tried_again() {
+        assert!(is_outdated(Reason::AB05, false));
+        assert!(!is_outdated(Reason::AB05, true) && !is_outdated(Reason::AM05, false));
+        assert!(declined(Reason::AB05).error.contains("the payer's bank"));
+    }
 
     #[test]
     fn a_public_request_omits_the_reference_of_the_mandate() {
