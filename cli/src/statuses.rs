@@ -4,13 +4,18 @@ use crate::context::AssetBook;
 use crate::search_index::when_indexed;
 use crate::terminal::failure::{Exit, Failure};
 use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
 use syndic_client::api::booking::BookingsQuery;
 use syndic_client::api::payment_status::{
     PAYMENT_STATUSES, PAYMENT_STATUSES_MAX, PaymentStatus, PaymentStatusRequest, TrackedPayment, TrackedPaymentPage,
 };
+use syndic_client::api::reason::{PAID_BEFORE, Reason};
 use syndic_client::api::text::PaymentText;
 use syndic_client::client::{Client, ClientError};
 use syndic_types::instruction::PaymentId;
+
+/// How long a refusal waits for the status of an earlier payment.
+const PATIENCE: Duration = Duration::from_secs(10);
 
 /// Payments with their statuses, and what the node could not tell.
 #[derive(Debug, Default)]
@@ -82,6 +87,52 @@ pub(crate) async fn undone(
     payments: impl IntoIterator<Item = PaymentId>,
 ) -> Result<BTreeMap<PaymentId, TrackedPayment>, Failure> {
     Ok(of(client, payments, true).await?.by_instruction())
+}
+
+/// An earlier payment that its payee does not have: it is pending, or all of it came back.
+#[derive(Debug)]
+pub(crate) struct Unreceived {
+    /// Its status in words.
+    pub(crate) state: String,
+    pub(crate) advice: &'static str,
+    /// The reason code, if it came back.
+    pub(crate) code: Option<String>,
+}
+
+impl Unreceived {
+    fn new(payment: &TrackedPayment) -> Option<Self> {
+        let code = payment.reason_code.clone().unwrap_or_else(|| Reason::MS03.as_str().to_owned());
+        let advice = match payment.status {
+            PaymentStatus::Pending => "do not pay it again while `syndic exceptions` lists it as pending",
+            _ if payment.returned.is_some_and(|part| part < payment.amount) => return None,
+            PaymentStatus::Returned if code == Reason::AM05.as_str() => PAID_BEFORE,
+            PaymentStatus::Returned => "if it is still owed, correct the cause and pay it under a new order id",
+            PaymentStatus::InSuspense => "ask the bank to release it from its suspense account",
+            _ => return None,
+        };
+        let code = (payment.status != PaymentStatus::Pending).then_some(code);
+        Some(Self { state: describe(payment, &AssetBook::default()), advice, code })
+    }
+
+    /// Those among some payments, as far as the node can tell.
+    pub(crate) async fn among(client: &Client, payments: Vec<PaymentId>) -> BTreeMap<PaymentId, Self> {
+        let Ok(Ok(found)) = tokio::time::timeout(PATIENCE, of(client, payments, false)).await else {
+            crate::terminal::output::note(
+                "warning: this node cannot tell whether an earlier payment is pending or was returned",
+            );
+            return BTreeMap::new();
+        };
+        // The status of one part of a split says nothing about the others.
+        let whole = found
+            .payments
+            .chunk_by(|one, next| one.instruction() == next.instruction())
+            .filter(|parts| parts.len() == 1);
+        whole.flatten().filter_map(|payment| Some((payment.instruction()?, Self::new(payment)?))).collect()
+    }
+
+    pub(crate) async fn find(client: &Client, payment: Option<PaymentId>) -> Option<Self> {
+        Self::among(client, vec![payment?]).await.into_values().next()
+    }
 }
 
 /// The pages of a list of returned, refused or pending payments, until they have more than `most` payments.

@@ -6,7 +6,7 @@ from pathlib import Path
 from banks import KEY, PRIVATE, SHARED, Account, public_key, run, until
 from demokit.accounts import account_id
 from demokit.steps import concurrently, require
-from uses import STRUCTURED, TAX, UNSIGNED, pain_001, pay, require_texts
+from uses import STRUCTURED, TAX, UNSIGNED, mandate_commands, pain_001, pay, require_texts
 
 
 def customers(second_key: str) -> list[Account]:
@@ -53,6 +53,26 @@ def a_deposit_is_paid_once_and_only_to_its_first_payee() -> None:
     require_sealed(shop, "secret text", alice, bob, carol)
 
 
+def a_returned_order_is_not_called_paid() -> None:
+    shop, alice, bob, _ = customers("returned.key")
+    nobody = Account.unused(PRIVATE, "CD")
+    for payer in (shop, alice):
+        order = f"transfer 4 DEM --from {payer} --run july --order 1"
+        payer.sign(f"{order} --to {nobody}", 1, "AC01")
+        payer.sign(f"{order} --to {nobody}", 1, "AC01", "returned.key")
+        payer.sign(f"{order} --to {bob}", 1, "is returned (AC01)")
+    shop.sign(f"pay-file {pain_001('WRONG', shop, 'rent', nobody)}", 1, "were returned")
+    shop.sign(f"pay-file {pain_001('WRONG', shop, 'rent', bob)}", UNSIGNED, "is returned (AC01)")
+
+
+def another_key_of_a_private_creditor_finds_its_collection() -> None:
+    _, alice, bob, _ = customers("creditor.key")
+    grant, collect = mandate_commands(alice, bob)
+    alice.sign(grant)
+    bob.sign(f"{collect} 7 --run may")
+    bob.sign(f"{collect} 7 --run may", 0, "already collected", "creditor.key")
+
+
 def require_sealed(shop: Account, *secrets: object) -> None:
     public = shop.ask(f"payments --account {shop} --json")
     require(not any(str(secret) in public for secret in secrets), f"the members see too much: {public}")
@@ -61,11 +81,12 @@ def require_sealed(shop: Account, *secrets: object) -> None:
 def a_file_of_deposits_is_paid_once() -> None:
     shop, alice, bob, carol = customers("other.key")
     wages = pain_001("WAGES", shop, "secret text", bob, carol, alice, Account.unused(PRIVATE, "CD"))
-    for outcome in ("paid", "paid before"):
-        shop.sign(f"pay-file {wages}", 1, "1 orders to other banks were returned")
+    attempts = (("paid", "", KEY), ("paid before", "", KEY), ("paid before", "--only-new", "other.key"))
+    for outcome, option, key in attempts:
+        shop.sign(f"pay-file {wages} {option}", 1, "1 orders to other banks were returned", key)
         result = Path("WAGES.xml.WAGES.result.csv").read_text()
         require(result.count(f",{outcome},") == 3, result)
-    shop.sign(f"pay-file {wages} --only-new", UNSIGNED, "keys that began this run", "other.key")
+    shop.sign(f"pay-file {wages} --only-new --result no-journal.csv", UNSIGNED, "keys that began this run", "other.key")
     dated = pain_001("DATED", shop, "wages", bob)
     shop.sign(f"pay-file {dated} --for-approval --allow-similar", UNSIGNED, "a stored file cannot pay")
 
@@ -106,7 +127,14 @@ def an_open_deposit_is_pending() -> None:
     """It stops a gateway, so it runs after all other cases."""
     shop, bob = Account.unused(SHARED, "IJ").open(), Account.unused(PRIVATE, "CD")
     run("syndic testnet gateway stop CD")
-    shop.ask(f"transfer 8 DEM --from {shop} --to {bob} --key {KEY} --timeout 5", 4)
+    transfer = f"transfer 8 DEM --from {shop} --to {bob} --end-to-end-id INV-2041 --key {KEY} --timeout 5"
+    shop.ask(f"{transfer} --idempotency-key {shop}/open", 4)
+    shop.ask(transfer, UNSIGNED, "it is pending")
+    public_key("next-sealing.key")
+    sealing_key = run("syndic sealing-key show next-sealing.key").split()[0]
+    shop.sign(f"sealing-key publish {sealing_key} --institution CD", key="testnet/keys/CD.key")
+    shop.ask(f"{transfer} --idempotency-key {shop}/open", 4, "pending")
+    shop.await_gain(-8)
     payment = shop.payment(8)
     require_texts(shop.ask(f"payments --account {shop}"), "pending")
     require_texts(shop.ask(f"exceptions {shop}"), payment, "do not pay it again")
@@ -116,6 +144,8 @@ CASES = [
     each_line_of_a_payout_or_a_stored_file_keeps_its_details,
     a_deposit_is_paid_once_and_only_to_its_first_payee,
     a_file_of_deposits_is_paid_once,
+    a_returned_order_is_not_called_paid,
+    another_key_of_a_private_creditor_finds_its_collection,
     a_declined_recall_leaves_nothing_to_do,
     a_pattern_cannot_take_over_an_alias_on_either_ledger,
 ]

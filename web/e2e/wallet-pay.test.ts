@@ -56,7 +56,7 @@ browserTest('a double tap, a reload and a second tab pay once', async ({ open })
   await follow(page, 'Pay');
   assert.equal(await page.getByLabel('Amount').inputValue(), '');
   await fillPayment(page, bob.account, '12.50');
-  await see(page, 'You already paid this account the same amount');
+  await see(page, 'You already sent this account the same amount');
   await confirm(page, 'Pay now', 'Paid');
   assert.equal(await balanceOf(bob.account), 7500n);
 });

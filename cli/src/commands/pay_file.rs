@@ -323,7 +323,7 @@ fn verdict(summary: &Summary, result: &Path) -> Result<(), Failure> {
     let cancelled =
         (summary.cancelled > 0).then(|| format!("{} orders were cancelled, and are not paid", summary.cancelled));
     let otherwise = (summary.paid_otherwise > 0)
-        .then(|| format!("{} orders were already paid with details that differ from the file", summary.paid_otherwise));
+        .then(|| format!("{} orders were already sent with details that differ from the file", summary.paid_otherwise));
     let left_out = (summary.skipped > 0)
         .then(|| format!("{} invalid rows were skipped; the --skip-bad file gives the reasons", summary.skipped));
     let wrong: Vec<String> =

@@ -123,7 +123,9 @@ pub(crate) fn payment_text(payment: &ExistingPayment, assets: &AssetBook) -> Str
         _ => "the ledger".to_owned(),
     };
     let state = match (payment.payment.as_ref().zip(payment.time), &payment.replaced_by) {
-        (Some((id, time)), _) => format!("paid at {}, transaction {}", utc(Timestamp::new(time.0)), id.0.transaction),
+        (Some((id, time)), _) => {
+            format!("debited at {}, transaction {}", utc(Timestamp::new(time.0)), id.0.transaction)
+        }
         (None, Some(by)) => format!("in {place}, which transaction {} replaced", by.0),
         _ if payment.kind == Some(PaymentRecordKind::StandingOrder) && payment.source.is_none() => {
             "which a standing order is due to pay".to_owned()

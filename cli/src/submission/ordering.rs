@@ -4,6 +4,7 @@
 //! content is told what was paid, and is never led to pay a second time.
 
 use crate::context::AssetBook;
+use crate::statuses::Unreceived;
 use crate::terminal::failure::{Exit, Failure, NEW_ID_HINT};
 use std::time::Duration;
 use syndic_client::api::instruction::InstructionFields;
@@ -18,7 +19,7 @@ use syndic_client::tasks::keys::{order_key, used};
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
 use syndic_types::families::payout::Line;
-use syndic_types::instruction::{Instruction, Transfer, TransferAmount};
+use syndic_types::instruction::{Instruction, PaymentId, Transfer, TransferAmount};
 use syndic_types::numbers::Amount;
 
 /// What the ledger moved for an order.
@@ -96,7 +97,7 @@ impl Repeated {
         let Some(state) = state_of(client, transfer).await.filter(|state| state.is_paid) else { return Ok(None) };
         let payment_transaction = state.transaction.clone();
         Self::read(client, transfer, state).await.map(Some).ok_or_else(|| {
-            let error = "the order was already paid, but this node cannot compare its details; no new payment was made";
+            let error = "the order was already sent, but this node cannot compare its details; no new payment was made";
             let hint = "run the same command with the --node of an archive node";
             Failure { payment_transaction, ..Failure::new(Exit::Unknown, error).hint(hint).code(ORDER_REPEATED) }
         })
@@ -120,7 +121,16 @@ impl Repeated {
     }
 
     /// Fails if something else was paid than the transfer asks for.
-    pub(crate) fn compare(&self, transfer: &Transfer, assets: &AssetBook) -> Result<(), Failure> {
+    pub(crate) async fn check(&self, client: &Client, transfer: &Transfer, assets: &AssetBook) -> Result<(), Failure> {
+        if self.compare(transfer, assets, None).is_ok() {
+            return Ok(());
+        }
+        let id =
+            self.status.id.parse().ok().map(|transaction| PaymentId { transaction, instruction: self.instruction });
+        self.compare(transfer, assets, Unreceived::find(client, id).await)
+    }
+
+    fn compare(&self, transfer: &Transfer, assets: &AssetBook, unreceived: Option<Unreceived>) -> Result<(), Failure> {
         if self.is_same_by_key.unwrap_or_else(|| self.is_same(transfer)) {
             return Ok(());
         }
@@ -132,14 +142,18 @@ impl Repeated {
         });
         let is_sealed = transfer.remittance.as_ref().is_some_and(|text| text.as_str().starts_with(SEALED_TEXT));
         let sealed = if is_sealed { ", or sealed with another key" } else { "" };
+        let (state, hint) = match unreceived {
+            Some(own) => (format!("is {}, and was sent", own.state), own.advice),
+            None => ("was already paid".to_owned(), NEW_ID_HINT),
+        };
         let error = format!(
-            "{} was already paid with different details{sealed}: {}{}, in transaction {}; no new payment was made",
+            "{} {state} with different details{sealed}: {}{}, in transaction {}; no new payment was made",
             order.unwrap_or_default(),
             self.payment.text(assets),
             texts.unwrap_or_default(),
             self.status.id
         );
-        let failure = Failure::new(Exit::Refused, error).hint(NEW_ID_HINT).code(ORDER_REPEATED);
+        let failure = Failure::new(Exit::Refused, error).hint(hint).code(ORDER_REPEATED);
         Err(Failure { payment_transaction: Some(self.status.id.clone()), ..failure })
     }
 
@@ -218,10 +232,10 @@ mod tests {
         for has_text in [true, false] {
             let before = paid(&transfer(100), 100, has_text);
             let later = Transfer { refundable_until: Some(Timestamp::new(5)), ..transfer(100) };
-            assert!(before.compare(&later, &book).is_ok());
+            assert!(before.compare(&later, &book, None).is_ok());
             let other_payee = Transfer { to: account("EF"), ..transfer(100) };
             for other in [transfer(300), other_payee] {
-                let failure = before.compare(&other, &book).unwrap_err();
+                let failure = before.compare(&other, &book, None).unwrap_err();
                 assert_eq!((failure.exit, failure.code.as_deref()), (Exit::Refused, Some(ORDER_REPEATED)));
                 assert_eq!(failure.payment_transaction.as_deref(), Some("t1"));
                 let said = format!("100 minor units of DEM to {}", account("CD"));
@@ -230,12 +244,14 @@ mod tests {
             }
         }
         let text = Transfer { remittance: Some("rent".parse().unwrap()), ..transfer(100) };
-        assert!(paid(&text, 100, true).compare(&transfer(100), &book).unwrap_err().error.contains("text \"rent\""));
+        assert!(
+            paid(&text, 100, true).compare(&transfer(100), &book, None).unwrap_err().error.contains("text \"rent\"")
+        );
     }
 
     #[test]
     fn all_that_was_free_is_the_same_order_whatever_it_came_to() {
         let all = Transfer { amount: TransferAmount::AllBut(Amount::new(0)), ..transfer(0) };
-        assert!(paid(&all, 123, true).compare(&all, &AssetBook::default()).is_ok());
+        assert!(paid(&all, 123, true).compare(&all, &AssetBook::default(), None).is_ok());
     }
 }

@@ -103,7 +103,7 @@ async fn apply(
         }
         (Err(error), None) => match paid_before(client, order, &error).await? {
             Some((transfer, before)) => {
-                before.compare(transfer, assets)?;
+                before.check(client, transfer, assets).await?;
                 proxies.move_to(before.instruction);
                 written = before.status.content.as_ref().map(|content| content.reference.clone()).unwrap_or_default();
                 (before.status, Some(ORDER_REPEATED))

@@ -174,7 +174,7 @@ export const REFUSAL_TEXTS: Record<string, readonly [en: string, zh: string]> = 
   offer_taken: ['Someone else has already taken the offer.', '该交换单已成交。'],
   one_at_a_time: ['These vouchers are used one at a time.', '该券每次只能使用一张。'],
   one_per_sale: ['This voucher needs a sale number and cannot be combined.', '该券需填写订单号，且不可与同类券叠加。'],
-  order_repeated: ['This order was already paid.', '该订单已支付。'],
+  order_repeated: ['This order was already sent.', '该订单的款项已汇出。'],
   other_bids: ['The auction does not take this kind of bid.', '该拍卖不支持这种出价方式。'],
   passed_enough: [
     'This voucher cannot be passed on again. It can still be used.',

@@ -10,7 +10,7 @@ const t = defineMessages(
     same: 'the same amount',
     other: 'another amount',
     paid: (amount: string, reference: string, at: string) =>
-      `You paid this account ${amount} with the reference ${reference} on ${at}.`,
+      `You sent this account ${amount} with the reference ${reference} on ${at}.`,
     waiting: (amount: string, reference: string) =>
       `A payment of ${amount} to this account with the reference ${reference} is already waiting.`,
     repeat: 'This may repeat an earlier payment.',
@@ -23,7 +23,7 @@ const t = defineMessages(
     unsent: (reason) => `本次未付款。${reason}`,
     same: '金额相同',
     other: '金额不同',
-    paid: (amount, reference, at) => `你已于 ${at} 向该账户支付过单号同为 ${reference} 的款项，${amount}。`,
+    paid: (amount, reference, at) => `你已于 ${at} 向该账户汇出过单号同为 ${reference} 的款项，${amount}。`,
     waiting: (amount, reference) => `已有一笔单号同为 ${reference} 的款项等待付给该账户，${amount}。`,
     repeat: '这笔款项可能与此前的付款重复。',
     unchecked: '暂时无法核对是否已支付过，请重试。',

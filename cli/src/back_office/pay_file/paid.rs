@@ -48,6 +48,8 @@ pub(crate) struct Found {
     pub(crate) outcomes: BTreeMap<usize, Outcome>,
     /// The payments of those that were paid as the file says.
     pub(crate) payments: Vec<(usize, PaymentId)>,
+    /// The payments of those that were paid otherwise.
+    pub(crate) otherwise: BTreeMap<usize, PaymentId>,
     /// Those that a stored file has with other details.
     pub(crate) pending_otherwise: BTreeSet<usize>,
 }
@@ -125,6 +127,7 @@ impl Payments<'_> {
                 Outcome::PaidBefore { transaction, height }
             }
             (KeyStatus::Different, Some(first)) => {
+                found.otherwise.insert(place, first.payment.0);
                 let payment =
                     Payment { payee: first.counterparty.0, asset: first.asset.0, amount: Amount::new(first.amount.0) };
                 let detail = self.difference(order, &payment).unwrap_or_else(|| {
@@ -240,14 +243,14 @@ impl Payments<'_> {
         let other_side = if order.debit.is_some() { Direction::Debit } else { Direction::Credit };
         let Some(payment) = status.and_then(|status| Payment::of_side(status, instruction, other_side)) else {
             let detail = format!(
-                "already paid in transaction {transaction}, but no node can confirm that the payment matches the file"
+                "already sent in transaction {transaction}, but no node can confirm that the payment matches the file"
             );
             return Outcome::Unknown { transaction: None, detail };
         };
         let detail = if let Some(difference) = self.difference(order, &payment) {
             difference
         } else if order.is_deposit() {
-            let detail = format!("already paid in transaction {transaction}, but its sealed payee cannot be compared");
+            let detail = format!("already sent in transaction {transaction}, but its sealed payee cannot be compared");
             return Outcome::Unknown { transaction: None, detail };
         } else if is_unchanged == Some(false) {
             TEXTS_DIFFER.to_owned()
@@ -308,7 +311,7 @@ impl Payments<'_> {
         }
         for place in open {
             let Some(Outcome::PaidBefore { transaction, .. }) = outcomes.get(&place) else { continue };
-            let detail = "already paid, but no node can confirm that the payment matches the file".to_owned();
+            let detail = "already sent, but no node can confirm that the payment matches the file".to_owned();
             outcomes.insert(place, Outcome::Unknown { transaction: Some(transaction.clone()), detail });
         }
     }

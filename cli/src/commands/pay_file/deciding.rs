@@ -280,7 +280,7 @@ impl PayFile {
         }
         let is_matched = |check: &&PaymentCheck| check.payment.is_some();
         let found = match open.iter().any(is_matched) {
-            true if is_shifted => "were already paid under another id, because rows have moved",
+            true if is_shifted => "were already sent under another id, because rows have moved",
             true => "may already have been paid under another run or id",
             false => "have a mangled id, repeat another row, or were taken for a payment that was not made",
         };

@@ -10,7 +10,7 @@ use crate::back_office::pay_file::other_banks;
 use crate::back_office::pay_file::outcome::Outcome;
 use crate::back_office::pay_file::paid::{Found, Payments};
 use crate::clock::now;
-use crate::statuses;
+use crate::statuses::{self, Unreceived};
 use crate::terminal::failure::{Exit, Failure, NEW_ID_HINT};
 use crate::terminal::output;
 use std::collections::{BTreeMap, BTreeSet};
@@ -55,7 +55,7 @@ impl PayFile {
         orders: &mut [Order],
         context @ (input, plan, _): (&Input<'_>, &Plan, &Path),
     ) -> Result<Judged, Failure> {
-        let checked = self.find_duplicates(payments, orders, (input, plan)).await;
+        let mut checked = self.find_duplicates(payments, orders, (input, plan)).await;
         let may_be_used = |place: &usize| match &checked {
             Ok(all) => {
                 all.used.contains(place)
@@ -66,7 +66,12 @@ impl PayFile {
         let mut found =
             payments.find(&Vec::from_iter(orders.iter().enumerate().filter(|(place, _)| may_be_used(place)))).await?;
         self.check_compared(&found)?;
-        super::sealed::check_key(payments.client, orders, &found.outcomes).await?;
+        for place in super::sealed::check_key(payments, orders, &mut found).await? {
+            // The node saw another tag, and so another payment.
+            if let Ok(findings) = &mut checked {
+                findings.checks.remove(&place);
+            }
+        }
         // A file that is paid in full under its own keys needs no check.
         let paid =
             found.outcomes.values().filter(|own| matches!(own, Outcome::PaidBefore { .. } | Outcome::Unknown { .. }));
@@ -75,10 +80,16 @@ impl PayFile {
         if plan.stores_any() || !self.stored.replace.is_empty() {
             found.outcomes.retain(|_, outcome| !matches!(outcome, Outcome::Pending { .. }));
         }
-        let Found { mut outcomes, payments: paid, pending_otherwise } = found;
+        let Found { mut outcomes, payments: paid, otherwise, pending_otherwise } = found;
         let mut earlier = EarlierRows { payments: paid, ..EarlierRows::default() };
         let mut decided = self.decide((payments, &findings), orders, context, (&mut outcomes, &mut earlier))?;
         let mut edited = self.edited_rows(payments, orders, &decided.rows, &mut outcomes);
+        let unreceived = Unreceived::among(payments.client, otherwise.values().copied().collect()).await;
+        for (place, id) in otherwise {
+            let (Some(own), Some(outcome)) = (unreceived.get(&id), outcomes.get_mut(&place)) else { continue };
+            let leaves_ledger = orders.get(place).is_some_and(|order| order.routed.is_some());
+            edited.extend(mark_unreceived(outcome, id, own, leaves_ledger).map(|reason| (place, reason)));
+        }
         for place in pending_otherwise {
             if let Some(Outcome::Pending { detail }) = outcomes.get(&place) {
                 edited.insert(place, detail.clone());
@@ -163,7 +174,7 @@ impl PayFile {
         let error = format!("{file}: {edited} rows were edited after they were sent; no new payment was made");
         let hint = format!(
             "restore the rows, or add --accept-changes to leave completed payments unchanged and pay the rest as the file \
-             now specifies; {NEW_ID_HINT}"
+             now specifies; unless an order was returned, {NEW_ID_HINT}"
         );
         Err(Failure::usage(error).hint(hint).code("edited_rows"))
     }
@@ -232,6 +243,25 @@ impl PayFile {
         }
         None
     }
+}
+
+/// Corrects the outcome of an edited row whose first version has not reached its payee, and gives that in words.
+fn mark_unreceived(outcome: &mut Outcome, id: PaymentId, own: &Unreceived, leaves_ledger: bool) -> Option<String> {
+    let Outcome::PaidOtherwise { transaction, height, detail, .. } = outcome else { return None };
+    if **transaction != *id.transaction.to_string() {
+        return None;
+    }
+    let reason = format!("the order was sent with other details, and is {}; {}", own.state, own.advice);
+    detail.clone_from(&reason);
+    if let Some(code) = own.code.as_deref().filter(|_| leaves_ledger) {
+        *outcome = Outcome::Returned {
+            transaction: transaction.clone(),
+            height: *height,
+            detail: reason.clone(),
+            code: code.into(),
+        };
+    }
+    Some(reason)
 }
 
 /// Fails while an earlier version of a row may still be paid, and another row that was never sent may be the same payment.

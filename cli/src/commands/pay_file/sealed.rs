@@ -1,10 +1,12 @@
 //! The duplicate check of deposits. The node cannot read their payees, and compares tags that depend on the signing key.
 //!
-//! - a run is continued only with the key that began it;
+//! - another key continues a run only if the journal has each of its deposits unchanged;
 //! - where tags differ, only a person decides that a row is an earlier payment, or a new one.
 
 use crate::back_office::pay_file::orders::Order;
 use crate::back_office::pay_file::outcome::Outcome;
+use crate::back_office::pay_file::paid::{Found, Payments};
+use crate::statuses::Unreceived;
 use crate::submission::duplicates::rows::Findings;
 use crate::submission::retrying::instructions_of;
 use crate::terminal::failure::Failure;
@@ -12,36 +14,48 @@ use crate::terminal::output;
 use std::collections::BTreeMap;
 use syndic_client::api::duplicates::{PaymentCheck, PaymentCheckReason as Reason, PaymentCheckStatus as Status};
 use syndic_client::api::payment_details::SEALED_TEXT;
-use syndic_client::client::Client;
 use syndic_types::instruction::Instruction;
 
 fn has_other_tag(check: &PaymentCheck) -> bool {
     check.differs.iter().any(|name| name == "remittance")
 }
 
-/// Fails if another key has sealed the payment that has a row's order key: every paid row would then look new.
+/// Finds the rows whose payment another key has sealed, marks them as paid before, and gives their places. Fails unless the
+/// journal shows that they are unchanged and that no deposit is new, because a new row could repeat one of them.
 pub(super) async fn check_key(
-    client: &Client,
+    payments: &Payments<'_>,
     orders: &[Order],
-    outcomes: &BTreeMap<usize, Outcome>,
-) -> Result<(), Failure> {
-    for (place, outcome) in outcomes {
-        let (Some(order), Outcome::PaidOtherwise { transaction, .. }) = (orders.get(*place), outcome) else { continue };
+    found: &mut Found,
+) -> Result<Vec<usize>, Failure> {
+    let has_new = orders.iter().any(|order| order.is_deposit() && !payments.noted.has_sent(order));
+    let mut unchanged = Vec::new();
+    for (place, outcome) in &mut found.outcomes {
+        let (Some(order), Outcome::PaidOtherwise { transaction, height, .. }) = (orders.get(*place), &*outcome) else {
+            continue;
+        };
         let Some(secret) = order.routed.as_ref().and_then(|routed| routed.secret) else { continue };
-        let paid = instructions_of(client, transaction.parse().map_err(Failure::usage)?).await?;
+        if !has_new && payments.noted.is_unchanged(order, transaction) == Some(true) {
+            *outcome = Outcome::PaidBefore { transaction: transaction.clone(), height: *height };
+            found.payments.extend(found.otherwise.remove(place).map(|id| (*place, id)));
+            unchanged.push(*place);
+            continue;
+        }
+        let paid = instructions_of(payments.client, transaction.parse().map_err(Failure::usage)?).await?;
         let mut texts = paid.iter().flat_map(Instruction::intended).filter_map(|payment| payment.remittance);
         if paid.is_empty() || texts.any(|text| text.starts_with(SEALED_TEXT) && !text.starts_with(&secret.mark())) {
+            let unreceived = Unreceived::find(payments.client, found.otherwise.get(place).copied()).await;
             let error = format!(
-                "order {} was already paid, but these keys cannot compare its sealed payee; no new payment was made",
-                order.id
+                "order {} was already sent{}, but these keys cannot compare its sealed payee; no new payment was made",
+                order.id,
+                unreceived.map(|own| format!(" and is {}", own.state)).unwrap_or_default()
             );
             return Err(Failure::usage(error).code("sealed_with_other_key").hint(
-                "repeat the command with the keys that began this run, at a node with its history; or put only the unpaid \
-                 rows into a file of their own",
+                "repeat the command with the keys that began this run, at a node with its history; or keep its journal, \
+                 leave the sent rows unchanged, and move the others into a file of their own",
             ));
         }
     }
-    Ok(())
+    Ok(unchanged)
 }
 
 /// Corrects the findings, and adds the questions of a check that was made without tags.

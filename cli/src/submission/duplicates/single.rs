@@ -6,6 +6,7 @@ use super::{Checker, finding, is_protected, refusal, through_bank};
 use crate::clock::now;
 use crate::context::AssetBook;
 use crate::signing::signing_key::SigningKey;
+use crate::statuses::Unreceived;
 use crate::submission::acting::SigningArguments;
 use crate::submission::retrying::{first_use, instructions_of, is_unavailable};
 use crate::submission::{approving, ordering};
@@ -84,6 +85,8 @@ pub(crate) async fn check(
             output::note(format_args!("warning: {text}"));
             continue;
         }
+        let earlier = other.and_then(|other| other.payment.as_ref()).map(|id| id.0);
+        let unreceived = Unreceived::find(client, earlier).await;
         let same = match other.filter(|other| other.is_pending()) {
             Some(line) if line.file().is_some() => {
                 "let the stored file pay it, or cancel that file first with `syndic scheduled cancel`".to_owned()
@@ -94,8 +97,11 @@ pub(crate) async fn check(
             ),
             Some(_) => "let that one be paid, or end it first".to_owned(),
             None if check.reason == Some(Reason::MangledId) => "use its original order id".to_owned(),
-            None if !check.differs.is_empty() => "pay only what is still owed".to_owned(),
-            None => "nothing is left to do".to_owned(),
+            None => match unreceived {
+                Some(own) => format!("it is {}: {}", own.state, own.advice),
+                None if check.differs.is_empty() => "nothing is left to do".to_owned(),
+                None => "pay only what is still owed".to_owned(),
+            },
         };
         let failure = refusal(
             &text,
