@@ -1890,13 +1890,13 @@ type DirectDeposit struct {
 	Currency Asset
 	// The amount; zero for a message.
 	Amount Amount
-	// What it reserves: its amount until it closes, or until a claw-back ends the reservation.
+	// The reserved amount: all of it until it closes, or until a claw-back ends the reservation.
 	Reserved Amount
 	// The transfer's end-to-end id, or the message's reference.
 	Reference string
 	// When it expires (exclusive).
 	Expires Timestamp
-	// What has become of it.
+	// Its status.
 	Status DirectStatus
 	// The reason of its rejection, or of the last return.
 	Code *string
@@ -2141,7 +2141,7 @@ type DirectStateCredit DirectCredit
 // DirectStateUsed: Of `Key::Used`: the credit's instruction.
 type DirectStateUsed PaymentID
 
-// DirectStatus: What has become of a deposit.
+// DirectStatus: The status of a deposit.
 type DirectStatus uint32
 
 // The values of DirectStatus.
@@ -2154,7 +2154,7 @@ const (
 	DirectStatusRejected DirectStatus = 2
 )
 
-// DirectSubject: What a line is.
+// DirectSubject: The kind of a line.
 type DirectSubject uint32
 
 // The values of DirectSubject.
@@ -2192,8 +2192,8 @@ type DirectoryEvent interface {
 type DirectoryHome struct {
 	// The ranges in which accounts are opened; empty for no limit.
 	Numbers []DirectoryNumberRange
-	// Whether the bank's other numbers are proxy accounts. The ranges then never change, because that would change
-	// which past payments left the ledger.
+	// Whether the bank's other numbers are proxy accounts. The ranges then grow only by numbers without an account, so
+	// that no past payment changes between internal and outgoing.
 	IsFinal bool
 }
 

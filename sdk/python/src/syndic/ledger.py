@@ -2304,7 +2304,7 @@ DIRECT_CREDIT: codec.Codec[DirectCredit] = codec.Struct(
 
 
 class DirectStatus(enum.Enum):
-    """What has become of a deposit."""
+    """The status of a deposit."""
 
     #: The bank has not answered. The amount is reserved in its settlement account.
     OPEN = 0
@@ -2333,13 +2333,13 @@ class DirectDeposit:
     currency: str
     #: The amount; zero for a message.
     amount: Amount
-    #: What it reserves: its amount until it closes, or until a claw-back ends the reservation.
+    #: The reserved amount: all of it until it closes, or until a claw-back ends the reservation.
     reserved: Amount
     #: The transfer's end-to-end id, or the message's reference.
     reference: str
     #: When it expires (exclusive).
     expires: Timestamp
-    #: What has become of it.
+    #: Its status.
     status: DirectStatus
     #: The reason of its rejection, or of the last return.
     code: str | None = None
@@ -2668,8 +2668,8 @@ class DirectoryHome:
 
     #: The ranges in which accounts are opened; empty for no limit.
     numbers: Sequence[DirectoryNumberRange]
-    #: Whether the bank's other numbers are proxy accounts. The ranges then never change, because that would change
-    #: which past payments left the ledger.
+    #: Whether the bank's other numbers are proxy accounts. The ranges then grow only by numbers without an account, so
+    #: that no past payment changes between internal and outgoing.
     is_final: bool
 
 

@@ -4498,7 +4498,7 @@ NOTICE_INSTRUCTION: codec.Codec[NoticeInstruction] = codec.Union(
 
 
 class DirectSubject(enum.Enum):
-    """What a line is."""
+    """The kind of a line."""
 
     #: A payment; in a delivery, any accepted deposit.
     PAYMENT = 0

@@ -4414,7 +4414,7 @@ export interface components {
             /** @description The banks. */
             banks: components["schemas"]["ListedBank"][];
         };
-        /** @description What a bank publishes about itself. */
+        /** @description A bank's published profile. */
         BankProfile: {
             /** @description Its BIC. */
             bic?: components["schemas"]["AliasText"];
@@ -5714,7 +5714,7 @@ export interface components {
             time: components["schemas"]["Whole"];
         };
         /**
-         * @description What has become of a deposit.
+         * @description The status of a deposit.
          * @enum {string}
          */
         DepositState: "open" | "accepted" | "rejected";
@@ -5746,7 +5746,7 @@ export interface components {
             returned: components["schemas"]["Whole"];
             /** @description The instruction with its sealed line. */
             sealed: components["schemas"]["PaymentText"];
-            /** @description What has become of it. */
+            /** @description Its status. */
             status: components["schemas"]["DepositState"];
             /** @description The reference by which the bank knows it. */
             uetr: components["schemas"]["UetrText"];
@@ -5874,7 +5874,7 @@ export interface components {
             payer: components["schemas"]["AccountText"];
             /** @description The payee's payment request that it pays. */
             request?: components["schemas"]["PaymentText"];
-            /** @description What it is. */
+            /** @description The kind of credit. */
             subject: components["schemas"]["DirectSubject"];
             /** @description The line's UETR. A bank pays each once. */
             uetr: components["schemas"]["UetrText"];
@@ -6037,7 +6037,7 @@ export interface components {
             kind: "direct-reject";
         };
         /**
-         * @description What a direct credit or a delivery is.
+         * @description The kind of a direct credit or a delivery.
          * @enum {string}
          */
         DirectSubject: "payment" | "return" | "recall" | "refusal";
@@ -6065,7 +6065,7 @@ export interface components {
         DirectoryAdoptInstruction: {
             /** @description The bank. */
             institution: components["schemas"]["InstitutionText"];
-            /** @description Whether its other numbers become proxy accounts, for good. */
+            /** @description Whether its other numbers become proxy accounts. */
             is_final: boolean;
             /**
              * @description discriminator enum property added by openapi-typescript
@@ -6073,7 +6073,7 @@ export interface components {
              */
             kind: "directory-adopt";
             /** @description Its profile. */
-            profile: components["schemas"]["BankProfile"];
+            profile: components["schemas"]["NewBankProfile"];
         };
         /**
          * @description Publishes what a bank's gateways read. Its settlement account signs.
@@ -6152,7 +6152,7 @@ export interface components {
              */
             kind: "directory-publish";
             /** @description Its profile. */
-            profile: components["schemas"]["BankProfile"];
+            profile: components["schemas"]["NewBankProfile"];
         };
         /** @description A component of the data directory. */
         DiskPart: {
@@ -6562,7 +6562,7 @@ export interface components {
             stage?: components["schemas"]["ContractChange"];
             /** @description The status of the payout. */
             status?: components["schemas"]["PayoutStatus"];
-            /** @description What is delivered. */
+            /** @description The kind of delivery. */
             subject?: components["schemas"]["DirectSubject"];
             /** @description The other account. */
             to?: components["schemas"]["AccountText"];
@@ -6649,9 +6649,9 @@ export interface components {
         ExistingState: "paid" | "returned" | "pending" | "draft" | "cancelled" | "failed";
         /** @description One day's bill. The shop owes `fees` minus `credits`; if that is negative, the bank owes it. */
         FeeBill: {
-            /** @description What the bank collected for the day. */
+            /** @description The amount that the bank collected for the day. */
             collected?: components["schemas"]["Whole"];
-            /** @description What the bank paid the shop for the day. */
+            /** @description The amount that the bank paid the shop for the day. */
             credited?: components["schemas"]["Whole"];
             /** @description The fees credited for the refunds. */
             credits: components["schemas"]["Whole"];
@@ -6669,7 +6669,7 @@ export interface components {
             manual?: components["schemas"]["FeeSettlement"];
             /** @description The sum of the refunds. */
             refunds: components["schemas"]["Whole"];
-            /** @description What the bank has returned of `collected`. */
+            /** @description The part of `collected` that the bank has returned. */
             returned?: components["schemas"]["Whole"];
             /** @description If one payment settled it together with other bills, the last day of those. */
             set_off?: string;
@@ -6684,7 +6684,7 @@ export interface components {
          */
         FeeBillStatus: "open" | "due" | "settled" | "differs";
         /**
-         * @description What is wrong with a day's tariff.
+         * @description A problem with a day's tariff.
          * @enum {string}
          */
         FeeFault: "overlapping" | "unreadable";
@@ -7596,7 +7596,7 @@ export interface components {
         };
         /** @description The numbers of a private ledger's customers. */
         HomeNumbers: {
-            /** @description Whether the bank's other numbers are proxy accounts. The ranges then never change. */
+            /** @description Whether the bank's other numbers are proxy accounts. */
             is_final: boolean;
             /** @description The ranges in which accounts are opened; empty for no limit. */
             numbers: components["schemas"]["NumberRangeText"][];
@@ -9062,6 +9062,26 @@ export interface components {
             /** @description At most 500 accounts. */
             accounts: components["schemas"]["AccountText"][];
         };
+        /** @description A bank's profile in an instruction. */
+        NewBankProfile: {
+            /** @description Its BIC. */
+            bic?: components["schemas"]["AliasText"];
+            /** @description Its own books. */
+            books: components["schemas"]["BankBooks"];
+            /** @description Its IBAN patterns, at most 8. */
+            ibans: components["schemas"]["IbanPatternText"][];
+            /**
+             * Format: int32
+             * @description The newest line format that all its gateways read: 1 or 2. It never decreases.
+             */
+            line_version: number;
+            /** @description The numbers of the accounts in its own books, in at most 32 ranges. No number can be taken out again. */
+            private_numbers: components["schemas"]["NumberRangeText"][];
+            /** @description The public listener at which its customers have their wallets. */
+            public_url?: components["schemas"]["PublicUrlText"];
+            /** @description Its public listener on the shared ledger, if that is another. */
+            shared_url?: components["schemas"]["PublicUrlText"];
+        };
         /** @description The role of a node, and its links to the other machines of its institution. */
         NodeInfo: {
             /** @description The reason for this standing, how long it lasts, and any action that the operator should take. */
@@ -9863,8 +9883,8 @@ export interface components {
             /** @description The whole end-to-end id, at most 36 characters, if the payment's 36 bytes cannot hold it. */
             end_to_end_id?: string;
             /**
-             * @description Further elements of an ISO 20022 transaction, as XML: `Purp`, `RgltryRptg`, `Tax`, `RltdRmtInf`, and the parts of
-             *     `UltmtDbtr`, `Cdtr` and `UltmtCdtr` that have no field here.
+             * @description Further elements of an ISO 20022 transaction, as XML: `Purp`, `RgltryRptg`, `Tax`, `RltdRmtInf`, the parts of
+             *     the four parties that have no field here, and `PmtTpInf/CtgyPurp`.
              */
             further_elements?: string;
             /** @description The payee's address. */

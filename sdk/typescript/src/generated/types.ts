@@ -1619,13 +1619,13 @@ export interface DirectDeposit {
   currency: string;
   /** The amount; zero for a message. */
   amount: Amount;
-  /** What it reserves: its amount until it closes, or until a claw-back ends the reservation. */
+  /** The reserved amount: all of it until it closes, or until a claw-back ends the reservation. */
   reserved: Amount;
   /** The transfer's end-to-end id, or the message's reference. */
   reference: string;
   /** When it expires (exclusive). */
   expires: Timestamp;
-  /** What has become of it. */
+  /** Its status. */
   status: DirectStatus;
   /** The reason of its rejection, or of the last return. */
   code?: string | undefined;
@@ -1859,7 +1859,7 @@ export type DirectState =
       value: PaymentId;
     };
 
-/** What has become of a deposit. */
+/** The status of a deposit. */
 export type DirectStatus =
   /** The bank has not answered. The amount is reserved in its settlement account. */
   | 'Open'
@@ -1868,7 +1868,7 @@ export type DirectStatus =
   /** It went back to the payer. */
   | 'Rejected';
 
-/** What a line is. */
+/** The kind of a line. */
 export type DirectSubject =
   /** A payment; in a delivery, any accepted deposit. */
   | 'Payment'
@@ -1896,8 +1896,8 @@ export interface DirectoryHome {
   /** The ranges in which accounts are opened; empty for no limit. */
   numbers: readonly DirectoryNumberRange[];
   /**
-   * Whether the bank's other numbers are proxy accounts. The ranges then never change, because that would change which
-   * past payments left the ledger.
+   * Whether the bank's other numbers are proxy accounts. The ranges then grow only by numbers without an account, so
+   * that no past payment changes between internal and outgoing.
    */
   isFinal: boolean;
 }

@@ -5079,10 +5079,10 @@ public final class Wire {
      * @param payee The settlement account.
      * @param currency The currency.
      * @param amount The amount; zero for a message.
-     * @param reserved What it reserves: its amount until it closes, or until a claw-back ends the reservation.
+     * @param reserved The reserved amount: all of it until it closes, or until a claw-back ends the reservation.
      * @param reference The transfer's end-to-end id, or the message's reference.
      * @param expires When it expires (exclusive).
-     * @param status What has become of it.
+     * @param status Its status.
      * @param code The reason of its rejection, or of the last return.
      * @param returned How much credits have returned since it was accepted.
      * @param isRecalled Whether a recall awaits its answer.
@@ -5873,7 +5873,7 @@ public final class Wire {
         }
     }
 
-    /** What has become of a deposit. */
+    /** The status of a deposit. */
     public enum DirectStatus implements Encodable {
         /** The bank has not answered. The amount is reserved in its settlement account. */
         OPEN(0),
@@ -5906,7 +5906,7 @@ public final class Wire {
         }
     }
 
-    /** What a line is. */
+    /** The kind of a line. */
     public enum DirectSubject implements Encodable {
         /** A payment; in a delivery, any accepted deposit. */
         PAYMENT(0),
@@ -6002,8 +6002,8 @@ public final class Wire {
      * The numbers of a private ledger's customers.
      *
      * @param numbers The ranges in which accounts are opened; empty for no limit.
-     * @param isFinal Whether the bank's other numbers are proxy accounts. The ranges then never change, because that
-     *     would change which past payments left the ledger.
+     * @param isFinal Whether the bank's other numbers are proxy accounts. The ranges then grow only by numbers without
+     *     an account, so that no past payment changes between internal and outgoing.
      */
     public record DirectoryHome(List<DirectoryNumberRange> numbers, boolean isFinal) implements Encodable {
         public static final Codec<DirectoryHome> CODEC = Codec.of(DirectoryHome::read);
