@@ -57,14 +57,7 @@ pub(crate) async fn check(
     let all = instructions.iter().flat_map(Instruction::intended).chain(signing.pays.clone());
     let payments: Vec<Intended> = all.filter(|payment| !signing.allow_similar && is_recognisable(payment)).collect();
     let Some(first) = payments.first() else { return Ok(()) };
-    if first_use(client, signing.idempotency_key.as_ref()).await?.is_some()
-        || is_submitted(client, first.sender(), signing).await?
-    {
-        return Ok(());
-    }
-    if let Some(Instruction::Transfer(transfer)) = instructions.first()
-        && ordering::state_of(client, transfer).await.is_some_and(|state| state.is_paid)
-    {
+    if is_retry(client, signing, first.sender(), instructions).await? {
         return Ok(());
     }
     let accepts_gaps = signing.is_repeat() || signing.unsigned.is_some();
@@ -84,6 +77,10 @@ pub(crate) async fn check(
         if check.status == Status::New {
             output::note(format_args!("warning: {text}"));
             continue;
+        }
+        // An earlier attempt may have become final during the check.
+        if is_retry(client, signing, first.sender(), instructions).await? {
+            return Ok(());
         }
         let earlier = other.and_then(|other| other.payment.as_ref()).map(|id| id.0);
         let unreceived = Unreceived::find(client, earlier).await;
@@ -112,6 +109,22 @@ pub(crate) async fn check(
         return Err(if is_escrow { failure.code("duplicate_terms") } else { failure });
     }
     Ok(())
+}
+
+/// Whether the command's idempotency key, approval reference or order key is used, so that it cannot pay again.
+async fn is_retry(
+    client: &Client,
+    signing: &SigningArguments,
+    sender: AccountId,
+    instructions: &[Instruction],
+) -> Result<bool, Failure> {
+    if first_use(client, signing.idempotency_key.as_ref()).await?.is_some()
+        || is_submitted(client, sender, signing).await?
+    {
+        return Ok(true);
+    }
+    let Some(Instruction::Transfer(transfer)) = instructions.first() else { return Ok(false) };
+    Ok(ordering::state_of(client, transfer).await.is_some_and(|state| state.is_paid))
 }
 
 /// Records that the order for an invoice was refused, so that a later payment of that invoice stops its repeat.
