@@ -155,7 +155,7 @@ pub(crate) async fn run(global: &GlobalArguments, command: &Found) -> Result<(),
     let report = serde_json::json!({"chain": genesis.chain().to_string(), "name": genesis.name.as_str(), "directory": own.dir.display().to_string()});
     global.answer_done(&report, || {
         format!(
-            "{}\n\nThe node of {} is ready in {dir}. Before you start it:\n\
+            "{}\n\nThe node of {} is ready. Before you start it:\n\
              1. Review {dir}/genesis.json, which has all parameters, keys and balances.\n\
              2. Compare the chain id with every other member over a separate channel, such as the telephone.",
             describe(&genesis).trim_end(),

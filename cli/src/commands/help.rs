@@ -25,7 +25,7 @@ const FOOTER: &str = "-h shows the common options, and --help shows all.";
 const SIGNING_OPTIONS: &str =
     "unsigned for-approval approval-owner approval-within reference idempotency-key allow-similar timeout valid-for";
 
-const FILE_OPTIONS: &str = "delimiter sheet ignore-column ignore-titles book-separately payee payer-key \
+const FILE_OPTIONS: &str = "delimiter sheet ignore-column ignore-titles book-separately payee check-payees \
     open-accounts operator-key accept-changes revive only-new early status-report in-flight \
     payee-bank accept-payee accept-close-matches skip-payee-check replace timezone calendar \
     roll key-directory";
