@@ -1,5 +1,5 @@
 const PAGES = {"cashier":["cashier","pages/cashier-E7S53GRH.js","pages/cashier-FRIPLGUD.js","pages/cashier-GJGFJUQ3.js","pages/cashier-PJUYBLQZ.js","pages/cashier-SUI5XEXY.js","pages/cashier.css","pages/cashier.js","pages/icon.svg"],"wallet":["wallet","pages/icon.svg","pages/wallet-3PWVZCGG.js","pages/wallet-CLWYWSBJ.js","pages/wallet-EJ3GXGP6.js","pages/wallet-JCXG6FZM.js","pages/wallet-JSWUOG2I.js","pages/wallet-RDRO3NA3.js","pages/wallet-RY4GNSUU.js","pages/wallet-SZE2IKPV.js","pages/wallet-TMW6KCUW.js","pages/wallet-ULRPCCDT.js","pages/wallet-WEQX4WUM.js","pages/wallet.css","pages/wallet.js"]};
-const VERSION = 'b9be29ff0b3c7efcea2fda930f85a3c25961b56e72639a7c97caa5b7e48cf13c';
+const VERSION = '8bff5ada59ffa829022671145e4186f97d594c147b34b6eefe8d00146592d814';
 // Lets the wallet and the till open without a connection. The build puts `PAGES` and `VERSION` in front of this text.
 // The network always comes first, and answers of the API are never cached.
 /* global PAGES, VERSION, self, caches, fetch, setTimeout */

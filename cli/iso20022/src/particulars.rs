@@ -137,6 +137,9 @@ impl Particulars {
     /// An element is invalid, or no payment can carry it.
     pub fn prepare(&mut self, row_text: &str, reads_v2: bool) -> Result<bool, Fault> {
         let further = FurtherElements::read(&self.further)?;
+        if !further.are_for_customers() {
+            return Err(Fault::new("CH17", "SplmtryData, and elements that only a bank can give, cannot be carried"));
+        }
         self.structured = structured_remittance(&self.structured)?;
         // The row's text begins with the structured references, and may have lost its end to them.
         if row_text.contains(&self.unstructured) {

@@ -195,11 +195,7 @@ fn an_element_of_a_payment_file_arrives_or_is_rejected_or_is_reported_as_left_ou
         ("", "<Purp><Cd>RENT</Cd></Purp>", Ok(("<Purp><Cd>RENT<", true))),
         (debtor, "<Tax><RefNb>1</RefNb></Tax>", Ok(("<Tax><RefNb>1<", false))),
         (level, "<ChrgBr>SLEV</ChrgBr>", Ok(("</PmtId><IntrBkSttlmAmt", false))),
-        (
-            "",
-            "<SplmtryData><Envlp><Note>x</Note></Envlp></SplmtryData>",
-            Ok((">x</Note></Envlp></SplmtryData>", false)),
-        ),
+        ("", "<SplmtryData><Envlp><Note>x</Note></Envlp></SplmtryData>", Err("CH17")),
         ("<Novel>x</Novel>", "", Err("CH17")),
     ] {
         let file = format!(
