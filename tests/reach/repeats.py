@@ -32,7 +32,8 @@ def each_line_of_a_payout_or_a_stored_file_keeps_its_details() -> None:
     back = f"transfer 1 DEM --from {shop} --to {bank}"
     shop.sign(back, UNSIGNED, "syndic return")
     shop.sign(f"pay-file {pain_001('BACK', shop, 'refund', bank)}", UNSIGNED, "syndic return")
-    shop.sign(f"split 2 DEM --from {shop} --part {bank}=50% --part {account_id('CD', 9000)}=rest", UNSIGNED, "syndic return")
+    parts = f"--part {bank}=50% --part {account_id('CD', 9000)}=rest"
+    shop.sign(f"split 2 DEM --from {shop} {parts}", UNSIGNED, "syndic return")
     shop.sign(f"{back} --to-bank")
 
 
