@@ -311,7 +311,7 @@ impl Planner {
         }
     }
 
-    /// What is still open when the books are closed.
+    /// Operations that are still open when the books are closed.
     fn loose_ends(&mut self) {
         let mut debt = self.deed(Use::Obligation, Settlement.at(GH), &[Settlement.at(AB)]);
         debt.payments[0].cents = UNAFFORDABLE_CENTS;

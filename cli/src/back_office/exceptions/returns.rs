@@ -1,4 +1,4 @@
-//! What is left to do about a recall or a failed return.
+//! The next step for a recall or a failed return.
 
 use super::Inquiry;
 use crate::back_office::returns::{Exchanged, uetr_of};
