@@ -55,6 +55,7 @@ use proposing::Proposals;
 use resending::Resending;
 use starting::Starts;
 use std::collections::{BTreeMap, VecDeque};
+use syndic_types::certificate::Certificate;
 use syndic_types::hash::Digest;
 use syndic_types::message::Message;
 use syndic_types::numbers::{Height, Timestamp, View};
@@ -168,8 +169,10 @@ impl Simplex {
         self.moved(now);
     }
 
-    fn remember_view(&mut self, view: View, end: ViewEnd) {
-        let voters = self.tallies.voters(view);
+    fn remember_view(&mut self, certificate: &Certificate, end: ViewEnd) {
+        let view = certificate.view;
+        let mut voters = self.tallies.voters(view);
+        voters.extend(certificate.signatures.signers());
         let missing = self.config.set.indices().filter(|index| !voters.contains(index)).collect();
         self.recent.push_back(RecentView { view, leader: self.schedule.leader(view), end, missing });
         if self.recent.len() > RECENT_MAX {

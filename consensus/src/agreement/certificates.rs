@@ -160,11 +160,11 @@ impl Simplex {
         match certificate.subject {
             Subject::Nullify => {
                 self.timing.nullified(leader);
-                self.remember_view(view, ViewEnd::Nullified);
+                self.remember_view(certificate, ViewEnd::Nullified);
             }
             Subject::Notarize(_) | Subject::Finalize(_) => {
                 self.timing.notarized(leader, self.journal.has_nullified(view));
-                self.remember_view(view, ViewEnd::Notarized);
+                self.remember_view(certificate, ViewEnd::Notarized);
             }
         }
         // The last view of the numbers was refused above.

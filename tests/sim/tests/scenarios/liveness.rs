@@ -490,3 +490,13 @@ fn a_chain_may_stand_still_where_a_disk_forgets_the_only_notarization_and_anothe
 fn a_validator_with_a_running_copy_follows_the_chain_through_one_honest_peer() {
     run(5_451_663_728_857_787_446).unwrap();
 }
+
+#[test]
+fn the_signers_of_a_certificate_are_not_reported_as_missing() {
+    for subject in [Subject::Nullify, Subject::Notarize(Stage::other()), Subject::Finalize(Stage::other())] {
+        let mut stage = Stage::voting(0);
+        stage.step(Input::Certificate(stage.certificate(5, subject)));
+        let missing = stage.core.missed_recent().pop().unwrap().missing;
+        assert_eq!(Vec::from_iter(missing.iter().map(|index| index.0)), [0], "{subject:?}");
+    }
+}
