@@ -195,6 +195,17 @@ impl Consortium {
         })
     }
 
+    /// Waits for the night's settlement cycle. It runs only once the clock has jumped, and would include the morning's obligations.
+    pub(crate) async fn await_settlement(&self) -> Outcome {
+        let url = format!("{}/v1/settlement?currency=EUR", self.world.shared_urls[GH][0]);
+        until(async || {
+            let clearing = get_json(&url).await?;
+            let is_closed = number(&clearing, "cutoff") > Some(time::now().get());
+            if is_closed { Ok(()) } else { Err(format!("the settlement cycle is overdue: {clearing}")) }
+        })
+        .await
+    }
+
     /// Holds an election on both ledgers. A night has none, because it looks like an outage to the nodes.
     pub(crate) fn elect(&self) -> Outcome {
         let phase = || time::now().get() % EPOCH_MILLISECONDS;

@@ -29,6 +29,7 @@ fn live(consortium: &mut Consortium, plan: &[Day], keeps_going: bool) -> Outcome
         } else if plan[number - 1].changes.contains(&Change::Protocol5) {
             block_on(consortium.adopt_protocol_5())?;
         }
+        block_on(consortium.await_settlement())?;
         books.begin(number as u64);
         day.deeds.iter().for_each(|deed| books.record(deed));
         work(consortium, day);
