@@ -190,11 +190,13 @@ impl Pair<'_> {
         }
     }
 
-    /// Whether a pending payment with the same text seems to have been moved by a few days: to an earlier day, or within the month
-    /// that the text names.
+    /// Whether a pending payment seems to have been moved by a few days: to an earlier day, or within the month that the
+    /// text names. Where a text is missing, the order id or the amount has to match.
     fn may_be_rescheduled(&self) -> bool {
         let Some((own, other)) = self.row.due.zip(self.other.due) else { return false };
-        self.has_same_text() && own.abs_diff(other) <= RECENT_PERIOD && (own < other || names_month(self.row.text))
+        let is_alike = self.has_same_text()
+            || (!self.texts_differ() && (self.has_same_id() || self.row.money == self.other.money));
+        is_alike && own.abs_diff(other) <= RECENT_PERIOD && (own < other || names_month(self.row.text))
     }
 
     /// Whether the other payment may have been made in place of the row, after that was refused or cancelled.
