@@ -2,6 +2,7 @@
 
 use crate::output::say;
 use crate::tasks::pruning;
+use std::net::SocketAddr;
 use syndic_node_core::config::{Config, KEYS};
 use syndic_node_core::keys::identity::Identity;
 use syndic_node_core::keys::journal;
@@ -26,6 +27,7 @@ pub fn execute(config: &Config) -> Result<(), RunError> {
         let value = if may_be_secret { "(not shown: it may have a password)" } else { value };
         say!("{key:<22} {value:<40} {source}");
     }
+    check_listeners(config)?;
     let access = syndic_api::access::Access::load_for(config)?;
     access.load_names(config)?;
     if let Some(fault) = access.certificate_fault() {
@@ -46,6 +48,33 @@ pub fn execute(config: &Config) -> Result<(), RunError> {
         say!("warning      {warning}");
     }
     say!("the configuration is valid");
+    Ok(())
+}
+
+/// Every address that the node listens on, with its configuration key.
+pub(super) fn listeners(config: &Config) -> Vec<(&'static str, SocketAddr)> {
+    let access = &config.access;
+    let mut ports = vec![("listen", config.listen)];
+    ports.extend(access.api.iter().map(|endpoint| ("api", endpoint.address)));
+    ports.extend(access.grpc.map(|endpoint| ("grpc", endpoint.address)));
+    ports.extend(access.public.iter().map(|public| ("public", public.endpoint.address)));
+    ports.extend(access.metrics.map(|endpoint| ("metrics", endpoint.address)));
+    ports
+}
+
+/// Refuses two listeners that need the same port.
+pub(super) fn check_listeners(config: &Config) -> Result<(), RunError> {
+    let mut taken: Vec<(&str, SocketAddr)> = Vec::new();
+    for (key, own) in listeners(config) {
+        let clash = taken.iter().find(|(_, other)| {
+            let overlaps = own.ip() == other.ip() || own.ip().is_unspecified() || other.ip().is_unspecified();
+            overlaps && own.is_ipv4() == other.is_ipv4() && own.port() == other.port() && own.port() != 0
+        });
+        if let Some((other, _)) = clash {
+            return Err(said(format!("`{other}` and `{key}` both use port {}: change one of them", own.port())));
+        }
+        taken.push((key, own));
+    }
     Ok(())
 }
 
@@ -86,6 +115,9 @@ mod tests {
         assert!(refused("institution", "ZZ").contains("ZZ is not in the genesis"));
         assert!(refused("node_key", "../CD/node.key").contains("a different node key for AB"));
         assert!(refused("customer_names", "node.toml").contains("expected the columns `account` and `name`"));
+        assert!(refused("listen", "0.0.0.0:7100").contains("`listen` and `api` both use port 7100"));
+        assert!(refused("metrics", "127.0.0.1:7100").contains("`api` and `metrics` both use port 7100"));
+        execute(&load(&[("metrics", "127.0.0.2:7100")])).unwrap();
         assert!(refused("genesis", "node.toml").contains("genesis file"));
         assert!(refused("data", "elsewhere").contains("so the node cannot start"));
         let replica = load(&[("data", "elsewhere"), ("founder", "false"), ("node_key", "../CD/node.key")]);

@@ -65,7 +65,9 @@ fn changed_list(key: &str, present: Option<&Value>, given: &str, is_addition: bo
             (true, true) => {}
             (true, false) => list.push(item),
             (false, true) => list.retain(|other| *other != item),
-            (false, false) => return Err(said(format!("`{key}` does not list {item}"))),
+            (false, false) => {
+                return Err(said(format!("`{key}` does not list {item}; give a whole item of \"{}\"", list.join(","))));
+            }
         }
     }
     Ok(list.join(","))

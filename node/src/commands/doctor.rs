@@ -113,13 +113,10 @@ impl Doctor<'_> {
     }
 
     fn ports(&mut self) {
-        let access = &self.config.access;
-        let mut ports = vec![("listen", self.config.listen)];
-        ports.extend(access.api.iter().map(|endpoint| ("api", endpoint.address)));
-        ports.extend(access.grpc.map(|endpoint| ("grpc", endpoint.address)));
-        ports.extend(access.public.iter().map(|public| ("public", public.endpoint.address)));
-        ports.extend(access.metrics.map(|endpoint| ("metrics", endpoint.address)));
-        for (key, address) in ports {
+        if let Err(error) = super::check_config::check_listeners(self.config) {
+            self.add("ports", Verdict::Failed, error.to_string());
+        }
+        for (key, address) in super::check_config::listeners(self.config) {
             // No connection is made: the node would log it as a stranger's.
             let found = match (TcpListener::bind(address), self.is_running) {
                 (Ok(_), false) => Ok(format!("{address} is free")),

@@ -192,6 +192,9 @@ pub fn execute_for(init: &Init, listening: &Listening, machine: &Machine) -> Res
     if !has_genesis {
         write_new(&genesis, &text)?;
     }
+    if steps.is_some() && config.setting("bank_database").is_empty() {
+        say!("if the bank takes customers' requests, give all its machines the same `bank_database`");
+    }
     match steps {
         Some(steps) => say!("{steps}\nthen start the node: {run}"),
         None => say!("{}: {run}", how_to_join(&entry, &founding, &joined)),

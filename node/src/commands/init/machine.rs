@@ -134,7 +134,7 @@ impl Machine {
         let text = serde_json::to_string_pretty(&StandbyFile::new(code, &registration)).map_err(said)?;
         write_new(&file, &format!("{text}\n"))?;
         Ok(format!(
-            "{SHARE_RECORDS}\nregister this machine as the standby, with the operator key of {code}:\n  \
+            "register this machine as the standby, with the operator key of {code}:\n  \
              syndic institution standby set \
              {code} --file {} --key FILE\n  link key  {}\n  vote key  {}\n{links}",
             file.display(),
@@ -144,14 +144,11 @@ impl Machine {
     }
 }
 
-const SHARE_RECORDS: &str = "if the bank takes customers' requests, give all its machines the same `bank_database`";
-
 /// Creates a replica's key, and returns the next steps.
 pub(super) fn make_replica(config: &Config) -> Result<String, RunError> {
     let key = make_key(config, &config.node_key)?.public();
     Ok(format!(
-        "{SHARE_RECORDS}\n\
-         add this replica's key on each upstream node with `syndic-node configure replicas+=KEY`, and reload it:\n  \
+        "add this replica's key on each upstream node with `syndic-node configure replicas+=KEY`, and reload it:\n  \
          replicas = \"{key}\""
     ))
 }
