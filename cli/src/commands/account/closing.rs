@@ -14,10 +14,11 @@ use syndic_client::api::asset::AssetKind;
 use syndic_client::api::booking::BookingsQuery;
 use syndic_client::api::families::entitlement::{CLAIMS, ClaimPage, ClaimsQuery};
 use syndic_client::api::families::mandate::{MANDATES, MandatePage, MandateStatus, MandatesQuery};
+use syndic_client::api::families::settlement::views::{Clearing, SETTLEMENT, SettlementQuery};
 use syndic_client::api::gateway::GatewayInfo;
 use syndic_client::api::outstanding::{OutstandingPayment, OutstandingQuery};
 use syndic_client::api::payment_status::PaymentStatus;
-use syndic_client::api::text::AccountText;
+use syndic_client::api::text::{AccountText, AssetText};
 use syndic_client::client::Client;
 use syndic_types::account::AccountId;
 use syndic_types::asset::AssetCode;
@@ -68,6 +69,44 @@ async fn warn_of_pending(client: &Client, account: AccountId) {
     }
 }
 
+/// The unexpired vouchers in other hands that the account funds, or that only it redeems.
+async fn dependent_vouchers(client: &Client, book: &AssetBook, account: AccountId) -> Result<Vec<String>, Failure> {
+    let (id, now, mut found) = (account.to_string(), client.status().await?.block_time.0, Vec::new());
+    let balances = client.balances(&id).await?.balances;
+    for voucher in client.vouchers().await?.vouchers {
+        let own = balances.iter().find(|each| each.asset == voucher.asset).map_or(0, |each| each.available.0);
+        let (terms, issued) = (&voucher.terms, voucher.supply.0.saturating_sub(own));
+        if issued > 0 && now < terms.until.0 && (terms.fund == id || terms.redeemers == [id.as_str()]) {
+            found.push(book.text(issued, &voucher.asset));
+        }
+    }
+    Ok(found)
+}
+
+/// What its bank owes and is owed in the clearings in which the account is a settlement account.
+async fn queued_debts(client: &Client, book: &AssetBook, account: AccountId) -> Result<Vec<String>, Failure> {
+    let mut found = Vec::new();
+    for currency in client.assets().await?.assets.iter().filter(|each| matches!(each.kind, AssetKind::Currency)) {
+        let query = SettlementQuery { currency: AssetText(parse("asset", &currency.asset)?) };
+        let clearing: Clearing = match client.fetch(SETTLEMENT, &query).await {
+            Err(error) if error.problem().is_some_and(|problem| problem.status == 404) => continue,
+            answer => answer?,
+        };
+        if clearing.members.iter().all(|member| member.forecast.account.0 != account) {
+            continue;
+        }
+        for member in &clearing.members {
+            for debt in member.bilaterals.iter().filter(|debt| debt.owed.0 > 0) {
+                let (debtor, creditor) = (member.institution.0, debt.counterparty.0);
+                if [debtor, creditor].contains(&account.institution) {
+                    found.push(format!("{debtor} owes {creditor} {}", book.text(debt.owed.0, &currency.asset)));
+                }
+            }
+        }
+    }
+    Ok(found)
+}
+
 /// Lists the account's outstanding payments and mandates, and fails if its closure would leave a payment unpaid.
 async fn check_outstanding(client: &Client, account: AccountId) -> Result<(), Failure> {
     let (what, fate) = ("payments from and to the account", "are outstanding");
@@ -91,7 +130,11 @@ async fn check_outstanding(client: &Client, account: AccountId) -> Result<(), Fa
         source if each.payer.0 == account => !each.is_reserved && !matches!(source, "standing-order" | "contract"),
         source => source != "distribution",
     };
-    if all.iter().any(|each| is_authorised(each) && is_lost(each)) {
+    let vouchers = dependent_vouchers(client, &book, account).await?;
+    let strands_vouchers = tell("vouchers", "cannot be redeemed once the account is closed", Ok(vouchers));
+    let debts = queued_debts(client, &book, account).await?;
+    let blocks_debts = tell("obligations", "wait until the bank joins the clearing with another account", Ok(debts));
+    if strands_vouchers || blocks_debts || all.iter().any(|each| is_authorised(each) && is_lost(each)) {
         let error = format!("closing {account} would leave outstanding payments unpaid; nothing was sent");
         return Err(Failure::new(Exit::Refused, error).code("payments_outstanding"));
     }

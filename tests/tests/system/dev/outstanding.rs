@@ -61,6 +61,24 @@ fn each_way_of_paying_later_is_listed_before_a_closure() {
 }
 
 #[test]
+fn an_account_that_vouchers_or_a_clearing_depend_on_is_not_closed_unawares() {
+    let office = Office::open();
+    let setup = "syndic voucher create LUNCH --issuer CD --name Lunch --worth '5 EUR' --for 9d --fund CD11-6001 \
+            --redeemers CD81-6002 $CD $BOB &&
+        syndic asset mint LUNCH 3 --to $EMPLOYER $CD && syndic settlement open EUR --every 300d $AB &&
+        syndic settlement join EUR --account $EMPLOYER $AB $ALICE && syndic settlement join EUR --account CD11-6001 $CD $BOB &&
+        syndic settlement owe 7 EUR --from CD --to AB $BOB";
+    office.run(setup).done();
+    for account in STAFF {
+        office.refused(&format!("syndic account close {account} $CD"), "- 3 LUNCH");
+    }
+    office.run("syndic transfer 3 LUNCH --from $EMPLOYER --to CD81-6002 $ALICE").done();
+    office.run("syndic account close CD81-6002 --abandon $CD $BOB").done();
+    office.refused("syndic account close CD11-6001 $CD", "- CD owes AB 7.00 EUR");
+    office.refused("syndic account close $EMPLOYER $AB", "- CD owes AB 7.00 EUR");
+}
+
+#[test]
 fn a_shortfall_is_announced_and_a_payment_by_hand_settles_the_refused_line() {
     let office = with_bills("700.00");
     office.run(SCHEDULE).done();
