@@ -113,7 +113,7 @@ impl Accounts {
             accounts.missing.remove(&order.payee);
             accounts.hidden.insert(order.payee);
         }
-        if !keys.is_empty() && orders.iter().all(|order| order.debit.is_none()) {
+        if !keys.is_empty() {
             accounts.find_delegated(client, orders, keys).await?;
         }
         Ok(accounts)
@@ -127,9 +127,11 @@ impl Accounts {
         Ok(())
     }
 
-    /// Looks for a restricted key with the transfer permission for each payer whose own keys were not given.
+    /// Looks for a restricted key with the transfer permission for each payer whose own keys were not given. Direct debits
+    /// need the collect permission too, which alone cannot record decisions and refusals.
     async fn find_delegated(&mut self, client: &Client, orders: &[Order], keys: &[SigningKey]) -> Result<(), Failure> {
         let (able, given) = (self.signers(orders, keys), BTreeSet::from_iter(keys.iter().map(SigningKey::public)));
+        let collects = orders.iter().any(|order| order.debit.is_some());
         let mut others = payers_of(orders);
         others.retain(|payer| self.known.contains_key(payer) && !able.contains_key(payer));
         let ask = async |payer: AccountId| {
@@ -143,7 +145,10 @@ impl Accounts {
                 page => page?.keys,
             };
             let may_pay = |each: &RestrictedKey| {
-                given.contains(&each.key.0) && each.terms.permissions.contains(&KeyPermission::Transfer)
+                let may = |permission| each.terms.permissions.contains(&permission);
+                given.contains(&each.key.0)
+                    && may(KeyPermission::Transfer)
+                    && (!collects || may(KeyPermission::Collect))
             };
             self.delegated.extend(granted.into_iter().find(may_pay).map(|key| (payer, key)));
         }

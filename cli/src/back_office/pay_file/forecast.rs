@@ -132,7 +132,8 @@ impl Forecast {
     }
 }
 
-/// One sentence for each payer whose funds, or whose restricted key's daily limit, do not cover its credit transfers.
+/// One sentence for each payer whose funds, or whose restricted key's daily limit, do not cover its orders. Direct debits
+/// count only against the limit.
 pub(crate) async fn lacking_funds(
     client: &Client,
     assets: &AssetBook,
@@ -141,7 +142,8 @@ pub(crate) async fn lacking_funds(
 ) -> Result<Vec<String>, Failure> {
     // What each payer pays, and what it receives from the other rows.
     let mut totals: BTreeMap<(AccountId, AssetCode), (u64, u64)> = BTreeMap::new();
-    for (_, order) in orders.iter().filter(|(_, order)| order.debit.is_none()) {
+    let collects = orders.iter().any(|(_, order)| order.debit.is_some());
+    for (_, order) in orders {
         let (paid, _) = totals.entry((order.payer, order.asset)).or_default();
         *paid = paid.saturating_add(order.amount.get());
     }
@@ -155,7 +157,7 @@ pub(crate) async fn lacking_funds(
         let text = |units: u64| assets.text(units, asset.as_str());
         let available = holdings.get(&(payer, asset)).map_or(0, |holding| holding.available);
         let required = paid.saturating_sub(received);
-        if required > available {
+        if required > available && !collects {
             let (has, needs) = (text(available), text(required));
             lacking.push(format!("insufficient funds: {payer} has {has} available, and its orders require {needs}"));
         }
@@ -164,8 +166,9 @@ pub(crate) async fn lacking_funds(
                 .map(|list| list.iter().find(|each| each.asset.0 == asset).map_or(0, |each| each.amount.0));
             if paid > limit.saturating_sub(spent) {
                 let (left, needs) = (text(limit.saturating_sub(spent)), text(paid));
+                let verb = if collects { "collect" } else { "pay" };
                 lacking.push(format!(
-                    "the restricted key of {payer} may pay {left} more today, and its orders require {needs}"
+                    "the restricted key of {payer} may {verb} {left} more today, and its orders require {needs}"
                 ));
             }
         }

@@ -307,7 +307,8 @@ impl PayFile {
         if self.dry_run && keys.is_empty() || self.stored.for_approval {
             return None;
         }
-        Some(format!("the given keys cannot sign for {}", order.payer))
+        let needs = if order.debit.is_some() { "; a restricted key needs `--allow collect,transfer`" } else { "" };
+        Some(format!("the given keys cannot sign for {}{needs}", order.payer))
     }
 
     fn keys(&self) -> Result<Vec<SigningKey>, Failure> {

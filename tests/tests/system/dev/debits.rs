@@ -54,7 +54,30 @@ fn a_pain_008_is_collected_once_within_its_mandates_and_refunded() {
     assert_ne!(office.run(&format!("syndic return {payment} $BOB")).status, 0);
     assert_eq!(office.available(EMPLOYER), 100_000);
     an_invoice_that_was_paid_by_transfer_is_not_collected(&office, &parties);
+    a_clerk_collects_within_a_daily_limit(&office);
     office.audit();
+}
+
+fn a_clerk_collects_within_a_daily_limit(office: &Office) {
+    office.write("clerk.xml", &message(&[("C1", "water", "3.00"), ("C2", "gas", "9.00")]));
+    let with_key = |allowed: &str| {
+        let key = format!("{}.key", allowed.replace(',', "-"));
+        let grant = format!(
+            "syndic keys new --unprotected --out {key}
+             syndic restricted-key grant {} {key} --allow {allowed} --daily-limit '5 EUR' $BOB",
+            STAFF[0]
+        );
+        office.run(&grant).done();
+        format!("syndic mandate collect-file clerk.xml --run clerk --key {key} --json")
+    };
+    for allowed in ["collect", "transfer"] {
+        office.refused(&with_key(allowed), "--allow collect,transfer");
+    }
+    let collected = office.run(&with_key("collect,transfer")).json();
+    assert_eq!([&collected["paid"], &collected["refused"]], [1, 1], "{collected}");
+    assert!(collected.to_string().contains("may collect 5.00 EUR more today"), "{collected}");
+    assert!(!collected.to_string().contains("could not be recorded"), "{collected}");
+    assert_eq!(office.received(), [1500, 0]);
 }
 
 fn an_invoice_that_was_paid_by_transfer_is_not_collected(office: &Office, parties: &str) {
