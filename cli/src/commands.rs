@@ -239,7 +239,7 @@ pub(crate) enum Command {
     Journal(journal::Journal),
     /// Match your own records against the ledger; exit status 1 means that there are breaks
     Reconcile(reconcile::Reconcile),
-    /// List everything that needs a person: returns, recalls, refused payments, waiting approvals
+    /// List what needs a person on the ledger: returns, recalls, refused payments, waiting approvals
     Exceptions(exceptions::Exceptions),
     /// Offer a tariff to shops, and preview or collect their fees
     Billing(Box<billing::Billing>),

@@ -58,8 +58,8 @@ enum Command {
         #[arg(value_name = "CHANGE", required = true, value_parser = read_pair)]
         changes: Vec<(String, String)>,
     },
-    /// Run the node until it receives SIGTERM or SIGINT. SIGHUP reloads peers, replicas, backfill, log level,
-    /// certificates, tokens and customer names.
+    /// Run the node until it receives SIGTERM or SIGINT. SIGHUP reloads peers, standby peers, replicas, upstream
+    /// nodes, backfill, log level, certificates, tokens and customer names.
     Run(Place),
     /// Run a test network in this process, with funded accounts, a controllable clock and injectable faults. Prints one
     /// line of JSON when it is ready. Listens on 127.0.0.1 only.

@@ -1,4 +1,4 @@
-//! Exceptions: everything about payments that needs a person.
+//! Exceptions: everything on the ledger about payments that needs a person.
 //!
 //! [`payments`] finds those of a period in the node's history, and [`waiting`] those of the present in its state.
 
@@ -19,6 +19,9 @@ use syndic_client::sealing::Opener;
 use syndic_types::asset::AssetCode;
 use syndic_types::instruction::Actor;
 use syndic_types::numbers::Amount;
+
+const NOT_ON_LEDGER: &str = "orders that a node turned down at submission, such as a direct debit without funds, never \
+    reach the ledger; only the sender's output or result file lists them";
 
 /// One thing that needs a person. What it does not have is empty.
 #[derive(Debug, Default, Serialize)]
@@ -98,8 +101,11 @@ impl Findings {
                  them, give an earlier --from date"
             )
         });
-        let summary: Vec<String> =
-            [format!("{found} found for {subject}")].into_iter().chain(earlier).chain(gaps).collect();
+        let summary: Vec<String> = [format!("{found} found for {subject}"), NOT_ON_LEDGER.to_owned()]
+            .into_iter()
+            .chain(earlier)
+            .chain(gaps)
+            .collect();
         self.exceptions.iter().map(Exception::text).chain([summary.join("\n")]).collect::<Vec<_>>().join("\n\n")
     }
 }
@@ -176,5 +182,6 @@ mod tests {
         let from = Some("2026-12-01".to_owned());
         let findings = Findings { exceptions: Vec::new(), from, is_complete: true, gaps: Vec::new() };
         assert!(findings.text("AB").contains("recalls and refusals before 2026-12-01 were not searched"));
+        assert!(findings.text("AB").contains("only the sender's output or result file"));
     }
 }

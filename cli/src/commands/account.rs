@@ -83,7 +83,7 @@ pub(crate) enum Account {
         /// Which movements the freeze blocks
         #[arg(long, value_enum, default_value_t = Grade::HoldNew)]
         grade: Grade,
-        /// Reason for the freeze, visible to the account holder
+        /// Reason for the freeze, visible to the account holder and to every member
         #[arg(long, default_value = "")]
         reason: String,
         #[command(flatten)]

@@ -13,7 +13,7 @@ use syndic_types::instruction::Actor;
 /// How many days the period has unless it is given.
 const DAYS: i32 = 30;
 
-/// List everything that needs a person: returns, recalls, refused payments, waiting approvals. The period is the last 30 days
+/// List what needs a person on the ledger: returns, recalls, refused payments, waiting approvals. The period is the last 30 days
 /// unless you give one
 #[derive(Debug, Args)]
 pub(crate) struct Exceptions {

@@ -25,16 +25,18 @@ const FOOTER: &str = "-h shows the common options, and --help shows all.";
 const SIGNING_OPTIONS: &str =
     "unsigned for-approval approval-owner approval-within reference idempotency-key allow-similar timeout valid-for";
 
-const FILE_OPTIONS: &str = "delimiter sheet ignore-column ignore-titles book-separately payee check-payees \
-    open-accounts operator-key accept-changes revive only-new early status-report in-flight \
-    payee-bank accept-payee accept-close-matches skip-payee-check replace timezone calendar \
+const FILE_OPTIONS: &str = "delimiter sheet ignore-column ignore-titles book-separately check-payees \
+    open-accounts operator-key accept-changes revive only-new early result status-report in-flight \
+    payee-bank accept-payee accept-close-matches skip-payee-check timezone calendar \
     roll key-directory";
 
 /// What `-h` also leaves out of single commands.
 const RARE_OPTIONS: &[(&str, &str)] = &[
     ("syndic transfer", "at-least keep payer-name payee-name ultimate-payer ultimate-payee refundable-days to-bank"),
     ("syndic pay-file", FILE_OPTIONS),
+    ("syndic pay-file", "payee"),
     ("syndic mandate collect-file", FILE_OPTIONS),
+    ("syndic mandate collect-file", "all-or-nothing schedule replace"),
     ("syndic asset create", "kyc-level trust expire-after expiry-period redeemable-at redeemable-from"),
     ("syndic auction create", "extension deposit reveal second-price"),
     ("syndic mandate grant", "anchored timezone notice min-interval dormant-after kyc-level"),
@@ -57,12 +59,14 @@ pub(crate) fn arranged(error: clap::Error) -> clap::Error {
 
 /// Hides options only once `-h` is asked for: as an attribute, `hide_short_help` drops their text from the manual pages.
 fn shortened(command: Command, path: &str) -> Command {
-    let rare = RARE_OPTIONS.iter().find(|(name, _)| *name == path).map_or("", |(_, options)| *options);
+    let rare = RARE_OPTIONS.iter().filter(|(name, _)| *name == path).flat_map(|(_, options)| options.split(' '));
     let footer = command.get_after_help().map_or_else(|| FOOTER.to_owned(), |text| format!("{text}\n\n{FOOTER}"));
     let shorten = |option: Arg| {
         let is_rare = option.get_help_heading() == Some("Connection")
-            || SIGNING_OPTIONS.split(' ').chain(rare.split(' ')).any(|name| option.get_long() == Some(name));
-        if is_rare && !option.is_required_set() { option.hide_short_help(true) } else { option }
+            || SIGNING_OPTIONS.split(' ').chain(rare.clone()).any(|name| option.get_long() == Some(name));
+        let is_needed =
+            option.is_required_set() || (path, option.get_long()) == ("syndic pay-file", Some("for-approval"));
+        if is_rare && !is_needed { option.hide_short_help(true) } else { option }
     };
     command.after_help(footer).mut_args(shorten).mut_subcommands(|subcommand| {
         let path = format!("{path} {}", subcommand.get_name());

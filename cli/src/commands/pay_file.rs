@@ -54,7 +54,7 @@ pub(crate) struct PayFile {
     /// run never pays an order twice [default for ISO 20022: the message id]
     #[arg(long, value_name = "LABEL")]
     run: Option<String>,
-    /// Key file that signs for payers, or a restricted key of theirs; repeat for several keys
+    /// Key file that signs for the payers (for direct debits, the creditors), or a restricted key of theirs; repeat for several keys
     #[arg(long, visible_alias = "key", env = "SYNDIC_KEY", value_name = "FILE", value_delimiter = ',')]
     payer_key: Vec<PathBuf>,
     /// Directory whose *.key files sign for payers

@@ -193,6 +193,7 @@ async fn enrolment(
         Role::Teller => {
             instructions.push(grant(bank, vec![KeyPermission::Teller])?);
             if has_cash_key {
+                output::note("warning: this makes an officer a teller; a renewal needs --role officer");
                 instructions.push(restricted_key::Instruction::Revoke(cash).into());
             }
         }

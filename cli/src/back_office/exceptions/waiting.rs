@@ -255,7 +255,7 @@ impl Inquiry<'_> {
             _ => Exception { kind, ..Exception::default() },
         };
         Some(Exception {
-            time: self.period.timezone.text(header.from.0),
+            time: self.period.timezone.text(header.from.0.max(file.prepared.0)),
             account: header.payer.0.to_string(),
             run: header.run.0.to_string(),
             payment: file.payout.0.to_string(),

@@ -244,6 +244,8 @@ impl PayFile {
         }
         if !options.schedule {
             later.clear();
+        } else if options.date.is_none() && orders.iter().all(|order| order.execution.is_none()) {
+            output::note("note:  no row has an execution date, so --schedule delays nothing; --date gives one");
         }
         let has_one_date = later.len() == orders.len() && later.values().min() == later.values().max();
         if self.all_or_nothing && !later.is_empty() && !has_one_date {
