@@ -25,7 +25,7 @@ use syndic_types::state::{StateKey, StateValue};
 use syndic_types::transaction::Transaction;
 use tokio::time::Instant;
 
-/// For how long one call reads blocks.
+/// For how long one step reads blocks, and for how long a call begins further steps.
 const READING_MAX: Duration = Duration::from_secs(1);
 /// How many transactions are written together.
 const STEP: usize = 100;
@@ -97,7 +97,8 @@ pub(super) fn staffed_since(api: &Api) -> Result<Option<Timestamp>, Failure> {
     Ok(if let Some(StateValue::Account(state)) = cash { Some(state.opened) } else { None })
 }
 
-/// Copies the blocks that the store lacks, for a limited time.
+/// Copies the blocks that the store lacks, for a limited time. It always takes one step, so that a slow database, or a new
+/// connection to it, neither stops the progress nor leaves a few new blocks unread.
 pub(crate) fn catch_up(api: &Api) -> Result<Coverage, Failure> {
     let (store, bank, deadline) = (&api.bank_store, api.access.bank(&api.shared)?, Instant::now() + READING_MAX);
     let Some(since) = staffed_since(api)? else { return requests::conclude_all(api).map(|()| Coverage::NoStaff) };
@@ -110,15 +111,16 @@ pub(crate) fn catch_up(api: &Api) -> Result<Coverage, Failure> {
         let start = api.first_height_from(since, &kept)?;
         store.write(|session| session.cover(0..start.get()))?;
     }
+    let mut has_copied = false;
     while let Some(gap) = gaps()?.pop() {
         if gap.end <= floor {
             return Ok(Coverage::Lacking(gap.end - 1));
         }
-        if Instant::now() >= deadline {
+        if has_copied && Instant::now() >= deadline {
             return Ok(Coverage::Reading);
         }
-        let (mut found, mut start) = (Vec::new(), gap.end);
-        while start > gap.start.max(floor) && found.len() < STEP && Instant::now() < deadline {
+        let (mut found, mut start, began) = (Vec::new(), gap.end, Instant::now());
+        while start > gap.start.max(floor) && found.len() < STEP && began.elapsed() < READING_MAX {
             match read_block(api, bank, Height::new(start - 1))? {
                 Some(own) => {
                     found.extend(own);
@@ -128,6 +130,7 @@ pub(crate) fn catch_up(api: &Api) -> Result<Coverage, Failure> {
             }
         }
         copy(api, bank, &found, start..gap.end)?;
+        has_copied = true;
     }
     Ok(Coverage::Complete)
 }

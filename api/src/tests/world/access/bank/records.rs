@@ -205,6 +205,21 @@ async fn lists_are_partial_with_another_machine_and_fail_alone_without_their_dat
 }
 
 #[tokio::test]
+async fn a_store_that_is_slow_to_open_still_gets_the_new_blocks() {
+    let doors = with_staff("").await;
+    let directory = doors.world.shared.data.join(DIRECTORY);
+    std::fs::create_dir_all(&directory).unwrap();
+    // A new connection waits for this lock, for longer than a request may read blocks.
+    let lock = std::fs::File::open(directory).unwrap();
+    lock.lock().unwrap();
+    let mut listing = std::pin::pin!(staff_read(&doors, "/v1/bank/actions"));
+    assert!(tokio::time::timeout(std::time::Duration::from_secs(2), &mut listing).await.is_err());
+    drop(lock);
+    let page = listing.await;
+    assert_eq!((&page["partial"], page["actions"].as_array().unwrap().len()), (&Value::Null, 1));
+}
+
+#[tokio::test]
 async fn a_revocation_on_another_machine_holds_after_a_restart_without_the_store() {
     let (doors, other) = (Doors::new("").await, tempfile::tempdir().unwrap());
     let tokens = [(); 2].map(|()| doors.token(Role::Reader, "AA", |_| {}));
