@@ -39,6 +39,7 @@ from syndic import (
 
 BANK, ASSET, DEPOSIT = "AB", "EUR", 10_000
 TIMEOUT_SECONDS = 120
+CATCHING_UP = "the node is still reading older blocks"
 
 
 def expect(what: str, expected: object, actual: object) -> None:
@@ -83,8 +84,12 @@ class Bank:
                         return response.json()
 
     def listed(self, urls: Sequence[str], path: str, name: str, **query: str) -> Iterator[Any]:
+        """Accepts only complete pages. After an outage, the database first has to get the blocks that it has missed."""
         while True:
-            page = self.call(urls, f"{path}?{httpx.QueryParams(query)}")
+            for _ in polling(f"the database to catch up for {path}"):
+                page = self.call(urls, f"{path}?{httpx.QueryParams(query)}")
+                if page.get("partial") != CATCHING_UP:
+                    break
             expect(f"`partial` of {path}", None, page.get("partial"))
             yield from page[name]
             if not page.get("next"):
