@@ -55,7 +55,23 @@ fn a_pain_008_is_collected_once_within_its_mandates_and_refunded() {
     assert_eq!(office.available(EMPLOYER), 100_000);
     an_invoice_that_was_paid_by_transfer_is_not_collected(&office, &parties);
     a_clerk_collects_within_a_daily_limit(&office);
+    a_bounced_debit_that_was_paid_by_hand_is_not_collected_later(&office, &parties);
     office.audit();
+}
+
+fn a_bounced_debit_that_was_paid_by_hand_is_not_collected_later(office: &Office, parties: &str) {
+    office.write("bounced.xml", &message(&[("INV-9", "rent", "7.00")]));
+    let collect = "syndic mandate collect-file bounced.xml --run rents $BOB --json";
+    assert_eq!(office.run(collect).json()["refused"], 1);
+    let by_hand = format!(
+        "syndic transfer 7.00 EUR --from $EMPLOYER --to {} --end-to-end-id INV-9 $ALICE
+         syndic mandate grant rent {parties} --asset EUR --max-each 10 $ALICE",
+        STAFF[0]
+    );
+    office.run(&by_hand).done();
+    office.advance_days(10);
+    office.stopped_as_similar(collect);
+    assert_eq!(office.received(), [2200, 0]);
 }
 
 fn a_clerk_collects_within_a_daily_limit(office: &Office) {
