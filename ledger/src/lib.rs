@@ -71,8 +71,8 @@ pub use partition::Partition;
 pub use preview::{is_void, preview};
 #[doc(hidden)]
 pub use queries::{
-    administrator, consent_until, distribution_need, foreign_bank_code, is_banks_own, is_dismissed, is_suspended,
-    keys_digest, last_recovery, officers_can_approve, reserved_by, valid_shop,
+    administrator, consent_until, distribution_need, foreign_bank_code, is_dismissed, is_suspended, keys_digest,
+    last_recovery, officers_can_approve, reserved_by, valid_shop, was_banks_own,
 };
 pub use quota::quota_used;
 pub use sandbox::Sandbox;

@@ -61,9 +61,9 @@ pub fn is_suspended(state: &impl StateRead, account: AccountId, consent: StateKe
     authority::is_suspended(&mut Overlay::new(state), account, consent)
 }
 
-/// Whether an account is its bank's position, suspense, cash, guarantee or settlement account.
-pub fn is_banks_own(state: &impl StateRead, account: AccountId) -> Result<bool, Unreadable> {
-    rights::is_banks_own(&mut Overlay::new(state), account)
+/// Whether an account was its bank's position, suspense, cash, guarantee or settlement account at a given time.
+pub fn was_banks_own(state: &impl StateRead, account: AccountId, time: Timestamp) -> Result<bool, Unreadable> {
+    rights::was_banks_own(&mut Overlay::new(state), account, time)
 }
 
 /// The active institution that signs for an institution's accounts and assets: itself, or its successor.

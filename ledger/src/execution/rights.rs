@@ -54,9 +54,18 @@ pub(crate) fn valid_shop(
 
 /// Whether an account is an internal account, the guarantee account or a settlement account.
 pub(crate) fn is_banks_own(overlay: &mut Overlay<'_>, account: AccountId) -> Result<bool, Unreadable> {
+    was_banks_own(overlay, account, Timestamp::MAX)
+}
+
+/// The same at a given time.
+pub(crate) fn was_banks_own(
+    overlay: &mut Overlay<'_>,
+    account: AccountId,
+    time: Timestamp,
+) -> Result<bool, Unreadable> {
     Ok(is_internal(account)
         || account == guarantee_account(account.institution)
-        || overlay.rights(Key::Settles(account))?.is_some())
+        || matches!(overlay.rights(Key::Settles(account))?, Some(State::Settles(since)) if *since <= time))
 }
 
 /// When a holder's consent ends, if it is in force; [`Timestamp::MAX`] unless it was withdrawn.
@@ -99,7 +108,7 @@ impl Execution<'_, '_> {
     /// Marks a settlement account. A freeze names no currency, so the rules for staff could not find its clearing.
     pub(crate) fn mark_settlement_account(&mut self, account: AccountId) -> Result<(), Unreadable> {
         if self.config.staff_roles_are_enforced && !is_banks_own(self.overlay, account)? {
-            put(self.overlay, Key::Settles(account), State::Settles)?;
+            put(self.overlay, Key::Settles(account), State::Settles(self.now))?;
         }
         Ok(())
     }

@@ -17470,10 +17470,11 @@ func (RightsStateRecovery) isRightsState() {
 
 func (v RightsStateSettles) encode(e *encoder) {
 	putUint[uint32](4, e)
+	Timestamp.encode(Timestamp(v), e)
 }
 
 func decodeRightsStateSettles(d *decoder) (v RightsStateSettles) {
-	return v
+	return RightsStateSettles(decodeTimestamp(d))
 }
 
 func (RightsStateSettles) isRightsState() {

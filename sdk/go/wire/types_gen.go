@@ -8083,8 +8083,8 @@ type RightsStateConsent struct {
 // RightsStateRecovery: The recovery.
 type RightsStateRecovery RightsRecovery
 
-// RightsStateSettles: It has no content.
-type RightsStateSettles struct{}
+// RightsStateSettles: Since when it counts as one of the bank's own accounts.
+type RightsStateSettles Timestamp
 
 // RightsStateQuota: The entries that were added in the day that ends at `until`.
 type RightsStateQuota struct {

@@ -88,8 +88,8 @@ pub enum State {
     Consent(Option<Timestamp>),
     /// The recovery.
     Recovery(Recovery),
-    /// It has no content.
-    Settles,
+    /// Since when it counts as one of the bank's own accounts.
+    Settles(Timestamp),
     /// The entries that were added in the day that ends at `until`.
     Quota { entries: u64, until: Timestamp },
 }

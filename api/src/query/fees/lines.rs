@@ -180,7 +180,12 @@ impl<'a> Itemiser<'a> {
             return Ok(None);
         };
         let is_from_bank = payer.institution == shop.institution
-            && self.api.shared.store.with_state(|all| syndic_ledger::is_banks_own(all, payer)).map_err(unreadable)?;
+            && self
+                .api
+                .shared
+                .store
+                .with_state(|all| syndic_ledger::was_banks_own(all, payer, time))
+                .map_err(unreadable)?;
         Ok((!is_from_bank).then(|| self.tariffs.at(time).map_or(0, |tariff| tariff.fee(payment.amount.get()))))
     }
 

@@ -10530,7 +10530,9 @@ class RightsStateRecovery:
 
 @dataclass(frozen=True)
 class RightsStateSettles:
-    """It has no content."""
+    """Since when it counts as one of the bank's own accounts."""
+
+    value: Timestamp
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -10557,7 +10559,7 @@ RIGHTS_STATE: codec.Codec[RightsState] = codec.Union(
         1: codec.Struct(RightsStatePrefix, value=ACCOUNT_ID),
         2: codec.Struct(RightsStateConsent, value=codec.Option(TIMESTAMP)),
         3: codec.Struct(RightsStateRecovery, value=RIGHTS_RECOVERY),
-        4: codec.Struct(RightsStateSettles),
+        4: codec.Struct(RightsStateSettles, value=TIMESTAMP),
         5: codec.Struct(RightsStateQuota, entries=codec.U64, until=TIMESTAMP),
     },
 )

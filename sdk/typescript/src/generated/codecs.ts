@@ -3407,7 +3407,7 @@ export const RightsState: c.Codec<t.RightsState> = /* @__PURE__ */ c.lazy(() =>
     Prefix: [1, c.struct({ value: AccountId })],
     Consent: [2, c.struct({ value: c.option(Timestamp) })],
     Recovery: [3, RightsRecovery],
-    Settles: [4],
+    Settles: [4, c.struct({ value: Timestamp })],
     Quota: [5, c.struct({ entries: c.u64, until: Timestamp })],
   }),
 );

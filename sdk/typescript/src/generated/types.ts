@@ -7278,8 +7278,11 @@ export type RightsState =
     }
   /** The recovery. */
   | ({ type: 'Recovery' } & RightsRecovery)
-  /** It has no content. */
-  | { type: 'Settles' }
+  /** Since when it counts as one of the bank's own accounts. */
+  | {
+      type: 'Settles';
+      value: Timestamp;
+    }
   /** The entries that were added in the day that ends at `until`. */
   | {
       type: 'Quota';

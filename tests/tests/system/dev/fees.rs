@@ -77,6 +77,19 @@ impl Bank {
 }
 
 #[test]
+fn a_buyer_that_becomes_a_settlement_account_changes_no_earlier_fee() {
+    let bank = Bank::open();
+    bank.run("syndic asset mint EUR 50 --to $OTHER $AB; syndic transfer 10 EUR --from $OTHER --to $SHOP $BOB");
+    bank.check("$D0", true, &["20-0 open"]);
+    bank.run(
+        "syndic settlement open EUR --every 300d $AB
+         syndic settlement join EUR --account $OTHER $CD $BOB
+         syndic transfer 30 EUR --from $OTHER --to $SHOP $BOB",
+    );
+    bank.check("$D0", true, &["20-0 open"]);
+}
+
+#[test]
 fn each_kind_of_sale_is_billed_once_also_by_two_runs_and_after_the_retention() {
     let bank = Bank::open();
     bank.run(

@@ -22482,7 +22482,7 @@ public final class Wire {
                 case 1 -> new Prefix(AccountId.CODEC.read(in));
                 case 2 -> new Consent(Codecs.option(Codecs.TIME).read(in));
                 case 3 -> new Recovery(RightsRecovery.CODEC.read(in));
-                case 4 -> new Settles();
+                case 4 -> new Settles(Codecs.TIME.read(in));
                 case 5 -> new Quota(Codecs.U64.read(in), Codecs.TIME.read(in));
                 default -> throw Decoder.unknownTag("RightsState", tag);
             };
@@ -22540,11 +22540,16 @@ public final class Wire {
             }
         }
 
-        /** It has no content. */
-        record Settles() implements RightsState {
+        /** Since when it counts as one of the bank's own accounts. */
+        record Settles(Instant value) implements RightsState {
+            public Settles {
+                value = Codecs.TIME.check("value", value);
+            }
+
             @Override
             public void write(Encoder out) {
                 out.integer(4);
+                Codecs.TIME.write(out, this.value);
             }
         }
 
