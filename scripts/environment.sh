@@ -174,8 +174,9 @@ syndic_rocksdb_major() {
   [ ! -f "$1/rocksdb/version.h" ] || awk '$1 == "#define" && $2 == "ROCKSDB_MAJOR" { print $3 }' "$1/rocksdb/version.h"
 }
 
-# The major versions that Syndic is tested with: Debian 12 has 7, and Debian 13 has 9. An unknown version ('') passes.
-syndic_rocksdb_fits() { [[ "${1:-7}" == [79] ]]; }
+# The major versions that Syndic is tested with: Debian 12 has 7, Ubuntu 24.04 has 8, and Debian 13 has 9. An unknown
+# version ('') passes.
+syndic_rocksdb_fits() { [[ "${1:-7}" == [789] ]]; }
 
 # The system's library links in seconds. Without one that fits, the bundled copy is compiled, once per target directory.
 # A ROCKSDB_LIB_DIR that names another directory is left as it is.
@@ -218,7 +219,7 @@ syndic_install_rocksdb() {
   local installed offered='' why
   installed=$(syndic_rocksdb_major "${SYNDIC_SYSTEM_ROOT:-}/usr/include")
   if ! syndic_rocksdb_fits "$installed"; then
-    why="RocksDB $installed is installed, not 7 or 9"
+    why="RocksDB $installed is installed, not 7, 8 or 9"
   elif ! command -v apt-get > /dev/null; then
     why='RocksDB is not installed and this system has no apt-get'
   else
@@ -230,7 +231,7 @@ syndic_install_rocksdb() {
       offered=$(syndic_offered_rocksdb)
     fi
     if ! syndic_rocksdb_fits "$offered"; then
-      why="apt offers RocksDB $offered, not 7 or 9"
+      why="apt offers RocksDB $offered, not 7, 8 or 9"
     elif ! syndic_apt_is_usable; then
       why="librocksdb-dev cannot be installed ($syndic_apt_obstacle)"
     elif [ -z "$offered" ]; then
@@ -243,7 +244,7 @@ syndic_install_rocksdb() {
   fi
   syndic_say "$why: the bundled RocksDB will be compiled, once (about 20 minutes on 2 cores)"
   if syndic_rocksdb_fits "$offered" && syndic_rocksdb_fits "$installed" && [ -n "${syndic_apt_obstacle:-}" ] && command -v apt-get > /dev/null; then
-    [ -n "$offered" ] || syndic_say "hint:  the package lists are empty; Debian 12 and 13 offer a RocksDB that saves that time"
+    [ -n "$offered" ] || syndic_say "hint:  the package lists are empty; Debian 12 and 13 and Ubuntu 24.04 offer a RocksDB that saves that time"
     syndic_say "hint:  to use the packaged one, press Ctrl-C and run this as root: $(syndic_apt_command librocksdb-dev)"
   fi
 }
